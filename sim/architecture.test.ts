@@ -26,7 +26,8 @@ const product = sources.filter(
 
 /**
  * The allowed imports of each folder or file, lowest layer first. Unlisted folders may import anything.
- * A failure names the import; either the code belongs in another folder, or the rule is changed here, with the reason in the commit.
+ * A failure names the import; either the code belongs in another folder, or the rule is changed here, with the reason
+ * in the commit.
  */
 const MAY_IMPORT: readonly (readonly [place: string, others: readonly string[]])[] = [
   ['sim/host.ts', []],
@@ -348,9 +349,13 @@ function withoutComments(text: string): string {
     .replace(/'(?:[^'\\\n]|\\.)*'|`(?:[^`\\]|\\.)*`/g, "''");
 }
 
-/** The sibling folders or files that an import connects. Top-level folders are exempt: `sim/cli` imports `reports`, which imports `sim`. */
+/**
+ * The sibling folders or files that an import connects. Top-level folders are exempt: `sim/cli` imports `reports`,
+ * which imports `sim`.
+ */
 function neighboursOf(file: string, target: string): readonly [string, string] {
-  const [here, there] = [file.split('/'), target.split('/')];
+  const here = file.split('/');
+  const there = target.split('/');
   const fork = here.findIndex((part, i) => part !== there[i]);
   if (fork === 0) return [file, target];
   return [here.slice(0, fork + 1).join('/'), there.slice(0, fork + 1).join('/')];

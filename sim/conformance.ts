@@ -1,6 +1,6 @@
 /**
- * The suites that every shipped algorithm passes, for custom ones: `evenkeel/conformance`. Each registers its tests with vitest, so call
- * it at the top of a test file.
+ * The suites that every shipped algorithm passes, for custom ones: `evenkeel/conformance`. Each registers its tests
+ * with vitest, so call it at the top of a test file.
  *
  * @example
  * ```ts

@@ -65,7 +65,8 @@ export async function writeWhole(
 }
 
 /**
- * Creates a folder and its parents. `mkdir` with `recursive` loops forever on ENOENT below an existing folder, as under /proc.
+ * Creates a folder and its parents. `mkdir` with `recursive` loops forever on ENOENT below an existing folder, as under
+ * /proc.
  *
  * @returns the outermost folder that had to be made; undefined if there was none.
  */

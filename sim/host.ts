@@ -28,8 +28,8 @@ export interface Body {
 }
 
 /**
- * A message between nodes. Concrete messages are discriminated unions on `kind` (`sim/store/messages/`). Plain data only: the live
- * host writes it as JSON beside the body's bytes.
+ * A message between nodes. Concrete messages are discriminated unions on `kind` (`sim/store/messages/`). Plain data
+ * only: the live host writes it as JSON beside the body's bytes.
  */
 export interface Message {
   readonly kind: string;
@@ -176,10 +176,11 @@ export interface DiskRecord {
  */
 export interface Disk {
   /**
-   * Appends to `file`, creating it, and returns at once the offset of the bytes. `chargedBytes` is the declared size that costs time
-   * and space. The handler is called when a later read would see it (not yet durable).
+   * Appends to `file`, creating it, and returns at once the offset of the bytes. `chargedBytes` is the declared size
+   * that costs time and space. The handler is called when a later read would see it (not yet durable).
    *
-   * @param records - Divides the charge, so that a cut frees exactly that of the records behind it. Without it all bytes cost the same.
+   * @param records - Divides the charge, so that a cut frees exactly that of the records behind it. Without it all
+   * bytes cost the same.
    */
   append(
     file: string,
@@ -242,9 +243,13 @@ export interface Host {
   readonly network: Network;
   readonly disk: Disk;
   readonly trace: Trace;
-  /** Crashes this process at once, as after a failed sync or a broken invariant. None of its handlers runs afterwards. */
+  /**
+   * Crashes this process at once, as after a failed sync or a broken invariant. None of its handlers runs afterwards.
+   */
   abort(reason: string): void;
 }
 
-/** Starts a process on a host: builds the component, which is then driven by its handlers. Called at every (re)start. */
+/**
+ * Starts a process on a host: builds the component, which is then driven by its handlers. Called at every (re)start.
+ */
 export type Boot = (host: Host) => void;

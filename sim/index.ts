@@ -1,6 +1,6 @@
 /**
- * The public API: what scenarios and custom parts import as `evenkeel`. The suites that hold an algorithm to its contract are
- * `evenkeel/conformance`; `evenkeel/compare` and `evenkeel/studies` answer questions from a program.
+ * The public API: what scenarios and custom parts import as `evenkeel`. The suites that hold an algorithm to its
+ * contract are `evenkeel/conformance`; `evenkeel/compare` and `evenkeel/studies` answer questions from a program.
  */
 
 export { type AlgorithmInfo, z } from './algorithms/algorithm.ts';

@@ -3,7 +3,10 @@ import { join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
 
-/** Locates evenkeel's files. It runs from its sources (tests), from a program built in a checkout, or from an installed package. */
+/**
+ * Locates evenkeel's files. It runs from its sources (tests), from a program built in a checkout, or from an installed
+ * package.
+ */
 
 /** Set by the build: the path from the program's folder to {@link HOME}. */
 declare const BUILT_HOME: string;
@@ -35,7 +38,8 @@ export function isCheckout(root: string): boolean {
 }
 
 /**
- * How the user starts a command, for hints and replay commands. `--no-install` keeps npx from fetching an unrelated package of this name.
+ * How the user starts a command, for hints and replay commands. `--no-install` keeps npx from fetching an unrelated
+ * package of this name.
  *
  * @param script - The checkout's npm script for the command, if it has one.
  */

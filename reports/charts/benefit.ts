@@ -109,7 +109,8 @@ function captions({ rebalancing }: VariantData, widthPx: number): Row[] {
   const ms = (value: number | null): string => (value === null ? 'no sample' : formatMs(value));
   const change = (what: string, value: Change | null, when = 'after'): readonly [string, string] => {
     if (value === null) return [`${what}, peak to mean`, what];
-    const [before, after] = [formatNumber(value.before), formatNumber(value.after)];
+    const before = formatNumber(value.before);
+    const after = formatNumber(value.after);
     return [`${what}, peak to mean: ${before} before, ${after} ${when}`, `${what}: ${before} → ${after}`];
   };
   const needed = leastBytes === null ? '' : `, ${formatBytes(leastBytes)} needed`;

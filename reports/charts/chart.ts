@@ -7,8 +7,8 @@ export type Row = Readonly<Record<string, Cell>>;
 export type DataSets = Readonly<Record<string, readonly Row[]>>;
 
 /**
- * One chart of the report: a pure function of the page's data. `spec` is compiled when the report is written and holds no
- * data; `data` fills it, both when the static picture is drawn and when the reader switches or zooms.
+ * One chart of the report: a pure function of the page's data. `spec` is compiled when the report is written and holds
+ * no data; `data` fills it, both when the static picture is drawn and when the reader switches or zooms.
  */
 export interface Chart {
   readonly id: string;

@@ -52,7 +52,8 @@ function spans({ time }: PageData, { name, durability }: VariantData): Row[] {
     runsOf(durability[level])
       .filter(({ value }) => value > 0)
       .map(({ value, from, to }) => {
-        const [t0, t1] = [time.starts[from] ?? 0, (time.starts[to - 1] ?? 0) + time.width];
+        const t0 = time.starts[from] ?? 0;
+        const t1 = (time.starts[to - 1] ?? 0) + time.width;
         const colour = `var(--${COLOURS[level]})`;
         return { kind: 'point', variant: name, level, colour, t: (t0 + t1) / 2, t0, t1, partitions: value };
       }),

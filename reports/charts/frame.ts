@@ -7,8 +7,9 @@ import type { Row } from './chart.ts';
 import type { Band, Choice, PageData, TimeAxis } from './model.ts';
 
 /**
- * What all charts share: colours (as CSS custom properties, so that one picture serves dark and light), axes of equal extent
- * (so that the time axes of separate charts stand exactly below each other), the time window, fault bands and the hover rule.
+ * What all charts share: colours (as CSS custom properties, so that one picture serves dark and light), axes of equal
+ * extent (so that the time axes of separate charts stand exactly below each other), the time window, fault bands and
+ * the hover rule.
  */
 
 export type Layer = LayerSpec<Field> | UnitSpec<Field>;
@@ -93,7 +94,10 @@ export function timeParameters(page: PageData): TopLevelParameter[] {
   ];
 }
 
-/** Encodes virtual time on x; `windowed` follows the reader's zoom. Without `labels` a plot leaves them to the one below it. */
+/**
+ * Encodes virtual time on x; `windowed` follows the reader's zoom. Without `labels` a plot leaves them to the one below
+ * it.
+ */
 export function timeX(page: PageData, field: string, windowed = true, labels = true): PositionDef<Field> {
   return {
     ...quantity(field),
@@ -161,7 +165,10 @@ export function bandRows({ time }: PageData, bands: readonly Band[]): Row[] {
 export const CHARACTER_PX = 5.6;
 const LANES = 4;
 
-/** Rows for {@link bandLabelLayer}: one for each fault in the window, in the first lane where it fits. The rest are counted. */
+/**
+ * Rows for {@link bandLabelLayer}: one for each fault in the window, in the first lane where it fits. The rest are
+ * counted.
+ */
 export function bandLabels(bands: readonly Band[], choice: Choice): Row[] {
   const span = choice.to - choice.from;
   const perPx = span / Math.max(1, choice.widthPx);

@@ -3,7 +3,8 @@ import type { HeatGrid } from './heat-grid.ts';
 
 /** A cell in up to three lines: the node's load, its busiest partitions, its busiest keys. */
 export function describeCell({ variant, rows, windows }: HeatGrid, row: number, column: number): string {
-  const [node, window] = [rows[row], windows[column]];
+  const node = rows[row];
+  const window = windows[column];
   const cell = node?.cells[column];
   if (node === undefined || window === undefined || cell === undefined) return '';
   const place = `${node.name} under ${shorten(variant)}, ${formatMs(window.startMs)} to ${formatMs(window.endMs)}`;

@@ -34,7 +34,9 @@ const STATE_FILL: Readonly<Record<string, string>> = {
   left: 'var(--page)',
 };
 
-/** Load of every node over time, the picture that shows where a hotspot sits and what a fault does to its neighbours. */
+/**
+ * Load of every node over time, the picture that shows where a hotspot sits and what a fault does to its neighbours.
+ */
 export const heatmap: Chart = {
   id: 'heatmap',
   timed: true,
@@ -185,7 +187,9 @@ function rowHeight(page: PageData): number {
   return most <= 20 ? 19 : most <= 40 ? 13 : 9;
 }
 
-/** One row for each node, with a heading row before each zone where there is more than one. An en space marks a heading. */
+/**
+ * One row for each node, with a heading row before each zone where there is more than one. An en space marks a heading.
+ */
 function withZones({ rows }: HeatRows): Row[] {
   const several = new Set(rows.map((row) => row.zone)).size > 1;
   return rows.flatMap((row, i) =>
@@ -193,7 +197,10 @@ function withZones({ rows }: HeatRows): Row[] {
   );
 }
 
-/** Upper ends of the colour steps: a busy share from 0 to 1, queues by doubling, the others up to the highest of any variant. */
+/**
+ * Upper ends of the colour steps: a busy share from 0 to 1, queues by doubling, the others up to the highest of any
+ * variant.
+ */
 export function heatSteps(page: PageData, role: string, metric: HeatMetric): number[] {
   const steps = Array.from({ length: HEAT_STEPS }, (_, i) => i + 1);
   if (metric === 'utilisation') return steps.map((step) => step / HEAT_STEPS);

@@ -143,8 +143,8 @@ export const imbalance: Chart = {
 };
 
 /**
- * Where the axis ends: a bucket with a handful of requests can be ten times off, and would flatten all others. What is cut
- * off is named by {@link spikes}.
+ * Where the axis ends: a bucket with a handful of requests can be ten times off, and would flatten all others. What is
+ * cut off is named by {@link spikes}.
  */
 function topOf(page: PageData, metric: ImbalanceMetric): number {
   const values = page.variants

@@ -13,7 +13,9 @@ const FINE_LOG_TICKS = [
   0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1e3, 2e3, 5e3, 1e4, 2e4, 5e4, 1e5, 2e5, 5e5, 1e6,
 ];
 
-/** Latency by percentile on an axis of nines, where the tail has as much room as the middle (after Tene's HDR plots). */
+/**
+ * Latency by percentile on an axis of nines, where the tail has as much room as the middle (after Tene's HDR plots).
+ */
 export const latencyByPercentile: Chart = {
   id: 'percentiles',
   timed: false,

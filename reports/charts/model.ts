@@ -1,8 +1,8 @@
 import type { pageData, timeAxis } from './page-data.ts';
 
 /**
- * The charts' data: the records of a comparison, reduced to a few hundred time bins. It is plain JSON, because it is drawn both when
- * the report is written and by the page's script.
+ * The charts' data: the records of a comparison, reduced to a few hundred time bins. It is plain JSON, because it is
+ * drawn both when the report is written and by the page's script.
  */
 
 /** Loads of a node that the heatmap can show. */

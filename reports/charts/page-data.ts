@@ -43,7 +43,8 @@ export function pageData(trials: Trials, card: Scorecard, options: PageOptions =
     first.nodes.some((node) => node.role === role),
   );
   const cells = Math.floor(MAX_CELLS / shown.length);
-  const [senders, receivers] = [transferEnds(shown, 'from'), transferEnds(shown, 'to')];
+  const senders = transferEnds(shown, 'from');
+  const receivers = transferEnds(shown, 'to');
   const operations = first.operations.filter(({ requests }) => requests > 0).map(({ op }) => op);
 
   return {

@@ -24,9 +24,9 @@ import type { Choice, PageData, VariantData } from './model.ts';
 const MIN_READOUT_PX = 500;
 
 /**
- * Small multiples: one strip for each variant, with shared axes, each named above its plot, with the fault bands shaded in all and
- * named above the first. Rows of the data set `strips` carry `variant` and a `kind`: 'point' for what a chart draws,
- * 'name' for the strip's caption and 'label' for a fault's name.
+ * Small multiples: one strip for each variant, with shared axes, each named above its plot, with the fault bands shaded
+ * in all and named above the first. Rows of the data set `strips` carry `variant` and a `kind`: 'point' for what a
+ * chart draws, 'name' for the strip's caption and 'label' for a fault's name.
  */
 export function stripsSpec(
   page: PageData,

@@ -41,7 +41,8 @@ export const transferMatrix: Chart = {
       },
       axis: null,
     });
-    const [x, y] = [place('x'), place('y')];
+    const x = place('x');
+    const y = place('y');
     const span = { x, x2: { field: 'x2' }, y, y2: { field: 'y2' } };
     return {
       config: { ...config, padding: { left: 0, right: 0, top: 4, bottom: 4 } },
@@ -69,7 +70,8 @@ export const transferMatrix: Chart = {
   },
   data: (page, choice) => {
     const transfers = page.variants[choice.variant]?.transfers ?? [];
-    const [rows, columns] = [page.senders.length, page.receivers.length];
+    const rows = page.senders.length;
+    const columns = page.receivers.length;
     return {
       lines: [
         ...Array.from({ length: rows + 1 }, (_, y) => ({ x: 0, x2: columns, y, y2: y })),
@@ -114,7 +116,8 @@ function bars(page: PageData, transfers: readonly Transfer[]): Row[] {
 
 /** Names of senders and receivers, with their totals. They are rotated where columns are narrow. */
 function names(page: PageData, transfers: readonly Transfer[], choice: Choice): Row[] {
-  const [rows, columns] = [page.senders.length, page.receivers.length];
+  const rows = page.senders.length;
+  const columns = page.receivers.length;
   const angle = choice.widthPx / columns < LABEL_PX ? -90 : 0;
   const total = (end: 'from' | 'to', i: number): string => {
     const bytes = transfers.reduce((sum, one) => sum + (one[end] === i ? one.bytes : 0), 0);

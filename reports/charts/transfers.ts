@@ -12,7 +12,10 @@ const MIN_SHARE = 0.1;
 /** Lines of the matrix, and on which of them a node is. */
 type TransferEnds = ReturnType<typeof transferEnds>;
 
-/** The senders (`from`) or receivers (`to`) of any variant, sorted by name. If there are many: the busiest, and the others by zone. */
+/**
+ * The senders (`from`) or receivers (`to`) of any variant, sorted by name. If there are many: the busiest, and the
+ * others by zone.
+ */
 export function transferEnds(records: readonly RunRecord[], side: 'from' | 'to') {
   const bytes = new Map<string, number>();
   for (const { ledger } of records) {
@@ -45,7 +48,8 @@ export function transferEnds(records: readonly RunRecord[], side: 'from' | 'to')
 export function transfersOf(record: RunRecord, senders: TransferEnds, receivers: TransferEnds): Transfer[] {
   const sums = new Map<string, Transfer>();
   for (const { cause, ...flow } of record.ledger.flows) {
-    const [from, to] = [senders.of.get(flow.from) ?? 0, receivers.of.get(flow.to) ?? 0];
+    const from = senders.of.get(flow.from) ?? 0;
+    const to = receivers.of.get(flow.to) ?? 0;
     const key = `${from} ${to} ${cause}`;
     sums.set(key, { from, to, cause, bytes: (sums.get(key)?.bytes ?? 0) + flow.bytes });
   }

@@ -65,7 +65,8 @@ it('runs a close loser on, whose mean over the easy seeds would look best', () =
 });
 
 it('lets a stopped variant meet no objective that a better one missed on a later seed', () => {
-  const [a, b] = [around(20, 'a'), around(20, 'b').with(5, 120)];
+  const a = around(20, 'a');
+  const b = around(20, 'b').with(5, 120);
   const { card } = race({ a, b, far: around(80).with(5, 400) }, { slo });
   expect(card.fitness.fit).toEqual(['a']);
 });
@@ -186,7 +187,8 @@ it('judges a prediction only on the seeds that all variants ran', () => {
 });
 
 it('lets a stopped variant catch up and win if the leaders fail on a later seed', () => {
-  const [a, b] = [around(20, 'a').with(5, 900), around(20, 'b').with(5, 800)];
+  const a = around(20, 'a').with(5, 900);
+  const b = around(20, 'b').with(5, 800);
   const { ran, card } = race({ a, b, steady: around(60) }, { slo });
   expect(ran['steady']).toBe(card.seeds.length);
   expect(card.rows[0]?.leaders).toEqual(['steady']);

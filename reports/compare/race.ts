@@ -14,8 +14,9 @@ import {
 } from './statistics/scorecard.ts';
 
 /**
- * `seeds: 'auto'`: seeds are added until the answer is decided, and variants that can't win stop early, as in racing methods for algorithm
- * selection. This only chooses trials. What may be claimed of them, however often it was looked at, is up to `certainty.ts`.
+ * `seeds: 'auto'`: seeds are added until the answer is decided, and variants that can't win stop early, as in racing
+ * methods for algorithm selection. This only chooses trials. What may be claimed of them, however often it was looked
+ * at, is up to `certainty.ts`.
  */
 
 /** The trials that must have run before the next look: the first `seeds` seeds of these variants. */
@@ -28,8 +29,8 @@ export interface Round {
 const MIN_SEEDS = 4;
 
 /**
- * A difference whose whole 95 % interval is within this share is not worth more seeds. The 90 % interval of the usual test of
- * equivalence would err once in ten over the three looks.
+ * A difference whose whole 95 % interval is within this share is not worth more seeds. The 90 % interval of the usual
+ * test of equivalence would err once in ten over the three looks.
  */
 const NEGLIGIBLE = 0.05;
 
@@ -138,7 +139,9 @@ function isFarBehind(cell: ScorecardCell, other: ScorecardCell, { better }: Scor
 /** A ranking tests only differences to the baseline, so the gap to the leader must be plain without a test. */
 const HOPELESS = 2;
 
-/** Which of two similar and hopeless variants is worse is not worth seeds, unless the baseline is a custom algorithm. */
+/**
+ * Which of two similar and hopeless variants is worse is not worth seeds, unless the baseline is a custom algorithm.
+ */
 function bothTrailLeader(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow, card: Scorecard): boolean {
   const leader = cellOf(row, row.leaders[0]);
   if (card.asksForOwn || leader === undefined || leader.atLeast || cell.samples < MIN_SEEDS) return false;
@@ -146,7 +149,10 @@ function bothTrailLeader(cell: ScorecardCell, rival: ScorecardCell, row: Scoreca
   return overlap && [cell, rival].every((each) => isFarBehind(each, leader, row, HOPELESS));
 }
 
-/** Whether another variant first missed an objective on a seed that this one has not run. It may have met the objective by luck. */
+/**
+ * Whether another variant first missed an objective on a seed that this one has not run. It may have met the objective
+ * by luck.
+ */
 function skippedHardSeed({ trials }: ScorecardCell, { slos, seeds }: Scorecard): boolean {
   return slos.some(({ failedSeeds: [first] }) => first !== undefined && seeds.indexOf(first) >= trials);
 }
@@ -187,7 +193,9 @@ function isSettled(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow,
   );
 }
 
-/** Only an objective says how much of an asked figure is enough: a variant that takes twice as long has also finished. */
+/**
+ * Only an objective says how much of an asked figure is enough: a variant that takes twice as long has also finished.
+ */
 function isGoodEnough(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow, card: Scorecard): boolean {
   return card.slos.some(({ figure }) => figure === row.figure) || !differInAsked([cell, rival], row, card);
 }

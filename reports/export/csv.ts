@@ -4,7 +4,8 @@ import { csvFormatRows } from 'd3-dsv';
 const FORMULA_STARTS = '=+-@\t\r\n\0＝＋－＠';
 
 /**
- * Rows as CSV. Users' text, such as a key, stays text: what a spreadsheet would run as a formula gets an apostrophe in front.
+ * Rows as CSV. Users' text, such as a key, stays text: what a spreadsheet would run as a formula gets an apostrophe in
+ * front.
  *
  * @see https://owasp.org/www-community/attacks/CSV_Injection
  */

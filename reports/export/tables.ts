@@ -34,7 +34,11 @@ export const TABLES: readonly ExportTable[] = [
     columns: ['figure', 'label', 'unit', 'better', 'value', 'at_least', 'why'],
     rows: (record) =>
       Object.entries(record.figures).map(([name, { unit, better, value, atLeast, why }]) => [
-        ...[name, labelIn(record, name), unit, better, value],
+        name,
+        labelIn(record, name),
+        unit,
+        better,
+        value,
         atLeast === true ? 1 : 0,
         why ?? null,
       ]),
@@ -46,8 +50,14 @@ export const TABLES: readonly ExportTable[] = [
     rows: ({ operations, buckets }) =>
       operations.flatMap(({ op, series }) =>
         series.requests.map((requests, i) => [
-          ...[i * buckets.widthMs, op, requests, series.failed[i] ?? 0, series.unknown[i] ?? 0],
-          ...[series.p50Ms[i] ?? null, series.p99Ms[i] ?? null, series.maxMs[i] ?? null],
+          i * buckets.widthMs,
+          op,
+          requests,
+          series.failed[i] ?? 0,
+          series.unknown[i] ?? 0,
+          series.p50Ms[i] ?? null,
+          series.p99Ms[i] ?? null,
+          series.maxMs[i] ?? null,
         ]),
       ),
   },
@@ -62,16 +72,39 @@ export const TABLES: readonly ExportTable[] = [
     name: 'nodes',
     row: 'a node in a time bucket',
     columns: [
-      ...['at_ms', 'node', 'role', 'zone', 'rack', 'weight', 'state', 'requests', 'errors', 'bytes'],
-      ...['utilisation', 'queue_mean', 'queue_max', 'stored_bytes'],
+      'at_ms',
+      'node',
+      'role',
+      'zone',
+      'rack',
+      'weight',
+      'state',
+      'requests',
+      'errors',
+      'bytes',
+      'utilisation',
+      'queue_mean',
+      'queue_max',
+      'stored_bytes',
     ],
     rows: function* ({ nodes, buckets }) {
       for (const { id, role, zone, rack, weight, series } of nodes)
         for (const [i, requests] of series.requests.entries())
           yield [
-            ...[i * buckets.widthMs, id, role, zone, rack, weight, NODE_STATES[series.state[i] ?? 0] ?? ''],
-            ...[requests, series.errors[i] ?? 0, series.bytes[i] ?? 0, series.utilisation[i] ?? 0],
-            ...[series.queueMean[i] ?? 0, series.queueMax[i] ?? 0, series.storedBytes[i] ?? 0],
+            i * buckets.widthMs,
+            id,
+            role,
+            zone,
+            rack,
+            weight,
+            NODE_STATES[series.state[i] ?? 0] ?? '',
+            requests,
+            series.errors[i] ?? 0,
+            series.bytes[i] ?? 0,
+            series.utilisation[i] ?? 0,
+            series.queueMean[i] ?? 0,
+            series.queueMax[i] ?? 0,
+            series.storedBytes[i] ?? 0,
           ];
     },
   },
@@ -81,8 +114,13 @@ export const TABLES: readonly ExportTable[] = [
     columns: ['at_ms', 'peak_to_mean', 'cov', 'jain', 'gini', 'random_peak_to_mean', 'stored_peak_to_mean'],
     rows: ({ imbalance, buckets }) =>
       imbalance.peakToMean.map((peak, i) => [
-        ...[i * buckets.widthMs, peak, imbalance.cov[i] ?? null, imbalance.jain[i] ?? null, imbalance.gini[i] ?? null],
-        ...[imbalance.random[i] ?? null, imbalance.storedPeakToMean[i] ?? null],
+        i * buckets.widthMs,
+        peak,
+        imbalance.cov[i] ?? null,
+        imbalance.jain[i] ?? null,
+        imbalance.gini[i] ?? null,
+        imbalance.random[i] ?? null,
+        imbalance.storedPeakToMean[i] ?? null,
       ]),
   },
   {
@@ -94,20 +132,43 @@ export const TABLES: readonly ExportTable[] = [
       longRun
         ? []
         : durability.underReplicated.map((under, i) => [
-            ...[i * buckets.widthMs, under, durability.unavailable[i] ?? 0, durability.lost[i] ?? 0],
+            i * buckets.widthMs,
+            under,
+            durability.unavailable[i] ?? 0,
+            durability.lost[i] ?? 0,
           ]),
   },
   {
     name: 'phases',
     row: 'a phase before, during or after a fault',
     columns: [
-      ...['phase', 'from_ms', 'to_ms', 'requests', 'ok', 'failed', 'unknown', 'goodput_per_s'],
-      ...['p50_ms', 'p99_ms', 'max_ms', 'peak_to_mean'],
+      'phase',
+      'from_ms',
+      'to_ms',
+      'requests',
+      'ok',
+      'failed',
+      'unknown',
+      'goodput_per_s',
+      'p50_ms',
+      'p99_ms',
+      'max_ms',
+      'peak_to_mean',
     ],
     rows: ({ phases }) =>
       phases.map((phase) => [
-        ...[phase.name, phase.startMs, phase.endMs, phase.requests, phase.ok, phase.failed, phase.unknown],
-        ...[phase.goodputPerS, phase.p50Ms, phase.p99Ms, phase.maxMs, phase.peakToMean],
+        phase.name,
+        phase.startMs,
+        phase.endMs,
+        phase.requests,
+        phase.ok,
+        phase.failed,
+        phase.unknown,
+        phase.goodputPerS,
+        phase.p50Ms,
+        phase.p99Ms,
+        phase.maxMs,
+        phase.peakToMean,
       ]),
   },
   {
@@ -117,7 +178,12 @@ export const TABLES: readonly ExportTable[] = [
     rows: ({ faults, longRun }) =>
       longRun?.events.map(({ atMs, what }) => [atMs, null, null, null, what, null]) ??
       faults.map(({ startMs, endMs, kind, targets, line, effects }) => [
-        ...[startMs, endMs, kind, targets.join(' '), line, effects],
+        startMs,
+        endMs,
+        kind,
+        targets.join(' '),
+        line,
+        effects,
       ]),
   },
   {
@@ -126,29 +192,52 @@ export const TABLES: readonly ExportTable[] = [
     columns: ['from_ms', 'to_ms', 'subject', 'id', 'peak_factor', 'mean_factor', 'keys', 'ended', 'cause', 'harm'],
     rows: ({ hotspots }) =>
       hotspots.map(({ startMs, endMs, subject, id, peakFactor, meanFactor, keys, ended, cause, harm }) => [
-        ...[startMs, endMs, subject, id, peakFactor, meanFactor],
-        ...[
-          keys.map(({ key, share }) => `${key} ${share}`).join('; '),
-          ended,
-          cause?.kind ?? null,
-          harm?.share ?? null,
-        ],
+        startMs,
+        endMs,
+        subject,
+        id,
+        peakFactor,
+        meanFactor,
+        keys.map(({ key, share }) => `${key} ${share}`).join('; '),
+        ended,
+        cause?.kind ?? null,
+        harm?.share ?? null,
       ]),
   },
   {
     name: 'moves',
     row: 'a move or repair of a partition',
     columns: [
-      ...['from_ms', 'to_ms', 'cause', 'partition', 'sender', 'receiver', 'bytes', 'blocks', 'outcome', 'why'],
-      ...['stored_peak_to_mean_before', 'stored_peak_to_mean_after'],
+      'from_ms',
+      'to_ms',
+      'cause',
+      'partition',
+      'sender',
+      'receiver',
+      'bytes',
+      'blocks',
+      'outcome',
+      'why',
+      'stored_peak_to_mean_before',
+      'stored_peak_to_mean_after',
     ],
     omitted: ({ ledger, longRun }) => (longRun?.moves ?? ledger).omitted,
     rows: ({ ledger, longRun }) =>
       longRun
         ? longMoves(longRun)
         : ledger.entries.map((move) => [
-            ...[move.startMs, move.endMs, move.cause, move.partition, move.from, move.to, move.bytes, move.blocks],
-            ...[move.outcome, move.why, move.helped?.before ?? null, move.helped?.after ?? null],
+            move.startMs,
+            move.endMs,
+            move.cause,
+            move.partition,
+            move.from,
+            move.to,
+            move.bytes,
+            move.blocks,
+            move.outcome,
+            move.why,
+            move.helped?.before ?? null,
+            move.helped?.after ?? null,
           ]),
   },
   {
@@ -177,7 +266,18 @@ export const TABLES: readonly ExportTable[] = [
     rows: ({ requests }) =>
       (requests?.entries ?? []).flatMap(({ atMs, op, key, status, latencyMs, spans }) =>
         spans.map(({ parent, node, what, fromMs, toMs, outcome }, i) => [
-          ...[atMs, op, key, status, latencyMs, i, parent, node, what, fromMs, toMs, outcome],
+          atMs,
+          op,
+          key,
+          status,
+          latencyMs,
+          i,
+          parent,
+          node,
+          what,
+          fromMs,
+          toMs,
+          outcome,
         ]),
       ),
   },
@@ -187,7 +287,12 @@ export const TABLES: readonly ExportTable[] = [
     columns: ['at_ms', 'by', 'subject', 'chose', 'why', 'rejected'],
     rows: ({ decisions }) =>
       decisions.entries.map(({ atMs, by, subject, chose, why, rejected }) => [
-        ...[atMs, by, subject, chose, why, rejected.map((other) => `${other.option}: ${other.why}`).join('; ')],
+        atMs,
+        by,
+        subject,
+        chose,
+        why,
+        rejected.map((other) => `${other.option}: ${other.why}`).join('; '),
       ]),
   },
   {
@@ -202,7 +307,12 @@ export const TABLES: readonly ExportTable[] = [
     columns: ['check', 'kind', 'verdict', 'evaluated', 'statement', 'detail'],
     rows: ({ checks }) =>
       checks.map(({ id, kind, verdict, evaluated, statement, detail }) => [
-        ...[id, kind, verdict, evaluated, statement, detail],
+        id,
+        kind,
+        verdict,
+        evaluated,
+        statement,
+        detail,
       ]),
   },
   {
@@ -224,8 +334,18 @@ export const TABLES: readonly ExportTable[] = [
 function longMoves({ moves, disks }: LongRunRecord): Cell[][] {
   const names = new Map(disks.map(({ id, name }) => [id, name]));
   return (moves?.entries ?? []).map(({ startMs, endMs, cause, partition, from, to, bytes, isDone }) => [
-    ...[startMs, endMs, cause, partition, names.get(from) ?? from, names.get(to) ?? to, bytes, null],
-    ...[isDone ? 'done' : 'cancelled', null, null, null],
+    startMs,
+    endMs,
+    cause,
+    partition,
+    names.get(from) ?? from,
+    names.get(to) ?? to,
+    bytes,
+    null,
+    isDone ? 'done' : 'cancelled',
+    null,
+    null,
+    null,
   ]);
 }
 

@@ -40,7 +40,8 @@ export function firstDifference(
 ): Difference | undefined {
   const length = Math.max(base.length, head.length);
   for (let i = 0; i < length; i++) {
-    const [before, now] = [base[i], head[i]];
+    const before = base[i];
+    const now = head[i];
     if (JSON.stringify(part(before)) !== JSON.stringify(part(now))) return { before, now };
   }
   return undefined;

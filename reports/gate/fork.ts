@@ -78,7 +78,8 @@ function differingField(ours: unknown, theirs: unknown, path: readonly string[])
 /** A long text starts a few words before its first difference. */
 function shown(ours: unknown, theirs: unknown): string {
   if (typeof ours !== 'string') return JSON.stringify(ours) ?? 'none';
-  const [words, others] = [ours.split(' '), String(theirs).split(' ')];
+  const words = ours.split(' ');
+  const others = String(theirs).split(' ');
   const from = [...words, ''].findIndex((word, i) => word !== others[i]) - 3;
   return from > 0 ? `… ${words.slice(from).join(' ')}` : ours;
 }

@@ -32,7 +32,12 @@ export function historyOf(scenario: string, revisions: readonly Revision[]) {
     }),
     points: revisions.flatMap(({ commit, baseline }, i) =>
       sampledFigures(baseline.measurement).map(({ variant, figure, label, unit, values, atLeast }) => ({
-        ...{ commit, variant, figure, label, unit, atLeast },
+        commit,
+        variant,
+        figure,
+        label,
+        unit,
+        atLeast,
         ...meanWithInterval(values),
         stretch: stretchOf(variant, i),
       })),

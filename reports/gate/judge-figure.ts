@@ -45,7 +45,8 @@ export function judgeFigure(
   const better = policy.better ?? base.better;
   if (better === 'neither' && policy.kind !== 'budget' && policy.kind !== 'exact')
     return undecided("has no better and worse; say which with the policy's `better`");
-  const [before, after] = [samplesOf(base), samplesOf(head)];
+  const before = samplesOf(base);
+  const after = samplesOf(head);
   if (after === null && policy.kind === 'budget' && (head.unit === 'ms' || head.cutShort !== undefined))
     return undecided('no sample on a seed, or only a lower bound because the run ended first; try a longer duration');
   if (before === null || after === null)

@@ -19,8 +19,8 @@ const MIN_EFFECT = 0.15;
 const LEVEL = 0.01;
 
 /**
- * Judges each task's time as a ratio to the base, by the Mann–Whitney test with Holm's correction. Times are noisy, so a result
- * may be `inconclusive`.
+ * Judges each task's time as a ratio to the base, by the Mann–Whitney test with Holm's correction. Times are noisy, so
+ * a result may be `inconclusive`.
  */
 export function judgeWallClock(timings: readonly Timing[], minEffect = MIN_EFFECT): readonly JudgedTask[] {
   const chances = holm(timings.map(({ base, head }) => mannWhitney(base, head)));

@@ -72,9 +72,11 @@ function incomparable({ baseline, head, policies, modelsAhead = 0, hint = DEFAUL
   if (baseline === undefined) return `no baseline; ${hint}`;
   if (modelsAhead < 0) return `the baseline is of a newer model; upgrade evenkeel, or ${hint}`;
   if (Object.keys(policies).length === 0) return 'the scenario has no policy; name figures in its `gate`';
-  const [base, now] = [baseline.seeds.join(','), head.seeds.join(',')];
+  const base = baseline.seeds.join(',');
+  const now = head.seeds.join(',');
   if (base !== now) return `baseline has seeds ${base}, this run ${now}; ${hint}`;
-  const [broken, cut] = [lengthMismatch(baseline), lengthMismatch(head)];
+  const broken = lengthMismatch(baseline);
+  const cut = lengthMismatch(head);
   if (broken !== undefined) return `baseline: ${broken}`;
   if (cut !== undefined) return `this run: ${cut}`;
   return undefined;
@@ -101,7 +103,9 @@ function judgeVariant(
   const figures = [...new Set([...Object.keys(policies), ...Object.keys(base.figures)])];
   return [
     ...figures.map((figure): JudgedFigure => {
-      const [before, after, policy] = [base.figures[figure], now.figures[figure], policies[figure]];
+      const before = base.figures[figure];
+      const after = now.figures[figure];
+      const policy = policies[figure];
       if (policy === undefined)
         return unjudged(scenario, name, figure, 'in the baseline, but it has no policy any more');
       if (before === undefined) return unjudged(scenario, name, figure, 'not in the baseline');

@@ -28,7 +28,12 @@ export function markdown(result: GateResult): string {
 function cellsOf({ judgement, where, figure, before, now, change, sure, allowed, note }: Row) {
   return [
     judgement === 'regressed' ? bold(judgement) : judgement,
-    ...[where, figure, before, now, change, sure],
+    where,
+    figure,
+    before,
+    now,
+    change,
+    sure,
     [allowed, note].filter((part) => part !== '').join('; '),
   ];
 }

@@ -38,7 +38,9 @@ export type Measurement = z.infer<typeof measurementSchema>;
 export type MeasuredFigure = z.infer<typeof measuredFigure>;
 export type MeasuredVariant = z.infer<typeof measuredVariant>;
 
-/** The part of a record that the gate reads, so that records of other versions can be measured as long as they have it. */
+/**
+ * The part of a record that the gate reads, so that records of other versions can be measured as long as they have it.
+ */
 export const measuredTrialSchema = z.object({
   scenario: z.object({ name: z.string(), digest: z.string() }),
   variant: z.object({ name: z.string() }),
@@ -64,7 +66,10 @@ export function lengthMismatch({ seeds, variants }: Pick<Measurement, 'seeds' | 
   return wrong && `${wrong.path}: found ${wrong.list.length} entries; accepted: ${seeds.length}, one a seed`;
 }
 
-/** Gathers the named figures and all checks of a scenario's records. Seeds ascending; every variant must have run with the same ones. @throws Error otherwise. */
+/**
+ * Gathers the named figures and all checks of a scenario's records. Seeds ascending; every variant must have run with
+ * the same ones. @throws Error otherwise.
+ */
 export function measure(
   records: readonly MeasuredTrial[],
   figures: readonly string[],

@@ -106,7 +106,8 @@ function beforeAndNow({ variant, figure, label, unit }: JudgedFigure, sides: Sid
   );
   const format = (value: number | null, atLeast = false) => formatValue(value, unit ?? 'count', atLeast);
   const rows = Object.entries({ before, now }).map(([name, side]) => {
-    const [values, atLeast] = [side?.values ?? [], Boolean(side?.cutShort?.length)];
+    const values = side?.values ?? [];
+    const atLeast = Boolean(side?.cutShort?.length);
     return html`<tr><th scope="row">${name}</th>
 <td class="dots">${dots(values, axis, (value) => format(value, atLeast))}</td>
 <td class="value">${format(meanOf(values), atLeast)}</td></tr>`;
@@ -127,7 +128,11 @@ function tableOf(rows: readonly Row[]): Study['table'] {
     head: ['variant and figure', 'result', 'before', 'after', 'change [95 %]', 'allowed'],
     rows: rows.map(({ variant, figure, judgement, before, now, change, allowed }) => [
       `${variant}: ${figure}`,
-      ...[judgement, before, now, change, allowed],
+      judgement,
+      before,
+      now,
+      change,
+      allowed,
     ]),
   };
 }

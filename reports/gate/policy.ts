@@ -9,8 +9,8 @@ export interface Allowance {
 /**
  * What a scenario asks of one figure, as it is named in its `gate`.
  *
- * - `paired`: the seeds are a sample. Regressed only if the difference to the baseline, paired by seed, exceeds the allowance
- *   significantly. For figures that vary with any harmless change.
+ * - `paired`: the seeds are a sample. Regressed only if the difference to the baseline, paired by seed, exceeds the
+ *   allowance significantly. For figures that vary with any harmless change.
  * - `band`: these seeds are all that counts: regressed if their mean is worse by more than the allowance.
  * - `exact`: each seed gives what it gave before.
  * - `ratchet`: on no seed worse than before; what got better becomes the measure once it is accepted.

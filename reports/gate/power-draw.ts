@@ -13,8 +13,8 @@ export interface Builds {
 export type Random = () => number;
 
 /**
- * Draws an A/A gate run: on each seed, two different builds take the two sides. Builds with equal fingerprints count once,
- * because they would understate the noise.
+ * Draws an A/A gate run: on each seed, two different builds take the two sides. Builds with equal fingerprints count
+ * once, because they would understate the noise.
  *
  * @param share - The share of the scenario's seeds to use.
  */
@@ -27,7 +27,8 @@ export function drawHarmless({ builds, policies }: Builds, share: number, random
     const head = (base + 1 + below(different.length - 1, random)) % different.length;
     return { base: different[base] ?? 0, head: different[head] ?? 0 };
   });
-  const [bases, heads] = [sides.map(({ base }) => base), sides.map(({ head }) => head)];
+  const bases = sides.map(({ base }) => base);
+  const heads = sides.map(({ head }) => head);
   return { baseline: assemble(builds, at, bases), head: assemble(builds, at, heads), policies };
 }
 

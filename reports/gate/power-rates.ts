@@ -18,8 +18,8 @@ export type FigureRates = ReturnType<typeof drawnRates>['figures'][number];
 export const WORSE = 0.05;
 
 /**
- * Draws gate runs out of builds that are equally good, and judges each twice: unchanged, for false `alarms`, and with every figure
- * worse by {@link WORSE}, for how often that is `seen`. The same arguments give the same rates.
+ * Draws gate runs out of builds that are equally good, and judges each twice: unchanged, for false `alarms`, and with
+ * every figure worse by {@link WORSE}, for how often that is `seen`. The same arguments give the same rates.
  *
  * @param suite every scenario, each measured by the same builds
  */
@@ -46,7 +46,10 @@ export function drawnRates(suite: readonly Builds[], share: number, runs: number
     }
   }
   const rows = [...figures.values()].map(({ row: { scenario, variant, figure, label, policy }, ...counts }) => ({
-    ...{ scenario, variant, figure, label },
+    scenario,
+    variant,
+    figure,
+    label,
     seeds: seeds.get(scenario) ?? 0,
     alarms: rateOf(counts.alarms, runs),
     seen: policy === 'paired' ? rateOf(counts.seen, runs) : null,
@@ -54,7 +57,10 @@ export function drawnRates(suite: readonly Builds[], share: number, runs: number
   return { share, alarms: rateOf(alarms, runs), figures: rows };
 }
 
-/** How often a gate with this share of the seeds fails a figure of a scenario that was measured with a real regression in it. */
+/**
+ * How often a gate with this share of the seeds fails a figure of a scenario that was measured with a real regression
+ * in it.
+ */
 export function seenRate(
   changed: Measurement,
   suite: readonly Builds[],

@@ -37,14 +37,18 @@ export function powerOf(
   };
 }
 
-/** Judges every ordered pair of builds; each failure is a false alarm. The runs share their trials, so there is no interval. */
+/**
+ * Judges every ordered pair of builds; each failure is a false alarm. The runs share their trials, so there is no
+ * interval.
+ */
 function wholeRuns(suite: readonly Builds[]) {
   const builds = (suite[0]?.builds ?? []).map((_, i) => i);
   const pairs = builds.flatMap((base) => builds.filter((head) => head !== base).map((head) => [base, head] as const));
   const rows = pairs.map(([base, head]) =>
     judge(
       suite.map(({ builds: measured, policies }) => {
-        const [baseline, now] = [measured[base], measured[head]];
+        const baseline = measured[base];
+        const now = measured[head];
         if (baseline === undefined || now === undefined)
           throw new RangeError(`builds: found ${measured.length}, must be ${builds.length} in every scenario`);
         return { baseline, head: now, policies };

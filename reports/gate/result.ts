@@ -7,8 +7,8 @@ const number = z.number().nullable();
 const interval = z.tuple([z.number(), z.number()]).readonly().nullable();
 
 /**
- * `different` is a significant change within the allowance; `unclear` exceeds the allowance, but not significantly, or is a lower bound.
- * `not-comparable` has a baseline of an older model. Only `regressed` and `cannot-judge` fail a gate.
+ * `different` is a significant change within the allowance; `unclear` exceeds the allowance, but not significantly, or
+ * is a lower bound. `not-comparable` has a baseline of an older model. Only `regressed` and `cannot-judge` fail a gate.
  */
 const judgement = z.enum(['same', 'different', 'unclear', 'improved', 'regressed', 'cannot-judge', 'not-comparable']);
 

@@ -20,8 +20,8 @@ export function leavesOf(value: unknown, path = ''): Shape {
 const FILE_DIGEST = /, sha256 [0-9a-f]{16}(?=\))/;
 
 /**
- * The custom algorithms whose files differ, if nothing else does: they are what is judged, and no part of the question. Undefined if the
- * scenarios themselves differ.
+ * The custom algorithms whose files differ, if nothing else does: they are what is judged, and no part of the question.
+ * Undefined if the scenarios themselves differ.
  */
 export function changedAlgorithms(base: Shape | undefined, head: Shape | undefined): readonly string[] | undefined {
   if (base === undefined || head === undefined) return undefined;
@@ -39,7 +39,8 @@ const MAX_LISTED = 4;
 export function describeChanges(base: Shape, head: Shape): string {
   const paths = [...new Set([...Object.keys(base), ...Object.keys(head)])].filter((path) => base[path] !== head[path]);
   const phrases = paths.slice(0, MAX_LISTED).map((path) => {
-    const [before, now] = [base[path], head[path]];
+    const before = base[path];
+    const now = head[path];
     if (before === undefined) return `${path} ${now}, which was not there`;
     return now === undefined ? `${path} ${before} is gone` : `${path} ${before} → ${now}`;
   });

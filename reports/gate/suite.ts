@@ -21,8 +21,8 @@ export interface SuiteRun {
 export type Base = Pick<Baseline, 'measurement' | 'environment'>;
 
 /**
- * Judges a whole suite: every scenario that ran, and every baseline that there is. A scenario that dropped out of the suite
- * can't be judged, so that a smaller suite never passes in place of the whole.
+ * Judges a whole suite: every scenario that ran, and every baseline that there is. A scenario that dropped out of the
+ * suite can't be judged, so that a smaller suite never passes in place of the whole.
  *
  * @param baselines by scenario, all that there are
  * @param suite names of all its scenarios, whether they ran or not
@@ -59,7 +59,9 @@ function olderModels(cases: readonly Case[], hint = acceptHint()): readonly stri
   return [`${formatList(names)}: not comparable, accept again. ${cause}; ${hint}`];
 }
 
-/** What fails even against itself: a broken budget, a figure without a sample, too few seeds. No baseline can mend that. */
+/**
+ * What fails even against itself: a broken budget, a figure without a sample, too few seeds. No baseline can mend that.
+ */
 export function failingAlone(runs: readonly SuiteRun[]): readonly JudgedFigure[] {
   const cases = runs.map(({ measurement, policies }) => ({ baseline: measurement, head: measurement, policies }));
   return [...runs.flatMap(failedVariants), ...judge(cases)].filter(fails);

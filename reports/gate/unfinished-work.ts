@@ -5,9 +5,15 @@ import { type Comparison, judgeFigure, undecided } from './judge-figure.ts';
 import type { MeasuredFigure, MeasuredVariant } from './measurement.ts';
 import type { Policy } from './policy.ts';
 
-/** A rebalancer that stalls or gives up moves fewer bytes in less time. These rules keep that from passing as an improvement. */
+/**
+ * A rebalancer that stalls or gives up moves fewer bytes in less time. These rules keep that from passing as an
+ * improvement.
+ */
 
-/** {@link judgeFigure} for values that may be lower bounds. One in the run cannot show an improvement, one in the baseline no regression. */
+/**
+ * {@link judgeFigure} for values that may be lower bounds. One in the run cannot show an improvement, one in the
+ * baseline no regression.
+ */
 export function judgeWithBounds(
   base: MeasuredFigure,
   head: MeasuredFigure,
@@ -17,7 +23,8 @@ export function judgeWithBounds(
 ): Comparison {
   const plain = judgeFigure(base, head, policy, seeds, level);
   if (policy.better === 'higher' || plain.judgement === 'cannot-judge') return plain;
-  const [before = [], now = []] = [base.cutShort, head.cutShort];
+  const before = base.cutShort ?? [];
+  const now = head.cutShort ?? [];
   const compared: Comparison = {
     ...plain,
     ...(before.length > 0 && { baseAtLeast: true }),
@@ -54,7 +61,10 @@ function raisedTo(head: MeasuredFigure, base: MeasuredFigure, seeds: readonly nu
 
 const COSTS_OF_MOVING = ['bytesMoved', 'bytesMovedOverLeast', 'timeToBalanceMs'];
 
-/** A cost of moves has regressed, whatever its value, if the run moved clearly less than is needed, and less than the baseline did. */
+/**
+ * A cost of moves has regressed, whatever its value, if the run moved clearly less than is needed, and less than the
+ * baseline did.
+ */
 export function unlessMovesAreMissing(
   compared: Comparison,
   figure: string,

@@ -62,7 +62,9 @@ async function bundle(entry: string): Promise<string> {
   return file.text;
 }
 
-/** The parts of Vega that the charts use. All of it is a third larger again: maps, force layouts, word clouds, trees. */
+/**
+ * The parts of Vega that the charts use. All of it is a third larger again: maps, force layouts, word clouds, trees.
+ */
 const SLIM_VEGA = `
 import { extend } from 'vega-util';
 import { changeset, transforms } from 'vega-dataflow';

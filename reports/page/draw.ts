@@ -8,7 +8,10 @@ import { defaultChoice, type PageData } from '../charts/model.ts';
 /** Vega-Lite warns on the console about harmless merges; errors are thrown and stay visible. */
 const SILENT = logger(None);
 
-/** A chart as the page holds it: the compiled specification without data for the script, and a picture for everyone else. */
+/**
+ * A chart as the page holds it: the compiled specification without data for the script, and a picture for everyone
+ * else.
+ */
 export interface Drawing {
   readonly chart: Chart;
   readonly spec: Spec;
@@ -85,8 +88,10 @@ function mergeByFill(cells: string): string {
 /** Rewrites a path of straight lines in relative coordinates, with one step for each level stretch. */
 function relativePath(path: string): string {
   if (!/^(?:[ML]-?[\d.]+,-?[\d.]+|Z)+$/.test(path)) return path;
-  let [x, y] = [0, 0];
-  let [startX, startY] = [0, 0];
+  let x = 0;
+  let y = 0;
+  let startX = 0;
+  let startY = 0;
   let out = '';
   for (const [, command, first, second] of path.matchAll(/([MLZ])(?:(-?[\d.]+),(-?[\d.]+))?/g)) {
     if (command === 'Z' || first === undefined || second === undefined) {
@@ -94,7 +99,8 @@ function relativePath(path: string): string {
       [x, y] = [startX, startY];
       continue;
     }
-    const [toX, toY] = [tenths(first), tenths(second)];
+    const toX = tenths(first);
+    const toY = tenths(second);
     if (command === 'M') {
       out += `M${toX / 10},${toY / 10}`;
       [startX, startY] = [toX, toY];

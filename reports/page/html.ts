@@ -21,7 +21,10 @@ export function escapeHtml(text: string): string {
   return text.replace(/[&<>"']/g, (character) => ENTITIES[character] ?? character);
 }
 
-/** Template tag: whatever is put in is escaped, unless it is {@link Html} itself. Lists are joined; null and false vanish. */
+/**
+ * Template tag: whatever is put in is escaped, unless it is {@link Html} itself. Lists are joined; null and false
+ * vanish.
+ */
 export function html(strings: TemplateStringsArray, ...values: readonly Value[]): Html {
   return new Html(strings.reduce((text, part, i) => text + part + (i < values.length ? print(values[i]) : ''), ''));
 }

@@ -21,7 +21,8 @@ const summarySchema = z.object({
 export type ReportSummary = z.infer<typeof summarySchema>;
 
 /**
- * Writes `index.html` over all reports in a folder and the folders in it, newest first. Files that aren't reports are passed over.
+ * Writes `index.html` over all reports in a folder and the folders in it, newest first. Files that aren't reports are
+ * passed over.
  *
  * @returns the path of the index and how many reports it lists
  */

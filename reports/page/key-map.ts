@@ -45,7 +45,8 @@ function specOf(map: KeyMap, widthPx: number): TopLevelSpec {
   const { cells, mostPerS } = cellsOf(map);
   const x = { ...quantity('x'), scale: { domain: [0, 1] }, axis: null };
   const y = { ...quantity('y'), scale: { domain: [0, rows.length + 4], reverse: true, nice: false }, axis: null };
-  const [timeRow, legendRow] = [rows.length + 0.8, rows.length + 2];
+  const timeRow = rows.length + 0.8;
+  const legendRow = rows.length + 2;
   const ramp = Array.from({ length: HEAT_STEPS }, (_, level) => ({
     x: level / HEAT_STEPS,
     x2: (level + 1) / HEAT_STEPS,
@@ -91,7 +92,8 @@ function cellsOf({ rows, columnMs, durationMs }: KeyMap) {
   for (const [y, row] of rates.entries()) {
     for (const [i, rate] of row.entries()) {
       const level = Math.min(HEAT_STEPS - 1, Math.floor(HEAT_STEPS * Math.sqrt(rate / mostPerS)));
-      const [last, x2] = [cells.at(-1), edgeMs(i + 1) / durationMs];
+      const last = cells.at(-1);
+      const x2 = edgeMs(i + 1) / durationMs;
       if (last?.y === y && last.level === level) last.x2 = x2;
       else cells.push({ x: edgeMs(i) / durationMs, x2, y, y2: y + 1, level });
     }

@@ -7,7 +7,10 @@ import { type Html, html } from './html.ts';
 /** What a list shows at most; the page says how many more there are. */
 const MAX_DECISIONS = 30;
 
-/** Moves of the page's n-th variant, `most` of them: what, from where to where, why, and whether disk usage became more even. */
+/**
+ * Moves of the page's n-th variant, `most` of them: what, from where to where, why, and whether disk usage became more
+ * even.
+ */
 export function movesTable(record: RunRecord, variant: number, most: number): Html {
   const { entries, omitted } = record.ledger;
   if (entries.length === 0) return html`<p class="muted">No moves.</p>`;
@@ -45,7 +48,8 @@ function decisionId({ entries }: RunRecord['decisions'], variant: number, decisi
 /** Only a join or a move for load aims at even disks, so a repair that leaves them less even has not failed. */
 function evenedOut({ helped, bytes, cause }: LedgerEntry): Html {
   if (helped === null || bytes === 0) return html`<span class="muted">–</span>`;
-  const [before, after] = [formatNumber(helped.before), formatNumber(helped.after)];
+  const before = formatNumber(helped.before);
+  const after = formatNumber(helped.after);
   if (before === after) return html`<span class="muted">unchanged: ${after}</span>`;
   if (helped.after < helped.before) return html`<span class="good">yes: ${before} → ${after}</span>`;
   return html`<span class="${cause === 'join' || cause === 'load' ? 'bad' : 'muted'}">no: ${before} → ${after}</span>`;
@@ -121,8 +125,8 @@ ${names.map(
 const MAX_LAG_MS = 10_000;
 
 /**
- * The last decision before a move that names its partition, source and target. Undefined if the move only refills an incomplete
- * replica, or if the record omits the decision.
+ * The last decision before a move that names its partition, source and target. Undefined if the move only refills an
+ * incomplete replica, or if the record omits the decision.
  */
 export function decisionBehind(move: LedgerEntry, { entries }: RunRecord['decisions']): Decision | undefined {
   return entries.findLast(

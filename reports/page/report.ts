@@ -12,8 +12,8 @@ import { partsOf, type ReportInput } from './parts.ts';
 import { scriptedPage } from './scripted-page.ts';
 
 /**
- * Writes the report of a comparison: one HTML file that needs nothing else, not even scripts. Written atomically; its folder
- * is made where it is missing.
+ * Writes the report of a comparison: one HTML file that needs nothing else, not even scripts. Written atomically; its
+ * folder is made where it is missing.
  *
  * @returns the absolute path and the size in bytes
  * @throws Error where the records are none, or of another comparison

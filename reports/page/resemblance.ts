@@ -2,7 +2,10 @@ import type { Resemblance } from '../../sim/record/schema.ts';
 import { formatMs, formatNumber, quantileName } from '../answer/format.ts';
 import { type Html, html } from './html.ts';
 
-/** Times of the user's own log beside the simulated ones, and beside those that other settings of the machines would give. */
+/**
+ * Times of the user's own log beside the simulated ones, and beside those that other settings of the machines would
+ * give.
+ */
 export function resemblanceSection(found: Resemblance | undefined): Html | null {
   if (found === undefined) return null;
   const { variant, covers, playedMs, perSecond, times, remedies, command } = found;

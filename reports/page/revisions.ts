@@ -2,7 +2,10 @@ import type { Comparison } from '../../sim/record/schema.ts';
 import { describeFirstDivergence, divergingSeeds } from '../compare/statistics/revisions.ts';
 import { type Html, html } from './html.ts';
 
-/** The first event and the first decision in which two revisions differ, and on which seeds. Null for any other comparison. */
+/**
+ * The first event and the first decision in which two revisions differ, and on which seeds. Null for any other
+ * comparison.
+ */
 export function revisionsSection(comparison: Comparison): Html | null {
   const { revisions, baseline, seeds, environment } = comparison;
   if (revisions === undefined) return null;

@@ -144,8 +144,10 @@ function checkTable(name: string, checked: readonly Scorecard['checks'][]): Html
 ${checked.map((outcomes) => {
   const sum = (count: (check: Scorecard['checks'][number]) => number): number =>
     outcomes.reduce((total, check) => total + count(check), 0);
-  const [violated, held] = [sum((check) => check.violatedSeeds.length), sum((check) => check.held)];
-  const [expected, unjudged] = [sum((check) => check.expectedSeeds.length), sum((check) => check.unjudgedSeeds.length)];
+  const violated = sum((check) => check.violatedSeeds.length);
+  const held = sum((check) => check.held);
+  const expected = sum((check) => check.expectedSeeds.length);
+  const unjudged = sum((check) => check.unjudgedSeeds.length);
   const words = [
     violated > 0 ? `violated in ${violated} trials` : '',
     expected > 0 ? `violated in ${expected}, as expected` : '',

@@ -69,10 +69,8 @@ function seen(colour: string, eyes: readonly (readonly number[])[]): number[] {
 
 describe('colours', async () => {
   const style = await pageStyle();
-  const [light = '', dark = ''] = [
-    /:root \{([^}]*)\}/.exec(style)?.[1],
-    /data-theme="dark"\] \{([^}]*)\}/.exec(style)?.[1],
-  ];
+  const light = /:root \{([^}]*)\}/.exec(style)?.[1] ?? '';
+  const dark = /data-theme="dark"\] \{([^}]*)\}/.exec(style)?.[1] ?? '';
 
   it.each([
     ['light', light],

@@ -1,6 +1,7 @@
 /**
- * Holm's step-down correction (Scandinavian Journal of Statistics 6, 1979): of many tests, the chance of any false positive
- * stays below the level that the corrected probabilities are held against, however the tests depend on each other.
+ * Holm's step-down correction (Scandinavian Journal of Statistics 6, 1979): of many tests, the chance of any false
+ * positive stays below the level that the corrected probabilities are held against, however the tests depend on each
+ * other.
  *
  * @param probabilities of the single tests, in any order
  * @returns the corrected ones, in the same order

@@ -4,10 +4,11 @@ import { medianSorted } from 'simple-statistics';
 const OUTSIDE = 0.05;
 
 /**
- * The median with its distribution-free 95 % interval, between two order statistics that the binomial distribution selects
- * (Conover, Practical Nonparametric Statistics, 3.2). It is robust against outliers.
+ * The median with its distribution-free 95 % interval, between two order statistics that the binomial distribution
+ * selects (Conover, Practical Nonparametric Statistics, 3.2). It is robust against outliers.
  *
- * @param values at least one; the interval of fewer than six reaches from the least to the greatest and is narrower than 95 %
+ * @param values at least one; the interval of fewer than six reaches from the least to the greatest and is narrower
+ * than 95 %
  */
 export function medianWithInterval(values: readonly number[]): { value: number; low: number; high: number } {
   const sorted = [...values].sort((a, b) => a - b);
@@ -21,6 +22,7 @@ export function medianWithInterval(values: readonly number[]): { value: number; 
     cut += 1;
   }
   const place = Math.max(0, cut - 1);
-  const [low = Number.NaN, high = Number.NaN] = [sorted[place], sorted[sorted.length - 1 - place]];
+  const low = sorted[place] ?? Number.NaN;
+  const high = sorted[sorted.length - 1 - place] ?? Number.NaN;
   return { value: medianSorted(sorted), low, high };
 }

@@ -21,7 +21,8 @@ export function signedRankUp(differences: readonly number[]): number {
 
 /** The same test against any difference, up or down. */
 export function signedRank(differences: readonly number[]): number {
-  const [up, down] = [signedRankUp(differences), signedRankUp(differences.map((difference) => -difference))];
+  const up = signedRankUp(differences);
+  const down = signedRankUp(differences.map((difference) => -difference));
   return Math.min(1, 2 * Math.min(up, down));
 }
 
@@ -63,13 +64,14 @@ function approximateTail(ranks: readonly number[], sum: number): number {
 }
 
 /**
- * The two-sided p-value of the Mann–Whitney test (Annals of Mathematical Statistics 18, 1947), by the normal approximation with
- * corrections for continuity and ties. Accurate from about eight values on each side.
+ * The two-sided p-value of the Mann–Whitney test (Annals of Mathematical Statistics 18, 1947), by the normal
+ * approximation with corrections for continuity and ties. Accurate from about eight values on each side.
  *
  * @returns 1 where a side is empty or all values are equal
  */
 export function mannWhitney(first: readonly number[], second: readonly number[]): number {
-  const [n, m] = [first.length, second.length];
+  const n = first.length;
+  const m = second.length;
   if (n === 0 || m === 0) return 1;
   const ranks = doubledRanks([...first, ...second]).map((rank) => rank / 2);
   const mean = (n + m + 1) / 2;

@@ -2,8 +2,9 @@
 const Z = 1.959964;
 
 /**
- * 95 % interval for a probability of which `hits` out of `trials` independent trials are known (E. B. Wilson, "Probable inference,
- * the law of succession, and statistical inference", JASA 22, 1927). Valid at the ends too: no hit at all is no proof of none.
+ * 95 % interval for a probability of which `hits` out of `trials` independent trials are known (E. B. Wilson, "Probable
+ * inference, the law of succession, and statistical inference", JASA 22, 1927). Valid at the ends too: no hit at all is
+ * no proof of none.
  *
  * @param trials at least one
  */

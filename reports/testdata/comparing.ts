@@ -2,7 +2,7 @@ import type { Comparison, Figure, RunRecord } from '../../sim/record/schema.ts';
 import { syntheticComparison } from './synthetic.ts';
 
 const figure = (label: string, better: Figure['better'] = 'lower'): Omit<Figure, 'value'> => ({
-  ...{ label, unit: 'ms', better },
+  label, unit: 'ms', better,
 });
 const FIGURES: Readonly<Record<string, Omit<Figure, 'value'>>> = {
   getP99Ms: figure('Get, p99'),

@@ -2,7 +2,10 @@ import type { RunRecord } from '../../sim/record/schema.ts';
 
 type Followed = NonNullable<RunRecord['requests']>;
 
-/** Reads that were followed: one in a while waits for a slow disk, the others don't. `draw` gives another value from 0 to 1 at each call. */
+/**
+ * Reads that were followed: one in a while waits for a slow disk, the others don't. `draw` gives another value from 0
+ * to 1 at each call.
+ */
 export function syntheticRequests(durationMs: number, slow: string, draw: () => number): Followed {
   const entries = Array.from({ length: 12 }, (_, i): Followed['entries'][number] => {
     const isSlow = i % 3 === 1;

@@ -28,7 +28,10 @@ export interface SyntheticOptions {
 /** How unevenly each made-up variant spreads load, and how slow its tail is. */
 const SKEW = new Map(Object.entries({ random: 0.34, 'round-robin': 0.2, 'ring-hash': 0.62, 'least-outstanding': 0.11, p2c: 0.1, 'smooth-weighted': 0.18 }));
 
-/** Records with the shape and texture of real ones: a crash with repair, a slow disk, a drain, a hot key, noise over seeds. */
+/**
+ * Records with the shape and texture of real ones: a crash with repair, a slow disk, a drain, a hot key, noise over
+ * seeds.
+ */
 export function syntheticComparison(options: SyntheticOptions = {}): { comparison: Comparison; records: RunRecord[] } {
   const variants = options.variants ?? ['ring-hash', 'random', 'p2c'];
   const seeds = Array.from({ length: options.seeds ?? 5 }, (_, i) => i + 1);

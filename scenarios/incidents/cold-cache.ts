@@ -1,6 +1,9 @@
 import { defineScenario } from 'evenkeel';
 
-/** Lookups per second that one metadata member can serve. That is 70 % of the load, nearly all of which warm caches absorb. */
+/**
+ * Lookups per second that one metadata member can serve. That is 70 % of the load, nearly all of which warm caches
+ * absorb.
+ */
 const LOOKUPS_PER_S = 350;
 const REQUESTS_PER_S = LOOKUPS_PER_S / 0.7;
 

@@ -1,7 +1,7 @@
 import { at, defineScenario } from 'evenkeel';
 
-// A sync of metadata's disks takes 0.2 ms. Slowed by this factor, one sync blocks the leader for 8 s, twice as long as a
-// lease lasts.
+// A sync of metadata's disks takes 0.2 ms. Slowed by this factor, one sync blocks the leader for 8 s, twice as long as
+// a lease lasts.
 const ONE_SYNC_IN_8_S = 40_000;
 
 export default defineScenario({

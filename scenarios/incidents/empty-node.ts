@@ -1,7 +1,8 @@
 import { at, defineScenario } from 'evenkeel';
 
-// Ozone places containers when they are new, and never again. Here those are partitions: the few old objects leave most of them empty,
-// and later writes fill them. Nothing moves before the new node joins; then each empty partition moves once.
+// Ozone places containers when they are new, and never again. Here those are partitions: the few old objects leave most
+// of them empty, and later writes fill them. Nothing moves before the new node joins; then each empty partition moves
+// once.
 export default defineScenario({
   name: 'empty-node',
   question: 'A seventh node joins, and is empty. Who gets the new data?',

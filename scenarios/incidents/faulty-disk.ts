@@ -1,8 +1,8 @@
 import { at, dataNodes, defineScenario } from 'evenkeel';
 
-// Two findings on one time line: every node has every object, one disk rots, and the other two are lost in turn, each after the one
-// before was refilled; then syncs fail, and the power. Scrubbing is off, or it would race with the faults. Heartbeats are five
-// times as frequent as usual, so that a disk is filled in seconds.
+// Two findings on one time line: every node has every object, one disk rots, and the other two are lost in turn, each
+// after the one before was refilled; then syncs fail, and the power. Scrubbing is off, or it would race with the
+// faults. Heartbeats are five times as frequent as usual, so that a disk is filled in seconds.
 export default defineScenario({
   name: 'faulty-disk',
   question: 'Three replicas of everything, and one disk at a time goes wrong. What can still be lost?',

@@ -1,8 +1,8 @@
 import { at, defineScenario } from 'evenkeel';
 
-// Heartbeats are five times as frequent as usual, so that a node is down after 1 s of silence. It is cut off for a little longer, over
-// and over: each time it is detected only after reads have waited for it. Reads go to random replicas: a balancer that counts open requests
-// at each node would soon avoid this one.
+// Heartbeats are five times as frequent as usual, so that a node is down after 1 s of silence. It is cut off for a
+// little longer, over and over: each time it is detected only after reads have waited for it. Reads go to random
+// replicas: a balancer that counts open requests at each node would soon avoid this one.
 const DOWN_AFTER_MS = 1_000;
 const CUTS = 20;
 

@@ -1,7 +1,7 @@
 import { at, dataNodes, defineScenario } from 'evenkeel';
 
-// In the incident, servers gossiped their state continuously. Here a node keeps only the epoch that it receives when it registers, so
-// all nodes restart at that moment: a short power cut, and a second of answers with one wrong bit each.
+// In the incident, servers gossiped their state continuously. Here a node keeps only the epoch that it receives when it
+// registers, so all nodes restart at that moment: a short power cut, and a second of answers with one wrong bit each.
 export default defineScenario({
   name: 'flipped-bit',
   question: 'For one second, one bit is wrong in the epoch that nodes receive. How long does the damage last?',

@@ -1,7 +1,7 @@
 import { at, defineScenario, metadataNodes } from 'evenkeel';
 
-// Scaled down: seconds for hours, a thousand objects, and heartbeats and leases five times as short as usual. Of the three zones one
-// keeps its nodes: a read needs one replica, and a write two.
+// Scaled down: seconds for hours, a thousand objects, and heartbeats and leases five times as short as usual. Of the
+// three zones one keeps its nodes: a read needs one replica, and a write two.
 const REMOVED = ['data-2', 'data-3', 'data-5', 'data-6', 'data-8', 'data-9'];
 const KEYS = { count: 1_000, popularity: { kind: 'uniform' }, prefix: 'object/' } as const;
 const SIZES = { kind: 'fixed', bytes: '64kb' } as const;

@@ -1,8 +1,8 @@
 import { defineScenario } from 'evenkeel';
 
 /**
- * Metadata's CPU time in ms for a node's reports: a registration, and each KiB of a heartbeat, which grows with the partitions that
- * the node holds. Scaled down: 24 data nodes with long reports stand for thousands.
+ * Metadata's CPU time in ms for a node's reports: a registration, and each KiB of a heartbeat, which grows with the
+ * partitions that the node holds. Scaled down: 24 data nodes with long reports stand for thousands.
  */
 const metadata = (registerMs: number, reportMsPerKiB: number) =>
   ({

@@ -1,6 +1,7 @@
 import { at, defineScenario } from 'evenkeel';
 
-// Scaled down: nine small disks, two thirds full, seconds for hours, and heartbeats and leases five times as short as usual.
+// Scaled down: nine small disks, two thirds full, seconds for hours, and heartbeats and leases five times as short as
+// usual.
 const OBJECTS = 2_400;
 const OBJECT_BYTES = 400_000;
 const REPLICAS_A_NODE = (3 * OBJECTS) / 9;
@@ -35,7 +36,10 @@ export default defineScenario({
       client: { deadlineMs: 2_000 },
       dataNode: { segmentBytes: 8_000_000, registerTimeoutMs: 1_000 },
       metadata: {
-        ...{ heartbeatMs: 200, leaseMs: 800, suspectAfterMs: 600, downAfterMs: 1_000 },
+        heartbeatMs: 200,
+        leaseMs: 800,
+        suspectAfterMs: 600,
+        downAfterMs: 1_000,
         garbageGraceMs: 1_000,
       },
     },

@@ -1,7 +1,7 @@
 import { at, defineScenario, metadataNodes } from 'evenkeel';
 
-// Half a minute instead of six. There, two of three nodes had lost each other; the one between them would lead here before long, and
-// end it. So there are five in a ring, each cut off from two others, and none reaches all.
+// Half a minute instead of six. There, two of three nodes had lost each other; the one between them would lead here
+// before long, and end it. So there are five in a ring, each cut off from two others, and none reaches all.
 export default defineScenario({
   name: 'partial-partition',
   question: 'Each metadata node reaches a majority, and none reaches all. Who leads?',

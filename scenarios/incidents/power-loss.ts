@@ -1,8 +1,8 @@
 import { at, dataNodes, defineScenario, type PlacementDefinition, some, z } from 'evenkeel';
 
-// The paper's own example: 9 nodes, each of which shares data with at least 4 others, and 3 that do not come back. One outage gives
-// no probability, so there are a hundred. Each time the three come back after a second, so the next outage finds the store whole:
-// the data that is unreadable meanwhile is the data that would have been lost.
+// The paper's own example: 9 nodes, each of which shares data with at least 4 others, and 3 that do not come back. One
+// outage gives no probability, so there are a hundred. Each time the three come back after a second, so the next outage
+// finds the store whole: the data that is unreadable meanwhile is the data that would have been lost.
 const OUTAGES = 100;
 const OUTAGE_MS = 1_000;
 const PAUSE_MS = 500;
@@ -18,7 +18,10 @@ const OTHERS = [
   [3, 4],
 ];
 
-/** With as many chunks as a store has, chance puts some on every group that it may choose: here each group has a partition. */
+/**
+ * With as many chunks as a store has, chance puts some on every group that it may choose: here each group has a
+ * partition.
+ */
 const randomWithinFour: PlacementDefinition<unknown> = {
   name: 'random-within-four',
   summary: 'The first replica is on any node, the others on any two of the four nodes after it.',

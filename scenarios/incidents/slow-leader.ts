@@ -1,6 +1,7 @@
 import { at, defineScenario } from 'evenkeel';
 
-// Seconds instead of 73 hours. The leader's CPU is so slow that a write takes many times as long, and heartbeats still come in time.
+// Seconds instead of 73 hours. The leader's CPU is so slow that a write takes many times as long, and heartbeats still
+// come in time.
 export default defineScenario({
   name: 'slow-leader',
   question: 'The leader of metadata answers every heartbeat, and everything else takes forever. Who deposes it?',

@@ -1,7 +1,7 @@
 import { at, defineScenario } from 'evenkeel';
 
-// Scaled down: a handful of nodes instead of a data centre. The cut lasts as long as it did. Leases outlast it, so that only the
-// writers differ: no partition changes its owner meanwhile.
+// Scaled down: a handful of nodes instead of a data centre. The cut lasts as long as it did. Leases outlast it, so that
+// only the writers differ: no partition changes its owner meanwhile.
 const LONGER_THAN_THE_CUT_MS = 90_000;
 
 export default defineScenario({

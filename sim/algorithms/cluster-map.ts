@@ -15,8 +15,8 @@ export type Liveness = 'up' | 'suspect' | 'down';
 export type Membership = 'joining' | 'active' | 'draining' | 'left';
 
 /**
- * How full a disk is. From `near-full` on it is reported, from `no-backfill` on it gets no moves, and from `read-only` on no new
- * blocks.
+ * How full a disk is. From `near-full` on it is reported, from `no-backfill` on it gets no moves, and from `read-only`
+ * on no new blocks.
  *
  * @example `const takesWrites = (fullness: Fullness) => fullness !== 'read-only'`
  */

@@ -10,7 +10,8 @@ export interface KeyBound {
 /** @param bounds - In ascending order. The first also takes all names before it; a partition without one is empty. */
 export function orderedLayout(bounds: readonly KeyBound[]): KeyLayout {
   return (name) => {
-    let [low, high] = [0, bounds.length];
+    let low = 0;
+    let high = bounds.length;
     while (high - low > 1) {
       const middle = (low + high) >>> 1;
       if ((bounds[middle]?.firstKey ?? '') <= name) low = middle;

@@ -6,7 +6,9 @@ import { benchCluster, retainedBytes } from './placements/placement.bench.ts';
 
 export const arrivals = ['fresh', 'repeated', 'kept'] as const;
 /**
- * `fresh`: keys that were never asked for. `repeated`: a thousand keys repeatedly, each time as a new string, as it comes from a socket. `kept`: the same, but the caller has kept its string, or with ours the request with the key's hash, as a gateway does.
+ * `fresh`: keys that were never asked for. `repeated`: a thousand keys repeatedly, each time as a new string, as it
+ * comes from a socket. `kept`: the same, but the caller has kept its string, or with ours the request with the key's
+ * hash, as a gateway does.
  */
 export type Arrival = (typeof arrivals)[number];
 
@@ -38,7 +40,10 @@ const IN_A_ROW = 5;
 /** A package that would take longer to build is left out. */
 const TOO_LONG_MS = 10_000;
 
-/** Measures evenkeel against comparable npm packages with their default options. Samples are interleaved, so that noise affects all alike. */
+/**
+ * Measures evenkeel against comparable npm packages with their default options. Samples are interleaved, so that noise
+ * affects all alike.
+ */
 export function runRivalBench(rounds = 50, sizes: readonly number[] = [10, 100, 1000, 10_000]): RivalBenchRow[] {
   const rows: RivalBenchRow[] = [];
   for (const nodes of sizes) {
@@ -91,8 +96,8 @@ function asked(finder: Finder): Finder {
 }
 
 /**
- * The time to build one and to add a node, while no others are in memory, since garbage collection would search their memory,
- * too.
+ * The time to build one and to add a node, while no others are in memory, since garbage collection would search their
+ * memory, too.
  */
 function changing(build: () => Finder, nodes: number): Pick<RivalBenchRow, 'buildMs' | 'growMs' | 'bytes'> {
   let finder: Finder | undefined;

@@ -36,7 +36,10 @@ export const MAX_KEYS = 50_000;
 const MAP_WITHIN_MS = 15_000;
 const HYSTERESIS_MS = 10_000;
 
-/** All checks of a run, and the state that several of them share. A new check is a field here, and a place in {@link inOrder}. */
+/**
+ * All checks of a run, and the state that several of them share. A new check is a field here, and a place in {@link
+ * inOrder}.
+ */
 export class CheckSet {
   readonly stored: PartitionBytes;
   readonly model: KeyModel;

@@ -65,7 +65,9 @@ export class Tally {
     this.#evaluated += times;
   }
 
-  /** The check was evaluated, and violated. `what`: a sentence with time, place, what was found and what was accepted. */
+  /**
+   * The check was evaluated, and violated. `what`: a sentence with time, place, what was found and what was accepted.
+   */
   fail(what: Sentence, witness: Witness): void {
     this.#evaluated++;
     this.#violations++;

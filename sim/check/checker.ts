@@ -14,8 +14,9 @@ import { Reachability } from './reachability.ts';
 import type { PartitionBytes } from './redundancy/partition-bytes.ts';
 
 /**
- * Watches a run and evaluates the checks. It gets the same events as the recorder, and what only the simulator knows. It must get
- * every event from the very first one, even before traffic begins, since data stored then is acknowledged, too.
+ * Watches a run and evaluates the checks. It gets the same events as the recorder, and what only the simulator knows.
+ * It must get every event from the very first one, even before traffic begins, since data stored then is acknowledged,
+ * too.
  */
 export class Checker {
   readonly voided = new VoidHistory();

@@ -52,7 +52,10 @@ export function readObstacle({ fatalLosses }: CheckSet, reach: Reachability, own
   return (where) => reach.obstacle ?? replicasOutOf(reach, where, fatalLosses, owners);
 }
 
-/** A full cluster waits for an operator: each incomplete partition has an owner that is full, and fits on no other member. */
+/**
+ * A full cluster waits for an operator: each incomplete partition has an owner that is full, and fits on no other
+ * member.
+ */
 function whyNoRoom(checks: CheckSet, input: CheckerInput, { nodes, partitions }: ClusterMap): string | undefined {
   const isStuck = (partition: number) => {
     const owns = ({ id }: MapNode) => partitions[partition]?.replicas.includes(id);

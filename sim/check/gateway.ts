@@ -24,7 +24,9 @@ export interface GatewayLimits {
   readonly clientAttempts?: number | undefined;
   /** Most attempts of a gateway at data nodes per client request, for a partition with this many owners. */
   readonly gatewayAttempts?: ((owners: number) => number) | undefined;
-  /** Retries of gateways: at most `ratio` of the first attempts, plus a `burst` per process, which refills `everyMs`. */
+  /**
+   * Retries of gateways: at most `ratio` of the first attempts, plus a `burst` per process, which refills `everyMs`.
+   */
   readonly retries?: { readonly ratio: number; readonly burst: number; readonly everyMs?: number } | undefined;
 }
 
@@ -34,15 +36,18 @@ const MAX_MAPS = 64;
 const METADATA = '';
 
 /**
- * I15: gateways pick only eligible replicas, answer each request once, and keep their attempts within the budgets, where limits
- * are given.
+ * I15: gateways pick only eligible replicas, answer each request once, and keep their attempts within the budgets,
+ * where limits are given.
  */
 export class GatewayCheck extends Check {
   readonly id = 'I15';
   readonly statement =
     'Each request is answered at most once, and a gateway picks only nodes that hold or receive the partition.';
   readonly #limits: GatewayLimits;
-  /** The maps of metadata and of each gateway, newest last. A gateway may be cut off, or get a map from a follower first. */
+  /**
+   * The maps of metadata and of each gateway, newest last. A gateway may be cut off, or get a map from a follower
+   * first.
+   */
   readonly #maps = new Map<NodeId, { readonly map: ClusterMap; replacedMs: number }[]>();
   #newest: ClusterMap | undefined;
   readonly #attempts = new Map<

@@ -24,8 +24,8 @@ interface OperationChecksInput {
 }
 
 /**
- * Passes each answer that a client got to every check that it concerns. It is the most frequent event, so the key is looked up
- * once, and a read of the newest version, as nearly all are, ends after a few comparisons.
+ * Passes each answer that a client got to every check that it concerns. It is the most frequent event, so the key is
+ * looked up once, and a read of the newest version, as nearly all are, ends after a few comparisons.
  */
 export class OperationChecks {
   readonly session = new SessionCheck();

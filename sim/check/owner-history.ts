@@ -8,7 +8,8 @@ interface Held {
 }
 
 /**
- * All nodes that have held each partition. Metadata replaces nodes that stay away, but data that only they hold is still there.
+ * All nodes that have held each partition. Metadata replaces nodes that stay away, but data that only they hold is
+ * still there.
  */
 export class OwnerHistory {
   readonly #past = new Map<number, readonly Held[]>();

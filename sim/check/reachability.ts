@@ -22,8 +22,8 @@ const CUTS: ReadonlySet<string> = new Set([
 const READ_ONLY: ReadonlySet<string> = new Set(['full-disk', 'sync-failure']);
 
 /**
- * The nodes that take part when a run is over: those that run and are not cut off by a fault without an end. Data on the other nodes
- * does not count as lost, and failures due to their absence are excused.
+ * The nodes that take part when a run is over: those that run and are not cut off by a fault without an end. Data on
+ * the other nodes does not count as lost, and failures due to their absence are excused.
  */
 export class Reachability {
   /** Unreachable nodes, and since when. */
@@ -57,8 +57,8 @@ export class Reachability {
   }
 
   /**
-   * Whether metadata can decide anything. A member with a full disk votes for no entry, and without a majority of the others no
-   * lease is renewed. Then data nodes refuse requests, as they must, though all their data is there.
+   * Whether metadata can decide anything. A member with a full disk votes for no entry, and without a majority of the
+   * others no lease is renewed. Then data nodes refuse requests, as they must, though all their data is there.
    */
   get decides(): boolean {
     return this.#isMajority((id) => this.has(id) && !this.#readOnly.has(id));

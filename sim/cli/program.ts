@@ -5,7 +5,10 @@ import { COMMANDS, GROUPS } from './command-list.ts';
 /** Exit code for wrong usage, as for all bad input. */
 const BAD_USAGE = 2;
 
-/** The command line, ready to parse these words. Only the commands that they name are loaded; completion describes them all. */
+/**
+ * The command line, ready to parse these words. Only the commands that they name are loaded; completion describes them
+ * all.
+ */
 export async function program(words: readonly string[]): Promise<Command> {
   const root = new Command('evenkeel')
     .description(

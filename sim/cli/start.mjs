@@ -1,6 +1,6 @@
-#!/usr/bin/env node
-// Starts the command line from the built program. A package brings it along; a checkout builds it whenever a source file has changed,
-// because compiling a thousand modules one by one would cost each command seconds.
+// #!/usr/bin/env node
+// Starts the command line from the built program. A package brings it along; a checkout builds it whenever a source
+// file has changed, because compiling a thousand modules one by one would cost each command seconds.
 import { createHash } from 'node:crypto';
 import {
   accessSync,
@@ -76,8 +76,9 @@ async function programFolder() {
 }
 
 /**
- * npm forwards SIGTERM only to the `sh -c` that runs its script, and dash dies without passing it on. `exec` in the script would not
- * help npx, and would deliver each Ctrl-C twice. A process that was put in the background by anything else may outlive its parent.
+ * npm forwards SIGTERM only to the `sh -c` that runs its script, and dash dies without passing it on. `exec` in the
+ * script would not help npx, and would deliver each Ctrl-C twice. A process that was put in the background by anything
+ * else may outlive its parent.
  */
 function stopWithNpm() {
   const script = process.env.npm_lifecycle_script ?? '';

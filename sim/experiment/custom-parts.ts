@@ -55,8 +55,8 @@ export interface FigureObserver extends EventObserver {
 }
 
 /**
- * A number for each trial, listed in a scenario's `figures`. It sees the events between warm-up and end; an operation counts if it
- * was called in that time.
+ * A number for each trial, listed in a scenario's `figures`. It sees the events between warm-up and end; an operation
+ * counts if it was called in that time.
  *
  * @example
  * ```ts
@@ -95,7 +95,8 @@ export interface CheckObserver extends EventObserver {
 }
 
 /**
- * An invariant, listed in a scenario's `checks.custom`. It sees the events from time 0 until the cluster has settled after the end.
+ * An invariant, listed in a scenario's `checks.custom`. It sees the events from time 0 until the cluster has settled
+ * after the end.
  *
  * @example
  * ```ts
@@ -116,8 +117,8 @@ export interface CustomCheck<Options = unknown> extends CustomPart<Options, Chec
 }
 
 /**
- * A layer of the gateways, listed in `cluster.settings.gateway.middleware`. It is created at each start of a gateway, and has at
- * least one method of {@link Middleware}.
+ * A layer of the gateways, listed in `cluster.settings.gateway.middleware`. It is created at each start of a gateway,
+ * and has at least one method of {@link Middleware}.
  *
  * @example
  * ```ts

@@ -13,8 +13,8 @@ import { ExpectedHits } from './read-cache/expected-hits.ts';
 import type { ClusterSpec, TrialScenario } from './scenario.ts';
 
 /**
- * Target utilisation of data nodes. Below `least`, requests rarely queue. Above `most`, one failed node overloads the others. `second`
- * is the limit for a single second.
+ * Target utilisation of data nodes. Below `least`, requests rarely queue. Above `most`, one failed node overloads the
+ * others. `second` is the limit for a single second.
  */
 export const BUSY = { least: 0.2, aim: 0.4, most: 0.7, second: 0.9 };
 
@@ -115,8 +115,8 @@ export function maxGetsPerS(cluster: ClusterSpec, meanBytes: number): number {
 }
 
 /**
- * The largest object that a data node reads in a tenth of the gateway's timeout. Real stores split larger objects into parts of about
- * this size.
+ * The largest object that a data node reads in a tenth of the gateway's timeout. Real stores split larger objects into
+ * parts of about this size.
  */
 export function deliverableBytes(cluster: ClusterSpec): number {
   const timeout = gatewayConfigSchema.shape.attemptTimeoutMs.safeParse(cluster.settings.gateway['attemptTimeoutMs']);
@@ -149,8 +149,10 @@ function busyShare(
   nodes: readonly Machine[],
   { dataShards, width, overhead }: Code,
 ): number {
-  const [reads, adds] = [gets * dataShards, puts * width];
-  const [getSize, putSize] = [getBytes / Math.max(reads, 1), putBytes / Math.max(puts * dataShards, 1)];
+  const reads = gets * dataShards;
+  const adds = puts * width;
+  const getSize = getBytes / Math.max(reads, 1);
+  const putSize = putBytes / Math.max(puts * dataShards, 1);
   const diskReads = misses * dataShards;
   const missSize = missBytes / Math.max(diskReads, 1);
   const sum = (of: (machine: Machine) => number) => nodes.reduce((total, machine) => total + of(machine), 0);

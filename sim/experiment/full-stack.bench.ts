@@ -58,8 +58,8 @@ export const HUGE: FullStackCluster = {
 };
 
 /**
- * Logs, snapshots and uncollected garbage make memory cycle over hundreds of thousands of requests. These limits shorten a cycle to a
- * few thousand, so that a leak shows.
+ * Logs, snapshots and uncollected garbage make memory cycle over hundreds of thousands of requests. These limits
+ * shorten a cycle to a few thousand, so that a leak shows.
  */
 const SHORT_CYCLES: Scenario['cluster']['settings'] = {
   client: {},
@@ -212,7 +212,8 @@ export interface MemoryFigure {
 }
 
 /**
- * Memory that is still in use at several points of one long run, each time after a full garbage collection. Needs `--expose-gc`.
+ * Memory that is still in use at several points of one long run, each time after a full garbage collection. Needs
+ * `--expose-gc`.
  */
 export async function memory(
   cluster: FullStackCluster,

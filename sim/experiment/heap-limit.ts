@@ -3,7 +3,10 @@ import type { TrafficPlan } from '../traffic/plan.ts';
 import { keyCounts } from './scenario-file/limits.ts';
 import { UserError } from './user-error.ts';
 
-/** Heap that a key takes in metadata and checks, and that each replica of its first block takes. Both are a little below what was measured. */
+/**
+ * Heap that a key takes in metadata and checks, and that each replica of its first block takes. Both are a little below
+ * what was measured.
+ */
 const KEY_BYTES = 250;
 const REPLICA_BYTES = 230;
 

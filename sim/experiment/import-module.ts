@@ -15,8 +15,8 @@ type Exports = Readonly<Record<string, unknown>>;
 export const inputFiles = channel('evenkeel:input-file');
 
 /**
- * Imports a user's module. In a folder that is no package a file counts as CommonJS, and Node returns its exports as the
- * default export; this returns them as they were written.
+ * Imports a user's module. In a folder that is no package a file counts as CommonJS, and Node returns its exports as
+ * the default export; this returns them as they were written.
  */
 export async function importModule(path: string): Promise<Exports> {
   inputFiles.publish(path);
@@ -28,8 +28,9 @@ export async function importModule(path: string): Promise<Exports> {
 }
 
 /**
- * Imports a module that usually exports plain data and imports only `evenkeel`, as a scenario does. Such a module is evaluated
- * directly, since the TypeScript loaders cost each thread half a second. Any other, and one that fails, goes through {@link importModule}.
+ * Imports a module that usually exports plain data and imports only `evenkeel`, as a scenario does. Such a module is
+ * evaluated directly, since the TypeScript loaders cost each thread half a second. Any other, and one that fails, goes
+ * through {@link importModule}.
  */
 export async function importData(path: string): Promise<Exports> {
   const exported = await evaluated(path).catch(() => undefined);

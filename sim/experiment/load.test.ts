@@ -41,8 +41,13 @@ describe('loadScenario', () => {
     const inner = join(folder, 'mine');
     await mkdir(inner, { recursive: true });
     const scenario = {
-      ...{ name: 'mine', question: '?', hypothesis: '!', duration: '5s', variants: { only: {} } },
-      ...{ cluster: { import: 'disks.csv' }, traffic: { trace: 'a.log' } },
+      name: 'mine',
+      question: '?',
+      hypothesis: '!',
+      duration: '5s',
+      variants: { only: {} },
+      cluster: { import: 'disks.csv' },
+      traffic: { trace: 'a.log' },
       faults: [{ kind: 'failure-log', file: 'outages.csv' }],
     };
     await writeFile(join(inner, 'mine.json'), JSON.stringify(scenario));

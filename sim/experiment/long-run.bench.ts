@@ -42,9 +42,16 @@ function scenarioWith(fault: FaultInput) {
     return [`data-${i + 1}`, { host: `h${host}`, rack: `r${host % 20}`, zone: `z${host % 4}` }];
   });
   return {
-    ...{ name: 'bench', question: '-', hypothesis: '-', duration: '4s', warmup: '1s' },
+    name: 'bench',
+    question: '-',
+    hypothesis: '-',
+    duration: '4s',
+    warmup: '1s',
     cluster: {
-      ...{ zones: ['z0', 'z1', 'z2', 'z3'], stored: 5e15, partitions: 32_768, placement: 'crush' },
+      zones: ['z0', 'z1', 'z2', 'z3'],
+      stored: 5e15,
+      partitions: 32_768,
+      placement: 'crush',
       data: { count: 1_000, standby: 100, disk: { capacity: 8e12 }, overrides: Object.fromEntries(disks) },
       gateways: { count: 12 },
     },

@@ -103,7 +103,8 @@ async function hottestOfScout(
   { root, seed, variant: { scout, scenario } }: Trial,
 ): Promise<HottestNodes['chosen']> {
   if (scout === undefined) return [];
-  const [ours, theirs] = [timesOfHottest(scenario), timesOfHottest(scout.scenario)];
+  const ours = timesOfHottest(scenario);
+  const theirs = timesOfHottest(scout.scenario);
   const chosen = await playScout(recordings, { root, seed, variant: scout, command: '' });
   const isPart = ours.length < theirs.length && ours.every((atMs) => theirs.includes(atMs));
   return isPart ? ours.map((atMs) => chosen[theirs.indexOf(atMs)]) : chosen;
@@ -171,7 +172,8 @@ export function checkStart(trial: Trial, plan: TrafficPlan): void {
 /**
  * Opens the traffic of a variant for one seed.
  *
- * @throws TrafficError if a file can't be read, or the traffic would be empty; UserError if none of it would be measured.
+ * @throws TrafficError if a file can't be read, or the traffic would be empty; UserError if none of it would be
+ * measured.
  */
 export async function trafficOn(
   recordings: Recordings,

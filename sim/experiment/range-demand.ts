@@ -9,7 +9,8 @@ import type { ClusterSpec } from './scenario.ts';
 
 /** Estimates how busy the nodes of the busiest range of ordered keys are, if all other load is even. */
 export function busiestRangeShare(cluster: ClusterSpec, plan: TrafficPlan): number {
-  const [layout, length] = [keyLayoutOf(cluster, plan), rangeLengthOf(cluster)];
+  const layout = keyLayoutOf(cluster, plan);
+  const length = rangeLengthOf(cluster);
   const { dataShards, width } = clusterCode(cluster);
   const workMs = workMsOn(machineOf('data', cluster.data));
   const byRange = new Array<number>(Math.ceil(cluster.partitions / length)).fill(0);

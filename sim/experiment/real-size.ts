@@ -6,10 +6,25 @@ import type { ClusterSpec, FaultInput, TrialScenario } from './scenario.ts';
 /** Decides whether a scenario is played on the cluster's real bytes, as a long run. */
 
 const MOVE_FIGURES = [
-  ...['bytesMoved', 'bytesMovedOverLeast', 'repairBytesRead', 'storedPeakToMean', 'ownedPeakToMean'],
-  ...['timeToBalanceMs', 'balanceCopyingMs', 'balanceWaitingMs', 'timeToFullRedundancyMs', 'underReplicatedSeconds'],
-  ...['fullestDisk', 'nearlyFullDisks', 'getP99BeforeMs', 'worstAvailability'],
-  ...['bytesMovedWithoutFault', 'balanceLongestStepMs', 'refusedMoves', 'getP99AfterMs', 'peakToMeanAfter'],
+  'bytesMoved',
+  'bytesMovedOverLeast',
+  'repairBytesRead',
+  'storedPeakToMean',
+  'ownedPeakToMean',
+  'timeToBalanceMs',
+  'balanceCopyingMs',
+  'balanceWaitingMs',
+  'timeToFullRedundancyMs',
+  'underReplicatedSeconds',
+  'fullestDisk',
+  'nearlyFullDisks',
+  'getP99BeforeMs',
+  'worstAvailability',
+  'bytesMovedWithoutFault',
+  'balanceLongestStepMs',
+  'refusedMoves',
+  'getP99AfterMs',
+  'peakToMeanAfter',
 ];
 export const MEMBERSHIP_FAULTS = ['drain', 'leave', 'add-nodes', 'set-weight'];
 const LONG_RUN_FAULTS = ['crash', 'wipe-disk', ...MEMBERSHIP_FAULTS, 'pause-moves', 'ask-status', 'ask-plan'];

@@ -78,10 +78,8 @@ describe('a sweep', { timeout: TIMEOUT_MS }, () => {
   it('gives the same bytes from one worker, seed by seed, from two, and from none', async () => {
     const inOrder: string[] = [];
     const onTrial: SweepProgress['onTrial'] = ({ variant, seed }) => inOrder.push(`${variant} ${seed}`);
-    const [one, two] = [
-      await sweepTwo({ out: 'one', jobs: 1, progress: { onTrial } }),
-      await sweepTwo({ out: 'two', jobs: 2 }),
-    ];
+    const one = await sweepTwo({ out: 'one', jobs: 1, progress: { onTrial } });
+    const two = await sweepTwo({ out: 'two', jobs: 2 });
     expect(inOrder).toEqual(['chance 1', 'choices 1', 'chance 2', 'choices 2']);
     const { 'comparison.json': _one, ...recordsOfOne } = await filesIn(one.folder);
     const { 'comparison.json': _two, ...recordsOfTwo } = await filesIn(two.folder);
@@ -211,7 +209,8 @@ describe('the variants of a comparison', { timeout: TIMEOUT_MS }, () => {
   }
 
   it('see the same requests at the same times, and the same faults', async () => {
-    const [chance, choices] = [await inputsOf('chance'), await inputsOf('choices')];
+    const chance = await inputsOf('chance');
+    const choices = await inputsOf('choices');
     expect(chance.asked.length).toBeGreaterThan(500);
     expect(choices.asked).toEqual(chance.asked);
     expect(choices.struck).toEqual(chance.struck);

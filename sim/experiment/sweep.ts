@@ -51,8 +51,8 @@ export interface SweepResult {
  *
  * A variant whose custom algorithm fails drops out; the others go on.
  *
- * @throws UserError if the output folder can't be written, or every variant failed; the first error of a trial otherwise. Nothing is
- * left behind then.
+ * @throws UserError if the output folder can't be written, or every variant failed; the first error of a trial
+ * otherwise. Nothing is left behind then.
  */
 export async function sweep(plan: SweepPlan, progress: SweepProgress, interrupt: AbortSignal): Promise<SweepResult> {
   const shard = plan.shard && { ...plan.shard, inputs: await inputsDigest(plan) };
@@ -235,8 +235,8 @@ function combinedDigest({ loaded, variants }: SweepPlan): string {
 }
 
 /**
- * Has no times, so that a comparison is the same bytes whenever it ran. The revision is null outside a git checkout, and ends in `+`
- * with uncommitted changes.
+ * Has no times, so that a comparison is the same bytes whenever it ran. The revision is null outside a git checkout,
+ * and ends in `+` with uncommitted changes.
  */
 async function environment(root: string): Promise<Comparison['environment']> {
   return {

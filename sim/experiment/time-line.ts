@@ -5,8 +5,9 @@ import type { OperationKind } from './faults/operations.ts';
 import type { WithUnits } from './with-units.ts';
 
 /**
- * A builder for faults: `at('60s').cut(gateways, dataNodes).for('10s')`. Each line gives the plain value that `faults` takes. The
- * verbs are the kinds of fault in camel case. They follow from the types alone, so a new kind has its verb at once.
+ * A builder for faults: `at('60s').cut(gateways, dataNodes).for('10s')`. Each line gives the plain value that `faults`
+ * takes. The verbs are the kinds of fault in camel case. They follow from the types alone, so a new kind has its verb
+ * at once.
  */
 
 /**

@@ -15,8 +15,8 @@ const ROUNDS = 3;
 const HOT_RANGE_AIM = 0.8;
 
 /**
- * Chooses the replay speed of a trace: the recorded one if it loads the data nodes moderately, else faster or slower. The replay lasts
- * as long as the scenario's traffic.
+ * Chooses the replay speed of a trace: the recorded one if it loads the data nodes moderately, else faster or slower.
+ * The replay lasts as long as the scenario's traffic.
  *
  * @throws TrafficError if the trace can't be read
  */

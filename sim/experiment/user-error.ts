@@ -4,8 +4,8 @@ import type { RecordError } from '../record/read.ts';
 import { TrafficError } from '../traffic/traffic-error.ts';
 
 /**
- * A wrong flag, file or scenario. The message is one line that names the place, what was found and what is accepted; the command line
- * prints it without a stack and exits with 2.
+ * A wrong flag, file or scenario. The message is one line that names the place, what was found and what is accepted;
+ * the command line prints it without a stack and exits with 2.
  */
 export class UserError extends Error {
   override readonly name = 'UserError';

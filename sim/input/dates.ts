@@ -22,7 +22,8 @@ const CLOCK =
   /(?:T|[\s:,]+)(\d{1,2}):(\d{2})(?::(\d{2}(?:[.,]\d+)?))?(?:\s*([ap])\.?m\.?)?\s*(?:Z|UTC|GMT|([+-])(\d{2}):?(\d{2})?)?$/i;
 
 /**
- * A reader for dates, which gives ms since 1970. Whether 01/02/2024 is in January or February is decided by the samples.
+ * A reader for dates, which gives ms since 1970. Whether 01/02/2024 is in January or February is decided by the
+ * samples.
  *
  * @throws InputError that says what was found, and what is accepted or how to write it
  */
@@ -63,7 +64,9 @@ function tidy(text: string): string {
     .replace(/^(\d{8})T?(\d{2})(\d{2})(\d{2})/, '$1 $2:$3:$4');
 }
 
-/** Days from 1970 to this date, NaN if it is none. @throws InputError if it can be two, and no other cell shows which */
+/**
+ * Days from 1970 to this date, NaN if it is none. @throws InputError if it can be two, and no other cell shows which
+ */
 function dayOf(date: string, orders: readonly RegExp[]): number {
   const [day = Number.NaN, other = day] = [...FORMS, ...orders].flatMap((form) => dayIn(form, date) ?? []);
   if (Object.is(day, other)) return day;

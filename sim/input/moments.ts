@@ -37,9 +37,10 @@ const COUNT = /^\d+(?:[.,]\d+)?(?:e[+-]?\d+)?$/i;
 const COMPACT = /^(?:19|20)\d\d(?:0[1-9]|1[0-2])(?:0[1-9]|[12]\d|3[01])(?:(?:[01]\d|2[0-3])[0-5]\d[0-5]\d)?$/;
 
 /**
- * A reader for the times of a column: s, ms, µs or ns since 1970, distinguished by their number of digits; numbers from an unknown start; ISO 8601 with T or a
- * blank, in UTC where it names no offset; the dates of logs, mails and spreadsheets. Whether 01/02/2024 is in January or February is decided
- * by other cells of the column; if none shows it, the reader refuses it.
+ * A reader for the times of a column: s, ms, µs or ns since 1970, distinguished by their number of digits; numbers from
+ * an unknown start; ISO 8601 with T or a blank, in UTC where it names no offset; the dates of logs, mails and
+ * spreadsheets. Whether 01/02/2024 is in January or February is decided by other cells of the column; if none shows it,
+ * the reader refuses it.
  *
  * @param samples cells of the column
  */

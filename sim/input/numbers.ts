@@ -10,11 +10,12 @@ const THOUSANDS = /^\d{1,3}([.,])\d{3}(?:\1\d{3})*$/;
 const AMBIGUOUS = /^[1-9]\d{0,2}[.,]\d{3}$/;
 
 /**
- * A reader for the numbers of a column: 1234.5, 1234,5, 1,234.5, 1.234,5, 1 234,5, 1'234.5, 1.2e3. It gives NaN for what is no number.
+ * A reader for the numbers of a column: 1234.5, 1234,5, 1,234.5, 1.234,5, 1 234,5, 1'234.5, 1.2e3. It gives NaN for
+ * what is no number.
  *
- * Whether 1.234 is a fraction or a thousand is decided by other cells of its column. Where none shows it, the point is a decimal mark,
- * unless semicolons or tabs separate the table, as they do where decimals have a comma: then, and for 1,234, the reader throws an
- * InputError that names the value and the fix.
+ * Whether 1.234 is a fraction or a thousand is decided by other cells of its column. Where none shows it, the point is
+ * a decimal mark, unless semicolons or tabs separate the table, as they do where decimals have a comma: then, and for
+ * 1,234, the reader throws an InputError that names the value and the fix.
  *
  * @param samples cells of the column
  */
@@ -57,6 +58,7 @@ function decimalMark(digits: string): string | undefined {
 }
 
 function ambiguous(text: string, digits: string): InputError {
-  const [point, whole] = [digits.replace(',', '.'), digits.replace(/[.,]/, '')];
+  const point = digits.replace(',', '.');
+  const whole = digits.replace(/[.,]/, '');
   return new InputError(`found '${text}', which can be ${point} or ${whole}; write ${digits}0 or ${whole}`);
 }

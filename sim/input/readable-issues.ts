@@ -8,7 +8,10 @@ export interface ReadableIssue {
   readonly line: string;
 }
 
-/** Formats zod's issues with the value found (parse with `reportInput`), and suggests the closest name for an unknown field. */
+/**
+ * Formats zod's issues with the value found (parse with `reportInput`), and suggests the closest name for an unknown
+ * field.
+ */
 export function readableIssues(error: z.ZodError, knownFields: readonly string[] = []): ReadableIssue[] {
   return error.issues.map((issue) => {
     const message =
@@ -21,8 +24,13 @@ export function readableIssues(error: z.ZodError, knownFields: readonly string[]
 }
 
 const TYPES: Readonly<Record<string, string>> = {
-  ...{ string: 'a text', number: 'a number', int: 'a whole number', boolean: 'true or false' },
-  ...{ array: 'a list', object: 'an object', record: 'an object' },
+  string: 'a text',
+  number: 'a number',
+  int: 'a whole number',
+  boolean: 'true or false',
+  array: 'a list',
+  object: 'an object',
+  record: 'an object',
 };
 
 /** The value found and what is accepted. Custom messages are kept; zod's defaults are rephrased. */

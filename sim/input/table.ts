@@ -1,13 +1,17 @@
 import { atLine, InputError } from './input-error.ts';
 import { lineCount, rowsOf } from './quoted-rows.ts';
 
-/*
- * Tables as people, Windows and spreadsheets save them. The first lines show the separator, the header and how each column is written;
- * `numbersLike` and `timesLike` make a reader of such samples. A cell that could mean two things is decided by the rest of its column, or refused
- * with its value and an unambiguous way to write it. No clock here: recorded traffic is read in virtual time.
+/**
+ * Tables as people, Windows and spreadsheets save them. The first lines show the separator, the header and how each
+ * column is written; `numbersLike` and `timesLike` make a reader of such samples. A cell that could mean two things is
+ * decided by the rest of its column, or refused with its value and an unambiguous way to write it. No clock here:
+ * recorded traffic is read in virtual time.
  */
 
-/** Names of the columns of a table. Letter case, blanks and punctuation are ignored: `object_size` is also `Object Size`. */
+/**
+ * Names of the columns of a table. Letter case, blanks and punctuation are ignored: `object_size` is also
+ * `Object Size`.
+ */
 export type Aliases<Column extends string> = Readonly<Record<Column, readonly string[]>>;
 
 export interface TableOptions<Column extends string> {
@@ -34,7 +38,8 @@ export interface TableShape<Column extends string> {
   /** The cells of a column in the first lines, from which `numbersLike` and `timesLike` infer its notation. */
   samples(column: Column): readonly string[];
   /**
-   * The cells of a line, without quotes and the blanks around them; undefined for a line that is no row, such as an empty one or a comment.
+   * The cells of a line, without quotes and the blanks around them; undefined for a line that is no row, such as an
+   * empty one or a comment.
    *
    * @throws InputError if it has more cells than the table has columns, or a quote that isn't closed
    */
@@ -66,7 +71,8 @@ const NUMBER = /^[-\d.,:+]+$|^[-\d./]+[ T]\d\d?:/;
 const MAX_LINES = 100;
 
 /**
- * The layout of a table as people, Windows and spreadsheets save it: any separator, titles above the header, columns in any order.
+ * The layout of a table as people, Windows and spreadsheets save it: any separator, titles above the header, columns in
+ * any order.
  *
  * @returns undefined if no line names one of the columns, and no order is given
  */

@@ -8,7 +8,10 @@ export type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be' | 'windows-1252';
 /** Characters 0x80 to 0x9f of windows-1252, which latin-1 lacks. Some Node versions decode windows-1252 as latin-1. */
 const WINDOWS_1252 = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ';
 
-/** Bytes that are searched for the zeros of UTF-16, which stand beside each Latin letter, if there is no byte-order mark. */
+/**
+ * Bytes that are searched for the zeros of UTF-16, which stand beside each Latin letter, if there is no byte-order
+ * mark.
+ */
 const LOOKED_AT = 4096;
 
 /** The encoding of a text, by how it begins. UTF-8 also means that the start is plain ASCII. */
@@ -68,7 +71,10 @@ const FOREIGN: readonly (readonly [what: string, remedy: string, mark: string, a
   ),
 ];
 
-/** Names a binary file by its first bytes, with the command that converts it to text: `is a zip archive; unpack it: unzip FILE`. */
+/**
+ * Names a binary file by its first bytes, with the command that converts it to text:
+ * `is a zip archive; unpack it: unzip FILE`.
+ */
 export function foreignFile(start: Buffer): string | undefined {
   const bytes = start.toString('latin1', 0, LOOKED_AT);
   const [what, remedy, mark] = FOREIGN.find(([, , signature, at = 0]) => bytes.startsWith(signature, at)) ?? [];

@@ -7,7 +7,9 @@ export interface Edit {
   readonly replace: string;
 }
 
-/** Conditions in which some defects show, and which unbiased trials seldom meet: `../search/focus.ts` draws such trials. */
+/**
+ * Conditions in which some defects show, and which unbiased trials seldom meet: `../search/focus.ts` draws such trials.
+ */
 export type FocusName =
   | 'elections'
   | 'hung-leaders'

@@ -36,8 +36,8 @@ export function mutated(text: string, { id, edits }: Change, file: string): stri
 }
 
 /**
- * Bundles all that a trial runs, with the mutant in it if there is one: the project itself holds no planted bugs, and later
- * edits of the sources do not affect the bundle.
+ * Bundles all that a trial runs, with the mutant in it if there is one: the project itself holds no planted bugs, and
+ * later edits of the sources do not affect the bundle.
  *
  * @param entry - The module to start with, relative to the root.
  * @throws Error if the mutant does not fit the code, or is of a file that no trial runs.

@@ -25,7 +25,10 @@ export function figureLabels(loads: readonly string[]): ReadonlyMap<string, stri
   ]);
 }
 
-/** Figures of each load, if there are several: they show which load suffers from another. Memory is bounded by their number. */
+/**
+ * Figures of each load, if there are several: they show which load suffers from another. Memory is bounded by their
+ * number.
+ */
 export class LoadFigures {
   readonly #operations = new Map<string, Operations>();
   readonly #warmupMs: number;

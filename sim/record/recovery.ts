@@ -10,8 +10,8 @@ const MORE_BAD = 0.01;
 const STEADY_BUCKETS = 3;
 
 /**
- * Time in ms from the end of the last fault until latency and failures of clients are back at their earlier level. A lower
- * bound if they never are; absent if no fault ended, or there is nothing before it to compare with.
+ * Time in ms from the end of the last fault until latency and failures of clients are back at their earlier level. A
+ * lower bound if they never are; absent if no fault ended, or there is nothing before it to compare with.
  */
 export function timeToRecoverMs(run: Measured): Reading {
   const { phases, faults, buckets, durationMs, track, runState } = run;

@@ -1,7 +1,7 @@
 /**
  * A measured value to 6 significant digits, so that records stay small. Whole numbers stay exact: they may be
- * counts. `toPrecision` is exact decimal arithmetic, the same on every machine, but slow. Scaling by an exact power of ten gives the
- * same result unless the value is almost halfway between two.
+ * counts. `toPrecision` is exact decimal arithmetic, the same on every machine, but slow. Scaling by an exact power of
+ * ten gives the same result unless the value is almost halfway between two.
  */
 export function roundValue(value: number): number {
   if (Number.isInteger(value)) return value;

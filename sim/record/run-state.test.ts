@@ -4,10 +4,17 @@ import { type RunStateInput, runStateOf } from './run-state.ts';
 import type { FaultRecord, OperationRecord } from './schema.ts';
 
 const fault = (startMs: number, endMs: number | null): FaultRecord => ({
-  ...{ kind: 'partition', line: 'cut', targets: [], startMs, endMs, effects: 1 },
+  kind: 'partition',
+  line: 'cut',
+  targets: [],
+  startMs,
+  endMs,
+  effects: 1,
 });
 
-/** A run of 30 s of 100 operations a second, cut from 5 to 10 s, in which `badShare` of what ends in each second fails. */
+/**
+ * A run of 30 s of 100 operations a second, cut from 5 to 10 s, in which `badShare` of what ends in each second fails.
+ */
 function stateOf(badShare: (second: number) => number, change: Partial<RunStateInput> & { perS?: number[] } = {}) {
   const { perS = new Array<number>(30).fill(100), ...rest } = change;
   const unknown = perS.map(() => 0);

@@ -19,16 +19,19 @@ export interface RunStateInput extends Pick<Measured, 'faults' | 'buckets' | 'du
  * Whether the store recovered by itself after its faults had ended, in the terms of Bronson et al., *Metastable
  * Failures in Distributed Systems* (HotOS 2021), and Huang et al. (OSDI 2022).
  *
- * After the last fault comes a grace period of one operation timeout, until everything that started under the fault has ended.
- * Goodput, the share of operations that end `ok`, is then taken over spans of that length, one after the grace period and one at the end:
+ * After the last fault comes a grace period of one operation timeout, until everything that started under the fault has
+ * ended. Goodput, the share of operations that end `ok`, is then taken over spans of that length, one after the grace
+ * period and one at the end:
  *
- * - `metastable`: at the end it is still below 90 % of what it was before the first fault, though the load is no higher;
- * - `vulnerable`: it was low after the grace period, but not at the end. Something kept the store down after the fault had
- *   ended; a stronger or longer fault could have done so for good;
- * - `stable`: neither. This holds for these faults only: no single run can show that no fault would bring the store down.
+ * - `metastable`: at the end it is still below 90 % of what it was before the first fault, though the load is no
+ *   higher;
+ * - `vulnerable`: it was low after the grace period, but not at the end. Something kept the store down after the fault
+ *   had ended; a stronger or longer fault could have done so for good;
+ * - `stable`: neither. This holds for these faults only: no single run can show that no fault would bring the store
+ *   down.
  *
- * @returns null without faults, with too little time or too few operations before or after them, and if goodput is low for a
- *   known reason: a fault that lasts, or a higher load.
+ * @returns null without faults, with too little time or too few operations before or after them, and if goodput is low
+ * for a known reason: a fault that lasts, or a higher load.
  */
 export function runStateOf(run: RunStateInput): RunState | null {
   const { faults, durationMs, warmupMs, deadlineMs } = run;

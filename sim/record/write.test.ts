@@ -9,8 +9,16 @@ import { recordFileName, writeRecord } from './write.ts';
 
 function emptyRecord(): RunRecord {
   const scenario = {
-    ...{ name: 'tiny', question: '', hypothesis: '', digest: '', traffic: '' },
-    ...{ durationMs: 1_000, warmupMs: 0, replication: 1, partitions: 1, slo: [] },
+    name: 'tiny',
+    question: '',
+    hypothesis: '',
+    digest: '',
+    traffic: '',
+    durationMs: 1_000,
+    warmupMs: 0,
+    replication: 1,
+    partitions: 1,
+    slo: [],
     hotspot: { factor: 2, forMs: 100 },
   };
   const gauges = {

@@ -23,8 +23,8 @@ const FEATURES = [
 type Feature = (typeof FEATURES)[number];
 
 /**
- * A small cluster. Which features it has is drawn before how much of each ("swarm testing": Groce, Zhang, Eide, Chen and
- * Regehr, ISSTA 2012): a search in which everything is always on finds less, since features mask each other.
+ * A small cluster. Which features it has is drawn before how much of each ("swarm testing": Groce, Zhang, Eide, Chen
+ * and Regehr, ISSTA 2012): a search in which everything is always on finds less, since features mask each other.
  */
 export function drawCluster(seed: number): ClusterInput {
   const draws = new Draws(seed, 'cluster');

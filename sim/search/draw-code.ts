@@ -10,7 +10,8 @@ const MAX_SHARD_REQUESTS = 4_000;
 /** An unbiased trial under an erasure code, on few more nodes than the code needs. */
 export function withDrawnCode(input: ScenarioInput, seed: number): ScenarioInput {
   const draws = new Draws(seed, 'code');
-  const [dataShards, parityShards] = [draws.pick([2, 2, 3, 4, 5, 8]), draws.pick([1, 2, 2, 3])];
+  const dataShards = draws.pick([2, 2, 3, 4, 5, 8]);
+  const parityShards = draws.pick([1, 2, 2, 3]);
   const width = dataShards + parityShards;
   const { data, network, rebalancer } = input.cluster;
   const coded = withCluster(input, {

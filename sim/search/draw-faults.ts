@@ -56,8 +56,8 @@ export function drawFaults(
 }
 
 /**
- * Faults on data nodes always end. If W replicas stay unreachable, the store must give them up, and the checks cannot distinguish
- * that from data loss.
+ * Faults on data nodes always end. If W replicas stay unreachable, the store must give them up, and the checks cannot
+ * distinguish that from data loss.
  */
 function endingForData(fault: FaultInput, leftMs: number): FaultInput {
   if (!('duration' in fault) || fault['duration'] !== undefined) return fault;

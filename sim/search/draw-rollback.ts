@@ -20,8 +20,10 @@ export function withOlderMetadata(
   cluster: Scenario['cluster'],
 ): FaultInput[] {
   const draws = new Draws(seed, 'older-metadata');
-  const [at, afterMs] = [draws.whole(0, 2_000), draws.whole(MIN_AGE_MS, 6_000)];
-  const [olderMs, rightMs] = [at + afterMs, at + afterMs + draws.whole(100, 12_000)];
+  const at = draws.whole(0, 2_000);
+  const afterMs = draws.whole(MIN_AGE_MS, 6_000);
+  const olderMs = at + afterMs;
+  const rightMs = at + afterMs + draws.whole(100, 12_000);
   const [absent = '', weighed = ''] = draws.take(named('data', cluster.data.count), 2);
   const faults: FaultInput[] = [
     { kind: 'roll-back-disk', target: 'role:metadata', at, afterMs, duration: rightMs - at },

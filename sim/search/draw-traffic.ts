@@ -3,8 +3,8 @@ import type { ShapeName } from '../traffic/shapes.ts';
 import { Draws } from './draws.ts';
 
 /**
- * Operations that a trial may leave out; gets and puts are always there. Inserts are absent, to keep the keys few. Adding an
- * operation changes what every seed draws.
+ * Operations that a trial may leave out; gets and puts are always there. Inserts are absent, to keep the keys few.
+ * Adding an operation changes what every seed draws.
  */
 const EXTRA: readonly ShapeName[] = [
   ...(['head', 'delete', 'list', 'copy', 'getRange', 'putIfAbsent'] as const),

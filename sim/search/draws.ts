@@ -19,7 +19,9 @@ export class Draws {
     return least + this.#stream.below(most - least + 1);
   }
 
-  /** A whole number spread evenly over orders of magnitude, both ends included: small ones are as likely as large ones. */
+  /**
+   * A whole number spread evenly over orders of magnitude, both ends included: small ones are as likely as large ones.
+   */
   scaled(least: number, most: number): number {
     const at = ln(least) + this.#stream.next() * (ln(most) - ln(least));
     return Math.min(most, Math.max(least, Math.round(exp(at))));

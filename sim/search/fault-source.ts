@@ -3,8 +3,8 @@ import type { Draws } from './draws.ts';
 import type { Tolerance } from './tolerance.ts';
 
 /**
- * `all`: the faults stay within what the store promises to survive, so it must give right answers and heal. `safety`: they
- * may go beyond; then only wrong answers count against it.
+ * `all`: the faults stay within what the store promises to survive, so it must give right answers and heal. `safety`:
+ * they may go beyond; then only wrong answers count against it.
  */
 export type Mode = 'all' | 'safety';
 
@@ -20,8 +20,8 @@ export interface DrawContext {
 }
 
 /**
- * Draws faults of one kind; undefined if the trial cannot take one. It draws several where the harm needs a sequence; `at` is then
- * relative to the first.
+ * Draws faults of one kind; undefined if the trial cannot take one. It draws several where the harm needs a sequence;
+ * `at` is then relative to the first.
  */
 export interface FaultSource {
   readonly kind: string;
@@ -89,8 +89,8 @@ export function storage(context: DrawContext): string | string[] {
 }
 
 /**
- * A source of faults that damage one node permanently, if the tolerance allows it: a metadata member with probability `share`, else a
- * data node.
+ * A source of faults that damage one node permanently, if the tolerance allows it: a metadata member with probability
+ * `share`, else a data node.
  */
 export function permanentFault(
   kind: string,

@@ -22,7 +22,9 @@ export function manyKeys(input: ScenarioInput): ScenarioInput {
   return withTraffic(input, { keys: { count: 200 }, rate: 100, mix: { get: 1, put: 6 } });
 }
 
-/** Data nodes with slow syncs, so that a power cut nearly always hits unsynced writes. Reads do not wait for the syncs. */
+/**
+ * Data nodes with slow syncs, so that a power cut nearly always hits unsynced writes. Reads do not wait for the syncs.
+ */
 export function onSlowDisks(input: ScenarioInput): ScenarioInput {
   return withCluster(input, { data: { ...input.cluster.data, disk: { sync: 50, queueDepth: 16 } } });
 }

@@ -5,7 +5,9 @@ import { type FuzzTrial, resolveTrial } from './fuzz-trial.ts';
 
 /** One way in which a trial failed. Two trials fail the same way if check and kind agree. */
 export interface Failure {
-  /** Id of the check; `exception` if the store's code threw, `start` if the store never came up or could not be filled. */
+  /**
+   * Id of the check; `exception` if the store's code threw, `start` if the store never came up or could not be filled.
+   */
   readonly check: string;
   readonly kind: 'correctness' | 'liveness';
   readonly detail: string;

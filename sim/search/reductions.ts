@@ -11,7 +11,10 @@ const MIN_MS = 500;
 
 type Change = readonly [change: string, input: ScenarioInput];
 
-/** Steps to a smaller trial. Those that make it faster come first, since all later runs profit; then those that make it simpler. */
+/**
+ * Steps to a smaller trial. Those that make it faster come first, since all later runs profit; then those that make it
+ * simpler.
+ */
 export const REDUCERS: readonly Reducer<FuzzTrial>[] = [
   reducer('duration', function* (input) {
     const { duration } = input;

@@ -18,7 +18,8 @@ afterAll(async () => rm(await folder, { recursive: true, force: true }));
 describe('a trial of the search', () => {
   it('gives the same verdict each time', async () => {
     const trial = smallTrial();
-    const [first, second] = [await judgeTrial(ROOT, trial), await judgeTrial(ROOT, trial)];
+    const first = await judgeTrial(ROOT, trial);
+    const second = await judgeTrial(ROOT, trial);
     expect(first.failures).toEqual([]);
     expect(first.fingerprint).not.toBe('');
     expect(first.faults).toEqual({ crash: 1 });

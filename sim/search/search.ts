@@ -62,8 +62,8 @@ export interface SearchResult {
 }
 
 /**
- * Runs drawn trials until one fails, or all of them; shrinks what failed and writes it down. What is found does not depend on
- * the number of workers; which trials ran before the search stopped may.
+ * Runs drawn trials until one fails, or all of them; shrinks what failed and writes it down. What is found does not
+ * depend on the number of workers; which trials ran before the search stopped may.
  */
 export async function search(
   plan: SearchPlan,

@@ -16,7 +16,10 @@ export interface Shrunk<T> {
   readonly value: T;
   /** How often the test ran. */
   readonly runs: number;
-  /** True if no single step of any reducer leads to a smaller value that still fails; false if the budget was used up before. */
+  /**
+   * True if no single step of any reducer leads to a smaller value that still fails; false if the budget was used up
+   * before.
+   */
   readonly minimal: boolean;
 }
 
@@ -28,9 +31,10 @@ export interface ShrinkLimits {
 }
 
 /**
- * Shrinks a failing value: takes the first step that still fails, and repeats until none does. With the parts of a list as steps this
- * is delta debugging (Zeller and Hildebrandt, "Simplifying and isolating failure-inducing input", IEEE TSE 2002): the result is
- * 1-minimal. A rejected change is retried only when no other succeeds, since retries seldom help and would take most runs.
+ * Shrinks a failing value: takes the first step that still fails, and repeats until none does. With the parts of a list
+ * as steps this is delta debugging (Zeller and Hildebrandt, "Simplifying and isolating failure-inducing input", IEEE
+ * TSE 2002): the result is 1-minimal. A rejected change is retried only when no other succeeds, since retries seldom
+ * help and would take most runs.
  * Deterministic if `fails` is.
  *
  * @param identity - Equal for equal values: none is tested twice.

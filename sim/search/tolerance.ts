@@ -72,7 +72,10 @@ export class Tolerance {
     return true;
   }
 
-  /** A blank machine replaces a member. If a majority is lost too, it cannot learn of the old group and bootstraps a new one. */
+  /**
+   * A blank machine replaces a member. If a majority is lost too, it cannot learn of the old group and bootstraps a new
+   * one.
+   */
   replace(): boolean {
     return this.#allowance === 'promise' && this.forget();
   }

@@ -1,4 +1,6 @@
-/** After this many periods without enough processor time the trial counts as hung anyway: it is blocked, not starved. */
+/**
+ * After this many periods without enough processor time the trial counts as hung anyway: it is blocked, not starved.
+ */
 const MAX_ROUNDS = 20;
 
 function processorMs(): number {
@@ -7,8 +9,8 @@ function processorMs(): number {
 }
 
 /**
- * Detects a hung trial: the limit has passed, and this process had the processor for at least half of it. So a busy machine does not
- * count against the store.
+ * Detects a hung trial: the limit has passed, and this process had the processor for at least half of it. So a busy
+ * machine does not count against the store.
  */
 export class TrialLimit {
   readonly #passed = new AbortController();

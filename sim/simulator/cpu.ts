@@ -81,8 +81,8 @@ class PausableGauge extends LoadGauge {
 }
 
 /**
- * The processor of a node: c cores behind one queue, first in first out, no pre-emption (a G/G/c queue). Work that is running when the
- * process is stopped goes on for the rest of its time afterwards.
+ * The processor of a node: c cores behind one queue, first in first out, no pre-emption (a G/G/c queue). Work that is
+ * running when the process is stopped goes on for the rest of its time afterwards.
  */
 export class Cpu {
   readonly gauge: PausableGauge;
@@ -189,7 +189,10 @@ export class Cpu {
     this.#kernel.post(durationMs, work, work.op);
   }
 
-  /** Work that follows other work at once does not wait, as long as the process's time slice lasts. Later arrivals wait for it. */
+  /**
+   * Work that follows other work at once does not wait, as long as the process's time slice lasts. Later arrivals wait
+   * for it.
+   */
   #waitForCore(host: SharedHost, nowMs: number, { serviceMs, bytesMs }: Work): number {
     const waitMs = host.bookCore(nowMs, serviceMs / this.speed, bytesMs / this.speed);
     if (nowMs === this.#lastEndMs && nowMs < this.#sliceEndMs) return 0;

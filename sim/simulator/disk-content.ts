@@ -5,9 +5,9 @@ import type { DiskOperation } from './disk-operation.ts';
 import { SimulatedFile } from './simulated-file.ts';
 
 /**
- * The files on a disk, and what of them survives a crash. Of unsynced data a random prefix survives; an unfinished truncation or
- * removal may not have happened. A sync or append that a fault made fail loses its data whatever later syncs report, as on Linux
- * (Rebello et al., "Can applications recover from fsync failures?", USENIX ATC 2020).
+ * The files on a disk, and what of them survives a crash. Of unsynced data a random prefix survives; an unfinished
+ * truncation or removal may not have happened. A sync or append that a fault made fail loses its data whatever later
+ * syncs report, as on Linux (Rebello et al., "Can applications recover from fsync failures?", USENIX ATC 2020).
  */
 export class DiskContent {
   /** Declared size of all files. */

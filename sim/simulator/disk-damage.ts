@@ -16,8 +16,8 @@ export interface NamedFile {
 }
 
 /**
- * Damages durable bytes of one of the files and returns the places. The store does not learn of it. Empty if there was nothing to
- * damage.
+ * Damages durable bytes of one of the files and returns the places. The store does not learn of it. Empty if there was
+ * nothing to damage.
  */
 export type DiskDamage = (files: readonly NamedFile[], random: RandomStream) => readonly DamagedPlace[];
 

@@ -10,9 +10,10 @@ import type { SharedHost } from './shared-host.ts';
 import type { DiskSpec } from './spec.ts';
 
 /**
- * The timing model of a disk. Up to `queueDepth` are served at once, the rest wait first in first out. Each has an access time, in
- * which operations overlap, and a transfer, for which they share one channel. A sync waits for the appends before it. Operations that
- * change a file finish in the order in which they were issued; reads may overtake them.
+ * The timing model of a disk. Up to `queueDepth` are served at once, the rest wait first in first out. Each has an
+ * access time, in which operations overlap, and a transfer, for which they share one channel. A sync waits for the
+ * appends before it. Operations that change a file finish in the order in which they were issued; reads may overtake
+ * them.
  */
 export class DiskService {
   readonly gauge: LoadGauge;
@@ -114,7 +115,8 @@ export class DiskService {
     // A sync starts once the earlier appends have arrived.
     if (kind === 'sync' && file !== undefined) startMs = Math.max(startMs, file.lastChangeMs);
     let endMs = startMs + accessMs;
-    // Appends are the only changes that transfer data. They do so before their access, so their order is known at the start.
+    // Appends are the only changes that transfer data. They do so before their access, so their order is known at the
+    // start.
     if (transferMs > 0) endMs = this.#channel.take(nowMs, transferMs) + accessMs;
     if (kind !== 'read' && file !== undefined) {
       endMs = Math.max(endMs, file.lastChangeMs);

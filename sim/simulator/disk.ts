@@ -14,9 +14,9 @@ import type { SimulatedFile } from './simulated-file.ts';
 import type { DiskSpec, Distribution } from './spec.ts';
 
 /**
- * The disk of a node, which outlives the processes that use it: `Disk` of host.ts. The content changes at once, so that a read
- * sees all that was issued before it; the time passes after ({@link DiskService}), and only then is a change durable
- * ({@link DiskContent}).
+ * The disk of a node, which outlives the processes that use it: `Disk` of host.ts. The content changes at once, so that
+ * a read sees all that was issued before it; the time passes after ({@link DiskService}), and only then is a change
+ * durable ({@link DiskContent}).
  *
  * By default an append has no access time (a log on a write-back cache).
  */
@@ -162,7 +162,10 @@ export class SimulatedDisk {
     this.#content.copyFrom(image);
   }
 
-  /** Loses all that it holds, as if replaced by a new one; returns how many files that were. Call it after {@link crash}. */
+  /**
+   * Loses all that it holds, as if replaced by a new one; returns how many files that were. Call it after {@link
+   * crash}.
+   */
   wipe(): number {
     this.cache?.lru.clear();
     return this.#content.wipe();

@@ -11,8 +11,8 @@ interface Stretch {
 const START: Stretch = { rate: 1, sinceMs: 0, localSinceMs: 0 };
 
 /**
- * The time by a node's own oscillator, which may run faster or slower than true time, the kernel's. Linear between two changes of
- * the rate, and never backwards.
+ * The time by a node's own oscillator, which may run faster or slower than true time, the kernel's. Linear between two
+ * changes of the rate, and never backwards.
  */
 export class DriftingClock {
   #now = START;
@@ -37,15 +37,17 @@ export class DriftingClock {
   }
 
   /**
-   * True ms until the clock shows `delayMs` more than at `nowMs`. Rounding never makes it too short: a handler that checks the
-   * clock when its timer fires, and waits for the rest, would otherwise wait for nothing repeatedly.
+   * True ms until the clock shows `delayMs` more than at `nowMs`. Rounding never makes it too short: a handler that
+   * checks the clock when its timer fires, and waits for the rest, would otherwise wait for nothing repeatedly.
    */
   untilPassed(delayMs: number, nowMs: number): number {
     const trueMs = delayMs / this.rate;
     return this.localMs(nowMs + trueMs) < this.localMs(nowMs) + delayMs ? trueMs + STEP_MS : trueMs;
   }
 
-  /** From now on it runs at this rate, more than 0. Timers that are pending keep the time that was worked out for them. */
+  /**
+   * From now on it runs at this rate, more than 0. Timers that are pending keep the time that was worked out for them.
+   */
   setRate(rate: number, nowMs: number): void {
     this.#now = { rate, sinceMs: nowMs, localSinceMs: this.localMs(nowMs) };
     this.#stretches = [this.#now, ...this.#stretches];

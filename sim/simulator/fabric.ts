@@ -25,7 +25,10 @@ export interface MessageCounts {
 export interface Delivery {
   readonly from: SimulatedNode;
   readonly to: SimulatedNode;
-  /** Undefined for a notice of the transport itself: a cancel, a refusal, a reset. An overlay may put another in its place. */
+  /**
+   * Undefined for a notice of the transport itself: a cancel, a refusal, a reset. An overlay may put another in its
+   * place.
+   */
   message: Message | undefined;
   /** It gets no answer, and no connection detects its loss. */
   readonly oneWay: boolean;
@@ -39,8 +42,8 @@ export interface Delivery {
 }
 
 /**
- * The effect of a fault on messages. It applies when a message leaves, so messages on their way when the fault starts or ends are
- * not affected.
+ * The effect of a fault on messages. It applies when a message leaves, so messages on their way when the fault starts
+ * or ends are not affected.
  */
 export interface LinkOverlay {
   apply(delivery: Delivery): void;
@@ -87,8 +90,8 @@ export class Fabric {
   }
 
   /**
-   * Sends a message. Returns what arrives and when, or undefined if it is lost. The caller passes the size and keeps it, since
-   * reading it from messages of many shapes is slow.
+   * Sends a message. Returns what arrives and when, or undefined if it is lost. The caller passes the size and keeps
+   * it, since reading it from messages of many shapes is slow.
    */
   transmit(
     from: SimulatedNode,
@@ -111,7 +114,10 @@ export class Fabric {
     return delivery;
   }
 
-  /** All of {@link transmit} where there are no overlays. Returns the time until arrival, or undefined if the message is lost. */
+  /**
+   * All of {@link transmit} where there are no overlays. Returns the time until arrival, or undefined if the message is
+   * lost.
+   */
   depart(from: SimulatedNode, to: SimulatedNode, sizeBytes: number): number | undefined {
     const latency = this.#between(from.place, to.place);
     let delayMs = latency.sample(from.networkStream);

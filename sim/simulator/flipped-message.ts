@@ -7,8 +7,8 @@ const WHOLE_BITS = 53;
 type Path = readonly string[];
 
 /**
- * The message with one random bit of one of its numbers or texts flipped. The original is unchanged, since its sender may still
- * use it. The kind is spared, or no process would accept the message; so is the body.
+ * The message with one random bit of one of its numbers or texts flipped. The original is unchanged, since its sender
+ * may still use it. The kind is spared, or no process would accept the message; so is the body.
  *
  * @param field - Only in this field; in any if ''.
  */

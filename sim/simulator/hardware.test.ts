@@ -41,7 +41,8 @@ describe('measured quantiles', () => {
   const measured: Distribution = { kind: 'quantiles', ms: { p90: 12, p10: 1, p50: 2 } };
 
   it('come back in the draws, with straight lines between them', () => {
-    const [sampler, stream] = [new Sampler(measured), new Kernel('quantiles').stream('draws')];
+    const sampler = new Sampler(measured);
+    const stream = new Kernel('quantiles').stream('draws');
     const draws = Array.from({ length: 20_000 }, () => sampler.sample(stream));
     const upTo = (ms: number) => draws.filter((draw) => draw <= ms).length / draws.length;
     expect([0.99, 1, 2, 7, 12].map((ms) => upTo(ms).toFixed(1))).toEqual(['0.0', '0.1', '0.5', '0.7', '1.0']);

@@ -22,7 +22,8 @@ function timeCases(bench: HostBench): void {
   describe('clock', () => {
     it('runs forward, in milliseconds', async () => {
       const { host } = await bench.probe('a');
-      const [monotonic, wall] = [host.clock.nowMs(), host.clock.wallMs()];
+      const monotonic = host.clock.nowMs();
+      const wall = host.clock.wallMs();
       await bench.harness.until(() => host.clock.nowMs() >= monotonic + 20, 1000);
       expect(host.clock.nowMs()).toBeGreaterThanOrEqual(monotonic + 20);
       expect(host.clock.wallMs()).toBeGreaterThan(wall);
@@ -92,7 +93,10 @@ function randomCases(bench: HostBench): void {
     const { host } = await bench.probe('a');
     const stream = host.random.stream('x');
     const draws = 4000;
-    let [uniform, exponential, normal, square] = [0, 0, 0, 0];
+    let uniform = 0;
+    let exponential = 0;
+    let normal = 0;
+    let square = 0;
     for (let i = 0; i < draws; i++) {
       const u = stream.next();
       expect(u >= 0 && u < 1).toBe(true);

@@ -28,7 +28,8 @@ describe.each(['one-way messages', 'calls', 'calls under a fault'])('%s', (way) 
       world.start(id);
     }
     for (const [from, to, sizeBytes = BLOCK] of sends) {
-      const [network, message] = [hosts.get(from)?.network, { kind: 'm', controlBytes: sizeBytes - HEADER_BYTES }];
+      const network = hosts.get(from)?.network;
+      const message = { kind: 'm', controlBytes: sizeBytes - HEADER_BYTES };
       if (way === 'one-way messages') network?.send(to, message);
       else network?.call(to, message, 9_000, { onReply: () => {}, onCallFailed: () => {} }, 0);
     }

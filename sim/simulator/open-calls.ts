@@ -10,7 +10,9 @@ export interface Numbered {
   id: CallId;
 }
 
-/** The open calls of one process, by id. Ids are not used twice; iteration is in order of slot, the same in every run. */
+/**
+ * The open calls of one process, by id. Ids are not used twice; iteration is in order of slot, the same in every run.
+ */
 export class OpenCalls<T extends Numbered> implements Iterable<T> {
   #slots: (T | undefined)[] = [];
   #free: number[] = [];

@@ -1,6 +1,6 @@
 /**
- * Faults that lie over a healthy device for a while, in the order in which they started. The device underneath is unchanged, so
- * removing an overlay restores it exactly.
+ * Faults that lie over a healthy device for a while, in the order in which they started. The device underneath is
+ * unchanged, so removing an overlay restores it exactly.
  */
 export class Overlays<T> {
   /** Read it on the hot path; change it only through `add` and `remove`. */

@@ -6,9 +6,9 @@ interface Deferred {
 }
 
 /**
- * Holds back everything that reaches a stopped process (SIGSTOP, a long garbage collection, a frozen virtual machine). Arrivals,
- * timers and completions wait, in order, until it goes on. Nothing is lost, and only its clock shows the process that it was
- * stopped.
+ * Holds back everything that reaches a stopped process (SIGSTOP, a long garbage collection, a frozen virtual machine).
+ * Arrivals, timers and completions wait, in order, until it goes on. Nothing is lost, and only its clock shows the
+ * process that it was stopped.
  */
 export class PauseGate {
   /** True while the process is stopped. */

@@ -6,9 +6,10 @@ import { Kernel } from './kernel/kernel.ts';
 import { World } from './world.ts';
 
 /**
- * The CPU of a node is an M/M/c queue if arrivals are Poisson and service times exponential. Its mean response time is known exactly,
- * so it can be wrong only by chance, and chance is kept small: the prediction is taken at the rates that the run happened to draw,
- * which removes most of the noise (a control variate). That these rates are the ordered ones is checked by itself.
+ * The CPU of a node is an M/M/c queue if arrivals are Poisson and service times exponential. Its mean response time is
+ * known exactly, so it can be wrong only by chance, and chance is kept small: the prediction is taken at the rates that
+ * the run happened to draw, which removes most of the noise (a control variate). That these rates are the ordered ones
+ * is checked by itself.
  */
 describe('the CPU as an M/M/c queue', () => {
   const SEEDS = ['1', '2', '3', '4', '5'];
@@ -29,7 +30,8 @@ describe('the CPU as an M/M/c queue', () => {
           expect(Math.abs(run.ratePerMs / (load * cores) - 1)).toBeLessThan(4 / Math.sqrt(customers));
           ratios.push(run.meanResponseMs / erlangResponseMs(cores, run.ratePerMs, run.meanServiceMs));
         }
-        const halfWidth = (2.776 * sampleStandardDeviation(ratios)) / Math.sqrt(SEEDS.length); // Student's t, 4 degrees, 95 %
+        // Student's t, 4 degrees of freedom, 95 %.
+        const halfWidth = (2.776 * sampleStandardDeviation(ratios)) / Math.sqrt(SEEDS.length);
         expect(Math.abs(mean(ratios) - 1), `${ratios}`).toBeLessThan(0.02);
         expect(halfWidth, 'the interval is narrow enough to decide').toBeLessThan(0.03);
         expect(Math.abs(mean(ratios) - 1)).toBeLessThan(halfWidth + 0.005);

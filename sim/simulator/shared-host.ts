@@ -3,7 +3,10 @@ import type { DiskOperation } from './disk-operation.ts';
 import { Sampler } from './sampler.ts';
 import type { HostSpec } from './spec.ts';
 
-/** Servers behind one queue, first come first served. A job books its time on arrival, so a process that dies holds nothing. */
+/**
+ * Servers behind one queue, first come first served. A job books its time on arrival, so a process that dies holds
+ * nothing.
+ */
 export class Servers {
   readonly #freeMs: number[];
 
@@ -75,8 +78,8 @@ export class SharedHost {
   /**
    * Returns how long the work waits for a core.
    *
-   * @param bytesMs - The part of `serviceMs` that grows with the size. It causes no overhead, which comes with each message and not
-   * with each byte.
+   * @param bytesMs - The part of `serviceMs` that grows with the size. It causes no overhead, which comes with each
+   * message and not with each byte.
    */
   bookCore(nowMs: number, serviceMs: number, bytesMs = 0): number {
     const messageMs = serviceMs - bytesMs;

@@ -32,7 +32,9 @@ export class SimulatedFile {
   syncedBytes = 0;
   /** True once its name is durable. */
   everSynced = false;
-  /** After a failed sync no later one makes more than this durable: the pages that it could not write count as clean. */
+  /**
+   * After a failed sync no later one makes more than this durable: the pages that it could not write count as clean.
+   */
   durableLimitBytes = Number.POSITIVE_INFINITY;
   /** No change of this file that was issued so far takes effect later than this. */
   lastChangeMs = 0;
@@ -64,7 +66,10 @@ export class SimulatedFile {
     else for (const record of records) this.#grow(record.lengthBytes, record.chargedBytes);
   }
 
-  /** The bytes in [offset, offset + length), which must lie within the file. A view where possible: not to be written to. */
+  /**
+   * The bytes in [offset, offset + length), which must lie within the file. A view where possible: not to be written
+   * to.
+   */
   read(offset: number, lengthBytes: number): Uint8Array {
     let index = this.#chunkAt(offset);
     const first = this.#chunks[index];

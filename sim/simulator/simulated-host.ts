@@ -38,7 +38,8 @@ export interface WorldAccess {
 }
 
 /**
- * The ports of one process. Once the process has ended, every port is inert, so code that is still on the stack has no effect.
+ * The ports of one process. Once the process has ended, every port is inert, so code that is still on the stack has no
+ * effect.
  */
 export class SimulatedHost implements Host {
   readonly id: NodeId;

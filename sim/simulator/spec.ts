@@ -2,8 +2,8 @@ import { z } from 'zod';
 import { readableIssues } from '../input/readable-issues.ts';
 
 /**
- * The hardware of a simulated cluster: machines, their CPUs and disks, and the network between them. Plain data, so that a scenario
- * file can hold it; checked by {@link parseNodeSpec} and {@link parseNetworkSpec}.
+ * The hardware of a simulated cluster: machines, their CPUs and disks, and the network between them. Plain data, so
+ * that a scenario file can hold it; checked by {@link parseNodeSpec} and {@link parseNetworkSpec}.
  */
 
 const meanMs = z.number().nonnegative().describe('mean, in ms');

@@ -5,8 +5,9 @@ import type { CpuSpec } from './spec.ts';
 export type Warmth = Pick<CpuSpec, 'batched' | 'coolingMs'>;
 
 /**
- * The factor on the time per message after a sleep. While a process sleeps, others displace its code and data from the processor's
- * caches (the reload transient: Thiébaut and Stone, Footprints in the Cache, 1987). The shape of the curve is empirical.
+ * The factor on the time per message after a sleep. While a process sleeps, others displace its code and data from the
+ * processor's caches (the reload transient: Thiébaut and Stone, Footprints in the Cache, 1987). The shape of the curve
+ * is empirical.
  */
 export function factorAfter(sleptMs: number, { batched = 1, coolingMs = 0 }: Warmth): number {
   return sleptMs === 0 ? batched : 1 - ((1 - batched) * coolingMs) / (coolingMs + sleptMs);

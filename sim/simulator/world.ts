@@ -79,9 +79,10 @@ export class World {
   }
 
   /**
-   * Ends the process, and in mode `machine` the machine with it. Its timers, calls and exchanges vanish, and unsynced writes are
-   * lost or torn. In mode `process` peers with an open call to it get `reset`, and its own calls are aborted, as far as the
-   * network delivers the notice. In mode `machine` peers get no notice. False if no process runs.
+   * Ends the process, and in mode `machine` the machine with it. Its timers, calls and exchanges vanish, and unsynced
+   * writes are lost or torn. In mode `process` peers with an open call to it get `reset`, and its own calls are
+   * aborted, as far as the network delivers the notice. In mode `machine` peers get no notice. False if no process
+   * runs.
    */
   crash(id: NodeId, how: { readonly mode: CrashMode }): boolean {
     const node = this.node(id);
@@ -120,7 +121,10 @@ export class World {
     this.#report(node, { kind: 'disk-wiped', files: node.disk.wipe() });
   }
 
-  /** The machine gets a copy of what is durable on another's disk, in place of all that it had. Its process must have ended. */
+  /**
+   * The machine gets a copy of what is durable on another's disk, in place of all that it had. Its process must have
+   * ended.
+   */
   replaceDisk(id: NodeId, donor: NodeId): void {
     this.wipeDisk(id);
     this.node(id).disk.restore(this.node(donor).disk.image());
@@ -133,7 +137,8 @@ export class World {
 
   /** Puts an image back into its node, whose process must have ended. @returns what was there. */
   swapDisk({ id, content, incarnation }: NodeImage, to: 'older' | 'original'): NodeImage {
-    const [node, before] = [this.node(id), this.imageOf(id)];
+    const node = this.node(id);
+    const before = this.imageOf(id);
     node.disk.restore(content);
     node.incarnation = incarnation;
     node.machine++;
@@ -141,7 +146,10 @@ export class World {
     return before;
   }
 
-  /** A new machine takes the name: its disk is empty, and it counts its starts from 1. The old one's process must have ended. */
+  /**
+   * A new machine takes the name: its disk is empty, and it counts its starts from 1. The old one's process must have
+   * ended.
+   */
   replaceMachine(id: NodeId): void {
     this.wipeDisk(id);
     const node = this.node(id);

@@ -31,7 +31,8 @@ describe('the configuration in metadata', () => {
 
   it('survives a snapshot', () => {
     const settings = parseMetadataConfig({ members: ['m'], partitions: 1 });
-    const [machine, restored] = [new MetadataMachine(settings), new MetadataMachine(settings)];
+    const machine = new MetadataMachine(settings);
+    const restored = new MetadataMachine(settings);
     machine.apply(1, { kind: 'config.set', atMs: 0, text: 'a', version: 0 });
     restored.restore(machine.snapshot());
     expect(restored.state.config).toEqual({ version: 1, text: 'a' });

@@ -3,8 +3,8 @@ import type { NodeId } from '../host.ts';
 import type { Condition } from './model.ts';
 
 /**
- * What components report to the recorder and the checks through `host.trace`. The store works the same whether anybody listens or
- * not.
+ * What components report to the recorder and the checks through `host.trace`. The store works the same whether anybody
+ * listens or not.
  *
  * @example `const isSlow = (event: StoreEvent) => event.kind === 'operation' && event.latencyMs > 100`
  */
@@ -24,8 +24,8 @@ export type StoreEvent =
       readonly latencyMs: number;
       readonly sizeBytes: number;
       /**
-       * Of the version that was read, written or (for a delete) of the tombstone; 0 where there is none. So a write that
-       * is `ok` with generation 0 changed nothing: its condition did not hold, or there was nothing to delete.
+       * Of the version that was read, written or (for a delete) of the tombstone; 0 where there is none. So a write
+       * that is `ok` with generation 0 changed nothing: its condition did not hold, or there was nothing to delete.
        */
       readonly generation: number;
       /**
@@ -46,7 +46,10 @@ export type StoreEvent =
       readonly error: string;
       /** The condition of a conditional write. */
       readonly condition?: Condition | undefined;
-      /** Of a copy: the key whose newest version was copied, at the moment of the copy. Of a put of a range: its own key. */
+      /**
+       * Of a copy: the key whose newest version was copied, at the moment of the copy. Of a put of a range: its own
+       * key.
+       */
       readonly from?: string | undefined;
       /** Of a copy that joins the parts of an upload: their keys, which it deletes in the same step. */
       readonly consumed?: readonly string[] | undefined;
@@ -161,7 +164,9 @@ export type StoreEvent =
   /** No replica holds a committed block any more. `heldBy`: replaced nodes that had it, and may return. */
   | { readonly kind: 'lost'; readonly id: string; readonly partition: number; readonly heldBy?: readonly NodeId[] }
   | { readonly kind: 'election'; readonly term: number; readonly leader: NodeId }
-  /** A member of the metadata group changed its term, vote or role (Raft, figure 2); emitted when the change is durable. */
+  /**
+   * A member of the metadata group changed its term, vote or role (Raft, figure 2); emitted when the change is durable.
+   */
   | {
       readonly kind: 'raft-state';
       readonly term: number;
@@ -170,16 +175,23 @@ export type StoreEvent =
       readonly role: 'follower' | 'pre-candidate' | 'candidate' | 'leader';
       readonly lastIndex: number;
       readonly lastTerm: number;
-      /** The name under which it votes. A node that has lost its disk returns under another name, and its terms start again. */
+      /**
+       * The name under which it votes. A node that has lost its disk returns under another name, and its terms start
+       * again.
+       */
       readonly member: NodeId;
     }
-  /** A member applied a committed entry. `term`: 0 in a log of one member. `digest`: of the entry's bytes, the same on all members. */
+  /**
+   * A member applied a committed entry. `term`: 0 in a log of one member. `digest`: of the entry's bytes, the same on
+   * all members.
+   */
   | { readonly kind: 'raft-applied'; readonly index: number; readonly term: number; readonly digest: number }
   /** A member took a snapshot in place of its log up to `index`. */
   | { readonly kind: 'raft-snapshot'; readonly index: number; readonly term: number }
   /**
-   * A member carried out the change of the group's members that stands at `index`, with a log up to `lastIndex`. `term`: the one in
-   * which it leads, 0 if it does not; `entryTerm`: the one whose leader took the change into the log.
+   * A member carried out the change of the group's members that stands at `index`, with a log up to `lastIndex`.
+   * `term`: the one in which it leads, 0 if it does not; `entryTerm`: the one whose leader took the change into the
+   * log.
    */
   | {
       readonly kind: 'raft-members';
@@ -192,7 +204,10 @@ export type StoreEvent =
   | { readonly kind: 'lease'; readonly untilMs: number }
   /** The metadata leader took a node's lease to have run out, and acts on that. */
   | { readonly kind: 'lease-revoked'; readonly node: NodeId; readonly incarnation: number; readonly term: number }
-  /** A data node made a write durable. `writerEpoch`: of the map by which it was routed; `nodeEpoch`: the newest that the node knew. */
+  /**
+   * A data node made a write durable. `writerEpoch`: of the map by which it was routed; `nodeEpoch`: the newest that
+   * the node knew.
+   */
   | {
       readonly kind: 'block-accepted';
       readonly id: string;
@@ -210,8 +225,8 @@ export type StoreEvent =
       readonly why: 'deleted' | 'orphan' | 'dropped' | 'quarantined';
     }
   /**
-   * A process installed a map. `via`: by a push, by an answer that called its map stale, or by asking in time. `map`: what
-   * it installed, where that is more than the number of the epoch.
+   * A process installed a map. `via`: by a push, by an answer that called its map stale, or by asking in time. `map`:
+   * what it installed, where that is more than the number of the epoch.
    */
   | {
       readonly kind: 'map-seen';
@@ -246,7 +261,9 @@ export interface EventSink {
   emit(event: StoreEvent): void;
 }
 
-/** The open moves and lost blocks that a new leader finds. It cannot know which of them its predecessor has reported. */
+/**
+ * The open moves and lost blocks that a new leader finds. It cannot know which of them its predecessor has reported.
+ */
 export interface Inherited {
   readonly moves: readonly Extract<StoreEvent, { kind: 'move-started' }>[];
   readonly lost: readonly Extract<StoreEvent, { kind: 'lost' }>[];

@@ -16,7 +16,8 @@ const ids = (peers: readonly Peer[]) => peers.map(({ id }) => id).join('');
 
 describe('passive health', () => {
   it('leaves a peer out after a failure, until its time is over', () => {
-    const [a, b] = [peer('a'), peer('b')];
+    const a = peer('a');
+    const b = peer('b');
     const passive = health();
     passive.failed(a, 'refused', 5);
     expect(ids(passive.sift([a, b], 6))).toBe('b');
@@ -25,7 +26,8 @@ describe('passive health', () => {
   });
 
   it('lets one attempt through then, and keeps the others away until that has ended well', () => {
-    const [a, b] = [peer('a'), peer('b')];
+    const a = peer('a');
+    const b = peer('b');
     const passive = health();
     passive.failed(a, 'reset', 0);
     passive.chosen(a, TEN_S + 1);
@@ -35,7 +37,8 @@ describe('passive health', () => {
   });
 
   it('begins anew when that attempt fails', () => {
-    const [a, b] = [peer('a'), peer('b')];
+    const a = peer('a');
+    const b = peer('b');
     const passive = health();
     passive.failed(a, 'reset', 0);
     passive.chosen(a, TEN_S + 1);
@@ -44,7 +47,8 @@ describe('passive health', () => {
   });
 
   it('does not take the answer to an attempt that was sent before the failure for a recovery', () => {
-    const [a, b] = [peer('a'), peer('b')];
+    const a = peer('a');
+    const b = peer('b');
     const passive = health();
     passive.failed(a, 'reset', 5);
     passive.answered(a);
@@ -52,7 +56,8 @@ describe('passive health', () => {
   });
 
   it('tries all where all are left out', () => {
-    const [a, b] = [peer('a'), peer('b')];
+    const a = peer('a');
+    const b = peer('b');
     const passive = health();
     passive.failed(a, 'refused', 0);
     passive.failed(b, 'refused', 0);
@@ -60,7 +65,8 @@ describe('passive health', () => {
   });
 
   it('waits for maxFails failures; with 0 it leaves nobody out', () => {
-    const [a, b] = [peer('a'), peer('b')];
+    const a = peer('a');
+    const b = peer('b');
     const patient = health(2);
     patient.failed(a, 'refused', 0);
     expect(ids(patient.sift([a, b], 1))).toBe('ab');
@@ -70,7 +76,8 @@ describe('passive health', () => {
   });
 
   it('counts time-outs only if configured to', () => {
-    const [a, b] = [peer('a'), peer('b')];
+    const a = peer('a');
+    const b = peer('b');
     health(1, false).failed(a, 'timeout', 0);
     expect(ids(health().sift([a, b], 1))).toBe('ab');
     health(1, true).failed(a, 'timeout', 0);

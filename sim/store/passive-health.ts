@@ -42,9 +42,10 @@ export interface PeerHealth {
 }
 
 /**
- * Leaves out a peer that has just failed, by what requests show in passing. A failure detector takes seconds, and until then each
- * request to the peer costs a retry. After `failTimeoutMs` one request tries the peer again; if that succeeds the peer is back,
- * else its time starts again. By default only attempts without an answer count: a peer that answers is there.
+ * Leaves out a peer that has just failed, by what requests show in passing. A failure detector takes seconds, and until
+ * then each request to the peer costs a retry. After `failTimeoutMs` one request tries the peer again; if that succeeds
+ * the peer is back, else its time starts again. By default only attempts without an answer count: a peer that answers
+ * is there.
  *
  * Source: nginx, `max_fails` and `fail_timeout` in `ngx_http_upstream_round_robin.c`. If all peers are left out, all
  * are tried by default, much as in nginx up to 1.11.4. Later versions answer 502 without trying: `whenAllOut: fail`.

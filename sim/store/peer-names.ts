@@ -1,8 +1,8 @@
 import { z } from 'zod';
 
 /**
- * The names of processes that do the same work. A name that is listed twice would get twice its share, and would be asked again
- * after it has failed.
+ * The names of processes that do the same work. A name that is listed twice would get twice its share, and would be
+ * asked again after it has failed.
  */
 export const peerNames = z.array(z.string().min(1)).min(1).check(distinct);
 

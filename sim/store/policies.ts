@@ -10,8 +10,8 @@ export interface PolicyInfo extends AlgorithmInfo {
 }
 
 /**
- * Policies that work with any balancer. Gateways use them to judge data nodes, and clients to judge gateways. Each is built by
- * its component; the catalogue prints these entries.
+ * Policies that work with any balancer. Gateways use them to judge data nodes, and clients to judge gateways. Each is
+ * built by its component; the catalogue prints these entries.
  */
 export const policies: readonly PolicyInfo[] = [
   {

@@ -6,7 +6,10 @@ import { DEFAULT_BYTES_PER_NODE } from '../algorithms/rebalancers/threshold.ts';
 
 const GIB = 1_073_741_824;
 
-/** What the originals ship with or their papers name. Options of our own, and those that a simulated cluster needs otherwise, are not here. */
+/**
+ * What the originals ship with or their papers name. Options of our own, and those that a simulated cluster needs
+ * otherwise, are not here.
+ */
 const published = [
   {
     of: 'NSDI ’24, baseline configuration: pool size, r_probe, r_remove, age, Q_RIF = 2^−1/4, δ',

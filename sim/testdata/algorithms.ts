@@ -2,7 +2,10 @@
 
 const about = "summary: 'x', source: 'a test', complexity: 'O(1)', weakness: 'all'";
 
-/** A balancer that picks the first backend. `pick` may override that, using `eligible`, `context` and the `count` of picks. */
+/**
+ * A balancer that picks the first backend. `pick` may override that, using `eligible`, `context` and the `count` of
+ * picks.
+ */
 export function balancerSource(name: string, pick: string): string {
   return `let total = 0;
 export default {

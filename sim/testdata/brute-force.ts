@@ -1,7 +1,9 @@
 import type { RecordedOperation } from './history-judge.ts';
 import type { SequentialModel } from '../check/consistency/model.ts';
 
-/** Tries all orders, with no cache and no trick: the definition of linearizability, for histories of a few operations. */
+/**
+ * Tries all orders, with no cache and no trick: the definition of linearizability, for histories of a few operations.
+ */
 export function isLinearizable<State, Op>(
   model: SequentialModel<State, Op>,
   history: readonly RecordedOperation<Op>[],

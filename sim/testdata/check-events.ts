@@ -11,8 +11,8 @@ export function verdictLine(check: Pick<Check, 'result'>): string {
 /** A get of a missing key that took 10 ms, with these changes. */
 export function operation(change: Partial<OperationEvent>): OperationEvent {
   return {
-    ...{ kind: 'operation', op: 'get', key: 'k', status: 'ok', missing: false, startedMs: 0, latencyMs: 10 },
-    ...{ sizeBytes: 1, generation: 0, checksum: 0, attempts: 1, metadataAttempts: 1, error: '' },
+    kind: 'operation', op: 'get', key: 'k', status: 'ok', missing: false, startedMs: 0, latencyMs: 10,
+    sizeBytes: 1, generation: 0, checksum: 0, attempts: 1, metadataAttempts: 1, error: '',
     ...change,
   };
 }
@@ -24,8 +24,8 @@ export function mapOf(epoch: number, partitions: readonly (readonly string[])[],
     epoch,
     replication,
     nodes: ids.map((id) => ({
-      ...{ id, zone: `zone-${id}`, rack: 'r', host: id, weight: 1, gray: false },
-      ...{ liveness: 'up', membership: 'active', fullness: 'ok' },
+      id, zone: `zone-${id}`, rack: 'r', host: id, weight: 1, gray: false,
+      liveness: 'up', membership: 'active', fullness: 'ok',
     })),
     partitions: partitions.map((replicas) => ({ replicas, joining: [] })),
   };

@@ -29,8 +29,9 @@ export type Verdict<Op> =
   | { readonly verdict: 'undecided'; readonly steps: number; readonly mostConfigurations: number };
 
 /**
- * Whether a history of one object is linearizable: whether each operation can have taken effect at one instant between its
- * call and its return. A call at the instant of a return counts as concurrent. Never wrong: a search beyond the limits is `undecided`.
+ * Whether a history of one object is linearizable: whether each operation can have taken effect at one instant between
+ * its call and its return. A call at the instant of a return counts as concurrent. Never wrong: a search beyond the
+ * limits is `undecided`.
  */
 export function judge<State, Op>(
   model: SequentialModel<State, Op>,
@@ -62,8 +63,8 @@ export function judge<State, Op>(
 }
 
 /**
- * Judges a history of many independent objects one by one: a system is linearizable if and only if each of its objects is
- * (locality; Herlihy and Wing 1990). Verdicts come in the order in which the objects were met.
+ * Judges a history of many independent objects one by one: a system is linearizable if and only if each of its objects
+ * is (locality; Herlihy and Wing 1990). Verdicts come in the order in which the objects were met.
  */
 export function judgeByKey<State, Op>(
   model: SequentialModel<State, Op>,
@@ -84,7 +85,10 @@ export function judgeByKey<State, Op>(
 /** States and concurrent operations that an explanation spells out. */
 const NAMED = 3;
 
-/** Why a history is not linearizable: the operation that can't be placed, its window, and the operations that contradict it. */
+/**
+ * Why a history is not linearizable: the operation that can't be placed, its window, and the operations that contradict
+ * it.
+ */
 export function explain<State, Op>(
   model: SequentialModel<State, Op>,
   { operation, concurrent, states }: Refusal<Op>,

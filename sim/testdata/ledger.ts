@@ -13,7 +13,10 @@ interface KeyAccount {
   doubtfulDelete: boolean;
 }
 
-/** Compares the answers to clients with the read-back. It is deliberately simple and independent of `sim/check`, as a second oracle. */
+/**
+ * Compares the answers to clients with the read-back. It is deliberately simple and independent of `sim/check`, as a
+ * second oracle.
+ */
 export class Ledger implements TrialWatcher {
   readonly #accounts = new Map<string, KeyAccount>();
   readonly #complaints: string[] = [];

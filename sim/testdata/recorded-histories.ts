@@ -3,7 +3,9 @@ import { join, resolve } from 'node:path';
 import type { RecordedOperation } from './history-judge.ts';
 import type { SequentialModel } from '../check/consistency/model.ts';
 
-/** Histories with published verdicts, from the test data of Porcupine (A. Athalye, MIT licence). Not in the repository. */
+/**
+ * Histories with published verdicts, from the test data of Porcupine (A. Athalye, MIT licence). Not in the repository.
+ */
 const FOLDER = resolve('../shared/external/porcupine');
 
 /** Published verdicts: is the history in this file linearizable? */

@@ -28,8 +28,8 @@ const draw: fc.Arbitrary<Draw> = fc.record({
 });
 
 /**
- * Histories that a correct store could have had: each operation is carried out on a plain register at one instant between
- * call and return. Writes may lose their answer, carried out or not; then their return is long after.
+ * Histories that a correct store could have had: each operation is carried out on a plain register at one instant
+ * between call and return. Writes may lose their answer, carried out or not; then their return is long after.
  */
 export function linearizableHistory(maxLength: number): fc.Arbitrary<Report[]> {
   return fc.array(draw, { minLength: 1, maxLength, size: 'max' }).map(carryOut);

@@ -15,7 +15,10 @@ interface Answer {
   all(element: string): string[];
 }
 
-/** An endpoint on a real socket before a simulated store, with the bucket `box`. Virtual time runs while an operation is open. */
+/**
+ * An endpoint on a real socket before a simulated store, with the bucket `box`. Virtual time runs while an operation is
+ * open.
+ */
 export async function startRig(blockBytes = 1_000, options: Partial<S3Options> = {}, ofGateways: object = {}) {
   const cluster = new WholeStore('s3', 0, { blockBytes }, ofGateways);
   const { client, kernel } = cluster;

@@ -12,7 +12,8 @@ await handle.close();
  * @returns what undoes it.
  */
 export function limitFileSystem(folder: string, sizeBytes: number): () => void {
-  const [{ write }, { statfsSync, writeFileSync }] = [handles, fs];
+  const { write } = handles;
+const { statfsSync, writeFileSync } = fs;
   const freeBytes = () =>
     fs.readdirSync(folder, { recursive: true, encoding: 'utf8' }).reduce((free, name) => {
       const found = fs.statSync(join(folder, name), { throwIfNoEntry: false });

@@ -18,7 +18,10 @@ export interface SupermarketRun {
   readonly customers: number;
 }
 
-/** Mean time in the system that theory predicts for infinitely many servers, in units of the mean service time (Mitzenmacher, IEEE TPDS 12, 2001). */
+/**
+ * Mean time in the system that theory predicts for infinitely many servers, in units of the mean service time
+ * (Mitzenmacher, IEEE TPDS 12, 2001).
+ */
 export function supermarketPrediction(load: number, choices: number): number {
   if (choices === 1) return 1 / (1 - load);
   let sum = 0;
@@ -31,8 +34,9 @@ export function supermarketPrediction(load: number, choices: number): number {
 }
 
 /**
- * Measures the mean time in the system with the kernel, the world's CPU and the shipped balancer `power-of-two`: Poisson
- * arrivals, exponential service of mean 1 ms, one core a server. The proof that queues and picks are what theory says.
+ * Measures the mean time in the system with the kernel, the world's CPU and the shipped balancer `power-of-two`:
+ * Poisson arrivals, exponential service of mean 1 ms, one core a server. The proof that queues and picks are what
+ * theory says.
  */
 export function runSupermarket(run: SupermarketRun): number {
   return new Supermarket(run).mean();

@@ -7,7 +7,9 @@ import { readCluster, readTopology, type Topology } from './read.ts';
 const cautionsOf = ({ notices }: Topology) => notices.filter(({ severity }) => severity === 'decisive').map(wordNotice);
 const GIB = TIB / 1024;
 const listing = (name: string) => readFileSync(new URL(`./testdata/${name}.txt`, import.meta.url), 'utf8');
-const [NODETOOL, SWIFT, HDFS] = [listing('nodetool-status'), listing('swift-ring-builder'), listing('dfsadmin-report')];
+const NODETOOL = listing('nodetool-status');
+const SWIFT = listing('swift-ring-builder');
+const HDFS = listing('dfsadmin-report');
 const TIERS = 'disk.indices disk.used disk.total node node.role\n1gb 3gb 9gb a his\n5gb 5gb 9gb b c';
 
 const DF_TREE = `ID  CLASS  WEIGHT   REWEIGHT  SIZE     RAW USE  OMAP  %USE   PGS  STATUS  TYPE NAME

@@ -78,7 +78,8 @@ export function deviceTable(text: string): Listing | undefined {
   const weight = numbersOf(table, 'weight');
   const capacities = sizes('capacity');
   const reweight = numbersOf(table, 'reweight');
-  const [used, free] = [sizes('used', capacities), capacities.length > 0 ? sizes('free', capacities) : []];
+  const used = sizes('used', capacities);
+  const free = capacities.length > 0 ? sizes('free', capacities) : [];
   const freeTitle = table.title('free');
   if (capacities.length === 0 && freeTitle)
     notices.push(notice('free-without-capacity', 'decisive', { title: freeTitle }));
@@ -94,9 +95,13 @@ export function deviceTable(text: string): Listing | undefined {
         throw new InputError('host: found nothing; accepted: a name on each line');
       const host = place(row, 'host') || `host-${row.line - 1}`;
       return deviceOn(host, {
-        ...{ weight: capacityBytes === 0 ? 0 : share, state, deviceClass: row.cell('deviceClass').toLowerCase() },
+        weight: capacityBytes === 0 ? 0 : share,
+        state,
+        deviceClass: row.cell('deviceClass').toLowerCase(),
         ...usage,
-        ...{ root: place(row, 'root'), zone: place(row, zone), rack: place(row, 'rack') },
+        root: place(row, 'root'),
+        zone: place(row, zone),
+        rack: place(row, 'rack'),
         // 5 in the column `osd` is osd.5.
         name: row.cell('name').replace(/^\d+$/, (id) => `${table.title('name')?.toLowerCase()}.${id}`) || host,
       });
@@ -163,7 +168,8 @@ function sizesIn(table: Table<Column>, column: Column, wholes: readonly number[]
   );
   const usual = unitInTitle(table, column) ?? (values.some((value) => value >= MIN_UNITLESS_BYTES) ? 'b' : '');
   return table.rows.map(({ line, cell }, at) => {
-    const [value = 0, unit] = [values[at], splitSize(cell(column))[1] || usual];
+    const value = values[at] ?? 0;
+    const unit = splitSize(cell(column))[1] || usual;
     const bytes = value === 0 ? 0 : value * (unit === '%' ? (wholes[at] ?? Number.NaN) / 100 : bytesPer(unit, 1000));
     if (bytes >= 0) return Math.round(bytes);
     throw new InputError(`${title}: found '${cell(column)}'; accepted: a size with its unit, such as 4 TB`, { line });

@@ -17,7 +17,9 @@ const mean = (values: Float64Array) => values.reduce((sum, value) => sum + value
 
 describe('arrivals in bursts', () => {
   it('keep the mean rate, and vary as a Markov-modulated Poisson process does', () => {
-    const [factor, share, burst] = [5, 0.2, 20];
+    const factor = 5;
+    const share = 0.2;
+    const burst = 20;
     const found = counts(
       arrivalKinds.build(arrivalKinds.schema.parse({ kind: 'mmpp', factor, share, burst }), 1),
       20_000,

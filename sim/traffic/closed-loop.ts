@@ -3,8 +3,9 @@ import { strict, wholeFromOne } from '../input/fields.ts';
 import { duration } from '../input/units.ts';
 
 /**
- * Users who wait for each answer, think, and send the next request. While the store is slow they send fewer requests, so slow periods
- * are underrepresented in their latencies: coordinated omission. Use it only for a load that really comes from so few users.
+ * Users who wait for each answer, think, and send the next request. While the store is slow they send fewer requests,
+ * so slow periods are underrepresented in their latencies: coordinated omission. Use it only for a load that really
+ * comes from so few users.
  */
 export const closedLoopSchema = strict({
   kind: z.literal('closed-loop'),

@@ -11,7 +11,8 @@ async function requestsOf(fields: object) {
 
 describe('hottestKeyFactor', () => {
   it.each([2, 3])('%i multiplies the gets of the most read key, and changes nothing else', async (factor) => {
-    const [before, after] = [await requestsOf({}), await requestsOf({ hottestKeyFactor: factor })];
+    const before = await requestsOf({});
+    const after = await requestsOf({ hottestKeyFactor: factor });
     const gets = (all: typeof before, of: unknown) => all.filter(({ op, key }) => op === 'get' && key === of).length;
     const [hottest] = [...new Set(before.map(({ key }) => key))].sort((a, b) => gets(before, b) - gets(before, a));
     const others = (all: typeof before) => all.filter(({ op, key }) => op !== 'get' || key !== hottest);

@@ -3,7 +3,10 @@ import type { TrafficRequest, TrafficSource } from './request.ts';
 import { surveyStream } from './survey-stream.ts';
 import { TrafficError } from './traffic-error.ts';
 
-/** Far longer than a get takes, so that a repeat does not queue behind its original; and no divisor of a second, the grid of many logs. */
+/**
+ * Far longer than a get takes, so that a repeat does not queue behind its original; and no divisor of a second, the
+ * grid of many logs.
+ */
 const REPEAT_AFTER_MS = 370;
 
 /**
@@ -20,7 +23,11 @@ export function withHotterKey(plan: LoadPlan, factor = 1): LoadPlan {
     );
   const { durationMs, keyCount, keySpace, replay, notices = [] } = plan;
   return {
-    ...{ durationMs, keyCount, keySpace, replay, notices },
+    durationMs,
+    keyCount,
+    keySpace,
+    replay,
+    notices,
     expectedRequests: plan.expectedRequests + (factor - 1) * hottest.gets,
     source: (streams) => repeating(plan.source(streams), hottest.key, factor - 1, durationMs),
     describe: () => `${plan.describe()}; the hottest key gets ${factor} × its gets`,

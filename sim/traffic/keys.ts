@@ -15,8 +15,8 @@ export type Naming = 'scattered' | 'sequential' | 'shuffled';
  * The objects of generated traffic, by rank of popularity (0 is the hottest).
  *
  * A scattered key is `<prefix><two hex digits>/<number>`: 256 folders, so that a list has something to list. The
- * set of keys is the same for every seed; the seed decides which of them are hot and how large each is. Ranks from `count` on
- * are keys that the traffic adds.
+ * set of keys is the same for every seed; the seed decides which of them are hot and how large each is. Ranks from
+ * `count` on are keys that the traffic adds.
  */
 export class KeySpace {
   readonly count: number;

@@ -37,7 +37,10 @@ export interface LoadPlan {
   readonly keySpace: Iterable<StoredObject>;
   /** Absent for an open loop, whose requests do not wait for answers. */
   readonly closedLoop?: ClosedLoop | undefined;
-  /** Absent, or returns undefined, if no log holds response times. Each counts once, however often its request is replayed. */
+  /**
+   * Absent, or returns undefined, if no log holds response times. Each counts once, however often its request is
+   * replayed.
+   */
   logged?(fromMs: number): LoggedAnswers | undefined;
   /** Absent unless the load is a recorded trace. */
   readonly replay?: Replay | undefined;

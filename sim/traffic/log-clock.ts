@@ -22,8 +22,8 @@ export interface Recording {
 }
 
 /**
- * Converts a time to ms from a recording's first request, limited to the recording. The log's clock has the offset from UTC that
- * its lines show.
+ * Converts a time to ms from a recording's first request, limited to the recording. The log's clock has the offset from
+ * UTC that its lines show.
  *
  * @param setting that holds the time, for errors
  * @throws TrafficError if the recording has no clock, or passed this time of the day more than once

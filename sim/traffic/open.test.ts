@@ -68,7 +68,11 @@ describe('a replayed trace', () => {
     ]);
     expect(plan.describe()).toContain('2 requests, 1 keys) from 0.2 s on, 2 loops');
     expect(plan.replay).toEqual({
-      ...{ trace: 't.txt', fromMs: 200, lengthMs: 200, timeScale: 1, times: 2 },
+      trace: 't.txt',
+      fromMs: 200,
+      lengthMs: 200,
+      timeScale: 1,
+      times: 2,
       recordedPerS: 10,
     });
   });

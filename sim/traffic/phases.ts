@@ -49,7 +49,9 @@ type Level = z.output<z.ZodObject<typeof level>>;
 const hasOneLevel = ({ rateFactor, rate }: Level) => (rateFactor === undefined) !== (rate === undefined);
 const oneLevel = { path: ['rateFactor'], message: 'accepted: exactly one of rateFactor and rate' };
 
-/** One key that gets a share of the requests; by default one from the middle of the ranks, which was rarely read before. */
+/**
+ * One key that gets a share of the requests; by default one from the middle of the ranks, which was rarely read before.
+ */
 const hotKey = strict({
   share: fraction.describe('share of all requests that the hot key gets'),
   rank: wholeFromOne.optional().describe('the hot key’s rank in popularity, from 1; by default one from the middle'),
@@ -116,8 +118,9 @@ const DAY_PIECES = 24;
 const MAX_DAYS = 100;
 
 /**
- * No request arrives for a while, then all that were held back arrive at once: the requests of `duration` are sent `within` a
- * short time after it, on top of the regular load. Place it over a fault to simulate clients that waited for the recovery.
+ * No request arrives for a while, then all that were held back arrive at once: the requests of `duration` are sent
+ * `within` a short time after it, on top of the regular load. Place it over a fault to simulate clients that waited for
+ * the recovery.
  */
 const thunderingHerdSchema = strict({
   kind: z.literal('thundering-herd'),

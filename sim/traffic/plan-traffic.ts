@@ -20,7 +20,10 @@ export interface Recordings {
 export interface TrafficContext {
   /** The trial's seed: decides which keys are hot and how large each object is. Default 0. */
   readonly seed?: number | string;
-  /** Duration of the scenario in ms, which limits that of the traffic. Required for generated traffic without a duration. */
+  /**
+   * Duration of the scenario in ms, which limits that of the traffic. Required for generated traffic without a
+   * duration.
+   */
   readonly durationMs?: number;
   /** So many client processes are dealt out to the loads in turn. By default all loads share all processes. */
   readonly dealtProcesses?: number | undefined;

@@ -12,7 +12,9 @@ export interface Load {
   readonly processes?: readonly number[] | undefined;
   /** Users who wait for answers; absent for an open loop. */
   readonly closedLoop?: (ClosedLoop & { think(): number }) | undefined;
-  /** Unanswered requests are sent again within this time after the store answers again; `next` draws when, from 0 to 1. */
+  /**
+   * Unanswered requests are sent again within this time after the store answers again; `next` draws when, from 0 to 1.
+   */
   readonly herd?: { readonly withinMs: number; next(): number } | undefined;
 }
 
@@ -24,7 +26,10 @@ export interface PlannedLoad extends Pick<Load, 'processes'> {
   readonly herdMs?: number | undefined;
 }
 
-/** The traffic of a trial: one load, or several at once. Each draws from its own streams, so that one more leaves the others as they are. */
+/**
+ * The traffic of a trial: one load, or several at once. Each draws from its own streams, so that one more leaves the
+ * others as they are.
+ */
 export class TrafficPlan {
   readonly durationMs: number;
   /** Mean number of requests over the whole duration. */
@@ -71,7 +76,10 @@ export class TrafficPlan {
     return this.#only?.keyCount ?? [...this.keySpace].length;
   }
 
-  /** The objects that must be stored before the traffic starts; each key once. If several loads share a key, the first of them gives its size. */
+  /**
+   * The objects that must be stored before the traffic starts; each key once. If several loads share a key, the first
+   * of them gives its size.
+   */
   get keySpace(): Iterable<StoredObject> {
     return this.#only?.keySpace ?? distinct(this.#loads.map(({ plan }) => plan.keySpace));
   }
@@ -87,7 +95,10 @@ export class TrafficPlan {
       const thinkTimes = closedLoop && streamOf('traffic:think');
       const retryTimes = herdMs === undefined ? undefined : streamOf('traffic:herd');
       return {
-        ...{ name, durationMs, source, processes },
+        name,
+        durationMs,
+        source,
+        processes,
         closedLoop: closedLoop &&
           thinkTimes && { ...closedLoop, think: () => thinkTimes.exponential(closedLoop.thinkTime) },
         herd: retryTimes && { withinMs: herdMs ?? 0, next: () => retryTimes.next() },

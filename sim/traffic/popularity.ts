@@ -17,7 +17,9 @@ export interface Popularity {
   describe(): string;
 }
 
-/** The key of rank r (from 1) gets requests in proportion to r^-exponent; 0 is uniform, web and cache traffic is near 1. */
+/**
+ * The key of rank r (from 1) gets requests in proportion to r^-exponent; 0 is uniform, web and cache traffic is near 1.
+ */
 const zipfSchema = strict({
   kind: z.literal('zipf'),
   exponent: notNegative.describe('skew: the key of rank r is read in proportion to 1 / r^exponent'),
@@ -26,7 +28,9 @@ const zipfSchema = strict({
 /** All keys are equally popular. */
 const uniformSchema = strict({ kind: z.literal('uniform') });
 
-/** A few keys get most requests, evenly; the others get the rest, evenly. The defaults are those of YCSB's `hotspot`. */
+/**
+ * A few keys get most requests, evenly; the others get the rest, evenly. The defaults are those of YCSB's `hotspot`.
+ */
 const hotSetSchema = strict({
   kind: z.literal('hot-set'),
   keys: numberField('a number above 0, at most 1', (value) => value > 0 && value <= 1)
@@ -35,7 +39,10 @@ const hotSetSchema = strict({
   share: fraction.default(0.8).describe('share of the requests that are for hot keys'),
 });
 
-/** The newest key is the hottest, then the one before it, and so on by Zipf, as in YCSB's `latest`: news, time lines. Needs inserts in the mix. */
+/**
+ * The newest key is the hottest, then the one before it, and so on by Zipf, as in YCSB's `latest`: news, time lines.
+ * Needs inserts in the mix.
+ */
 const latestSchema = strict({
   kind: z.literal('latest'),
   exponent: notNegative.default(0.99).describe('skew: the key of rank r is read in proportion to 1 / r^exponent'),

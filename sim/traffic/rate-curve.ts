@@ -83,7 +83,10 @@ export class RateWalk {
     this.#enter(0);
   }
 
-  /** Time in ms until which `count` requests are expected; Infinity beyond the end of the curve. `count` must not decrease from call to call. */
+  /**
+   * Time in ms until which `count` requests are expected; Infinity beyond the end of the curve. `count` must not
+   * decrease from call to call.
+   */
   timeOf(count: number): number {
     if (count >= this.#total) return Infinity;
     while (count >= this.#end) this.#enter(this.#index + 1);

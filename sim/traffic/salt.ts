@@ -42,7 +42,8 @@ function salted(key: string, prefixes: readonly string[]): string {
 }
 
 function survey(source: TrafficSource, roomBytes: number) {
-  let [lists, keyBytes] = [0, 0];
+  let lists = 0;
+  let keyBytes = 0;
   for (let request = source.next(); request !== undefined; request = source.next()) {
     if (request.op === 'list') lists++;
     // A character takes at most three bytes, and encoding every key would be slow.

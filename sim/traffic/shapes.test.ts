@@ -7,8 +7,22 @@ import { generatedSchema } from './schema.ts';
 import { shapeNames, shapes } from './shapes.ts';
 
 const everything = {
-  ...{ get: 1, put: 1, head: 1, delete: 1, list: 1, copy: 1, getRange: 1, putRange: 1, putIfAbsent: 1, putIfMatch: 1 },
-  ...{ deleteIfMatch: 1, copyIfAbsent: 1, listFolders: 1, listNext: 1, readModifyWrite: 1, putMultipart: 1 },
+  get: 1,
+  put: 1,
+  head: 1,
+  delete: 1,
+  list: 1,
+  copy: 1,
+  getRange: 1,
+  putRange: 1,
+  putIfAbsent: 1,
+  putIfMatch: 1,
+  deleteIfMatch: 1,
+  copyIfAbsent: 1,
+  listFolders: 1,
+  listNext: 1,
+  readModifyWrite: 1,
+  putMultipart: 1,
 };
 
 function planOf(mix: object, sizes: object = { kind: 'lognormal', medianBytes: 1_000, sigma: 2 }): GeneratedPlan {

@@ -21,7 +21,10 @@ const fixedSchema = strict({ kind: z.literal('fixed'), bytes: byteSize.describe(
 
 const minWithinMax = { path: ['minBytes'], message: 'is above maxBytes; accepted: at most maxBytes' };
 
-/** Sizes whose logarithm is normal, as those of files and web objects are (Downey, "The structural cause of file size distributions", 2001). */
+/**
+ * Sizes whose logarithm is normal, as those of files and web objects are (Downey, "The structural cause of file size
+ * distributions", 2001).
+ */
 const lognormalSchema = strict({
   kind: z.literal('lognormal'),
   medianBytes: byteSize.describe('median size'),
@@ -32,7 +35,10 @@ const lognormalSchema = strict({
   maxBytes: byteSize.optional().describe('larger sizes are cut to it'),
 }).refine((spec) => (spec.minBytes ?? 0) <= (spec.maxBytes ?? Infinity), minWithinMax);
 
-/** A heavy tail: few objects hold most bytes (Crovella & Bestavros, "Self-similarity in World Wide Web traffic", 1997, found a shape of 1.1). */
+/**
+ * A heavy tail: few objects hold most bytes (Crovella & Bestavros, "Self-similarity in World Wide Web traffic", 1997,
+ * found a shape of 1.1).
+ */
 const paretoSchema = strict({
   kind: z.literal('pareto'),
   minBytes: byteSize.describe('smallest size'),
@@ -102,8 +108,8 @@ const correlatedSchema = strict({
 });
 
 /**
- * For a key of the k-th class of popularity, 16 sizes are drawn and the k-th smallest is taken: over all classes that is one plain
- * draw, and the correlation is 15/16. A weaker correlation applies this to only a part of the keys.
+ * For a key of the k-th class of popularity, 16 sizes are drawn and the k-th smallest is taken: over all classes that
+ * is one plain draw, and the correlation is 15/16. A weaker correlation applies this to only a part of the keys.
  */
 function correlated({ correlation, sizes: spec }: z.output<typeof correlatedSchema>, count: number): SizeModel {
   const sizes = variableKinds.build(spec, count);

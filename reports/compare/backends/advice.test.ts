@@ -9,12 +9,28 @@ import { isVoid } from './voiding.ts';
 const logged = { getP50Ms: 100, getP99Ms: 1_000, errors: 50, shares: [0.5, 0.5] };
 const stretch = { scenario: '', clockMs: 0, durationMs: 60_000, requests: 10_000, logged, backends: [], allSlow: [] };
 const LOG: LoggedBackends = {
-  ...{ ...stretch, proxy: 'nginx', section: '', directives: { now: [], simple: [] }, provisos: {} },
-  ...{ hasWholeSeconds: false, signs: [], unseen: [], suspects: [], notes: [], notices: [] },
+  ...stretch,
+  proxy: 'nginx',
+  section: '',
+  directives: { now: [], simple: [] },
+  provisos: {},
+  hasWholeSeconds: false,
+  signs: [],
+  unseen: [],
+  suspects: [],
+  notes: [],
+  notices: [],
   rules: { timeoutMs: 1, retries: false, failTimeoutMs: 0 },
 };
 const SLOW = {
-  ...{ name: 'a', node: 'a', weight: 1, slots: 1, hasQueued: true, serviceMs: 1, outages: [], absences: [] },
+  name: 'a',
+  node: 'a',
+  weight: 1,
+  slots: 1,
+  hasQueued: true,
+  serviceMs: 1,
+  outages: [],
+  absences: [],
   slow: [{ fromMs: 0, untilMs: 9_000, factor: 4 }],
 };
 const FAST = { getP99Ms: 400 };

@@ -111,7 +111,8 @@ function offersIn(replay: Replay, all: readonly Replay[]) {
   return forecasts
     .toSorted((a, b) => a.getP99Ms - b.getP99Ms)
     .flatMap((to) => {
-      const [figures, losses] = [gainsOf(to, current, requests), gainsOf(current, to, requests)];
+      const figures = gainsOf(to, current, requests);
+      const losses = gainsOf(current, to, requests);
       if (figures.length === 0 || losses.includes('getP99Ms')) return [];
       return { kind: gradeOf(to, figures, losses), to, stretch, figures };
     });

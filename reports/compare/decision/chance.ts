@@ -31,7 +31,8 @@ function chanceLevels({ rows }: Scorecard) {
 
 function chanceNotices(card: Scorecard): Notice[] {
   const levels = chanceLevels(card);
-  const [low, high] = [levels[0], levels.at(-1)];
+  const low = levels[0];
+  const high = levels.at(-1);
   const isShown = card.rows.some(({ figure, headline }) => figure === 'peakToMean' && headline !== null);
   if (!isShown || low === undefined || high === undefined) return [];
   if (high.level > UNEQUAL_CHANCE * low.level) return [notice('chance-favours', 'decisive', { low, high })];

@@ -8,7 +8,8 @@ const name = (variant: string) => shorten(variant);
 const meanIn = (row: ScorecardRow) => (variant: string) => formatMean(cellOf(row, variant), row.unit);
 
 export function phraseStanding(standing: Standing, row: ScorecardRow, card: Scorecard): string {
-  const [what, mean] = [inSentence(row.label), meanIn(row)];
+  const what = inSentence(row.label);
+  const mean = meanIn(row);
   switch (standing.kind) {
     case 'no-sample':
       return `${row.label}: no sample to compare`;
@@ -85,7 +86,8 @@ function range({ variant, difference }: Margin, row: ScorecardRow): string {
 function groups(standing: Extract<Standing, { kind: 'some-lead' }>, row: ScorecardRow): string {
   const { front, scattered, beaten, isDoubtful } = standing;
   const { variant, over, difference } = standing.lead;
-  const [mean, seeds] = [meanIn(row), overSeeds(difference)];
+  const mean = meanIn(row);
+  const seeds = overSeeds(difference);
   const between = isDoubtful
     ? 'and their difference may be chance among so many comparisons'
     : `no significant difference between them ${seeds}`;

@@ -168,7 +168,8 @@ function summarise<T>(items: readonly T[], sizeOf: (item: T) => number | null, f
 
 export function range(row: ScorecardRow, variants: readonly string[]): string {
   const order = ranked(row, variants);
-  const [first, last] = [cellOf(row, order[0]), cellOf(row, order.at(-1))];
+  const first = cellOf(row, order[0]);
+  const last = cellOf(row, order.at(-1));
   const what = inSentence(row.label);
   if (first === undefined || last === undefined) return `no sample of ${what}`;
   if (first.mean === last.mean && first.atLeast === last.atLeast) {

@@ -61,10 +61,8 @@ describe('standings', () => {
   });
 
   it('place a variant that stopped early by the seeds that it shares with the others', () => {
-    const [mine, double] = [
-      [10, 11, 30, 31],
-      [20, 22, 60, 62],
-    ];
+    const mine = [10, 11, 30, 31];
+    const double = [20, 22, 60, 62];
     const { comparison, records } = comparing(
       { getP99Ms: { mine, double, equal: mine, worse: [15, 16.5, 45, 46.5], odd: [9, 10, 900, 900] } },
       { own: ['mine'], slo: [{ figure: 'getP99Ms', max: 100 }] },

@@ -13,7 +13,9 @@ export interface Standings {
   readonly figures: readonly ScorecardRow[];
   /** All variants, the best first, those without a sample last. */
   readonly order: readonly string[];
-  /** The variants to draw: the baseline, its neighbours, the recommended ones, the first in each figure, and the last. */
+  /**
+   * The variants to draw: the baseline, its neighbours, the recommended ones, the first in each figure, and the last.
+   */
   readonly closer: readonly string[];
 }
 
@@ -138,7 +140,10 @@ function ranked(row: ScorecardRow): readonly string[] {
   return [...row.cells].sort((a, b) => place(a) - place(b)).map(({ variant }) => variant);
 }
 
-/** The first figure that separates at least half as many variants as any other does: by significant differences, or by values if there are none. */
+/**
+ * The first figure that separates at least half as many variants as any other does: by significant differences, or by
+ * values if there are none.
+ */
 function rankingRow(rows: readonly ScorecardRow[]): ScorecardRow | undefined {
   const sure = ({ cells }: ScorecardRow) => cells.filter(({ judgement }) => judgement !== 'unsure').length;
   const values = ({ cells, unit }: ScorecardRow) => new Set(cells.map(({ mean }) => formatValue(mean, unit))).size;

@@ -285,7 +285,10 @@ it('gives the value of a variant that is no part of a tie', () => {
 });
 
 describe('moves for a change of members', () => {
-  /** Each variant's get p99 and the bytes that it moved, of 100 that a join needs; a lower bound if it is in `unfinished`. */
+  /**
+   * Each variant's get p99 and the bytes that it moved, of 100 that a join needs; a lower bound if it is in
+   * `unfinished`.
+   */
   function joining(
     variants: Record<string, [p99: number, moved: number]>,
     unfinished: string[] = [],

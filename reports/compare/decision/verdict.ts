@@ -21,7 +21,8 @@ import { asksForRank, standingOfBaseline, standings } from './standings.ts';
 
 /**
  * What the comparison shows, in sentences, most important first. A variant is said to beat another only where that is
- * significant over all that is said here. A tie needs a narrow interval. One seed names no winner, and a variant that did not do its job never wins.
+ * significant over all that is said here. A tie needs a narrow interval. One seed names no winner, and a variant that
+ * did not do its job never wins.
  */
 export function verdict(card: Scorecard): string[] {
   return [

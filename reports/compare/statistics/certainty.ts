@@ -5,8 +5,8 @@ import { differenceIn, isConstant, type PairedDifference } from './paired.ts';
 export const ERROR = 0.05;
 
 /**
- * The numbers of seeds at which `seeds: 'auto'` looks at the results, each with its share of the error. The shares add up to 1, so the
- * error holds wherever the race stops (alpha spending, by Boole's inequality).
+ * The numbers of seeds at which `seeds: 'auto'` looks at the results, each with its share of the error. The shares add
+ * up to 1, so the error holds wherever the race stops (alpha spending, by Boole's inequality).
  */
 export const LOOKS = [
   { seeds: 2, share: 0.01 },
@@ -39,7 +39,8 @@ export function apartBeyondChance(
   const asked = figures.flatMap(({ figure, valuesOf }) =>
     pairs.flatMap(([one, other]) => {
       const difference = differenceIn(figure, valuesOf(one), valuesOf(other));
-      // A test that has no difference on any seed cannot err, so it need not share the error (Tarone, Biometrics 46, 1990).
+      // A test that has no difference on any seed cannot err, so it need not share the error (Tarone, Biometrics 46,
+      // 1990).
       if (difference === null || difference.equal === difference.pairs) return [];
       const share = isSequential ? shareOfError(difference) : 1;
       return [{ key: keyOf(figure, one, other), chance: difference.probability / share }];
@@ -51,8 +52,8 @@ export function apartBeyondChance(
 }
 
 /**
- * A constant difference has only the sign test, which cannot decide at an earlier look. So it gets the whole error at the last one;
- * otherwise ten equal differences would rarely decide.
+ * A constant difference has only the sign test, which cannot decide at an earlier look. So it gets the whole error at
+ * the last one; otherwise ten equal differences would rarely decide.
  */
 function shareOfError(difference: PairedDifference): number {
   if (difference.pairs === LOOKS.at(-1)?.seeds && isConstant(difference)) return 1;

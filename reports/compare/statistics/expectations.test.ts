@@ -5,7 +5,9 @@ import { unmetBy } from './expectations.ts';
 
 type Expected = Partial<NonNullable<RunRecord['variant']['expected']>>;
 
-/** What is said of a metastable run with 2.5 attempts an operation that took at least 12 s to recover, and violated I5. */
+/**
+ * What is said of a metastable run with 2.5 attempts an operation that took at least 12 s to recover, and violated I5.
+ */
 function complaints(expected: Expected): readonly string[] {
   const record = syntheticRecord('p2c', 1, { dataNodes: 3, buckets: 4, calm: true });
   const [check] = record.checks;

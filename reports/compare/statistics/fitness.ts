@@ -17,7 +17,10 @@ export interface Fitness {
   readonly asked: readonly string[];
   /** Variants under another load than the remedies. They are neither fit nor unfit. */
   readonly yardsticks: readonly string[];
-  /** On every seed: no objective missed, no check violated, nothing lost, and what the scenario asks about came to an end. */
+  /**
+   * On every seed: no objective missed, no check violated, nothing lost, and what the scenario asks about came to an
+   * end.
+   */
   readonly fit: readonly string[];
   /** All others, with the figures whose objectives they missed. */
   readonly unfit: readonly {
@@ -29,7 +32,10 @@ export interface Fitness {
   }[];
   /** The variants that may lead: the fit ones. If there are none, those that at least began to move data. */
   readonly contenders: readonly string[];
-  /** Whether the split into fit and unfit is significant. That shows that some variants differ, not that each unfit one does. */
+  /**
+   * Whether the split into fit and unfit is significant. That shows that some variants differ, not that each unfit one
+   * does.
+   */
   readonly isBeyondChance: boolean;
 }
 
@@ -84,7 +90,10 @@ export function fitnessOf(all: Trials, slos: readonly SloOutcome[]): Fitness {
 /** A variant that moved this share of the least needed shows that the change of members could be carried out. */
 const BEGUN = 0.1;
 
-/** Unless the scenario names other figures, a change of members is part of the job: doing nothing would win by latency and cost. */
+/**
+ * Unless the scenario names other figures, a change of members is part of the job: doing nothing would win by latency
+ * and cost.
+ */
 function movedNothing(trials: Trials, variant: string, seed: number): boolean {
   const record = trials.of(variant)[seed];
   if (record?.ledger.leastBytes == null || record.scenario.answeredBy !== undefined) return false;
@@ -110,8 +119,9 @@ function isMissing(trials: Trials, figure: string, variant: string, seed: number
 }
 
 /**
- * The probability that some `spared` of equal variants never fail, given the number of failures on each seed: that of one such set,
- * times the number of sets (Boole's inequality). It is valid after any seed, since a variant that has failed is never spared again.
+ * The probability that some `spared` of equal variants never fail, given the number of failures on each seed: that of
+ * one such set, times the number of sets (Boole's inequality). It is valid after any seed, since a variant that has
+ * failed is never spared again.
  *
  * @param failedOn - Number of variants that failed, by seed.
  * @param absentOn - Number of variants that did not run, by seed.

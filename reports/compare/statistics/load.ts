@@ -15,7 +15,8 @@ export function describeReplay({ trace, fromMs, lengthMs, playedMs, times, timeS
 }
 
 /**
- * What was played, and the load that the results hold for: `at 1 000 requests/s, 91 × your recorded rate, with data nodes busy for about 40 % of the time`.
+ * What was played, and the load that the results hold for: `at 1 000 requests/s, 91 × your recorded rate, with data
+ * nodes busy for about 40 % of the time`.
  *
  * @param variant - The one for which the busy time was estimated, if others have clusters of other sizes.
  */

@@ -48,7 +48,8 @@ export function describedRun(records: readonly LongRecord[], variants: readonly 
  */
 export function overLongestRun(record: RunRecord, figure: string, records: readonly RunRecord[]): number | undefined {
   const { servedMs, availabilityAfter } = record.longRun ?? {};
-  const [own, after] = [record.figures[figure]?.value, availabilityAfter?.[figure]];
+  const own = record.figures[figure]?.value;
+  const after = availabilityAfter?.[figure];
   if (servedMs === undefined || own == null || after === undefined) return undefined;
   return Number((after + ((own - after) * servedMs) / longestRunMs(record.seed, records)).toFixed(10));
 }

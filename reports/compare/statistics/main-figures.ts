@@ -2,7 +2,10 @@ import type { RunRecord } from '../../../sim/record/schema.ts';
 import { isComparable } from './evenness.ts';
 import { hasSeveralSteps } from './rebalancing.ts';
 
-/** What a storage engineer asks first, in this order: tail latency, failures, balance, cost of moving, redundancy, throughput. */
+/**
+ * What a storage engineer asks first, in this order: tail latency, failures, balance, cost of moving, redundancy,
+ * throughput.
+ */
 function askedFirst(records: readonly RunRecord[]): readonly RegExp[] {
   const costAndRedundancy = [/moved|churn|move/i, /redundan|under|repair/i];
   // A repair is judged by its result first: the slowest one copies the least.
@@ -16,8 +19,9 @@ function askedFirst(records: readonly RunRecord[]): readonly RegExp[] {
 }
 
 /**
- * The figures in which a variant must finish to have done its job: those that the scenario names. If it names none and compares how data
- * is moved, the job is to balance or to repair; otherwise the variant that moves least would win by its latency.
+ * The figures in which a variant must finish to have done its job: those that the scenario names. If it names none and
+ * compares how data is moved, the job is to balance or to repair; otherwise the variant that moves least would win by
+ * its latency.
  */
 export function askedFigures(records: readonly RunRecord[]): readonly string[] {
   const named = records[0]?.scenario.answeredBy;
@@ -85,8 +89,8 @@ function figureIn({ figures }: RunRecord, name: string): number {
 }
 
 /**
- * The figures that the verdict speaks of: those that the scenario says answer its question, or else those with an objective or an expectation and then
- * the first of each kind that a reader asks for.
+ * The figures that the verdict speaks of: those that the scenario says answer its question, or else those with an
+ * objective or an expectation and then the first of each kind that a reader asks for.
  *
  * @returns at most `limit` keys of `record.figures`, most important first; none whose direction is "neither"
  */

@@ -124,10 +124,8 @@ describe('paired difference', () => {
 });
 
 it('a difference in storage overhead is certain on few seeds, unlike a measured one', () => {
-  const [copies, coded] = [
-    [3, 3],
-    [1.5, 1.5],
-  ];
+  const copies = [3, 3];
+  const coded = [1.5, 1.5];
   expect(differenceIn('storageOverhead', copies, coded)).toMatchObject({ probability: 0, relative: { high: -0.5 } });
   expect(differenceIn('storageOverhead', copies, copies)?.probability).toBe(1);
   expect(differenceIn('getP99Ms', copies, coded)?.probability).toBe(1);

@@ -2,7 +2,9 @@ import { meanOf } from '../../../sim/collections.ts';
 import { expm1, ln } from '../../../sim/math.ts';
 import { studentTails, t975 } from '../../statistics/student.ts';
 
-/** Equal differences count as certain from this many on: below it, the sign test (two-sided, 2 · 2⁻ⁿ) doesn't reach 5 %. */
+/**
+ * Equal differences count as certain from this many on: below it, the sign test (two-sided, 2 · 2⁻ⁿ) doesn't reach 5 %.
+ */
 const CONSTANT_FROM = 6;
 
 /** A mean with its 95 % interval; the ends are null where there are too few pairs to say. */
@@ -28,15 +30,19 @@ export interface PairedDifference {
   readonly equal: number;
   /** The two-sided p-value; 1 with too few pairs. */
   readonly probability: number;
-  /** One side was cut short by the end of a run, so the true difference is at least this large. Only the end of its intervals that is nearer to 0 holds. */
+  /**
+   * One side was cut short by the end of a run, so the true difference is at least this large. Only the end of its
+   * intervals that is nearer to 0 holds.
+   */
   readonly atLeast?: true;
 }
 
 /**
  * Difference of two variants that ran on the same seeds (common random numbers), with a 95 % interval by Student's t.
  *
- * Positive values are tested as log ratios, so that variation between seeds does not hide a common factor. What is printed is
- * the ratio of the two means, which a reader can check; where a few seeds pull it away from the ratio of a typical seed, the interval spans both.
+ * Positive values are tested as log ratios, so that variation between seeds does not hide a common factor. What is
+ * printed is the ratio of the two means, which a reader can check; where a few seeds pull it away from the ratio of a
+ * typical seed, the interval spans both.
  *
  * @param base values of the variant compared with, one a seed; null where the run gave no sample
  * @param head values of the variant in question, in the same order of seeds
@@ -109,8 +115,8 @@ export function isConstant({ relative, absolute }: PairedDifference): boolean {
 }
 
 /**
- * The mean that a variant with values on only some seeds would have over all. Seeds differ in how hard they are, so its mean is scaled
- * as that of the median other variant is: a ratio estimator.
+ * The mean that a variant with values on only some seeds would have over all. Seeds differ in how hard they are, so its
+ * mean is scaled as that of the median other variant is: a ratio estimator.
  */
 export function meanOverAllSeeds(
   values: readonly (number | null)[],
@@ -126,7 +132,10 @@ export function meanOverAllSeeds(
   return mean === null || median === undefined ? mean : median.all * (mean / median.shared);
 }
 
-/** Mean of independent values with its 95 % interval; none for a single one, nor for few that are all the same but not 0. */
+/**
+ * Mean of independent values with its 95 % interval; none for a single one, nor for few that are all the same but not
+ * 0.
+ */
 export function meanWithInterval(values: readonly number[]): Estimate {
   const n = values.length;
   const { value, error } = meanWithError(values);

@@ -17,7 +17,9 @@ import { arrangeTrials, finishedTrials, onlyOf, type Trials } from './trials.ts'
 /** Up to so many variants are read side by side. More are ranked, and only some of them are drawn. */
 export const MAX_SIDE_BY_SIDE = 12;
 
-/** Whether a paired difference is an improvement; `unsure` where it may be chance, over all that is compared at once. */
+/**
+ * Whether a paired difference is an improvement; `unsure` where it may be chance, over all that is compared at once.
+ */
 export type Judgement = 'better' | 'worse' | 'different' | 'unsure';
 
 /** One variant's standing in one figure. */
@@ -39,7 +41,10 @@ export interface ScorecardCell {
   readonly interval: { readonly low: number; readonly high: number } | null;
   readonly least: number | null;
   readonly most: number | null;
-  /** To the baseline variant, paired by seed; null for the baseline itself, where no seed has a sample of both, and where it is not known. */
+  /**
+   * To the baseline variant, paired by seed; null for the baseline itself, where no seed has a sample of both, and
+   * where it is not known.
+   */
   readonly difference: PairedDifference | null;
   readonly judgement: Judgement;
   /** Seeds on which this variant was better (worse) than the baseline. */
@@ -58,13 +63,13 @@ export interface ScorecardRow {
   readonly cells: readonly ScorecardCell[];
   /**
    * The one variant that is better, beyond chance, than every other that has a sample; null where there is none.
-   * It has a sample on every seed that gave any variant one, as the missing ones may be its worst. Only variants that did their job compete,
-   * and of variants with identical runs one represents all: see {@link isBest}.
+   * It has a sample on every seed that gave any variant one, as the missing ones may be its worst. Only variants that
+   * did their job compete, and of variants with identical runs one represents all: see {@link isBest}.
    */
   readonly best: string | null;
   /**
-   * The variant with the best mean, then those that it does not beat significantly. Only variants that did their job and lack no
-   * sample count. Empty if the figure has no direction.
+   * The variant with the best mean, then those that it does not beat significantly. Only variants that did their job
+   * and lack no sample count. Empty if the figure has no direction.
    */
   readonly leaders: readonly string[];
   /** All pairs of variants that differ beyond chance, over all that is compared at once. */
@@ -73,7 +78,10 @@ export interface ScorecardRow {
   readonly partial: readonly string[];
   /** Variants that stayed clearly below the necessary minimum. They are not compared. */
   readonly tooLittle: readonly string[];
-  /** The best mean against the nearest that it doesn't beat, fully sampled ones first; where it beats all, against the second best. */
+  /**
+   * The best mean against the nearest that it doesn't beat, fully sampled ones first; where it beats all, against the
+   * second best.
+   */
   readonly lead: { readonly variant: string; readonly over: string; readonly difference: PairedDifference } | null;
 }
 
@@ -169,7 +177,10 @@ export function scorecard(comparison: Comparison, records: readonly RunRecord[])
   };
 }
 
-/** Compares every figure over the variants. The headline figures come first and are one family of tests, all others a second. */
+/**
+ * Compares every figure over the variants. The headline figures come first and are one family of tests, all others a
+ * second.
+ */
 function compareFigures(
   trials: Trials,
   eligible: readonly string[],
@@ -205,7 +216,9 @@ function compareFigures(
 /** The contenders are the baseline and the variants that did their job. */
 const CONTENDERS_SHARE = 3 / 4;
 
-/** Divides the allowed error among the pairs, so that many failing variants do not hide a difference between contenders. */
+/**
+ * Divides the allowed error among the pairs, so that many failing variants do not hide a difference between contenders.
+ */
 function shareError(pairs: Pairs, { isBeyondChance, fit }: Fitness, baseline: string) {
   const contend = (pair: Pairs[number]) => pair.every((variant) => variant === baseline || fit.includes(variant));
   const contenders = pairs.filter(contend);
@@ -221,8 +234,9 @@ function shareError(pairs: Pairs, { isBeyondChance, fit }: Fitness, baseline: st
 const MIN_FAILED_SHARE = 2 / 3;
 
 /**
- * Whether one variant met the objective on this figure and the other missed it on most seeds, where that split is significant.
- * The split has its own share of the error rate, so the pair needs no second correction (a protected test), only its own t test.
+ * Whether one variant met the objective on this figure and the other missed it on most seeds, where that split is
+ * significant. The split has its own share of the error rate, so the pair needs no second correction (a protected
+ * test), only its own t test.
  */
 function differByObjective(
   { isBeyondChance, fit, unfit }: Fitness,
@@ -344,7 +358,8 @@ function compareFigure(
 /** Whether on some seed one variant has the lower value only as a lower bound. */
 function isCutShort({ seeds, at }: Trials, figure: string, one: string, other: string): boolean {
   return seeds.some((seed) => {
-    const [ours, theirs] = [at(one, seed)?.figures[figure], at(other, seed)?.figures[figure]];
+    const ours = at(one, seed)?.figures[figure];
+    const theirs = at(other, seed)?.figures[figure];
     return ours?.atLeast === true && ours.value !== null && ours.value < (theirs?.value ?? ours.value);
   });
 }
@@ -388,7 +403,10 @@ function judge(difference: PairedDifference | null, better: Figure['better']): J
   return value < 0 === (better === 'lower') ? 'better' : 'worse';
 }
 
-/** Whether it had another value than the baseline on any seed. False for a variant that stopped early, which has no difference. */
+/**
+ * Whether it had another value than the baseline on any seed. False for a variant that stopped early, which has no
+ * difference.
+ */
 export function differsFromBaseline({ difference }: ScorecardCell): boolean {
   return difference !== null && difference.equal < difference.pairs;
 }

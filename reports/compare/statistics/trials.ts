@@ -17,10 +17,12 @@ export interface Trials {
 }
 
 /**
- * Puts records in the order of their comparison. After an interruption it leaves out the seeds that only some variants reached:
+ * Puts records in the order of their comparison. After an interruption it leaves out the seeds that only some variants
+ * reached:
  * seeds differ in how hard they are, so means over different seeds could name a false winner.
  *
- * @throws Error where there is no record at all, or one belongs to another scenario, variant or seed than the comparison names
+ * @throws Error where there is no record at all, or one belongs to another scenario, variant or seed than the
+ * comparison names
  */
 export function arrangeTrials(comparison: Comparison, records: readonly RunRecord[]): Trials {
   if (records.length === 0) throw new Error('records: found none, a report needs at least one');
@@ -59,7 +61,10 @@ export function arrangeTrials(comparison: Comparison, records: readonly RunRecor
   };
 }
 
-/** Includes the trials that {@link arrangeTrials} leaves out: a failure counts on any seed. Variants that lack a seed count as dropped. */
+/**
+ * Includes the trials that {@link arrangeTrials} leaves out: a failure counts on any seed. Variants that lack a seed
+ * count as dropped.
+ */
 export function finishedTrials({ interrupted, ...comparison }: Comparison, records: readonly RunRecord[]): Trials {
   if (interrupted === undefined) return arrangeTrials(comparison, records);
   const seeds = comparison.seeds.filter((seed) => records.some((record) => record.seed === seed));

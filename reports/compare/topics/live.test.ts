@@ -7,7 +7,9 @@ import { liveSummary } from './live.ts';
 function played(variants: Record<string, [number, ...(number | null)[]]>, unjudged: string[] = []): LiveComparison {
   const trials = Object.entries(variants).flatMap(([variant, [simulated, ...rounds]]) =>
     rounds.map((live, seed) => ({
-      ...{ variant, seed, use: { cores: 2, own: 1, others: 0 } },
+      variant,
+      seed,
+      use: { cores: 2, own: 1, others: 0 },
       figures: [{ id: 'getP99Ms', label: 'Get, p99', kind: 'tail' as const, simulated, live }],
     })),
   );

@@ -163,7 +163,8 @@ function orderOf(trials: LiveComparison['trials'], variants: readonly string[]):
     variants.toSorted((a, b) => total(a, world, values) - total(b, world, values)).join(', then ');
   const rounds = [...new Set(found.map(({ seed }) => seed))].map((seed) => found.filter((each) => each.seed === seed));
   const alike = rounds.filter((round) => ranked('simulated', round) === ranked('live', round)).length;
-  const [simulated, live] = [ranked('simulated'), ranked('live')];
+  const simulated = ranked('simulated');
+  const live = ranked('live');
   // Both worlds follow the drift, so they would agree on an order that only the drift has made.
   if (simulated === live && variants.some((one) => variants.some((other) => isSetByDrift(one, other))))
     return `${subject} is not judged: this machine's changing speed moved the figure by more than two simulated variants differ`;

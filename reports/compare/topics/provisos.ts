@@ -71,10 +71,12 @@ function ofMoves(record: RunRecord, shown: readonly string[]): Finding[] {
   const read = (name: string) => record.figures[name]?.value ?? 0;
   const found: Finding[] = [];
   if (shown.includes('timeToBalanceMs') && hasSeveralSteps(record)) {
-    const [totalMs, longestMs] = [read('timeToBalanceMs'), read('balanceLongestStepMs')];
+    const totalMs = read('timeToBalanceMs');
+    const longestMs = read('balanceLongestStepMs');
     found.push({ kind: 'steps', totalMs, longestMs, copyingMs: read('balanceCopyingMs') });
   }
-  const [bytes, allBytes] = [read('bytesMovedWithoutFault'), read('bytesMoved')];
+  const bytes = read('bytesMovedWithoutFault');
+  const allBytes = read('bytesMoved');
   const hasFaults = (record.longRun?.events ?? record.faults).length > 0;
   if (hasFaults && shown.includes('bytesMoved') && bytes > MIN_SHARE * allBytes)
     found.push({ kind: 'without-fault', bytes, allBytes });
@@ -107,7 +109,8 @@ function ofPair(record: RunRecord, other: RunRecord): Finding[] {
   if (hottestFrom !== undefined && changes(/^cluster\.(placement|partitions|data\.count|code|replication)|^traffic/))
     found.push({ kind: 'scouted', scout: hottestFrom });
   const isOwnScript = changes(/^faults|^cluster\.stored/);
-  const [ours, theirs] = [strikesOf(record), strikesOf(other)];
+  const ours = strikesOf(record);
+  const theirs = strikesOf(other);
   const written = Object.values({ ...other.variant.settings, ...settings }).join();
   for (const [i, strike] of ours.entries()) {
     if (theirs.some(({ id }) => id === strike.id)) continue;
@@ -122,7 +125,8 @@ function ofPair(record: RunRecord, other: RunRecord): Finding[] {
 
 function ofLength({ seed, longRun, figures }: RunRecord, records: readonly RunRecord[]): Finding[] {
   if (longRun?.servedMs === undefined || figures['availability']?.value === 1) return [];
-  const [ms, longestMs] = [longRun.servedMs, longestRunMs(seed, records)];
+  const ms = longRun.servedMs;
+  const longestMs = longestRunMs(seed, records);
   return ms < longestMs ? [{ kind: 'other-length', ms, longestMs }] : [];
 }
 

@@ -7,19 +7,23 @@ import { syntheticComparison } from '../../testdata/synthetic.ts';
 import { resemblance } from './resemblance.ts';
 
 const time = (op: string, quantile: number, loggedMs: number, simulatedMs: number): Resemblance['times'][number] => ({
-  ...{ op, quantile, answers: 2_000, loggedMs, lowMs: loggedMs * 0.9, highMs: loggedMs * 1.1, simulatedMs },
+  op,
+  quantile,
+  answers: 2_000,
+  loggedMs,
+  lowMs: loggedMs * 0.9,
+  highMs: loggedMs * 1.1,
+  simulatedMs,
   apart: loggedMs > 2 * simulatedMs ? 'surely' : 'no',
 });
 const ALIKE: Resemblance = {
-  ...{
-    variant: 'p2c',
-    command: 'npm run evenkeel',
-    playedMs: 60_000,
-    covers: 'all',
-    perSecond: 50,
-    factor: 2,
-    remedies: [],
-  },
+  variant: 'p2c',
+  command: 'npm run evenkeel',
+  playedMs: 60_000,
+  covers: 'all',
+  perSecond: 50,
+  factor: 2,
+  remedies: [],
   times: [time('get', 0.5, 17, 10), time('get', 0.99, 29, 16), time('put', 0.5, 5, 4), time('put', 0.99, 9, 8)],
 };
 const APART: Resemblance = {

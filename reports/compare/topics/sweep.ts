@@ -117,7 +117,8 @@ function tiedOf(leaders: readonly string[], row: ScorecardRow): readonly string[
 function headlineOf(decision: SweepDecision, row: ScorecardRow, card: Scorecard, sweep: Axis): string {
   const [first, ...close] = decision.leaders;
   if (first === undefined) return firstThatFits(...phraseSweep(decision, row, card, sweep));
-  const [name, within] = [sweptName(sweep, first), amongWhich(card)];
+  const name = sweptName(sweep, first);
+  const within = amongWhich(card);
   if (card.seeds.length === 1 || decision.kind === 'unsure' || close.length > 0) {
     const { length } = tiedOf(decision.leaders, row);
     const leads = `${length > 1 ? `${length} values tie` : `${name} leads`}${within}`;

@@ -11,7 +11,10 @@ export interface View {
   readonly theme: string;
 }
 
-/** Writes what differs from the page as it opens, as a URL's fragment: `#window=60-90&variant=p2c`; '' where nothing does. */
+/**
+ * Writes what differs from the page as it opens, as a URL's fragment: `#window=60-90&variant=p2c`; '' where nothing
+ * does.
+ */
 export function toFragment(page: PageData, { name, choice, filter, theme }: View): string {
   const usual = defaultChoice(page, choice.widthPx);
   const short = (value: number): string => String(Number(value.toPrecision(5)));

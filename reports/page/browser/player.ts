@@ -89,7 +89,8 @@ export class Player {
 
   get #clock() {
     const films = this.#reels.map(({ film }) => film);
-    const [frameMs, endMs] = [Math.min(...films.map((film) => film.frameMs)), endOf(films)];
+    const frameMs = Math.min(...films.map((film) => film.frameMs));
+    const endMs = endOf(films);
     return { films, frameMs, endMs, frame: Math.floor(this.#atMs / frameMs), last: Math.ceil(endMs / frameMs) - 1 };
   }
 
@@ -146,7 +147,8 @@ export class Player {
   #type(event: KeyboardEvent): void {
     const { target, key } = event;
     if (!(target instanceof SVGElement && target.matches('.tile'))) return;
-    const [tiles, step] = [this.#tiles(), ARROWS[key]];
+    const tiles = this.#tiles();
+    const step = ARROWS[key];
     if (step !== undefined) tiles[tiles.indexOf(target) + step]?.focus();
     else if (key === 'Enter' || key === ' ') this.#choose(target);
     else return;

@@ -42,7 +42,8 @@ export function listenToPointer(live: LiveChart, app: Application): void {
   plot.addEventListener('pointerup', (event) => {
     const px = insidePx(event);
     if (startPx !== null && Math.abs(px - startPx) >= MIN_DRAG_PX) {
-      const [a, b] = [timeAt(startPx), timeAt(px)];
+      const a = timeAt(startPx);
+      const b = timeAt(px);
       app.zoomTo(Math.min(a, b), Math.max(a, b));
     } else {
       app.moveTo(timeAt(px));

@@ -16,7 +16,8 @@ export function dotAxis(samples: Gappy, unit: Figure['unit'], objective: number 
   // An objective far away would leave no room for what differs.
   const limit = objective !== null && objective <= 4 * Math.max(...values) ? objective : null;
   const ends = limit !== null ? [...values, limit] : values.length > 0 ? values : [0];
-  const [lowest, highest] = [Math.min(...ends), Math.max(...ends)];
+  const lowest = Math.min(...ends);
+  const highest = Math.max(...ends);
   if (unit === 'fraction' && lowest >= NEARLY_ALL && lowest < 1)
     return { from: lowest, to: Math.max(1, highest), limit, isLog: false };
   const isLog = lowest > 0 && highest > MAX_LINEAR_RATIO * lowest;

@@ -59,7 +59,8 @@ function columns({ disks: all, limit }: DiskPanel): Html {
       high > low &&
       html`<rect class="${kind}" x="${x(slot)}" width="${x(0.84)}"
  y="${y(high)}" height="${(y(low) - y(high)).toFixed(1)}"/>`;
-    const [from, to] = [before ?? 0, after ?? 0];
+    const from = before ?? 0;
+    const to = after ?? 0;
     return html`<g><title>${shorten(name)}: ${percent(before)} → ${percent(after)}</title>${part('ground', 0, 1)}
 ${part('kept', 0, Math.min(from, to))}${part('gained', from, to)}
 ${to > limit && part('over', Math.min(from, limit), to)}${part('shed', to, from)}</g>`;

@@ -16,8 +16,15 @@ it('says above the picture which variant its own algorithm broke, and how', () =
 it('names the load that the verdict holds for, where a trace was played', () => {
   const { comparison, records } = syntheticComparison({ variants: ['random', 'p2c'], seeds: 2, buckets: 20 });
   const replay = {
-    ...{ trace: 'logs/<a>.log', fromMs: 0, lengthMs: 3_660_000, playedMs: 40_000, times: 1, timeScale: 91.4 },
-    ...{ recordedPerS: 1_000 / 91.4, requestsPerS: 1_000, busyShare: 0.4 },
+    trace: 'logs/<a>.log',
+    fromMs: 0,
+    lengthMs: 3_660_000,
+    playedMs: 40_000,
+    times: 1,
+    timeScale: 91.4,
+    recordedPerS: 1_000 / 91.4,
+    requestsPerS: 1_000,
+    busyShare: 0.4,
   };
   expect(opening(partsOf({ comparison, records })).text).not.toContain('Load.');
   expect(opening(partsOf({ comparison: { ...comparison, replay }, records })).text).toContain(

@@ -19,7 +19,9 @@ function page(
     scenario: { ...record.scenario, slo },
     figures: {
       getP99Ms: {
-        ...{ label: 'Get, p99', unit: 'ms' as const, better: 'lower' as const },
+        label: 'Get, p99',
+        unit: 'ms' as const,
+        better: 'lower' as const,
         value: p99[record.variant.name]?.[record.seed - 1] ?? null,
       },
     },
@@ -77,7 +79,9 @@ describe('the picture of the answer', () => {
       scenario: { ...record.scenario, slo: [] },
       figures: {
         availability: {
-          ...{ label: 'Availability', unit: 'fraction' as const, better: 'higher' as const },
+          label: 'Availability',
+          unit: 'fraction' as const,
+          better: 'higher' as const,
           value: record.variant.name === 'a' ? 0.999 : 0.95,
         },
       },

@@ -23,7 +23,8 @@ export function floorPlan(blocks: readonly Block[], widthPx: number, heightPx: n
   const topOf = (shelf: number) =>
     rows.slice(0, shelf).reduce((y, count) => y + LABEL_PX + count * (height + GAP_PX), 0);
   const placed = blocks.map(({ name, tiles }, b) => {
-    const [left, top] = [(b % across) * (blockPx + BLOCK_GAP_PX), topOf(Math.floor(b / across))];
+    const left = (b % across) * (blockPx + BLOCK_GAP_PX);
+    const top = topOf(Math.floor(b / across));
     const boxOf = (i: number): Box => ({
       x: left + (i % columns) * (width + GAP_PX),
       y: top + LABEL_PX + Math.floor(i / columns) * (height + GAP_PX),

@@ -136,11 +136,13 @@ function tag(text: string, tilePx: number): Html {
 function arc(from: Box | undefined, to: Box | undefined, done: number): Html | null {
   if (from === undefined || to === undefined || from === to) return null;
   const portOf = ({ x, y, width, height }: Box) => ({ x: x + 0.75 * width, y: y + 0.58 * height });
-  const [a, b] = [portOf(from), portOf(to)];
+  const a = portOf(from);
+  const b = portOf(to);
   // It sags, which keeps it off the tiles' figures.
   const bend = { x: (a.x + b.x) / 2 + (b.y - a.y) / 6, y: (a.y + b.y) / 2 + Math.abs(b.x - a.x) / 9 };
   const between = (p: typeof a, q: typeof a) => ({ x: p.x + done * (q.x - p.x), y: p.y + done * (q.y - p.y) });
-  const [tail, head] = [between(a, bend), between(bend, b)];
+  const tail = between(a, bend);
+  const head = between(bend, b);
   const degrees = Math.round((Math.atan2(head.y - tail.y, head.x - tail.x) * 180) / Math.PI);
   const at = ({ x, y }: typeof a) => `${Math.round(x)},${Math.round(y)}`;
   return html`<path class="arc" d="M${at(a)}Q${at(bend)} ${at(b)}"/>

@@ -25,10 +25,12 @@ export function frameAt({ frames, frameMs }: Film, atMs: number): number {
 /** The cluster in the frame that holds this instant. */
 export function sceneAt(film: Film, atMs: number) {
   const frame = frameAt(film, atMs);
-  const [fromMs, toMs] = [frame * film.frameMs, (frame + 1) * film.frameMs];
+  const fromMs = frame * film.frameMs;
+  const toMs = (frame + 1) * film.frameMs;
   const isNow = ({ startMs, endMs }: { startMs: number; endMs: number }) =>
     startMs < toMs && (endMs > fromMs || startMs >= fromMs);
-  const [faults, hotspots] = [film.faults.filter(isNow), film.hotspots.filter(isNow)];
+  const faults = film.faults.filter(isNow);
+  const hotspots = film.hotspots.filter(isNow);
   const states = film.states.filter(({ from, to }) => from <= frame && frame < to);
   return {
     fromMs,

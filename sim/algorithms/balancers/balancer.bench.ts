@@ -74,7 +74,8 @@ async function measure(
   picks.add('all', pickingBy(balancer, table, backends, perScan));
   await picks.run();
   let isLarger = false;
-  // Added only after the picks, because tinybench calls each task when it is added. One iteration: some tables take a second.
+  // Added only after the picks, because tinybench calls each task when it is added. One iteration: some tables take a
+  // second.
   const changes = new Bench({ time: timeMs, warmup: false, iterations: 1, throws: true });
   changes.add('build', () => balancerOver(name, {}, table));
   changes.add('resize', () => {
@@ -171,7 +172,10 @@ function pickingBy(balancer: Balancer, table: readonly Backend[], eligible: numb
   };
 }
 
-/** Bytes that one of {@link REQUESTS} picks leaves on the heap: the least of several batches, since code allocates until it is compiled. */
+/**
+ * Bytes that one of {@link REQUESTS} picks leaves on the heap: the least of several batches, since code allocates until
+ * it is compiled.
+ */
 function allocated(batch: () => void): number | undefined {
   const collect = globalThis.gc;
   if (collect === undefined) return undefined;

@@ -12,8 +12,8 @@ export interface Backend {
   readonly index: number;
   readonly zone: string;
   /**
-   * The share of the load that it should get, relative to the others; above 0. It changes only with an `update`. A slow start
-   * lowers it for a while.
+   * The share of the load that it should get, relative to the others; above 0. It changes only with an `update`. A slow
+   * start lowers it for a while.
    */
   readonly weight: number;
   /** Open requests of this gateway to it. */
@@ -39,7 +39,8 @@ export interface PickRequest {
 export type AttemptOutcome = 'ok' | 'failed' | 'timeout' | 'cancelled';
 
 /**
- * A data node's report of its load. With the answer to a read: how long it worked on that request. With the answer to a probe:
+ * A data node's report of its load. With the answer to a read: how long it worked on that request. With the answer to a
+ * probe:
  * how long a request would take now, judged by the latest ones that found it about as busy.
  *
  * @example `const ms = (load: LoadFeedback) => (load.kind === 'probe' ? load.latencyMs : load.serviceMs)`
@@ -49,20 +50,21 @@ export type LoadFeedback =
   | { readonly kind: 'probe'; readonly inFlight: number; readonly latencyMs: number };
 
 /**
- * Picks the replica that answers a read. Each gateway has one instance. It is on the path of every request, so a pick allocates
- * nothing and the state is O(1) for each backend.
+ * Picks the replica that answers a read. Each gateway has one instance. It is on the path of every request, so a pick
+ * allocates nothing and the state is O(1) for each backend.
  *
  * @example `const first: Balancer = { update() {}, pick: (eligible) => eligible[0]!, onDone() {} }`
  */
 export interface Balancer {
   /**
-   * The table of backends has changed: a start, join, leave or new weight. Keep the state of backends that stay, by their ids.
+   * The table of backends has changed: a start, join, leave or new weight. Keep the state of backends that stay, by
+   * their ids.
    */
   update(backends: readonly Backend[]): void;
   /**
-   * Picks one of `eligible`: the replicas that hold the block, were not tried for this request yet, and are fit by the cluster
-   * map and the gateway's policies. They are in the order of the map, never empty, and elements of the current table. Do not keep
-   * or change the array.
+   * Picks one of `eligible`: the replicas that hold the block, were not tried for this request yet, and are fit by the
+   * cluster map and the gateway's policies. They are in the order of the map, never empty, and elements of the current
+   * table. Do not keep or change the array.
    *
    * @param pickId - A number that no other pick of this instance has. Gateways always pass it.
    */
@@ -74,13 +76,14 @@ export interface Balancer {
    */
   onDone(backend: Backend, outcome: AttemptOutcome, latencyMs: number, pickId?: number): void;
   /**
-   * A data node has reported its load: with an answer, just before the `onDone` of that attempt, or in reply to a probe.
-   * `inFlight` counts its remaining requests from all gateways. Data nodes report only if the balancer has this method.
+   * A data node has reported its load: with an answer, just before the `onDone` of that attempt, or in reply to a
+   * probe. `inFlight` counts its remaining requests from all gateways. Data nodes report only if the balancer has this
+   * method.
    */
   onFeedback?(backend: Backend, feedback: LoadFeedback): void;
   /**
-   * A chance to send probes while no request comes. Called once there is a first table, and again after as many ms as the last
-   * call returned: more than 0, or Infinity for never.
+   * A chance to send probes while no request comes. Called once there is a first table, and again after as many ms as
+   * the last call returned: more than 0, or Infinity for never.
    *
    * @param healthy - The backends that are healthy now, in the order of the table; may be empty.
    */
@@ -114,7 +117,9 @@ export interface BalancerContext {
   readonly nowMs: () => number;
   /** The time as the report and `run --at` count it, for debugging. Undefined before time 0, and in a real cluster. */
   readonly reportMs?: () => number | undefined;
-  /** Asks a backend for its load. The answer, if one comes, arrives at `onFeedback`. Absent if probes are not possible. */
+  /**
+   * Asks a backend for its load. The answer, if one comes, arrives at `onFeedback`. Absent if probes are not possible.
+   */
   readonly probe?: (backend: Backend) => void;
   /** Absent if the gateway is the only one, or knows of no other. */
   readonly seat?: GatewaySeat;
@@ -138,8 +143,8 @@ export type BalancerDefinition<Options> = AlgorithmDefinition<Options, BalancerC
  *   source: 'an example',
  *   complexity: 'O(1)',
  *   weakness: 'Blind to load and weight.',
- *   create: ({ random }) => ({ update() {}, pick: (eligible) => eligible[random.below(eligible.length)]!, onDone() {} }),
- * };
+ *   create: ({ random }) => ({ update() {}, pick: (eligible) => eligible[random.below(eligible.length)]!, onDone() {}
+ *   }), };
  * ```
  */
 export type CustomBalancer<Options = unknown> = Custom<BalancerDefinition<Options>>;

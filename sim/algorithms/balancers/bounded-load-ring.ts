@@ -54,8 +54,9 @@ export class LoadBound {
 }
 
 /**
- * The owner of the first point clockwise from the key's hash whose backend is eligible and has room for one more. Loads and weights
- * are those of the eligible backends: a bound over the whole table might leave no replica of a key with room. This way one always has room.
+ * The owner of the first point clockwise from the key's hash whose backend is eligible and has room for one more. Loads
+ * and weights are those of the eligible backends: a bound over the whole table might leave no replica of a key with
+ * room. This way one always has room.
  */
 function create(_context: BalancerContext, chosen: BoundedLoadRingOptions): Balancer {
   const bound = new LoadBound(chosen);

@@ -42,8 +42,8 @@ interface ReplicaRecord {
 }
 
 /**
- * Ranks replicas by the time that a request would take, with the cube of the queue, so that a fast server with a long queue
- * loses against a slower one; and sends to none faster than it answers.
+ * Ranks replicas by the time that a request would take, with the cube of the queue, so that a fast server with a long
+ * queue loses against a slower one; and sends to none faster than it answers.
  */
 class C3 implements Balancer {
   readonly #random: RandomStream;

@@ -21,9 +21,9 @@ const SAME = 1e-4;
 const TRIES = 5;
 
 /**
- * Power of two choices within this gateway's aperture. Both the draw and the load are weighted by a backend's share of the aperture;
- * the first draw wins ties. If no eligible backend is in the aperture, all are drawn by weight, since a request must reach a node that
- * has its block.
+ * Power of two choices within this gateway's aperture. Both the draw and the load are weighted by a backend's share of
+ * the aperture; the first draw wins ties. If no eligible backend is in the aperture, all are drawn by weight, since a
+ * request must reach a node that has its block.
  */
 class DeterministicAperture implements Balancer {
   readonly #random: RandomStream;
@@ -118,11 +118,12 @@ export const deterministicAperture: BalancerDefinition<z.infer<typeof options>> 
 const DUST = 1e-9;
 
 /**
- * How much of a gateway's aperture each backend has, as arcs of the circle that all backends fill in proportion to weight. Gateways divide the
- * same circle evenly; the aperture begins where the gateway does, and is a whole number of gateways wide, so that the apertures of
- * all together cover each backend as often as its weight calls for.
+ * How much of a gateway's aperture each backend has, as arcs of the circle that all backends fill in proportion to
+ * weight. Gateways divide the same circle evenly; the aperture begins where the gateway does, and is a whole number of
+ * gateways wide, so that the apertures of all together cover each backend as often as its weight calls for.
  *
- * Source: Twitter, Finagle, `adjustWeights` of `WeightedAperture.scala` and `dApertureWidth` of `DeterministicAperture.scala`.
+ * Source: Twitter, Finagle, `adjustWeights` of `WeightedAperture.scala` and `dApertureWidth` of
+ * `DeterministicAperture.scala`.
  *
  * @param weights - Of one backend or more, in the order of the circle.
  * @param gateway - Its position, below `gateways`.

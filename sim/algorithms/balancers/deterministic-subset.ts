@@ -7,11 +7,11 @@ import { createWithin, type InnerBalancers, Narrowing, type WithinOptions, withi
 const draws = new MersenneTwister();
 
 /**
- * The subset of a client. Clients form rounds of as many as there are subsets; each round shuffles the backends and deals them
- * out. If the deal does not come out even, the remaining backends are left out in that round.
+ * The subset of a client. Clients form rounds of as many as there are subsets; each round shuffles the backends and
+ * deals them out. If the deal does not come out even, the remaining backends are left out in that round.
  *
- * Source: "Site Reliability Engineering" (2016), chapter 20, with the shuffle of the Python of its day: the orders that the book
- * prints.
+ * Source: "Site Reliability Engineering" (2016), chapter 20, with the shuffle of the Python of its day: the orders that
+ * the book prints.
  *
  * @param count - How many backends there are.
  * @returns Their positions, `subsetSize` of them or all.
@@ -31,8 +31,8 @@ export function subsetOf(count: number, client: number, subsetSize: number): rea
 }
 
 /**
- * Restricts the inner balancer to this gateway's subset. If no eligible backend is in it, all are allowed, since a request must reach
- * a node that has its block.
+ * Restricts the inner balancer to this gateway's subset. If no eligible backend is in it, all are allowed, since a
+ * request must reach a node that has its block.
  */
 class DeterministicSubset extends Narrowing {
   readonly #client: number;

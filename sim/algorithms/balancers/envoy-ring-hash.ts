@@ -23,8 +23,8 @@ const options = z.strictObject({
 export type EnvoyRingHashOptions = z.infer<typeof options>;
 
 /**
- * How many points each backend has. The lightest gets a whole number; the others as many as running sums call for, so that a
- * share is off by less than one point.
+ * How many points each backend has. The lightest gets a whole number; the others as many as running sums call for, so
+ * that a share is off by less than one point.
  */
 export function envoyPointCounts(
   backends: readonly Backend[],
@@ -57,9 +57,10 @@ export function envoyRing(
 }
 
 /**
- * The owner of the first point at or after the key's hash whose backend is eligible. In Envoy, attempts are steps around the
- * ring; here each backend that is not eligible costs one. Then the bound on load applies, if there is one. When a host's health
- * changes, Envoy builds a new ring from the others. Here the eligible backends differ from key to key, so the ring stays.
+ * The owner of the first point at or after the key's hash whose backend is eligible. In Envoy, attempts are steps
+ * around the ring; here each backend that is not eligible costs one. Then the bound on load applies, if there is one.
+ * When a host's health changes, Envoy builds a new ring from the others. Here the eligible backends differ from key to
+ * key, so the ring stays.
  */
 function create(_context: BalancerContext, chosen: EnvoyRingHashOptions): Balancer {
   const { minRingSize, maxRingSize } = chosen;

@@ -35,7 +35,8 @@ class Ewma implements Balancer {
       sum += this.#latencies.at(index);
       known++;
     });
-    // A new backend starts at the mean; at zero it would get all requests. If there is no mean yet, its first answer counts in full.
+    // A new backend starts at the mean; at zero it would get all requests. If there is no mean yet, its first answer
+    // counts in full.
     origins.forEach((origin, index) => {
       if (origin >= 0) return;
       if (known === 0) this.#latencies.set(index, 0, Number.NEGATIVE_INFINITY);

@@ -34,11 +34,11 @@ function haproxyPoints(serverNumber: number, count: number): readonly number[] {
 }
 
 /**
- * The owner of the *nearer* of the two points around the key's hash. Points of backends that are not eligible are skipped on
- * either side, as if they were not on the ring; HAProxy removes the points of a server that is down. With a bound on load, the
- * pick walks on to the next point of a backend with a free slot. Loads, weights and slots are those of the eligible backends, in
- * their order. HAProxy also counts requests that are still open to servers that are down, and distributes the last few slots by
- * the weights that it started with.
+ * The owner of the *nearer* of the two points around the key's hash. Points of backends that are not eligible are
+ * skipped on either side, as if they were not on the ring; HAProxy removes the points of a server that is down. With a
+ * bound on load, the pick walks on to the next point of a backend with a free slot. Loads, weights and slots are those
+ * of the eligible backends, in their order. HAProxy also counts requests that are still open to servers that are down,
+ * and distributes the last few slots by the weights that it started with.
  */
 function create(_context: BalancerContext, { hash, avalanche, hashBalanceFactor }: HaproxyConsistentOptions): Balancer {
   let numbers = new Map<NodeId, number>();
@@ -79,7 +79,10 @@ function nearest(
   return backward <= forward ? before : after;
 }
 
-/** Writes each eligible backend's slots to `limits`. Their total is `factor` % of the requests in flight, including this one. */
+/**
+ * Writes each eligible backend's slots to `limits`. Their total is `factor` % of the requests in flight, including this
+ * one.
+ */
 function divideSlots(eligible: readonly Backend[], factor: number, limits: Float64Array): void {
   let served = 0;
   let totalWeight = 0;

@@ -7,8 +7,9 @@ import { carryOver, Table } from './shared/table.ts';
 const SCALE = 256;
 
 /**
- * Picks the lowest (requests in flight + 1) / weight. Idle backends come first, so that the heaviest does not get everything at low
- * load. Among equals, the one whose requests changed longest ago. A scan of the eligible takes the place of HAProxy's tree.
+ * Picks the lowest (requests in flight + 1) / weight. Idle backends come first, so that the heaviest does not get
+ * everything at low load. Among equals, the one whose requests changed longest ago. A scan of the eligible takes the
+ * place of HAProxy's tree.
  */
 class HaproxyLeastconn implements Balancer {
   readonly #table = new Table();

@@ -11,7 +11,10 @@ const options = z.strictObject({
 
 export type HaproxyMapOptions = z.infer<typeof options>;
 
-/** HAProxy's static map: as many slots as the weights, divided by their greatest common divisor, sum up to; evenly interleaved. */
+/**
+ * HAProxy's static map: as many slots as the weights, divided by their greatest common divisor, sum up to; evenly
+ * interleaved.
+ */
 export function haproxyMap(weights: readonly number[]): Int32Array {
   const divisor = weights.reduce(greatestCommonDivisor, 0);
   const parts = weights.map((weight) => weight / divisor);
@@ -38,9 +41,9 @@ function greatestCommonDivisor(a: number, b: number): number {
 }
 
 /**
- * The backend of the first slot at or after the key's, modulo the size of the map, whose backend is eligible. HAProxy builds a
- * new map when a server goes down, which moves nearly all keys. Here the eligible backends differ from key to key, and only the
- * keys of the missing one move.
+ * The backend of the first slot at or after the key's, modulo the size of the map, whose backend is eligible. HAProxy
+ * builds a new map when a server goes down, which moves nearly all keys. Here the eligible backends differ from key to
+ * key, and only the keys of the missing one move.
  */
 function create(_context: BalancerContext, { hash, avalanche }: HaproxyMapOptions): Balancer {
   return hashBalancer(

@@ -23,10 +23,10 @@ interface Schedule {
 }
 
 /**
- * Time runs in windows of as many turns as the weights sum up to. A backend that had a turn in this window is due again `total /
- * weight` turns later. While no backend is due, those without a turn in this window begin, the heaviest first. A backend that has
- * had all its turns waits for the next window. HAProxy begins that when all backends are through, and this one when all eligible
- * ones are.
+ * Time runs in windows of as many turns as the weights sum up to. A backend that had a turn in this window is due again
+ * `total / weight` turns later. While no backend is due, those without a turn in this window begin, the heaviest first.
+ * A backend that has had all its turns waits for the next window. HAProxy begins that when all backends are through,
+ * and this one when all eligible ones are.
  *
  * A scan of the eligible backends replaces HAProxy's trees.
  */
@@ -114,7 +114,10 @@ class HaproxyRoundrobin implements Balancer {
     this.#enqueue(schedule, schedule.last + Math.floor(this.#nextLength / weight) + (rest >= weight ? 1 : 0));
   }
 
-  /** A new backend gets its share of the rest of the window. For others, a new weight can only bring the next turn forward. */
+  /**
+   * A new backend gets its share of the rest of the window. For others, a new weight can only bring the next turn
+   * forward.
+   */
   #reweigh(schedule: Schedule, weight: number): void {
     const isNew = schedule.weight === 0;
     this.#nextLength += weight - schedule.weight;

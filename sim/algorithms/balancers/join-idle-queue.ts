@@ -15,8 +15,9 @@ import { carryOver, Table } from './shared/table.ts';
 const BUSY = 0;
 
 /**
- * Idle backends wait in a queue, and the first of it gets the next request. If the queue is empty, a draw decides. A backend
- * joins the queue of the gateway that it has just answered, if the answer reports no remaining request of any gateway.
+ * Idle backends wait in a queue, and the first of it gets the next request. If the queue is empty, a draw decides. A
+ * backend joins the queue of the gateway that it has just answered, if the answer reports no remaining request of any
+ * gateway.
  */
 class JoinIdleQueue implements Balancer {
   readonly #random: RandomStream;

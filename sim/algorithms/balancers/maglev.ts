@@ -29,7 +29,10 @@ export type MaglevOptions = z.infer<typeof options>;
 
 const hash = new Word64();
 
-/** The permutation of a backend by its name, by the hash functions of Envoy (two seeds) or go-maglev (two halves of one hash). */
+/**
+ * The permutation of a backend by its name, by the hash functions of Envoy (two seeds) or go-maglev (two halves of one
+ * hash).
+ */
 export function maglevPermutation(
   name: string,
   size: number,
@@ -41,9 +44,9 @@ export function maglevPermutation(
 }
 
 /**
- * The backend of the first slot at or after the key's whose backend is eligible. Slots that follow each other have owners as if
- * at random, so the keys of a missing backend spread over all others. Envoy builds a new table instead when a host's health
- * changes, and hashes again for a retry. Here the eligible backends differ from key to key.
+ * The backend of the first slot at or after the key's whose backend is eligible. Slots that follow each other have
+ * owners as if at random, so the keys of a missing backend spread over all others. Envoy builds a new table instead
+ * when a host's health changes, and hashes again for a retry. Here the eligible backends differ from key to key.
  */
 function create(_context: BalancerContext, { tableSize, hash: kind, hashBalanceFactor }: MaglevOptions): Balancer {
   const bound = new EnvoyBoundedLoad(hashBalanceFactor);

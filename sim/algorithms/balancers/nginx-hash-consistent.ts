@@ -18,10 +18,16 @@ const options = z.strictObject({
 export type NginxHashConsistentOptions = z.infer<typeof options>;
 
 const POINTS_PER_WEIGHT = 160;
-/** Fractional weights are scaled so that the largest is this: a resolution of 1/16, without a ring of millions of points. */
+/**
+ * Fractional weights are scaled so that the largest is this: a resolution of 1/16, without a ring of millions of
+ * points.
+ */
 const MAX_WEIGHT = 16;
 
-/** The points of one server: CRC-32 of host, NUL, port and the point before, in order. An id without a port has an empty one. */
+/**
+ * The points of one server: CRC-32 of host, NUL, port and the point before, in order. An id without a port has an empty
+ * one.
+ */
 function nginxPoints(id: string, length: number): readonly number[] {
   const [, host = id, port = ''] = /^(.*):(\d*)$/.exec(id) ?? [];
   const base = crc32Text(crc32Byte(crc32Text(CRC32_START, host), 0), port);
@@ -34,7 +40,10 @@ function nginxPoints(id: string, length: number): readonly number[] {
   });
 }
 
-/** The ring of a table. Of equal points the first one in nginx's order of sorting is kept; here, the one of the lesser id. */
+/**
+ * The ring of a table. Of equal points the first one in nginx's order of sorting is kept; here, the one of the lesser
+ * id.
+ */
 export function nginxRing(
   backends: readonly Backend[],
   before?: HashRing<Backend>,
@@ -46,8 +55,8 @@ export function nginxRing(
 }
 
 /**
- * The owner of the first point at or after the key's CRC-32 whose backend is eligible. After `maxTries` points of others, and for an empty
- * key, the eligible backends take turns.
+ * The owner of the first point at or after the key's CRC-32 whose backend is eligible. After `maxTries` points of
+ * others, and for an empty key, the eligible backends take turns.
  */
 class NginxHashConsistent implements Balancer {
   readonly #maxTries: number;

@@ -22,9 +22,9 @@ export function nginxOptions(tries: string) {
 const options = z.strictObject(nginxOptions('How many backends that are not eligible are passed over'));
 
 /**
- * Bits 16 to 30 of the key's CRC-32, modulo the total weight, counted down along the table. Where that backend is not eligible, the
- * key is hashed again with the attempt number as prefix, and the hashes add up; after `maxTries` of them, and for an empty key, the
- * eligible take turns.
+ * Bits 16 to 30 of the key's CRC-32, modulo the total weight, counted down along the table. Where that backend is not
+ * eligible, the key is hashed again with the attempt number as prefix, and the hashes add up; after `maxTries` of them,
+ * and for an empty key, the eligible take turns.
  */
 class NginxHash implements Balancer {
   readonly #maxTries: number;

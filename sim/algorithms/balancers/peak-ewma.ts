@@ -10,8 +10,8 @@ const options = z.strictObject({ decayMs: decayMsOption });
 const UNKNOWN = 140_737_488_355_327;
 
 /**
- * Picks the lower latency × (requests in flight + 1) of two random backends. Reading an average decays it permanently, which lowers
- * the bar for the next peak.
+ * Picks the lower latency × (requests in flight + 1) of two random backends. Reading an average decays it permanently,
+ * which lowers the bar for the next peak.
  */
 class PeakEwma implements Balancer {
   readonly #nowMs: () => number;

@@ -53,8 +53,8 @@ export type PrequalOptions = z.infer<typeof options>;
 const MIN_ANSWERS = 2;
 
 /**
- * Probes a few backends with each request, and picks by earlier answers: the fastest backend that is not hot, or the one with the
- * fewest requests if all are hot.
+ * Probes a few backends with each request, and picks by earlier answers: the fastest backend that is not hot, or the
+ * one with the fewest requests if all are hot.
  */
 class Prequal implements Balancer {
   readonly #random: RandomStream;
@@ -163,7 +163,9 @@ class Prequal implements Balancer {
     }
   }
 
-  /** How often a new answer may be used, on average as the paper has it: often enough that the pool does not run dry. */
+  /**
+   * How often a new answer may be used, on average as the paper has it: often enough that the pool does not run dry.
+   */
   #uses(): number {
     const { poolSize, probesPerRequest, removalsPerRequest, reuseSlack } = this.#options;
     const gained = (1 - poolSize / this.#table.size) * probesPerRequest - removalsPerRequest;

@@ -3,8 +3,9 @@ import type { BalancerDefinition } from './balancer.ts';
 import { firstOf } from './shared/eligible.ts';
 
 /**
- * Every read goes to the partition's first replica, as to Ceph's primary or CockroachDB's leaseholder, and to the next one while
- * that is not eligible. So each key is in one cache only, and the rebalancer (`leaseholders`) decides which node serves it.
+ * Every read goes to the partition's first replica, as to Ceph's primary or CockroachDB's leaseholder, and to the next
+ * one while that is not eligible. So each key is in one cache only, and the rebalancer (`leaseholders`) decides which
+ * node serves it.
  */
 export const primaryFirst: BalancerDefinition<unknown> = {
   name: 'primary-first',

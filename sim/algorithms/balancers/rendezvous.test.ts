@@ -25,12 +25,15 @@ describe('rendezvous', () => {
 
   it('moves a key only to or from the backend whose weight changed', () => {
     const ids = ['a', 'b', 'c', 'd'];
-    const [even, heavy] = [tableOf(ids, [2, 2, 2, 2.000001]), tableOf(ids, [2, 2, 2, 4])];
-    const [before, after] = [build(even), build(heavy)];
+    const even = tableOf(ids, [2, 2, 2, 2.000001]);
+    const heavy = tableOf(ids, [2, 2, 2, 4]);
+    const before = build(even);
+    const after = build(heavy);
     let moved = 0;
     for (let i = 0; i < 3000; i++) {
       const request = requestFor(`object/${i}`);
-      const [from, to] = [before.pick(even, request).id, after.pick(heavy, request).id];
+      const from = before.pick(even, request).id;
+      const to = after.pick(heavy, request).id;
       if (from !== to) {
         expect(to).toBe('d');
         moved++;

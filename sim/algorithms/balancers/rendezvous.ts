@@ -13,9 +13,10 @@ const options = z.strictObject({
 export type RendezvousOptions = z.infer<typeof options>;
 
 /**
- * Each of the eligible backends has a score for the key; the highest wins, the first of equals. The score mixes the hashes of key and id by an
- * xorshift* step. Where the eligible backends differ in weight, the score is read as a number u in (0, 1), and the highest −weight / ln u wins,
- * which among equal weights is the same one but for the lowest bits. Nothing but the eligible counts: the table is never walked.
+ * Each of the eligible backends has a score for the key; the highest wins, the first of equals. The score mixes the
+ * hashes of key and id by an xorshift* step. Where the eligible backends differ in weight, the score is read as a
+ * number u in (0, 1), and the highest −weight / ln u wins, which among equal weights is the same one but for the lowest
+ * bits. Nothing but the eligible counts: the table is never walked.
  */
 class Rendezvous implements Balancer {
   readonly #hashOf: (text: string, into: Word64) => Word64;

@@ -4,9 +4,9 @@ import { firstOf } from './shared/eligible.ts';
 import { carryOver, Table } from './shared/table.ts';
 
 /**
- * The eligible backend whose last turn is longest ago. Where the same backends are eligible every time this is plain round robin;
- * where each request has its own replicas, a cursor over the table would favour the backend after a gap, and a shared counter could
- * fall into step with the sequence of requests.
+ * The eligible backend whose last turn is longest ago. Where the same backends are eligible every time this is plain
+ * round robin; where each request has its own replicas, a cursor over the table would favour the backend after a gap,
+ * and a shared counter could fall into step with the sequence of requests.
  */
 class RoundRobin implements Balancer {
   readonly #table = new Table();

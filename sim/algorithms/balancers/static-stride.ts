@@ -13,11 +13,11 @@ const OFFSET = (FULL_STRIDE - 1) / 2;
 const SEQUENCES = 1024;
 
 /**
- * Round after round over the eligible backends. Each takes part in a share of the rounds that corresponds to its weight, evenly
- * spread. The only state is the count of turns offered.
+ * Round after round over the eligible backends. Each takes part in a share of the rounds that corresponds to its
+ * weight, evenly spread. The only state is the count of turns offered.
  *
- * gRPC has one such count for each set of ready backends, and so does this: replica sets find theirs by hash. With one count for
- * all, sets that are asked in turn would each see the same turns repeatedly.
+ * gRPC has one such count for each set of ready backends, and so does this: replica sets find theirs by hash. With one
+ * count for all, sets that are asked in turn would each see the same turns repeatedly.
  */
 class StaticStride implements Balancer {
   #weights: Uint16Array = new Uint16Array(0);
@@ -79,8 +79,8 @@ export const staticStride: BalancerDefinition<unknown> = {
 const SPREAD = 10;
 
 /**
- * Weights as whole shares of {@link FULL_STRIDE}, the largest of which is whole. One that is not above 0 (a backend that
- * nothing is known of) counts as the mean of the others.
+ * Weights as whole shares of {@link FULL_STRIDE}, the largest of which is whole. One that is not above 0 (a backend
+ * that nothing is known of) counts as the mean of the others.
  *
  * Source: gRPC, `StaticStrideScheduler`.
  */

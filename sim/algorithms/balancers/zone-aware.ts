@@ -10,8 +10,9 @@ interface ZoneAwareOptions extends WithinOptions {
 }
 
 /**
- * Chooses a zone for each request, and leaves the choice among the eligible backends of that zone to another balancer. Shares come from the whole
- * table; a request goes only to zones that have an eligible backend, the own one first, then one of those with room, then any.
+ * Chooses a zone for each request, and leaves the choice among the eligible backends of that zone to another balancer.
+ * Shares come from the whole table; a request goes only to zones that have an eligible backend, the own one first, then
+ * one of those with room, then any.
  */
 class ZoneAware extends Narrowing {
   readonly #random: RandomStream;

@@ -123,7 +123,9 @@ describe('CRC-32C', () => {
   it('is the same for a long input, anywhere in its buffer, as for its bytes one by one', () => {
     const buffer = Uint8Array.from({ length: 3_000 }, (_, i) => (i * i + (i >> 8)) & 0xff);
     for (let shift = 0; shift < 9; shift++) {
-      const [bytes, start, end] = [buffer.subarray(shift), 2 * shift, 2_900 + 5 * shift];
+      const bytes = buffer.subarray(shift);
+      const start = 2 * shift;
+      const end = 2_900 + 5 * shift;
       const stepwise = bytes.subarray(start, end).reduce((crc, byte) => crc32c(Uint8Array.of(byte), crc), 77);
       expect(crc32c(bytes, 77, start, end)).toBe(stepwise);
     }

@@ -100,10 +100,11 @@ export function murmur3Word(word: number, seed: number): number {
 }
 
 /**
- * The first position from `from` on whose seed gives `word` a {@link murmur3Word} of `least` or more; the number of seeds if there is
- * none. The inner loop of a lookup that asks all nodes and wants the few best: 1 to 2 ns a seed.
+ * The first position from `from` on whose seed gives `word` a {@link murmur3Word} of `least` or more; the number of
+ * seeds if there is none. The inner loop of a lookup that asks all nodes and wants the few best: 1 to 2 ns a seed.
  *
- * @param seeds - Signed 32-bit numbers. No typed array: V8 may have to ask at every step whether its buffer is still there.
+ * @param seeds - Signed 32-bit numbers. No typed array: V8 may have to ask at every step whether its buffer is still
+ * there.
  */
 export function nextHashOfAtLeast(word: number, seeds: readonly number[], from: number, least: number): number {
   const scrambled = scramble(word | 0);
@@ -141,7 +142,9 @@ function byteAt(bytes: Uint8Array, index: number): number {
   return bytes[index] ?? 0;
 }
 
-/** The hash of an object's key, the same on every node: its partition and its point on a gateway's ring come from it. */
+/**
+ * The hash of an object's key, the same on every node: its partition and its point on a gateway's ring come from it.
+ */
 export function hashKey(key: string): number {
   return murmur3(key);
 }
@@ -151,14 +154,17 @@ export function partitionOf(key: string, partitionCount: number): number {
   return partitionOfHash(hashKey(key), partitionCount);
 }
 
-/** The name that determines a block's partition: an object's first block is named by the key, each later one by the key and its position. */
+/**
+ * The name that determines a block's partition: an object's first block is named by the key, each later one by the key
+ * and its position.
+ */
 export function blockName(key: string, position: number): string {
   return position === 0 ? key : `${key}/${position}`;
 }
 
 /**
- * The partition of a key whose `hashKey` is known. It is the remainder, so it comes from the low bits. A ring orders keys by the
- * high bits, and the keys of one partition must not be neighbours on it.
+ * The partition of a key whose `hashKey` is known. It is the remainder, so it comes from the low bits. A ring orders
+ * keys by the high bits, and the keys of one partition must not be neighbours on it.
  */
 export function partitionOfHash(keyHash: number, partitionCount: number): number {
   // V8 boxes the remainder of a large hash, and then the partition of every block, message and event.
@@ -200,11 +206,11 @@ export function useNativeCrc32c(implementation: typeof nativeCrc32c): void {
 }
 
 /**
- * CRC-32C of `bytes`, continued from `seed`, the checksum of the preceding bytes: `crc32c(b, crc32c(a))` is the checksum of a and b
- * together. `start` and `end` select a part without the cost of a view.
+ * CRC-32C of `bytes`, continued from `seed`, the checksum of the preceding bytes: `crc32c(b, crc32c(a))` is the
+ * checksum of a and b together. `start` and `end` select a part without the cost of a view.
  *
- * Source: RFC 3720, appendix B.4 (iSCSI); eight bytes a step after Kounavis and Berry, "Novel table lookup-based algorithms for
- * high-performance CRC generation" (2008).
+ * Source: RFC 3720, appendix B.4 (iSCSI); eight bytes a step after Kounavis and Berry, "Novel table lookup-based
+ * algorithms for high-performance CRC generation" (2008).
  */
 export function crc32c(bytes: Uint8Array, seed = 0, start = 0, end = bytes.length): number {
   const body = end - ((end - start) & 7);

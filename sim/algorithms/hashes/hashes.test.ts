@@ -34,7 +34,8 @@ function bytes(hash: Hash64, input: Uint8Array): bigint {
 
 describe('64-bit arithmetic', () => {
   const results = (a: bigint, b: bigint, bits: number): bigint[] => {
-    const [x, y] = [word64(a), word64(b)];
+    const x = word64(a);
+    const y = word64(b);
     const copy = () => new Word64().copy(x);
     return [
       copy().add(y.high, y.low),

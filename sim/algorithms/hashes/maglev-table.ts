@@ -15,9 +15,10 @@ export interface MaglevEntrant {
  * Maglev's table: in turn, each entrant takes the first free slot in its order of preference. One of half the greatest
  * weight has every second turn, and so on.
  *
- * Source: D. Eisenbud et al., "Maglev: A fast and reliable software network load balancer" (2016), pseudocode 1; weights
- * as in Envoy, `maglev_lb.cc`.
- * Cost: O(M log M) expected for M slots and equal weights; O(M × entrants) at worst where one weight exceeds all others.
+ * Source: D. Eisenbud et al., "Maglev: A fast and reliable software network load balancer" (2016), pseudocode 1;
+ * weights as in Envoy, `maglev_lb.cc`.
+ * Cost: O(M log M) expected for M slots and equal weights; O(M × entrants) at worst where one weight exceeds all
+ * others.
  *
  * @param slots - A prime.
  * @returns For each slot the entrant's place in the list, which must not be empty.

@@ -2,8 +2,8 @@ const SIZE = 624;
 const MIDDLE = 397;
 
 /**
- * MT19937, 32 bits, seeded by one number: C++'s `std::mt19937`. Only for reproducing a reference implementation; the randomness of a
- * run comes from the host.
+ * MT19937, 32 bits, seeded by one number: C++'s `std::mt19937`. Only for reproducing a reference implementation; the
+ * randomness of a run comes from the host.
  *
  * Source: M. Matsumoto, T. Nishimura, "Mersenne Twister" (1998), with the initialisation of 2002.
  */

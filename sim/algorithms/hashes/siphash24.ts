@@ -2,10 +2,14 @@ import { littleEndian32 } from './hash.ts';
 import type { Hash64 } from './hash64.ts';
 import { Word64 } from './word64.ts';
 
-const [v0, v1, v2, v3] = [new Word64(), new Word64(), new Word64(), new Word64()];
+const v0 = new Word64();
+const v1 = new Word64();
+const v2 = new Word64();
+const v3 = new Word64();
 
 /**
- * SipHash-2-4 with a key of two words, which this keeps. Without the key, its outputs can be neither predicted nor chosen.
+ * SipHash-2-4 with a key of two words, which this keeps. Without the key, its outputs can be neither predicted nor
+ * chosen.
  *
  * Source: J.-P. Aumasson, D. Bernstein, "SipHash: a fast short-input PRF" (2012).
  */

@@ -9,10 +9,11 @@ import { placementByHash } from './shared/owner-stream.ts';
 import type { Draws } from './shared/partition-hashes.ts';
 
 /**
- * AnchorHash: a fixed set of buckets, the anchor, of which some work. A key that hashes to a removed bucket is hashed again
- * among those that worked after its removal, until it meets one that works.
+ * AnchorHash: a fixed set of buckets, the anchor, of which some work. A key that hashes to a removed bucket is hashed
+ * again among those that worked after its removal, until it meets one that works.
  *
- * Source: G. Mendelson et al., "AnchorHash: A scalable consistent hash" (2020), algorithm 3, with the arrays A, W, L and K.
+ * Source: G. Mendelson et al., "AnchorHash: A scalable consistent hash" (2020), algorithm 3, with the arrays A, W, L
+ * and K.
  */
 export class Anchor {
   readonly capacity: number;
@@ -86,7 +87,10 @@ export class Anchor {
   }
 }
 
-/** The CRC-32C hash sequence of a 128-bit key, as in the authors' code: each hash is added to one word and subtracted from the other. */
+/**
+ * The CRC-32C hash sequence of a 128-bit key, as in the authors' code: each hash is added to one word and subtracted
+ * from the other.
+ */
 export class CrcDraws implements Draws {
   readonly #key1 = new Word64();
   readonly #key2 = new Word64();
@@ -143,7 +147,8 @@ export const anchorHash: PlacementDefinition<z.infer<typeof options>> = {
     const anchor = new Anchor(capacity, places.length);
     for (const bucket of vacant) anchor.remove(bucket);
     const draws = new CrcDraws();
-    const [state, second] = [new Word64(), new Word64()];
+    const state = new Word64();
+    const second = new Word64();
     const placement = placementByHash(assignment.nodes, (hash) => {
       splitMix64(state.copy(hash), second);
       return places[anchor.bucketOf(draws.key(hash, second))] ?? 0;

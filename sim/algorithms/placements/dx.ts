@@ -6,7 +6,10 @@ import { checkEqualWeights, unequalWeights } from './shared/equal-weights.ts';
 import { hashesPerNode, StreamPlacement } from './shared/owner-stream.ts';
 import { type Draws, PartitionHashes } from './shared/partition-hashes.ts';
 
-/** Limits a walk. A hash sequence may enter a cycle that misses all working slots; the authors' code would then loop forever. */
+/**
+ * Limits a walk. A hash sequence may enter a cycle that misses all working slots; the authors' code would then loop
+ * forever.
+ */
 const drawsPerSlot = 64;
 
 /**

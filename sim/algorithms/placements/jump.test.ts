@@ -59,8 +59,8 @@ describe('recorded from Guava, go-jump and hash4j', () => {
 
 describe('jump', () => {
   /**
-   * J. Lamping, E. Veach (2014): the loop runs once for each number of buckets at which the key moved, H(n) times on average. Moves at
-   * distinct numbers are independent, so the variance of a key is below H(n).
+   * J. Lamping, E. Veach (2014): the loop runs once for each number of buckets at which the key moved, H(n) times on
+   * average. Moves at distinct numbers are independent, so the variance of a key is below H(n).
    */
   it.each([
     [10, 2.929],

@@ -1,7 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { createPlacement } from './registry.ts';
 
-/** `AdminUtils.assignReplicasToBrokers(…, 0, 0)` of Apache Kafka 1eb7644349c: broker i in rack 7 i mod racks; brokers as digits to base 36. */
+/**
+ * `AdminUtils.assignReplicasToBrokers(…, 0, 0)` of Apache Kafka 1eb7644349c: broker i in rack 7 i mod racks; brokers as
+ * digits to base 36.
+ */
 const recorded = [
   [5, 1, '012 123 234 340 401 023 134 240 301 412 034 140'],
   [6, 3, '012 123 234 345 450 501 045 150 201 312 423 534 024 135 240 351 402 513 051 102'],

@@ -78,8 +78,8 @@ describe('recorded from libketama', () => {
 });
 
 describe('ketama', () => {
-  // The expression of libketama's C, compiled here: doubles throughout would give 156 to 7 and 160 to 61, and no rounding of the
-  // product 156 to 25 and 101.
+  // The expression of libketama's C, compiled here: doubles throughout would give 156 to 7 and 160 to 61, and no
+  // rounding of the product 156 to 25 and 101.
   it.each([
     [7, 160],
     [25, 160],

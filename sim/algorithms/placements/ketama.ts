@@ -21,8 +21,8 @@ export interface KetamaCluster {
 }
 
 /**
- * How many points a node has in libketama's continuum, four a digest: computed with its single-precision steps, without which some
- * weights get one digest more or fewer.
+ * How many points a node has in libketama's continuum, four a digest: computed with its single-precision steps, without
+ * which some weights get one digest more or fewer.
  */
 export function ketamaPointCount(weight: number, { nodes, totalWeight, virtualNodes }: KetamaCluster): number {
   const share = Math.fround(Math.fround(weight) / Math.fround(totalWeight));

@@ -118,7 +118,10 @@ describe('maglev', () => {
     expect([Math.min(...counts), Math.max(...counts)]).toEqual([655, 656]);
   });
 
-  /** D. Eisenbud et al. (2016), section 5.3, has it evenly balanced at both sizes; 1.0071 and 1.001 of the mean, simulated. */
+  /**
+   * D. Eisenbud et al. (2016), section 5.3, has it evenly balanced at both sizes; 1.0071 and 1.001 of the mean,
+   * simulated.
+   */
   it.each([
     [65_537, 1.0071],
     [655_373, 1.001],
@@ -128,8 +131,8 @@ describe('maglev', () => {
   });
 
   /**
-   * Changed entries when 0.1 % to 1 % of 1,000 backends fail, of them those of backends that are still alive: the paper's figure
-   * 12 has no numbers; these were simulated with other hash functions, in one run each.
+   * Changed entries when 0.1 % to 1 % of 1,000 backends fail, of them those of backends that are still alive: the
+   * paper's figure 12 has no numbers; these were simulated with other hash functions, in one run each.
    */
   it.each([
     [1, 0.57],

@@ -92,8 +92,9 @@ describe('memento', () => {
   });
 
   /**
-   * M. Coluzzi et al. (2023): the outer loop of a lookup runs once for each removed bucket that hashing comes upon, O(ln(buckets / working))
-   * times. The factor is 1, as for AnchorHash, whose hashes fall on the same numbers of buckets.
+   * M. Coluzzi et al. (2023): the outer loop of a lookup runs once for each removed bucket that hashing comes upon,
+   * O(ln(buckets / working)) times. The factor is 1, as for AnchorHash, whose hashes fall on the same numbers of
+   * buckets.
    */
   it.each([
     [1000, 900],

@@ -20,7 +20,8 @@ export type HashAgain = (hash: Word64, bucket: number, bound: number) => number;
 /**
  * MementoHash: jump consistent hash that remembers the buckets removed from the middle, and nothing else.
  *
- * Source: M. Coluzzi et al., "MementoHash: A stateful, minimal memory, best performing consistent hash algorithm" (2023).
+ * Source: M. Coluzzi et al., "MementoHash: A stateful, minimal memory, best performing consistent hash algorithm"
+ * (2023).
  */
 export class Memento {
   /** Includes buckets removed from the middle; this is the count passed to jump. */

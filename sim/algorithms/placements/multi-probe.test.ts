@@ -105,8 +105,8 @@ function shares(nodes: number, probes: number, keys: number, seed: number): { pe
 
 describe('multi-probe', () => {
   /**
-   * B. Appleton, M. O'Reilly (2015): the fullest of many nodes has k / (k − 1) times the mean with k probes. For 100 nodes
-   * simulated here before: 1.898 with 2 probes, 1.304 with 5, 1.070 with 21. The interval is that of one draw of
+   * B. Appleton, M. O'Reilly (2015): the fullest of many nodes has k / (k − 1) times the mean with k probes. For 100
+   * nodes simulated here before: 1.898 with 2 probes, 1.304 with 5, 1.070 with 21. The interval is that of one draw of
    * points, as seen over five of them, and of 50,000 keys, which add three deviations of √500 to the fullest.
    */
   it.each([

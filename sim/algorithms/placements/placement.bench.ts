@@ -12,7 +12,8 @@ export interface PlacementBenchRow {
   /** One lookup of one replica, likewise. */
   readonly nsPerOwner: number;
   /**
-   * Median time to build the placement from the list of nodes. A join or leave costs as much, since the placement is built again.
+   * Median time to build the placement from the list of nodes. A join or leave costs as much, since the placement is
+   * built again.
    */
   readonly buildMs: number;
   /** Retained memory, without the nodes; undefined without `--expose-gc`. */
@@ -25,7 +26,8 @@ const replicas = 3;
 const partitions = 4096;
 
 /**
- * Measures each placement with 10, 100, 1,000 and 10,000 nodes in five zones, and in one, where replicas are spread over racks.
+ * Measures each placement with 10, 100, 1,000 and 10,000 nodes in five zones, and in one, where replicas are spread
+ * over racks.
  *
  * @param timeMs - Time spent on each figure.
  */

@@ -121,12 +121,14 @@ export function placementConformance<Options>(given: CustomPlacement<Options>, p
           const all = cluster(size, 4);
           const one = `data-${which % size}`;
           const rest = all.filter(({ id }) => id !== one);
-          const [without, full] = [build(rest), build(all)];
+          const without = build(rest);
+          const full = build(all);
           for (const [before, after] of [
             [without, follow(without, all, full)],
             [full, follow(full, rest, without)],
           ] as const) {
-            const [old, now] = [owners(before, partitions, count), owners(after, partitions, count)];
+            const old = owners(before, partitions, count);
+            const now = owners(after, partitions, count);
             const ofOne = heldBy(old, one) + heldBy(now, one);
             const found = () => `when ${one} ${before === full ? 'leaves' : 'joins'}, ${strayMove(old, now, one)}`;
             if (definition.disruption === undefined) demand(arrivals(old, now) <= ofOne, NO_STRAY_MOVES, found);

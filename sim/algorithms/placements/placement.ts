@@ -25,15 +25,16 @@ export interface ReplicaSet {
   /** Distinct nodes in order of preference, as many as asked for. */
   readonly nodes: readonly NodeId[];
   /**
-   * The domain that replicas share, because there are too few or because a rule allows it: `zone` if some replicas share a zone,
-   * `rack` if some share even a rack, `host` if some share even a host. Undefined if all are in distinct zones.
+   * The domain that replicas share, because there are too few or because a rule allows it: `zone` if some replicas
+   * share a zone, `rack` if some share even a rack, `host` if some share even a host. Undefined if all are in distinct
+   * zones.
    */
   readonly degraded?: 'zone' | 'rack' | 'host';
 }
 
 /**
- * The state that a placement passes to its successor when the members change, so that little data moves. Plain data, since metadata
- * keeps it in its log. Only the placement itself interprets the rows.
+ * The state that a placement passes to its successor when the members change, so that little data moves. Plain data,
+ * since metadata keeps it in its log. Only the placement itself interprets the rows.
  *
  * @example `const table: PlacementTable = { nodes: ['data-1', 'data-2'], rows: [[0, 1, 1, 0]] }`
  */
@@ -45,9 +46,9 @@ export interface PlacementTable {
 }
 
 /**
- * Which nodes hold a partition: a pure function of partition, nodes and options, and of the previous table, if the placement is
- * stateful. So everyone with the same input computes the same owners. Replicas are in distinct zones, then racks, then hosts, as far
- * as there are enough of them, in proportion to weight.
+ * Which nodes hold a partition: a pure function of partition, nodes and options, and of the previous table, if the
+ * placement is stateful. So everyone with the same input computes the same owners. Replicas are in distinct zones, then
+ * racks, then hosts, as far as there are enough of them, in proportion to weight.
  *
  * @example `const primary = (placement: Placement, partition: number) => placement.replicas(partition, 3).nodes[0]`
  */
@@ -59,13 +60,15 @@ export interface Placement {
 }
 
 /**
- * The most data that a placement promises to move, as a multiple of the least possible: on average, with replicas in distinct
- * zones.
+ * The most data that a placement promises to move, as a multiple of the least possible: on average, with replicas in
+ * distinct zones.
  *
  * @example `const twiceTheMinimum: Disruption = { disruption: 2 }`
  */
 export interface Disruption {
-  /** When a node joins or leaves. Infinite if nothing is promised; undefined if data moves only to or from that node. */
+  /**
+   * When a node joins or leaves. Infinite if nothing is promised; undefined if data moves only to or from that node.
+   */
   readonly disruption?: number;
   /** When a node changes its weight; the same as `disruption` if undefined. */
   readonly weightDisruption?: number;

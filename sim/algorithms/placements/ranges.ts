@@ -7,8 +7,8 @@ const options = z.strictObject({
 });
 
 /**
- * Partitions in runs of neighbours that have the same owners: ranges of the hashed key space, as DynamoDB and Slicer keep them. They are what
- * rebalancers split and merge.
+ * Partitions in runs of neighbours that have the same owners: ranges of the hashed key space, as DynamoDB and Slicer
+ * keep them. They are what rebalancers split and merge.
  */
 export const ranges: PlacementDefinition<z.infer<typeof options>> = {
   name: 'ranges',

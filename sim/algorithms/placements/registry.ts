@@ -60,10 +60,10 @@ export const placements: ReadonlyMap<string, PlacementDefinition<unknown>> = reg
  * Creates the placement of a set of nodes from a name or a custom definition.
  *
  * @param options - As in the scenario; undefined for the defaults.
- * @param before - The table of the placement before (`Placement.table`), of the same choice and options. Without it, a stateful
- * placement is that of a cluster whose nodes all joined at once.
- * @throws AlgorithmError for an unknown name, a refused option, an empty set, a duplicate id or a weight that is not a finite number
- * above 0.
+ * @param before - The table of the placement before (`Placement.table`), of the same choice and options. Without it, a
+ * stateful placement is that of a cluster whose nodes all joined at once.
+ * @throws AlgorithmError for an unknown name, a refused option, an empty set, a duplicate id or a weight that is not a
+ * finite number above 0.
  */
 export function createPlacement(
   choice: string | PlacementDefinition<unknown>,

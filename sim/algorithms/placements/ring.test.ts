@@ -17,14 +17,16 @@ function sets(weights: readonly number[], options: unknown): (readonly string[])
 describe('ring', () => {
   it('with a unit of weight, moves replicas only to the node that joins, whatever its weight', () => {
     const options = { unitWeight: 2 };
-    const [before, after] = [sets([1, 2, 3, 4, 5, 6, 7], options), sets([1, 2, 3, 4, 5, 6, 7, 9], options)];
+    const before = sets([1, 2, 3, 4, 5, 6, 7], options);
+    const after = sets([1, 2, 3, 4, 5, 6, 7, 9], options);
     const arrivals = after.flatMap((set, partition) => set.filter((id) => before[partition]?.includes(id) === false));
     expect(arrivals.length).toBeGreaterThan(partitions / 4);
     expect(new Set(arrivals)).toEqual(new Set(['data-7']));
   });
 
   it('without one, moves less than twice the least when a node of another weight joins', () => {
-    const [before, after] = [sets([1, 2, 3, 4, 5, 6, 7], {}), sets([1, 2, 3, 4, 5, 6, 7, 9], {})];
+    const before = sets([1, 2, 3, 4, 5, 6, 7], {});
+    const after = sets([1, 2, 3, 4, 5, 6, 7, 9], {});
     const arrivals = after.flatMap((set, partition) => set.filter((id) => before[partition]?.includes(id) === false));
     const least = after.filter((set) => set.includes('data-7')).length;
     expect(arrivals.length).toBeLessThan(2 * least);

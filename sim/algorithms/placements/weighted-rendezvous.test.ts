@@ -33,7 +33,8 @@ describe('weighted rendezvous', () => {
   });
 
   it('moves partitions to a node that gets heavier, and none between the others', () => {
-    const [before, after] = [firstOwners([1, 1, 1, 1]), firstOwners([1, 1, 3, 1])];
+    const before = firstOwners([1, 1, 1, 1]);
+    const after = firstOwners([1, 1, 3, 1]);
     const moved = after.filter((owner, partition) => owner !== before[partition]);
     expect(new Set(moved)).toEqual(new Set(['data-2']));
     // Its share goes from 1/4 to 1/2.

@@ -157,12 +157,13 @@ function largestFirst(a: LayoutPartition, b: LayoutPartition): number {
 }
 
 /**
- * Moves data from nodes whose utilisation is above the mean by more than a threshold to those that are below it by more than that: the largest
- * partition of the fullest node to the emptiest one. Few nodes take part at once, so that the others serve undisturbed.
+ * Moves data from nodes whose utilisation is above the mean by more than a threshold to those that are below it by more
+ * than that: the largest partition of the fullest node to the emptiest one. Few nodes take part at once, so that the
+ * others serve undisturbed.
  *
- * In Ozone limits hold for an iteration, and the next begins 70 minutes after its moves are done. Here they hold for what is on its way, and the
- * next plan may come at once. Utilisation there is all that is used of a disk; here it is what the partitions fill, since a disk is cleaned up
- * only some time after a move.
+ * In Ozone limits hold for an iteration, and the next begins 70 minutes after its moves are done. Here they hold for
+ * what is on its way, and the next plan may come at once. Utilisation there is all that is used of a disk; here it is
+ * what the partitions fill, since a disk is cleaned up only some time after a move.
  */
 export const containerBalancer: RebalancerDefinition<Options> = {
   name: 'container-balancer',

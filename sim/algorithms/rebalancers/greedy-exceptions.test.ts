@@ -13,13 +13,18 @@ function bucket(id: number, type: number, members: readonly (CrushBucket | { dev
   const weightOf = (member: (typeof members)[number]): number =>
     'device' in member ? 0x10000 * member.weight : member.weights.reduce((sum, weight) => sum + weight, 0);
   return {
-    ...{ id, type, items: Int32Array.from(members, (member) => ('device' in member ? member.device : member.id)) },
-    ...{ weights: Float64Array.from(members, weightOf) },
+    id,
+    type,
+    items: Int32Array.from(members, (member) => ('device' in member ? member.device : member.id)),
+    weights: Float64Array.from(members, weightOf),
     children: members.map((member) => ('device' in member ? undefined : member)),
   };
 }
 
-/** Where Ceph puts each placement group by itself: group to input of CRUSH, and that to devices on distinct hosts, or racks. */
+/**
+ * Where Ceph puts each placement group by itself: group to input of CRUSH, and that to devices on distinct hosts, or
+ * racks.
+ */
 function mapped({ hosts, racks, partitions }: Recorded): number[][] {
   let device = 0;
   const hostBuckets = hosts.map((weights, host) =>
@@ -91,7 +96,8 @@ describe('greedy-exceptions beside osdmaptool --upmap', () => {
     const moves = all.plan(viewOf(map, groups));
     for (const { partition, from, to } of moves)
       groups[partition] = (groups[partition] ?? []).map((device) => (`${device}` === from ? Number(to) : device));
-    // Ceph shuffles, so each of its runs ends a little differently, and others may end just beyond those that were recorded.
+    // Ceph shuffles, so each of its runs ends a little differently, and others may end just beyond those that were
+    // recorded.
     const [fewest = 0, most = 0] = map.exceptions;
     expect(moves.length).toBeGreaterThanOrEqual(fewest);
     expect(moves.length).toBeLessThanOrEqual(most);

@@ -17,8 +17,8 @@ const options = z.strictObject({
 type Options = z.output<typeof options>;
 
 /**
- * How far each member is from the number of replicas that its weight calls for. Computed in single precision and with normalised
- * weights, as in Ceph: rounding decides there whether a node exactly at the limit is beyond it.
+ * How far each member is from the number of replicas that its weight calls for. Computed in single precision and with
+ * normalised weights, as in Ceph: rounding decides there whether a node exactly at the limit is beyond it.
  */
 class Deviations {
   readonly #members: readonly LayoutNode[];
@@ -158,7 +158,10 @@ function* backToUnderfull(layout: Layout, { underfull }: Ranks): Generator<Step>
   }
 }
 
-/** Any step that takes a replica from a node above the limit or gives one to a node below it, the one farthest off first; undefined if none helps. */
+/**
+ * Any step that takes a replica from a node above the limit or gives one to a node below it, the one farthest off
+ * first; undefined if none helps.
+ */
 function passedOver(layout: Layout, deviations: Deviations, limit: number): Step | undefined {
   const nodes = deviations.ordered();
   const zones = [...new Set(nodes.map(({ zone }) => zone))].map((zone) => nodes.filter((node) => node.zone === zone));
@@ -192,8 +195,8 @@ function missingTargets(layout: Layout, partition: LayoutPartition): LayoutNode[
 }
 
 /**
- * The node that replaces each overfull owner: the emptiest of its own zone, or, if no node there is underfull, of the first zone
- * with such a node and without a replica. No node replaces two owners.
+ * The node that replaces each overfull owner: the emptiest of its own zone, or, if no node there is underfull, of the
+ * first zone with such a node and without a replica. No node replaces two owners.
  */
 function replacements(layout: Layout, partition: LayoutPartition, ranks: Ranks): Step[] {
   const { overfull, underfull, moreUnderfull } = ranks;
@@ -214,14 +217,16 @@ function replacements(layout: Layout, partition: LayoutPartition, ranks: Ranks):
 }
 
 /**
- * Ceph's upmap balancer: exceptions to the computed placement, made one by one. Each moves a replica from the fullest node that
- * can spare one to the emptiest in the same failure domain, and only if that lowers the standard deviation of replicas per node.
+ * Ceph's upmap balancer: exceptions to the computed placement, made one by one. Each moves a replica from the fullest
+ * node that can spare one to the emptiest in the same failure domain, and only if that lowers the standard deviation of
+ * replicas per node.
  * Exceptions that are no longer needed are undone first. A replica outside the placement's target is an exception.
  *
- * Differences: Ceph shuffles the partitions of a full node, and here they come in the order of their numbers. Ceph may change
- * several replicas of a partition in one round, and here the second waits for the next plan. In Ceph the placement itself keeps
- * moving data when nodes join, while here a new node is filled as far as the deviation demands. Replicas that are outside the
- * target for that reason were never exceptions, so they may move again, which an exception in Ceph may not.
+ * Differences: Ceph shuffles the partitions of a full node, and here they come in the order of their numbers. Ceph may
+ * change several replicas of a partition in one round, and here the second waits for the next plan. In Ceph the
+ * placement itself keeps moving data when nodes join, while here a new node is filled as far as the deviation demands.
+ * Replicas that are outside the target for that reason were never exceptions, so they may move again, which an
+ * exception in Ceph may not.
  */
 export const greedyExceptions: RebalancerDefinition<Options> = {
   name: 'greedy-exceptions',

@@ -45,7 +45,9 @@ function whyNone(layout: Layout, { busy, leastPerS }: Options): string {
   return `${hot} nodes serve more than ${limit}, but no part of their ranges fits on another node`;
 }
 
-/** Returns a function for a node's load relative to its share among `members`, with `more` requests per second added. */
+/**
+ * Returns a function for a node's load relative to its share among `members`, with `more` requests per second added.
+ */
 function loadAmong(members: readonly LayoutNode[]): (node: LayoutNode, more?: number) => number {
   const total = members.reduce((sum, { heat }) => sum + heat, 0);
   return (node, more = 0) => (node.heat + more) / (node.share * total);
@@ -83,21 +85,22 @@ function partThat(fits: (heat: number) => boolean, run: Run, from: LayoutNode): 
   // The partition in which the half lies goes to the cooler side.
   const after = heat - before - heatOf(run.slice(at, at + 1), from);
   const cut = Math.min(run.length - 1, Math.max(1, before <= after ? at + 1 : at));
-  const [left, right] = [run.slice(0, cut), run.slice(cut)];
+  const left = run.slice(0, cut);
+  const right = run.slice(cut);
   const [cooler, hotter] = heatOf(left, from) <= heatOf(right, from) ? [left, right] : [right, left];
   const part = partThat(fits, cooler, from);
   return part.length > 0 ? part : partThat(fits, hotter, from);
 }
 
 /**
- * DynamoDB's balancing by heat: a node that serves more than its share gives away its hottest range. A range that is too hot to
- * move as a whole is split where half of its traffic lies on either side, not in the middle of its keys, as often as needed. If a
- * single partition is too hot, mostly for a single key, it stays, since a split would not help.
+ * DynamoDB's balancing by heat: a node that serves more than its share gives away its hottest range. A range that is
+ * too hot to move as a whole is split where half of its traffic lies on either side, not in the middle of its keys, as
+ * often as needed. If a single partition is too hot, mostly for a single key, it stays, since a split would not help.
  *
- * A range is a run of partitions with the same owners here. The placement `ranges` begins with long ones; with the others this
- * moves single partitions. The paper gives no thresholds. DynamoDB compares a node with the throughput that it is built for, and
- * splits a range for what it consumes, at 3,000 reads per second by its documentation, on any node. A simulated node has no such
- * figure, so the mean is the measure, and a range is split only to be moved.
+ * A range is a run of partitions with the same owners here. The placement `ranges` begins with long ones; with the
+ * others this moves single partitions. The paper gives no thresholds. DynamoDB compares a node with the throughput that
+ * it is built for, and splits a range for what it consumes, at 3,000 reads per second by its documentation, on any
+ * node. A simulated node has no such figure, so the mean is the measure, and a range is split only to be moved.
  */
 export const heatSplit: RebalancerDefinition<Options> = {
   name: 'heat-split',

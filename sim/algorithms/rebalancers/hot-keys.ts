@@ -103,8 +103,9 @@ function coolest(
 }
 
 /**
- * Adds copies to partitions with a hot key for as long as it is hot: as many as it takes that no node spends more than a share of
- * the mean load on that key. The copies serve reads and do not count for redundancy. Another rebalancer does everything else.
+ * Adds copies to partitions with a hot key for as long as it is hot: as many as it takes that no node spends more than
+ * a share of the mean load on that key. The copies serve reads and do not count for redundancy. Another rebalancer does
+ * everything else.
  *
  * Data nodes find the most-read key of each partition (`datanode/traffic-meter.ts`). A copy is one of the whole
  * partition, so choose many small ones.

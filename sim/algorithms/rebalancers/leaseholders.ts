@@ -87,7 +87,8 @@ class Round {
   }
 
   /**
-   * The coolest candidate, if it serves clearly less than `from` would keep, and `from` is overloaded even relative to the candidates.
+   * The coolest candidate, if it serves clearly less than `from` would keep, and `from` is overloaded even relative to
+   * the candidates.
    *
    * @param moving - The load that would move.
    * @param least - The minimum of `moving`, as a share of the load of `from`.
@@ -141,21 +142,23 @@ function sumOf(nodes: readonly LayoutNode[], what: 'heat' | 'share'): number {
 }
 
 /**
- * CockroachDB's balancing by load. An overloaded node first hands over leases, which costs nothing: its hottest partitions first,
- * each to the least loaded of the other replicas. If no replica can take a lease, the replica itself moves to the least loaded
- * node. Beside that the number of replicas is evened out, as by CockroachDB's replicate queue.
+ * CockroachDB's balancing by load. An overloaded node first hands over leases, which costs nothing: its hottest
+ * partitions first, each to the least loaded of the other replicas. If no replica can take a lease, the replica itself
+ * moves to the least loaded node. Beside that the number of replicas is evened out, as by CockroachDB's replicate
+ * queue.
  *
  * The lease is the first place in the cluster map here. It has an effect only with a balancer that follows it: choose
  * `primary-first`.
  *
- * Differences: in CockroachDB each store balances itself, once a minute; here the leader goes through all of them. There a store
- * must be 100 queries per second off the mean, since it serves thousands; that limit and those that follow from it are scaled
- * here. Since 23.1 it goes by CPU time by default, with queries as an option; data nodes here report no CPU time by partition.
- * Writes stay with all replicas and do not move with a lease. CockroachDB may also move other replicas of a hot range if their
- * stores are overloaded; here only the leaseholder's moves, and never to a node that would become much hotter than its own is
- * then. CockroachDB dropped that limit with 22.2, after which a range that is too hot for any store may wander. Counts are evened
- * out after the load, the coolest partitions first and none that would overload its new node, while the replicate queue ignores
- * load. Leases are not evened out by number.
+ * Differences: in CockroachDB each store balances itself, once a minute; here the leader goes through all of them.
+ * There a store must be 100 queries per second off the mean, since it serves thousands; that limit and those that
+ * follow from it are scaled here. Since 23.1 it goes by CPU time by default, with queries as an option; data nodes here
+ * report no CPU time by partition. Writes stay with all replicas and do not move with a lease. CockroachDB may also
+ * move other replicas of a hot range if their stores are overloaded; here only the leaseholder's moves, and never to a
+ * node that would become much hotter than its own is then. CockroachDB dropped that limit with 22.2, after which a
+ * range that is too hot for any store may wander. Counts are evened out after the load, the coolest partitions first
+ * and none that would overload its new node, while the replicate queue ignores load. Leases are not evened out by
+ * number.
  */
 export const leaseholders: RebalancerDefinition<Options> = {
   name: 'leaseholders',
@@ -188,9 +191,9 @@ const MIN_MARGIN = 2;
 type MayServe = (node: LayoutNode, more: number) => boolean;
 
 /**
- * Plans moves until no node has more or fewer replicas than its share by more than a margin. The coolest partitions go first, and
- * a partition with traffic never goes to a node that may not serve it as well. So this cannot undo moves for load, nor the other
- * way round.
+ * Plans moves until no node has more or fewer replicas than its share by more than a margin. The coolest partitions go
+ * first, and a partition with traffic never goes to a node that may not serve it as well. So this cannot undo moves for
+ * load, nor the other way round.
  *
  * @param threshold - The margin as a part of the share.
  */

@@ -33,7 +33,10 @@ function choices<T>(ids: readonly T[], count: number): T[][] {
   return [...choices(rest, count - 1).map((others) => [first, ...others]), ...choices(rest, count)];
 }
 
-/** The least bytes over all ways to place whole replicas, in distinct zones, within the limits; undefined if there is none. */
+/**
+ * The least bytes over all ways to place whole replicas, in distinct zones, within the limits; undefined if there is
+ * none.
+ */
 function leastByTrial(layout: Layout, limits: Limits): number | undefined {
   const nodes = layout.members();
   const zones = new Set(nodes.map(({ zone }) => zone)).size;

@@ -58,7 +58,8 @@ function take(layout: Layout, step: Step): void {
 }
 
 /**
- * In an order in which no node is ever fuller than the fullest was. Steps without a place in such an order are left for later.
+ * In an order in which no node is ever fuller than the fullest was. Steps without a place in such an order are left for
+ * later.
  */
 function takeWithoutRising(layout: Layout, steps: readonly Step[]): void {
   const total = layout.nodes.reduce((sum, { bytes }) => sum + bytes, 0);
@@ -103,8 +104,8 @@ function stepsTo(owners: WholeReplicas): Step[] {
 }
 
 /**
- * The least bytes that bring every node within a tolerance of its fair share: exact for pieces of replicas, by min-cost flow, and
- * rounded to whole ones at no more bytes, off by one partition a node at most. The yardstick for all others.
+ * The least bytes that bring every node within a tolerance of its fair share: exact for pieces of replicas, by min-cost
+ * flow, and rounded to whole ones at no more bytes, off by one partition a node at most. The yardstick for all others.
  *
  * Each plan holds one move a partition; where two replicas of one must move, the second waits for the next plan.
  */

@@ -51,7 +51,10 @@ function whyNone(view: RebalanceView): Standstill {
   );
 }
 
-/** The emptiest of the nodes drawn from those that keep the replicas in most zones. It may be the same one twice, as in Ozone. */
+/**
+ * The emptiest of the nodes drawn from those that keep the replicas in most zones. It may be the same one twice, as in
+ * Ozone.
+ */
 function draw(
   layout: Layout,
   partition: LayoutPartition,
@@ -82,12 +85,13 @@ function fullness(node: LayoutNode, more = 0): number {
 }
 
 /**
- * Ozone's placement of new containers: of two nodes drawn at random, the one with less of its disk in use. Existing data stays,
- * so new nodes fill only with new data.
+ * Ozone's placement of new containers: of two nodes drawn at random, the one with less of its disk in use. Existing
+ * data stays, so new nodes fill only with new data.
  *
- * A key's partition is given by its hash here, and its owners by the placement. So there is a choice only for partitions that
- * hold nothing yet, and for replicas that must leave their node, for which Ozone asks the same policy. That policy ignores racks,
- * and Ozone's default is another one that does not; here the two nodes are drawn from zones without a replica.
+ * A key's partition is given by its hash here, and its owners by the placement. So there is a choice only for
+ * partitions that hold nothing yet, and for replicas that must leave their node, for which Ozone asks the same policy.
+ * That policy ignores racks, and Ozone's default is another one that does not; here the two nodes are drawn from zones
+ * without a replica.
  */
 export const powerOfTwo: RebalancerDefinition<Options> = {
   name: 'power-of-two',

@@ -25,13 +25,16 @@ import { settle, zonesOf } from './shared/test-cluster.ts';
 export interface RebalancerPromises extends ClusterKind {
   /** Options to run the suite with; undefined for the defaults. */
   readonly options?: unknown;
-  /** `kept` (default): no move makes the fullest node fuller. `guarded`: the algorithm relies on the leader to refuse such moves. */
+  /**
+   * `kept` (default): no move makes the fullest node fuller. `guarded`: the algorithm relies on the leader to refuse
+   * such moves.
+   */
   readonly maximum?: 'kept' | 'guarded';
   /** Whether it moves replicas off nodes that have to be emptied; true by default. */
   readonly drains?: boolean;
   /**
-   * `never` (default): no replica returns to a node that it left. `guarded`: the algorithm relies on the leader's `hysteresisMs`, as
-   * those that follow load or undo exceptions may have to.
+   * `never` (default): no replica returns to a node that it left. `guarded`: the algorithm relies on the leader's
+   * `hysteresisMs`, as those that follow load or undo exceptions may have to.
    */
   readonly returns?: 'never' | 'guarded';
 }

@@ -51,13 +51,14 @@ function viewAfter({ event, zones }: (typeof CHANGES)[number], disks: number, co
     const host = Math.floor(i / 10);
     const isDraining = event === 'drain' && i < disks / 20;
     return {
-      ...{ id: `data-${i + 1}`, host: `host-${host}`, rack: `rack-${host % 20}`, zone: `zone-${(host % 20) % zones}` },
-      ...{
-        weight: 1,
-        accepts: !isDraining,
-        usedBytes: i < disks ? DISK.usedBytes : 0,
-        capacityBytes: DISK.capacityBytes,
-      },
+      id: `data-${i + 1}`,
+      host: `host-${host}`,
+      rack: `rack-${host % 20}`,
+      zone: `zone-${(host % 20) % zones}`,
+      weight: 1,
+      accepts: !isDraining,
+      usedBytes: i < disks ? DISK.usedBytes : 0,
+      capacityBytes: DISK.capacityBytes,
       membership: isDraining ? 'draining' : i < disks ? 'active' : 'joining',
     };
   });

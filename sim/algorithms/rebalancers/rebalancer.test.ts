@@ -24,7 +24,9 @@ function node(index: number, membership: Membership = 'active'): RebalanceNode {
   };
 }
 
-/** Partitions of `bytes` each, as placement gave them to the first `owners` nodes, with the target for all that belong. */
+/**
+ * Partitions of `bytes` each, as placement gave them to the first `owners` nodes, with the target for all that belong.
+ */
 function view(nodes: readonly RebalanceNode[], owners: number, partitions = 256): RebalanceView {
   const before = createPlacement('weighted-rendezvous', undefined, nodes.slice(0, owners));
   const members = nodes.filter((one) => one.membership !== 'draining');

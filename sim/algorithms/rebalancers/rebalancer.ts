@@ -26,7 +26,8 @@ export interface RebalanceNode {
 /**
  * A partition as a rebalancer sees it.
  *
- * @example `const misplaced = ({ replicas, target }: RebalancePartition) => replicas.filter((id) => !target.includes(id))`
+ * @example `const misplaced = ({ replicas, target }: RebalancePartition) => replicas.filter((id) =>
+ * !target.includes(id))`
  */
 export interface RebalancePartition {
   readonly number: number;
@@ -42,7 +43,10 @@ export interface RebalancePartition {
   readonly bytes: number;
   /** When a replica or the preferred replica last changed; -Infinity if never. */
   readonly movedMs: number;
-  /** The node that it last left for balance, while it must not return there for balance; undefined if it may go anywhere. */
+  /**
+   * The node that it last left for balance, while it must not return there for balance; undefined if it may go
+   * anywhere.
+   */
   readonly barredFrom?: NodeId | undefined;
   /** Copies beyond the replicas, which only serve reads; absent if there are none. */
   readonly readers?: readonly NodeId[] | undefined;
@@ -71,7 +75,8 @@ export interface RebalanceView {
 /**
  * The move of one replica.
  *
- * @example `const move: PlannedMove = { partition: 7, from: 'data-1', to: 'data-4', cause: 'load', why: 'data-1 is fullest' }`
+ * @example `const move: PlannedMove = { partition: 7, from: 'data-1', to: 'data-4', cause: 'load', why: 'data-1 is
+ * fullest' }`
  */
 export interface PlannedMove {
   readonly partition: number;
@@ -91,7 +96,8 @@ export interface PlannedMove {
 /**
  * Explains an empty plan: the rule behind it, and a finding for each node.
  *
- * @example `const even: Standstill = { rule: 'all nodes are within 5 %', nodes: [{ node: 'data-1', why: '3 % over' }] }`
+ * @example `const even: Standstill = { rule: 'all nodes are within 5 %', nodes: [{ node: 'data-1', why: '3 % over' }]
+ * }`
  */
 export interface Standstill {
   /** One sentence, without a full stop. */
@@ -100,26 +106,28 @@ export interface Standstill {
 }
 
 /**
- * Plans which partitions should move. It is asked repeatedly while the membership does not change. Its moves are checked and
- * started in the given order, as far as the limits on open transfers allow. So a plan lists everything that is left to do, the
- * most urgent first, with at most one move for each partition, and may be empty. It is a pure function of the view, without state
- * or random draws.
+ * Plans which partitions should move. It is asked repeatedly while the membership does not change. Its moves are
+ * checked and started in the given order, as far as the limits on open transfers allow. So a plan lists everything that
+ * is left to do, the most urgent first, with at most one move for each partition, and may be empty. It is a pure
+ * function of the view, without state or random draws.
  *
  * @example `const idle: Rebalancer = { plan: () => [] }`
  */
 export interface Rebalancer {
   plan(view: RebalanceView): readonly PlannedMove[];
   /**
-   * Changes in which nodes serve reads, as far as they copy nothing. Asked together with `plan`, for the same view. All changes
-   * take effect at once, except for partitions that are moving. Absent if the algorithm does not care.
+   * Changes in which nodes serve reads, as far as they copy nothing. Asked together with `plan`, for the same view. All
+   * changes take effect at once, except for partitions that are moving. Absent if the algorithm does not care.
    */
   serve?(view: RebalanceView): readonly ServingChange[];
   /**
-   * Why `plan` names no move for this view, for people. Asked only then. If it is absent or returns nothing, the report says how
-   * uneven the nodes are.
+   * Why `plan` names no move for this view, for people. Asked only then. If it is absent or returns nothing, the report
+   * says how uneven the nodes are.
    */
   whyNone?(view: RebalanceView): Standstill | undefined;
-  /** True if it changes nothing while the `replicas` of every partition equal its `target`. It is then asked less often. */
+  /**
+   * True if it changes nothing while the `replicas` of every partition equal its `target`. It is then asked less often.
+   */
   readonly restsAtTarget?: boolean;
 }
 

@@ -87,13 +87,13 @@ function exchange(layout: Layout, giver: Party, taker: Party, matches: Matcher):
 }
 
 /**
- * Moves data from nodes that are fuller than the mean by more than a threshold to emptier ones, and to nodes that are emptier by
- * more than that from fuller ones. Nodes of one rack exchange data first.
+ * Moves data from nodes that are fuller than the mean by more than a threshold to emptier ones, and to nodes that are
+ * emptier by more than that from fuller ones. Nodes of one rack exchange data first.
  *
- * Differences: HDFS takes the nodes at random, and here they come in the order of their ids. In HDFS a block may exceed a pair's
- * allowance; a partition, which is far larger, must fit into it, so that no node ends up on the other side of the mean. An
- * allowance that a pair cannot use is left to the next pair. An iteration of HDFS ends when all its moves are done; here the next
- * plan may come while they run.
+ * Differences: HDFS takes the nodes at random, and here they come in the order of their ids. In HDFS a block may exceed
+ * a pair's allowance; a partition, which is far larger, must fit into it, so that no node ends up on the other side of
+ * the mean. An allowance that a pair cannot use is left to the next pair. An iteration of HDFS ends when all its moves
+ * are done; here the next plan may come while they run.
  */
 export const threshold: RebalancerDefinition<Options> = {
   name: 'threshold',

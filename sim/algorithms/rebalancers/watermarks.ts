@@ -94,8 +94,8 @@ class Watermarks implements Rebalancer {
   }
 
   /**
-   * Moves data off disks over the high watermark, to the lightest node that accepts it, one partition from each full node in
-   * turn.
+   * Moves data off disks over the high watermark, to the lightest node that accepts it, one partition from each full
+   * node in turn.
    */
   #clearFull(layout: Layout): void {
     const members = layout.members();
@@ -174,13 +174,15 @@ class Watermarks implements Rebalancer {
 }
 
 /**
- * Keeps disks between watermarks and evens out the number of partitions. Data leaves disks over the high watermark. No data goes
- * to a disk over the low one, or to one that it would take over the high one. Then the heaviest node gives to the lightest.
+ * Keeps disks between watermarks and evens out the number of partitions. Data leaves disks over the high watermark. No
+ * data goes to a disk over the low one, or to one that it would take over the high one. Then the heaviest node gives to
+ * the lightest.
  *
- * Differences: the third watermark, flood stage, at which writes are refused, belongs to the data nodes here (`capacity.readOnly`
- * of the metadata service), and the leader limits how many partitions move at once. Weights for write load are left out, since
- * the view has none. Elasticsearch has headrooms only while the watermarks are left at their defaults. A full disk is judged by
- * what it should hold, not by what it still has to delete; otherwise each plan would clear it again.
+ * Differences: the third watermark, flood stage, at which writes are refused, belongs to the data nodes here
+ * (`capacity.readOnly` of the metadata service), and the leader limits how many partitions move at once. Weights for
+ * write load are left out, since the view has none. Elasticsearch has headrooms only while the watermarks are left at
+ * their defaults. A full disk is judged by what it should hold, not by what it still has to delete; otherwise each plan
+ * would clear it again.
  */
 export const watermarks: RebalancerDefinition<Options> = {
   name: 'watermarks',

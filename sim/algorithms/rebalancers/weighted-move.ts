@@ -48,8 +48,8 @@ interface SliceMove {
 }
 
 /**
- * One plan: first the replicas that must leave their node, then the best moves off the most loaded node until the budget is
- * spent; merges if there are no such moves.
+ * One plan: first the replicas that must leave their node, then the best moves off the most loaded node until the
+ * budget is spent; merges if there are no such moves.
  */
 class Plan {
   readonly layout: Layout;
@@ -71,7 +71,10 @@ class Plan {
     if (this.layout.moves.length === planned) this.#merge(members.length);
   }
 
-  /** Brings cold neighbours together, a replica at a time: one slice less for each pair that has the same owners in the end. */
+  /**
+   * Brings cold neighbours together, a replica at a time: one slice less for each pair that has the same owners in the
+   * end.
+   */
   #merge(nodes: number): void {
     const slices = runsOf(this.layout);
     let spare = slices.length - this.#options.mergeAbove * nodes;
@@ -89,12 +92,14 @@ class Plan {
   }
 
   /**
-   * The move that gives two slices one owner more in common. It always goes to a node with a lower id, whichever of the two is there:
-   * so no number of merges takes a replica back to where it was.
+   * The move that gives two slices one owner more in common. It always goes to a node with a lower id, whichever of the
+   * two is there: so no number of merges takes a replica back to where it was.
    */
   #merging(one: Run, other: Run): SliceMove | undefined {
-    const [ofOne, ofOther] = [ownersBut(one, other), ownersBut(other, one)];
-    const [first, second] = [ofOne[0], ofOther[0]];
+    const ofOne = ownersBut(one, other);
+    const ofOther = ownersBut(other, one);
+    const first = ofOne[0];
+    const second = ofOther[0];
     if (first === undefined || second === undefined) return undefined;
     const [to, slice, leaving] = first.id < second.id ? [first, other, ofOther] : [second, one, ofOne];
     const moves = leaving.map((from) => ({ slice, from, to })).reverse();
@@ -134,7 +139,10 @@ class Plan {
     }
   }
 
-  /** The weight of a move is its benefit, by how much it lowers the fuller of its two nodes, for each key that it churns. */
+  /**
+   * The weight of a move is its benefit, by how much it lowers the fuller of its two nodes, for each key that it
+   * churns.
+   */
   #best(from: LayoutNode, slices: readonly Run[], budget: number): SliceMove | undefined {
     const before = this.#relative(from);
     let best: SliceMove | undefined;
@@ -204,21 +212,24 @@ function ownersBut([here]: Run, [there]: Run): LayoutNode[] {
 }
 
 /**
- * Slicer's weighted-move: of all moves off the most loaded node, the one with the most relief for the keys it moves, again and
- * again until a budget is spent. Hot slices are split and cold ones merged, so that slices are neither too coarse nor too many.
+ * Slicer's weighted-move: of all moves off the most loaded node, the one with the most relief for the keys it moves,
+ * again and again until a budget is spent. Hot slices are split and cold ones merged, so that slices are neither too
+ * coarse nor too many.
  *
- * A slice is a run of partitions with the same owners here. The placement `ranges` begins with long ones, all others with slices
- * of one partition each.
+ * A slice is a run of partitions with the same owners here. The placement `ranges` begins with long ones, all others
+ * with slices of one partition each.
  *
- * Differences, because each move here copies data and Slicer's do not: a move must be worth its bytes; the halves of a split can
- * move in the same plan, which keeps no state; and slices are merged only while nothing has to move for load, onto nodes below
- * their share, while Slicer merges first and up to the load of its busiest task. More copies for hot slices: `hot-keys`.
+ * Differences, because each move here copies data and Slicer's do not: a move must be worth its bytes; the halves of a
+ * split can move in the same plan, which keeps no state; and slices are merged only while nothing has to move for load,
+ * onto nodes below their share, while Slicer merges first and up to the load of its busiest task. More copies for hot
+ * slices: `hot-keys`.
  *
- * The rule has no memory. Small slices go first, since they move the fewest keys, and may return once a large one could follow.
- * Systems that use it add a pause after each move or a price on it; here the store keeps a slice from returning for a while.
+ * The rule has no memory. Small slices go first, since they move the fewest keys, and may return once a large one could
+ * follow. Systems that use it add a pause after each move or a price on it; here the store keeps a slice from returning
+ * for a while.
  *
- * The steps and numbers are those that others quote from the paper, whose own text was not at hand: Grafana Mimir's rebalancer,
- * for one.
+ * The steps and numbers are those that others quote from the paper, whose own text was not at hand: Grafana Mimir's
+ * rebalancer, for one.
  */
 export const weightedMove: RebalancerDefinition<Options> = {
   name: 'weighted-move',

@@ -26,7 +26,9 @@ describe('a leaky bucket', () => {
   // Twitter, Finagle, RetryBudgetTest: in no time, 10,000 requests, each followed by a try to repeat it.
   it.each([
     ...[0.1, 0.5, 0.25, 0.75, 0.99, 0.999, 0.9999, 0.01, 0.001, 0.0001].map((ratio) => ({
-      ...{ ttlMs: 60_000, minPerS: 0, ratio },
+      ttlMs: 60_000,
+      minPerS: 0,
+      ratio,
     })),
     { ttlMs: 1_000, minPerS: 10, ratio: 0 },
     { ttlMs: 2_000, minPerS: 5, ratio: 0 },
@@ -53,7 +55,8 @@ describe('a leaky bucket', () => {
     expect(empty.spend()).toBe(false);
   });
 
-  // Twitter util, TokenBucketTest, "provisions reserves": 100 in three seconds, all taken at once; there 50 and 50 in one slice.
+  // Twitter util, TokenBucketTest, "provisions reserves": 100 in three seconds, all taken at once; there 50 and 50 in
+  // one slice.
   it('regains its reserve when old retries expire', () => {
     const { bucket, clock } = bucketOf({ minPerS: 33, ratio: 0, ttlMs: 3_000 });
     expect(spendAll(bucket)).toBe(99);
@@ -75,7 +78,8 @@ describe('a leaky bucket', () => {
 
   it('keeps to its limits, however greedy its caller is', () => {
     const { bucket, clock, limits } = bucketOf({ minPerS: 2, ratio: 0.3, ttlMs: 1_000 });
-    let [requests, retries] = [0, 0];
+    let requests = 0;
+    let retries = 0;
     for (; clock.ms < 20_000; clock.ms += 7) {
       if (clock.ms % 5 === 0) {
         bucket.earn();

@@ -20,8 +20,8 @@ const DEPOSIT = 1_000;
 const SLICES = 10;
 
 /**
- * Keeps retries a share of the latest requests, on top of a least rate for callers that send little: all that was earned within
- * the last `ttlMs` may be spent at once, and nothing older.
+ * Keeps retries a share of the latest requests, on top of a least rate for callers that send little: all that was
+ * earned within the last `ttlMs` may be spent at once, and nothing older.
  *
  * Source: Finagle, RetryBudget, with its defaults; there `percentCanRetry`, `minRetriesPerSec` and `ttl`.
  */
@@ -65,8 +65,8 @@ function reserveOf({ minPerS, ttlMs }: Settings): number {
 }
 
 /**
- * A sum in which each amount counts for a limited time. Time is cut into slices, which are forgotten as a whole, so an amount
- * counts for the whole range or up to one slice less.
+ * A sum in which each amount counts for a limited time. Time is cut into slices, which are forgotten as a whole, so an
+ * amount counts for the whole range or up to one slice less.
  *
  * Source: Twitter util, WindowedAdder. As there, a slice begins with the first call after the end of the last one.
  */

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { RetryThrottling } from './throttling.ts';
 
-// gRPC, test/core/client_channel/retry_throttle_test.cc, "Basic": 4 tokens, each success gives 1.6 of one back. Successes before a
-// failure, and whether that may be followed by a retry.
+// gRPC, test/core/client_channel/retry_throttle_test.cc, "Basic": 4 tokens, each success gives 1.6 of one back.
+// Successes before a failure, and whether that may be followed by a retry.
 it('stops and allows retries where gRPC’s does', () => {
   const throttling = new RetryThrottling({ maxTokens: 4, tokenRatio: 1.6 });
   const steps = [

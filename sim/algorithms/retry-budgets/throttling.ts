@@ -12,8 +12,8 @@ export const throttlingSchema = z.strictObject({
 });
 
 /**
- * Stops retries while too many attempts fail: a failure takes a token, a success gives `tokenRatio` of one back, and nothing is
- * repeated while no more than half of `maxTokens` are left. Retries themselves cost nothing.
+ * Stops retries while too many attempts fail: a failure takes a token, a success gives `tokenRatio` of one back, and
+ * nothing is repeated while no more than half of `maxTokens` are left. Retries themselves cost nothing.
  *
  * Source: gRPC, retry throttling (gRFC A6), whose example the defaults are: there are none in gRPC.
  */

@@ -32,7 +32,8 @@ describe('a token bucket', () => {
     expect(retries).toBe(100);
   });
 
-  // Twitter, Finagle, RetryBudgetTest: 10,000 requests, each followed by a try to repeat it; ttl × least a second is the burst.
+  // Twitter, Finagle, RetryBudgetTest: 10,000 requests, each followed by a try to repeat it; ttl × least a second is
+  // the burst.
   it.each([
     ...[0.1, 0.5, 0.25, 0.75, 0.99, 0.999, 0.9999, 0.01, 0.001, 0.0001].map((ratio) => ({ ratio, burst: 0 })),
     { ratio: 0, burst: 1 * 10 },

@@ -1,8 +1,8 @@
 import type { RetryBudget } from './retry-budget.ts';
 
 /**
- * Keeps retries a bounded share of requests: each request earns `ratio` of a retry, at most `burst` are saved up. Over any span
- * there are at most `burst + ratio × requests` retries.
+ * Keeps retries a bounded share of requests: each request earns `ratio` of a retry, at most `burst` are saved up. Over
+ * any span there are at most `burst + ratio × requests` retries.
  *
  * Source: the classic token bucket, filled by requests instead of by time.
  */

@@ -2,8 +2,8 @@ import { seededStream } from '../balancers/shared/seeded-stream.ts';
 import { balancerOf, REQUEST, tableOf } from './test-backends.ts';
 
 /**
- * Mean time in the system, in mean service times: Poisson arrivals at `load` per server, exponential service, first come
- * first served, one dispatcher that knows all queues. The first tenth is not measured.
+ * Mean time in the system, in mean service times: Poisson arrivals at `load` per server, exponential service, first
+ * come first served, one dispatcher that knows all queues. The first tenth is not measured.
  */
 export function meanTimeInSystem(
   name: string,

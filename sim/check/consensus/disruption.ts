@@ -21,8 +21,9 @@ interface Election {
 }
 
 /**
- * I5, without disruption: a member that was cut off does not depose, on its return, a leader that has had its majority all the
- * time (Ongaro's thesis, 2014, §4.2.3 and §9.6: PreVote and CheckQuorum). A violation causes a pause, not wrong answers.
+ * I5, without disruption: a member that was cut off does not depose, on its return, a leader that has had its majority
+ * all the time (Ongaro's thesis, 2014, §4.2.3 and §9.6: PreVote and CheckQuorum). A violation causes a pause, not wrong
+ * answers.
  */
 export class DisruptionCheck extends Check {
   readonly id = 'I5-disruption';

@@ -11,7 +11,10 @@ export type RaftMembers = Extract<StoreEvent, { kind: 'raft-members' }>;
 /** Number of newest terms whose leaders are remembered. */
 const REMEMBERED = 4_096;
 
-/** I5: election safety and leader completeness (Ongaro and Ousterhout 2014, figure 3), and the rules that they depend on. */
+/**
+ * I5: election safety and leader completeness (Ongaro and Ousterhout 2014, figure 3), and the rules that they depend
+ * on.
+ */
 export class ElectionsCheck extends Check {
   readonly id = 'I5';
   readonly statement =
@@ -56,9 +59,9 @@ export class ElectionsCheck extends Check {
   }
 
   /**
-   * A change of members was applied. A leader may append the next one only after that: otherwise both are open at once, and their
-   * majorities need not overlap (Ongaro's thesis, 2014, §4.1). Changes that were in its log when it was elected are ignored: former
-   * leaders may have applied each before the next.
+   * A change of members was applied. A leader may append the next one only after that: otherwise both are open at once,
+   * and their majorities need not overlap (Ongaro's thesis, 2014, §4.1). Changes that were in its log when it was
+   * elected are ignored: former leaders may have applied each before the next.
    */
   onMembers({ index, lastIndex, term, entryTerm }: RaftMembers, node: NodeId, nowMs: number): void {
     if (term === 0) return;

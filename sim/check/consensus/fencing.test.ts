@@ -4,7 +4,13 @@ import { type BlockAccepted, FencingCheck } from './fencing.ts';
 import { OneContentCheck } from './one-content.ts';
 
 const block = (change: Partial<BlockAccepted>): BlockAccepted => ({
-  ...{ kind: 'block-accepted', id: 'x', partition: 3, generation: 1, checksum: 11, writerEpoch: 5, nodeEpoch: 6 },
+  kind: 'block-accepted',
+  id: 'x',
+  partition: 3,
+  generation: 1,
+  checksum: 11,
+  writerEpoch: 5,
+  nodeEpoch: 6,
   ...change,
 });
 

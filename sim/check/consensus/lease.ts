@@ -15,8 +15,8 @@ interface Holding {
 }
 
 /**
- * I13: while a node believes its lease to be valid, metadata must not believe that it has run out (Gray and Cheriton, "Leases",
- * 1989). The simulator knows true time, which neither of the two does.
+ * I13: while a node believes its lease to be valid, metadata must not believe that it has run out (Gray and Cheriton,
+ * "Leases", 1989). The simulator knows true time, which neither of the two does.
  */
 export class LeaseCheck extends Check {
   readonly id = 'I13';

@@ -18,9 +18,9 @@ interface Position {
 }
 
 /**
- * I4: state machine safety (Ongaro and Ousterhout, "In search of an understandable consensus algorithm", 2014, section 5.4). Each
- * entry's digest is folded into a running one, as in a hash chain. So members that agree once agree on everything before, and the
- * memory stays bounded.
+ * I4: state machine safety (Ongaro and Ousterhout, "In search of an understandable consensus algorithm", 2014, section
+ * 5.4). Each entry's digest is folded into a running one, as in a hash chain. So members that agree once agree on
+ * everything before, and the memory stays bounded.
  */
 export class LogAgreementCheck extends Check {
   readonly id = 'I4';
@@ -57,7 +57,8 @@ export class LogAgreementCheck extends Check {
       return;
     }
     const slot = index & (WINDOW - 1);
-    const [otherTerm, other] = [this.#terms[slot] ?? 0, this.#digests[slot] ?? 0];
+    const otherTerm = this.#terms[slot] ?? 0;
+    const other = this.#digests[slot] ?? 0;
     if (this.#indices[slot] === index && (otherTerm !== term || other !== digest)) {
       return this.tally.failAt(
         witness,

@@ -6,7 +6,10 @@ import type { BlockAccepted } from './fencing.ts';
 /** Number of newest generations and blocks that are remembered. A power of two. */
 const REMEMBERED = 8_192;
 
-/** I6, contents: with two leaders that both commit, two writes would get the same generation, and one block two contents. */
+/**
+ * I6, contents: with two leaders that both commit, two writes would get the same generation, and one block two
+ * contents.
+ */
 export class OneContentCheck extends Check {
   readonly id = 'I6';
   readonly statement = 'No generation is given to two writes, and no block has two contents under one generation.';

@@ -10,8 +10,15 @@ const MAX_DELAYS = 1_024;
 
 /** Operations of operators, which excuse no delay. */
 const OPERATIONS: ReadonlySet<string> = new Set([
-  ...['add-nodes', 'drain', 'leave', 'set-weight', 'pause-moves', 'scrub'],
-  ...['transfer-leader', 'add-metadata-member', 'remove-metadata-member'],
+  'add-nodes',
+  'drain',
+  'leave',
+  'set-weight',
+  'pause-moves',
+  'scrub',
+  'transfer-leader',
+  'add-metadata-member',
+  'remove-metadata-member',
 ]);
 
 /** A process received an epoch late, or never. */
@@ -34,9 +41,9 @@ interface Watcher {
 }
 
 /**
- * I14: the guarantees of a watch on the cluster map, as in etcd: events are ordered, unique and reliable (only events that a
- * later one supersedes are skipped), atomic (each is the whole map of its epoch), and the watch resumes where it was after a
- * restart.
+ * I14: the guarantees of a watch on the cluster map, as in etcd: events are ordered, unique and reliable (only events
+ * that a later one supersedes are skipped), atomic (each is the whole map of its epoch), and the watch resumes where it
+ * was after a restart.
  */
 export class WatchCheck extends Check {
   readonly id = 'I14';

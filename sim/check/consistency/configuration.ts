@@ -1,6 +1,6 @@
 /**
- * A possible linearization of the history so far: the state of the object, and which open operations have already taken effect.
- * Operations are bits of a mask.
+ * A possible linearization of the history so far: the state of the object, and which open operations have already taken
+ * effect. Operations are bits of a mask.
  */
 export interface Configuration<State> {
   readonly state: State;
@@ -13,9 +13,9 @@ export interface Configuration<State> {
 }
 
 /**
- * The cache of Lowe ("Testing for linearizability", 2017), sharpened: of two configurations that differ only in operations
- * of unknown outcome, the one that spent fewer allows all that the other does, so only minimal ones are kept. Without this a
- * history with n such operations can have 2^n redundant configurations.
+ * The cache of Lowe ("Testing for linearizability", 2017), sharpened: of two configurations that differ only in
+ * operations of unknown outcome, the one that spent fewer allows all that the other does, so only minimal ones are
+ * kept. Without this a history with n such operations can have 2^n redundant configurations.
  */
 export class ConfigurationSet<State> {
   readonly #bySituation = new Map<string, Configuration<State>[]>();

@@ -130,7 +130,8 @@ describe('I1 durability', () => {
       checker.verifyReadBack('k', undefined, error);
       checker.verifyReadBack('gone', { generation: 0, checksum: 0 });
       const results = finish({ faults, faultsPlanned: faults.length });
-      const [lost, silence] = [results.get('I1'), results.get('I8-answers')];
+      const lost = results.get('I1');
+      const silence = results.get('I8-answers');
       return [`${lost?.verdict}: ${lost?.detail}`, `${silence?.verdict}: ${silence?.detail}`];
     };
     const unjudged = (why: string) => [

@@ -12,7 +12,11 @@ export type Found = { readonly generation: number; readonly checksum: number } |
 
 /** Errors of a read that say nothing about the key: it may exist or not. */
 const NO_ANSWER: ReadonlySet<string> = new Set([
-  ...['metadata-unavailable', 'overloaded', 'refused', 'reset', 'timeout'],
+  'metadata-unavailable',
+  'overloaded',
+  'refused',
+  'reset',
+  'timeout',
   // Its replicas refuse reads, for instance without a lease, or the gateway knows none.
   'unavailable',
 ]);
@@ -22,7 +26,10 @@ const ANSWER: ReadonlySet<string> = new Set(['absent', 'corrupt', 'wrong-size'])
 /** Partitions that may hold blocks of a key's versions. */
 export type BlockLocations = ReadonlySet<number> | 'anywhere';
 
-/** Why the data of some partitions cannot be read after a run, whatever the store does; undefined if nothing prevents it. */
+/**
+ * Why the data of some partitions cannot be read after a run, whatever the store does; undefined if nothing prevents
+ * it.
+ */
 export type Obstacle = (partitions: BlockLocations) => string | undefined;
 
 interface Unread {
@@ -32,8 +39,8 @@ interface Unread {
 }
 
 /**
- * I1: acknowledged data is there afterwards, unless so many disks were destroyed that it may be lost. Then the loss must be
- * reported.
+ * I1: acknowledged data is there afterwards, unless so many disks were destroyed that it may be lost. Then the loss
+ * must be reported.
  */
 export class DurabilityCheck extends Check {
   readonly id = 'I1';
@@ -46,7 +53,9 @@ export class DurabilityCheck extends Check {
   readonly #mayBeLost = new Set<number>();
   /** By node: the replicas that were destroyed with its disk and are not restored yet. */
   readonly #destroyed = new Map<NodeId, Set<number>>();
-  /** Nodes that have lost their disk and not registered since. A new leader still reports their replicas as complete. */
+  /**
+   * Nodes that have lost their disk and not registered since. A new leader still reports their replicas as complete.
+   */
   readonly #unregistered = new Set<NodeId>();
   readonly #availability: AvailabilityCheck;
   readonly #resurrection: ResurrectionCheck;
@@ -141,8 +150,8 @@ export class DurabilityCheck extends Check {
   }
 
   /**
-   * Only at the end is it known which keys could be read, and which losses were reported. A read without an answer is no loss; an
-   * answer that lacks the key is one.
+   * Only at the end is it known which keys could be read, and which losses were reported. A read without an answer is
+   * no loss; an answer that lacks the key is one.
    */
   close(obstacle: Obstacle): void {
     for (const { key, wanted, error } of this.#unread) {

@@ -23,13 +23,13 @@ export interface OpenOperation<Op> {
 }
 
 /**
- * All ways in which the history of an object can be explained so far, event by event. The history is linearizable (Herlihy and
- * Wing 1990) as long as one is left.
+ * All ways in which the history of an object can be explained so far, event by event. The history is linearizable
+ * (Herlihy and Wing 1990) as long as one is left.
  *
- * The search is that of Wing and Gong ("Testing and verifying concurrent objects", 1993) with the cache of Lowe (2017), in the
- * order that Lowe calls just-in-time: an operation takes effect no earlier than the next return needs it to. So only open
- * operations must be remembered, a history of any length needs bounded memory, and a return that cannot be explained is found at
- * once.
+ * The search is that of Wing and Gong ("Testing and verifying concurrent objects", 1993) with the cache of Lowe (2017),
+ * in the order that Lowe calls just-in-time: an operation takes effect no earlier than the next return needs it to. So
+ * only open operations must be remembered, a history of any length needs bounded memory, and a return that cannot be
+ * explained is found at once.
  */
 export class Frontier<State, Op> {
   readonly #model: SequentialModel<State, Op>;
@@ -92,9 +92,9 @@ export class Frontier<State, Op> {
   }
 
   /**
-   * An operation returned, so it has taken effect by now. `placed`: that is possible in at least one configuration, and only those are
-   * kept. `refused`: it is possible in none. `undecided`: the limits were reached first. In the last two cases nothing changes, and
-   * the caller can only continue with {@link restart}.
+   * An operation returned, so it has taken effect by now. `placed`: that is possible in at least one configuration, and
+   * only those are kept. `refused`: it is possible in none. `undecided`: the limits were reached first. In the last two
+   * cases nothing changes, and the caller can only continue with {@link restart}.
    */
   place(operation: OpenOperation<Op>): 'placed' | 'refused' | 'undecided' {
     let configs = this.#placeAtOnce(operation) ?? this.#search(operation, true);
@@ -141,8 +141,8 @@ export class Frontier<State, Op> {
   }
 
   /**
-   * The configurations that remain once an operation has taken effect. `complete` keeps only those in which all other open operations
-   * can still take effect.
+   * The configurations that remain once an operation has taken effect. `complete` keeps only those in which all other
+   * open operations can still take effect.
    */
   #search(operation: OpenOperation<Op>, complete: boolean): readonly Configuration<State>[] | 'undecided' {
     const lastStep = this.#steps + this.#limits.steps;
@@ -190,8 +190,8 @@ export class Frontier<State, Op> {
   }
 
   /**
-   * Linearizes all open reads that match the state. Reads change nothing, so this loses no configuration. Undefined if `complete` is
-   * set and another operation would be too late.
+   * Linearizes all open reads that match the state. Reads change nothing, so this loses no configuration. Undefined if
+   * `complete` is set and another operation would be too late.
    */
   #answerReads(from: Configuration<State>, complete: boolean): Configuration<State> | undefined {
     let { taken } = from;

@@ -31,8 +31,8 @@ export class KeyHistory {
   /** Operations on the key since then. */
   unsampledOperations = 0;
   /**
-   * Blocks of some version may be in any partition: those of a copy are where its source's are, and the number of blocks of a
-   * write in doubt is unknown.
+   * Blocks of some version may be in any partition: those of a copy are where its source's are, and the number of
+   * blocks of a write in doubt is unknown.
    */
   scattered = false;
   /** Size of the largest version that was acknowledged. */
@@ -94,8 +94,8 @@ export class KeyHistory {
   }
 
   /**
-   * Whether a get called at `calledMs` returned the newest acknowledged version, which was certain by then. Nearly all do, and
-   * need no further checks.
+   * Whether a get called at `calledMs` returned the newest acknowledged version, which was certain by then. Nearly all
+   * do, and need no further checks.
    */
   isPlainGet(generation: number, checksum: number, calledMs: number): boolean {
     const newest = this.#newest;

@@ -43,8 +43,8 @@ interface Reported {
 }
 
 /**
- * Judges the history of one key during the run, in bounded memory. Operations are reported when they end, so calls and returns
- * are settled only up to the time before which no open operation can have started.
+ * Judges the history of one key during the run, in bounded memory. Operations are reported when they end, so calls and
+ * returns are settled only up to the time before which no open operation can have started.
  */
 export class KeyWatch {
   readonly #key: string;
@@ -96,9 +96,9 @@ export class KeyWatch {
   }
 
   /**
-   * A read of the newest version in any report so far. It need not be recorded, since it fits right after the last of those
-   * reports: all open operations end later, and generations only rise. Nearly all reads are of this kind, which keeps the check
-   * cheap.
+   * A read of the newest version in any report so far. It need not be recorded, since it fits right after the last of
+   * those reports: all open operations end later, and generations only rise. Nearly all reads are of this kind, which
+   * keeps the check cheap.
    */
   isPlain(generation: number, checksum: number): boolean {
     if (generation !== this.#plainGeneration || generation === 0) return false;

@@ -13,9 +13,9 @@ const CHOICES: Readonly<Record<LinearizabilityScope, KeyChoice>> = {
 };
 
 /**
- * I2 in full: there is one order of the operations on a key, each between its call and its answer, that explains all results.
- * That excludes stale reads and reads of the future, lost writes, deleted keys that come back, and clients that see writes in
- * different orders; no check of single reads can find the last of these.
+ * I2 in full: there is one order of the operations on a key, each between its call and its answer, that explains all
+ * results. That excludes stale reads and reads of the future, lost writes, deleted keys that come back, and clients
+ * that see writes in different orders; no check of single reads can find the last of these.
  */
 export class LinearizabilityCheck extends Check {
   readonly id = 'I2-linearizable';

@@ -21,7 +21,13 @@ function stage() {
   write(500, { op: 'delete', key: 'b', generation: 5, checksum: 0 });
   const list = (nowMs: number, entries: readonly (readonly [string, number])[], change: Partial<Listing> = {}) => {
     const listing: Listing = {
-      ...{ prefix: '', delimiter: '', after: '', limit: 100, revision: 5, prefixes: [], more: false },
+      prefix: '',
+      delimiter: '',
+      after: '',
+      limit: 100,
+      revision: 5,
+      prefixes: [],
+      more: false,
       continues: (change.after ?? '') !== '',
       entries: entries.map(([key, generation]) => ({ key, generation })),
       ...change,

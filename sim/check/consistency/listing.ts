@@ -23,8 +23,8 @@ interface Page {
 }
 
 /**
- * I3: a page of a list shows the keys as they were at one revision within its interval, and the pages that continue it show
- * the same. A version's generation is the revision that made it, so the model knows the keys at each revision.
+ * I3: a page of a list shows the keys as they were at one revision within its interval, and the pages that continue it
+ * show the same. A version's generation is the revision that made it, so the model knows the keys at each revision.
  */
 export class ListingCheck extends Check {
   readonly id = 'I3';
@@ -255,8 +255,8 @@ function placeOf({ prefix, delimiter }: Listing, last: string): string {
 const REMEMBERED = 1_024;
 
 /**
- * The revision that the metadata's log had certainly reached at each time. It only grows, and every answer with a revision adds
- * to it.
+ * The revision that the metadata's log had certainly reached at each time. It only grows, and every answer with a
+ * revision adds to it.
  */
 class RevisionClock {
   readonly #timesMs = new Float64Array(REMEMBERED);

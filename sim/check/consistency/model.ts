@@ -1,6 +1,6 @@
 /**
- * The sequential specification against which a concurrent history is checked. An operation carries its outcome, so `step` also says
- * whether that outcome was possible.
+ * The sequential specification against which a concurrent history is checked. An operation carries its outcome, so
+ * `step` also says whether that outcome was possible.
  *
  * States are immutable. A state may be symbolic and stand for several possible ones; a later read may narrow it.
  */
@@ -12,7 +12,10 @@ export interface SequentialModel<State, Op> {
   keyOf(state: State): string;
   /** An operation that changes no object, whatever its state. */
   isRead(op: Op): boolean;
-  /** An operation that overwrites the effect of one of unknown outcome right before it. Saves the search such pairs; optional. */
+  /**
+   * An operation that overwrites the effect of one of unknown outcome right before it. Saves the search such pairs;
+   * optional.
+   */
   isOverwrite?(op: Op): boolean;
   /** Operations of unknown outcome with the same text have the same effect. */
   effectOf(op: Op): string;

@@ -86,7 +86,8 @@ describe('storeModel', () => {
     let ordered = 0;
     fc.assert(
       fc.property(state, op, op, fc.array(op, { maxLength: 3 }), (start, first, second, between) => {
-        const [a, b] = [storeModel.rankOf?.(first), storeModel.rankOf?.(second)];
+        const a = storeModel.rankOf?.(first);
+        const b = storeModel.rankOf?.(second);
         if (a === undefined || b === undefined || a <= b) return;
         const then = storeModel.step(start, first);
         if (then === undefined) return;

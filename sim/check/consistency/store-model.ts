@@ -19,8 +19,9 @@ export type StoreOp =
   | { readonly kind: 'refused'; readonly onlyIf: number };
 
 /**
- * The possible state of a key. Generations of a key only rise, also across deletions. If an operation of unknown outcome made the last
- * one, only a lower bound is known. A generation plus one half means that this generation was deleted.
+ * The possible state of a key. Generations of a key only rise, also across deletions. If an operation of unknown
+ * outcome made the last one, only a lower bound is known. A generation plus one half means that this generation was
+ * deleted.
  */
 export type KeyState =
   | { readonly kind: 'absent'; readonly generation: number }
@@ -31,8 +32,8 @@ export type KeyState =
 export const NEVER_WRITTEN: KeyState = { kind: 'absent', generation: 0 };
 
 /**
- * One key of the store. A read returns the newest write, by generation and content. A deleted key is missing until it is written
- * again.
+ * One key of the store. A read returns the newest write, by generation and content. A deleted key is missing until it
+ * is written again.
  */
 export const storeModel: SequentialModel<KeyState, StoreOp> = {
   initial: NEVER_WRITTEN,

@@ -50,7 +50,10 @@ export class WatchedKeys {
     return this.#sample.size + this.#hot.size;
   }
 
-  /** Counts an operation on a key. Returns its watch if the key is followed; `history` caches that, which saves a lookup per operation. */
+  /**
+   * Counts an operation on a key. Returns its watch if the key is followed; `history` caches that, which saves a lookup
+   * per operation.
+   */
   of(key: string, nowMs: number, history?: KeyHistory): KeyWatch | undefined {
     if (history === undefined) {
       return this.#sample.get(key) ?? this.#hot.get(key) ?? this.#sampled(key) ?? this.#heated(key, nowMs);

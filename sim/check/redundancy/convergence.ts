@@ -37,9 +37,9 @@ export class ConvergenceCheck extends Check {
   }
 
   /**
-   * The run ends. `dataNodes`: number of reachable members. The time counts from `trafficEndedMs` if that is later than the
-   * last fault: during writes some replica is always slightly behind. `excuse`: why metadata may leave replicas missing, if
-   * it may.
+   * The run ends. `dataNodes`: number of reachable members. The time counts from `trafficEndedMs` if that is later than
+   * the last fault: during writes some replica is always slightly behind. `excuse`: why metadata may leave replicas
+   * missing, if it may.
    */
   close(
     faults: readonly FaultRecord[],

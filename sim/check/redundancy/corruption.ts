@@ -19,9 +19,9 @@ interface Injected {
 }
 
 /**
- * I11, detection: corruption that a fault has injected is found by a read, a copy, a start or the scrub, within two rounds of the
- * scrub. A place without a live block is never read again, so a full pass over all blocks settles it as well. Time that other faults
- * take from the node or its disk is added.
+ * I11, detection: corruption that a fault has injected is found by a read, a copy, a start or the scrub, within two
+ * rounds of the scrub. A place without a live block is never read again, so a full pass over all blocks settles it as
+ * well. Time that other faults take from the node or its disk is added.
  */
 export class CorruptionCheck extends Check {
   readonly id = 'I11-found';

@@ -4,7 +4,10 @@ import { type Leftovers, LeftoversCheck, type LeftoversDue } from './leftovers.t
 
 const IDLE = { leader: 'm', repairs: 0, moves: 0, transfers: 0 };
 const CALM: LeftoversDue = {
-  ...{ nowMs: 500_000, workDueMs: 60_000, disturbedMs: 30_000, obstacle: undefined },
+  nowMs: 500_000,
+  workDueMs: 60_000,
+  disturbedMs: 30_000,
+  obstacle: undefined,
   canBeReached: () => true,
 };
 

@@ -10,15 +10,15 @@ type MoveEnded = Extract<StoreEvent, { kind: 'move-ended' }>;
 /** Multiple of the minimum that is always accepted: a placement moves a little more to keep zones apart. */
 const LITTLE_MORE = 1.25;
 /**
- * The minimum assumes exact fair shares. Placement by hashing gives a node a binomially distributed share, whose standard
- * deviation is at most the root of the number of replicas: so many of them are accepted. Replicas of unequal sizes count as
- * fewer of equal ones.
+ * The minimum assumes exact fair shares. Placement by hashing gives a node a binomially distributed share, whose
+ * standard deviation is at most the root of the number of replicas: so many of them are accepted. Replicas of unequal
+ * sizes count as fewer of equal ones.
  */
 const DEVIATIONS = 3;
 
 /**
- * I9: a change of membership moves what it must, and not much more. Only finished moves count. Copies for repairs, and moves that
- * were cancelled, have other causes than a change of membership.
+ * I9: a change of membership moves what it must, and not much more. Only finished moves count. Copies for repairs, and
+ * moves that were cancelled, have other causes than a change of membership.
  */
 export class NeedlessCopiesCheck extends Check {
   readonly id = 'I9';
@@ -38,7 +38,8 @@ export class NeedlessCopiesCheck extends Check {
   /**
    * @param stored - Must count turnover from the first fault on.
    * @param disruption - How much more than the minimum the placement moves by design.
-   * @param followsPlacement - Whether replicas move only to the nodes that placement chooses; if not, moves for balance are not counted.
+   * @param followsPlacement - Whether replicas move only to the nodes that placement chooses; if not, moves for balance
+   * are not counted.
    */
   constructor(stored: PartitionBytes, disruption: Disruption = {}, followsPlacement = true) {
     super();
@@ -97,11 +98,11 @@ export class NeedlessCopiesCheck extends Check {
   }
 
   /**
-   * Bytes that a new owner of a partition must get, but that the least possible does not include, since that counts only the
-   * newest versions when a node began to leave and at the end: replaced versions that were not collected yet, and versions
-   * written since. They count once for each transfer of their partition, and not for partitions that stayed. They count for no
-   * more transfers than are accepted, or needless ones would earn their own allowance. It is unknown which transfers were
-   * needless, so the largest ones are allowed.
+   * Bytes that a new owner of a partition must get, but that the least possible does not include, since that counts
+   * only the newest versions when a node began to leave and at the end: replaced versions that were not collected yet,
+   * and versions written since. They count once for each transfer of their partition, and not for partitions that
+   * stayed. They count for no more transfers than are accepted, or needless ones would earn their own allowance. It is
+   * unknown which transfers were needless, so the largest ones are allowed.
    */
   #unseenBytes(acceptedTransfers: number): number {
     const unseen: number[] = [];

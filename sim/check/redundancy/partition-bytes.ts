@@ -29,8 +29,8 @@ export class PartitionBytes {
   }
 
   /**
-   * Mean partition size, weighted by bytes: a node's share varies as much as with equal partitions of this size. 0 if nothing is
-   * stored.
+   * Mean partition size, weighted by bytes: a node's share varies as much as with equal partitions of this size. 0 if
+   * nothing is stored.
    */
   get spreadBytes(): number {
     return this.#total === 0 ? 0 : this.#bytes.reduce((sum, bytes) => sum + bytes * bytes, 0) / this.#total;
@@ -43,7 +43,8 @@ export class PartitionBytes {
   }
 
   /**
-   * Sets the time from which {@link turnover} counts. It is set in advance, since a history of all writes would grow with the run.
+   * Sets the time from which {@link turnover} counts. It is set in advance, since a history of all writes would grow
+   * with the run.
    *
    * @param garbageMs - Longest time that the blocks of a replaced or deleted version stay on disk.
    */
@@ -53,8 +54,8 @@ export class PartitionBytes {
   }
 
   /**
-   * Bytes of one replica that were added, and that were replaced or deleted but may have been on disk still. After the first copy
-   * all replaced versions count, since a block is kept while a copy refers to it.
+   * Bytes of one replica that were added, and that were replaced or deleted but may have been on disk still. After the
+   * first copy all replaced versions count, since a block is kept while a copy refers to it.
    */
   turnover(partition: number): number {
     return (this.#hasCopies ? this.#everReplaced : this.#replaced).of(partition) + this.#added.of(partition);

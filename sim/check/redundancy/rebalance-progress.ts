@@ -154,7 +154,8 @@ export class RebalanceProgressCheck extends Check {
     const { startMs, lastMs, before, least, most, exempt } = round;
     const total = sum(most);
     if (total === 0) return;
-    const [was, is] = [fullest(before, most, total), fullest(map, least, total)];
+    const was = fullest(before, most, total);
+    const is = fullest(map, least, total);
     const uncertainty = was - fullest(before, least, total) + fullest(map, most, total) - is;
     if (uncertainty > MAX_UNCERTAINTY) return;
     // An exempt move can raise the fullest node by at most its own size.

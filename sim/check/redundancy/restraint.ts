@@ -29,8 +29,8 @@ interface Election {
 }
 
 /**
- * I9, restraint: if many nodes stop responding at once, the network or a restart is the likely cause, and copying all their data would
- * overload the other nodes (Amazon EBS, April 2011; the safe mode of HDFS).
+ * I9, restraint: if many nodes stop responding at once, the network or a restart is the likely cause, and copying all
+ * their data would overload the other nodes (Amazon EBS, April 2011; the safe mode of HDFS).
  */
 export class RestraintCheck extends Check {
   readonly id = 'I9-restraint';

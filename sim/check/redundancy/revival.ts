@@ -4,7 +4,10 @@ import { Check } from '../check.ts';
 
 /** Number of newest removals that are remembered at most, shared evenly among the nodes. */
 const MAX_REMOVED = 240_000;
-/** Many are forgotten at once, since V8 finds the first element of a set by walking past all that were deleted before it. */
+/**
+ * Many are forgotten at once, since V8 finds the first element of a set by walking past all that were deleted before
+ * it.
+ */
 const KEPT_SHARE = 7 / 8;
 
 /** A block that was removed, and existed again when its node started. */
@@ -18,8 +21,8 @@ interface Revived {
 export type BlocksOn = (node: NodeId) => Iterable<string>;
 
 /**
- * I16, blocks: a block that a data node has removed from its log is not there again after a restart. Clients need not notice, since
- * ids are never used twice, but the space is lost, and later code might refer to the block.
+ * I16, blocks: a block that a data node has removed from its log is not there again after a restart. Clients need not
+ * notice, since ids are never used twice, but the space is lost, and later code might refer to the block.
  */
 export class RevivalCheck extends Check {
   readonly id = 'I16-blocks';

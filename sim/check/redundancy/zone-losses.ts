@@ -13,8 +13,8 @@ export interface ZoneGuard {
 }
 
 /**
- * Why metadata waits for an operator instead of replacing the nodes that are gone permanently, or has no nodes for their replicas;
- * undefined if it should replace them.
+ * Why metadata waits for an operator instead of replacing the nodes that are gone permanently, or has no nodes for
+ * their replicas; undefined if it should replace them.
  */
 export function whyNotReplaced(
   { nodes, replication }: ClusterMap,

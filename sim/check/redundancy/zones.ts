@@ -13,8 +13,8 @@ export class ZonesCheck extends Check {
   #notJudged = 'the run has not ended';
 
   /**
-   * `canTake`: whether a node can hold a partition; `early`: why the store had too little time or too few nodes to separate replicas,
-   * or need not do so; undefined if it must.
+   * `canTake`: whether a node can hold a partition; `early`: why the store had too little time or too few nodes to
+   * separate replicas, or need not do so; undefined if it must.
    */
   close(
     map: ClusterMap | undefined,

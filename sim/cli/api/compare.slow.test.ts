@@ -53,14 +53,22 @@ it('gives the exit code of the command if a custom balancer throws', { timeout: 
 });
 
 it('takes a trace, a cluster, algorithms and a sweep', { timeout: TIMEOUT_MS }, async () => {
-  const [trace, cluster] = [join(out, 'log.csv'), join(out, 'disks.csv')];
+  const trace = join(out, 'log.csv');
+  const cluster = join(out, 'disks.csv');
   const rows = Array.from({ length: 400 }, (_, i) => `${10 * i},${'long'.repeat(300)}${i % 20},get,100`);
   await writeFile(trace, ['time_ms,key,op,size', ...rows].join('\n'));
   await writeFile(cluster, 'name,weight\na,1\nb,1\nc,1\nd,1\n');
   const { comparison, answer, exitCode } = await compare(
     { ...scenario, answeredBy: ['getP50Ms'] },
     {
-      ...{ seeds: 1, jobs: 1, out, cache: false, trace, cluster, timeScale: 1, slo: { getP50Ms: '5ms' } },
+      seeds: 1,
+      jobs: 1,
+      out,
+      cache: false,
+      trace,
+      cluster,
+      timeScale: 1,
+      slo: { getP50Ms: '5ms' },
       balancers: [{ name: 'ewma', options: { decayMs: '2s' } }],
       sweep: { 'cluster.data.disk.seek': [1, '8ms'] },
     },

@@ -13,7 +13,12 @@ afterAll(() => rmSync(out, { recursive: true, force: true }));
 const cluster = 'scenarios/examples/small-24';
 const trials = { out, jobs: 1, cache: false } as const;
 const scenario = {
-  ...{ name: 'small', question: 'q', hypothesis: 'h', duration: '2s', seeds: 2, variants: { a: {} } },
+  name: 'small',
+  question: 'q',
+  hypothesis: 'h',
+  duration: '2s',
+  seeds: 2,
+  variants: { a: {} },
   cluster: { data: { count: 3, disk: { seek: '10ms' } } },
   traffic: { rate: 100, keys: { count: 50 } },
 };
@@ -41,7 +46,8 @@ it('finds the capacity of a scenario that has no file', async () => {
 });
 
 it('gives a regression as a result', async () => {
-  const [suite, baselines] = [join(out, 'suite'), join(out, 'baselines')];
+  const suite = join(out, 'suite');
+  const baselines = join(out, 'baselines');
   mkdirSync(suite);
   const budget = (max: string) =>
     writeFileSync(

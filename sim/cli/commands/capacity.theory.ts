@@ -5,8 +5,8 @@ import { afterAll, expect, it } from 'vitest';
 import { evenkeel } from '../../testdata/command-line.ts';
 
 /**
- * Three nodes hold all data and are picked at random, and each serves a read in an exponential time of 20 ms: three M/M/1 queues. The
- * median response time of one is ln 2 / (μ − λ).
+ * Three nodes hold all data and are picked at random, and each serves a read in an exponential time of 20 ms: three
+ * M/M/1 queues. The median response time of one is ln 2 / (μ − λ).
  */
 const SERVED_PER_S = 50;
 const MEDIAN_MS = 40;

@@ -16,7 +16,8 @@ import type { RunOptions } from '../options.ts';
 import { runTrials } from '../session.ts';
 
 /**
- * Runs one variant of a scenario with the working tree and with another revision, and writes one report with both as its variants.
+ * Runs one variant of a scenario with the working tree and with another revision, and writes one report with both as
+ * its variants.
  *
  * @returns undefined if it was interrupted
  * @throws UserError if there is no such revision, it can't run the scenario, or more than one variant was asked for
@@ -61,7 +62,9 @@ export async function compareRevisions(
   });
 }
 
-/** The requested variant, or the scenario's baseline. Several variants at two revisions would be two comparisons in one. */
+/**
+ * The requested variant, or the scenario's baseline. Several variants at two revisions would be two comparisons in one.
+ */
 function variantOf({ loaded, variants }: PlannedSession, options: RunOptions): string {
   const { baseline, name } = loaded.scenario;
   const [first = ''] = variants;

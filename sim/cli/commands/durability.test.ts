@@ -92,7 +92,8 @@ describe('evenkeel durability', () => {
     ['osd.', { machines: 6, unit: 'node' }, null],
     ['h', { machines: 3, unit: 'host' }, { perYear: expect.closeTo(0.0169, 4) }],
   ])('counts the cluster’s disks or hosts behind a log of %s1', async (name, counted, drives) => {
-    const [cluster, failures] = [join(folder, 'disks.csv'), join(folder, 'named.csv')];
+    const cluster = join(folder, 'disks.csv');
+    const failures = join(folder, 'named.csv');
     writeFileSync(cluster, 'host,weight\nh1,4\nh1,4\nh2,4\nh2,4\nh3,4\nh3,4\n');
     writeFileSync(
       failures,

@@ -23,7 +23,9 @@ it('the loss that the model finds is a loss in the real store, and none with one
 it('random replication loses data in 99.99 % of the outages of 50 among 5,000 nodes, as Cidon et al. published', () => {
   // 8,000 chunks a node do not fit into memory. They are layers of one layout on renamed nodes: in each, the outage
   // hits other positions.
-  const [layers, chunksALayer, outages] = [160, 250_000, 40_000];
+  const layers = 160;
+  const chunksALayer = 250_000;
+  const outages = 40_000;
   const random = new SeededStream('sets', 'sets');
   const sets = Array.from({ length: chunksALayer }, () => {
     const set = new Set<number>();

@@ -167,7 +167,8 @@ function parseOutages(text: string): readonly DomainOutage[] {
   return items.map((item) => {
     const [domain, rate, destroyed = '', ...rest] = item.split(':');
     const scope = LEVELS.slice(1).find((level) => level === domain);
-    const [perYear, share] = [Number(rate), shareOf(destroyed)];
+    const perYear = Number(rate);
+    const share = shareOf(destroyed);
     if (scope && perYear >= 1e-9 && perYear <= 365 && share > 0 && share <= 1 && rest.length === 0)
       return { scope, perYear, share };
     return refuse(

@@ -54,7 +54,8 @@ async function init(root: string, chosen: readonly Family[], language: Language)
   const ignored = await ignore(join(root, '.gitignore'));
   if (ignored.length > 0) done.push(`added ${ignored.join(', ')} to .gitignore`);
   for (const family of chosen) {
-    const [file, path] = [`scenarios/${EXAMPLES[family].name}.yaml`, `./${algorithmFiles(family, language).entry}`];
+    const file = `scenarios/${EXAMPLES[family].name}.yaml`;
+    const path = `./${algorithmFiles(family, language).entry}`;
     if (!(await readFile(join(root, file), 'utf8')).split(/[\s,'"}]/).includes(path))
       done.push(`${file} does not run ${path} yet: add the variant { ${family}: ${path} }`);
   }

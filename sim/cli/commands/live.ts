@@ -72,7 +72,10 @@ async function live(reference: string, given: LiveOptions, setup: LiveSetup, wor
   if (options.open) await openReport(resolve(root, report));
 }
 
-/** Finds mistakes before minutes are spent, calibrates unless a machine file is given, and gives the options of the simulation. */
+/**
+ * Finds mistakes before minutes are spent, calibrates unless a machine file is given, and gives the options of the
+ * simulation.
+ */
 async function prepare(reference: string, given: LiveOptions, setup: LiveSetup) {
   if (given.watch) throw new UserError('--watch: found with live; accepted with run and compare');
   if (given.seeds === 'auto') throw new UserError("--seeds: found 'auto' with live; accepted: a number or a list");
@@ -99,7 +102,9 @@ function printSummary({ answer, order, tables, notes }: LiveSummary): void {
   for (const { variant, rows } of tables) {
     const table = new Table({
       head: [variant, 'Simulated', 'Live', 'Error', 'Target'],
-      ...{ style: { head: [], border: [], compact: true }, colWidths: [28], wordWrap: true },
+      style: { head: [], border: [], compact: true },
+      colWidths: [28],
+      wordWrap: true,
     });
     for (const { label, simulated, live, error, interval, isWithin, verdict } of rows)
       table.push([label, simulated, live, `${error} ${interval}`.trim(), (isWithin ? pc.green : pc.red)(verdict)]);

@@ -13,8 +13,8 @@ import { interruptedCode, interruptible } from '../interrupt.ts';
 const POLL_MS = 200;
 
 /**
- * Runs this command line again whenever one of its files changes, until Ctrl-C. Each run is a new process, since Node never loads a
- * module twice. The trial cache keeps it from repeating trials that the change does not touch.
+ * Runs this command line again whenever one of its files changes, until Ctrl-C. Each run is a new process, since Node
+ * never loads a module twice. The trial cache keeps it from repeating trials that the change does not touch.
  */
 export function watch(root: string): Promise<void> {
   return interruptible(async (interrupt) => {
@@ -42,7 +42,10 @@ export function watch(root: string): Promise<void> {
   });
 }
 
-/** In a run that {@link watch} started: reports the files that options name, and every file that the scenario is made of. */
+/**
+ * In a run that {@link watch} started: reports the files that options name, and every file that the scenario is made
+ * of.
+ */
 export function reportInputFiles(named: readonly (string | undefined)[]): void {
   if (process.env['EVENKEEL_WATCHED'] === undefined) return;
   inputFiles.subscribe((file) => process.send?.(String(file)));

@@ -77,8 +77,8 @@ export async function againstRevision(
 }
 
 /**
- * What the other revision measured, as a baseline for today's variants. Changed settings and algorithms are the change that is judged.
- * A new variant or figure is compared with itself, so only its budgets and checks can fail it.
+ * What the other revision measured, as a baseline for today's variants. Changed settings and algorithms are the change
+ * that is judged. A new variant or figure is compared with itself, so only its budgets and checks can fail it.
  */
 function baseOf(there: Measurement | undefined, { measurement: head, environment }: ReturnType<typeof suiteRun>) {
   const notes: string[] = [];

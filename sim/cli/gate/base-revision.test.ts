@@ -11,7 +11,8 @@ async function placed(scenario: string, files: readonly string[] = []) {
   await mkdir('reports/out', { recursive: true });
   const folder = await mkdtemp(resolve('reports/out/base-test-'));
   onTestFinished(() => rm(folder, { recursive: true }));
-  const [file, there] = [join(folder, 'here/coded.ts'), join(folder, 'there')];
+  const file = join(folder, 'here/coded.ts');
+  const there = join(folder, 'there');
   await mkdir(join(folder, 'here'));
   await writeFile(file, `export default ${scenario};`);
   for (const each of files) await cp(join(ROOT, each), join(there, each));

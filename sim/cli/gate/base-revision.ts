@@ -25,8 +25,8 @@ const run = promisify(execFile);
 const MAX_OUTPUT_BYTES = 64 * 1024 * 1024;
 
 /**
- * Runs a scenario at another revision. In evenkeel's checkout that revision's code runs today's scenario. In a user's project the installed
- * evenkeel runs that revision's scenario. Custom algorithms are that revision's in both.
+ * Runs a scenario at another revision. In evenkeel's checkout that revision's code runs today's scenario. In a user's
+ * project the installed evenkeel runs that revision's scenario. Custom algorithms are that revision's in both.
  *
  * @returns undefined if the user's project did not have the scenario then
  * @throws UserError if that revision can't run it
@@ -95,7 +95,10 @@ export function baseArguments(root: string, entry: string): readonly string[] {
   return isCheckout(root) ? ['--import', 'tsx', entry] : nodeArguments(entry);
 }
 
-/** Algorithms that the command line names are that revision's in a user's project. In the checkout they need not be committed. */
+/**
+ * Algorithms that the command line names are that revision's in a user's project. In the checkout they need not be
+ * committed.
+ */
 export function baseSettings(given: readonly Override[], root: string, there: string): readonly Override[] {
   if (!isCheckout(root)) return plainOverrides(given, there);
   // Older revisions take only numbers for most times and sizes.
@@ -108,7 +111,10 @@ function pathWithin(root: string, file: string): string {
   return path;
 }
 
-/** The scenario's path for the other revision. The checkout copies it with what lies beside it, without policies, questions and expectations: an older revision may not know them. */
+/**
+ * The scenario's path for the other revision. The checkout copies it with what lies beside it, without policies,
+ * questions and expectations: an older revision may not know them.
+ */
 export async function placeScenario(root: string, there: string, file: string): Promise<string> {
   if (!isCheckout(root)) return file;
   const path = pathWithin(root, file);

@@ -88,7 +88,8 @@ export async function explain(
       if (!isWorse || isDefective || seed === undefined || divergences.length >= MAX_EXPLAINED) continue;
       const trial = { loaded: session.loaded, variant, seed, baseFile: bases.get(scenario)?.file };
       const logs = await bothLogs(root, there, trial);
-      const [divergence, fork] = [firstDivergenceOf(...logs), forkOf(...logs)];
+      const divergence = firstDivergenceOf(...logs);
+      const fork = forkOf(...logs);
       const record = trials.records.find((each) => each.variant.name === variant && each.seed === seed);
       if (divergence === undefined || fork === undefined || record === undefined) continue;
       const { atMs, family, before, now } = fork;

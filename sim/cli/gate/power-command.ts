@@ -48,7 +48,8 @@ async function measurePower(root: string, options: PowerOptions): Promise<void> 
     REGRESSIONS.filter(({ scenario }) => sessionOf(plan, scenario) !== undefined).length;
   const note = progressLines('gate power', { quiet: options.quiet === true });
   const startedMs = performance.now();
-  let [measured, cachedTrials] = [0, 0];
+  let measured = 0;
+  let cachedTrials = 0;
   const { jobs = availableParallelism() } = options;
   const onMeasured = (what: string, cached: number) => {
     cachedTrials += cached;

@@ -27,8 +27,9 @@ export interface CopyOptions {
 const FOLDER = 'reports/out/gate-power';
 
 /**
- * Measures scenarios in copies of the project, several at a time. Each copy has one thread: a second one would have to compile all of it,
- * too, which takes as long as dozens of trials. A trial that the very same copy has run before is not run again.
+ * Measures scenarios in copies of the project, several at a time. Each copy has one thread: a second one would have to
+ * compile all of it, too, which takes as long as dozens of trials. A trial that the very same copy has run before is
+ * not run again.
  *
  * @throws Error if a change does not fit the code, or a trial fails.
  */

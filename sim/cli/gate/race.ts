@@ -11,8 +11,8 @@ const HARNESS = 'sim/cli/gate';
 const ROUNDS = 12;
 
 /**
- * Times the hot paths of two revisions with head's benchmarks. The two processes take turns, so that whatever slows the machine down
- * slows both. A task that is slower is timed again.
+ * Times the hot paths of two revisions with head's benchmarks. The two processes take turns, so that whatever slows the
+ * machine down slows both. A task that is slower is timed again.
  */
 export async function raceAgainst(root: string, { root: there, interrupt }: Worktree) {
   const benchmarks = (await readdir(join(root, 'sim'), { recursive: true }))

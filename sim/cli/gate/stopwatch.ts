@@ -2,8 +2,8 @@ import { Bench } from 'tinybench';
 import { GROUPS, type Task } from './tasks.ts';
 
 /**
- * One side of a wall-clock comparison: a process that reports its tasks and times them on request. This file and the benchmarks are
- * copied into the other revision, so they may import nothing that older revisions lack.
+ * One side of a wall-clock comparison: a process that reports its tasks and times them on request. This file and the
+ * benchmarks are copied into the other revision, so they may import nothing that older revisions lack.
  */
 
 /** The first message to the parent process. */
@@ -28,8 +28,8 @@ const SAMPLE_MS = 3;
 const WARM_UP_MS = 50;
 
 /**
- * @param rival - The other side's tasks. Only these run here: extra tasks change how the JIT compiles shared code, which can make it
- *   a third slower and look like a regression.
+ * @param rival - The other side's tasks. Only these run here: extra tasks change how the JIT compiles shared code,
+ * which can make it a third slower and look like a regression.
  */
 async function start(rival?: Ready): Promise<void> {
   const tasks = new Map<string, Task>();

@@ -1,6 +1,6 @@
 /**
- * The hot paths that are timed. Each group loads separately, so that a revision that lacks one can still run the others.
- * This file is copied into the other revision, and may import nothing that older ones lack.
+ * The hot paths that are timed. Each group loads separately, so that a revision that lacks one can still run the
+ * others. This file is copied into the other revision, and may import nothing that older ones lack.
  */
 
 /** A piece of work that takes from some microseconds to a quarter of a second. */

@@ -23,9 +23,11 @@ export interface Worktree {
 }
 
 /**
- * Checks a revision out beside the project, with packages installed, for as long as `work` takes. Nothing of it stays, also after Ctrl-C.
+ * Checks a revision out beside the project, with packages installed, for as long as `work` takes. Nothing of it stays,
+ * also after Ctrl-C.
  *
- * @throws UserError if there is no such revision, or this is no git repository; Error with name `AbortError` after an interrupt
+ * @throws UserError if there is no such revision, or this is no git repository; Error with name `AbortError` after an
+ * interrupt
  */
 export async function withWorktree<T>(
   root: string,

@@ -14,7 +14,8 @@ const LABEL_WIDTH = 12;
 const MARGIN = '  ';
 
 /**
- * Every algorithm that a scenario can choose, and every policy that it can turn on: summary, source, complexity, weakness and options.
+ * Every algorithm that a scenario can choose, and every policy that it can turn on: summary, source, complexity,
+ * weakness and options.
  *
  * @param width - Columns of a line.
  */

@@ -14,8 +14,8 @@ type Loads = ReturnType<typeof loadsOf>;
 type NodeLoad = Loads['nodes'][number];
 
 /**
- * The load of each data node on the first seed, after warm-up; a mean over seeds would hide that another node is ahead on each. Empty
- * for records without totals.
+ * The load of each data node on the first seed, after warm-up; a mean over seeds would hide that another node is ahead
+ * on each. Empty for records without totals.
  */
 export function nodeLoads(records: readonly RunRecord[]): string {
   const seed = records[0]?.seed;
@@ -58,7 +58,8 @@ function range(
   format: (value: number) => string,
 ): string {
   const sorted = [...nodes].sort((a, b) => a[figure] - b[figure]);
-  const [least, most] = [sorted[0], sorted.at(-1)];
+  const least = sorted[0];
+  const most = sorted.at(-1);
   if (least === undefined || most === undefined) return '';
   return `${format(least[figure])} (${least.id}) to ${format(most[figure])} (${most.id})`;
 }

@@ -26,7 +26,10 @@ const MAX_SILENCE_MS = 300_000;
 /** A few lines for a log: the start, the first trial, and then ever more rarely. */
 function sweepLines(label: string): SweepProgress {
   const write = progressLines(label);
-  let [total, done, saidMs, silenceMs] = [0, 0, performance.now(), FIRST_SILENCE_MS];
+  let total = 0;
+  let done = 0;
+  let saidMs = performance.now();
+  let silenceMs = FIRST_SILENCE_MS;
   const sayIfDue = (text: string) => {
     if (performance.now() - saidMs < silenceMs) return;
     write(`${done}/${total} ${text}`);
@@ -70,7 +73,9 @@ export function showReadings(): void {
   });
 }
 
-/** Shows a search as it runs: a bar on a terminal, a line every tenth of the way elsewhere, nothing if quiet. To stderr. */
+/**
+ * Shows a search as it runs: a bar on a terminal, a line every tenth of the way elsewhere, nothing if quiet. To stderr.
+ */
 export function fuzzProgress(quiet: boolean): SearchProgress {
   if (quiet) return { onStart: () => {}, onTrial: () => {}, onShrink: () => {}, onEnd: () => {} };
   return process.stderr.isTTY ? fuzzBar() : fuzzLines();

@@ -31,7 +31,8 @@ export function withResultFiles(command: Command): Command {
 export async function claimResultFiles(root: string, files: ResultFiles, baselines?: string): Promise<void> {
   const claimed = new Set<string>();
   for (const format of FORMATS) {
-    const [option, file] = [FLAGS[format], files[format]];
+    const option = FLAGS[format];
+    const file = files[format];
     if (file === undefined) continue;
     const path = resolve(root, file);
     if (baselines !== undefined && dirname(path) === resolve(root, baselines))
@@ -49,7 +50,8 @@ export async function writeResultFiles(
   writers: { readonly [Format in keyof ResultFiles]: () => Promise<string> | string },
 ): Promise<void> {
   for (const format of FORMATS) {
-    const [file, write] = [files[format], writers[format]];
+    const file = files[format];
+    const write = writers[format];
     if (file !== undefined && write) await writeWhole(resolve(root, file), `${(await write()).trimEnd()}\n`);
   }
   const summary = process.env['GITHUB_STEP_SUMMARY'];

@@ -1,4 +1,5 @@
-// Builds the sources into one program of plain JavaScript. Each command loads only its own chunks, and threads share them.
+// Builds the sources into one program of plain JavaScript. Each command loads only its own chunks, and threads share
+// them.
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
@@ -58,7 +59,10 @@ export async function buildProgram(home, folder, { entries = [], ...options }) {
   return metafile;
 }
 
-/** Digest of all code that an entry point can run: the trial cache's key. Names of chunks are left out, since a comment changes them. */
+/**
+ * Digest of all code that an entry point can run: the trial cache's key. Names of chunks are left out, since a comment
+ * changes them.
+ */
 function digestOf(home, entry, { outputs }) {
   const hash = createHash('sha256');
   const files = new Set([entry]);

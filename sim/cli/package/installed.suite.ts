@@ -8,7 +8,10 @@ import { HOME, version } from '../../installation.ts';
 import { shell } from '../../testdata/command-line.ts';
 import { BALANCER } from '../commands/init-files.ts';
 
-/** evenkeel as users get it, in new projects outside the checkout. The git address gives the last commit, the packed file the working tree. */
+/**
+ * evenkeel as users get it, in new projects outside the checkout. The git address gives the last commit, the packed
+ * file the working tree.
+ */
 
 const scratch = mkdtempSync(join(tmpdir(), 'evenkeel-installed-'));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));

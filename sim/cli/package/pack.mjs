@@ -1,4 +1,5 @@
-// Adds what a package needs in place of the sources, and removes it again. npm runs this as prepack, postpack and prepare.
+// Adds what a package needs in place of the sources, and removes it again. npm runs this as prepack, postpack and
+// prepare.
 
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
@@ -150,7 +151,10 @@ function writeLicences(bundled) {
   writeFileSync(join(PACKAGED_PROGRAM, 'THIRD-PARTY-LICENCES.txt'), sections.join('\n'));
 }
 
-/** For a git address npm runs only `prepare`, in a clone within its cache. It also runs it after `npm ci` in a checkout, which needs no build. */
+/**
+ * For a git address npm runs only `prepare`, in a clone within its cache. It also runs it after `npm ci` in a checkout,
+ * which needs no build.
+ */
 function isGitInstall() {
   const cache = process.env.npm_config_cache;
   return cache !== undefined && existsSync(cache) && !relative(realpathSync(cache), HOME).startsWith('..');

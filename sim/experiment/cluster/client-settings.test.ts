@@ -5,7 +5,11 @@ import { Cluster } from './cluster.ts';
 
 function scenarioOf(cluster: object) {
   return scenarioSchema.parse({
-    ...{ name: 'x', question: '?', hypothesis: '!', duration: '1s', variants: { one: {} } },
+    name: 'x',
+    question: '?',
+    hypothesis: '!',
+    duration: '1s',
+    variants: { one: {} },
     cluster: { data: { count: 3 }, ...cluster },
     traffic: { rate: 1, keys: { count: 1 } },
   });
@@ -27,7 +31,9 @@ describe('client settings of a scenario', () => {
   it('reach the clients, with units converted', () => {
     const client = { cacheBytes: '64mb', staleWithin: '2s', hedge: {}, retryBudget: { ratio: 0.02 }, reads: 'any' };
     expect(configOf({ client })).toMatchObject({
-      ...{ cacheBytes: 64 * 1024 * 1024, staleWithinMs: 2_000, metadataReads: 'any' },
+      cacheBytes: 64 * 1024 * 1024,
+      staleWithinMs: 2_000,
+      metadataReads: 'any',
       hedge: { quantile: 0.95, maxExtra: 0.05 },
       retryBudget: { ratio: 0.02, burst: 10 },
     });

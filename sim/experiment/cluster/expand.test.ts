@@ -41,7 +41,11 @@ describe('cluster.import', () => {
     const { zones, data } = loaded.scenario.cluster;
     expect({ zones, count: data.count }).toEqual({ zones: ['north', 'south'], count: 3 });
     expect(data.overrides['data-1']).toEqual({
-      ...{ name: 'osd.0', weight: 2, zone: 'north', rack: 'r1', host: 'h1' },
+      name: 'osd.0',
+      weight: 2,
+      zone: 'north',
+      rack: 'r1',
+      host: 'h1',
       disk: { capacity: 2 * MIB, used: MIB },
     });
     expect(data.overrides['data-2']).toMatchObject({ weight: 9, host: 'h1' });
@@ -138,10 +142,8 @@ describe('cluster.import', () => {
 
   it('warns that fill is a guess until capacities are given', async () => {
     await writeFile(join(folder, 'used.csv'), `weight,used${'\n1,3 TB'.repeat(3)}`);
-    const [guessed, given] = [
-      await load({ import: 'used.csv' }),
-      await load({ import: { file: 'used.csv', capacity: 4e12 } }),
-    ];
+    const guessed = await load({ import: 'used.csv' });
+    const given = await load({ import: { file: 'used.csv', capacity: 4e12 } });
     expect(guessed.warnings).toMatchObject([{ path: 'cluster.import.capacity' }]);
     expect([given.warnings, given.scenario.cluster.data.overrides['data-1']?.disk?.capacity]).toEqual([[], 4e12]);
   });
@@ -158,7 +160,10 @@ describe('cluster.import', () => {
     const { data } = (await load({ import: { file: 'df.json', each: 'host' }, replication: 2 })).scenario.cluster;
     expect(data.count).toBe(2);
     expect(data.overrides['data-1']?.disk).toEqual({
-      ...{ capacity: 4 * MIB, used: 1.5 * MIB, queueDepth: 2, bandwidthPerS: 300e6 },
+      capacity: 4 * MIB,
+      used: 1.5 * MIB,
+      queueDepth: 2,
+      bandwidthPerS: 300e6,
     });
   });
 

@@ -23,7 +23,8 @@ const NOT_CRUSH = '. On evenkeel’s own placement; what-if follows Ceph’s';
 const NO_BYTES = warning('cluster.stored', 'no-used-bytes', {});
 
 /**
- * Replaces `cluster.import` with the data nodes of the imported cluster. The scenario's per-node overrides take precedence.
+ * Replaces `cluster.import` with the data nodes of the imported cluster. The scenario's per-node overrides take
+ * precedence.
  *
  * @param file - The scenario's file.
  * @param started - The working directory. The import is relative to it, or else to the scenario.
@@ -118,7 +119,8 @@ function listedSettings({ settings }: Topology, isChosen: (field: string) => boo
 
 /** An override of one field of a disk keeps its other fields. */
 function overridden(imported: unknown, own: unknown): object {
-  const [base, change] = [isObject(imported) ? imported : {}, isObject(own) ? own : {}];
+  const base = isObject(imported) ? imported : {};
+  const change = isObject(own) ? own : {};
   const disk =
     isObject(base['disk']) && isObject(change['disk']) ? { disk: { ...base['disk'], ...change['disk'] } } : {};
   return { ...base, ...change, ...disk };

@@ -16,7 +16,10 @@ const writtenSchema = z.object({
   answeredBy,
   faults,
   cluster: z.object({
-    ...{ stored, replication, code, partitions: z.number().optional() },
+    stored,
+    replication,
+    code,
+    partitions: z.number().optional(),
     data: z.object({ count: z.number().optional() }).optional(),
   }),
 });

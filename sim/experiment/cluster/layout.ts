@@ -29,7 +29,9 @@ export function layOutDevices(devices: readonly Device[], { each, capacity }: Pi
         {
           name,
           weight: rounded(weight),
-          ...{ zone: zone || 'all', rack: rack || 'all', host },
+          zone: zone || 'all',
+          rack: rack || 'all',
+          host,
           ...(otherBytes ? { otherBytes } : {}),
           disk: {
             capacity: capacityBytes ?? Math.round(weight * unitBytes),

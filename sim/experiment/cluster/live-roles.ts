@@ -10,8 +10,8 @@ import { HottestNodes } from './hottest.ts';
 const MEMORY_ANSWERS = 1_000;
 
 /**
- * Roles that change during a run, such as `leader` and `hottest`, for faults that strike the node that has the role at that
- * moment.
+ * Roles that change during a run, such as `leader` and `hottest`, for faults that strike the node that has the role at
+ * that moment.
  */
 export class LiveRoles implements DynamicTargets {
   readonly names = ['leader', 'hottest', 'replicas-of', 'partition'];
@@ -37,8 +37,8 @@ export class LiveRoles implements DynamicTargets {
   }
 
   /**
-   * Notes the leader of the metadata service (of two, the one with the higher term), the newest map, and the nodes that answer
-   * clients.
+   * Notes the leader of the metadata service (of two, the one with the higher term), the newest map, and the nodes that
+   * answer clients.
    */
   onEvent(node: NodeId, event: TraceEvent): void {
     if (!isAboutRoles(event)) return;

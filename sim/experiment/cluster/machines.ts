@@ -3,8 +3,8 @@ import { DEFAULT_DISK_BYTES_PER_S } from '../backfill-rate.ts';
 import type { ClusterSpec } from '../scenario.ts';
 
 /**
- * Default hardware. A data node is one spindle behind a small server, so that queues form at hundreds of requests per second and a run
- * of a minute stays affordable; gateways and metadata are fast enough not to be the bottleneck.
+ * Default hardware. A data node is one spindle behind a small server, so that queues form at hundreds of requests per
+ * second and a run of a minute stays affordable; gateways and metadata are fast enough not to be the bottleneck.
  */
 
 type MachineInput = Pick<ClusterSpec['data'], 'cpu' | 'disk' | 'cacheBytes' | 'cacheSurvivesRestart'>;

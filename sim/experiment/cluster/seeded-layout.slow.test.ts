@@ -17,7 +17,11 @@ type Owner = (ids: string[], partition: number) => string | undefined;
 
 const custom = (owner: Owner) =>
   guardedPlacement({
-    ...{ name: 'mine', summary: '', source: '', complexity: '', weakness: '' },
+    name: 'mine',
+    summary: '',
+    source: '',
+    complexity: '',
+    weakness: '',
     options: z.looseObject({}),
     create: (nodes) => {
       const ids = nodes.map(({ id }) => id);

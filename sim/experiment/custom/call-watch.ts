@@ -27,7 +27,10 @@ export const calls = [
 ] as const;
 export type Call = (typeof calls)[number];
 
-/** Slots of the pulse, the memory that a worker shares with its watchdog: a counter of outermost calls, and the innermost call. */
+/**
+ * Slots of the pulse, the memory that a worker shares with its watchdog: a counter of outermost calls, and the
+ * innermost call.
+ */
 const COUNT = 0;
 const LATEST = 1;
 

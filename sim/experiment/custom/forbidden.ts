@@ -83,7 +83,10 @@ export async function loadDeterministically<Module>(file: string, load: () => Pr
   }
 }
 
-/** Makes the built-in objects of this thread read-only. An algorithm that changed them would spoil the trials of the others. */
+/**
+ * Makes the built-in objects of this thread read-only. An algorithm that changed them would spoil the trials of the
+ * others.
+ */
 export function freezeBuiltIns(): void {
   for (const { prototype } of [Map, Set, String, Number, Boolean]) Object.freeze(prototype);
   Object.freeze(Math);
@@ -93,7 +96,9 @@ export function freezeBuiltIns(): void {
   lockMethods(Object.getPrototypeOf(Uint8Array.prototype));
 }
 
-/** Leaves out `constructor` and the iterator: redefining them switches off the fast paths of `map`, `slice` and spread. */
+/**
+ * Leaves out `constructor` and the iterator: redefining them switches off the fast paths of `map`, `slice` and spread.
+ */
 function lockMethods(prototype: object): void {
   for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(prototype)))
     if (typeof value === 'function' && name !== 'constructor')

@@ -85,7 +85,10 @@ class GuardedLayer implements Middleware {
     return modified;
   }
 
-  /** In the simulator a request shares its objects with client and metadata, so a change would reach them without a message. */
+  /**
+   * In the simulator a request shares its objects with client and metadata, so a change would reach them without a
+   * message.
+   */
   #run<Result>(call: Call, context: RequestContext, work: () => Result): Result {
     const request = () => JSON.stringify({ ...context.request, body: undefined });
     const before = request();

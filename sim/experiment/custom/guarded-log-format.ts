@@ -30,8 +30,8 @@ const recordSchema = strict({
 }).refine(({ op, key }) => key !== '' || op === 'list', { path: ['key'], error: 'found "", accepted: a name' });
 
 /**
- * Wraps a custom format for the readers, and checks its contract at every line. A line is malformed if the format throws or returns an
- * invalid request. Any other violation throws a TrafficError.
+ * Wraps a custom format for the readers, and checks its contract at every line. A line is malformed if the format
+ * throws or returns an invalid request. Any other violation throws a TrafficError.
  */
 export function guardedLogFormat(definition: CustomLogFormat, title: string, limitMs = CALL_LIMIT_MS): TraceFormat {
   const { name, gridMs = 0, hasEpoch = false, unknownSizeBytes = 64 * 1024 } = definition;
@@ -49,7 +49,11 @@ export function guardedLogFormat(definition: CustomLogFormat, title: string, lim
   };
   const scope = createContext();
   return {
-    ...{ name, title, gridMs, hasEpoch, unknownSizeBytes },
+    name,
+    title,
+    gridMs,
+    hasEpoch,
+    unknownSizeBytes,
     matches: () => true,
     parser() {
       const inner = watch.create(() => definition.create(), ['parse']);

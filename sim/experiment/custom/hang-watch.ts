@@ -5,8 +5,8 @@ import { isDebugged } from './inspector.ts';
 export const CALL_LIMIT_MS = 10_000;
 
 /**
- * Watches a worker from another thread, and reports once if a call of a custom part exceeds the limit. Such a call blocks
- * its thread, so nothing on that thread could report it.
+ * Watches a worker from another thread, and reports once if a call of a custom part exceeds the limit. Such a call
+ * blocks its thread, so nothing on that thread could report it.
  *
  * @returns Ends the watch.
  */

@@ -11,7 +11,8 @@ afterEach(() => {
 it('lets a call rest at a breakpoint for as long as an inspector is open', () => {
   vi.useFakeTimers();
   const url = vi.spyOn(inspector, 'url').mockReturnValue('ws://127.0.0.1:9229');
-  const [pulse, onHang] = [createPulse(), vi.fn()];
+  const pulse = createPulse();
+  const onHang = vi.fn();
   publishPulseTo(pulse);
   watchForHang(pulse, 10_000, onHang);
   new CallWatch('rebalancer', 'mine').run('plan', () => {

@@ -7,8 +7,8 @@ import { isDebugged } from './inspector.ts';
 const LOAD_LIMIT_MS = 20_000;
 
 /**
- * Plain JavaScript, since it runs before TypeScript can be loaded. A module that throws counts as loaded here; loading it again
- * reports the error.
+ * Plain JavaScript, since it runs before TypeScript can be loaded. A module that throws counts as loaded here; loading
+ * it again reports the error.
  */
 const LOADER = `
   const { parentPort, workerData } = require('node:worker_threads');

@@ -16,7 +16,10 @@ interface Measure<Result> {
   finish(record: RunRecord): Result;
 }
 
-/** Runs the custom figures and checks of one trial. They get frozen copies, so they can't change the trial or its record. */
+/**
+ * Runs the custom figures and checks of one trial. They get frozen copies, so they can't change the trial or its
+ * record.
+ */
 export class CustomMeasures {
   readonly #context: TrialContext;
   readonly #figures: readonly Measure<Figure>[];

@@ -3,7 +3,10 @@ import type { Family } from '../scenario.ts';
 /** The kinds of code that a user can supply. */
 export type PartKind = Family | 'figure' | 'check' | 'layer' | 'log format';
 
-/** A custom part threw or broke its contract while it ran. Its variant fails with this message; the other variants go on. */
+/**
+ * A custom part threw or broke its contract while it ran. Its variant fails with this message; the other variants go
+ * on.
+ */
 export class PartFailure extends Error {
   override readonly name = 'PartFailure';
 

@@ -53,7 +53,9 @@ const FIELDS: Readonly<Record<PartKind, z.ZodObject>> = {
   }),
 };
 
-/** @throws UserError with a line for each field that is missing or wrong. What `create` returns is checked when it runs. */
+/**
+ * @throws UserError with a line for each field that is missing or wrong. What `create` returns is checked when it runs.
+ */
 export function checkDefinition(kind: PartKind, definition: object, where: string): void {
   const issues = FIELDS[kind].safeParse(definition).error?.issues;
   if (issues) throw new UserError(issues.map(({ path, message }) => [where, ...path, message].join(': ')).join('\n'));

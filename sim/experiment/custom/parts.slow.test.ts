@@ -55,7 +55,8 @@ describe('the examples in the manual', () => {
   });
 
   it('are known to the cache, and named by the gate when their files change', async () => {
-    const [before, after] = [(await examples())('local'), (await examples('\n'))('local')];
+    const before = (await examples())('local');
+    const after = (await examples('\n'))('local');
     const files = ['local-reads.ts', 'slow-gets.ts', 'few-attempts.ts', 'pipe-log.ts'];
     expect(customParts(before.variant.scenario).map(({ file }) => file)).toEqual(
       files.map((file) => join(before.root, file)),
@@ -132,7 +133,8 @@ describe('custom figures, checks and layers', () => {
   it('state that outlives a trial shows when it is run again', async () => {
     let trials = 0;
     const trial = trialOf(await variantWith(figure(() => ({ value: () => trials++ }))), 1);
-    const [first, second] = [await runTrial(trial), await runTrial(trial)];
+    const first = await runTrial(trial);
+    const second = await runTrial(trial);
     expect(differenceInRerun(trial.variant.scenario, first, second)).toMatch(/^figure "mine": gave another result/);
     expect(differenceInRerun(trial.variant.scenario, first, first)).toBeUndefined();
   });

@@ -31,7 +31,9 @@ export function partOf(definition: object, origin: PartOrigin): object {
   return { ...guarded(origin.kind, definition), origin, toJSON: () => origin.label };
 }
 
-/** Shipped parts run without guards, which cost each call some time: their test suites hold them to the same contract. */
+/**
+ * Shipped parts run without guards, which cost each call some time: their test suites hold them to the same contract.
+ */
 function guarded(kind: PartKind, definition: object): object {
   switch (kind) {
     case 'balancer':

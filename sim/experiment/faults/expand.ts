@@ -28,8 +28,8 @@ const STARTING_MS = 100;
 const COPY_FACTOR = 3;
 
 /**
- * Replaces each `failure-log` fault with the crashes in its log. They are then checked, drawn, counted and part of the digest like all
- * other faults.
+ * Replaces each `failure-log` fault with the crashes in its log. They are then checked, drawn, counted and part of the
+ * digest like all other faults.
  *
  * @param root - Files are relative to it.
  * @param place - How errors name the scenario.

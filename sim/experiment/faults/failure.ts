@@ -12,7 +12,9 @@ export interface Failure {
   readonly endMs: number | null;
   /** In the log's words; empty if it gives none. */
   readonly cause: string;
-  /** Starts of earlier outages of the machine, whose ends the log omits. They count for rates, but can't be replayed. */
+  /**
+   * Starts of earlier outages of the machine, whose ends the log omits. They count for rates, but can't be replayed.
+   */
   readonly earlierMs?: readonly number[];
 }
 

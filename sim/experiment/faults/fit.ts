@@ -27,9 +27,9 @@ interface Transition {
 }
 
 /**
- * Fits outages of weeks into a run of seconds. Time in which nothing changes is left out, since that is nearly all of it, so
- * minutes stay distinguishable from hours. A machine that was back before another one failed is back in the run as well. If there
- * are too many outages, the last ones come after the end.
+ * Fits outages of weeks into a run of seconds. Time in which nothing changes is left out, since that is nearly all of
+ * it, so minutes stay distinguishable from hours. A machine that was back before another one failed is back in the run
+ * as well. If there are too many outages, the last ones come after the end.
  *
  * @param outages - In the log's time; no two of a target overlap.
  * @param repairTime - How long it takes to copy what a lost machine held, in the log's time.

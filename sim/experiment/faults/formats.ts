@@ -27,9 +27,32 @@ export function formatOf(text: string): keyof typeof FAILURE_FORMATS {
 
 /** The columns of LA-UR-05-7318; each kind of cause has one. */
 const LANL = [
-  ...['System', 'machine type', 'nodes', 'procstot', 'procsinnode', 'nodenum', 'nodenumz', 'node install', 'node prod'],
-  ...['node decom', 'fru type', 'mem', 'cputype', 'memtype', 'num intercon', 'purpose', 'Prob Started', 'Prob Fixed'],
-  ...['Down Time', 'Facilities', 'Hardware', 'Human Error', 'Network', 'Undetermined', 'Software', 'Same Event'],
+  'System',
+  'machine type',
+  'nodes',
+  'procstot',
+  'procsinnode',
+  'nodenum',
+  'nodenumz',
+  'node install',
+  'node prod',
+  'node decom',
+  'fru type',
+  'mem',
+  'cputype',
+  'memtype',
+  'num intercon',
+  'purpose',
+  'Prob Started',
+  'Prob Fixed',
+  'Down Time',
+  'Facilities',
+  'Hardware',
+  'Human Error',
+  'Network',
+  'Undetermined',
+  'Software',
+  'Same Event',
 ];
 const LANL_CAUSES = LANL.slice(LANL.indexOf('Facilities'), LANL.indexOf('Same Event'));
 
@@ -52,8 +75,12 @@ function lanl(text: string): Failure[] {
 }
 
 const GOOGLE = {
-  ...{ time: ['time_us', 'timestamp'], machine: ['machine_id'], event: ['event_type'] },
-  ...{ platform: ['platform_id'], cpus: ['cpus'], memory: ['memory'] },
+  time: ['time_us', 'timestamp'],
+  machine: ['machine_id'],
+  event: ['event_type'],
+  platform: ['platform_id'],
+  cpus: ['cpus'],
+  memory: ['memory'],
 };
 const GOOGLE_ORDER = ['time', 'machine', 'event', 'platform', 'cpus', 'memory'] as const;
 const ADD = '0';
@@ -64,7 +91,9 @@ function googleMachineEvents(text: string): Failure[] {
   const removed = new Map<string, Failure>();
   const failures: Failure[] = [];
   for (const { line, cell } of tableOf(text, GOOGLE, { order: GOOGLE_ORDER })?.rows ?? []) {
-    const [time, node, event] = [cell('time'), cell('machine'), cell('event')];
+    const time = cell('time');
+    const node = cell('machine');
+    const event = cell('event');
     if (!/^\d+$/.test(time)) throw new InputError(`time: found '${time}'; accepted: whole µs`, { line });
     if (![ADD, REMOVE, UPDATE].includes(event))
       throw new InputError(`event type: found '${event}'; accepted: 0, 1 or 2`, { line });

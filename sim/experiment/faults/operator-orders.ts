@@ -39,8 +39,8 @@ interface Order {
 const newest = new WeakMap<Consoles, Map<string, Order>>();
 
 /**
- * Sends an operator's orders from the first running client. An unanswered order is retried unless a newer one has the same subject. An
- * order that replaces another is repeated later, so that a late arrival of the first cannot undo it.
+ * Sends an operator's orders from the first running client. An unanswered order is retried unless a newer one has the
+ * same subject. An order that replaces another is repeated later, so that a late arrival of the first cannot undo it.
  */
 export class OperatorOrders implements MetadataHandler, TimerHandler {
   /** Orders that were carried out. */

@@ -105,7 +105,8 @@ export function outageTable(text: string, warn: Warn = () => {}): Failure[] {
   const machinesOf = machinesReader(table);
   const lines = rows.flatMap((row) =>
     atLine(row.line, () => {
-      const [machines, startMs] = [machinesOf(row), clock.startMs(row)];
+      const machines = machinesOf(row);
+      const startMs = clock.startMs(row);
       const outage = { startMs, endMs: hasEnds ? clock.endMs(row, startMs) : null, cause: row.cell('cause') };
       return machines.map((machine) => ({ row, failure: lasting({ ...machine, ...outage }) }));
     }),

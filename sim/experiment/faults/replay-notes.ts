@@ -22,8 +22,8 @@ export function replayText(file: string, { outages, loggedMs, timeScale, standIn
 }
 
 /**
- * Warns of replay settings that are probably unintended. Unscaled repairs begin `replacedMs` after a loss. No repair is faster than
- * `copyMs`.
+ * Warns of replay settings that are probably unintended. Unscaled repairs begin `replacedMs` after a loss. No repair is
+ * faster than `copyMs`.
  */
 export function replayWarnings(
   path: string,

@@ -44,8 +44,8 @@ const ASSUMED_REPAIR_MS = 21_600_000;
 /**
  * Maps a recorded log onto a cluster, in compressed time.
  *
- * Several logged machines may share a node; their overlapping failures become one outage. This keeps the log's correlations: bursts,
- * and machines that fail repeatedly.
+ * Several logged machines may share a node; their overlapping failures become one outage. This keeps the log's
+ * correlations: bursts, and machines that fail repeatedly.
  */
 export function replay(failures: readonly Failure[], log: FailureLog, { nodes, endMs, budget }: Stage): Replay {
   const { from, until = Number.POSITIVE_INFINITY, only = '', downFor = Number.POSITIVE_INFINITY } = log;

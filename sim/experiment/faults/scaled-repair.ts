@@ -11,14 +11,18 @@ const MIN_HEARTBEAT_MS = 20;
 const MISSED_HEARTBEATS = 3;
 /** Overhead of ordering a partition's copy and learning that it is done. */
 const ORDER_MS = 100;
-/** Share of the repair time that this overhead may take. Concurrency is as low as this allows, since the largest partition finishes last. */
+/**
+ * Share of the repair time that this overhead may take. Concurrency is as low as this allows, since the largest
+ * partition finishes last.
+ */
 const ORDERING = 0.1;
 /** Planner rounds per copied partition. Each copy waits for the next round to start. */
 const ROUNDS = 30;
 
 /**
- * Scales failure detection and repair by the time scale of a failure log, so that copying a lost machine takes the stated repair time.
- * Redundancy is then restored before the next failure exactly if it would have been in the real cluster. Requests are not scaled.
+ * Scales failure detection and repair by the time scale of a failure log, so that copying a lost machine takes the
+ * stated repair time. Redundancy is then restored before the next failure exactly if it would have been in the real
+ * cluster. Requests are not scaled.
  *
  * @param stored - The objects stored when the log begins.
  */

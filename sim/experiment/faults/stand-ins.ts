@@ -3,9 +3,9 @@ import type { Failure } from './failure.ts';
 import type { FailureLog } from './schema.ts';
 
 /**
- * Maps logged machines to nodes of the cluster, each always to the same one. A machine that the cluster has, by its name or that
- * of its host, is mapped to itself. If the cluster has none of the log's machines, its nodes take turns in the order in which the
- * machines first fail.
+ * Maps logged machines to nodes of the cluster, each always to the same one. A machine that the cluster has, by its
+ * name or that of its host, is mapped to itself. If the cluster has none of the log's machines, its nodes take turns in
+ * the order in which the machines first fail.
  */
 export class StandIns {
   readonly given = new Map<string, string>();

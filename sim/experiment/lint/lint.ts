@@ -54,8 +54,8 @@ export interface LintedVariant extends ResolvedVariant {
 }
 
 /**
- * Detects one kind of mistake. A rule stays silent if the setting may be intended, because false warnings get ignored. `written` is
- * the scenario before defaults.
+ * Detects one kind of mistake. A rule stays silent if the setting may be intended, because false warnings get ignored.
+ * `written` is the scenario before defaults.
  */
 export type Rule = (scenario: Scenario, variants: readonly LintedVariant[], written: unknown) => readonly Warning[];
 
@@ -94,7 +94,8 @@ export interface Outlook {
 }
 
 /**
- * Looks for settings that are valid but unlikely to answer the scenario's question. It counts the traffic without running the cluster.
+ * Looks for settings that are valid but unlikely to answer the scenario's question. It counts the traffic without
+ * running the cluster.
  *
  * @param names - The variants that are to run.
  * @param seeds - How many are to run.

@@ -16,7 +16,8 @@ const FEW_REQUESTS = 1_000;
 export const mixedFill: Rule = (_scenario, variants) => {
   const by = (method: string) =>
     variants.find(({ scenario, keyCount }) => scenario.fill !== method && fillMethod(scenario, keyCount) === method);
-  const [clients, bulk] = [by('clients'), by('bulk')];
+  const clients = by('clients');
+  const bulk = by('bulk');
   if (clients === undefined || bulk === undefined) return [];
   return [warning('fill', 'mixed-fill', { byClients: clients.name, inBulk: bulk.name })];
 };

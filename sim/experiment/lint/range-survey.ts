@@ -23,7 +23,8 @@ export interface RangeSurvey {
 export function surveyRanges(cluster: ClusterSpec, plan: TrafficPlan): RangeSurvey | undefined {
   if (cluster.keyLayout !== 'ordered') return undefined;
   const partitions = cutKeySpace(cluster, plan);
-  const [layout, length] = [orderedLayout(partitions), rangeLengthOf(cluster)];
+  const layout = orderedLayout(partitions);
+  const length = rangeLengthOf(cluster);
   const rangeOf = (key: string) => Math.floor(layout(key, cluster.partitions) / length);
   const walks = ['get', 'put'].flatMap((op) => plan.loads(surveyStream).map(({ source }) => walk(source, op, rangeOf)));
   const busiest = partitions.reduce((most, each) => (each.isDivisible ? Math.max(most, each.requests) : most), 0);
@@ -36,7 +37,10 @@ export function surveyRanges(cluster: ClusterSpec, plan: TrafficPlan): RangeSurv
 
 function walk(source: TrafficSource, op: string, rangeOf: (key: string) => number) {
   const counts = new Map<number, number>();
-  let [requests, stays, before, largestBytes] = [0, 0, -1, 0];
+  let requests = 0;
+  let stays = 0;
+  let before = -1;
+  let largestBytes = 0;
   for (let request = source.next(); request !== undefined; request = source.next()) {
     if (request.op !== op) continue;
     const range = rangeOf(request.key);

@@ -8,8 +8,8 @@ import { warning } from '../warning.ts';
 import type { Rule } from './lint.ts';
 
 /**
- * Faults whose beginning, or whole duration, is cut from the figures. A fault from the start to the end is a condition of the
- * scenario and no mistake.
+ * Faults whose beginning, or whole duration, is cut from the figures. A fault from the start to the end is a condition
+ * of the scenario and no mistake.
  */
 export const faultInWarmup: Rule = ({ faults, warmup }) =>
   faultSpecs(faults).flatMap(({ kind, atMs, durationMs = Number.POSITIVE_INFINITY }, position) => {
@@ -59,9 +59,14 @@ function mayStop({ target }: FaultSpec, node: unknown): boolean {
   return [target].flat().some((name) => name === node || !/^data-\d+$/.test(String(name)));
 }
 
-/** With fewer replicas a node, a placement by hashing gives the fullest node about twice its share, and may leave some empty. */
+/**
+ * With fewer replicas a node, a placement by hashing gives the fullest node about twice its share, and may leave some
+ * empty.
+ */
 const FEW_REPLICAS = 10;
-/** A scenario may state few partitions on purpose. With fewer than this, it was probably written for a smaller cluster. */
+/**
+ * A scenario may state few partitions on purpose. With fewer than this, it was probably written for a smaller cluster.
+ */
 const FEW_CHOSEN_REPLICAS = 3;
 /** The warning suggests at least so many. */
 const ENOUGH_REPLICAS = 24;

@@ -39,7 +39,10 @@ function picks({ name, options }: ClusterSpec['balancer'], weight: number): stri
   let nowMs = 0;
   const balancer = createBalancer(name, options, { random: kernel.stream('balancer'), nowMs: () => nowMs });
   const backends = [1, 1, weight].map((each, index) => ({
-    ...{ id: `data-${index + 1}`, index, zone: 'a', weight: each },
+    id: `data-${index + 1}`,
+    index,
+    zone: 'a',
+    weight: each,
     inFlight: 0,
   }));
   balancer.update(backends);

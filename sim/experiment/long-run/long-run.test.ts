@@ -121,7 +121,8 @@ describe('the faults of a long run', () => {
 
   it('lose data only if they come before the repair', async () => {
     const apart = (gapMs: number) => twelve([1, 2, 3].map((n) => lose(`data-${n}`, n * gapMs)));
-    const [close, far] = [await apart(600_000), await apart(24 * HOUR_MS)];
+    const close = await apart(600_000);
+    const far = await apart(24 * HOUR_MS);
     const doomed = close.run.start.owners.filter((ids) => ids.every((id) => /^data-[123]$/.test(id)));
     expect(doomed).not.toEqual([]);
     expect([close.lostPartitions.value, far.lostPartitions.value]).toEqual([doomed.length, 0]);

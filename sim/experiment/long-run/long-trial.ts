@@ -157,7 +157,11 @@ function decisionsOf({ decisions: { entries, omitted }, start }: LongRun): RunRe
   const named = namer(start.disks);
   return {
     entries: entries.map(({ atMs, by, subject, chose, why, rejected }) => ({
-      ...{ atMs, by, subject: named(subject), chose: named(chose), why: named(why) },
+      atMs,
+      by,
+      subject: named(subject),
+      chose: named(chose),
+      why: named(why),
       rejected: rejected.map((other) => ({ option: named(other.option), why: named(other.why) })),
     })),
     omitted,

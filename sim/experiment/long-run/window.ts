@@ -148,7 +148,9 @@ function frozen(cluster: ClusterSpec, { owners, down, transfers }: Moment): Clus
   const pace = cluster.backfillRate !== undefined && transfers[0] && { bytesPerSecond: transfers[0].bytesPerS };
   const metadata = {
     ...settings.metadata,
-    ...{ replaceAfterMs: NEVER_MS, replanEveryMs: NEVER_MS, settleMs: 1 },
+    replaceAfterMs: NEVER_MS,
+    replanEveryMs: NEVER_MS,
+    settleMs: 1,
     transfers: { ...metadataOf(cluster).transfers, repairs: open, moves: open, perNode: open, ...pace },
   };
   return {

@@ -12,8 +12,8 @@ const lasting: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * The time limit for full redundancy, from the last fault or the end of traffic: `convergeWithin`, plus metadata's wait for a node
- * that never returns, including the safe mode of a new leader.
+ * The time limit for full redundancy, from the last fault or the end of traffic: `convergeWithin`, plus metadata's wait
+ * for a node that never returns, including the safe mode of a new leader.
  */
 export function convergenceMs({ convergeWithin, faults, cluster }: TrialScenario): number {
   if (!faults.some(({ kind, duration }) => duration === undefined && lasting.has(kind))) return convergeWithin;

@@ -56,7 +56,8 @@ function loggedOf({ timeScale, covers, answers }: LoggedAnswers): LoggedTimes {
 }
 
 function timeoutsOf({ client, gateway }: Scenario['cluster']['settings']): RunRecord['variant']['timeouts'] {
-  const [ofClient, ofGateway] = [clientConfigSchema.shape, gatewayConfigSchema.shape];
+  const ofClient = clientConfigSchema.shape;
+  const ofGateway = gatewayConfigSchema.shape;
   return [
     { what: 'attempt at a data node', op: 'get', ms: ofGateway.attemptTimeoutMs.parse(gateway['attemptTimeoutMs']) },
     { what: 'write to a replica', op: 'put', ms: ofGateway.writeTimeoutMs.parse(gateway['writeTimeoutMs']) },

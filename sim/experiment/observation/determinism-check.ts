@@ -23,8 +23,9 @@ import type { TrialWatcher } from './watcher.ts';
 export type PlayTrial = (trial: Trial, plan: TrafficPlan, watcher: TrialWatcher) => RunRecord;
 
 /**
- * I17: the same scenario, variant and seed give the same events, whether they are observed or not. Plays the trial of `record`
- * twice more, the second time up to the end of its traffic and without recorder, checks and gauges, and adds the verdict.
+ * I17: the same scenario, variant and seed give the same events, whether they are observed or not. Plays the trial of
+ * `record` twice more, the second time up to the end of its traffic and without recorder, checks and gauges, and adds
+ * the verdict.
  */
 export function withDeterminism(record: RunRecord, trial: Trial, plan: TrafficPlan, play: PlayTrial): RunRecord {
   const check = {

@@ -42,7 +42,8 @@ export function lacksBlocks(cluster: Cluster, node: NodeId): boolean {
 function messageBalances(world: World): Balance[] {
   const { sent, delivered, inFlight, dropped } = world.messages();
   const lost = Object.values(dropped).reduce((sum, count) => sum + count, 0);
-  let [out, into] = [0, 0];
+  let out = 0;
+  let into = 0;
   for (const { messagesIn, messagesOut } of world.nodes()) {
     into += messagesIn;
     out += messagesOut;
@@ -67,13 +68,17 @@ interface Inventory extends Omit<NodeStock, 'hasOrders'> {
   readonly diskBytes: number;
 }
 
-/** One pass over the blocks of each node that is not down, since there may be millions. Without a leader's view no block is unknown. */
+/**
+ * One pass over the blocks of each node that is not down, since there may be millions. Without a leader's view no block
+ * is unknown.
+ */
 function takeInventories({ world, dataNodes }: Cluster, view: MetadataView | undefined): Inventory[] {
   const condemned = new Set(view?.condemned());
   return [...dataNodes].flatMap(([node, process]): Inventory[] => {
     if (world.node(node).state === 'down') return [];
     const unknown: UnknownBlock[] = [];
-    let [blocks, diskBytes] = [0, 0];
+    let blocks = 0;
+    let diskBytes = 0;
     for (const block of process.inventory()) {
       const { id, partition, ageMs, quarantined } = block;
       blocks += 1;
@@ -92,7 +97,8 @@ function diskBalances({ world, dataNodes }: Cluster, inventories: readonly Inven
     const charges = dataNodes.get(node)?.charges();
     if (charges === undefined) return [];
     const { disk } = world.node(node);
-    let [log, others] = [0, 0];
+    let log = 0;
+    let others = 0;
     for (const { name, lengthBytes } of disk.files()) {
       const charged = charges.get(name);
       if (charged === undefined) others += lengthBytes;

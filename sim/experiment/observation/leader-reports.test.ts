@@ -26,7 +26,10 @@ const epoch = (
   ...(inherited && { inherited: { moves: [], lost: [], ...inherited } }),
 });
 
-/** The events that pass after an election, given the old leader's reports before it, the new one's first, and the old one's late ones. */
+/**
+ * The events that pass after an election, given the old leader's reports before it, the new one's first, and the old
+ * one's late ones.
+ */
 function afterElection(before: StoreEvent[], first: StoreEvent, late: StoreEvent[] = []): StoreEvent[] {
   const passed: StoreEvent[] = [];
   const reports = new LeaderReports((_, event) => passed.push(event));

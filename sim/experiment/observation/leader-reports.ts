@@ -6,9 +6,9 @@ import type { Inherited, StoreEvent } from '../../store/events.ts';
 type MoveStarted = Extract<StoreEvent, { kind: 'move-started' }>;
 
 /**
- * Joins the reports of successive metadata leaders into one history. A leader may crash between committing a change and reporting it,
- * or report it only after it was deposed. So each leader first reports the state that it inherits, which fills the gap, and later
- * reports of its predecessors are dropped. Other events pass unchanged.
+ * Joins the reports of successive metadata leaders into one history. A leader may crash between committing a change and
+ * reporting it, or report it only after it was deposed. So each leader first reports the state that it inherits, which
+ * fills the gap, and later reports of its predecessors are dropped. Other events pass unchanged.
  */
 export class LeaderReports {
   readonly #deliver: (node: NodeId, event: StoreEvent) => void;

@@ -9,8 +9,15 @@ import { MembershipBytes } from './membership.ts';
 function mapOf(epoch: number, members: Readonly<Record<string, Membership>>, owners: readonly string[]): ClusterMap {
   const nodes = Object.entries(members).map(
     ([id, membership]): MapNode => ({
-      ...{ id, membership, liveness: 'up', weight: 1, gray: false, fullness: 'ok' },
-      ...{ zone: 'a', rack: id, host: id },
+      id,
+      membership,
+      liveness: 'up',
+      weight: 1,
+      gray: false,
+      fullness: 'ok',
+      zone: 'a',
+      rack: id,
+      host: id,
     }),
   );
   const partitions = Array.from({ length: 12 }, (_, at) => ({

@@ -11,8 +11,9 @@ type Stored = Pick<PartitionBytes, 'total' | 'meanBytes' | 'bytes'>;
 const MAX_SHORTFALL = 0.15;
 
 /**
- * Works out the least bytes that the changes of membership of a run had to move: what a leaving node held when it went, and
- * what a node that joins, or gets more weight, must be given for its fair share. A byte that goes from a leaver to a joiner counts once.
+ * Works out the least bytes that the changes of membership of a run had to move: what a leaving node held when it went,
+ * and what a node that joins, or gets more weight, must be given for its fair share. A byte that goes from a leaver to
+ * a joiner counts once.
  */
 export class MembershipBytes {
   readonly #stored: Stored;
@@ -62,7 +63,8 @@ export class MembershipBytes {
 
   /** Null if the members and their weights are the same as in the beginning. */
   least(): number | null {
-    const [first, last] = [this.#first, this.#map];
+    const first = this.#first;
+    const last = this.#map;
     if (first === undefined || last === undefined) return null;
     const before = members(first);
     const after = members(last);
@@ -87,7 +89,8 @@ export class MembershipBytes {
    * replica each counts, nor what they would also miss at the placement's `targets`.
    */
   isShortOfShare(targets: readonly (readonly NodeId[])[]): boolean {
-    const [first, last] = [this.#first, this.#map];
+    const first = this.#first;
+    const last = this.#map;
     if (first === undefined || last === undefined) return false;
     const weights = new Map(members(first).map(({ id, weight }) => [id, weight]));
     const changed = members(last).filter(({ id, weight }) => weights.get(id) !== weight);

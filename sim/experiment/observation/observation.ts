@@ -59,8 +59,8 @@ export interface TrialEnd {
 }
 
 /**
- * Watches a trial. It passes the events of components and simulator to the checks from the first event on, and to the recorder
- * from time 0 on, in the scenario's time.
+ * Watches a trial. It passes the events of components and simulator to the checks from the first event on, and to the
+ * recorder from time 0 on, in the scenario's time.
  */
 export class Observation implements KernelObserver {
   readonly everyMs: number;
@@ -119,7 +119,10 @@ export class Observation implements KernelObserver {
     return Boolean(this.#recorder?.replicas.lost) && down.some(({ id }) => this.#cluster.world.node(id).state === 'up');
   }
 
-  /** Events must arrive in order. The kinds that each request causes come first: they say nothing about the cluster's state. */
+  /**
+   * Events must arrive in order. The kinds that each request causes come first: they say nothing about the cluster's
+   * state.
+   */
   onEvent(node: NodeId, traced: TraceEvent): void {
     if (this.#stage === 'closed') return;
     const event = traced as StoreEvent | ExplainingEvent | WorldEvent | DiskEvent | RefusalEvent;
@@ -265,10 +268,15 @@ export class Observation implements KernelObserver {
   }
 
   #findWorkLeft(): WorkLeft | undefined {
-    const [map, faults, recorder] = [this.#map, this.#faults, this.#recorder];
+    const map = this.#map;
+    const faults = this.#faults;
+    const recorder = this.#recorder;
     if (map === undefined || faults === undefined || recorder === undefined) return undefined;
     const left = workLeftIn({
-      ...{ cluster: this.#cluster, map, membership: this.#membership, faults: recordsOf(faults) },
+      cluster: this.#cluster,
+      map,
+      membership: this.#membership,
+      faults: recordsOf(faults),
       hasOpenFault: faults.planned().some(({ endMs }) => endMs !== null && endMs > this.#nowMs()),
       hasHiddenDamage: this.#checker.hasHiddenDamage,
       wasAtRest: recorder.timeline.isAtRest(this.#nowMs()),
@@ -433,9 +441,19 @@ export class Observation implements KernelObserver {
 /** A write whose client ended before the answer came. For the checks its outcome is unknown. */
 function neverAnswered({ op, key, body, condition, consumed }: OpenWrite): StoreEvent {
   return {
-    ...{ kind: 'operation', op, key, status: 'unknown', missing: false, startedMs: 0, latencyMs: 0 },
-    ...{ sizeBytes: body.sizeBytes, generation: 0, checksum: op === 'put' ? crc32c(body.bytes) : 0 },
-    ...{ attempts: 0, metadataAttempts: 0, error: 'never answered' },
+    kind: 'operation',
+    op,
+    key,
+    status: 'unknown',
+    missing: false,
+    startedMs: 0,
+    latencyMs: 0,
+    sizeBytes: body.sizeBytes,
+    generation: 0,
+    checksum: op === 'put' ? crc32c(body.bytes) : 0,
+    attempts: 0,
+    metadataAttempts: 0,
+    error: 'never answered',
     condition,
     consumed,
   };

@@ -100,7 +100,9 @@ function retryLimits(budget: RetryBudgetConfig, clockRate: number): GatewayLimit
   }
 }
 
-/** Metadata finds an orphan by a digest that differs for a while, and may have to ask for the inventory more than once. */
+/**
+ * Metadata finds an orphan by a digest that differs for a while, and may have to ask for the inventory more than once.
+ */
 const INVENTORIES = 2;
 
 /** Orders to delete ride on the answers to heartbeats, and count as carried out with a later one. */
@@ -122,7 +124,10 @@ function metadataLimits(
   };
 }
 
-/** The longest time from any moment until a node has ended two scrub passes: at the scrub's rate, and delayed by requests. */
+/**
+ * The longest time from any moment until a node has ended two scrub passes: at the scrub's rate, and delayed by
+ * requests.
+ */
 function detectionTime(
   settings: Readonly<Record<string, unknown>>,
   { world, dataNodes }: Cluster,

@@ -9,17 +9,19 @@ it('the latency of an operation is in true time, whatever the drift of its clien
   const startedMs = clock.localMs(150);
   clock.setRate(0.5, 200);
   const reported: StoreEvent = {
-    ...{
-      kind: 'operation',
-      op: 'get',
-      key: 'k',
-      status: 'ok',
-      missing: false,
-      sizeBytes: 1,
-      generation: 1,
-      checksum: 1,
-    },
-    ...{ attempts: 1, metadataAttempts: 1, error: '', startedMs, latencyMs: clock.localMs(400) - startedMs },
+    kind: 'operation',
+    op: 'get',
+    key: 'k',
+    status: 'ok',
+    missing: false,
+    sizeBytes: 1,
+    generation: 1,
+    checksum: 1,
+    attempts: 1,
+    metadataAttempts: 1,
+    error: '',
+    startedMs,
+    latencyMs: clock.localMs(400) - startedMs,
   };
   expect(reported.latencyMs).toBe(200);
   expect(inTrueTime(reported, clock, 400)).toEqual({ ...reported, latencyMs: 250 });

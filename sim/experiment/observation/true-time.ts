@@ -5,8 +5,8 @@ import type { Scenario } from '../scenario.ts';
 type Operation = Extract<StoreEvent, { kind: 'operation' }>;
 
 /**
- * An operation with its times corrected for the drift of its client's clock, which a fault may cause. Records and checks use true
- * time.
+ * An operation with its times corrected for the drift of its client's clock, which a fault may cause. Records and
+ * checks use true time.
  *
  * @param drift - The clock of its client; undefined if it has always run true.
  */

@@ -9,7 +9,10 @@ export class Wholeness {
   /** Nodes whose disk loss metadata has not reported yet. */
   readonly #unreportedLosses = new Set<NodeId>();
   readonly #corrupted = new Set<NodeId>();
-  /** A restart drops records that are corrupt or were never really synced, and only a later inventory shows metadata what is missing. */
+  /**
+   * A restart drops records that are corrupt or were never really synced, and only a later inventory shows metadata
+   * what is missing.
+   */
   readonly #restartedCorrupted = new Set<NodeId>();
   /** Replicas that lack blocks, by partition. */
   readonly #incomplete = new Map<number, Set<NodeId>>();

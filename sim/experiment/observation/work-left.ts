@@ -71,7 +71,8 @@ export const TOO_FEW_REPLICAS: WorkLeft = {
 /** `missing`: a node that is out of reach, and owns data that others could restore. */
 function damageIn({ map, stored, replicas: truth }: ClusterEnd, reach: Reachability) {
   let missing: NodeId | undefined;
-  let [behind, hopeless] = [false, false];
+  let behind = false;
+  let hopeless = false;
   for (const [partition, { replicas }] of map.partitions.entries()) {
     if (stored.bytes(partition) === 0) continue;
     const reached = replicas.filter((id) => reach.has(id));

@@ -80,9 +80,24 @@ export function scenarioJsonSchema(): z.core.JSONSchema.JSONSchema {
     variants: z.record(z.string(), variants.unwrap().valueType.extend(algorithms)).optional(),
   });
   const metadata = new Keywords({
-    ...{ balancer, placement, rebalancer, fault, target: targetSchema, customPart, duration, byteSize },
-    ...{ load, arrivals, popularity: keys.shape.popularity, sizes, mix, phases },
-    ...{ cpu: data.shape.cpu, disk: data.shape.disk, distribution: distributionSchema, serviceTime: serviceTimeSchema },
+    balancer,
+    placement,
+    rebalancer,
+    fault,
+    target: targetSchema,
+    customPart,
+    duration,
+    byteSize,
+    load,
+    arrivals,
+    popularity: keys.shape.popularity,
+    sizes,
+    mix,
+    phases,
+    cpu: data.shape.cpu,
+    disk: data.shape.disk,
+    distribution: distributionSchema,
+    serviceTime: serviceTimeSchema,
   });
   // Draft 7 is the newest that all editors know.
   const schema = z.toJSONSchema(scenario, {
@@ -125,8 +140,15 @@ const storeSettings = z
     dataNode: without(dataNodeConfigSchema, 'metadata', 'zone', 'rack', 'host', 'weight'),
     metadata: without(
       metadataConfigSchema,
-      ...['members', 'partitions', 'replication', 'dataShards', 'writeQuorum'],
-      ...['placement', 'rebalancer', 'expectedNodes', 'zones'],
+      'members',
+      'partitions',
+      'replication',
+      'dataShards',
+      'writeQuorum',
+      'placement',
+      'rebalancer',
+      'expectedNodes',
+      'zones',
     ),
   })
   .partial();

@@ -10,7 +10,9 @@ import { replaySlowest } from './slowest-request.ts';
 /** Follows the slowest request, and holds it to what the clients of an unwatched trial have timed. */
 async function slowest(cluster: object, traffic: object = {}, faults: ScenarioInput['faults'] = []) {
   const scenario = smallScenario({
-    ...{ duration: '1s', fill: 'bulk', faults },
+    duration: '1s',
+    fill: 'bulk',
+    faults,
     cluster: { data: { count: 3 }, gateways: { count: 1 }, partitions: 8, ...cluster },
     traffic: { rate: 100, keys: { count: 20 }, sizes: { kind: 'fixed', bytes: 100_000 }, mix: { get: 1 }, ...traffic },
   });

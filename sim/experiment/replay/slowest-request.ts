@@ -88,7 +88,9 @@ class Timing extends Pass {
   }
 
   #time({ host }: StoreClient, send: Send): void {
-    const [number, atMs, tally] = [this.#count++, this.nowMs, this.tally];
+    const number = this.#count++;
+    const atMs = this.nowMs;
+    const tally = this.tally;
     if (atMs === null || atMs < this.#span.warmup || atMs >= this.#span.duration) return send();
     tally.sent++;
     send(() => {
@@ -135,7 +137,8 @@ class Following extends Pass {
   }
 
   #follow({ host }: StoreClient, send: Send): void {
-    const [trace, atMs] = [this.#trace, this.nowMs];
+    const trace = this.#trace;
+    const atMs = this.nowMs;
     if (trace === undefined || atMs === null) return send();
     const root = trace.root('the request', '');
     const onEnd = () => {

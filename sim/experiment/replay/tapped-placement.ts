@@ -14,7 +14,10 @@ export function tappedPlacement(
   const answers = new Map<number, readonly NodeId[]>();
   return (nodes, options, before) => {
     const entry = log.open((atMs) => ({
-      ...{ algorithm: definition.name, options, atMs, salt },
+      algorithm: definition.name,
+      options,
+      atMs,
+      salt,
       ...structuredClone({ nodes, before }),
       partitions: [],
     }));

@@ -24,8 +24,13 @@ export function tappedRebalancer(definition: RebalancerDefinition<unknown>, log:
       },
       plan(view) {
         const entry = log.open((atMs) => ({
-          ...{ algorithm: definition.name, options, atMs, isDryRun: round !== 'real' },
-          ...{ view: structuredClone(view), moves: [], serving: [] },
+          algorithm: definition.name,
+          options,
+          atMs,
+          isDryRun: round !== 'real',
+          view: structuredClone(view),
+          moves: [],
+          serving: [],
         }));
         latest = entry;
         if (round !== undefined) entry.takeEffect();

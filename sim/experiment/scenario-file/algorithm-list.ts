@@ -15,8 +15,9 @@ import type { Override } from './override.ts';
 import { parseValue, type Setting } from './set-path.ts';
 
 /**
- * `balancers=all,./my-balancer.ts`: a setting that puts one variant for each algorithm of a list in place of the scenario's. The list holds what a
- * variant may choose, by commas or as JSON: names, paths of files, and `{ name, options }`; `all` stands for every shipped one.
+ * `balancers=all,./my-balancer.ts`: a setting that puts one variant for each algorithm of a list in place of the
+ * scenario's. The list holds what a variant may choose, by commas or as JSON: names, paths of files, and
+ * `{ name, options }`; `all` stands for every shipped one.
  */
 
 const ALL = 'all';
@@ -96,8 +97,8 @@ function located(choice: Choice, root: string, place: string): Choice {
 }
 
 /**
- * The list with these variants only, so that the command of a trial does not depend on the other variants; undefined for any
- * other setting, or if the list has none of them, as under a sweep.
+ * The list with these variants only, so that the command of a trial does not depend on the other variants; undefined
+ * for any other setting, or if the list has none of them, as under a sweep.
  */
 export function narrowedTo(variants: readonly string[], setting: Setting): Setting | undefined {
   const list = lists.get(setting.path);
@@ -171,7 +172,10 @@ function isCustom({ name }: Choice): boolean {
   return isPath(name);
 }
 
-/** `my-balancer` for `./my-balancer.ts`, `power-of-d d=3` for one with options; without commas, which separate names on the command line. */
+/**
+ * `my-balancer` for `./my-balancer.ts`, `power-of-d d=3` for one with options; without commas, which separate names on
+ * the command line.
+ */
 function variantName({ name, options = {} }: Choice): string {
   const settings = Object.entries(options).map(
     ([option, value]) => ` ${option}=${typeof value === 'string' ? value : JSON.stringify(value)}`,

@@ -11,7 +11,11 @@ afterAll(() => rmSync(root, { recursive: true }));
 writeFileSync(
   join(root, 'small.json'),
   JSON.stringify({
-    ...{ name: 'small', question: '?', hypothesis: '!', duration: '2s', traffic: { rate: 10, keys: { count: 10 } } },
+    name: 'small',
+    question: '?',
+    hypothesis: '!',
+    duration: '2s',
+    traffic: { rate: 10, keys: { count: 10 } },
     cluster: { data: { count: 3, disk: { seek: 9, capacity: 1e9 } } },
     variants: { plain: {} },
   }),

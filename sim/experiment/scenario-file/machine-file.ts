@@ -28,7 +28,10 @@ const machineFileSchema = strict({
   network: strict({
     latency: strict({ local: latency, rack: latency, zone: latency, 'cross-zone': latency }),
   }).optional(),
-  ...{ data: role, gateways: role, metadata: role, clients: role },
+  data: role,
+  gateways: role,
+  metadata: role,
+  clients: role,
 });
 export type MachineFile = z.output<typeof machineFileSchema>;
 
@@ -41,7 +44,9 @@ export function readMachineFile(root: string, file: string): MachineFile {
   throw new UserError(messages.map((message) => `${file}${written.placeOf(message)}: ${message}`).join('\n'));
 }
 
-/** One setting for each field, so that a scenario keeps what the file does not mention, such as counts and capacities. */
+/**
+ * One setting for each field, so that a scenario keeps what the file does not mention, such as counts and capacities.
+ */
 export function machineSettings({ measured, ...cluster }: MachineFile): Setting[] {
   const fields = (path: string, value: unknown, depth: number): Setting[] =>
     depth > 0 && isObject(value)

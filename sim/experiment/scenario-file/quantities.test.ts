@@ -59,7 +59,11 @@ it('leaves the texts that a custom part takes', () => {
 
 it('takes texts in a typed scenario', () => {
   const scenario = defineScenario({
-    ...{ name: 'a', question: 'q', hypothesis: 'h', duration: '1s', variants: {} },
+    name: 'a',
+    question: 'q',
+    hypothesis: 'h',
+    duration: '1s',
+    variants: {},
     cluster: { data: { count: 3 }, hosts: { sliceMs: '3ms' } },
     traffic: { rate: 1, keys: { count: 1 } },
     slo: { getP99Ms: { max: '1s' } },

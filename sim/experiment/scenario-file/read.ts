@@ -68,7 +68,10 @@ const FILES: readonly (string | undefined)[] = ['import', 'file', 'trace', 'prof
 /** These hold options of custom parts, whose fields may mean anything. */
 const PARTS: readonly (string | undefined)[] = ['balancer', 'placement', 'rebalancer', 'options'];
 
-/** Rewrites paths of files beside the scenario `file` as relative to the working directory, from which all files are opened. */
+/**
+ * Rewrites paths of files beside the scenario `file` as relative to the working directory, from which all files are
+ * opened.
+ */
 export function withFilesBeside(raw: unknown, file: string, started: string): unknown {
   const found = (name: string) => {
     const path = resolve(dirname(file), name);

@@ -62,10 +62,8 @@ describe('a scenario as YAML or JSON', () => {
     ['a.json', JSON.stringify(twoVariants)],
     ['b.json', JSON.stringify(twoVariants, null, '\t')],
   ])('%s is the same as in TypeScript', async (name, text) => {
-    const [module, written] = [
-      await load(`export default ${JSON.stringify(twoVariants)}`, 'a.ts'),
-      await load(text, name),
-    ];
+    const module = await load(`export default ${JSON.stringify(twoVariants)}`, 'a.ts');
+    const written = await load(text, name);
     expect(written.scenario).toEqual(module.scenario);
     const digests = (loaded: typeof module) =>
       Object.keys(loaded.scenario.variants).map((variant) => resolveVariant(loaded, variant).digest);

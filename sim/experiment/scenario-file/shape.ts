@@ -2,7 +2,10 @@ import type { Mutant } from '../../mutants/mutant.ts';
 import { customParts } from '../custom/parts.ts';
 import type { ClusterSpec, TrialScenario } from '../scenario.ts';
 
-/** All that shapes the results of a variant: cluster, traffic, faults, times, custom parts, a planted defect. Not prose, seeds, SLOs or budgets. */
+/**
+ * All that shapes the results of a variant: cluster, traffic, faults, times, custom parts, a planted defect. Not prose,
+ * seeds, SLOs or budgets.
+ */
 export function shapeOf(scenario: TrialScenario, defect: Mutant | undefined): object {
   const cluster = withoutNames(scenario.cluster);
   const { traffic, faults, duration, warmup, convergeWithin, outages, figures, checks } = scenario;

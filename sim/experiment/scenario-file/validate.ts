@@ -202,7 +202,10 @@ function unknownNames(place: string, found: readonly string[], known: readonly s
   );
 }
 
-/** Names of figures and checks that no run has. An objective, a policy or an expectation for them would never take effect. */
+/**
+ * Names of figures and checks that no run has. An objective, a policy or an expectation for them would never take
+ * effect.
+ */
 function unknownMeasures(scenario: Scenario): string[] {
   const { answeredBy = [], predictions = [], slo, gate, variants, traffic, figures, checks } = scenario;
   const known = new Map([

@@ -32,7 +32,8 @@ export class CachedTrials {
   }
 
   /**
-   * Undefined if it cannot be determined whether trials are the same. `note` gets the reason, and other problems of the cache.
+   * Undefined if it cannot be determined whether trials are the same. `note` gets the reason, and other problems of the
+   * cache.
    */
   static async open(plan: CachePlan, note: (text: string) => void): Promise<CachedTrials | undefined> {
     // A cached trial would pass every breakpoint.

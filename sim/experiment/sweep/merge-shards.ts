@@ -31,7 +31,8 @@ interface Part {
  * Puts shards together, scenario by scenario, in folders of `outDir` that are named for them.
  *
  * @param folders - What `--shard` wrote: folders of comparisons, or folders that hold these.
- * @throws UserError or RecordError, before anything is written, if a shard is missing, duplicated, incomplete, or of another run
+ * @throws UserError or RecordError, before anything is written, if a shard is missing, duplicated, incomplete, or of
+ * another run
  */
 export async function mergeShards(folders: readonly string[], outDir: string): Promise<readonly Merged[]> {
   const parts = await Promise.all((await Promise.all(folders.map(comparisonsIn))).flat().map(readPart));

@@ -18,8 +18,8 @@ export interface Program {
 const programs = new Map<string, Promise<Program>>();
 
 /**
- * The program that threads run. A process that runs the sources bundles it once, so all its trials run the same code, even if
- * the project changes meanwhile.
+ * The program that threads run. A process that runs the sources bundles it once, so all its trials run the same code,
+ * even if the project changes meanwhile.
  *
  * @param entry - The module to start with, relative to evenkeel's folder.
  */

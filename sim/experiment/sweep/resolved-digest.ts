@@ -11,8 +11,8 @@ export function resolvedDigest(variant: ResolvedVariant): string {
 }
 
 /**
- * Whether the scenario holds values that JSON cannot represent, such as functions, maps or infinity. Its digest does not cover
- * those.
+ * Whether the scenario holds values that JSON cannot represent, such as functions, maps or infinity. Its digest does
+ * not cover those.
  */
 export function hasNonJsonValues({ scenario }: ResolvedVariant): boolean {
   let found = false;

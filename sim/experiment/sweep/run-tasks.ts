@@ -105,7 +105,8 @@ export async function runRound(
   };
   let isOver = false;
   try {
-    // Tasks are handed out one by one. Threads would take queued ones in any order, and an interrupt would leave unpaired seeds.
+    // Tasks are handed out one by one. Threads would take queued ones in any order, and an interrupt would leave
+    // unpaired seeds.
     const waiting = [...tasks];
     const lane = async () => {
       for (let task = takeNext(waiting, running); task; task = takeNext(waiting, running, task)) await runOne(task);
@@ -135,8 +136,8 @@ export function describeFailure({ variant, failure }: TrialFailure): string {
 }
 
 /**
- * Bundles of the worker, one for each defect that a variant names; the store itself has no switches for them. They are built when the
- * sweep starts, like its other workers.
+ * Bundles of the worker, one for each defect that a variant names; the store itself has no switches for them. They are
+ * built when the sweep starts, like its other workers.
  */
 async function mutantWorkers(tasks: readonly TrialTask[]): Promise<ReadonlyMap<string, MutantProgram>> {
   const workers = new Map<string, MutantProgram>();

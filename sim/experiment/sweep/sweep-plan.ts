@@ -44,7 +44,10 @@ export interface SweepPlan extends SweepSubject, TaskLimits {
   readonly cache?: string;
   /** Only this part of the trials; the others run elsewhere. */
   readonly shard?: Shard;
-  /** Makes the sweep sequential: gets the results after each round, and names the trials that must have run before it is asked again. */
+  /**
+   * Makes the sweep sequential: gets the results after each round, and names the trials that must have run before it is
+   * asked again.
+   */
   readonly nextRound?: (comparison: Comparison, records: readonly RunRecord[]) => Round | undefined;
 }
 

@@ -29,7 +29,10 @@ afterAll(() => rm(folder, { recursive: true, force: true }));
 
 const TRIAL = { seed: 1, command: 'run', runTwice: false };
 
-/** The keys of the variants `mine` and `classic`. Each time the scenario stands in another folder, as a module is loaded once. */
+/**
+ * The keys of the variants `mine` and `classic`. Each time the scenario stands in another folder, as a module is loaded
+ * once.
+ */
 async function keysOf({ scenario = {}, code = '' } = {}) {
   const variants = { mine: { balancer: '../mine.ts' }, classic: { balancer: 'random' } };
   const text = JSON.stringify(smallScenario({ variants, ...scenario })).replaceAll('"CODE"', 'code');

@@ -25,7 +25,8 @@ export interface KeyedTrials {
 }
 
 /**
- * Reads everything that can shape the records of these variants: the program that runs them, custom code, traces and profiles.
+ * Reads everything that can shape the records of these variants: the program that runs them, custom code, traces and
+ * profiles.
  *
  * @throws Error if the code can't be bundled
  */

@@ -10,8 +10,8 @@ export interface TrialProgress {
 }
 
 /**
- * A worker writes the progress of its trial here, and the main thread reads it when it likes, so a trial needs no clock. Activity and
- * percent share one word, so that they always belong together.
+ * A worker writes the progress of its trial here, and the main thread reads it when it likes, so a trial needs no
+ * clock. Activity and percent share one word, so that they always belong together.
  */
 export type ProgressCell = Int32Array<SharedArrayBuffer>;
 

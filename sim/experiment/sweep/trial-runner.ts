@@ -20,7 +20,9 @@ export type RunTrials = (subject: SweepSubject, how?: Pick<TrialTask, 'runTwice'
 /** As {@link RunTrials}, but only for the clients' figures, and only until a stop is reached. */
 export type RunProbes = (subject: SweepSubject, stops: readonly ProbeStop[]) => Promise<readonly ProbeRecord[]>;
 
-/** For searches, which choose each trial by the results so far: threads and cache as in a sweep, but no files are left. */
+/**
+ * For searches, which choose each trial by the results so far: threads and cache as in a sweep, but no files are left.
+ */
 export async function withTrialRunner<Result>(
   { jobs = availableParallelism(), cache }: Pick<SweepPlan, 'jobs' | 'cache'>,
   interrupt: AbortSignal,

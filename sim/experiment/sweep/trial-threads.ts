@@ -8,7 +8,8 @@ export type TrialThreads = WorkerPool<TrialTask, TrialOutcome>;
 let idle: TrialThreads | undefined;
 
 /**
- * Threads for a sweep: those of the one before it if there are any, since each thread takes seconds to load and compile the code.
+ * Threads for a sweep: those of the one before it if there are any, since each thread takes seconds to load and compile
+ * the code.
  */
 export async function acquireThreads(maxThreads: number): Promise<TrialThreads> {
   const threads = idle;
@@ -22,8 +23,8 @@ export async function acquireThreads(maxThreads: number): Promise<TrialThreads> 
 }
 
 /**
- * Leaves the threads to the next sweep. Threads that were stopped during a trial, or that have loaded custom code, must be
- * destroyed instead.
+ * Leaves the threads to the next sweep. Threads that were stopped during a trial, or that have loaded custom code, must
+ * be destroyed instead.
  */
 export async function releaseThreads(threads: TrialThreads): Promise<void> {
   const others = idle;

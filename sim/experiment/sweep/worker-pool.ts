@@ -11,14 +11,14 @@ export const WORKER = 'sim/experiment/sweep/worker-entry.mjs';
 const YOUNG_GENERATION_MB = 64;
 
 /**
- * A thread starts with the heap that a trial needs, instead of growing it through many collections. `resourceLimits` has no initial
- * sizes; V8 reads these flags only when it makes a heap.
+ * A thread starts with the heap that a trial needs, instead of growing it through many collections. `resourceLimits`
+ * has no initial sizes; V8 reads these flags only when it makes a heap.
  */
 const INITIAL_HEAP = ['--min-semi-space-size=32', '--initial-old-space-size=160'];
 
 /**
- * Node 20 spends a quarter of a short comparison on compiling. With less inlining and no loop peeling it compiles less, and trials
- * run as fast. So does Node 22; later versions neither gain nor lose.
+ * Node 20 spends a quarter of a short comparison on compiling. With less inlining and no loop peeling it compiles less,
+ * and trials run as fast. So does Node 22; later versions neither gain nor lose.
  */
 const CHEAPER_COMPILER = [
   '--no-turbo-inline-array-builtins',

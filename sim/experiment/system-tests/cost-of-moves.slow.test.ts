@@ -66,7 +66,8 @@ it.each(['join', 'load', 'heat'] as const)('sees a join left undone by moves lab
     joinUnder((view) =>
       followPlacement(view).flatMap((move) => (move.partition < partitions ? { ...move, cause } : [])),
     );
-  const [whole, part] = [await upTo(64), await upTo(46)];
+  const whole = await upTo(64);
+  const part = await upTo(46);
   expect([whole['timeToBalanceMs']?.atLeast, part['timeToBalanceMs']?.atLeast]).toEqual([undefined, true]);
   expect(part['bytesMovedOverLeast']?.value).toBeGreaterThan(0.6);
   expect(part['bytesMovedOverLeast']?.value).toBeLessThan(0.85);

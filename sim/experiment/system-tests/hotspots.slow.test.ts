@@ -26,7 +26,10 @@ const single = { zones: ['a'], replication: 1, writeQuorum: 1 };
 /** Nine nodes, each of which serves 61 reads a second. */
 function play({ cluster, ...changes }: Changes, seed = 1): Promise<RunRecord> {
   const scenario = smallScenario({
-    ...{ duration: '6s', fill: 'bulk', traffic: reads(220), ...changes },
+    duration: '6s',
+    fill: 'bulk',
+    traffic: reads(220),
+    ...changes,
     cluster: { data: { count: 9, disk: { seek: 16 } }, balancer: 'random', rebalancer: 'none', ...cluster },
   });
   return runTrial(trialOf(variantOf(scenario, 'only'), seed));
@@ -185,7 +188,9 @@ it.each([
   ['return', true],
 ])('gives reads back to a restarted primary under %s: %s', async (primaries, isServing) => {
   const { nodes } = await play({
-    ...{ duration: '20s', warmup: '17s', traffic: reads(60) },
+    duration: '20s',
+    warmup: '17s',
+    traffic: reads(60),
     cluster: { balancer: 'primary-first', rebalancer: 'placement-target', settings: { metadata: { primaries } } },
     faults: [{ kind: 'crash', target: 'data-1', at: 0, duration: '4s' }],
   });
@@ -194,7 +199,9 @@ it.each([
 
 it('leaves a restarted gateway idle while connections last', async () => {
   const { figures } = await play({
-    ...{ duration: '15s', warmup: '13s', traffic: reads(100) },
+    duration: '15s',
+    warmup: '13s',
+    traffic: reads(100),
     cluster: { clients: { count: 8 }, settings: { client: { connectionMs: 1e6 } } },
     faults: [{ kind: 'crash', target: 'gateway-1', at: 0, duration: '2s' }],
   });

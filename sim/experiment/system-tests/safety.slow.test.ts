@@ -189,7 +189,10 @@ describe('bit rot', { timeout: TIMEOUT_MS }, () => {
   });
 });
 
-/** Shorter than any record, so that each is hit; no divisor of their length, so that some are hit in the header and some only in the body. */
+/**
+ * Shorter than any record, so that each is hit; no divisor of their length, so that some are hit in the header and some
+ * only in the body.
+ */
 const STRIDE_BYTES = 61;
 
 /** Flips one bit per stride on the disk of data-1, and returns the count. */

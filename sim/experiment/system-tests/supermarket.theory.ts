@@ -1,7 +1,10 @@
 import { describe, it } from 'vitest';
 import { expectTheory } from '../../testdata/theory.ts';
 
-/** The part of `supermarket.slow.test.ts` that takes a minute: queues near load 1 converge slowly. `npm run test:theory`. */
+/**
+ * The part of `supermarket.slow.test.ts` that takes a minute: queues near load 1 converge slowly.
+ * `npm run test:theory`.
+ */
 describe('the supermarket model over the loads that the paper tabulates', () => {
   it.each([
     { choices: 1, load: 0.7, warmupMs: 80, customers: 400_000 },

@@ -20,7 +20,8 @@ it.each(changes)('gives time and bytes of $kind as lower bounds if the run ends 
     });
     return runTrial(trialOf(variantOf(scenario, 'only'), 1));
   };
-  const [cut, whole] = [await after('12s'), await after('30s')];
+  const cut = await after('12s');
+  const whole = await after('30s');
   expect(cut.ledger.entries.every(({ endMs }) => endMs !== null && endMs < 12_000)).toBe(true);
   for (const name of ['timeToBalanceMs', 'bytesMoved', 'bytesMovedOverLeast']) {
     expect([cut.figures[name]?.atLeast, whole.figures[name]?.atLeast], name).toEqual([true, undefined]);
@@ -51,7 +52,8 @@ it('gives the bytes for a new weight as a lower bound while any rebalancer has m
 
 it('judges stored bytes by the new weight', async () => {
   const lighter: typeof changes = [{ kind: 'set-weight', target: 'data-1', weight: 0.3, at: '2s' }];
-  const [idle, moved] = [await trialWith(lighter, '10s', { rebalancer: 'none' }), await trialWith(lighter, '10s', {})];
+  const idle = await trialWith(lighter, '10s', { rebalancer: 'none' });
+  const moved = await trialWith(lighter, '10s', {});
   expect(moved.figures['ownedPeakToMean']?.value).toBeLessThan(idle.figures['ownedPeakToMean']?.value ?? 0);
   expect([idle.figures['timeToBalanceMs']?.atLeast, moved.figures['timeToBalanceMs']?.atLeast]).toEqual([
     true,
@@ -82,7 +84,8 @@ it('gives bytes and time of an unfinished repair as lower bounds', async () => {
     });
     return (await runTrial(trialOf(variantOf(scenario, 'only'), 1))).figures;
   };
-  const [cut, whole] = [await copiedWithin('1s'), await copiedWithin('900s')];
+  const cut = await copiedWithin('1s');
+  const whole = await copiedWithin('900s');
   for (const figure of ['bytesMoved', 'timeToFullRedundancyMs']) {
     expect([cut[figure]?.atLeast, whole[figure]?.atLeast]).toEqual([true, undefined]);
     expect(cut[figure]?.value).toBeLessThan(whole[figure]?.value ?? 0);

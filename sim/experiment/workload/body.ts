@@ -3,7 +3,9 @@ import type { Body } from '../../host.ts';
 /** Real bytes of a body: enough that two bodies never agree by chance, few enough that a run is cheap. */
 const MODEL_BYTES = 32;
 
-/** A scale model of a body: `sizeBytes` declared, and at most {@link MODEL_BYTES} real bytes that follow from `stamp`. */
+/**
+ * A scale model of a body: `sizeBytes` declared, and at most {@link MODEL_BYTES} real bytes that follow from `stamp`.
+ */
 export function modelBody(sizeBytes: number, stamp: number): Body {
   const bytes = new Uint8Array(Math.min(MODEL_BYTES, sizeBytes));
   let state = (stamp ^ 0x9e3779b9) >>> 0 || 1;
@@ -14,7 +16,8 @@ export function modelBody(sizeBytes: number, stamp: number): Body {
     state ^= state << 5;
     bytes[i] = state;
   }
-  // A size from a Float64Array is a boxed double. The first such size makes V8 convert every stored block and recompile the store.
+  // A size from a Float64Array is a boxed double. The first such size makes V8 convert every stored block and recompile
+  // the store.
   const integer = sizeBytes | 0;
   return { sizeBytes: integer === sizeBytes ? integer : sizeBytes, bytes };
 }

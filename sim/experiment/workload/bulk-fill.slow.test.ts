@@ -36,7 +36,8 @@ describe('a bulk fill', () => {
     ['replicated metadata', { cluster: { ...cluster, metadata: { count: 3 } } }],
   ])('stores the same blocks on the same nodes as the clients do: %s', async (_, changes) => {
     const common = { duration: '1s', traffic: keysOf(100), ...changes };
-    const [put, loaded] = [await run(common), await run({ ...common, fill: 'bulk' })];
+    const put = await run(common);
+    const loaded = await run({ ...common, fill: 'bulk' });
     expect([put.puts, loaded.puts]).toEqual([common.traffic.keys.count, 0]);
     expect([put, loaded].map(({ record }) => record.notices?.some(({ kind }) => kind === 'bulk-fill'))).toEqual([
       false,

@@ -18,7 +18,10 @@ import { modelBody } from './body.ts';
 const BATCH_OBJECTS = 64;
 /** Per data node. A batch must be committed before its blocks are taken for orphans, or their partitions have moved. */
 const BATCH_BYTES = 2 * 1024 * 1024;
-/** For the same reason batches start at this size, and double only while the slowest disk takes less than {@link QUICK_MS}. */
+/**
+ * For the same reason batches start at this size, and double only while the slowest disk takes less than {@link
+ * QUICK_MS}.
+ */
 const SMALL_BATCH_OBJECTS = 1_024;
 const QUICK_MS = 250;
 /** Of one entry of the metadata log. Entries go one at a time, so that they delay no heartbeat for long. */
@@ -35,8 +38,8 @@ export interface LoadedObject extends StoredObject {
 type RunUntil = (condition: () => boolean) => void;
 
 /**
- * Fills the store without clients, gateways and network: the data nodes append the blocks to their logs, and the metadata leader
- * commits many objects at a time.
+ * Fills the store without clients, gateways and network: the data nodes append the blocks to their logs, and the
+ * metadata leader commits many objects at a time.
  *
  * @returns The objects that are left to the clients. They retry, and report why an object cannot be stored.
  */
@@ -201,7 +204,8 @@ class BlockLoad implements BlockToLoad {
     const shard = this.#encoded?.shards[positionIn(this.#owners, node)];
     if (shard === undefined) return this;
     const { id, partition } = this;
-    const [onLoaded, onRefused] = [() => this.onLoaded(), () => this.onRefused(node)];
+    const onLoaded = () => this.onLoaded();
+    const onRefused = () => this.onRefused(node);
     return { id, partition, ...shard, checksum: crc32c(shard.bytes), onLoaded, onRefused };
   }
 

@@ -42,9 +42,9 @@ export interface Span extends Activity {
 const MAX_SPANS = 60;
 
 /**
- * Tracks the current span. Every handler that is called for a traced request runs under the span that caused the call, so whatever it
- * sends, reads or writes is a child of that span. Causes are known and never guessed from times (as in Dapper, Sigelman et al. 2010,
- * but without instrumenting the components).
+ * Tracks the current span. Every handler that is called for a traced request runs under the span that caused the call,
+ * so whatever it sends, reads or writes is a child of that span. Causes are known and never guessed from times (as in
+ * Dapper, Sigelman et al. 2010, but without instrumenting the components).
  */
 export class Causality {
   /** Undefined outside traced requests. */
@@ -107,7 +107,8 @@ export class Causality {
   }
 
   /**
-   * A request leaves for `to`. If the same one leaves again before it has arrived, the two cannot be distinguished on arrival.
+   * A request leaves for `to`. If the same one leaves again before it has arrived, the two cannot be distinguished on
+   * arrival.
    */
   sent(request: Message, to: NodeId, call: Span): void {
     const receivers = this.#underWay.get(request) ?? new Map<NodeId, Span | null>();

@@ -136,7 +136,9 @@ export class TrafficDriver implements OutcomeHandler {
     }
   }
 
-  /** The handler for the end of an operation: the driver itself, unless its load has a name or a caller waits for it. */
+  /**
+   * The handler for the end of an operation: the driver itself, unless its load has a name or a caller waits for it.
+   */
   #handlerFor(load: string, op: Operation, done: Done | undefined): OutcomeHandler {
     if (load === '' && done === undefined) return this;
     const calledMs = this.#kernel.nowMs;

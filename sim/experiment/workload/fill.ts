@@ -9,7 +9,10 @@ import { fillStore, readBack } from './stock.ts';
 
 /** Fewer keys are put in about two seconds of processor time. */
 const BULK_ABOVE_KEYS = 20_000;
-/** A bulk fill has no deadline. Its largest object above this size is read once, or the checks would blame the store for its timeout. */
+/**
+ * A bulk fill has no deadline. Its largest object above this size is read once, or the checks would blame the store for
+ * its timeout.
+ */
 const PROBE_ABOVE_BYTES = 8 * 1024 * 1024;
 
 /**

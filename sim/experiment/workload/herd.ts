@@ -16,8 +16,8 @@ const PROBE = 0;
 const RETRY = 1;
 
 /**
- * A thundering herd of clients whose requests failed. One probes periodically; when it succeeds, all retry at once. Each client keeps
- * only its last failed request, which bounds the herd.
+ * A thundering herd of clients whose requests failed. One probes periodically; when it succeeds, all retry at once.
+ * Each client keeps only its last failed request, which bounds the herd.
  */
 export class Herd implements EventHandler {
   readonly #kernel: Schedule;

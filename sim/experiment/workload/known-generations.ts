@@ -5,12 +5,17 @@ import type { Condition } from '../../store/model.ts';
 /** Only the most recently written keys are remembered. */
 const MAX_KEYS = 4_096;
 
-/** The last returned generation of each key, for conditional writes. Tracking starts with the first write that needs it. */
+/**
+ * The last returned generation of each key, for conditional writes. Tracking starts with the first write that needs it.
+ */
 export class KnownGenerations {
   readonly #byKey = new LRUCache<string, number>({ max: MAX_KEYS });
   #isTracking = false;
 
-  /** If no generation is known, a write "over the known version" is sent as "if absent": its refusal returns the generation. */
+  /**
+   * If no generation is known, a write "over the known version" is sent as "if absent": its refusal returns the
+   * generation.
+   */
   condition(key: string, kind: 'if-absent' | 'if-match'): Condition {
     if (kind === 'if-absent') return { kind };
     this.#isTracking = true;

@@ -3,7 +3,10 @@ import type { Load } from '../../traffic/plan.ts';
 import type { TrafficRequest } from '../../traffic/request.ts';
 import { Herd, type Schedule, type Send } from './herd.ts';
 
-/** Plays one load from `originMs` on. It keeps one event pending, however long the load; a closed loop keeps one for each thinking user. */
+/**
+ * Plays one load from `originMs` on. It keeps one event pending, however long the load; a closed loop keeps one for
+ * each thinking user.
+ */
 export function playLoad(kernel: Schedule, load: Load, originMs: number, send: Send): void {
   if (load.closedLoop === undefined) {
     const herd = load.herd && new Herd(kernel, load.herd, originMs + load.durationMs, send);

@@ -36,7 +36,8 @@ describe('a herd', () => {
     /** Operations that ended in the half second after the heal, and in the one after that. */
     const afterHeal = ({ operations, buckets }: RunRecord) =>
       [2_500, 3_000].map((fromMs) => {
-        const [from, until] = [fromMs / buckets.widthMs, (fromMs + 500) / buckets.widthMs];
+        const from = fromMs / buckets.widthMs;
+        const until = (fromMs + 500) / buckets.widthMs;
         return (operations[0]?.series.requests.slice(from, until) ?? []).reduce((sum, count) => sum + count, 0);
       });
     const [calmFirst = 0, calmNext = 0] = afterHeal(calm);

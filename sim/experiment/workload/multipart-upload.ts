@@ -11,8 +11,8 @@ export interface UploadRequests {
 }
 
 /**
- * Uploads an object as the S3 endpoint does with a multipart upload or a streamed body: each block is put as an object under
- * `prefix`, then one metadata entry joins them. After a failure the parts are deleted.
+ * Uploads an object as the S3 endpoint does with a multipart upload or a streamed body: each block is put as an object
+ * under `prefix`, then one metadata entry joins them. After a failure the parts are deleted.
  */
 export function uploadInParts(
   requests: UploadRequests,
@@ -23,7 +23,9 @@ export function uploadInParts(
 ): void {
   const count = Math.ceil(sizeBytes / blockBytes);
   const parts: VersionRef[] = [];
-  let [sent, ended, hasFailed] = [0, 0, false];
+  let sent = 0;
+  let ended = 0;
+  let hasFailed = false;
   const end = (isStored: boolean) => {
     if (!isStored) for (let position = 0; position < sent; position++) requests.delete(prefix + position);
     done(isStored);

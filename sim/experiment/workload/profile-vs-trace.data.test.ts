@@ -12,8 +12,9 @@ const TIME_SCALE = 1_160;
 const SEEDS = [1, 2, 3];
 
 /**
- * By how much the mean over seeds may differ, relative to the trace's. The trace is one day, the profile a fresh one like it for each
- * seed: sizes and ranks are matched again, so a figure that depends on the few largest or hottest objects differs most.
+ * By how much the mean over seeds may differ, relative to the trace's. The trace is one day, the profile a fresh one
+ * like it for each seed: sizes and ranks are matched again, so a figure that depends on the few largest or hottest
+ * objects differs most.
  */
 const TOLERANCE = {
   requests: 0.01,

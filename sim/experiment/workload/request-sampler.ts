@@ -66,7 +66,10 @@ function entryOf(
   const { op, key, startMs, status, spans } = request;
   const after = (ms: number): number => Math.round((ms - startMs) * 1000) / 1000;
   return {
-    ...{ op, key, status, chosen },
+    op,
+    key,
+    status,
+    chosen,
     atMs: Math.round((startMs - originMs) * 1000) / 1000,
     latencyMs: after(request.endMs ?? startMs),
     // The first span is the operation itself, which the fields above describe.

@@ -7,10 +7,8 @@ const run = (changes: Parameters<typeof smallScenario>[0]) =>
 
 describe('followed requests', async () => {
   const faults = [{ kind: 'slow-disk', target: 'data-2', at: '1s', duration: '1s', factor: 50 }] as const;
-  const [plain, followed] = [
-    await run({ faults: [...faults] }),
-    await run({ faults: [...faults], followRequests: 900 }),
-  ];
+  const plain = await run({ faults: [...faults] });
+  const followed = await run({ faults: [...faults], followRequests: 900 });
   const entries = followed.requests?.entries ?? [];
 
   it('change no event of the trial', () => {

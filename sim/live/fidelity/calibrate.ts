@@ -29,14 +29,20 @@ import type { ProcessPool } from './process-pool.ts';
 import type { ProbeScope } from './protocol.ts';
 
 const LEAD_IN_MS = 1_000;
-/** A new kind of load costs a quarter more in its first seconds. So this share of the plan's duration is played first, unmeasured. */
+/**
+ * A new kind of load costs a quarter more in its first seconds. So this share of the plan's duration is played first,
+ * unmeasured.
+ */
 const LEAD_IN_SHARE = 0.3;
 /** Requests per second, at which little queues. */
 const LIGHT_RATE = 200;
 const MAX_RATE = 2_000;
 /** Share of the throughput at full load. */
 const HEAVY_SHARE = 0.6;
-/** Users with hardly any think time, who fill the cores. Their throughput is the capacity, which a fixed rate would miss or exceed. */
+/**
+ * Users with hardly any think time, who fill the cores. Their throughput is the capacity, which a fixed rate would miss
+ * or exceed.
+ */
 const USERS_PER_CORE = 8;
 const MAX_USERS = 64;
 /** Shares of puts. Runs with none and with many tell the cost of a get from that of a put. */
@@ -92,8 +98,9 @@ export interface Calibration {
 }
 
 /**
- * Measures this machine inside a running store. Real hops overlap, since a receiver may begin before its sender is done, and probes
- * slow the store down. So factors on what the probes measured are then fitted to the runs without them.
+ * Measures this machine inside a running store. Real hops overlap, since a receiver may begin before its sender is
+ * done, and probes slow the store down. So factors on what the probes measured are then fitted to the runs without
+ * them.
  */
 export async function calibrate(setup: LiveSetup, plan: CalibrationPlan): Promise<Calibration> {
   const neededMs = defaultWarmUpMs(variantOn({}, plan, LIGHT).scenario.cluster);

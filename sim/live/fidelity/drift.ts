@@ -6,8 +6,8 @@ import type { Batch } from './protocol.ts';
 import { type ReferenceRun, referenceMsIn } from './reference-task.ts';
 
 /**
- * The speed of a machine drifts with its clock rate and, if it is virtual, with its neighbours. The reference task and steal time
- * measure the drift, so that it does not count as an error of the model.
+ * The speed of a machine drifts with its clock rate and, if it is virtual, with its neighbours. The reference task and
+ * steal time measure the drift, so that it does not count as an error of the model.
  */
 
 /** The 50 runs of the reference task in this time give its mean to about 3 %. */
@@ -51,8 +51,8 @@ export function paceOf(runs: readonly ReferenceRun[], { originMs, fromMs, toMs, 
 }
 
 /**
- * The usual time of the reference task at each load. Busy cores run faster, which the model learns, so that is no drift. A straight
- * line through all runs separates that effect from the drift of each one.
+ * The usual time of the reference task at each load. Busy cores run faster, which the model learns, so that is no
+ * drift. A straight line through all runs separates that effect from the drift of each one.
  */
 export function usualReference(runs: readonly Timed[]): Reference {
   const points = runs.map(({ use, referenceMs }) => [use.own, ln(referenceMs)]);
@@ -67,7 +67,10 @@ export function usualReference(runs: readonly Timed[]): Reference {
   return { referenceMs, referenceByLoad };
 }
 
-/** How many times as long the store's work took in a run as without steal time, and at the usual speed under the same load. */
+/**
+ * How many times as long the store's work took in a run as without steal time, and at the usual speed under the same
+ * load.
+ */
 export function driftOf({ referenceMs, use }: Timed, usual: Reference): number {
   const { own } = use;
   const sorted = (usual.referenceByLoad ?? []).toSorted((a, b) => a.busyCores - b.busyCores);

@@ -8,7 +8,11 @@ const fixed = (meanMs: number) => ({ kind: 'fixed', meanMs });
 
 it('drift stretches the work of the processor, but neither a device nor the delay that a slow disk adds', () => {
   const scenario = scenarioSchema.parse({
-    ...{ name: 'drift', question: '?', hypothesis: '!', duration: '2s', variants: { plain: {} } },
+    name: 'drift',
+    question: '?',
+    hypothesis: '!',
+    duration: '2s',
+    variants: { plain: {} },
     traffic: { rate: 10, keys: { count: 10 } },
     cluster: {
       network: { latency: { local: fixed(1) } },
@@ -30,7 +34,12 @@ it('drift stretches the work of the processor, but neither a device nor the dela
 
 it('the processors are as slow in each stretch as the reference task was', async () => {
   const raw = {
-    ...{ name: 'spells', question: '?', hypothesis: '!', duration: '3s', warmup: 0, variants: { plain: {} } },
+    name: 'spells',
+    question: '?',
+    hypothesis: '!',
+    duration: '3s',
+    warmup: 0,
+    variants: { plain: {} },
     traffic: { rate: 40, keys: { count: 10 }, mix: { head: 1 } },
     cluster: { data: { count: 3 }, metadata: { cpu: { cores: 16, costs: { 'object.lookup': fixed(20) } } } },
     // Only to cut the record into phases.

@@ -9,8 +9,9 @@ import type { Distribution, HostSpec } from '../../simulator/spec.ts';
 import { driftOf, type Pace, type Reference } from './drift.ts';
 
 /**
- * Simulates a trial at the speed that the machine had in its live run. All hardware takes the drift of the whole run, and the
- * processors also follow that of each stretch: queues grow faster in a slow spell than they shrink in a fast one.
+ * Simulates a trial at the speed that the machine had in its live run. All hardware takes the drift of the whole run,
+ * and the processors also follow that of each stretch: queues grow faster in a slow spell than they shrink in a fast
+ * one.
  */
 export function runDriftedTrial(trial: Trial, pace: Pace, usual: Reference): Promise<RunRecord> {
   const { variant } = trial;
@@ -53,7 +54,10 @@ function withSlowerDiskWork<Hosts extends HostSpec>(hosts: Hosts, drift: number)
   return { ...hosts, diskWorkMs: diskWorkMs * drift, diskWriteWorkMs: diskWriteWorkMs * drift };
 }
 
-/** Up to this time a disk operation is mostly the work of kernel and threads. The rest is the device's, which does not drift. */
+/**
+ * Up to this time a disk operation is mostly the work of kernel and threads. The rest is the device's, which does not
+ * drift.
+ */
 const SOFTWARE_MS = 1;
 
 function slowed<Nodes extends Pick<ClusterSpec['data'], 'cpu' | 'disk'>>(

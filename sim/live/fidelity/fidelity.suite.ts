@@ -26,7 +26,8 @@ describe('a short scenario in both worlds', () => {
   let notes: readonly string[] = [];
   const figure = (wanted: string) => {
     const found = result?.trials[0]?.figures.find(({ id }) => id === wanted);
-    const [simulated, live] = [found?.simulated ?? Number.NaN, found?.live ?? Number.NaN];
+    const simulated = found?.simulated ?? Number.NaN;
+    const live = found?.live ?? Number.NaN;
     return { live, distance: Math.abs(simulated - live), factor: Math.max(simulated / live, live / simulated) };
   };
 

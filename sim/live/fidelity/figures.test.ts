@@ -10,7 +10,10 @@ it.each([
   const record = {
     figures: { putP50Ms: { value: 1 }, putP99Ms: { value: 2 } },
     operations: [{ op: 'put', requests }],
-    ...{ phases: [], faults: [], nodes: [], durability: { spans: [] } },
+    phases: [],
+    faults: [],
+    nodes: [],
+    durability: { spans: [] },
   } as unknown as LiveRecord;
   expect(pairFigures(record, record, record).map(({ id }) => id)).toEqual(['requests', ...ids]);
 });

@@ -24,7 +24,9 @@ export function pairFigures(withoutDrift: LiveRecord, simulated: LiveRecord, liv
 function rulesFor(simulated: LiveRecord): Rule[] {
   const { figures, phases, faults, nodes } = simulated;
   const figure = (id: string, kind: Rule['kind'], label = figures[id]?.label ?? id): Rule => ({
-    ...{ id, kind, label },
+    id,
+    kind,
+    label,
     // No value if the run ended first (a lower bound), or if the timed activity never started (0).
     value: ({ figures: { [id]: found } }) =>
       found?.atLeast || (kind === 'time' && found?.value === 0) ? null : found?.value,
@@ -43,11 +45,9 @@ function rulesFor(simulated: LiveRecord): Rule[] {
     ...['get', 'put'].flatMap(latencies),
     ...measuredPhases.map(
       ({ name, startMs }): Rule => ({
-        ...{
-          id: `p99 from ${startMs}`,
-          kind: 'tail',
-          label: `All, p99 ${name === 'before' ? 'before the faults' : name}`,
-        },
+        id: `p99 from ${startMs}`,
+        kind: 'tail',
+        label: `All, p99 ${name === 'before' ? 'before the faults' : name}`,
         value: (record) => record.phases.find((phase) => phase.startMs === startMs)?.p99Ms,
       }),
     ),
@@ -55,7 +55,9 @@ function rulesFor(simulated: LiveRecord): Rule[] {
       .filter(({ role }) => role === 'data')
       .map(
         ({ id }): Rule => ({
-          ...{ id: `load of ${id}`, kind: 'load', label: `Share of requests, ${id}` },
+          id: `load of ${id}`,
+          kind: 'load',
+          label: `Share of requests, ${id}`,
           value: (record) => loadOf(record, id),
         }),
       ),

@@ -2,7 +2,10 @@ import { sum } from 'simple-statistics';
 import { exp, ln } from '../../math.ts';
 import type { Corrections } from './machine-model.ts';
 
-/** The figures of a run that the fit matches. Latencies are in ms: the medians of get and put, and the tail of get. Without puts, `put` is NaN. */
+/**
+ * The figures of a run that the fit matches. Latencies are in ms: the medians of get and put, and the tail of get.
+ * Without puts, `put` is NaN.
+ */
 export type Figures = Readonly<Record<'get' | 'put' | 'tail' | 'requests', number>>;
 export type FittedRun = 'light' | 'heavy' | 'reading' | 'writing';
 export type FiguresByRun = Readonly<Record<FittedRun, Figures>>;
@@ -30,11 +33,15 @@ const TARGETS: readonly (readonly [FittedRun, keyof Figures, weight: number])[] 
   ['reading', 'requests', 1],
   ['writing', 'requests', 1],
 ];
-/** Weight of a correction's distance from its usual value. It decides where several corrections would explain the same error. */
+/**
+ * Weight of a correction's distance from its usual value. It decides where several corrections would explain the same
+ * error.
+ */
 const PRIOR_WEIGHT = 0.12;
 /**
- * Which corrections are raised and which lowered in the simulations that give the slopes: the orthogonal design of Plackett and Burman
- * (Biometrika, 1946). Each slope draws on all eight. From one change at a time, noise gave slopes of the wrong sign.
+ * Which corrections are raised and which lowered in the simulations that give the slopes: the orthogonal design of
+ * Plackett and Burman (Biometrika, 1946). Each slope draws on all eight. From one change at a time, noise gave slopes
+ * of the wrong sign.
  */
 const DESIGN = ['+++-+-', '-+++-+', '--+++-', '+--+++', '-+--++', '+-+--+', '++-+--', '------'];
 const SPREAD = 1.2;
@@ -48,10 +55,11 @@ interface Point {
 }
 
 /**
- * Least squares on the logarithms, by Gauss-Newton steps with the slopes of the start. Queues make the slopes change, and long steps
- * would swing from bound to bound. So a step stays within a trust region, which shrinks when one fails.
+ * Least squares on the logarithms, by Gauss-Newton steps with the slopes of the start. Queues make the slopes change,
+ * and long steps would swing from bound to bound. So a step stays within a trust region, which shrinks when one fails.
  *
- * @param isDisturbed - Other programs ran meanwhile. The bounds are then tighter, since their load is not the store's cost.
+ * @param isDisturbed - Other programs ran meanwhile. The bounds are then tighter, since their load is not the store's
+ * cost.
  */
 export async function fitCorrections(
   live: FiguresByRun,

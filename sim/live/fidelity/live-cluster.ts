@@ -13,8 +13,8 @@ export interface ClusterLog {
 }
 
 /**
- * A scenario's nodes and clients, each in a process on this machine. Processes for restarts and joins are loaded ahead, so that
- * a node returns when the scenario says, not half a second later.
+ * A scenario's nodes and clients, each in a process on this machine. Processes for restarts and joins are loaded ahead,
+ * so that a node returns when the scenario says, not half a second later.
  */
 export class LiveCluster {
   readonly nodes: readonly ClusterNode[];

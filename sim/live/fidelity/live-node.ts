@@ -94,7 +94,8 @@ export class LiveNode {
     this.#disk.slowDown(slowdown);
     const draws = new SimulatedDraws(seed, `${id}/balancer`);
     this.#draws = draws;
-    // An object that begins with a spread gets a new shape each time, at which V8 discards the code that it compiled in a rehearsal.
+    // An object that begins with a spread gets a new shape each time, at which V8 discards the code that it compiled in
+    // a rehearsal.
     const host: Host = {
       id,
       incarnation: live.incarnation,
@@ -129,8 +130,11 @@ export class LiveNode {
     const usedMs = processorMs() - this.#reportedProcessorMs;
     this.#reportedProcessorMs += usedMs;
     const batch = {
-      ...{ atMs: machineMs(), events: this.#events.splice(0), samples: this.#probe?.takeSamples() ?? [] },
-      ...{ processorMs: usedMs, storedBytes: this.#disk?.usedBytes ?? 0 },
+      atMs: machineMs(),
+      events: this.#events.splice(0),
+      samples: this.#probe?.takeSamples() ?? [],
+      processorMs: usedMs,
+      storedBytes: this.#disk?.usedBytes ?? 0,
     };
     this.#parent.report({ kind: 'batch', batch });
     this.#probe?.skip();

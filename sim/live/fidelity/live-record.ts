@@ -6,13 +6,19 @@ import { Recorder } from '../../record/recorder.ts';
 import type { FaultRecord, RunRecord } from '../../record/schema.ts';
 import type { ClusterLog } from './live-cluster.ts';
 
-/** The part of a record that a live trial can fill. It has no checks, no fingerprint and no busy times, so it is never written as one. */
+/**
+ * The part of a record that a live trial can fill. It has no checks, no fingerprint and no busy times, so it is never
+ * written as one.
+ */
 export type LiveRecord = Pick<
   RunRecord,
   'figures' | 'operations' | 'phases' | 'nodes' | 'faults' | 'epochs' | 'scenario' | 'durability'
 >;
 
-/** Plays the reports of all processes to the simulator's recorder in order of time, so that both worlds compute figures alike. */
+/**
+ * Plays the reports of all processes to the simulator's recorder in order of time, so that both worlds compute figures
+ * alike.
+ */
 export function liveRecord(
   simulated: RunRecord,
   nodes: readonly ClusterNode[],
@@ -71,9 +77,20 @@ class StoredBytes implements GaugeSource {
 
   read(node: NodeId): NodeGauges {
     return {
-      ...{ state: this.states.get(node) ?? 'down', usedBytes: this.storedBytes(node), bytesIn: 0, bytesOut: 0 },
-      ...{ cores: 1, cpuBusyMs: 0, cpuQueueMs: 0, cpuQueueMax: 0, workDone: 0 },
-      ...{ diskParallelism: 1, diskBusyMs: 0, diskChannelMs: 0, diskQueueMs: 0, diskQueueMax: 0 },
+      state: this.states.get(node) ?? 'down',
+      usedBytes: this.storedBytes(node),
+      bytesIn: 0,
+      bytesOut: 0,
+      cores: 1,
+      cpuBusyMs: 0,
+      cpuQueueMs: 0,
+      cpuQueueMax: 0,
+      workDone: 0,
+      diskParallelism: 1,
+      diskBusyMs: 0,
+      diskChannelMs: 0,
+      diskQueueMs: 0,
+      diskQueueMax: 0,
     };
   }
 }

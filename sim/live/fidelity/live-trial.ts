@@ -115,7 +115,8 @@ export async function checkPlayable(variant: ResolvedVariant, { root, folder }: 
   if (outages?.repairTime !== undefined)
     throw new UserError('faults: found a failure log with a repairTime; accepted on real processes: one without');
   playableSpecs(scenario);
-  const [processes, most] = [layOut(cluster).length, Math.floor(totalmem() / PROCESS_BYTES)];
+  const processes = layOut(cluster).length;
+  const most = Math.floor(totalmem() / PROCESS_BYTES);
   if (processes > most)
     throw new UserError(`cluster: found ${processes} nodes and clients; accepted with this machine's memory: ${most}`);
   const storedBytes = cluster.data.count * bytesPerNode(cluster, (await trafficOf(root, variant, 1)).keySpace);
@@ -143,7 +144,10 @@ export async function withProcesses<T>(setup: LiveSetup, work: (pool: ProcessPoo
   }
 }
 
-/** Repeats a run that the host of a virtual machine disturbed. Only steal time chooses among the tries, never their results. */
+/**
+ * Repeats a run that the host of a virtual machine disturbed. Only steal time chooses among the tries, never their
+ * results.
+ */
 export async function leastStolenFrom<Result extends Pick<LiveResult, 'use'>>(
   run: () => Promise<Result>,
   { warmUpMs, onProgress }: Pick<TimedSetup, 'warmUpMs' | 'onProgress'>,
@@ -187,7 +191,10 @@ export async function runOn(pool: ProcessPool, trial: LiveTrial, setup: TimedSet
   });
 }
 
-/** The lengths of the rehearsals. Node discards much code when a process builds its second node, which must not be the trial's. */
+/**
+ * The lengths of the rehearsals. Node discards much code when a process builds its second node, which must not be the
+ * trial's.
+ */
 export function rehearsalsOf(totalMs: number): number[] {
   if (totalMs >= LONG_REHEARSAL_MS) return [0.2 * totalMs, 0.8 * totalMs];
   return totalMs > 0 ? [totalMs] : [];
@@ -233,7 +240,8 @@ async function play(cluster: LiveCluster, trial: LiveTrial, planned: readonly Li
   const { log, signal } = cluster;
   const measure = async () => {
     await sleep(SETTLE_MS + warmup, undefined, { signal });
-    const [first, endWatch] = [log.batches.length, watchMachine()];
+    const first = log.batches.length;
+    const endWatch = watchMachine();
     await sleep(duration - warmup, undefined, { signal });
     return { use: endWatch(log.batches), batches: log.batches.slice(first) };
   };

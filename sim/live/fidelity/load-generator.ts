@@ -81,7 +81,8 @@ export class LoadGenerator {
   }
 
   async #playAtCapacity(requests: Iterator<Request, never>, durationMs: number): Promise<void> {
-    const [schedule, originMs] = [new WallSchedule(LEAD_MS), performance.now()];
+    const schedule = new WallSchedule(LEAD_MS);
+    const originMs = performance.now();
     const open = (): number => driver.sent - driver.answered;
     const load = atCapacity(requests, durationMs, () => performance.now() - originMs, open);
     const driver = this.#driverOf(schedule, [load], originMs);
@@ -107,8 +108,9 @@ interface Share {
 }
 
 /**
- * The requests that the simulator gives to this client. They are drawn ahead, since each client draws those of all, on the cores that
- * are measured. In a closed loop their order depends on the answers of all clients, so there each client draws its own for its users.
+ * The requests that the simulator gives to this client. They are drawn ahead, since each client draws those of all, on
+ * the cores that are measured. In a closed loop their order depends on the answers of all clients, so there each client
+ * draws its own for its users.
  */
 export function shareOf(plan: TrafficPlan, seed: number, { position, of }: Share): Load[] {
   const loadsOf = (kernel: Kernel) => plan.loads((purpose) => kernel.stream(purpose));

@@ -7,9 +7,17 @@ const many = (of: Sample['of'], ms: number, more: Partial<Sample> = {}): Sample[
 
 const LARGE = { sizeBytes: 100 * 1_024 };
 const samples: Sample[] = [
-  ...[many('request', 1), many('request', 3, LARGE), many('request', 0.25, { sleptMs: 0 })],
-  ...[many('send', 0.75), many('hop', 1), many('read', 2), many('read', 3, LARGE), many('append', 1), many('sync', 4)],
-  ...[many('disk-work', 0.25, { kind: 'read' }), many('disk-work', 0.75, { kind: 'sync' })],
+  many('request', 1),
+  many('request', 3, LARGE),
+  many('request', 0.25, { sleptMs: 0 }),
+  many('send', 0.75),
+  many('hop', 1),
+  many('read', 2),
+  many('read', 3, LARGE),
+  many('append', 1),
+  many('sync', 4),
+  many('disk-work', 0.25, { kind: 'read' }),
+  many('disk-work', 0.75, { kind: 'sync' }),
   many('hop', 2).slice(0, 5),
   // These lie in the stall.
   many('request', 50, { endMs: 505 }),

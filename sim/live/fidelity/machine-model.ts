@@ -30,7 +30,10 @@ export interface Run {
 
 /** Factors on measured times, where the hops don't add up to the whole request. */
 export interface Corrections {
-  /** Factor on the time per message, timer and disk read, and on the median latency. Probes add nothing to the time per byte. */
+  /**
+   * Factor on the time per message, timer and disk read, and on the median latency. Probes add nothing to the time per
+   * byte.
+   */
   readonly messages: number;
   /** Factor on appends and syncs. Their measured times include waits for a core, which the model adds itself. */
   readonly writes: number;
@@ -83,7 +86,10 @@ function samplesIn({ samples, slowdown }: Run): Sample[] {
   return outsideStalls(samples).map((sample) => ({ ...sample, ms: sample.ms / slowdown }));
 }
 
-/** Divides what the light run used beyond messages and timers: first among disk operations, the rest is background work and waking up. */
+/**
+ * Divides what the light run used beyond messages and timers: first among disk operations, the rest is background work
+ * and waking up.
+ */
 function overheadOf(processes: readonly Measurement[], corrections: Corrections) {
   const total = (of: (process: Measurement) => number) => sum(processes.map(of));
   const workMs = total((each) => workMsOf(each, each.light, corrections));
@@ -91,7 +97,8 @@ function overheadOf(processes: readonly Measurement[], corrections: Corrections)
   const diskWork = only(processes.flatMap(probedSamples), 'disk-work');
   const medianOf = (isRead: boolean) =>
     median(diskWork.filter(({ kind }) => (kind === 'read') === isRead).map(({ ms }) => ms));
-  const [readMs, writeMs] = [medianOf(true) * corrections.messages, medianOf(false)];
+  const readMs = medianOf(true) * corrections.messages;
+  const writeMs = medianOf(false);
   const diskMs = total(
     ({ light: { samples } }) =>
       only(samples, 'read').length * readMs + only(samples, 'append', 'sync').length * writeMs,
@@ -139,7 +146,11 @@ function cpuOf(processes: readonly Measurement[], warmth: Warmth, corrections: C
   const everyMs = rounded(sum(processes.map((each) => workMsOf(each, each.heavy, corrections))) / stalls.length);
   return {
     // The store's code runs on one thread.
-    ...{ cores: 1, speed: 1, ...warmth, costs, send: costOf(only(samples, 'send')) },
+    cores: 1,
+    speed: 1,
+    ...warmth,
+    costs,
+    send: costOf(only(samples, 'send')),
     ...(timers.length === 0 ? {} : { timer: quantilesOf(timers) }),
     ...(stalls.length === 0
       ? {}

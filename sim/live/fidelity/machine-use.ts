@@ -9,7 +9,10 @@ export interface MachineUse {
   readonly own: number;
   /** By other programs. */
   readonly others: number;
-  /** Steal time: a virtual core was ready, and its host ran another guest. Linux may count it as time of the waiting process too. */
+  /**
+   * Steal time: a virtual core was ready, and its host ran another guest. Linux may count it as time of the waiting
+   * process too.
+   */
   readonly stolen: number;
 }
 
@@ -17,11 +20,15 @@ type Consumer = Exclude<keyof MachineUse, 'cores'>;
 
 /** Shares of all cores. Kernel threads that write for the store count as others, so that limit can't be 0. */
 export const MAX_USE = { others: 0.1, own: 0.85 };
-/** Share of the store's own use. Stolen time delays requests directly, so this much would take up the target for medians. */
+/**
+ * Share of the store's own use. Stolen time delays requests directly, so this much would take up the target for
+ * medians.
+ */
 const MAX_STOLEN = 0.1;
 
 function readCounters() {
-  const [atMs, allCores] = [machineMs(), cpus().length];
+  const atMs = machineMs();
+  const allCores = cpus().length;
   return { atMs, allCores, idleMs: idleMs(), processorMs: processorMs(), stolenMs: linuxMs('steal') };
 }
 

@@ -8,7 +8,10 @@ const MIN_SLEEP_MS = 0.02;
 
 type Stamped = Message & { readonly probeSentMs?: number };
 
-/** Measures each hop of the running store at its ports: sending, the way to the peer, handling, timers, disk, garbage collection. */
+/**
+ * Measures each hop of the running store at its ports: sending, the way to the peer, handling, timers, disk, garbage
+ * collection.
+ */
 export class Probe {
   readonly #scope: ProbeScope;
   readonly #collections: PerformanceObserver;
@@ -134,12 +137,13 @@ export class Probe {
   }
 
   /**
-   * Work of the main thread since the last lap. Processor time also counts helper threads, and time awake also counts waiting for
-   * a core, so the lesser of the two is nearest.
+   * Work of the main thread since the last lap. Processor time also counts helper threads, and time awake also counts
+   * waiting for a core, so the lesser of the two is nearest.
    */
   #lap(): number {
     const idleMs = performance.nodeTiming.idleTime;
-    const [usedMs, awakeMs] = [processorMs(), performance.now() - idleMs];
+    const usedMs = processorMs();
+    const awakeMs = performance.now() - idleMs;
     if (idleMs - this.#idleMs > MIN_SLEEP_MS) this.#sleptMs = idleMs - this.#idleMs;
     this.#idleMs = idleMs;
     const ms = Math.min(usedMs - this.#processorMs, awakeMs - this.#awakeMs);

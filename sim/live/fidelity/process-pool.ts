@@ -5,8 +5,8 @@ import { NodeProcess } from '../serve/node-process.ts';
 import type { Batch, Command, Report, Start } from './protocol.ts';
 
 /**
- * V8 learns nothing from code that has run only a few times, such as the constructors of a node. So the empty arrays of each new
- * node would have a layout that the compiled code does not expect, and that code would be discarded.
+ * V8 learns nothing from code that has run only a few times, such as the constructors of a node. So the empty arrays of
+ * each new node would have a layout that the compiled code does not expect, and that code would be discarded.
  */
 const FLAGS = ['--no-lazy-feedback-allocation'];
 

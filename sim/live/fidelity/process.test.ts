@@ -21,7 +21,8 @@ describe("a client's share of the traffic", () => {
   };
 
   it('is what the simulator gives that client', async () => {
-    const [plan, kernel] = [await planOf({ rate: 100 }), new Kernel('7')];
+    const plan = await planOf({ rate: 100 });
+    const kernel = new Kernel('7');
     const simulated = requestsOf(plan.loads((purpose) => kernel.stream(purpose))).filter(
       ({ client }) => client % 3 === 1,
     );
@@ -57,7 +58,8 @@ it('a rehearsal keeps putting to its end, in bodies that do not fill the disk, a
 it.each([0.5, 5, 50])('a load at capacity keeps a server busy that takes %d ms, with a short queue', (serviceMs) => {
   const durationMs = 10_000;
   const endsMs: number[] = [];
-  let [nowMs, mostOpen] = [0, 0];
+  let nowMs = 0;
+  let mostOpen = 0;
   const open = () => endsMs.slice(-50).filter((endMs) => endMs > nowMs).length;
   const { source } = atCapacity(readsOf(['key']), durationMs, () => nowMs, open);
   for (let request = source.next(); request !== undefined; request = source.next()) {

@@ -25,7 +25,10 @@ export interface ScenarioSource {
   readonly variant: string;
 }
 
-/** What a calibration times. Timing `all` messages and timers slows them down; `waits`, for disk and garbage collection, hardly does. */
+/**
+ * What a calibration times. Timing `all` messages and timers slows them down; `waits`, for disk and garbage collection,
+ * hardly does.
+ */
 export type ProbeScope = 'all' | 'waits';
 
 export interface Start {
@@ -43,7 +46,9 @@ export interface ClusterPlan {
   readonly addedNodes?: number;
 }
 
-/** Each is answered by `done`. After `load` a process is a spare of that cluster, and becomes a node only with `boot`. */
+/**
+ * Each is answered by `done`. After `load` a process is a spare of that cluster, and becomes a node only with `boot`.
+ */
 export type Command = { readonly kind: 'load'; readonly plan: ClusterPlan } | NodeCommand;
 
 export type NodeCommand =
@@ -66,7 +71,9 @@ export interface Sample {
   readonly ms: number;
   readonly sizeBytes: number;
   readonly endMs: number;
-  /** How long the process slept before it. 0 unless the message was the first that it received or sent after waking up. */
+  /**
+   * How long the process slept before it. 0 unless the message was the first that it received or sent after waking up.
+   */
   readonly sleptMs?: number;
 }
 

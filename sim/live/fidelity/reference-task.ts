@@ -2,14 +2,20 @@ import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import { mean, median } from 'simple-statistics';
 
-/** A run that took this many times the median was interrupted. The median itself would jump, since a core is either shared or not. */
+/**
+ * A run that took this many times the median was interrupted. The median itself would jump, since a core is either
+ * shared or not.
+ */
 const INTERRUPTED = 2;
-/** The first use of each page of the heap is slow. The task's first runs, which are not timed, use all of a heap this small. */
+/**
+ * The first use of each page of the heap is slow. The task's first runs, which are not timed, use all of a heap this
+ * small.
+ */
 const YOUNG_HEAP_MB = 3;
 
 /**
- * Native code, whose speed does not depend on what Node has compiled so far. Machine files hold the time for this document, so it
- * must not change. Any message asks for the runs.
+ * Native code, whose speed does not depend on what Node has compiled so far. Machine files hold the time for this
+ * document, so it must not change. Any message asks for the runs.
  */
 const TASK = `
   const { parentPort } = require('node:worker_threads');
@@ -34,8 +40,9 @@ export interface ReferenceRun {
 }
 
 /**
- * Repeats a fixed task that shares nothing with the store while `work` runs, and gives its runs, at least one. The task has a thread,
- * and so a heap, of its own: in the heap of a command that has calibrated, or holds a long trial, it takes up to a fifth longer.
+ * Repeats a fixed task that shares nothing with the store while `work` runs, and gives its runs, at least one. The task
+ * has a thread, and so a heap, of its own: in the heap of a command that has calibrated, or holds a long trial, it
+ * takes up to a fifth longer.
  */
 export async function withReferenceTask<T>(work: () => Promise<T>): Promise<[result: T, runs: ReferenceRun[]]> {
   const resourceLimits = { maxYoungGenerationSizeMb: YOUNG_HEAP_MB };

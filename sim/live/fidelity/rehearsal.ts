@@ -6,8 +6,8 @@ import type { Load } from '../../traffic/plan.ts';
 import type { TrafficRequest } from '../../traffic/request.ts';
 
 /**
- * Node compiles code while it runs, which the model leaves out. So the processes of a trial first run a throwaway cluster, where
- * writes and moves can warm their code without changing what the trial's store holds.
+ * Node compiles code while it runs, which the model leaves out. So the processes of a trial first run a throwaway
+ * cluster, where writes and moves can warm their code without changing what the trial's store holds.
  */
 
 const MIN_GAP_MS = 0.1;
@@ -19,11 +19,17 @@ const SIZES = Float64Array.of(1_000, 4_000, 9_000, 16_000, 30_000, 90_000);
 const READS_PER_PUT = 2;
 /** Code that was compiled for gets alone is discarded at the first head. */
 const HEAD_EVERY = 11;
-/** These puts write about 25 MB for each client and replica. Later ones are tiny, so that a fast machine does not fill its disk. */
+/**
+ * These puts write about 25 MB for each client and replica. Later ones are tiny, so that a fast machine does not fill
+ * its disk.
+ */
 const FULL_PUTS = 1_000;
 const TINY_SIZES = [100, 300];
 
-/** The throwaway cluster, in which the spare processes are data nodes. The scenario's placement may have no room for them. */
+/**
+ * The throwaway cluster, in which the spare processes are data nodes. The scenario's placement may have no room for
+ * them.
+ */
 export function rehearsalCluster(cluster: ClusterSpec, spares: number): ClusterSpec {
   const placement = scenarioSchema.shape.cluster.shape.placement.parse(undefined);
   return { ...cluster, placement, data: { ...cluster.data, count: cluster.data.count + spares, standby: 0 } };
@@ -49,8 +55,8 @@ export function* readsOf(keys: readonly string[]): Generator<Request, never> {
 }
 
 /**
- * A load that keeps the store busy without overloading it: the gap doubles with each open request. A closed loop would do the same,
- * but not through the code that plays an open one.
+ * A load that keeps the store busy without overloading it: the gap doubles with each open request. A closed loop would
+ * do the same, but not through the code that plays an open one.
  *
  * @param nowMs - The clock of the load.
  */

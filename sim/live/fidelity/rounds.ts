@@ -44,8 +44,8 @@ export async function compareLive(simulation: Simulation, setup: LiveSetup): Pro
 }
 
 /**
- * A round is one seed. The variants take turns, and each round begins with the next one, so that a drift of the machine favours
- * none. After an interrupt the whole rounds are kept.
+ * A round is one seed. The variants take turns, and each round begins with the next one, so that a drift of the machine
+ * favours none. After an interrupt the whole rounds are kept.
  */
 async function playRounds({ reference, loaded, records }: Simulation, setup: LiveSetup): Promise<Played[]> {
   const seeds = [...new Set(records.map(({ seed }) => seed))];

@@ -1,7 +1,10 @@
 import type { RandomStream } from '../../host.ts';
 import { Kernel } from '../../simulator/kernel/kernel.ts';
 
-/** A random stream of the simulated trial. With other draws, a balancer's luck would move a node's load by about a point. */
+/**
+ * A random stream of the simulated trial. With other draws, a balancer's luck would move a node's load by about a
+ * point.
+ */
 export class SimulatedDraws implements RandomStream {
   readonly #open: () => RandomStream;
   #stream: RandomStream;

@@ -22,8 +22,8 @@ interface Held {
 }
 
 /**
- * Times the operations of a real disk, and slows it down at the port. A slowed operation holds one of the disk's slots for as much
- * longer as in the simulator. Multiplying its real time instead would also multiply each wait for a core.
+ * Times the operations of a real disk, and slows it down at the port. A slowed operation holds one of the disk's slots
+ * for as much longer as in the simulator. Multiplying its real time instead would also multiply each wait for a core.
  * Changes of one file take their turns, as with `disk.serialWrites`.
  */
 export class TimedDisk implements Disk {

@@ -9,7 +9,10 @@ export class WallSchedule implements Schedule {
   /** Events that have not run yet. */
   pending = 0;
 
-  /** @param leadMs - How early an event may run. Node's timers have steps of 1 ms, which would otherwise count as latency. */
+  /**
+   * @param leadMs - How early an event may run. Node's timers have steps of 1 ms, which would otherwise count as
+   * latency.
+   */
   constructor(leadMs: number) {
     this.#leadMs = leadMs;
   }

@@ -6,7 +6,9 @@ import type { Sample } from './protocol.ts';
 const BATCHED = [1, 0.9, 0.8, 0.7, 0.6, 0.5, 0.45, 0.4, 0.35, 0.3, 0.25, 0.2];
 const COOLING_MS = [0.1, 0.25, 0.5, 1, 1.5, 2, 3, 5, 8];
 
-/** How the time of a message depends on the sleep before it: the curve that leaves the least scatter within each kind. */
+/**
+ * How the time of a message depends on the sleep before it: the curve that leaves the least scatter within each kind.
+ */
 export function warmthOf(messages: readonly Sample[]): Warmth {
   const small = messages.filter(({ ms, sizeBytes }) => ms > 0 && sizeBytes === 0);
   const kinds = [...new Set(small.map(({ kind }) => kind))].map((name) => small.filter(({ kind }) => kind === name));

@@ -85,8 +85,8 @@ export class Connection implements Link {
   }
 
   /**
-   * Sends a frame; false if it was not queued. A full queue takes no requests and messages. It takes replies, whose work is done,
-   * and no more requests are read until it has drained.
+   * Sends a frame; false if it was not queued. A full queue takes no requests and messages. It takes replies, whose
+   * work is done, and no more requests are read until it has drained.
    */
   send(frame: Frame): boolean {
     if (this.#closed) return false;

@@ -29,7 +29,8 @@ describe('frames', () => {
         const received: Frame[] = [];
         let at = 0;
         for (const cut of cuts) {
-          const [sent, gap] = [wire.subarray(at, at + cut), cut % 2 === 0 ? reader.gap : undefined];
+          const sent = wire.subarray(at, at + cut);
+          const gap = cut % 2 === 0 ? reader.gap : undefined;
           const piece = gap === undefined ? sent : gap.subarray(0, sent.copy(gap));
           received.push(...reader.push(piece));
           at += piece.length;

@@ -3,9 +3,9 @@ import { z } from 'zod';
 import type { Message } from '../../host.ts';
 
 /**
- * What goes over a connection. On the wire: two unsigned 32-bit big-endian lengths, the CRC-32 of the header, a JSON header of the
- * first length, and the real bytes of the message's body of the second, whose checksum the store itself keeps. TCP's own checksum
- * misses what a card or a switch does to a packet (Stone and Partridge, SIGCOMM 2000).
+ * What goes over a connection. On the wire: two unsigned 32-bit big-endian lengths, the CRC-32 of the header, a JSON
+ * header of the first length, and the real bytes of the message's body of the second, whose checksum the store itself
+ * keeps. TCP's own checksum misses what a card or a switch does to a packet (Stone and Partridge, SIGCOMM 2000).
  */
 export type Frame =
   /** First on every connection: who calls. */

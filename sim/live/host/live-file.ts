@@ -230,7 +230,9 @@ function unfilledBytes(length: number): Uint8Array {
   return new Uint8Array(Buffer.allocUnsafeSlow(length).buffer);
 }
 
-/** Fills `bytes` from `offset` on, of which `doneBytes` are there. A `FileHandle`'s own read costs more processor time. */
+/**
+ * Fills `bytes` from `offset` on, of which `doneBytes` are there. A `FileHandle`'s own read costs more processor time.
+ */
 function readFully(
   fd: number,
   bytes: Uint8Array,

@@ -99,7 +99,8 @@ describe('the live network', () => {
     ['one', undefined, ['reset']],
     [undefined, 'one', ['refused']],
   ])('with the secret %s, a caller that has %s fails with %j', async (secret, callers, failures) => {
-    const [echo, caller] = [new Echo(), new Caller()];
+    const echo = new Echo();
+    const caller = new Caller();
     open('a', await serving(echo, secret), [], callers).call('b', { kind: 'q' }, 60_000, caller, 1);
     await until(() => caller.replies.length + caller.failures.length === 1);
     expect(caller.failures).toEqual(failures);

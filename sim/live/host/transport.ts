@@ -15,8 +15,8 @@ export function isLoopback(host: string): boolean {
 export const CONNECT_LIMIT_MS = 10_000;
 
 /**
- * A pre-shared key with forward secrecy. In TLS 1.2 the cipher suite makes the key mandatory; in 1.3 a server may ignore it and
- * show a certificate instead.
+ * A pre-shared key with forward secrecy. In TLS 1.2 the cipher suite makes the key mandatory; in 1.3 a server may
+ * ignore it and show a certificate instead.
  */
 const PRE_SHARED = { ciphers: 'ECDHE-PSK-CHACHA20-POLY1305', minVersion: 'TLSv1.2', maxVersion: 'TLSv1.2' } as const;
 

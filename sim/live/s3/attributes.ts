@@ -5,8 +5,8 @@ import { invalid } from './errors.ts';
 import { type Headers, headerValue, type S3Request } from './request.ts';
 
 /**
- * What the endpoint keeps in the attributes of a version: metadata, checksum and `etag` by the names of their headers, the time as
- * `modified`, and of a multipart object its `upload` and the sizes of its `parts`.
+ * What the endpoint keeps in the attributes of a version: metadata, checksum and `etag` by the names of their headers,
+ * the time as `modified`, and of a multipart object its `upload` and the sizes of its `parts`.
  */
 
 const CONTENT_HEADERS = [

@@ -7,8 +7,8 @@ const MAX_LINE_BYTES = 1_024;
 const MAX_TRAILER_LINES = 16;
 
 /**
- * Decodes the content encoding `aws-chunked`, and fills `trailer` at the end. A chunk's bytes come before its signature is
- * verified, so the caller must commit nothing before the end.
+ * Decodes the content encoding `aws-chunked`, and fills `trailer` at the end. A chunk's bytes come before its signature
+ * is verified, so the caller must commit nothing before the end.
  */
 export async function* decodeChunks(
   source: AsyncIterable<Buffer>,

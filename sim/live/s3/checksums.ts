@@ -66,7 +66,9 @@ export function compositeChecksum({ create }: ChecksumAlgorithm, parts: readonly
   return `${digest.digest().toString('base64')}-${parts.length}`;
 }
 
-/** The CRC of all parts together from theirs: crc(AB) = crc(A) · x^(bits of B) + crc(B), as in zlib's `crc32_combine`. */
+/**
+ * The CRC of all parts together from theirs: crc(AB) = crc(A) · x^(bits of B) + crc(B), as in zlib's `crc32_combine`.
+ */
 export function combinedCrc(polynomial: bigint, parts: readonly SummedPart[]): string {
   const bits = polynomial.toString(2).length;
   const one = 1n << BigInt(bits - 1);

@@ -17,7 +17,8 @@ const MAX_TRIES = 16;
  * @returns false if the client has this version already. @throws S3Error if a precondition fails.
  */
 export function isModified({ headers }: S3Request, version: ObjectVersion, prefix = ''): boolean {
-  const [match, noneMatch] = [headers.get(`${prefix}if-match`), headers.get(`${prefix}if-none-match`)];
+  const match = headers.get(`${prefix}if-match`);
+  const noneMatch = headers.get(`${prefix}if-none-match`);
   // An absent or malformed date gives NaN, with which both comparisons are false.
   const newerByMs = (name: string) => Date.parse(lastModified(version)) - Date.parse(headers.get(prefix + name) ?? '');
   if (match === undefined ? newerByMs('if-unmodified-since') > 0 : !matches(match, version))
@@ -29,7 +30,8 @@ export function isModified({ headers }: S3Request, version: ObjectVersion, prefi
 
 /** @throws S3Error unless If-Match and If-None-Match allow a write over this version. */
 export function checkWrite(request: S3Request, current: ObjectVersion | undefined): void {
-  const [match, noneMatch] = [request.headers.get('if-match'), request.headers.get('if-none-match')];
+  const match = request.headers.get('if-match');
+  const noneMatch = request.headers.get('if-none-match');
   if (current === undefined) {
     if (match !== undefined) throw noSuchKey(request);
   } else if (!matches(match ?? '*', current) || matches(noneMatch ?? '', current)) throw preconditionFailed(current);

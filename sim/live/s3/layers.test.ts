@@ -45,7 +45,8 @@ describe('custom layers behind the S3 endpoint', () => {
   });
 
   it('choose the replica of each read with a director', async () => {
-    const [chosen, served] = [new Map<object, string | undefined>(), new Map<object, string>()];
+    const chosen = new Map<object, string | undefined>();
+    const served = new Map<object, string>();
     const { send } = await behind({
       director(context, replicas) {
         chosen.set(context, replicas.at(-1)?.id);

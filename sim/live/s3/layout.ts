@@ -2,7 +2,9 @@ import { randomBytes } from 'node:crypto';
 import { MAX_KEY_BYTES } from '../../store/client/validate.ts';
 import { invalid } from './errors.ts';
 
-/** Where the endpoint keeps things in the store. No bucket's name begins with a dot, so no request can name these keys. */
+/**
+ * Where the endpoint keeps things in the store. No bucket's name begins with a dot, so no request can name these keys.
+ */
 
 /** `BUCKET`: an empty object for each bucket. */
 export const BUCKETS = '.s3/buckets/';
@@ -19,7 +21,8 @@ export interface ObjectName {
 }
 
 export function storeKey({ bucket, key }: ObjectName): string {
-  const [keyBytes, maxBytes] = [Buffer.byteLength(key), MAX_KEY_BYTES - bucket.length - 1];
+  const keyBytes = Buffer.byteLength(key);
+  const maxBytes = MAX_KEY_BYTES - bucket.length - 1;
   if (keyBytes > maxBytes)
     throw invalid('KeyTooLongError', 'length of the key', keyBytes, `at most ${maxBytes} bytes in this bucket`);
   return `${bucket}/${key}`;

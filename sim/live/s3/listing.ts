@@ -14,7 +14,8 @@ export async function listObjects(call: Call): Promise<Reply> {
   const { common, objects, next } = await list(call, marker);
   return xmlReply('ListBucketResult', {
     ...common,
-    // Some clients decode the prefix of this listing, botocore does not. Most prefixes can be written so that both read them.
+    // Some clients decode the prefix of this listing, botocore does not. Most prefixes can be written so that both read
+    // them.
     Prefix: /[%+]|(?![\t\n])\p{Cc}/u.test(prefix) ? common.Prefix : prefix,
     Marker: encoded(request, marker),
     NextMarker: encoded(request, next),
@@ -25,7 +26,8 @@ export async function listObjects(call: Call): Promise<Reply> {
 export async function listObjectsV2(call: Call): Promise<Reply> {
   const { request } = call;
   if (request.count('list-type') !== 2) throw invalid('InvalidArgument', 'list-type', request.count('list-type'), '2');
-  const [token, startAfter] = [request.parameter('continuation-token'), request.parameter('start-after')];
+  const token = request.parameter('continuation-token');
+  const startAfter = request.parameter('start-after');
   const after = token ? Buffer.from(token, 'base64url').toString() : (startAfter ?? '');
   if (token && tokenOf(after) !== token)
     throw invalid('InvalidArgument', 'continuation-token', token, 'the NextContinuationToken of a page');

@@ -112,7 +112,8 @@ export async function completeUpload(call: Call): Promise<Reply> {
 export async function abortUpload(call: Call): Promise<Reply> {
   const upload = await requireUpload(call);
   const name = 'x-amz-if-match-initiated-time';
-  const [expected, initiated] = [call.request.headers.get(name), timeOfId(uploadId(call.request)).toUTCString()];
+  const expected = call.request.headers.get(name);
+  const initiated = timeOfId(uploadId(call.request)).toUTCString();
   if (expected !== undefined && new Date(expected).toUTCString() !== initiated)
     throw invalid('PreconditionFailed', name, expected, initiated);
   const result = await call.store.delete(upload.key);
@@ -124,7 +125,8 @@ export async function abortUpload(call: Call): Promise<Reply> {
 export async function listParts(call: Call): Promise<Reply> {
   const { store, request } = call;
   const upload = await requireUpload(call);
-  const [prefix, limit] = [partsPrefix(request), pageLimit(request, 'max-parts')];
+  const prefix = partsPrefix(request);
+  const limit = pageLimit(request, 'max-parts');
   const marker = request.count('part-number-marker') ?? 0;
   const page = await store.page({
     prefix,

@@ -44,7 +44,10 @@ export class Content implements AsyncIterable<Uint8Array> {
   }
 }
 
-/** The body of a request. Reading it ends with an error unless it has the length, signatures and checksums that were declared. */
+/**
+ * The body of a request. Reading it ends with an error unless it has the length, signatures and checksums that were
+ * declared.
+ */
 export class Payload {
   /** Read so far, without the framing of chunks. */
   sizeBytes = 0;
@@ -95,7 +98,8 @@ export class Payload {
 
   #declaredChecksum(): ChecksumAlgorithm | undefined {
     const { headers, query } = this.#request;
-    const [declared, named] = [declaredAlgorithm(headers), namedAlgorithm(headers)];
+    const declared = declaredAlgorithm(headers);
+    const named = namedAlgorithm(headers);
     if (declared === undefined || named === undefined) return declared;
     if (declared !== named)
       throw invalid('BadDigest', 'checksum', declared.name, `${named.name}, which the request names`);

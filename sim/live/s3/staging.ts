@@ -12,9 +12,9 @@ const ABANDONED_MS = 24 * 3_600_000;
 type Commit = (key: string, attributes: Attributes, condition?: Condition) => Promise<Result>;
 
 /**
- * Streams a body into the store, then has `finish` commit it. Each block is staged as an object of its own. So it has its own
- * deadline, is repaired and moved like any other, and is no orphan however long the upload takes. One entry of the metadata log
- * then joins the blocks under the real key. A body of at most one block is a plain put.
+ * Streams a body into the store, then has `finish` commit it. Each block is staged as an object of its own. So it has
+ * its own deadline, is repaired and moved like any other, and is no orphan however long the upload takes. One entry of
+ * the metadata log then joins the blocks under the real key. A body of at most one block is a plain put.
  */
 export async function receive(
   store: Store,
@@ -40,7 +40,8 @@ export async function receive(
       return result;
     });
   } catch (error) {
-    // This is safe beside a commit of unknown outcome, which takes all blocks or none. If it fails, the sweep deletes them.
+    // This is safe beside a commit of unknown outcome, which takes all blocks or none. If it fails, the sweep deletes
+    // them.
     if (staged.length > 0)
       Promise.allSettled(staged)
         .then(() => store.deleteUnder(prefix))

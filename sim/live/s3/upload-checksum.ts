@@ -19,7 +19,8 @@ import type { S3Request } from './request.ts';
 
 /** Algorithm and type that a new upload asks for. */
 export function checksumWanted({ headers }: S3Request): Attributes {
-  const [algorithm, asked] = [namedAlgorithm(headers), headers.get(CHECKSUM_TYPE)];
+  const algorithm = namedAlgorithm(headers);
+  const asked = headers.get(CHECKSUM_TYPE);
   if (algorithm === undefined) {
     if (asked) throw new S3Error('InvalidRequest', `${CHECKSUM_TYPE} needs ${CHECKSUM_ALGORITHM}.`);
     return {};
@@ -54,10 +55,12 @@ export function checksumOfParts({ headers }: S3Request, upload: ListEntry, parts
 
 /** @throws S3Error unless the object has the checksum and the type that the completion declares. */
 export function checkDeclaredChecksum({ headers }: S3Request, attributes: Attributes): void {
-  const [type, header] = [headers.get(CHECKSUM_TYPE), declaredAlgorithm(headers)?.header];
+  const type = headers.get(CHECKSUM_TYPE);
+  const header = declaredAlgorithm(headers)?.header;
   if (type) checkDigest(CHECKSUM_TYPE, type, attributes[CHECKSUM_TYPE] ?? 'none');
   if (header === undefined) return;
-  const [declared, computed = 'none'] = [headers.get(header), attributes[header]];
+  const declared = headers.get(header);
+  const computed = attributes[header] ?? 'none';
   // Clients differ in whether they append the number of parts.
   checkDigest(header, declared, declared?.includes('-') ? computed : computed.split('-')[0]);
 }

@@ -12,7 +12,8 @@ const ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>',
 
 const builder = new XMLBuilder({
   ignoreAttributes: false,
-  // The library leaves control characters as they are, and a parser would read a carriage return in a key as a line feed.
+  // The library leaves control characters as they are, and a parser would read a carriage return in a key as a line
+  // feed.
   processEntities: false,
   tagValueProcessor: (_name, value) =>
     String(value).replace(/[&<>\p{Cc}]/gu, (sign) => ESCAPES[sign] ?? `&#${sign.charCodeAt(0)};`),

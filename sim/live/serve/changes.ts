@@ -17,7 +17,8 @@ export function checkChange(stored: ClusterConfig, machine: Machine): void {
     if (before === undefined) continue;
     if (before.role !== role)
       throw new UserError(`${name}: found a ${role} node; accepted: another name, since this is a ${before.role} node`);
-    const [from, to] = [resolve(machine.data, before.folder), resolve(machine.data, folder)];
+    const from = resolve(machine.data, before.folder);
+    const to = resolve(machine.data, folder);
     if (isClaimed(from) && !isClaimed(to))
       throw new UserError(`${name} has its data in ${from}: stop evenkeel serve and move that folder to ${to}`);
   }
@@ -58,7 +59,9 @@ export function* corrections(
   }
 }
 
-/** @throws UserError if `next`, an edit of `original`, would undo or overwrite what another machine has stored since. */
+/**
+ * @throws UserError if `next`, an edit of `original`, would undo or overwrite what another machine has stored since.
+ */
 export function checkUpToDate(stored: ClusterConfig, original: ClusterConfig, next: ClusterConfig): void {
   const originalAt = (path: string) =>
     path.split('.').reduce<unknown>((group, field) => Reflect.get(Object(group), field), byName(original));

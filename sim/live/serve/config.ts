@@ -54,7 +54,10 @@ const S3_CLIENT = { blockBytes: 1024 * 1024, deadlineMs: 15_000 };
 const SEGMENTS_PER_DISK = 64;
 const MIN_SEGMENT_BYTES = 64 * 1024;
 
-/** Only a full segment is compacted, and only if its live data fits on the disk once more. So a small disk needs small segments. */
+/**
+ * Only a full segment is compacted, and only if its live data fits on the disk once more. So a small disk needs small
+ * segments.
+ */
 function segmentBytesFor({ capacity }: NodeConfig): number {
   const usual = dataNodeConfigSchema.shape.segmentBytes.parse(undefined);
   return Math.min(usual, Math.max(MIN_SEGMENT_BYTES, Math.floor(capacity / SEGMENTS_PER_DISK)));
@@ -70,7 +73,8 @@ export function addressIn(nodes: readonly NodeConfig[], name: string): Address |
 }
 
 /**
- * What a node runs in `role`: a gateway also runs the client of its S3 endpoint. Loads only the custom parts of that role.
+ * What a node runs in `role`: a gateway also runs the client of its S3 endpoint. Loads only the custom parts of that
+ * role.
  *
  * @param file - This machine's cluster file, to which their paths are relative.
  * @throws UserError or AlgorithmError on an invalid setting
@@ -115,7 +119,8 @@ export async function componentFor<Wanted extends Role>(
 /** @throws UserError if `next` changes what the stored data depends on. */
 export function checkFixed(stored: ClusterConfig, next: ClusterConfig): void {
   if (stored.code !== next.code) {
-    const [found, accepted] = [clusterCode(next).name, clusterCode(stored).name];
+    const found = clusterCode(next).name;
+    const accepted = clusterCode(stored).name;
     throw new UserError(`code: found ${found}; accepted: ${accepted}, with which the cluster was created`);
   }
   const relevant = (config: ClusterConfig) => {

@@ -13,7 +13,9 @@ import { type ClusterConfig, checkFixed } from './config.ts';
 const LOCK_WAIT_MS = 3_000;
 const OWNER_FILE = 'node.json';
 
-/** What a machine remembers between starts. It tells an edited file, which is stored, from an old copy, which is not. */
+/**
+ * What a machine remembers between starts. It tells an edited file, which is stored, from an old copy, which is not.
+ */
 export interface Remembered {
   readonly file: ClusterConfig;
   readonly stored: ClusterConfig;
@@ -22,7 +24,8 @@ export interface Remembered {
 export const STATE_FILE = 'serve.json';
 
 /**
- * Makes a folder and locks it until the process ends. The lock is a listening socket, which the kernel releases after `kill -9`.
+ * Makes a folder and locks it until the process ends. The lock is a listening socket, which the kernel releases after
+ * `kill -9`.
  *
  * @throws UserError if another process holds it, or the folder can't be made
  */
@@ -50,7 +53,9 @@ export async function lockFolder(folder: string, purpose: 'serve' | 'node'): Pro
   throw new UserError(`${folder} is in use by another evenkeel process: stop that one, or give another folder`);
 }
 
-/** Marks a new folder as a node's. @throws UserError if it is another node's, or was written under other fixed settings. */
+/**
+ * Marks a new folder as a node's. @throws UserError if it is another node's, or was written under other fixed settings.
+ */
 export function claimFolder(folder: string, name: string, config: ClusterConfig): void {
   checkOwner(folder, name, config);
   if (!isClaimed(folder)) writeDurably(join(folder, OWNER_FILE), JSON.stringify({ name, config }));

@@ -2,8 +2,8 @@ import { randomInt } from 'node:crypto';
 import { createServer } from 'node:net';
 
 /**
- * Distinct loopback ports that are free now. They lie below the range of outgoing connections, one of which could otherwise take
- * the port of a node while it restarts.
+ * Distinct loopback ports that are free now. They lie below the range of outgoing connections, one of which could
+ * otherwise take the port of a node while it restarts.
  */
 export async function freePorts(count: number): Promise<number[]> {
   const ports: number[] = [];

@@ -87,13 +87,15 @@ describe('a change of the file', () => {
     ['settings: { metadata: { orphans: { graceMs: 99000 } } }', 'orphans.graceMs: found 99000'],
     ['basePort: 8000', 'needs a restart'],
   ])('is refused: %s', async (text, message) => {
-    const [before, after] = [await read('{}'), await read(text)];
+    const before = await read('{}');
+    const after = await read(text);
     expect(() => [checkChange(before.config, after), checkWhileRunning(before, after)]).toThrow(message);
   });
 
   it('is refused while it lacks what another machine has stored', async () => {
     const configOf = async (text: string) => (await read(`settings: { metadata: { ${text} } }`)).config;
-    const [original, stored] = [await configOf(''), await configOf('transfers: { perNode: 7 }')];
+    const original = await configOf('');
+    const stored = await configOf('transfers: { perNode: 7 }');
     const save = async (text: string) => checkUpToDate(stored, original, await configOf(text));
     await expect(save('settleMs: 9, transfers: {}')).rejects.toThrow(/transfers.perNode: the default → 7$/);
     await save('settleMs: 9, transfers: { perNode: 7 }');
@@ -101,11 +103,9 @@ describe('a change of the file', () => {
 
   it('is refused where another machine has changed the same field, until the file has caught up', async () => {
     const configOf = async (name: string) => (await read(`balancer: ${name}`)).config;
-    const [original, stored, next] = [
-      await configOf('random'),
-      await configOf('ring-hash'),
-      await configOf('round-robin'),
-    ];
+    const original = await configOf('random');
+    const stored = await configOf('ring-hash');
+    const next = await configOf('round-robin');
     expect(() => checkUpToDate(stored, original, next)).toThrow('round-robin → ring-hash');
     expect(() => checkUpToDate(stored, stored, next)).not.toThrow();
   });
@@ -118,10 +118,8 @@ describe('a change of the file', () => {
   });
 
   it('leaves the other nodes as they are when one is removed', async () => {
-    const [before, after] = [
-      await read('dataNodes: 4'),
-      await read('dataNodes: [{}, { name: data-3 }, { name: data-4 }]'),
-    ];
+    const before = await read('dataNodes: 4');
+    const after = await read('dataNodes: [{}, { name: data-3 }, { name: data-4 }]');
     expect(describeChanges(before.config, after.config)).toBe('data-2 removed');
   });
 

@@ -30,7 +30,8 @@ export class MetadataLink {
   #stored: Stored = { version: 0, config: undefined };
 
   constructor(id: string, members: readonly NodeConfig[], secret: string | undefined) {
-    const [lifeline, clock] = [new Lifeline(), new LiveClock()];
+    const lifeline = new Lifeline();
+    const clock = new LiveClock();
     this.#network = callingNetwork(id, members, secret);
     this.#channel = new MetadataChannel(
       { clock, network: this.#network, timers: new LiveTimers(lifeline, clock), random: new LiveRandom() },

@@ -25,9 +25,10 @@ export interface ProcessOptions<Start, Report> {
 
 const STOP_LIMIT_MS = 10_000;
 /**
- * V8 counts bodies as growth of the heap, and lets a small heap grow by only 8 MB: a gateway would run a full collection every 150
- * requests. Young objects are too few to be worth waiting for helper threads. The memory reducer, which shrinks the heap of a quiet
- * process, also discards the optimized code of its hot functions, and the next load would pay for compiling them again.
+ * V8 counts bodies as growth of the heap, and lets a small heap grow by only 8 MB: a gateway would run a full
+ * collection every 150 requests. Young objects are too few to be worth waiting for helper threads. The memory reducer,
+ * which shrinks the heap of a quiet process, also discards the optimized code of its hot functions, and the next load
+ * would pay for compiling them again.
  */
 const GC_FLAGS = ['--heap-growing-percent=300', '--no-parallel-scavenge', '--no-memory-reducer'];
 

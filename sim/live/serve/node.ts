@@ -38,7 +38,10 @@ export type NodeReport =
   | { readonly kind: 'log'; readonly line: string }
   | { readonly kind: 'start-failed'; readonly reason: string };
 
-/** Sent once a file that was edited while the cluster stood still is stored. Before that, metadata has an older configuration. */
+/**
+ * Sent once a file that was edited while the cluster stood still is stored. Before that, metadata has an older
+ * configuration.
+ */
 export interface Follow {
   readonly kind: 'follow';
 }

@@ -100,8 +100,8 @@ function startClient(host: Host, config: ClientConfig): StoreClient {
 }
 
 /**
- * The S3 client shares its gateway's connections, and learns of new maps from answers. Its name is new at each start: block ids and
- * tokens are made of it, and must not repeat when the gateway's folder is lost or restored from a backup.
+ * The S3 client shares its gateway's connections, and learns of new maps from answers. Its name is new at each start:
+ * block ids and tokens are made of it, and must not repeat when the gateway's folder is lost or restored from a backup.
  */
 function clientHost(host: Host): Host {
   const { incarnation, clock, timers, random, network, disk, trace } = host;

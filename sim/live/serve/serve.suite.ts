@@ -59,7 +59,8 @@ describe.concurrent('evenkeel serve', () => {
     await first.prints(/ready; S3/);
     await project.answers(200, 'PUT', '');
     const acknowledged: number[] = [];
-    let [next, writing] = [0, true];
+    let next = 0;
+    let writing = true;
     const write = async () => {
       while (writing && !context.signal.aborted) {
         const number = next++;
@@ -147,7 +148,8 @@ describe.concurrent('evenkeel serve', () => {
   it('reads, deletes and restarts on a full file system, and then takes puts again', async (context) => {
     const settings = { metadata: { garbageGraceMs: 500 } };
     const project = new Project(context, { metadata: nodes(3), dataNodes: nodes(2), settings });
-    const [sizeBytes, body] = [8_000_000, 'x'.repeat(100_000)];
+    const sizeBytes = 8_000_000;
+    const body = 'x'.repeat(100_000);
     project.limitFileSystem(sizeBytes);
     const first = await project.ready();
     await project.answers(200, 'PUT', '');

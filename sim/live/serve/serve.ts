@@ -88,7 +88,8 @@ class Server {
   }
 
   async bootstrap(): Promise<void> {
-    const [edit, remembered] = [this.#edit, this.#remembered];
+    const edit = this.#edit;
+    const remembered = this.#remembered;
     if (edit && remembered) await withErrorPrefix(edit.file, async () => checkChange(remembered.stored, edit));
     if (this.#machine.accessLog !== undefined) await createAccessLog(this.#machine.accessLog);
     await this.#supervisor.bootstrap(this.#machine, this.#config);
@@ -249,7 +250,9 @@ class Server {
   }
 }
 
-/** Gives a function that is true once after each save. The file must look the same twice, since editors write in steps. */
+/**
+ * Gives a function that is true once after each save. The file must look the same twice, since editors write in steps.
+ */
 function watchFile(file: string | undefined): () => boolean {
   const stamp = () =>
     file !== undefined && existsSync(file) ? statSync(file, { throwIfNoEntry: false })?.mtimeMs : undefined;

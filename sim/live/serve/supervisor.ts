@@ -11,7 +11,10 @@ import { type Exit, NodeProcess } from './node-process.ts';
 
 export type Log = (source: string, line: string) => void;
 
-/** The pause before a restart doubles between these. A process that ran for longer than the longest begins with the first again. */
+/**
+ * The pause before a restart doubles between these. A process that ran for longer than the longest begins with the
+ * first again.
+ */
 const FIRST_PAUSE_MS = 250;
 const MAX_PAUSE_MS = 30_000;
 

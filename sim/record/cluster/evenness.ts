@@ -1,4 +1,7 @@
-/** How evenly a load is spread over nodes of given weights. All measures are of load per weight, each node counted by its weight. */
+/**
+ * How evenly a load is spread over nodes of given weights. All measures are of load per weight, each node counted by
+ * its weight.
+ */
 export interface Evenness {
   /** Greatest load per weight over the mean: 1 when even. */
   readonly peakToMean: number;

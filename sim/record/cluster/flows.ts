@@ -39,7 +39,10 @@ export class Flows {
     this.#partitions = map.partitions;
   }
 
-  /** Replicas that leave give away the bytes that arrived at their successors; a removed read replica, those that it received. */
+  /**
+   * Replicas that leave give away the bytes that arrived at their successors; a removed read replica, those that it
+   * received.
+   */
   #leave(partition: number, leaving: readonly NodeId[], before: readonly NodeId[], readers: readonly NodeId[]): void {
     const arrived = this.#arrived.get(partition);
     if (arrived === undefined) return;

@@ -29,7 +29,9 @@ export interface NodeGauges {
 
 /** Where the recorder reads the nodes' gauges; an adapter of the simulator implements it. */
 export interface GaugeSource {
-  /** Called once a node and bucket, at the bucket's end: returns a new object each time. Each call resets the maxima. */
+  /**
+   * Called once a node and bucket, at the bucket's end: returns a new object each time. Each call resets the maxima.
+   */
   read(node: NodeId): NodeGauges;
   /** Declared bytes on the node's disk; reading it changes nothing. */
   storedBytes(node: NodeId): number;

@@ -17,7 +17,10 @@ function storedPeakToMean(nodes: readonly TrackedNode[], gauges: Pick<GaugeSourc
   return evenness(loads)?.peakToMean ?? null;
 }
 
-/** The same by the cluster map, which leaves out space that is not freed yet. Falls back to disk usage if sizes are unknown. */
+/**
+ * The same by the cluster map, which leaves out space that is not freed yet. Falls back to disk usage if sizes are
+ * unknown.
+ */
 export function ownedPeakToMean(
   nodes: readonly TrackedNode[],
   gauges: GaugeSource,
@@ -67,7 +70,8 @@ export class Imbalance {
   closeBucket(index: number, nowMs: number): void {
     this.#series.storedPeakToMean[index] = roundGap(storedPeakToMean(this.#nodes, this.#gauges));
     if (!this.#windowEnds.has(index + 1)) return;
-    const [from, to] = [this.#windowStart, index + 1];
+    const from = this.#windowStart;
+    const to = index + 1;
     this.#windowStart = to;
     const loads = this.#span.loads(nowMs).map(({ requests, weight }) => ({ load: requests, weight }));
     this.#span.restart(nowMs);

@@ -89,7 +89,9 @@ export class NodeSeries {
     this.cacheReads.cached += cached;
   }
 
-  /** Data nodes and clients report each request that they end; for other nodes only the tasks of their CPU are known. */
+  /**
+   * Data nodes and clients report each request that they end; for other nodes only the tasks of their CPU are known.
+   */
   #reportsRequests(): boolean {
     return this.#node.info.role === 'data' || this.#node.info.role === 'client';
   }

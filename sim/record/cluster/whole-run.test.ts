@@ -1,7 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { input, served, stage } from '../../testdata/recorder-stage.ts';
 
-/** Two nodes with as many requests each: one is busy for 80 % of the time, the other for 20 %. The first of 10 s is warm-up. */
+/**
+ * Two nodes with as many requests each: one is busy for 80 % of the time, the other for 20 %. The first of 10 s is
+ * warm-up.
+ */
 function uneven() {
   const { gauges, recorder, at, tickTo, finish } = stage(input());
   for (const id of ['data-2', 'data-3']) recorder.nodeState(id, 'down', 0);

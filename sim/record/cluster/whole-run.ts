@@ -4,7 +4,9 @@ import type { TrackedNode } from './node-table.ts';
 
 /** With fewer requests per node in the whole run, evenness mostly measures chance. */
 const MIN_REQUESTS_PER_NODE = 10;
-/** Nodes that were live for a smaller share of the run are ignored: they had no time to take their share of the load. */
+/**
+ * Nodes that were live for a smaller share of the run are ignored: they had no time to take their share of the load.
+ */
 const MIN_LIVE = 0.1;
 
 /** Load of one node in the buckets that begin after warm-up. */

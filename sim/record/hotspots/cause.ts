@@ -32,7 +32,8 @@ const MIN_ITEMS = 10;
 /** The narrowest cause that explains a hot node. */
 export function causeOfNode(evidence: Evidence, rangeLength: number | undefined): HotspotCause {
   const { busyShare, clientWork, copyWork, coldWork, dataRatio, readTimeRatio, hasDeviceFault, items } = evidence;
-  const [work, peersWork] = [clientWork.own + copyWork.own, clientWork.peers + copyWork.peers];
+  const work = clientWork.own + copyWork.own;
+  const peersWork = clientWork.peers + copyWork.peers;
   // Busy time is load times slowness: the greater factor is the cause.
   const slowness = readTimeRatio * (hasDeviceFault ? busyShare / work : 1);
   if (slowness >= Math.max(MIN_SLOWNESS, work / readTimeRatio / peersWork || 0)) return { kind: 'slow-device' };

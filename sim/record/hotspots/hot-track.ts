@@ -27,8 +27,8 @@ const EXIT = 0.85;
 const SIGNIFICANT = 4;
 
 /**
- * True if chance does not explain the load. Counts of requests are Poisson; their square root has a standard deviation of 1/2
- * for any mean (Bartlett 1936), which also works for small counts.
+ * True if chance does not explain the load. Counts of requests are Poisson; their square root has a standard deviation
+ * of 1/2 for any mean (Bartlett 1936), which also works for small counts.
  */
 function significant(load: number, fair: number): boolean {
   return 2 * (Math.sqrt(load) - Math.sqrt(fair)) > SIGNIFICANT;

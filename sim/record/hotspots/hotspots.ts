@@ -53,7 +53,8 @@ export class Hotspots {
   /** `hotNodeMs` is the time after warm-up for which nodes were hot, summed over all episodes, kept or not. */
   finish(all: readonly NodeRecord[], context: RunContext) {
     const nodes = all.filter(({ role }) => role === 'data');
-    const [buckets, { durationMs }] = [this.#buckets, this.#scenario];
+    const buckets = this.#buckets;
+    const { durationMs } = this.#scenario;
     const diagnosis = diagnosisOf({
       nodes,
       buckets,
@@ -73,7 +74,8 @@ export class Hotspots {
       });
     });
     const ofKeys = episodes.flatMap((episode) => {
-      const [{ subject, id, partition }, span] = [episode, this.#spanOf(episode)];
+      const { subject, id, partition } = episode;
+      const span = this.#spanOf(episode);
       if (partition === undefined) return [];
       const cause = subject === 'key' ? { kind: subject, firstKey: id } : diagnosis.ofPartition(partition, span);
       return { ...toHotspot(episode, context), cause, harm: this.harmed.at(partition, span) };

@@ -19,8 +19,14 @@ export function saturatedEpisode(
   const fair = shareOf((each) => (each.loadWeight ?? each.weight) * runningBuckets(each, span).length);
   const factor = fair > 0 ? shareOf(({ series }) => sumOver(series.requests, span)) / fair || 0 : 0;
   return {
-    ...{ subject: 'node', id: node.id, isSaturated: true, peakFactor: factor, meanFactor: factor },
-    ...{ keys: [], cooledKey: null, totalFell: false },
+    subject: 'node',
+    id: node.id,
+    isSaturated: true,
+    peakFactor: factor,
+    meanFactor: factor,
+    keys: [],
+    cooledKey: null,
+    totalFell: false,
     startMs: buckets.startMs(span.from),
     endMs: span.to < buckets.count ? buckets.startMs(span.to) : null,
   };

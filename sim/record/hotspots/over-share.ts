@@ -62,7 +62,10 @@ export class OverShare {
     return this.#window * this.#rule.windowMs;
   }
 
-  /** Sum over nodes of the time after warm-up in which each was hot, in ms; of all episodes, kept or not. After {@link finish}. */
+  /**
+   * Sum over nodes of the time after warm-up in which each was hot, in ms; of all episodes, kept or not. After {@link
+   * finish}.
+   */
   get hotNodeMs(): number {
     return this.#hotNodeMs;
   }

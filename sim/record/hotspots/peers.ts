@@ -29,7 +29,9 @@ export function amongPeers(nodes: readonly NodeRecord[], seriesOf: (node: NodeRe
   }
   return (node, span) => {
     const series = seriesOf(node);
-    let [own, others, count] = [0, 0, 0];
+    let own = 0;
+    let others = 0;
+    let count = 0;
     for (let i = span.from; i < span.to; i++) {
       own += series[i] ?? 0;
       others += (sums[i] ?? 0) - runs(node, i) * (series[i] ?? 0);

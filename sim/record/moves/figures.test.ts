@@ -4,7 +4,10 @@ import { moveFigures } from './figures.ts';
 import { MoveTimeline } from './timeline.ts';
 
 const fault = (kind: string, startMs: number, target = 'a', endMs: number | null = null) => ({
-  ...{ kind, name: kind, startMs, endMs },
+  kind,
+  name: kind,
+  startMs,
+  endMs,
   targets: [target],
 });
 

@@ -42,8 +42,15 @@ export interface Transfer {
 
 /** Faults that change where data belongs: members, weights or free space. */
 const CHANGES: readonly unknown[] = [
-  ...['add-nodes', 'drain', 'leave', 'set-weight'],
-  ...['wipe-disk', 'replace-machine', 'foreign-disk', 'full-disk', 'drifting-space'],
+  'add-nodes',
+  'drain',
+  'leave',
+  'set-weight',
+  'wipe-disk',
+  'replace-machine',
+  'foreign-disk',
+  'full-disk',
+  'drifting-space',
 ];
 
 /**

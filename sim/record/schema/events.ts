@@ -23,10 +23,22 @@ export function isRefusedDeparture({ kind, refused }: Pick<FaultRecord, 'kind' |
 
 /** Faults under which a node takes part, but may fail requests or never answer them. */
 export const HINDRANCES: ReadonlySet<string> = new Set([
-  ...['packet-loss', 'delay', 'reorder', 'slow-cpu', 'slow-disk'],
-  ...['full-disk', 'read-errors', 'write-errors', 'sync-failure', 'clock-drift'],
-  ...['disk-stalls', 'iops-limit', 'disk-bandwidth-limit'],
-  ...['bandwidth-limit', 'corrupt-messages', 'fast-errors'],
+  'packet-loss',
+  'delay',
+  'reorder',
+  'slow-cpu',
+  'slow-disk',
+  'full-disk',
+  'read-errors',
+  'write-errors',
+  'sync-failure',
+  'clock-drift',
+  'disk-stalls',
+  'iops-limit',
+  'disk-bandwidth-limit',
+  'bandwidth-limit',
+  'corrupt-messages',
+  'fast-errors',
 ]);
 
 /** `by` of the answers to an operator's queries: status, plan, trace of a key. */

@@ -66,7 +66,8 @@ export function equal(what: string, found: number, expected: number, slack = 0):
 }
 
 export function same(what: string, one: unknown, other: unknown): string | false {
-  const [a = '', b = ''] = [JSON.stringify(one), JSON.stringify(other)];
+  const a = JSON.stringify(one) ?? '';
+  const b = JSON.stringify(other) ?? '';
   return a !== b && `${what}: ${a.slice(0, 200)} against ${b.slice(0, 200)}`;
 }
 

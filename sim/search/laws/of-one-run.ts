@@ -102,7 +102,8 @@ export const LAWS_OF_ONE_RUN: readonly Law[] = [
       const latencies = measured(run).flatMap(({ isOk, latencyMs }) => (isOk ? latencyMs : []));
       if (latencies.length < 100) return undefined;
       const p99 = (some: number[]) => some.toSorted((a, b) => a - b)[Math.ceil(0.99 * some.length) - 1] ?? 0;
-      const [worst, whole] = [valueIn(run, 'worstP99Ms'), p99(latencies)];
+      const worst = valueIn(run, 'worstP99Ms');
+      const whole = p99(latencies);
       return [
         equal('allP99Ms', valueIn(run, 'allP99Ms'), whole, BIN * whole),
         atLeast('worstP99Ms against allP99Ms', worst, valueIn(run, 'allP99Ms')),
@@ -125,7 +126,8 @@ export const LAWS_OF_ONE_RUN: readonly Law[] = [
       const { scenario, truth } = run;
       const starts = scenario.faults.map(({ at }) => Number(at));
       if (!isExact(run, 'timeToBalanceMs') || starts.length === 0) return undefined;
-      const [firstMs, time] = [Math.min(...starts), valueIn(run, 'timeToBalanceMs')];
+      const firstMs = Math.min(...starts);
+      const time = valueIn(run, 'timeToBalanceMs');
       const lastMs = Math.max(firstMs, truth.copies.at(-1)?.atMs ?? 0);
       const charged = valueIn(run, 'bytesMoved') - valueIn(run, 'bytesMovedWithoutFault');
       const isHarmless = scenario.faults.every(({ kind }) => /^(slow-|pause-moves)/.test(kind)) && !hasWrites(run);
@@ -164,7 +166,8 @@ export const LAWS_OF_ONE_RUN: readonly Law[] = [
       // An ordinary run counts its own requests, which may miss these partitions or write them anew.
       const isAsked =
         !hasWrites(run) && measured(run).some(({ key, calledMs }) => calledMs > lastFaultMs && isUnreadable(key));
-      const [availability, seconds] = [valueIn(run, 'availability'), valueIn(run, 'unavailableSeconds')];
+      const availability = valueIn(run, 'availability');
+      const seconds = valueIn(run, 'unavailableSeconds');
       const isLong = record.longRun !== undefined;
       return [
         (isLong || isAsked) && !(availability < 1) && `availability is ${availability}, though data was out of reach`,

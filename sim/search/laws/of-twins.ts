@@ -91,7 +91,8 @@ export const LAWS_OF_TWINS: readonly Law[] = [
       if (run.record.longRun || hasWrites(run) || FOLLOW_HEAT.includes(cluster.rebalancer.name)) return undefined;
       const twin = await run.twin({ duration: duration + run.draws.pick([15_000, 30_000, 80_000]) });
       return OF_MOVES.map((name) => {
-        const [short, long] = [figure(run, name), figure(twin, name)];
+        const short = figure(run, name);
+        const long = figure(twin, name);
         if (hasSettled(twin) && MUST_SETTLE.includes(name) && long.atLeast)
           return `${name} is a lower bound, though the cluster had come to rest: ${twin.record.figures[name]?.why}`;
         if (short.value === null || (short.atLeast && !isExact(twin, name))) return false;

@@ -137,7 +137,8 @@ export class TruthWatcher implements LongRunWatcher {
       this.truth.partitionBytes = map.partitions.map(() => run.start.replicaBytes);
     }
     const { truth } = this;
-    const [before, now] = [this.#long, { run, atMs: run.kernel.nowMs, writtenBytes: run.copies.writtenBytes }];
+    const before = this.#long;
+    const now = { run, atMs: run.kernel.nowMs, writtenBytes: run.copies.writtenBytes };
     if (now.writtenBytes > before.writtenBytes)
       truth.copies.push({ atMs: now.atMs, bytes: now.writtenBytes - before.writtenBytes });
     if (now.atMs > before.atMs)

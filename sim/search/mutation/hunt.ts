@@ -41,8 +41,8 @@ export interface HuntLimits {
 export const TRIAL_LIMIT_MS = 30_000;
 
 /**
- * Runs trials on a mutated store until an expected check is violated. That counts only if the same trial is clean on the healthy
- * store; otherwise the search goes on with the next seed.
+ * Runs trials on a mutated store until an expected check is violated. That counts only if the same trial is clean on
+ * the healthy store; otherwise the search goes on with the next seed.
  *
  * @param healthy - The store without a mutant.
  */

@@ -13,8 +13,8 @@ const TRIALS_HASHED = 5;
 const ledgerSchema = z.record(z.string(), z.object({ digest: z.string(), hunt: huntSchema }));
 
 /**
- * Saves results per mutant in a file, so that an interrupted run resumes. A result stays valid while the mutant, the files that it
- * changes and the drawn trials are unchanged. `fresh` discards all results.
+ * Saves results per mutant in a file, so that an interrupted run resumes. A result stays valid while the mutant, the
+ * files that it changes and the drawn trials are unchanged. `fresh` discards all results.
  */
 export class Ledger {
   readonly #root: string;

@@ -17,7 +17,9 @@ interface Running {
   stderr: string;
 }
 
-/** A bundled store in a child process, which judges trials one after another. The process is killed if a trial hangs. */
+/**
+ * A bundled store in a child process, which judges trials one after another. The process is killed if a trial hangs.
+ */
 export class MutantProcess {
   readonly #root: string;
   readonly #script: string;

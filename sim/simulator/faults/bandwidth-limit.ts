@@ -4,7 +4,10 @@ import { defineFault } from './fault.ts';
 import { OVERRUN_MS } from './slowdown.ts';
 import { touchMessages } from './touched-messages.ts';
 
-/** A line that carries less than it should (a port that fell back to 1 Gbit/s, a throttled virtual machine): messages queue for it. */
+/**
+ * A line that carries less than it should (a port that fell back to 1 Gbit/s, a throttled virtual machine): messages
+ * queue for it.
+ */
 export const bandwidthLimit = defineFault({
   kind: 'bandwidth-limit',
   summary: 'limits the link of each target to a number of bytes per second in each direction; messages queue for it',

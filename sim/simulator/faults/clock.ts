@@ -28,8 +28,8 @@ export const clockJump = defineFault({
 });
 
 /**
- * Both clocks run fast or slow, and with them timers and timeouts that are set from now on. Crystals stay within 0.02 %; the
- * clocks of strained virtual machines do not. What had been gained stays after the end.
+ * Both clocks run fast or slow, and with them timers and timeouts that are set from now on. Crystals stay within
+ * 0.02 %; the clocks of strained virtual machines do not. What had been gained stays after the end.
  */
 export const clockDrift = defineFault({
   kind: 'clock-drift',

@@ -15,8 +15,8 @@ export const clog = defineFault({
 });
 
 /**
- * Links clog one by one and clear in another order, so that every division of the cluster into two parts occurs once, and many
- * other states (FoundationDB's "swizzle", said to find the rarest bugs).
+ * Links clog one by one and clear in another order, so that every division of the cluster into two parts occurs once,
+ * and many other states (FoundationDB's "swizzle", said to find the rarest bugs).
  */
 export const swizzleClog = defineFault({
   kind: 'swizzle-clog',

@@ -5,9 +5,9 @@ import { defineFault } from './fault.ts';
 import { linksText, peers, touchMessages } from './touched-messages.ts';
 
 /**
- * A bit of a message's control data is flipped on the way: by a network card, a switch or bad memory, behind the checksums of
- * Ethernet and TCP. Bodies are spared, which have checksums from end to end. A frame with a checksum, as the live host's has,
- * is thrown away; without one the receiver acts on what it reads (Amazon S3, 2008-07-20).
+ * A bit of a message's control data is flipped on the way: by a network card, a switch or bad memory, behind the
+ * checksums of Ethernet and TCP. Bodies are spared, which have checksums from end to end. A frame with a checksum, as
+ * the live host's has, is thrown away; without one the receiver acts on what it reads (Amazon S3, 2008-07-20).
  */
 export const corruptMessages = defineFault({
   kind: 'corrupt-messages',

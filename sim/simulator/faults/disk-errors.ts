@@ -6,7 +6,10 @@ import { defineFault, type FaultContext } from './fault.ts';
 import { layOver } from './lay-over.ts';
 import { Supervisor } from './supervisor.ts';
 
-/** Some reads fail (a weak sector, a bad cable), and a second try may succeed. A process that aborts is restarted when the fault ends. */
+/**
+ * Some reads fail (a weak sector, a bad cable), and a second try may succeed. A process that aborts is restarted when
+ * the fault ends.
+ */
 export const readErrors = defineFault({
   kind: 'read-errors',
   summary: 'makes a share of the disk reads fail; a process that aborts restarts after the duration',
@@ -18,7 +21,10 @@ export const readErrors = defineFault({
   start: (context) => failSome('read', context),
 });
 
-/** Writes fail now and then: the state of their bytes is unknown, and nothing written after them in the same file can be trusted to last. */
+/**
+ * Writes fail now and then: the state of their bytes is unknown, and nothing written after them in the same file can be
+ * trusted to last.
+ */
 export const writeErrors = defineFault({
   kind: 'write-errors',
   summary:

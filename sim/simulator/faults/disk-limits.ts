@@ -6,8 +6,8 @@ import { layOver } from './lay-over.ts';
 import { OVERRUN_MS } from './slowdown.ts';
 
 /**
- * A volume with a limit on operations per second, as in clouds: operations beyond it wait. Appends are free: they go to a
- * write-back cache, and reach the volume with their sync.
+ * A volume with a limit on operations per second, as in clouds: operations beyond it wait. Appends are free: they go to
+ * a write-back cache, and reach the volume with their sync.
  */
 export const iopsLimit = defineFault({
   kind: 'iops-limit',

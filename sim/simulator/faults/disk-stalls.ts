@@ -6,8 +6,8 @@ import { defineFault } from './fault.ts';
 import { layOver } from './lay-over.ts';
 
 /**
- * A disk that is fast on average and stalls now and then: garbage collection of flash, a drive that retries a weak sector, a
- * controller that resets. Each target stalls at different times.
+ * A disk that is fast on average and stalls now and then: garbage collection of flash, a drive that retries a weak
+ * sector, a controller that resets. Each target stalls at different times.
  */
 export const diskStalls = defineFault({
   kind: 'disk-stalls',

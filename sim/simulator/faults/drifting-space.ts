@@ -10,8 +10,8 @@ import { Supervisor } from './supervisor.ts';
 const BEYOND = 0.2;
 
 /**
- * Other programs on the machine write and delete, so the free space rises and falls, sometimes to nothing. A process that aborts is
- * restarted when the fault ends.
+ * Other programs on the machine write and delete, so the free space rises and falls, sometimes to nothing. A process
+ * that aborts is restarted when the fault ends.
  */
 export const driftingSpace = defineFault({
   kind: 'drifting-space',

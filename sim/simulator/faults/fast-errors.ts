@@ -6,8 +6,8 @@ import { defineFault } from './fault.ts';
 import { layOver } from './lay-over.ts';
 
 /**
- * A node that refuses requests at once while its heartbeats look well. It seems idle, so balancers that choose the least loaded
- * node send it even more: a sinkhole ("Site Reliability Engineering", 2016, ch. 20).
+ * A node that refuses requests at once while its heartbeats look well. It seems idle, so balancers that choose the
+ * least loaded node send it even more: a sinkhole ("Site Reliability Engineering", 2016, ch. 20).
  */
 export const fastErrors = defineFault({
   kind: 'fast-errors',

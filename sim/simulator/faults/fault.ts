@@ -19,7 +19,10 @@ export interface FaultContext<Params> {
   /** Never empty, unless the kind takes no target. */
   readonly targets: readonly SimulatedNode[];
   readonly params: Params;
-  /** The nodes that the selector in the named field stands for, none if it is not given; see `selectors` of {@link FaultDefinition}. */
+  /**
+   * The nodes that the selector in the named field stands for, none if it is not given; see `selectors` of {@link
+   * FaultDefinition}.
+   */
   group(field: string): readonly SimulatedNode[];
   /** When it will end, on the kernel's clock; Infinity if it lasts. */
   readonly endMs: number;
@@ -81,8 +84,8 @@ export interface BoundFault {
 }
 
 /**
- * A {@link FaultDefinition} in the form in which the registry keeps it, the same for all parameters. Its type still holds the
- * fields, from which the verbs of `at(…)` in scenarios follow.
+ * A {@link FaultDefinition} in the form in which the registry keeps it, the same for all parameters. Its type still
+ * holds the fields, from which the verbs of `at(…)` in scenarios follow.
  */
 export interface FaultKind<
   Kind extends string = string,

@@ -125,7 +125,8 @@ describe('faults take effect, say so, and end', () => {
       { kind: 'partition', target: 'data-1', other: ['beat-1'], atMs: 100, durationMs: 100 },
     ]);
     kernel.run(100);
-    const [before, others] = [beats('data-1').replies, beats('data-2').replies];
+    const before = beats('data-1').replies;
+    const others = beats('data-2').replies;
     kernel.run(200);
     expect(beats('data-1').replies - before).toBeLessThan(3);
     expect(beats('data-2').replies - others).toBeGreaterThan(10);
@@ -140,7 +141,8 @@ describe('faults take effect, say so, and end', () => {
       { kind: 'isolate', target: ['data-1', 'beat-1'], atMs: 100, durationMs: 100 },
     ]);
     kernel.run(100);
-    const [inside, outside] = [beats('data-1').replies, beats('data-2').replies];
+    const inside = beats('data-1').replies;
+    const outside = beats('data-2').replies;
     kernel.run(200);
     expect(beats('data-1').replies - inside).toBeGreaterThan(10);
     expect(beats('data-2').replies - outside).toBeLessThan(3);

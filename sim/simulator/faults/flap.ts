@@ -7,8 +7,8 @@ import { defineFault } from './fault.ts';
 const MIN_STEP_MS = 1;
 
 /**
- * A link that goes down and comes back repeatedly (a bad transceiver, a switch that restarts). With `downMs` just above or below the
- * failure detector's limit it is the worst case for the detector.
+ * A link that goes down and comes back repeatedly (a bad transceiver, a switch that restarts). With `downMs` just above
+ * or below the failure detector's limit it is the worst case for the detector.
  */
 export const flap = defineFault({
   kind: 'flap',
@@ -24,7 +24,8 @@ export const flap = defineFault({
   start: ({ world, targets, params }) => {
     const group = new Set(targets);
     const { kernel, fabric } = world;
-    const [startMs, periodMs] = [kernel.nowMs, params.downMs + params.upMs];
+    const startMs = kernel.nowMs;
+    const periodMs = params.downMs + params.upMs;
     const phaseMs = () => (kernel.nowMs - startMs) % periodMs;
     const isDown = () => phaseMs() < params.downMs;
     const cut = startCut(world, (from, to) => group.has(from) !== group.has(to) && isDown());

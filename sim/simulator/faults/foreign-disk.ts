@@ -3,8 +3,8 @@ import { defineFault } from './fault.ts';
 import { targetSchema, targetText } from './targets.ts';
 
 /**
- * The machine comes back with a copy of another node's disk: a clone restored to the wrong host, a volume attached to the wrong
- * machine. Its own data is gone, and what it finds is whole, valid, and not its own.
+ * The machine comes back with a copy of another node's disk: a clone restored to the wrong host, a volume attached to
+ * the wrong machine. Its own data is gone, and what it finds is whole, valid, and not its own.
  */
 export const foreignDisk = defineFault({
   kind: 'foreign-disk',

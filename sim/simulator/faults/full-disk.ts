@@ -2,7 +2,10 @@ import { z } from 'zod';
 import { defineFault } from './fault.ts';
 import { Supervisor } from './supervisor.ts';
 
-/** Another program on the machine fills the disk (logs, a neighbour). A process that aborts is restarted when the fault ends. */
+/**
+ * Another program on the machine fills the disk (logs, a neighbour). A process that aborts is restarted when the fault
+ * ends.
+ */
 export const fullDisk = defineFault({
   kind: 'full-disk',
   summary: 'lets something else take the space of the disk, all but what is left free',

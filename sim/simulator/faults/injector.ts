@@ -34,8 +34,8 @@ const STRIKE = 0;
 const LIFT = 1;
 
 /**
- * Starts and ends the faults of a scenario during a run. Each fault has its own random stream, so variants of a comparison that
- * have the same nodes get the same targets.
+ * Starts and ends the faults of a scenario during a run. Each fault has its own random stream, so variants of a
+ * comparison that have the same nodes get the same targets.
  */
 export class FaultInjector {
   readonly #faults: ScheduledFault[];
@@ -58,8 +58,8 @@ export class FaultInjector {
   }
 
   /**
-   * Schedules all faults, with the scenario's time 0 at `originMs`. The recorded windows use the scenario's time. To be called
-   * once, before the run.
+   * Schedules all faults, with the scenario's time 0 at `originMs`. The recorded windows use the scenario's time. To be
+   * called once, before the run.
    */
   arm(originMs = 0): void {
     for (const fault of this.#faults) fault.arm(originMs);

@@ -3,8 +3,9 @@ import { defineFault } from './fault.ts';
 import { layOver } from './lay-over.ts';
 
 /**
- * A disk that reports a sync as done while the bytes are still in a volatile cache (a drive that ignores flushes, a controller
- * with a dead battery). It shows only after a crash. The first real sync after the fault makes all earlier data durable.
+ * A disk that reports a sync as done while the bytes are still in a volatile cache (a drive that ignores flushes, a
+ * controller with a dead battery). It shows only after a crash. The first real sync after the fault makes all earlier
+ * data durable.
  */
 export const lyingSync = defineFault({
   kind: 'lying-sync',

@@ -3,8 +3,8 @@ import { misdirectedSector } from '../disk-damage.ts';
 import { defineFault } from './fault.ts';
 
 /**
- * A write that the disk confirmed went to another place of the same file: it overwrote the data there, and where it belongs nothing
- * was written. Checksums of the sectors are right in both places (Bairavasundaram et al., FAST 2008).
+ * A write that the disk confirmed went to another place of the same file: it overwrote the data there, and where it
+ * belongs nothing was written. Checksums of the sectors are right in both places (Bairavasundaram et al., FAST 2008).
  */
 export const misdirectedWrite = defineFault({
   kind: 'misdirected-write',

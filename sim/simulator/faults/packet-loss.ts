@@ -3,7 +3,10 @@ import { percent } from '../../units.ts';
 import { defineFault } from './fault.ts';
 import { linksText, peers, touchMessages } from './touched-messages.ts';
 
-/** Messages vanish at random (a bad cable, a congested switch); between some nodes only, a gray failure that probes elsewhere miss. */
+/**
+ * Messages vanish at random (a bad cable, a congested switch); between some nodes only, a gray failure that probes
+ * elsewhere miss.
+ */
 export const packetLoss = defineFault({
   kind: 'packet-loss',
   summary: 'loses a share of the messages to and from the targets',

@@ -17,15 +17,16 @@ export const bridge = defineFault({
     const half = others.length >> 1;
     const sideOf = new Map(others.map((node, i) => [node, i < half]));
     return startCut(world, (from, to) => {
-      const [here, there] = [sideOf.get(from), sideOf.get(to)];
+      const here = sideOf.get(from);
+      const there = sideOf.get(to);
       return here !== undefined && there !== undefined && here !== there;
     });
   },
 });
 
 /**
- * Each node reaches a majority, and no two nodes reach the same one (Jepsen's ring of majorities). So every candidate can win an
- * election, and is disturbed by others that do. It needs five nodes or more; three stay fully connected.
+ * Each node reaches a majority, and no two nodes reach the same one (Jepsen's ring of majorities). So every candidate
+ * can win an election, and is disturbed by others that do. It needs five nodes or more; three stay fully connected.
  */
 export const majorityRing = defineFault({
   kind: 'majority-ring',
@@ -42,7 +43,8 @@ export const majorityRing = defineFault({
     // On either side; with the node itself they are more than half.
     const neighbours = Math.ceil((size >> 1) / 2);
     return startCut(world, (from, to) => {
-      const [here, there] = [placeOf.get(from), placeOf.get(to)];
+      const here = placeOf.get(from);
+      const there = placeOf.get(to);
       if (here === undefined || there === undefined) return false;
       const apart = Math.abs(here - there);
       return Math.min(apart, size - apart) > neighbours;

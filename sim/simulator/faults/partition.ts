@@ -4,8 +4,8 @@ import { defineFault } from './fault.ts';
 import { targetSchema, targetText } from './targets.ts';
 
 /**
- * No message passes between two groups, in either direction. Both still reach all other nodes. A node that a draw or a role puts
- * into both groups stays on the target's side.
+ * No message passes between two groups, in either direction. Both still reach all other nodes. A node that a draw or a
+ * role puts into both groups stays on the target's side.
  */
 export const partition = defineFault({
   kind: 'partition',

@@ -9,8 +9,8 @@ import { layOver } from './lay-over.ts';
 const MAX_PIECES = 4;
 
 /**
- * A read gives fewer bytes than were asked for, as read(2) may. A host asks again for the rest until it has all (`sim/live` does), so its
- * process never sees half a read: it waits longer, and the disk has more to do.
+ * A read gives fewer bytes than were asked for, as read(2) may. A host asks again for the rest until it has all
+ * (`sim/live` does), so its process never sees half a read: it waits longer, and the disk has more to do.
  */
 export const shortReads = defineFault({
   kind: 'short-reads',

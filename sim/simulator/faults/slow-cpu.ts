@@ -4,7 +4,10 @@ import { defineFault } from './fault.ts';
 import { layOver } from './lay-over.ts';
 import { type Slowdown, slowdownUntil } from './slowdown.ts';
 
-/** All work that starts takes longer (throttling, a noisy neighbour). Of several such faults the worst counts, as for disks. */
+/**
+ * All work that starts takes longer (throttling, a noisy neighbour). Of several such faults the worst counts, as for
+ * disks.
+ */
 export const slowCpu = defineFault({
   kind: 'slow-cpu',
   summary: 'multiplies the time that all work takes on the CPU',

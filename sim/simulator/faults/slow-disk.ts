@@ -5,8 +5,8 @@ import { layOver } from './lay-over.ts';
 import { type Slowdown, slowdownUntil } from './slowdown.ts';
 
 /**
- * Every disk operation takes longer. Of several such faults the worst counts. Multiplied, they would make an operation outlast
- * all of them by minutes.
+ * Every disk operation takes longer. Of several such faults the worst counts. Multiplied, they would make an operation
+ * outlast all of them by minutes.
  */
 export const slowDisk = defineFault({
   kind: 'slow-disk',

@@ -2,7 +2,9 @@ import type { EventHandler } from '../kernel/kernel.ts';
 import type { SimulatedNode } from '../node.ts';
 import type { World } from '../world.ts';
 
-/** An error may still be on its way to the process when the fault ends, so the supervisor checks again at this interval. */
+/**
+ * An error may still be on its way to the process when the fault ends, so the supervisor checks again at this interval.
+ */
 const LOOK_AGAIN_MS = 1_000;
 const LOOKS = 30;
 

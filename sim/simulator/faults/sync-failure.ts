@@ -4,8 +4,8 @@ import { defineFault } from './fault.ts';
 import { Supervisor } from './supervisor.ts';
 
 /**
- * The next syncs fail, and what they should have made durable is lost at the next crash even if later ones succeed (Rebello et al.,
- * USENIX ATC 2020). A process that aborts is restarted when the fault ends, if it has an end.
+ * The next syncs fail, and what they should have made durable is lost at the next crash even if later ones succeed
+ * (Rebello et al., USENIX ATC 2020). A process that aborts is restarted when the fault ends, if it has an end.
  */
 export const syncFailure = defineFault({
   kind: 'sync-failure',

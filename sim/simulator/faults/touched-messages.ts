@@ -15,8 +15,8 @@ export function linksText(target: string, other: TargetSelector | undefined): st
 }
 
 /**
- * Does something to the messages between machines that come from or go to the targets; with peers, only to those exchanged with
- * them. `touch` says whether it did, and `dropsAll` that it lets none pass.
+ * Does something to the messages between machines that come from or go to the targets; with peers, only to those
+ * exchanged with them. `touch` says whether it did, and `dropsAll` that it lets none pass.
  */
 export function touchMessages(
   { world, targets, group, params }: FaultContext<object>,

@@ -14,8 +14,9 @@ export const wipeDisk = defineFault({
 });
 
 /**
- * A machine is set up again under its old name as if it were new. It may then do everything that a first start may do: metadata nodes
- * that ask no other initial member would bootstrap a second group while the old one still runs elsewhere (SeaweedFS issue 10880).
+ * A machine is set up again under its old name as if it were new. It may then do everything that a first start may do:
+ * metadata nodes that ask no other initial member would bootstrap a second group while the old one still runs elsewhere
+ * (SeaweedFS issue 10880).
  */
 export const replaceMachine = defineFault({
   kind: 'replace-machine',

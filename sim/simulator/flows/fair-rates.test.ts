@@ -9,7 +9,8 @@ const over = (...resources: Resource[]) => ({
 
 describe('max-min fair rates', () => {
   it('give what a throttled or otherwise bound flow leaves to the others', () => {
-    const [narrow, wide] = [{ capacity: 20 }, { capacity: 100 }];
+    const narrow = { capacity: 20 };
+    const wide = { capacity: 100 };
     expect(fairRates([over(narrow), over(narrow, wide), over(wide), { ...over(wide), maxBytesPerS: 15 }])).toEqual([
       { bytesPerS: 10, bottleneck: narrow },
       { bytesPerS: 10, bottleneck: narrow },

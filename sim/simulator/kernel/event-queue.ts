@@ -24,14 +24,15 @@ type List = EventRecord | undefined;
 /**
  * The pending events in order of (time, sequence): a two-level calendar queue.
  *
- * Near events are in a sorted list. While there are few events, that is all. When inserting into the list becomes too much work,
- * the time ahead is cut into equal buckets, each for about two events, twice as many as there are pending events. Events beyond
- * the last bucket wait unsorted in `far`, so delays of microseconds and minutes can mix: a distant event costs one look for each
- * turn of the calendar. A bucket is sorted when its time comes. When all buckets are used up, a new calendar is built from `far`,
- * with a bucket width of two gaps between the events of the last one, so the queue adapts to the load.
+ * Near events are in a sorted list. While there are few events, that is all. When inserting into the list becomes too
+ * much work, the time ahead is cut into equal buckets, each for about two events, twice as many as there are pending
+ * events. Events beyond the last bucket wait unsorted in `far`, so delays of microseconds and minutes can mix: a
+ * distant event costs one look for each turn of the calendar. A bucket is sorted when its time comes. When all buckets
+ * are used up, a new calendar is built from `far`, with a bucket width of two gaps between the events of the last one,
+ * so the queue adapts to the load.
  *
- * Calendar queue: Brown (1988). Sorting only near events: the lazy queue of Rönngren et al. (1991), the ladder queue of Tang, Goh
- * and Thng (2005).
+ * Calendar queue: Brown (1988). Sorting only near events: the lazy queue of Rönngren et al. (1991), the ladder queue of
+ * Tang, Goh and Thng (2005).
  */
 export class EventQueue {
   size = 0;
@@ -40,7 +41,10 @@ export class EventQueue {
   private lastNear: List = undefined;
   private far: List = undefined;
 
-  /** Bucket b covers `origin + [b, b + 1) / bucketsPerMs`. Comparing bucket numbers, never times, keeps rounding harmless. */
+  /**
+   * Bucket b covers `origin + [b, b + 1) / bucketsPerMs`. Comparing bucket numbers, never times, keeps rounding
+   * harmless.
+   */
   private originMs = 0;
   private bucketsPerMs = 0;
   /** Buckets below it have been emptied into `near`. Without a calendar all time lies below it. */
@@ -168,7 +172,9 @@ export class EventQueue {
     return this.size > CROWDED * this.buckets.length;
   }
 
-  /** Notes work that a better calendar would save. When it pays, lays one out for events as dense as those of `near`. */
+  /**
+   * Notes work that a better calendar would save. When it pays, lays one out for events as dense as those of `near`.
+   */
   private strained(steps: number): void {
     this.strain += steps;
     if (this.strain <= LAYOUT_STEPS * this.size) return;

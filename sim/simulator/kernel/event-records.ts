@@ -30,7 +30,10 @@ export class EventRecord {
   }
 }
 
-/** The pool of records. The last one freed is used first, so a steady simulation allocates nothing and stays in the cache. */
+/**
+ * The pool of records. The last one freed is used first, so a steady simulation allocates nothing and stays in the
+ * cache.
+ */
 export class EventRecords {
   private readonly all: EventRecord[] = [];
   private free: EventRecord | undefined = undefined;

@@ -10,8 +10,8 @@ interface HeapEvent {
 }
 
 /**
- * The simplest correct kernel: a binary heap of objects. The oracle of the kernel's tests and the yardstick of its benchmarks; too
- * slow for anything else.
+ * The simplest correct kernel: a binary heap of objects. The oracle of the kernel's tests and the yardstick of its
+ * benchmarks; too slow for anything else.
  */
 export class HeapKernel {
   nowMs = 0;

@@ -54,7 +54,10 @@ function timed(model: () => { run(): ModelResult }): ModelFigures {
   return { customers, events, wallSeconds, eventsPerSecond: events / wallSeconds, mean: meanResponse };
 }
 
-/** Speed as a multiple of plain-kernel.cpp's on the same model: the median of interleaved rounds, in processor time. Needs `c++`. */
+/**
+ * Speed as a multiple of plain-kernel.cpp's on the same model: the median of interleaved rounds, in processor time.
+ * Needs `c++`.
+ */
 export function againstCpp(queues: number, rounds = 9): number {
   const folder = mkdtempSync(join(tmpdir(), 'evenkeel-bench-'));
   const program = join(folder, 'plain-kernel');

@@ -102,7 +102,10 @@ export class Kernel {
     return record.id;
   }
 
-  /** Like {@link schedule}, for an event that is never cancelled. It saves making an id, which is too large for V8's small integers. */
+  /**
+   * Like {@link schedule}, for an event that is never cancelled. It saves making an id, which is too large for V8's
+   * small integers.
+   */
   post(delayMs: number, handler: EventHandler, op: number, arg?: unknown): void {
     if (!(delayMs >= 0 && delayMs < NEVER)) refuseDelay(delayMs);
     this.queue.push(this.record(this.nowMs + delayMs, handler, op, arg));

@@ -6,10 +6,10 @@ const MAX_DELAYS = 16;
 /**
  * Timers that are nearly always cancelled, kept out of the event queue.
  *
- * All timeouts of one delay expire in the order in which they were set, so each distinct delay has a first-in first-out list,
- * and setting and cancelling cost a few stores. In the event queue each list has one proxy, with the time and sequence that its
- * head had when the proxy was pushed. If that head is cancelled, the proxy moves on to the present head when it comes up: about
- * once per delay, not once per timeout.
+ * All timeouts of one delay expire in the order in which they were set, so each distinct delay has a first-in first-out
+ * list, and setting and cancelling cost a few stores. In the event queue each list has one proxy, with the time and
+ * sequence that its head had when the proxy was pushed. If that head is cancelled, the proxy moves on to the present
+ * head when it comes up: about once per delay, not once per timeout.
  */
 export class TimeoutQueues {
   private readonly queue: EventQueue;

@@ -48,7 +48,8 @@ export interface CallLimits {
 
 /**
  * One block on its way through a gateway: another gateway after a pause with full jitter when one fails, as long as the
- * deadline, the attempts and the retry budget last. Reads change nothing and a block's id is unique, so both may be repeated.
+ * deadline, the attempts and the retry budget last. Reads change nothing and a block's id is unique, so both may be
+ * repeated.
  */
 export class BlockCall implements BlockFetch, CallHandler, TimerHandler {
   readonly #client: StoreClient;

@@ -73,7 +73,8 @@ describe('a client that keeps bodies', () => {
   });
 
   it('reports to the recorder the same as without, but for the attempts that it spared', () => {
-    const [plain, caching] = [rigWith({}), rigWith({ cacheBytes: MIB })];
+    const plain = rigWith({});
+    const caching = rigWith({ cacheBytes: MIB });
     const reported = [plain, caching].map((rig) => {
       rig.events.length = 0;
       get(rig);

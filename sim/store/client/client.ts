@@ -33,8 +33,9 @@ export interface ReadOptions {
 }
 
 /**
- * The library that applications link: objects by key, over gateways and metadata. Many operations may be open at once. Every
- * method throws `InvalidRequest` on bad input before anything is sent. Otherwise its handler gets the outcome, once.
+ * The library that applications link: objects by key, over gateways and metadata. Many operations may be open at once.
+ * Every method throws `InvalidRequest` on bad input before anything is sent. Otherwise its handler gets the outcome,
+ * once.
  */
 export class StoreClient implements MapListener, Service {
   readonly host: Host;
@@ -116,8 +117,8 @@ export class StoreClient implements MapListener, Service {
   }
 
   /**
-   * Reads a range of a version that {@link find} gave: result `object`. A large object is streamed this way without mixing
-   * versions. Fails with `absent` once the version was replaced and its blocks are collected.
+   * Reads a range of a version that {@link find} gave: result `object`. A large object is streamed this way without
+   * mixing versions. Fails with `absent` once the version was replaced and its blocks are collected.
    */
   read(version: ObjectVersion, range: ByteRange, handler: OutcomeHandler, tag: number): void {
     checkRange(range);
@@ -190,8 +191,8 @@ export class StoreClient implements MapListener, Service {
   }
 
   /**
-   * Joins versions of other keys to a new version of `key`, in one step within metadata: result `copied`, `precondition-failed`,
-   * or `missing` if a source was replaced or deleted.
+   * Joins versions of other keys to a new version of `key`, in one step within metadata: result `copied`,
+   * `precondition-failed`, or `missing` if a source was replaced or deleted.
    */
   compose(
     composition: Composition,

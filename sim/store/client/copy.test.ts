@@ -25,7 +25,13 @@ describe('a copy', () => {
     rig.perform((client, handler) => client.delete('a', handler, 0));
     expect(read(rig, 'c')).toMatchObject({ result: { generation: 3, body: { bytes: bytesOf('a', 30) } } });
     expect(rig.eventsOf('operation')[0]).toMatchObject({
-      ...{ op: 'copy', key: 'c', from: 'a', status: 'ok', missing: false, generation: 3, condition: undefined },
+      op: 'copy',
+      key: 'c',
+      from: 'a',
+      status: 'ok',
+      missing: false,
+      generation: 3,
+      condition: undefined,
     });
   });
 

@@ -5,8 +5,8 @@ import { MetadataOperation } from './metadata-operation.ts';
 import type { OutcomeHandler } from './outcome.ts';
 
 /**
- * A copy within metadata: the new version names the blocks of one or more others, so no data moves. Without an answer its
- * outcome is unknown, unless the request reached no member.
+ * A copy within metadata: the new version names the blocks of one or more others, so no data moves. Without an answer
+ * its outcome is unknown, unless the request reached no member.
  */
 export class CopyOperation extends MetadataOperation {
   readonly #source: string | Composition;

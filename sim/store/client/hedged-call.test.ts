@@ -60,7 +60,8 @@ describe('a hedged get', () => {
     hedger.asked.length = 0;
     const times = [hedger.get(), hedger.get()];
     expect(times.map(({ outcome }) => outcome)).toMatchObject([{ status: 'ok' }, { status: 'ok' }]);
-    // One of the two went to the slow one first: a little after a plain get's 2 ms at a gateway the other one was asked.
+    // One of the two went to the slow one first: a little after a plain get's 2 ms at a gateway the other one was
+    // asked.
     const [plain = 0, hedged = 0] = times.map(({ tookMs }) => tookMs).sort((a, b) => a - b);
     expect(plain).toBe(PLAIN_MS);
     expect(hedged - plain).toBeGreaterThanOrEqual(2 * HOP_MS);

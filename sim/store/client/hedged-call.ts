@@ -8,12 +8,12 @@ const FIRST = 0;
 const HEDGE = 1;
 
 /**
- * A get of one block that is sent a second time, through another gateway, once it has taken longer than nearly all gets do. The
- * first good answer wins, and the other call is cancelled.
+ * A get of one block that is sent a second time, through another gateway, once it has taken longer than nearly all gets
+ * do. The first good answer wins, and the other call is cancelled.
  *
- * Source: Dean and Barroso, "The tail at scale" (CACM 56(2), 2013): hedged requests, deferred to the 95th percentile of the
- * expected latency, so that the extra load is at most about 5 %. A budget enforces that share here, since all gets are late at
- * once when the store is overloaded.
+ * Source: Dean and Barroso, "The tail at scale" (CACM 56(2), 2013): hedged requests, deferred to the 95th percentile of
+ * the expected latency, so that the extra load is at most about 5 %. A budget enforces that share here, since all gets
+ * are late at once when the store is overloaded.
  */
 export class HedgedCall implements BlockFetch, BlockHandler, TimerHandler {
   readonly #client: StoreClient;

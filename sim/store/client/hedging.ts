@@ -30,8 +30,8 @@ export class Hedging {
   }
 
   /**
-   * A hedge was faster. The first call would have taken longer, by an unknown time. Counting its time until now would make later
-   * calls look late too soon.
+   * A hedge was faster. The first call would have taken longer, by an unknown time. Counting its time until now would
+   * make later calls look late too soon.
    */
   overtaken(): void {
     this.#latencies.record(Number.POSITIVE_INFINITY);

@@ -4,8 +4,8 @@ export interface ListQuery {
   /** Only keys that begin with it; '' (the default) for all. */
   readonly prefix?: string | undefined;
   /**
-   * Groups keys: those that are equal up to and including the delimiter, after the prefix, are returned as one common prefix. ''
-   * (the default): no grouping.
+   * Groups keys: those that are equal up to and including the delimiter, after the prefix, are returned as one common
+   * prefix. '' (the default): no grouping.
    */
   readonly delimiter?: string | undefined;
   /** Only what sorts after it; '' (the default) from the start. A token takes its place. */
@@ -28,9 +28,9 @@ export interface ListPosition {
 }
 
 /**
- * The position in a listing as one opaque text: `1.<revision>.<check>.<after>`. The check (CRC32C) binds it to the prefix and the
- * delimiter of its listing, and detects a token that was cut or made up. It guards against mistakes, not attacks: a token gives
- * no access to anything.
+ * The position in a listing as one opaque text: `1.<revision>.<check>.<after>`. The check (CRC32C) binds it to the
+ * prefix and the delimiter of its listing, and detects a token that was cut or made up. It guards against mistakes, not
+ * attacks: a token gives no access to anything.
  */
 export function listToken(query: ListQuery, { after, revision }: ListPosition): string {
   return `${VERSION}.${revision}.${checkOf(query, after, revision)}.${encodeURIComponent(after)}`;

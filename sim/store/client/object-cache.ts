@@ -18,9 +18,9 @@ interface Entry {
 }
 
 /**
- * A client's cache of versions and small bodies, limited in bytes, least recently used first out. The content of a generation
- * never changes, so a cached body is right as soon as metadata confirms that its generation is the newest. A version without that
- * is only as fresh as its last confirmation.
+ * A client's cache of versions and small bodies, limited in bytes, least recently used first out. The content of a
+ * generation never changes, so a cached body is right as soon as metadata confirms that its generation is the newest. A
+ * version without that is only as fresh as its last confirmation.
  *
  * The generation of an entry never falls: a late answer does not overwrite a newer one.
  */
@@ -71,7 +71,10 @@ export class ObjectCache {
     });
   }
 
-  /** The key has come to `generation`, by a deletion or by a write whose content is not known here; 0: it has no version. */
+  /**
+   * The key has come to `generation`, by a deletion or by a write whose content is not known here; 0: it has no
+   * version.
+   */
   outdate(key: string, generation: number): void {
     const known = this.#entries.peek(key);
     if (generation === 0) this.#entries.delete(key);

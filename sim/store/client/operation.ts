@@ -9,7 +9,8 @@ export type OperationName = Extract<StoreEvent, { kind: 'operation' }>['op'];
 
 /** What all operations have in common: a key, a deadline, a handler for the outcome, and exactly one end. */
 export abstract class Operation {
-  // Fields are only declared: with more than four subclasses in use, V8 defines each class field by a slow call into its runtime.
+  // Fields are only declared: with more than four subclasses in use, V8 defines each class field by a slow call into
+  // its runtime.
   declare protected readonly client: StoreClient;
   declare readonly name: OperationName;
   declare readonly key: string;

@@ -4,16 +4,16 @@ import type { ObjectVersion } from '../model.ts';
 
 /**
  * How an operation ended. `unknown` is a write that may or may not take effect, now or later: it is never reported as
- * failed. A read of a key that is not there is `ok` and `missing`. `attempts`: at the step (a block, a request to metadata)
- * that took most, 1 or more.
+ * failed. A read of a key that is not there is `ok` and `missing`. `attempts`: at the step (a block, a request to
+ * metadata) that took most, 1 or more.
  */
 export type Outcome =
   | { readonly status: 'ok'; readonly result: Result; readonly attempts: number }
   | { readonly status: 'failed' | 'unknown'; readonly error: string; readonly attempts: number };
 
 /**
- * The result of a successful operation. Generation 0 means that the key has no version. `missing`: there is no such object, or
- * none to copy.
+ * The result of a successful operation. Generation 0 means that the key has no version. `missing`: there is no such
+ * object, or none to copy.
  */
 export type Result =
   | { readonly kind: 'object'; readonly generation: number; readonly body: Body; readonly checksum: number }

@@ -31,8 +31,8 @@ interface Piece {
 }
 
 /**
- * Writes a range, and sends only its bytes: data nodes make new blocks of them and the old ones (`block.update`). The commit
- * swaps those blocks on condition that the version is still the newest; if it is not, the write starts again.
+ * Writes a range, and sends only its bytes: data nodes make new blocks of them and the old ones (`block.update`). The
+ * commit swaps those blocks on condition that the version is still the newest; if it is not, the write starts again.
  */
 export class PutRangeOperation extends PutOperation {
   readonly #patch: Patch;

@@ -18,9 +18,9 @@ import { isRefusal, refusalOf } from './metadata-operation.ts';
 import type { OutcomeHandler } from './outcome.ts';
 
 /**
- * A write: the body is cut into blocks with new ids, each is made durable on W replicas, then one commit at metadata makes
- * the version visible. Until the commit is sent nothing can be seen of it, so a failure before is `failed`; a commit
- * without an answer is `unknown`.
+ * A write: the body is cut into blocks with new ids, each is made durable on W replicas, then one commit at metadata
+ * makes the version visible. Until the commit is sent nothing can be seen of it, so a failure before is `failed`; a
+ * commit without an answer is `unknown`.
  */
 export class PutOperation extends BlockwiseOperation implements MetadataHandler, TimerHandler {
   readonly #body: Body;

@@ -29,7 +29,10 @@ export function checkKey(key: string, field = 'key'): void {
   checkText(field, key, 1);
 }
 
-/** @throws InvalidRequest on a start or length that is negative, no whole number, or more than any object has; and on no length. */
+/**
+ * @throws InvalidRequest on a start or length that is negative, no whole number, or more than any object has; and on no
+ * length.
+ */
 export function checkRange({ startBytes, lengthBytes }: ByteRange): void {
   if (!isCount(startBytes) || startBytes >= MAX_OBJECT_BYTES)
     throw new InvalidRequest('range.startBytes', startBytes, `a whole number from 0 to ${MAX_OBJECT_BYTES - 1}`);
@@ -58,8 +61,8 @@ export interface CheckedList {
 }
 
 /**
- * @throws InvalidRequest on a limit outside 1 to {@link MAX_LIST_LIMIT}, a prefix, start or delimiter that no key can have,
- * or a token that no page of such a listing gave.
+ * @throws InvalidRequest on a limit outside 1 to {@link MAX_LIST_LIMIT}, a prefix, start or delimiter that no key can
+ * have, or a token that no page of such a listing gave.
  */
 export function checkList(query: ListQuery): CheckedList {
   const { prefix = '', after = '', delimiter = '', limit = MAX_LIST_LIMIT, token } = query;

@@ -136,7 +136,10 @@ export class BlockArrival extends LogWrite implements FetchHandler {
   }
 }
 
-/** The most that a copy may take on the disk: the table of checksums grows with its real length, at most the declared one. */
+/**
+ * The most that a copy may take on the disk: the table of checksums grows with its real length, at most the declared
+ * one.
+ */
 export function maxCopyBytes({ id, sizeBytes }: BlockRef): number {
   return headerBytes(id.length, sizeBytes) + sizeBytes;
 }

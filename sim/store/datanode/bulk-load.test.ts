@@ -7,7 +7,8 @@ const blocksOf = (sizes: readonly number[]) => sizes.map((size, i) => testBlock(
 
 /** Loads the blocks, and returns the ids of those that the node has stored and refused. */
 function load(rig: Rig, blocks: readonly TestBlock[], forMs = 1_000) {
-  const [stored, refused]: [string[], string[]] = [[], []];
+  const stored: string[] = [];
+  const refused: string[] = [];
   rig.processes.get('data-1')?.load(
     blocks.map(({ ref, bytes }) => ({
       ...ref,
@@ -32,7 +33,8 @@ describe('a bulk load', () => {
     fc.assert(
       fc.property(sizes, (drawn) => {
         const blocks = blocksOf(drawn);
-        const [loaded, written] = [new Rig(options), new Rig(options)];
+        const loaded = new Rig(options);
+        const written = new Rig(options);
         const { stored, refused } = load(loaded, blocks);
         const accepted = blocks.filter((block) => written.add(block).kind === 'block.stored');
         expect(stored).toEqual(accepted.map(({ ref }) => ref.id));

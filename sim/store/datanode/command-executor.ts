@@ -12,9 +12,9 @@ const INVENTORY_FIXED_BYTES = 32;
 const INVENTORY_BYTES_PER_BLOCK = 20;
 
 /**
- * Carries out the orders of the metadata leader. The leader repeats an order until it is reported as done, so each order is first
- * looked up by its number: one that is open or done is not started again. A done order is remembered for as long as it is
- * repeated.
+ * Carries out the orders of the metadata leader. The leader repeats an order until it is reported as done, so each
+ * order is first looked up by its number: one that is open or done is not started again. A done order is remembered for
+ * as long as it is repeated.
  */
 export class CommandExecutor {
   readonly service: BlockService;

@@ -41,8 +41,8 @@ export class DataNode {
   }
 
   /**
-   * Asks metadata to move all data of this node elsewhere. The node goes on serving until {@link stay} is `released`; then it may
-   * be stopped. The request cannot be taken back from here.
+   * Asks metadata to move all data of this node elsewhere. The node goes on serving until {@link stay} is `released`;
+   * then it may be stopped. The request cannot be taken back from here.
    */
   leave(): void {
     this.#leaves = true;
@@ -133,7 +133,8 @@ export class DataNode {
   /** The limits are getters, so that they follow changed settings. */
   #pace(work: 'compaction' | 'scrub', service: BlockService): UpkeepPace {
     const config = this.#config;
-    const [rate, delay] = [`${work}BytesPerSecond`, `${work}PatienceMs`] as const;
+    const rate = `${work}BytesPerSecond` as const;
+    const delay = `${work}PatienceMs` as const;
     return new UpkeepPace(this.#host, service, {
       get bytesPerSecond() {
         return config[rate];

@@ -4,9 +4,9 @@ import type { MetadataChannel, MetadataHandler } from '../metadata/channel.ts';
 import type { DataNodeConfig } from './config.ts';
 
 /**
- * A graceful leave: asks metadata to release this node, and repeats the request until all its data is elsewhere. Until then the
- * node serves as before, and heartbeats go on until it is stopped.
- * Metadata remembers the request, so a restart does not cancel it.
+ * A graceful leave: asks metadata to release this node, and repeats the request until all its data is elsewhere. Until
+ * then the node serves as before, and heartbeats go on until it is stopped. Metadata remembers the request, so a
+ * restart does not cancel it.
  */
 export class Departure implements MetadataHandler, TimerHandler {
   readonly #host: Host;

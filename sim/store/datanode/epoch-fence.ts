@@ -4,9 +4,9 @@ import type { PartitionInventory } from './disk/block-index.ts';
 type Via = Extract<StoreEvent, { kind: 'map-seen' }>['via'];
 
 /**
- * Refuses writers with an old cluster map. Once a partition has accepted a write of an epoch, or was dropped as of one, it
- * accepts nothing of an older epoch. A new registration raises the limit of all partitions to its epoch, so the process need not
- * store what it knew before a crash.
+ * Refuses writers with an old cluster map. Once a partition has accepted a write of an epoch, or was dropped as of one,
+ * it accepts nothing of an older epoch. A new registration raises the limit of all partitions to its epoch, so the
+ * process need not store what it knew before a crash.
  */
 export class EpochFence {
   readonly #events: EventSink;

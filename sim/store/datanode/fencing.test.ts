@@ -36,7 +36,8 @@ describe('a node without a lease', () => {
 describe('a write under an older epoch', () => {
   it('is refused with what is accepted, also when it had waited for another', () => {
     const rig = new Rig({ disk: { syncMs: 50 } });
-    const [first, second] = [testBlock('c.1.1'), testBlock('c.1.2')];
+    const first = testBlock('c.1.1');
+    const second = testBlock('c.1.2');
     const answers = [
       rig.send(addRequest(first, 4)),
       rig.send(addRequest(first, 4)),
@@ -99,7 +100,9 @@ describe('events', () => {
 
   it('report every block that is accepted, under which epochs, and every one that goes, and why', () => {
     const rig = new Rig({ nodes: 2 });
-    const [a, b, c] = [testBlock('a', 40, 40, 1), testBlock('b', 40, 40, 2), testBlock('c', 40, 40, 3)];
+    const a = testBlock('a', 40, 40, 1);
+    const b = testBlock('b', 40, 40, 2);
+    const c = testBlock('c', 40, 40, 3);
     rig.add(a, 'data-1', 3);
     rig.add(a, 'data-1', 3);
     rig.add(b);

@@ -18,11 +18,11 @@ interface OpenBeat {
 }
 
 /**
- * Reports this node's state to the metadata leader at regular intervals, and receives orders with the answers. A report is
- * repeated until a heartbeat is acknowledged.
+ * Reports this node's state to the metadata leader at regular intervals, and receives orders with the answers. A report
+ * is repeated until a heartbeat is acknowledged.
  *
- * If a heartbeat is not answered within an interval, the next one is sent, but a late answer still counts: on a slow network
- * every answer may take longer than an interval, and each of them renews the lease.
+ * If a heartbeat is not answered within an interval, the next one is sent, but a late answer still counts: on a slow
+ * network every answer may take longer than an interval, and each of them renews the lease.
  */
 export class HeartbeatLoop implements TimerHandler, MetadataHandler {
   readonly #host: Host;
@@ -47,7 +47,10 @@ export class HeartbeatLoop implements TimerHandler, MetadataHandler {
     this.#agent = agent;
   }
 
-  /** Sends a heartbeat now and every `intervalMs`. An answer that comes after `leaseMs` renews nothing, and is not awaited. */
+  /**
+   * Sends a heartbeat now and every `intervalMs`. An answer that comes after `leaseMs` renews nothing, and is not
+   * awaited.
+   */
   start(intervalMs: number, leaseMs: number): void {
     this.stop();
     this.#intervalMs = intervalMs;

@@ -7,8 +7,8 @@ const MAX_SAMPLES = 64;
 const MIN_SAMPLES = 5;
 
 /**
- * Measures this node's load for balancers. It remembers how long the latest reads took and how many requests each found in
- * progress. A probe gets the median of those that found the node about as busy as it is now.
+ * Measures this node's load for balancers. It remembers how long the latest reads took and how many requests each found
+ * in progress. A probe gets the median of those that found the node about as busy as it is now.
  *
  * Only reads that ask for the load are measured, so it costs nothing with a balancer that does not use it.
  *

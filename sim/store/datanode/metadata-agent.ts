@@ -11,7 +11,10 @@ import { HeartbeatLoop } from './heartbeat.ts';
 import { type Registered, Registration } from './registration.ts';
 import type { Scrubber } from './scrubber.ts';
 
-/** The node's side of its membership: registers, keeps its lease alive, carries out orders, registers again when unknown. */
+/**
+ * The node's side of its membership: registers, keeps its lease alive, carries out orders, registers again when
+ * unknown.
+ */
 export class MetadataAgent {
   readonly #service: BlockService;
   readonly #mark: ClusterMark;

@@ -8,11 +8,11 @@ import type { CommitWaiter } from './disk/commit-queue.ts';
 import { checksumMismatch, fencedOff, intactEntry } from './write-checks.ts';
 
 /**
- * An update of a range: reads the base block, writes the patch over it, and adds the result under a new id. The base stays as it
- * is, for its readers and in case the writer never commits.
+ * An update of a range: reads the base block, writes the patch over it, and adds the result under a new id. The base
+ * stays as it is, for its readers and in case the writer never commits.
  *
- * A node without a good copy of the base fetches it from another replica. Otherwise it would miss every later patch too, and a
- * repair or move could never catch up with a block that is patched often.
+ * A node without a good copy of the base fetches it from another replica. Otherwise it would miss every later patch
+ * too, and a repair or move could never catch up with a block that is patched often.
  */
 export class PatchOperation implements DiskHandler, CommitWaiter, CallHandler {
   readonly #service: BlockService;

@@ -2,8 +2,8 @@ import type { Clock, NodeId } from '../../host.ts';
 import type { DataNodeConfig } from './config.ts';
 
 /**
- * Peers that could not be reached for a copy recently. Metadata combines the reports of all nodes, since one node's view proves
- * little.
+ * Peers that could not be reached for a copy recently. Metadata combines the reports of all nodes, since one node's
+ * view proves little.
  */
 export class PeerHealth {
   readonly #clock: Clock;

@@ -50,7 +50,8 @@ export class Registration implements MetadataHandler, TimerHandler {
       this.#agent.onRegistered(reply, this.#sentAtMs);
       return;
     }
-    // Refused, for instance because another disk has this node's name. An operator may resolve it, so report it and ask again later.
+    // Refused, for instance because another disk has this node's name. An operator may resolve it, so report it and ask
+    // again later.
     if (reply.kind === 'metadata.bad-request') this.#report(reply.detail);
     this.#state = 'pausing';
     this.#host.timers.after(this.#config.registerTimeoutMs, this, 0);

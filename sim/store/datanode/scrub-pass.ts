@@ -13,9 +13,9 @@ export interface ScrubBatch {
 }
 
 /**
- * One pass over every block that was here when the pass began, in the order of the log, starting at any place and wrapping
- * around. Blocks written during the pass were verified on arrival, and blocks moved by compaction were verified by it; neither is
- * read again.
+ * One pass over every block that was here when the pass began, in the order of the log, starting at any place and
+ * wrapping around. Blocks written during the pass were verified on arrival, and blocks moved by compaction were
+ * verified by it; neither is read again.
  */
 export class ScrubPass {
   readonly beganMs: number;

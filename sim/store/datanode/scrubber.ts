@@ -12,12 +12,12 @@ import { ScrubCheckpoint } from './scrub-checkpoint.ts';
 import { type ScrubBatch, ScrubPass } from './scrub-pass.ts';
 
 /**
- * Reads and verifies every block, and the names of the disk, periodically. Bit rot in data that is never requested is found in
- * no other way, and is harmless only while another copy is good (Schwarz et al., "Disk scrubbing in large archival storage
- * systems", MASCOTS 2004).
+ * Reads and verifies every block, and the names of the disk, periodically. Bit rot in data that is never requested is
+ * found in no other way, and is harmless only while another copy is good (Schwarz et al., "Disk scrubbing in large
+ * archival storage systems", MASCOTS 2004).
  *
- * The scrub begins at a random time and place, so that not all nodes read the same data at once, and continues where it was after
- * a restart. Bad blocks are quarantined and reported; metadata has them replaced from a good copy.
+ * The scrub begins at a random time and place, so that not all nodes read the same data at once, and continues where it
+ * was after a restart. Bad blocks are quarantined and reported; metadata has them replaced from a good copy.
  */
 export class Scrubber implements TimerHandler, TurnHandler, DiskHandler {
   readonly #events: EventSink;

@@ -41,8 +41,9 @@ interface Counter {
 const COUNTERS = 8;
 
 /**
- * The most-read key of a partition, window by window: Space-Saving (Metwally, Agrawal, El Abbadi, "Efficient computation of frequent and
- * top-k elements in data streams", ICDT 2005). With so few counters, looking at each costs less than keeping them in order.
+ * The most-read key of a partition, window by window: Space-Saving (Metwally, Agrawal, El Abbadi, "Efficient
+ * computation of frequent and top-k elements in data streams", ICDT 2005). With so few counters, looking at each costs
+ * less than keeping them in order.
  */
 class TopKey {
   readonly #counters: Counter[] = [];

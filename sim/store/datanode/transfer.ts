@@ -10,12 +10,12 @@ import { intactEntry } from './write-checks.ts';
 export type TransferCommand = Extract<NodeCommand, { kind: 'transfer' }>;
 
 /**
- * Fills this node with the blocks of one partition, for a repair or a move. Blocks that are missing or bad here are copied from
- * the given sources, a few at a time, at no more than `bytesPerSecond`. It ends as `done` when every block is here, verified and
- * durable, else as `failed` with those that are.
+ * Fills this node with the blocks of one partition, for a repair or a move. Blocks that are missing or bad here are
+ * copied from the given sources, a few at a time, at no more than `bytesPerSecond`. It ends as `done` when every block
+ * is here, verified and durable, else as `failed` with those that are.
  *
- * Space for all blocks is reserved at the start, so that no two transfers or writes of clients count on the same bytes, whatever
- * metadata knew of this disk. Blocks that do not fit fail.
+ * Space for all blocks is reserved at the start, so that no two transfers or writes of clients count on the same bytes,
+ * whatever metadata knew of this disk. Blocks that do not fit fail.
  */
 export class Transfer implements TimerHandler {
   readonly command: TransferCommand;

@@ -32,8 +32,8 @@ export function fencedOff(service: BlockService, partition: number, epoch: numbe
 }
 
 /**
- * A write that is durable is not acknowledged if it took so long that the lease ran out meanwhile, or that the partition was
- * dropped here as of a newer map. The refusal, or undefined.
+ * A write that is durable is not acknowledged if it took so long that the lease ran out meanwhile, or that the
+ * partition was dropped here as of a newer map. The refusal, or undefined.
  */
 export function fencedMeanwhile(
   service: BlockService,

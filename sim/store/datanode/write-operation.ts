@@ -9,7 +9,8 @@ export type AddRequest = Extract<DataRequest, { kind: 'block.add' }>;
 type WriteRequest = AddRequest | Extract<DataRequest, { ifGeneration: number }>;
 
 /**
- * Adds a block, or updates one in place if it has the expected generation. A repeated write succeeds once the first is durable.
+ * Adds a block, or updates one in place if it has the expected generation. A repeated write succeeds once the first is
+ * durable.
  */
 export class WriteOperation extends LogWrite {
   readonly #service: BlockService;

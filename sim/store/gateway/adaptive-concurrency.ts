@@ -4,8 +4,9 @@ import type { LayerSettings } from './layer-config.ts';
 import type { Middleware } from './middleware.ts';
 
 /**
- * Sheds load by a limit that follows latency ({@link GradientLimit}). Writes are shed first, beyond a share of the limit: a
- * write costs every replica a sync where a read costs one replica a look-up, and a reader waits for its answer now.
+ * Sheds load by a limit that follows latency ({@link GradientLimit}). Writes are shed first, beyond a share of the
+ * limit: a write costs every replica a sync where a read costs one replica a look-up, and a reader waits for its answer
+ * now.
  */
 export function adaptiveConcurrency(
   host: Host,

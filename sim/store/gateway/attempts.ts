@@ -17,7 +17,9 @@ export interface AttemptPurpose {
   readonly afterMiss?: boolean;
 }
 
-/** Counts the attempts of reads and writes at data nodes: for limits, metrics, the retry budget, health and the trace. */
+/**
+ * Counts the attempts of reads and writes at data nodes: for limits, metrics, the retry budget, health and the trace.
+ */
 export class Attempts {
   readonly #gateway: Gateway;
 

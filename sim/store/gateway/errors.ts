@@ -3,8 +3,8 @@ import type { GatewayError } from '../messages/gateway.ts';
 import type { Verdict } from './traffic-window.ts';
 
 /**
- * For each refusal of a data node: the client's error, and the verdict on the node. It is a fault if another replica might have served
- * the request, and no fault if the node was right to refuse.
+ * For each refusal of a data node: the client's error, and the verdict on the node. It is a fault if another replica
+ * might have served the request, and no fault if the node was right to refuse.
  */
 const REFUSALS: Readonly<Record<DataRefusal, { readonly error: GatewayError; readonly verdict: Verdict }>> = {
   absent: { error: 'absent', verdict: 'success' },

@@ -46,8 +46,8 @@ export interface GatewayView {
   /** Policies that the settings name and that do nothing now, by their own rule. */
   switchedOff(): readonly SwitchedOff[];
   /**
-   * Reloads these or the same settings without an interruption: a successor without any state takes over as soon as it has a map, and
-   * this one finishes its requests.
+   * Reloads these or the same settings without an interruption: a successor without any state takes over as soon as it
+   * has a map, and this one finishes its requests.
    */
   reload(settings?: GatewayConfig): void;
   /** Reads from this data node only as a last resort, until the returned function is called or the gateway reloads. */
@@ -55,8 +55,8 @@ export interface GatewayView {
 }
 
 /**
- * A reverse proxy for blocks. A request passes the middleware, is directed to the owners of its partition, and one of them
- * (read: the balancer's choice) or all of them (write) get it.
+ * A reverse proxy for blocks. A request passes the middleware, is directed to the owners of its partition, and one of
+ * them (read: the balancer's choice) or all of them (write) get it.
  */
 export class Gateway implements Service, MapListener, GatewayView {
   readonly host: Host;
@@ -232,7 +232,8 @@ export class Gateway implements Service, MapListener, GatewayView {
 /**
  * Boots a gateway.
  *
- * @param onStart - Gets a read-only view of the gateway at each of its starts and reloads. Its counters start again each time.
+ * @param onStart - Gets a read-only view of the gateway at each of its starts and reloads. Its counters start again
+ * each time.
  * @throws AlgorithmError or RangeError on an unknown balancer, option or middleware, naming it, before anything starts.
  */
 export function gateway(settings: GatewayConfig, onStart?: (view: GatewayView) => void): Boot {

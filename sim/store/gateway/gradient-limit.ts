@@ -14,7 +14,10 @@ class LatencyTrend {
   #sumMs = 0;
   #count = 0;
 
-  /** Returns how the new sample compares with what is usual, above 1 when it is shorter; undefined while it is being gathered. */
+  /**
+   * Returns how the new sample compares with what is usual, above 1 when it is shorter; undefined while it is being
+   * gathered.
+   */
   add(latencyMs: number, windowRequests: number, longWindows: number): number | undefined {
     this.#sumMs += latencyMs;
     this.#count += 1;
@@ -32,11 +35,11 @@ class LatencyTrend {
 
 /**
  * How many requests may be in progress, found from latency alone: while it is as usual the limit grows, when it rises a
- * queue has formed somewhere behind, and the limit shrinks by as much. It grows only while it is used, so that quiet times
- * don't lift it out of reach.
+ * queue has formed somewhere behind, and the limit shrinks by as much. It grows only while it is used, so that quiet
+ * times don't lift it out of reach.
  *
- * Source: Netflix's concurrency-limits, Gradient2Limit; samples are means of a window, as in its WindowedLimit. Reads and
- * writes have each their own usual latency, since a write takes many times as long.
+ * Source: Netflix's concurrency-limits, Gradient2Limit; samples are means of a window, as in its WindowedLimit. Reads
+ * and writes have each their own usual latency, since a write takes many times as long.
  */
 export class GradientLimit {
   readonly #config: AdaptiveConcurrencyConfig;

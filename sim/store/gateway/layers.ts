@@ -22,7 +22,9 @@ const LAYERS: ReadonlyMap<string, LayerFactory> = new Map<string, LayerFactory>(
 /** A shipped layer by its name, or a custom one with its options. */
 export type LayerChoice = string | { readonly name: LayerDefinition; readonly options?: unknown };
 
-/** What is wrong with the layer at `position` of a list: what was found and what is accepted. Undefined if it is valid. */
+/**
+ * What is wrong with the layer at `position` of a list: what was found and what is accepted. Undefined if it is valid.
+ */
 export function faultInLayer(layers: readonly LayerChoice[], position: number): string | undefined {
   const names = layers.map((layer) => (typeof layer === 'string' ? layer : layer.name.name));
   const name = names[position] ?? '';

@@ -3,8 +3,8 @@ import type { LayerSettings } from './layer-config.ts';
 import type { Middleware } from './middleware.ts';
 
 /**
- * Refuses requests whose caller has given up, or will have before an answer can arrive. Work that no caller waits for would keep
- * an overload alive.
+ * Refuses requests whose caller has given up, or will have before an answer can arrive. Work that no caller waits for
+ * would keep an overload alive.
  */
 export function deadline({ clock }: Host, { deadlineMarginMs }: LayerSettings): Middleware {
   return {

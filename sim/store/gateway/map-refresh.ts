@@ -1,7 +1,9 @@
 import type { TimerHandler, TimerId } from '../../host.ts';
 import type { Gateway } from './gateway.ts';
 
-/** A request that used an outdated map. Exactly one of the two methods is called, once, unless the wait is cancelled. */
+/**
+ * A request that used an outdated map. Exactly one of the two methods is called, once, unless the wait is cancelled.
+ */
 export interface MapAwaiter {
   /** The gateway has a newer map now. */
   onNewerMap(): void;
@@ -18,8 +20,8 @@ export class MapRefresh implements TimerHandler {
   #timer: TimerId = 0;
 
   /**
-   * Waits until the gateway's map is of `epoch` or newer, for a caller that waits another `remainingMs`. It takes at most half of
-   * that, so there is time left to send the request again or to refuse it.
+   * Waits until the gateway's map is of `epoch` or newer, for a caller that waits another `remainingMs`. It takes at
+   * most half of that, so there is time left to send the request again or to refuse it.
    */
   constructor(gateway: Gateway, epoch: number, remainingMs: number, awaiter: MapAwaiter) {
     this.#gateway = gateway;

@@ -3,15 +3,16 @@ import type { Host, RandomStream } from '../../host.ts';
 import type { LayerHooks, RequestContext } from './request-context.ts';
 
 /**
- * Passes a request on to the next layer. To be called at most once for a request, now or later, and not after an answer.
+ * Passes a request on to the next layer. To be called at most once for a request, now or later, and not after an
+ * answer.
  *
  * @example `const passOn = (context: RequestContext, next: Next) => next(context)`
  */
 export type Next = (context: RequestContext) => void;
 
 /**
- * One layer of the onion (as in Koa and Express): it may answer a request itself or pass it on, and sees the answer on its
- * way out. One instance a gateway.
+ * One layer of the onion (as in Koa and Express): it may answer a request itself or pass it on, and sees the answer on
+ * its way out. One instance a gateway.
  *
  * @example `const transparent: Middleware = { name: 'transparent', handle: (context, next) => next(context) }`
  */
@@ -38,9 +39,11 @@ export interface LayerDefinition {
 }
 
 /**
- * Composes layers around `core`, outermost first, once at start-up: a request then costs one call a layer and no closure.
+ * Composes layers around `core`, outermost first, once at start-up: a request then costs one call a layer and no
+ * closure.
  *
- * The returned function throws if a layer calls `next` twice for one request or after it was answered, naming the layer.
+ * The returned function throws if a layer calls `next` twice for one request or after it was answered, naming the
+ * layer.
  */
 export function compose(layers: readonly Middleware[], core: Next): Next {
   let next = core;

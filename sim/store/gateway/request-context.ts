@@ -7,8 +7,8 @@ import type { GatewayMetrics } from './metrics.ts';
 /** What a layer may do to a request that has passed it. */
 export interface LayerHooks {
   /**
-   * Narrows the replicas among which the balancer picks, before each attempt at a read. If it keeps none, all stay. Writes always go
-   * to all replicas.
+   * Narrows the replicas among which the balancer picks, before each attempt at a read. If it keeps none, all stay.
+   * Writes always go to all replicas.
    */
   director?(context: RequestContext, replicas: readonly Backend[]): readonly Backend[];
   /** Returns the answer, or another in its place. Called once for each request that it let in. */
@@ -57,7 +57,10 @@ export class RequestContext {
     return left;
   }
 
-  /** Passes `reply` back through the layers that were entered, innermost first, and sends it. @throws Error when called twice. */
+  /**
+   * Passes `reply` back through the layers that were entered, innermost first, and sends it. @throws Error when called
+   * twice.
+   */
   answer(reply: GatewayReply): void {
     if (this.#answered) throw new Error(`${this.request.kind}: a request was answered twice`);
     this.#answered = true;

@@ -45,7 +45,8 @@ export class StripeProxy implements AbortHandler {
   #get(request: GetRequest): void {
     this.#read(request, (body, served) => {
       const answer = (checksum: number) => {
-        const [attempts, epoch] = [this.#reading?.attempts ?? 0, this.#gateway.epoch];
+        const attempts = this.#reading?.attempts ?? 0;
+        const epoch = this.#gateway.epoch;
         this.#context.answer({ kind: 'gateway.data', body, checksum, served, attempts, epoch });
       };
       // The client verifies a whole block against this checksum anyway.

@@ -20,12 +20,13 @@ type PutRequest = Extract<GatewayRequest, { kind: 'gateway.put' }>;
 const NONE: readonly PooledBackend[] = [];
 
 /**
- * A write on its way to all replicas of its block at once. It is answered when W of them have the block durably. Late replicas go
- * on, and their success is reported to metadata; the others count as missing the block there, and are repaired.
+ * A write on its way to all replicas of its block at once. It is answered when W of them have the block durably. Late
+ * replicas go on, and their success is reported to metadata; the others count as missing the block there, and are
+ * repaired.
  *
- * A body that was forwarded is sent again in one case only: a write that replicas refused for its outdated map is sent once more
- * by the new map, to those that lack the block. That is safe because block ids are unique, so adding a block again changes
- * nothing, and because the body is kept until the write is answered.
+ * A body that was forwarded is sent again in one case only: a write that replicas refused for its outdated map is sent
+ * once more by the new map, to those that lack the block. That is safe because block ids are unique, so adding a block
+ * again changes nothing, and because the body is kept until the write is answered.
  */
 export class WriteFanout implements CallHandler, AbortHandler, MapAwaiter, AttemptPurpose {
   sentMs = 0;

@@ -5,8 +5,9 @@ import { type GatewayRequest, isGatewayRequest } from './gateway.ts';
 import { count, isCount, isName, list, mismatch, name, optional, record } from './shape.ts';
 
 /**
- * Checks of the fields that name blocks, for gateways and data nodes: the field, what was found and what is accepted; undefined
- * if it is valid. Written out by hand, since some of it runs with every read: `record` of `shape.ts` takes five times as long.
+ * Checks of the fields that name blocks, for gateways and data nodes: the field, what was found and what is accepted;
+ * undefined if it is valid. Written out by hand, since some of it runs with every read: `record` of `shape.ts` takes
+ * five times as long.
  */
 
 const MAX_PARTITION = 0xffff_ffff;
@@ -87,8 +88,8 @@ export function isDataRequest(message: Message): message is DataRequest {
 }
 
 /**
- * What is wrong with a request: the field, what was found and what is accepted. Undefined if nothing is, as far as can be said
- * without reading blocks or checksumming the body.
+ * What is wrong with a request: the field, what was found and what is accepted. Undefined if nothing is, as far as can
+ * be said without reading blocks or checksumming the body.
  */
 export function faultInRequest(request: DataRequest, maxBlockBytes: number): string | undefined {
   switch (request.kind) {

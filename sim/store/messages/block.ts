@@ -45,7 +45,10 @@ export type DataRequest =
       readonly body: Body;
     }
   | PatchRequest
-  /** An update in place: new content for an existing id, if its generation (1 at add, one more per update) is the expected one. */
+  /**
+   * An update in place: new content for an existing id, if its generation (1 at add, one more per update) is the
+   * expected one.
+   */
   | {
       readonly kind: 'block.update';
       readonly block: BlockRef;
@@ -116,10 +119,10 @@ export function isDataReply(message: Message): message is DataReply {
 }
 
 /**
- * `absent` (not here), `corrupt` (failed its checksum: quarantined, reported, never returned), `io-error` (the disk could
- * not read it now; another replica may serve it, and this one later), `conflict` (the id
- * exists with other content), `stale-epoch` (fenced; see `epoch`), `generation` (ifGeneration did not match),
- * `bad-request` (malformed), `no-space` (507), `fenced` (its lease has run out), `overloaded`.
+ * `absent` (not here), `corrupt` (failed its checksum: quarantined, reported, never returned), `io-error` (the disk
+ * could not read it now; another replica may serve it, and this one later), `conflict` (the id exists with other
+ * content), `stale-epoch` (fenced; see `epoch`), `generation` (ifGeneration did not match), `bad-request` (malformed),
+ * `no-space` (507), `fenced` (its lease has run out), `overloaded`.
  */
 export type DataRefusal =
   | 'absent'

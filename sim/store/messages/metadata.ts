@@ -19,8 +19,9 @@ export type MetadataRequest =
       readonly acked: readonly (readonly NodeId[])[];
       readonly condition: Condition;
       /**
-       * `<client>.<incarnation>.<counter>`, unique per logical write: a repeated commit gives the first one's answer. One
-       * that comes so late that the answer was forgotten is refused with `object.conflict`, never carried out again.
+       * `<client>.<incarnation>.<counter>`, unique per logical write: a repeated commit gives the first one's answer.
+       * One that comes so late that the answer was forgotten is refused with `object.conflict`, never carried out
+       * again.
        */
       readonly token: string;
       readonly attributes?: Attributes | undefined;
@@ -29,7 +30,10 @@ export type MetadataRequest =
       /** See {@link commitBytes}. */
       readonly controlBytes?: number | undefined;
     }
-  /** A new version of `key` with the content of `from`, without moving a byte. Answered like a commit, or `object.missing`. */
+  /**
+   * A new version of `key` with the content of `from`, without moving a byte. Answered like a commit, or
+   * `object.missing`.
+   */
   | {
       readonly kind: 'object.copy';
       readonly key: string;
@@ -46,8 +50,9 @@ export type MetadataRequest =
     } & Composition)
   | { readonly kind: 'object.delete'; readonly key: string; readonly condition: Condition; readonly token: string }
   /**
-   * Items that begin with `prefix` and sort after `after`, `limit` at most. An item is a key, or, where the part of a key
-   * after the prefix contains the delimiter, all of the key up to and with it: a common prefix, listed once for its keys.
+   * Items that begin with `prefix` and sort after `after`, `limit` at most. An item is a key, or, where the part of a
+   * key after the prefix contains the delimiter, all of the key up to and with it: a common prefix, listed once for its
+   * keys.
    */
   | {
       readonly kind: 'object.list';
@@ -85,7 +90,9 @@ export type MetadataRequest =
   | NodeInventory
   | NodeLeave
   | HealthReport
-  /** Graceful leave (all data moved away first) and the operator's changes. Refused unless `epoch` is current or 'any'. */
+  /**
+   * Graceful leave (all data moved away first) and the operator's changes. Refused unless `epoch` is current or 'any'.
+   */
   | { readonly kind: 'admin.drain'; readonly node: NodeId; readonly epoch: number | 'any' }
   /** Goes on with this state of metadata, and gives up what data nodes have served beyond it. */
   | { readonly kind: 'admin.accept-loss'; readonly epoch: number | 'any' }
@@ -109,8 +116,8 @@ export type MetadataRequest =
       readonly epoch: number | 'any';
     }
   /**
-   * Has a data node, or all that are not down, verify every block now. Answered when that is ordered; an order is void when the
-   * node's process ends before it has begun, or the leader's before the next heartbeat.
+   * Has a data node, or all that are not down, verify every block now. Answered when that is ordered; an order is void
+   * when the node's process ends before it has begun, or the leader's before the next heartbeat.
    */
   | { readonly kind: 'admin.scrub'; readonly node?: NodeId | undefined; readonly epoch: number | 'any' }
   /** A dry run: the moves that would start now, and their effect. */
@@ -121,7 +128,9 @@ export type MetadataRequest =
   /** Lists the blocks that were reported as lost. */
   | { readonly kind: 'admin.lost' };
 
-/** What an operator may pause: `repair` stops refills and replacements of lost replicas, `rebalance` all other moves. */
+/**
+ * What an operator may pause: `repair` stops refills and replacements of lost replicas, `rebalance` all other moves.
+ */
 export type PauseScope = 'rebalance' | 'repair' | 'all';
 
 /** Requests that change nothing and need nothing but the state: any member answers them. */
@@ -204,7 +213,10 @@ export type MetadataReply =
   | { readonly kind: 'metadata.not-leader'; readonly hint: NodeId | undefined }
   /** Not accepted, for sure: it changed nothing and never will. */
   | { readonly kind: 'metadata.unavailable'; readonly detail: string }
-  /** Accepted, but its outcome is unknown: it may have been carried out, or still may. Safe to repeat with the same token. */
+  /**
+   * Accepted, but its outcome is unknown: it may have been carried out, or still may. Safe to repeat with the same
+   * token.
+   */
   | { readonly kind: 'metadata.unknown'; readonly detail: string }
   | { readonly kind: 'metadata.bad-request'; readonly detail: string };
 

@@ -8,7 +8,10 @@ import type { HistoryMark } from './history-mark.ts';
 /** A node's description, sent when it registers, after it has scanned its disk. */
 export interface NodeDescription {
   readonly id: NodeId;
-  /** Identity of the disk, made at its first use. It distinguishes a returning node from one with a wiped or foreign disk. */
+  /**
+   * Identity of the disk, made at its first use. It distinguishes a returning node from one with a wiped or foreign
+   * disk.
+   */
   readonly diskId: string;
   readonly incarnation: number;
   readonly zone: string;
@@ -46,7 +49,10 @@ export interface Heartbeat {
   readonly usedBytes: number;
   readonly capacityBytes: number;
   readonly inFlight: number;
-  /** Operations of the disk that failed, blocks that failed their checksum and unreadable stretches of log, since the process began. */
+  /**
+   * Operations of the disk that failed, blocks that failed their checksum and unreadable stretches of log, since the
+   * process began.
+   */
   readonly diskErrors: number;
   /** Reads have failed repeatedly recently: the disk itself is in doubt, not single blocks. */
   readonly diskFailing: boolean;
@@ -68,7 +74,10 @@ export interface Heartbeat {
   readonly controlBytes: number;
 }
 
-/** What the metadata leader wants of a data node. Rides on heartbeat answers and is repeated until done: carrying one out twice does no harm. */
+/**
+ * What the metadata leader wants of a data node. Rides on heartbeat answers and is repeated until done: carrying one
+ * out twice does no harm.
+ */
 export type NodeCommand =
   | {
       readonly kind: 'transfer';
@@ -97,7 +106,10 @@ export type NodeCommand =
     }
   /** The node is no longer an owner: all of the partition's blocks may go. */
   | { readonly kind: 'drop-partition'; readonly commandId: number; readonly partition: number; readonly epoch: number }
-  /** From now on no transfer, running or later, goes faster than this, nor than its own limit. Forgotten when the process ends. */
+  /**
+   * From now on no transfer, running or later, goes faster than this, nor than its own limit. Forgotten when the
+   * process ends.
+   */
   | { readonly kind: 'pace-transfers'; readonly commandId: number; readonly bytesPerSecond: number }
   /** Report all blocks of a partition. Done once the {@link NodeInventory} was received. */
   | { readonly kind: 'inventory'; readonly commandId: number; readonly partition: number }
@@ -127,7 +139,10 @@ export interface InventoryBlock {
   readonly ageMs: number;
 }
 
-/** The node wants to leave, once all that it holds is elsewhere. Asked again until the answer is `node.leaving` with `left`. */
+/**
+ * The node wants to leave, once all that it holds is elsewhere. Asked again until the answer is `node.leaving` with
+ * `left`.
+ */
 export interface NodeLeave {
   readonly kind: 'node.leave';
   readonly id: NodeId;

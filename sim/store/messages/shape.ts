@@ -8,8 +8,8 @@ export type Check = (value: unknown) => string | undefined;
 export type Shape<Message> = { readonly [Field in keyof Message]-?: Check };
 
 /**
- * Checks what came over the network, however wrong it is. Settings are checked by zod, which takes five to thirty times as
- * long: too slow for every request.
+ * Checks what came over the network, however wrong it is. Settings are checked by zod, which takes five to thirty times
+ * as long: too slow for every request.
  */
 export function record<Message extends object>(shape: Shape<Message>): Check {
   const names = Object.keys(shape);

@@ -82,7 +82,8 @@ export class AdminHandler {
 
   #partitionsLacking(): number[] {
     const { state, clock } = this.#leader;
-    const [wanted, nowMs] = [state.map.replication, clock.nowMs()];
+    const wanted = state.map.replication;
+    const nowMs = clock.nowMs();
     const counts = new Array<number>(wanted + 1).fill(0);
     for (const partition of state.partitions) {
       const good = partition.replicas.filter(

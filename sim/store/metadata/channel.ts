@@ -16,7 +16,10 @@ import { PeerRotation } from '../peer-rotation.ts';
 /** Receives the answer of the metadata service. Exactly one of the two is called, once. */
 export interface MetadataHandler {
   onMetadata(tag: number, reply: MetadataReply): void;
-  /** No member answered in time. `mayTakeEffect`: a member may have carried the request out, or still may; otherwise none did. */
+  /**
+   * No member answered in time. `mayTakeEffect`: a member may have carried the request out, or still may; otherwise
+   * none did.
+   */
   onMetadataFailed(tag: number, mayTakeEffect: boolean): void;
 }
 
@@ -25,9 +28,14 @@ export interface ChannelConfig {
   readonly metadata: readonly NodeId[];
   /** How long one member may take before the next is asked. */
   readonly metadataTimeoutMs: number;
-  /** First pause before a member is asked again; doubles with each try up to 16 times as long, drawn with full jitter. */
+  /**
+   * First pause before a member is asked again; doubles with each try up to 16 times as long, drawn with full jitter.
+   */
   readonly metadataBackoffMs: number;
-  /** The members that answer reads: the leader (default), or all in turn, which spreads the load and costs one more message. */
+  /**
+   * The members that answer reads: the leader (default), or all in turn, which spreads the load and costs one more
+   * message.
+   */
   readonly metadataReads?: 'leader' | 'any' | undefined;
 }
 
@@ -35,13 +43,15 @@ type ChannelHost = Pick<Host, 'clock' | 'timers' | 'random' | 'network'>;
 
 const BACKOFF_DOUBLINGS = 4;
 
-/** A member that could not answer a read is skipped for this long, then one read tries it again: see `PassiveHealth`. */
+/**
+ * A member that could not answer a read is skipped for this long, then one read tries it again: see `PassiveHealth`.
+ */
 const READER_HEALTH = { maxFails: 1, failTimeoutMs: 2_000, countTimeouts: true };
 
 /**
- * The caller's side of the metadata service: keeps to the member that answered last, follows leader hints, also to members
- * that joined since the start, and asks the others when one refuses, falls silent or does not lead. Requests that change something carry a token, so asking
- * twice is safe; a request is given up at its deadline.
+ * The caller's side of the metadata service: keeps to the member that answered last, follows leader hints, also to
+ * members that joined since the start, and asks the others when one refuses, falls silent or does not lead. Requests
+ * that change something carry a token, so asking twice is safe; a request is given up at its deadline.
  */
 export class MetadataChannel {
   readonly host: ChannelHost;
@@ -139,7 +149,10 @@ export class MetadataCall implements CallHandler, TimerHandler {
     return this.#tries;
   }
 
-  /** Whether an earlier attempt has an unknown outcome. It may still be applied, and a later refusal does not rule that out. */
+  /**
+   * Whether an earlier attempt has an unknown outcome. It may still be applied, and a later refusal does not rule that
+   * out.
+   */
   get mayTakeEffect(): boolean {
     return this.#mayTakeEffect;
   }
@@ -228,8 +241,8 @@ export class MetadataCall implements CallHandler, TimerHandler {
   }
 
   /**
-   * A retry takes a token if it may repeat work: at a member that was asked before, and for requests that cost the same work at
-   * every member. Asking another member whether it leads is free, since it costs next to nothing.
+   * A retry takes a token if it may repeat work: at a member that was asked before, and for requests that cost the same
+   * work at every member. Asking another member whether it leads is free, since it costs next to nothing.
    */
   #mayAsk(member: NodeId): boolean {
     const { retries, config } = this.#channel;

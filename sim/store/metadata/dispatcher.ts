@@ -11,8 +11,9 @@ import type { MetadataService } from './service.ts';
 import type { Command, CommandResult } from './state/commands.ts';
 
 /**
- * Routes the messages that reach one member. Messages between members go to the log. Malformed requests are refused. Reads are
- * answered here, on the leader or not. Everything else is for the leader; other members answer with its name, if they know it.
+ * Routes the messages that reach one member. Messages between members go to the log. Malformed requests are refused.
+ * Reads are answered here, on the leader or not. Everything else is for the leader; other members answer with its name,
+ * if they know it.
  */
 export class Dispatcher implements Service {
   readonly #log: ReplicatedLog<Command, CommandResult>;

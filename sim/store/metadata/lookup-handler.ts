@@ -19,8 +19,8 @@ import type { MetadataState } from './state/state.ts';
 import type { StateConfirmation } from './state-confirmation.ts';
 
 /**
- * Answers reads on any member, leading or not: at once if the caller accepts a stale answer and the state is known to be fresh
- * enough, otherwise when the log confirms that the state has everything that was acknowledged before.
+ * Answers reads on any member, leading or not: at once if the caller accepts a stale answer and the state is known to
+ * be fresh enough, otherwise when the log confirms that the state has everything that was acknowledged before.
  */
 export class LookupHandler implements ReadHandler {
   readonly #log: ReplicatedLog<Command, CommandResult>;

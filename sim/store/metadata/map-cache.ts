@@ -10,8 +10,8 @@ export interface MapListener {
 const REFRESH_DEADLINE_MS = 5_000;
 
 /**
- * The cluster map as one process knows it. Learns of newer epochs from `map.changed`, from answers that carry an epoch, and
- * by asking every `pollMs` in case both were lost; a refresh is single-flight, however many notice at once.
+ * The cluster map as one process knows it. Learns of newer epochs from `map.changed`, from answers that carry an epoch,
+ * and by asking every `pollMs` in case both were lost; a refresh is single-flight, however many notice at once.
  */
 export class MapCache implements MetadataHandler, TimerHandler {
   readonly #host: Host;

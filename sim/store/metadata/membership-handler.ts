@@ -8,8 +8,8 @@ import type { MetadataMachine } from './state/apply.ts';
 import type { Command, CommandResult } from './state/commands.ts';
 
 /**
- * Carries out operators' orders about the members of the group, on the leader: it adds and removes members one by one, and hands
- * over leadership. Each order is answered when it is done, or refused with the reason.
+ * Carries out operators' orders about the members of the group, on the leader: it adds and removes members one by one,
+ * and hands over leadership. Each order is answered when it is done, or refused with the reason.
  */
 export class MembershipHandler implements ProposalHandler<undefined>, TimerHandler {
   readonly #host: Host;

@@ -25,8 +25,8 @@ import { StateConfirmation } from './state-confirmation.ts';
 import { accountsFor, type Backlog, backlogOf, type KnownCopy, knownCopies, type MetadataView } from './view.ts';
 
 /**
- * A member of the metadata service. It keeps the log and the state, and answers reads from it. While it leads, it also accepts
- * changes, judges nodes and plans moves. A lone member refuses calls until its log is read back.
+ * A member of the metadata service. It keeps the log and the state, and answers reads from it. While it leads, it also
+ * accepts changes, judges nodes and plans moves. A lone member refuses calls until its log is read back.
  *
  * @param onStart - Gets a view of the member at each of its starts.
  * @throws RangeError, AlgorithmError naming the setting, what was found and what is accepted.

@@ -11,7 +11,9 @@ import type { BlockAt, Command } from './state/commands.ts';
 import { HALTED } from './state/lineage.ts';
 import { type NodeRecord, newNodeRecord } from './state/node-table.ts';
 
-/** The leader's side of data nodes: registrations, heartbeats and leaves. It also takes the health reports of gateways. */
+/**
+ * The leader's side of data nodes: registrations, heartbeats and leaves. It also takes the health reports of gateways.
+ */
 export class NodeIntake {
   readonly #leader: Leader;
   readonly #planner: Planner;
@@ -140,8 +142,8 @@ export class NodeIntake {
   }
 
   /**
-   * The reports of the heartbeat were applied, so its commands need not be repeated. Follows its transfers and answers with the
-   * open orders.
+   * The reports of the heartbeat were applied, so its commands need not be repeated. Follows its transfers and answers
+   * with the open orders.
    */
   answer(beat: Heartbeat): MetadataReply {
     const { outbox, settings, state } = this.#leader;

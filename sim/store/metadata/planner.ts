@@ -25,10 +25,10 @@ const roundsPerCollection = 4;
 export const FOLLOW_UP_MS = 20;
 
 /**
- * The leader's rounds of planning. Each round judges the health of nodes, follows open transfers, starts repairs and then moves
- * as far as the limits on open transfers allow, and proposes all changes of owners as one command. So a round makes at most one
- * epoch for them. Everything it needs is in the state or can be found out again, so a new leader continues where the last one
- * stopped.
+ * The leader's rounds of planning. Each round judges the health of nodes, follows open transfers, starts repairs and
+ * then moves as far as the limits on open transfers allow, and proposes all changes of owners as one command. So a
+ * round makes at most one epoch for them. Everything it needs is in the state or can be found out again, so a new
+ * leader continues where the last one stopped.
  */
 export class Planner implements TimerHandler, ReadHandler, ProposalHandler<CommandResult> {
   readonly control: TransferControl;
@@ -84,7 +84,9 @@ export class Planner implements TimerHandler, ReadHandler, ProposalHandler<Comma
     this.#stopped = true;
   }
 
-  /** A round begins only when the log confirms that this member leads: one that was cut off judges and orders nothing. */
+  /**
+   * A round begins only when the log confirms that this member leads: one that was cut off judges and orders nothing.
+   */
   onTimer(): void {
     if (!this.#stopped) this.#leader.log.read(this, 0);
   }

@@ -44,8 +44,8 @@ export class MetadataService implements ProposalHandler<CommandResult>, ReadHand
       case 'admin.trace':
       case 'admin.lost':
       case 'admin.scrub':
-      // The answer to a heartbeat renews a lease that the next leader must wait for. So this member first confirms that it still leads
-      // (etcd issue 15247).
+      // The answer to a heartbeat renews a lease that the next leader must wait for. So this member first confirms that
+      // it still leads (etcd issue 15247).
       case 'node.heartbeat':
         this.#leader.log.read(this, this.#waiting.enter(request, exchange));
         break;

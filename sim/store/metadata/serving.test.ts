@@ -14,7 +14,12 @@ interface Wish {
 function cluster() {
   const wish: Wish = { plan: () => [], serve: () => [] };
   const own: RebalancerDefinition<unknown> = {
-    ...{ name: 'own', summary: '-', source: '-', complexity: '-', weakness: '-', options: z.strictObject({}) },
+    name: 'own',
+    summary: '-',
+    source: '-',
+    complexity: '-',
+    weakness: '-',
+    options: z.strictObject({}),
     create: () => ({ plan: (view) => wish.plan(view), serve: (view) => wish.serve(view) }),
   };
   const config = { expectedNodes: 5, partitions: 2, rebalancer: { name: own }, settleMs: 1, dropGraceMs: 2_000 };

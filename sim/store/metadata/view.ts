@@ -32,9 +32,14 @@ export interface MetadataView {
   versionOf(key: string): ObjectVersion | undefined;
   /** The copies on `node` that this member knows of. */
   copiesOn(node: NodeId): Iterable<KnownCopy>;
-  /** Whether the block is among {@link copiesOn}, or in a partition that `node` must drop, even if it has no order yet. */
+  /**
+   * Whether the block is among {@link copiesOn}, or in a partition that `node` must drop, even if it has no order yet.
+   */
   accountsFor(node: NodeId, block: BlockAt): boolean;
-  /** Orphans: ids of blocks that no object ever referred to and that are being deleted, as far as they are remembered by id. */
+  /**
+   * Orphans: ids of blocks that no object ever referred to and that are being deleted, as far as they are remembered by
+   * id.
+   */
   condemned(): Iterable<string>;
   /** The leader's open work; undefined on other members. */
   backlog(): Backlog | undefined;
@@ -64,7 +69,9 @@ export interface KnownCopy {
   readonly checksum: number;
   readonly role: 'replica' | 'joining' | 'reader' | 'former';
   /**
-   * `expected`: it is there. `awaited`: a late replica may still acknowledge it (a member that does not lead goes by the time of the last change that it knows of). `lacking`: it is not there. `garbage`: no version refers to the block any more; it is there until it has been deleted.
+   * `expected`: it is there. `awaited`: a late replica may still acknowledge it (a member that does not lead goes by
+   * the time of the last change that it knows of). `lacking`: it is not there. `garbage`: no version refers to the
+   * block any more; it is there until it has been deleted.
    */
   readonly copy: 'expected' | 'awaited' | 'lacking' | 'garbage';
 }
@@ -133,7 +140,12 @@ export function backlogOf({ state, clock, outbox }: Leader, transfers: TransferT
     transfers: transfers.all().map((transfer) => {
       const { transferId, kind, cause, partition, from, to, blocks, bytes } = transfer;
       return {
-        ...{ transferId, kind, cause, partition, from, to },
+        transferId,
+        kind,
+        cause,
+        partition,
+        from,
+        to,
         state: transfer.state,
         copiedBlocks: blocks,
         copiedBytes: bytes,

@@ -1,8 +1,9 @@
 import type { NodeId } from '../../host.ts';
 
 /**
- * Names of members. A member is a disk, not a machine: a node that has lost its disk returns under a new name, and the old name is
- * never used again. `metadata-2` is an initial member; `metadata-2~5.27` began on the same node in its fifth incarnation.
+ * Names of members. A member is a disk, not a machine: a node that has lost its disk returns under a new name, and the
+ * old name is never used again. `metadata-2` is an initial member; `metadata-2~5.27` began on the same node in its
+ * fifth incarnation.
  */
 const mark = '~';
 
@@ -12,8 +13,8 @@ export function addressOf(member: NodeId): NodeId {
 }
 
 /**
- * The name under which a node with an empty disk asks to join. `generation` is higher than that of any earlier member on this
- * node.
+ * The name under which a node with an empty disk asks to join. `generation` is higher than that of any earlier member
+ * on this node.
  */
 export function joiningName(address: NodeId, generation: number): NodeId {
   return `${address}${mark}${generation}`;

@@ -9,9 +9,9 @@ const folder = needsShared('external/etcd-raft/testdata');
 /**
  * With every line of output but the logger's: what is written, sent, committed and applied, in order.
  *
- * Left out, since they don't apply: the `joint_` transcripts and `confchange_disable_validation`, which enter joint configurations; `update`, a
- * change that changes no member; and `zero`, an id that stands for no member here. `confchange_v1_remove_leader` plays with `stepDownOnRemoval`
- * off, which is on as shipped.
+ * Left out, since they don't apply: the `joint_` transcripts and `confchange_disable_validation`, which enter joint
+ * configurations; `update`, a change that changes no member; and `zero`, an id that stands for no member here.
+ * `confchange_v1_remove_leader` plays with `stepDownOnRemoval` off, which is on as shipped.
  */
 const transcripts = [
   'campaign',

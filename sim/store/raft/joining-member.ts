@@ -7,12 +7,13 @@ import type { RaftLogConfig } from './raft-log-config.ts';
 const DRAWS = 1_000_000;
 
 /**
- * A node whose disk is empty, or holds votes and entries that it may no longer rely on. It neither votes nor acknowledges.
+ * A node whose disk is empty, or holds votes and entries that it may no longer rely on. It neither votes nor
+ * acknowledges.
  *
- * An initial member at its first start cannot know whether another machine ran under its name before. So it asks the other initial
- * members, as etcd does before it bootstraps. If all of them answer that no term has begun, no member can have voted or acknowledged
- * anything, and it bootstraps the group with them. Otherwise, and at every later start, it asks to join under a name that was never
- * used, and starts when a leader addresses it by that name.
+ * An initial member at its first start cannot know whether another machine ran under its name before. So it asks the
+ * other initial members, as etcd does before it bootstraps. If all of them answer that no term has begun, no member can
+ * have voted or acknowledged anything, and it bootstraps the group with them. Otherwise, and at every later start, it
+ * asks to join under a name that was never used, and starts when a leader addresses it by that name.
  */
 export class JoiningMember implements CallHandler, TimerHandler {
   readonly #host: Host;
@@ -88,7 +89,8 @@ export class JoiningMember implements CallHandler, TimerHandler {
   onCallFailed(): void {}
 
   /**
-   * A new machine counts its starts from the beginning, so a random number distinguishes the name from those of earlier members.
+   * A new machine counts its starts from the beginning, so a random number distinguishes the name from those of earlier
+   * members.
    */
   #takeName(start: number): void {
     const { id, random } = this.#host;

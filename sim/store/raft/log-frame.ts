@@ -2,7 +2,8 @@ import { crc32c } from '../../algorithms/hashes/hash.ts';
 import { ByteArena } from '../byte-arena.ts';
 
 /**
- * The format of the metadata log and its snapshots on disk: frames, each with a checksummed header and a checksummed payload.
+ * The format of the metadata log and its snapshots on disk: frames, each with a checksummed header and a checksummed
+ * payload.
  *
  * | offset | bytes | field |
  * | --- | --- | --- |
@@ -11,8 +12,8 @@ import { ByteArena } from '../byte-arena.ts';
  * | 8 | 8 | revision (float64) |
  * | 16 | 4 | CRC-32C of the 16 bytes above |
  *
- * The header has a checksum of its own because a damaged length would otherwise look like a torn tail, and everything after it would
- * be dropped silently.
+ * The header has a checksum of its own because a damaged length would otherwise look like a torn tail, and everything
+ * after it would be dropped silently.
  */
 const headerBytes = 20;
 

@@ -21,9 +21,10 @@ const tagTruncate = 4;
 const tagSync = 5;
 
 /**
- * Reads a metadata log back at start: the newest complete snapshot, then every log after it. A torn tail of the last log is cut
- * off, since nothing on it was acknowledged. Any other damage (a wrong checksum, a gap, no snapshot to start from) ends the
- * process, since acknowledged data may be missing. So does an empty disk, except at the node's very first start.
+ * Reads a metadata log back at start: the newest complete snapshot, then every log after it. A torn tail of the last
+ * log is cut off, since nothing on it was acknowledged. Any other damage (a wrong checksum, a gap, no snapshot to start
+ * from) ends the process, since acknowledged data may be missing. So does an empty disk, except at the node's very
+ * first start.
  */
 export class LogRecovery<Command, Result> implements DiskHandler {
   readonly #host: Host;

@@ -8,13 +8,14 @@ import { addressOf, supersedes } from './identity.ts';
 const minVoters = 2;
 
 /**
- * Changes the members of the group, on the leader. A node that has lost its disk asks to join under a new name. One entry removes
- * its old name and adds the new one as a learner, which becomes a voter once it has caught up (Ongaro's thesis, 2014, §4.2.1).
+ * Changes the members of the group, on the leader. A node that has lost its disk asks to join under a new name. One
+ * entry removes its old name and adds the new one as a learner, which becomes a voter once it has caught up (Ongaro's
+ * thesis, 2014, §4.2.1).
  *
- * The node must not continue under its old name, not even after a majority has brought it up to date: it has forgotten votes and
- * acknowledgements that others may still count. Such recovery protocols (of Viewstamped Replication, of Paxos Made Live) lose
- * acknowledged writes: Michael et al., "Recovering Shared Objects Without Stable Storage", DISC 2017; on corrupt logs, Alagappan
- * et al., "Protocol-Aware Recovery for Consensus-Based Storage", FAST 2018.
+ * The node must not continue under its old name, not even after a majority has brought it up to date: it has forgotten
+ * votes and acknowledgements that others may still count. Such recovery protocols (of Viewstamped Replication, of Paxos
+ * Made Live) lose acknowledged writes: Michael et al., "Recovering Shared Objects Without Stable Storage", DISC 2017;
+ * on corrupt logs, Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage", FAST 2018.
  */
 export class MembershipManager {
   readonly #core: RaftCore;

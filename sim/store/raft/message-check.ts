@@ -82,8 +82,8 @@ function isValidHeartbeat(found: RaftMessage): boolean {
 }
 
 /**
- * Refuses malformed messages before the algorithm sees them. They are counted, and reported whenever the count has doubled.
- * Whether a valid message is true cannot be checked here.
+ * Refuses malformed messages before the algorithm sees them. They are counted, and reported whenever the count has
+ * doubled. Whether a valid message is true cannot be checked here.
  */
 export class MessageCheck {
   readonly #host: Host;

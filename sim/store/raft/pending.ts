@@ -63,8 +63,8 @@ export class PendingReads {
   #freshMs = Number.NEGATIVE_INFINITY;
 
   /**
-   * Local time at which the last answered read was requested. All earlier writes are applied here, so staleness is bounded by one
-   * clock, whatever the network delays.
+   * Local time at which the last answered read was requested. All earlier writes are applied here, so staleness is
+   * bounded by one clock, whatever the network delays.
    */
   get freshMs(): number {
     return this.#freshMs;

@@ -18,12 +18,12 @@ const tagBesideAppend = 8;
 const tagTermSync = 9;
 
 /**
- * A member's files. Records go to the end of one log file. A snapshot begins a new file with all records that it does not cover,
- * so earlier files can be removed as soon as it is durable.
+ * A member's files. Records go to the end of one log file. A snapshot begins a new file with all records that it does
+ * not cover, so earlier files can be removed as soon as it is durable.
  *
- * A failed append or sync ends the process: it is unknown what is on the disk then, and a second sync may succeed and prove
- * nothing (Rebello et al., "Can Applications Recover from fsync Failures?", USENIX ATC 2020). After a full disk the file is
- * unchanged, and the same records are written when there is space.
+ * A failed append or sync ends the process: it is unknown what is on the disk then, and a second sync may succeed and
+ * prove nothing (Rebello et al., "Can Applications Recover from fsync Failures?", USENIX ATC 2020). After a full disk
+ * the file is unchanged, and the same records are written when there is space.
  */
 export class RaftDisk<Command, Result> implements DiskHandler {
   readonly #host: Host;
@@ -95,7 +95,10 @@ export class RaftDisk<Command, Result> implements DiskHandler {
     this.#host.disk.sync(raftFiles.log(start), this, tagStartSync);
   }
 
-  /** Whether a snapshot at `index` is due: the log exceeds the limit and the last snapshot, would get shorter, and the disk has space. */
+  /**
+   * Whether a snapshot at `index` is due: the log exceeds the limit and the last snapshot, would get shorter, and the
+   * disk has space.
+   */
   isLong(index: number): boolean {
     if (this.#cutting !== undefined || this.#installing !== undefined || index <= this.#fileIndex) return false;
     if (this.#fileBytes < Math.max(this.#minSnapshotBytes, this.#snapshotBytes)) return false;

@@ -19,12 +19,13 @@ const tagFailures = 1;
 const readsPerIncarnation = 4_294_967_296;
 
 /**
- * A replicated log by Raft, on a host. The core's messages go over the network and its log to the disk with checksums. Every vote
- * and acknowledgement is sent only when it is durable. Revisions are indices of the log, so not every number is a command's. A
- * new leader counts as leading once it has applied everything from before its term.
+ * A replicated log by Raft, on a host. The core's messages go over the network and its log to the disk with checksums.
+ * Every vote and acknowledgement is sent only when it is durable. Revisions are indices of the log, so not every number
+ * is a command's. A new leader counts as leading once it has applied everything from before its term.
  *
- * The state machine's `restore` must replace any existing state, since a member that lags too far gets a snapshot. A node that
- * was started before and finds its disk empty or damaged joins again as a new member (see `membership-manager.ts`).
+ * The state machine's `restore` must replace any existing state, since a member that lags too far gets a snapshot. A
+ * node that was started before and finds its disk empty or damaged joins again as a new member (see
+ * `membership-manager.ts`).
  */
 export class RaftLog<Command, Result>
   implements ReplicatedLog<Command, Result>, TimerHandler, SnapshotSource, RecoveryHandler
@@ -118,8 +119,8 @@ export class RaftLog<Command, Result>
   }
 
   /**
-   * Adds a node to the group, or removes one. The handler is called when the change is committed. An added node must have asked
-   * to join; it votes as soon as it has caught up.
+   * Adds a node to the group, or removes one. The handler is called when the change is committed. An added node must
+   * have asked to join; it votes as soon as it has caught up.
    *
    * @returns Why it is refused; the handler is not called then.
    */

@@ -18,8 +18,8 @@ export interface ReadHandler {
 }
 
 /**
- * Must be deterministic. The same commands in the same order must give the same state and the same results on every member and after
- * every restart.
+ * Must be deterministic. The same commands in the same order must give the same state and the same results on every
+ * member and after every restart.
  */
 export interface StateMachine<Command, Result> {
   apply(revision: number, command: Command): Result;
@@ -39,8 +39,8 @@ export interface LogObserver<Command, Result> {
 }
 
 /**
- * A log of commands that all members of the metadata service apply in the same order. A command whose result was returned to its
- * proposer is never lost, whatever crashes.
+ * A log of commands that all members of the metadata service apply in the same order. A command whose result was
+ * returned to its proposer is never lost, whatever crashes.
  */
 export interface ReplicatedLog<Command, Result> {
   readonly isLeader: boolean;

@@ -24,8 +24,8 @@ export interface MemberParts<Command, Result> {
 }
 
 /**
- * Drives the core of an active member: writes, sends and applies each Ready. State behind votes and acknowledgements is written first;
- * input that arrives meanwhile is batched into the next Ready.
+ * Drives the core of an active member: writes, sends and applies each Ready. State behind votes and acknowledgements is
+ * written first; input that arrives meanwhile is batched into the next Ready.
  */
 export class RunningMember<Command, Result> implements TimerHandler {
   readonly core: RaftCore;
@@ -68,8 +68,8 @@ export class RunningMember<Command, Result> implements TimerHandler {
   }
 
   /**
-   * This member leads, and has applied everything from before its term. A member that is deposed while it waits for its disk no
-   * longer leads, though its observer is notified only when the disk has answered.
+   * This member leads, and has applied everything from before its term. A member that is deposed while it waits for its
+   * disk no longer leads, though its observer is notified only when the disk has answered.
    */
   get leads(): boolean {
     return this.#leads && this.core.leads;

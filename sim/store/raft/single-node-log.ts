@@ -27,8 +27,8 @@ interface Entry<Command, Result> {
  *
  * Once the log is longer than the last snapshot and than `snapshotBytes`, the state is written to a new snapshot
  * beside it while entries go on into a new file; when the snapshot is durable, what it covers is removed. So the
- * disk holds at most a few times the state, and snapshots cost no more writing than the entries did. Entries that a snapshot
- * could not shorten, such as those of a bulk fill, count as part of the last snapshot.
+ * disk holds at most a few times the state, and snapshots cost no more writing than the entries did. Entries that a
+ * snapshot could not shorten, such as those of a bulk fill, count as part of the last snapshot.
  */
 export class SingleNodeLog<Command, Result> implements ReplicatedLog<Command, Result>, DiskHandler {
   readonly term: number;

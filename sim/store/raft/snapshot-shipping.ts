@@ -4,9 +4,10 @@ import { addressOf } from './identity.ts';
 import type { RaftLogConfig } from './raft-log-config.ts';
 
 /**
- * Sends snapshots in parts of bounded size, one at a time to each receiver, so that neither a message nor a queue grows with the
- * state. A lost part is sent again; a receiver that has restarted is sent the same snapshot from its beginning.
- * After `electionTicks` attempts at one part the transfer is abandoned; a follower that still needs a snapshot gets a new one.
+ * Sends snapshots in parts of bounded size, one at a time to each receiver, so that neither a message nor a queue grows
+ * with the state. A lost part is sent again; a receiver that has restarted is sent the same snapshot from its
+ * beginning. After `electionTicks` attempts at one part the transfer is abandoned; a follower that still needs a
+ * snapshot gets a new one.
  *
  * @returns a function that cancels the transfer.
  */

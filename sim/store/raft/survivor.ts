@@ -65,7 +65,8 @@ export class Survivor<Command> {
    * lost disk.
    */
   filesAfter(command: Command): ReadonlyMap<string, Uint8Array> {
-    const [index, term] = [this.lastIndex + INDEX_GAP, this.#term + TERM_GAP];
+    const index = this.lastIndex + INDEX_GAP;
+    const term = this.#term + TERM_GAP;
     const { voters, learners } = this.#members;
     const others = [...voters, ...learners].filter((member) => addressOf(member) !== this.node).sort();
     this.#machine.apply(index, command);

@@ -54,7 +54,8 @@ export function* decode(block: BlockRef, stripe: Stripe, shards: Shards, range: 
   const bytes = new Uint8Array(slice.end - slice.start);
   for (const [i, position] of positions.entries()) {
     const piece = pieceAt(position, block.sizeBytes, stripe);
-    const [start, end] = [Math.max(piece.start, slice.start), Math.min(piece.end, slice.end)];
+    const start = Math.max(piece.start, slice.start);
+    const end = Math.min(piece.end, slice.end);
     bytes.set(data[i]?.subarray(start - piece.start, end - piece.start) ?? [], start - slice.start);
   }
   return { sizeBytes: slice.sizeBytes, bytes };

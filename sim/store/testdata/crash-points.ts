@@ -103,7 +103,8 @@ function describe(image: DiskImage): string {
 
 function hostOn({ id, random }: Host, disk: CrashDisk, incarnation: number) {
   const timers = new Map<number, { dueMs: number; handler: TimerHandler; tag: number }>();
-  let [nowMs, lastTimer] = [0, 0];
+  let nowMs = 0;
+let lastTimer = 0;
   const host: CrashHost = {
     id,
     incarnation,

@@ -10,7 +10,9 @@ import { metadataNode } from '../metadata/metadata-node.ts';
 
 export const MEMBERS = ['metadata-1', 'metadata-2', 'metadata-3'];
 
-/** For tests: members of a metadata service, one data node that is registered but never beats, and a client that asks. */
+/**
+ * For tests: members of a metadata service, one data node that is registered but never beats, and a client that asks.
+ */
 export class Rig {
   readonly kernel = new Kernel('member');
   readonly events: (TraceEvent & { readonly at: NodeId })[] = [];

@@ -29,9 +29,9 @@ interface Member {
 }
 
 /**
- * A test group of Raft cores. Messages may be reordered, duplicated or lost, and a crash loses unsynced state. It checks these
- * invariants: one leader per term, applied entries never change, terms and votes never go back, leaders hold all committed entries,
- * reads are linearizable.
+ * A test group of Raft cores. Messages may be reordered, duplicated or lost, and a crash loses unsynced state. It
+ * checks these invariants: one leader per term, applied entries never change, terms and votes never go back, leaders
+ * hold all committed entries, reads are linearizable.
  */
 export class Group {
   readonly #settings: RaftSettings;

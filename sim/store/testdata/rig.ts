@@ -21,8 +21,8 @@ export { bytesOf, getRequest, putRequest, testBlock } from './test-blocks.ts';
 export { mapOf } from './test-map.ts';
 
 /**
- * For tests: real clients and gateways among scripted data nodes and a scripted metadata service, on a network where each
- * message takes {@link HOP_MS} and nothing else takes any time.
+ * For tests: real clients and gateways among scripted data nodes and a scripted metadata service, on a network where
+ * each message takes {@link HOP_MS} and nothing else takes any time.
  */
 
 export const HOP_MS = 1;

@@ -157,7 +157,10 @@ it.each([
   ['puts', { put: 1 }, ['data-1', 'data-2']],
 ])('weighs an outage of all %s by its time', async (_, mix, target) => {
   const { values } = await compared('drain-one-of-three', {
-    ...{ duration: '2s', 'cluster.stored': '10%', 'traffic.mix': mix, 'cluster.partitions': 256 },
+    duration: '2s',
+    'cluster.stored': '10%',
+    'traffic.mix': mix,
+    'cluster.partitions': 256,
     faults: [{ kind: 'crash', target, at: '3h', duration: '1h' }],
   });
   expect(values('availability')[0]).toBeCloseTo(0.75, 3);
@@ -176,7 +179,9 @@ it('loses no gateway or metadata with an imported rack, unless they stand there'
 
 it('waits for a node that returns with lost data just after the traffic', async () => {
   const { values } = await compared('bound-above-truth', {
-    ...{ duration: '3s', 'cluster.zones': ['a'], 'cluster.replication': 2 },
+    duration: '3s',
+    'cluster.zones': ['a'],
+    'cluster.replication': 2,
     faults: [
       { kind: 'isolate', target: 'data-1', at: '2s', duration: '10s' },
       { kind: 'crash', target: 'data-2', at: '2.5s' },
@@ -188,7 +193,9 @@ it('waits for a node that returns with lost data just after the traffic', async 
 it.each(['none', '10%'])('forgets a refusal once the drain succeeds, with %s stored', async (stored) => {
   const drain = { kind: 'drain', target: 'data-3' };
   const { records, all } = await compared('drain-one-of-three', {
-    ...{ duration: '20s', 'cluster.stored': stored, 'cluster.data.standby': 1 },
+    duration: '20s',
+    'cluster.stored': stored,
+    'cluster.data.standby': 1,
     faults: [
       { ...drain, at: '1s' },
       { kind: 'add-nodes', target: 'data-4', at: '2s' },
@@ -211,7 +218,9 @@ it('does not take the refill of a wiped disk for waste', async () => {
 it('lets no slower repair win by diluting an equal outage', async () => {
   const rate = (bytesPerSecond: number) => ({ set: { 'cluster.settings.metadata.transfers': { bytesPerSecond } } });
   const { values, answer } = await compared('less-than-least', {
-    ...{ seeds: 4, answeredBy: ['availability'], variants: { fast: rate(16e6), slow: rate(1e6) } },
+    seeds: 4,
+    answeredBy: ['availability'],
+    variants: { fast: rate(16e6), slow: rate(1e6) },
     faults: [
       { kind: 'crash', target: 'role:data', at: '1s', duration: '2s' },
       { kind: 'drain', target: 'data-2', at: '1m' },

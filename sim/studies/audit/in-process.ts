@@ -16,7 +16,12 @@ export const runAll: RunTrials = async ({ root, loaded, variants, seeds }) => {
 /** What `compare` would say of these records. */
 export function statementOn(records: readonly RunRecord[], baseline: string, sweep?: SweepAxis) {
   const comparison = comparisonSchema.parse({
-    ...{ version: RECORD_VERSION, scenario: records[0]?.scenario.name, digest: '', command: '', baseline, sweep },
+    version: RECORD_VERSION,
+    scenario: records[0]?.scenario.name,
+    digest: '',
+    command: '',
+    baseline,
+    sweep,
     environment: { evenkeel: '', node: '', revision: null },
     variants: [...new Set(records.map(({ variant }) => variant.name))],
     seeds: [...new Set(records.map(({ seed }) => seed))],

@@ -109,7 +109,11 @@ const PLANTED: Readonly<Record<string, readonly [scenario: object, Defect]>> = {
 it.each(LAWS)('$name holds, and finds its planted defect', { timeout: 240_000 }, async (law) => {
   const [changes, defect] = PLANTED[law.name] ?? expect.unreachable('each law needs a planted defect');
   const input = smallScenario({
-    ...{ duration: 5_000, fill: 'bulk', cluster, faults: [drain('data-1')], variants: { drawn: {} } },
+    duration: 5_000,
+    fill: 'bulk',
+    cluster,
+    faults: [drain('data-1')],
+    variants: { drawn: {} },
     traffic: { rate: 30, keys: { count: 80 }, mix: { get: 1 } },
     ...changes,
   });

@@ -31,7 +31,8 @@ export const LAWS_OF_ANSWERS: readonly Law[] = [
       const { records } = await compare(subject, { variants });
       const name = (variant: string) => (variant === 'drawn' ? 'z' : 'a');
       const renamed = records.map((each) => ({ ...each, variant: { ...each.variant, name: name(each.variant.name) } }));
-      const [first, second] = [statementOn(records, 'drawn').answer, statementOn(renamed.toReversed(), 'z').answer];
+      const first = statementOn(records, 'drawn').answer;
+      const second = statementOn(renamed.toReversed(), 'z').answer;
       const head = measure(records, ['availability', 'bytesMoved']);
       const band = { kind: 'band', worsePercent: 1, worseAbsolute: 0 } as const;
       const gated = judgeGate([{ baseline: head, head, policies: { availability: band, bytesMoved: band } }]);
@@ -48,7 +49,8 @@ export const LAWS_OF_ANSWERS: readonly Law[] = [
     name: 'sweeps',
     share: 0.015,
     async judge(subject) {
-      const [path, value] = ['cluster.settings.metadata.transfers.perNode', 1];
+      const path = 'cluster.settings.metadata.transfers.perNode';
+      const value = 1;
       const { records, axis } = await compare(subject, { sweep: { [path]: [4, value] } });
       const point = records.find(
         ({ seed, variant }) => seed === subject.record.seed && variant.name.endsWith(`=${value}`),
@@ -66,7 +68,11 @@ export const LAWS_OF_ANSWERS: readonly Law[] = [
     judge({ input, draws, record: { seed } }) {
       const seekMs = draws.pick([60, 80]);
       const scenario = {
-        ...{ ...input, duration: 16_000, warmup: 0, faults: [], fill: 'bulk' },
+        ...input,
+        duration: 16_000,
+        warmup: 0,
+        faults: [],
+        fill: 'bulk',
         cluster: { import: 'disks.csv', data: { disk: { seek: seekMs } }, balancer: 'least-outstanding' },
         traffic: { rate: 50, keys: { count: 400, popularity: { kind: 'uniform' } }, mix: { get: 1 } },
       };
@@ -80,7 +86,8 @@ export const LAWS_OF_ANSWERS: readonly Law[] = [
             const { curves } = await searchCapacity(root, plan, runAll, options, () => {});
             return Math.max(0, ...curves.map(({ isMet, level }) => (isMet ? level : 0)));
           };
-          const [first, other] = [await rateWithout('r1'), await rateWithout(draws.pick(['r2', 'r3', 'r4']))];
+          const first = await rateWithout('r1');
+          const other = await rateWithout(draws.pick(['r2', 'r3', 'r4']));
           const ofDisks = (0.75 * EQUAL_DISKS.length * 1_000) / seekMs;
           // Other disks hold other keys, and a short run can carry a little more than its disks by queueing it.
           return [
@@ -102,7 +109,8 @@ export const LAWS_OF_ANSWERS: readonly Law[] = [
           const question = await questionOf(options, root);
           return (await assessDurability(question, { years: 20_000, seed }, root, async () => {})).result.durability;
         });
-      const [[first, slower], [other]] = [await risksWith(RACKS), await risksWith(draws.take([...RACKS, 'x', 'y'], 4))];
+      const [first, slower] = await risksWith(RACKS);
+      const [other] = await risksWith(draws.take([...RACKS, 'x', 'y'], 4));
       // Each is an estimate with a 95 % interval. Chance does not part two intervals by a whole width.
       const width = first.high - (first.low ?? 0);
       return [

@@ -89,7 +89,10 @@ describe('the commands agree on small-24', { timeout: 300_000 }, () => {
     const away = disks.filter(({ name, host }) => name === 'osd.17' || host === 'host03');
     const onBoth = owners.filter((ids) => away.filter(({ id }) => ids.includes(id)).length === 2);
     expect(records[0]?.longRun?.outages?.closestCall).toEqual({
-      ...{ atMs: 480 * HOUR_MS + 5 * MINUTE_MS, forMs: 3 * MINUTE_MS, shardsLeft: 1, partitions: onBoth.length },
+      atMs: 480 * HOUR_MS + 5 * MINUTE_MS,
+      forMs: 3 * MINUTE_MS,
+      shardsLeft: 1,
+      partitions: onBoth.length,
       down: 'osd.17, host03 (4 disks)',
     });
   });

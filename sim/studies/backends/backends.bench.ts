@@ -19,7 +19,8 @@ const PRINT_USAGE = `process.on('exit', () => {
 export async function runBackendsBench(): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), 'evenkeel-day-'));
   try {
-    const [log, usage] = [join(folder, 'day.log'), join(folder, 'usage.cjs')];
+    const log = join(folder, 'day.log');
+    const usage = join(folder, 'usage.cjs');
     await writeFile(log, mockLog(DAY));
     await writeFile(usage, PRINT_USAGE);
     const command = ['compare', 'backends', '--trace', log, '--jobs', '1', '--no-cache', '--quiet', '--out', folder];

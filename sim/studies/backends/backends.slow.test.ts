@@ -42,7 +42,8 @@ it('gives no forecast if the log was written under another policy', async () => 
 });
 
 it('names no winner in any output if the replay misses the log', async () => {
-  const [junit, markdown] = [scratchFile('a.xml'), scratchFile('a.md')];
+  const junit = scratchFile('a.xml');
+  const markdown = scratchFile('a.md');
   const slower = 'faults=[{"kind":"slow-disk","target":"data-1","at":0,"duration":"40s","factor":6}]';
   const words = ['--variants', 'least-conn', '--set', slower, '--junit', junit, '--markdown', markdown, '--json'];
   const { answer, scorecard, report } = JSON.parse((await compare('backends', '--trace', EXAMPLE, ...words)).stdout);

@@ -75,7 +75,8 @@ export async function planBackends(
     checkSize(trace, diagnosis.log);
     return diagnosis;
   };
-  const [worst, usual] = [diagnosisOf(log), usualLog && diagnosisOf(usualLog)];
+  const worst = diagnosisOf(log);
+  const usual = usualLog && diagnosisOf(usualLog);
   const findings = findingsOf(worst, usual);
   const { session, fit, file } = await planStretch(root, worst, findings, { ...options, current });
   const backends = summaryOf(worst.log, fit, file, findings, assumed ? [assumed.notice] : []);
@@ -109,7 +110,12 @@ async function planStretch(
   const file = join(out, 'fits', `${digestOf(JSON.stringify(scenario) + arrivals)}.yaml`);
   await writeFit(resolve(root, file), scenario, arrivals);
   const session = await planSession(root, file, {
-    ...{ set, slo, cache, out, ...(seeds && { seeds }), ...(shard && { shard }) },
+    set,
+    slo,
+    cache,
+    out,
+    ...(seeds && { seeds }),
+    ...(shard && { shard }),
     ...(named && { variants: [...new Set([current, ...named.map(variantCalled)])].filter(isPlayed) }),
   });
   if (save !== undefined) await writeFit(resolve(root, save), scenario, arrivals);

@@ -47,7 +47,9 @@ export function stretchOf(
   const served = groupBy(answered, ({ attempts }) => attempts.at(-1)?.backend);
   const period = ({ fromMs, untilMs }: Period) => ({ fromMs: Math.round(fromMs), untilMs: Math.round(untilMs) });
   return {
-    ...{ scenario, clockMs, durationMs },
+    scenario,
+    clockMs,
+    durationMs,
     requests: requests.length,
     allSlow: commonSpells(backends.map(({ service }) => service)).map(period),
     logged: {
@@ -57,7 +59,12 @@ export function stretchOf(
       shares: backends.map(({ name }) => (served.get(name)?.length ?? 0) / answered.length),
     },
     backends: backends.map(({ name, weight, slots, hasQueued, service, slow, outages, absences }, i) => ({
-      ...{ name, node: nodeOf(i), weight, slots, hasQueued, serviceMs: service.meanMs },
+      name,
+      node: nodeOf(i),
+      weight,
+      slots,
+      hasQueued,
+      serviceMs: service.meanMs,
       slow: slow.map((spell) => ({ ...period(spell), factor: spell.factor })),
       outages: outages.map((outage) => ({ ...period(outage), share: outage.share })),
       absences: absences.map(period),

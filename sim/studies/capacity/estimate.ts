@@ -107,7 +107,10 @@ export function predictLimit(probes: readonly Probe[], saturatedAt: number): num
   return slope < 0 ? one.level + (1 - one.speed) / slope : undefined;
 }
 
-/** Where the first objective reaches its limit between two rates. Latency is convex in load, so a straight line errs on the safe side. */
+/**
+ * Where the first objective reaches its limit between two rates. Latency is convex in load, so a straight line errs on
+ * the safe side.
+ */
 function crossing(met: Probe, missed: Probe): number {
   const shares = missed.readings.map(({ isMet, value, limit }, i) => {
     const before = met.readings[i]?.value ?? null;

@@ -1,6 +1,9 @@
 /** The search for the heaviest load at which one run meets its objectives. */
 
-/** Neighbouring levels differ by this factor. Fixed levels let variants share arrivals, and repeated searches share cached trials. */
+/**
+ * Neighbouring levels differ by this factor. Fixed levels let variants share arrivals, and repeated searches share
+ * cached trials.
+ */
 export const STEP = 1.05;
 
 /** Levels from `least` to `most`, ascending: whole numbers of at most three significant digits. */

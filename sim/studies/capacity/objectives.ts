@@ -64,7 +64,8 @@ export function readingsOf({ figures, stoppedBy }: ProbeRecord, objectives: read
       );
     // The other figures of a stopped probe decide nothing.
     if (stoppedBy !== undefined) return { label, unit, value, bound, limit, isMet: figure !== stoppedBy };
-    // A run that answered few requests has missed the objective. One that answered all, or got none, was not asked enough.
+    // A run that answered few requests has missed the objective. One that answered all, or got none, was not asked
+    // enough.
     if (value === null && (figures[AVAILABILITY.figure]?.value ?? 1) === 1)
       throw new UserError(
         `--slo: ${figure} has no sample; accepted: a figure that this traffic measures, or a longer duration`,

@@ -6,8 +6,13 @@ import { remediesOf } from './remedies.ts';
 import { compareTimes } from './resemblance-times.ts';
 
 const { cluster } = scenarioSchema.parse({
-  ...{ name: 'x', question: '?', hypothesis: '!', duration: '1s', traffic: { rate: 1, keys: { count: 1 } } },
-  ...{ cluster: { data: { count: 3 } }, variants: { one: {} } },
+  name: 'x',
+  question: '?',
+  hypothesis: '!',
+  duration: '1s',
+  traffic: { rate: 1, keys: { count: 1 } },
+  cluster: { data: { count: 3 } },
+  variants: { one: {} },
 });
 
 interface Machines {

@@ -45,8 +45,8 @@ const STEPS = 200;
 const SAME = ln(1.1);
 
 /**
- * Finds single settings that bring the simulated times to the logged ones: the best, and those that the log cannot distinguish from
- * it. Each was tried in a run. Empty if no single setting does.
+ * Finds single settings that bring the simulated times to the logged ones: the best, and those that the log cannot
+ * distinguish from it. Each was tried in a run. Empty if no single setting does.
  */
 export async function remediesOf(
   cluster: ClusterSpec,
@@ -77,16 +77,17 @@ function machineSettings({ data, network, zones, racksPerZone }: ClusterSpec): r
       write: (ms) => `${readable(ms)}ms`,
     },
     {
-      ...{ path: `cluster.network.latency.${distance}`, now: meanOf(latency), least: 0.02, most: 2 },
+      path: `cluster.network.latency.${distance}`,
+      now: meanOf(latency),
+      least: 0.02,
+      most: 2,
       write: (ms) => withMean(latency, readable(ms)),
     },
     {
-      ...{
-        path: 'cluster.data.disk.bandwidthPerS',
-        now: MIB / disk.bandwidthBytesPerS,
-        least: 1 / 8_000,
-        most: 1 / 20,
-      },
+      path: 'cluster.data.disk.bandwidthPerS',
+      now: MIB / disk.bandwidthBytesPerS,
+      least: 1 / 8_000,
+      most: 1 / 20,
       write: (sPerMiB) => `${readable(1 / sPerMiB)}mb`,
     },
   ];

@@ -8,8 +8,8 @@ type Latency = OperationRecord['latency'];
 export type ComparedTime = Resemblance['times'][number];
 
 /**
- * Simulated and logged times that differ by more than this factor do not describe the same cluster. Disks twice as slow can
- * multiply the lead of a balancer: see `reports/README.md`.
+ * Simulated and logged times that differ by more than this factor do not describe the same cluster. Disks twice as slow
+ * can multiply the lead of a balancer: see `reports/README.md`.
  */
 export const MAX_LATENCY_RATIO = 2;
 
@@ -32,12 +32,20 @@ export function compareTimes(
     const ofRun = simulated.find((each) => each.op === op)?.latency;
     if (ofLog === undefined || ofRun === undefined || Math.min(ofLog.count, ofRun.count) < MIN_ANSWERS) return [];
     return QUANTILES.map((quantile) => {
-      const [log, run] = [estimate(ofLog, quantile), estimate(ofRun, quantile)];
+      const log = estimate(ofLog, quantile);
+      const run = estimate(ofRun, quantile);
       // A log that writes whole ms gives 0 for 0.9.
       const gridMs = logged?.gridMs ?? 0;
-      const [lowMs, highMs] = [roundValue(Math.max(0, log.lowMs - gridMs)), roundValue(log.highMs + gridMs)];
+      const lowMs = roundValue(Math.max(0, log.lowMs - gridMs));
+      const highMs = roundValue(log.highMs + gridMs);
       return {
-        ...{ op, quantile, answers: ofLog.count, loggedMs: log.ms, lowMs, highMs, simulatedMs: run.ms },
+        op,
+        quantile,
+        answers: ofLog.count,
+        loggedMs: log.ms,
+        lowMs,
+        highMs,
+        simulatedMs: run.ms,
         apart: howFar(run, { ms: log.ms, lowMs, highMs }),
       };
     });

@@ -22,7 +22,11 @@ beforeAll(async () => {
   await writeFile(
     join(folder, 'small.json'),
     JSON.stringify({
-      ...{ name: 'small', question: 'Which one?', hypothesis: 'This one.', duration: '10s', warmup: '1s' },
+      name: 'small',
+      question: 'Which one?',
+      hypothesis: 'This one.',
+      duration: '10s',
+      warmup: '1s',
       cluster: { data: { count: 3 }, gateways: { count: 1 }, clients: { count: 1 } },
       traffic: { trace: join(folder, 'plain.log') },
       variants: { chance: { balancer: 'random' }, choices: { balancer: 'power-of-two' } },

@@ -28,9 +28,9 @@ interface Subject extends Pick<SweepPlan, 'root' | 'reference' | 'loaded' | 'job
 }
 
 /**
- * Compares how long answers took in a recorded log with the simulated times. The scenario itself may play the log faster and with
- * faults, so the variant runs once more at the log's own pace and without faults. If the times are too far apart, settings of the
- * machines are tried.
+ * Compares how long answers took in a recorded log with the simulated times. The scenario itself may play the log
+ * faster and with faults, so the variant runs once more at the log's own pace and without faults. If the times are too
+ * far apart, settings of the machines are tried.
  *
  * @param onNote - Gets a note on what takes time, and on why a comparison failed.
  * @returns undefined if the traffic is no log with such times, or has too few of them
@@ -75,10 +75,13 @@ async function compareWithLog(
   const attempt = async (set: Override) => compare(await runOnce(subject, [...sets, set], interrupt));
   const requests = record.operations[0]?.requests ?? 0;
   return {
-    ...{ variant, command: record.command, playedMs: duration },
+    variant,
+    command: record.command,
+    playedMs: duration,
     covers: logged.covers,
     perSecond: Number(((1_000 * requests) / (duration - warmup)).toPrecision(3)),
-    ...{ factor: MAX_LATENCY_RATIO, times },
+    factor: MAX_LATENCY_RATIO,
+    times,
     remedies: isApart(times) && !isOverloaded(record) ? await remediesOf(cluster, times, attempt) : [],
   };
 }

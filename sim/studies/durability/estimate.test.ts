@@ -29,7 +29,8 @@ function expectWithin(
 }
 
 describe('the probability of a loss', () => {
-  const [l, m] = [0.02, YEAR_MS / DAY_MS];
+  const l = 0.02;
+  const m = YEAR_MS / DAY_MS;
 
   // The mean times to absorption of the Markov chains with failure rate l and parallel repairs at rate m.
   it.each([
@@ -49,7 +50,8 @@ describe('the probability of a loss', () => {
   ])('agrees with the MTTDL of one stripe of %i+%i', (dataShards, parityShards) => {
     const { nodes } = uniformHardware(dataShards + parityShards, 3, 2);
     // From i failed shards the chain first reaches i + 1 after (1 + i × m × the step before) / ((n − i) × l).
-    let [stepYears, mttdlYears] = [0, 0];
+    let stepYears = 0;
+    let mttdlYears = 0;
     for (let i = 0; i <= parityShards; i++) {
       stepYears = (1 + i * m * stepYears) / ((nodes.length - i) * l);
       mttdlYears += stepYears;

@@ -16,8 +16,13 @@ describe('the fit of a log', () => {
 
   it('takes outages for destructive by end, duration and cause, and each only once', () => {
     const log = [
-      ...[outage('gone', 0), outage('gone', 0), outage('long', 1, 3), outage('long', 2, 1)],
-      ...[outage('swap', 5, 0.1, '2 Drives'), outage('panic', 6, 0.1, 'driver'), outage('boot', 7, 0.9)],
+      outage('gone', 0),
+      outage('gone', 0),
+      outage('long', 1, 3),
+      outage('long', 2, 1),
+      outage('swap', 5, 0.1, '2 Drives'),
+      outage('panic', 6, 0.1, 'driver'),
+      outage('boot', 7, 0.9),
     ];
     expect(fitLog(log, year).destructive.map(({ node }) => node)).toEqual(['gone', 'long', 'swap']);
     expect(fitLog(log, { ...year, destroys: ['all'] }).perMachineYear).toBeCloseTo(0.1, 9);

@@ -110,7 +110,8 @@ function matches(rule: string, { startMs, endMs, cause }: Failure, lastMs: numbe
   if (rule === 'no-end') return endMs === null;
   const leastMs = parseDuration(rule);
   if (leastMs !== undefined) return (endMs ?? lastMs) - startMs >= leastMs;
-  const [words, wanted] = [wordsOf(cause), wordsOf(rule)];
+  const words = wordsOf(cause);
+  const wanted = wordsOf(rule);
   return words.includes(wanted) && (!OUT_OF_SPACE.test(words) || OUT_OF_SPACE.test(wanted));
 }
 

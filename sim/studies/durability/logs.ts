@@ -77,7 +77,8 @@ export function logsOf(
 /** Outages of disks and hosts that the cluster has only in other classes. `--machines` counts all of the log's. */
 export function ofOtherClasses(all: readonly Failure[], cluster: Hardware | undefined, options: LogChoice) {
   if (cluster?.whole === undefined || options.machines !== undefined) return [];
-  const [inWhole, inClass] = [identifier(cluster.whole, options), identifier(cluster, options)];
+  const inWhole = identifier(cluster.whole, options);
+  const inClass = identifier(cluster, options);
   return all.filter((failure) => inWhole(failure).isKnown && !inClass(failure).isKnown);
 }
 

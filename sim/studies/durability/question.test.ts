@@ -22,7 +22,8 @@ it('takes the device class that holds most, with a caution on the others', async
 });
 
 it('charges a class with its own failures, over the period of the whole log', async () => {
-  const [hdd, ssd] = [await ask({ class: 'hdd' }), await ask({ class: 'ssd' })];
+  const hdd = await ask({ class: 'hdd' });
+  const ssd = await ask({ class: 'ssd' });
   expect(hdd.logs).toMatchObject([{ machines: 8, destructive: { length: 3 } }]);
   expect(ssd.logs).toMatchObject([{ machines: 4, destructive: { length: 1 }, periodMs: hdd.logs[0]?.periodMs }]);
   expect(hdd.notices).toMatchObject([{ kind: 'other-classes-outages', facts: { names: ['osd.9'] } }]);

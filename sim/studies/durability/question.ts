@@ -137,7 +137,10 @@ function designsOf(
     );
   const alternative = (codes[0]?.width ?? 0) <= MAX_COPYSET_NODES ? ',copysets' : '';
   const placements = placementsIn(options.placements ?? `weighted-rendezvous${alternative}`, root);
-  const [[hardware], [code], [placement], [repair]] = [hardwares, codes, placements, repairs];
+  const [hardware] = hardwares;
+  const [code] = codes;
+  const [placement] = placements;
+  const [repair] = repairs;
   if (!hardware || !code || !placement || !repair) throw new RangeError('a list of options is empty');
   const partitions =
     options.partitions ??

@@ -25,7 +25,8 @@ function gammaQuantile(shape: number, z: number): number {
 /** The mean at which a count of at most `count` has this chance. */
 function meanAt(count: number, chance: number): number {
   const logFactorials = Array.from({ length: count + 1 }, (_, k) => gammaln(k + 1));
-  let [low, high] = [0, 2 * count + 10];
+  let low = 0;
+  let high = 2 * count + 10;
   for (let step = 0; step < HALVINGS; step++) {
     const mean = (low + high) / 2;
     const atMost = sumSimple(logFactorials.map((logFactorial, k) => exp(k * ln(mean) - mean - logFactorial)));

@@ -79,7 +79,9 @@ function drivesIn(text: string) {
         if (Number.isFinite(value) && value >= 0) return value;
         throw new InputError(`${name}: found '${cell(name)}'; accepted: a number from 0`);
       };
-      const [lower, survival, upper] = [number('surv_5yr_lower'), number('surv_5yr'), number('surv_5yr_upper')];
+      const lower = number('surv_5yr_lower');
+      const survival = number('surv_5yr');
+      const upper = number('surv_5yr_upper');
       if (lower > 0 && (lower > survival || survival > upper || upper > 1))
         throw new InputError(
           `found a survival of ${survival} (${lower} to ${upper}); accepted: shares from 0 to 1, the lower first`,

@@ -20,7 +20,8 @@ export function effectOfPlan({ view, moves }: PlanCall) {
     ({ id }) => [id],
     ({ perS }) => perS,
   );
-  const [now, then] = [new Holdings(view), new Holdings(view)];
+  const now = new Holdings(view);
+  const then = new Holdings(view);
   then.predict(moves);
   return view.nodes.map((node) => ({
     ...node,
@@ -40,7 +41,11 @@ export function effectOfPlacement({ nodes, partitions }: PlacementCall, code: Co
   const byId = new Map(nodes.map((node) => [node.id, node]));
   return {
     nodes: nodes.map(({ id, ...node }) => ({
-      ...{ id, ...node, replicas: held(id), gained: gained(id), lost: lost(id) },
+      id,
+      ...node,
+      replicas: held(id),
+      gained: gained(id),
+      lost: lost(id),
       share: held(id) / (perWeight * node.weight) || 0,
     })),
     limit,

@@ -8,7 +8,11 @@ import { mapPgs } from '../../topology/ceph/osd-map/pg-mapping.ts';
 import { assessCeph } from './ceph/assess.ts';
 import { assessEachLoss } from './ceph/each-loss.ts';
 
-const [DISKS, HOSTS, PGS, DISK_KB, SHARD_KB] = [876, 36, 8192, 18e9, 135e6];
+const DISKS = 876;
+const HOSTS = 36;
+const PGS = 8192;
+const DISK_KB = 18e9;
+const SHARD_KB = 135e6;
 
 const CHANGES = {
   'a host is drained': { drain: ['host0'] },

@@ -11,7 +11,8 @@ export function dumpListing(dumps: Dumps): Listing {
   const devices = crushDump.devices.map((device) => ({ ...device, name: osdName(device.id) }));
   const tree = ofDump({ devices, buckets: [...realBuckets(crushDump)] }, osdDump);
   for (const { id, name } of devices) {
-    const [disk, { capacityBytes = 0, usedBytes = 0 } = {}] = [tree.get(name), osdDf.get(id)];
+    const disk = tree.get(name);
+    const { capacityBytes = 0, usedBytes = 0 } = osdDf.get(id) ?? {};
     if (disk === undefined) continue;
     const isUnsized = capacityBytes === 0 && disk.weight !== 0;
     tree.set(name, { ...disk, capacityBytes, usedBytes, state: disk.state ?? (isUnsized ? 'no size' : undefined) });

@@ -63,7 +63,8 @@ function rowOf(line: string, titles: readonly string[]): Row {
     if (written !== undefined && !(Number(written) >= 0)) throw mistake();
     return written === undefined ? undefined : Number(written);
   };
-  const [id, weight = 0] = [Number(cells[0]), number('WEIGHT')];
+  const id = Number(cells[0]);
+  const weight = number('WEIGHT') ?? 0;
   if (id < 0) {
     const { 1: type, 2: name, index = 0 } = /(?<=\s)([a-z]\S*)\s+(\S+)\s*$/i.exec(line) ?? { 1: '', 2: '' };
     if (!type || !name || !titles.includes('NAME')) throw mistake();
@@ -71,8 +72,15 @@ function rowOf(line: string, titles: readonly string[]): Row {
   }
   if (cells.length !== titles.length && cell('STATUS') !== 'DNE') throw mistake();
   const node: TreeNode = {
-    ...{ id, name: `osd.${id}`, type: 'osd', children: [], device_class: cell('CLASS'), crush_weight: weight },
-    ...{ reweight: number('REWEIGHT'), status: cell('STATUS'), primary_affinity: number('PRI-AFF') },
+    id,
+    name: `osd.${id}`,
+    type: 'osd',
+    children: [],
+    device_class: cell('CLASS'),
+    crush_weight: weight,
+    reweight: number('REWEIGHT'),
+    status: cell('STATUS'),
+    primary_affinity: number('PRI-AFF'),
     ...usageOf(weight, cell('SIZE'), cell('USE'), number('%USE')),
   };
   return { node, indent: line.indexOf(node.name) };

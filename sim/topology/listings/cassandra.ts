@@ -12,8 +12,13 @@ const STATE = /^[UDX?][NLJMS]\s/;
 /** Address, load, tokens, ownership and rack. A cluster with one token a node has no column of tokens. */
 const NODE = /^\S+\s+(\S+)\s+(\?|[\d.,]+\s?[a-z]+)\s+(?:(\d+)\s)?\s*(\S+)\s+\S.*\s(\S+)$/i;
 const STATES: Readonly<Record<string, string>> = {
-  ...{ D: 'down', X: 'excluded', '?': 'unknown' },
-  ...{ L: 'leaving', J: 'joining', M: 'moving', S: 'stopped' },
+  D: 'down',
+  X: 'excluded',
+  '?': 'unknown',
+  L: 'leaving',
+  J: 'joining',
+  M: 'moving',
+  S: 'stopped',
 };
 /** Ownership is printed to a tenth of a percent. */
 const ROUNDING = 0.001;

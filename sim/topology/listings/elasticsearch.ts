@@ -76,7 +76,9 @@ export const elasticsearch: ListingFormat = {
 /** Only `disk.indices` moves. */
 function usageOf(row: Row, capacityBytes: number): Partial<Device> {
   const bytes = (title: string) => (row[title] == null ? undefined : printedBytes(String(row[title]), 1024));
-  const [free, indices, percent] = [bytes('disk.avail'), bytes('disk.indices'), row['disk.percent']];
+  const free = bytes('disk.avail');
+  const indices = bytes('disk.indices');
+  const percent = row['disk.percent'];
   const rough = percent == null ? indices : Math.round((capacityBytes * Number(percent)) / 100);
   const usedBytes = bytes('disk.used') ?? (free === undefined ? rough : capacityBytes - free);
   return { usedBytes, otherBytes: usedBytes && Math.max(0, usedBytes - (indices ?? usedBytes)) };
@@ -105,7 +107,8 @@ function eachRow(text: string, add: (row: Row) => void): void {
     if (titles.length === 0 || !isRow.test(line)) return;
     if (cells.includes('UNASSIGNED'))
       return add({ node: 'UNASSIGNED', shards: cells.find((cell) => Number(cell) > 0) });
-    const [node, spare] = [titles.indexOf('node'), cells.length - titles.length];
+    const node = titles.indexOf('node');
+    const spare = cells.length - titles.length;
     // Empty cells vanish among the blanks, and a node's name may hold blanks.
     if (spare < 0) return add({ node: node === 0 ? cells[0] : cells.at(node - titles.length) });
     if (node >= 0) cells.splice(node, spare + 1, cells.slice(node, node + spare + 1).join(' '));

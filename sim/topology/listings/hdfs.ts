@@ -23,7 +23,8 @@ export const hdfs: ListingFormat = {
         gone.push(host);
         continue;
       }
-      const [capacityBytes, storedBytes] = [bytes('Configured Capacity'), bytes('DFS Used')];
+      const capacityBytes = bytes('Configured Capacity');
+      const storedBytes = bytes('DFS Used');
       if (Number.isNaN(capacityBytes + storedBytes))
         throw new InputError(`lacks Configured Capacity or DFS Used for ${host}; accepted: a whole report`);
       // Reserved space is neither used nor remaining.

@@ -32,7 +32,9 @@ export const swift: ListingFormat = {
     });
     const hasRegions = devices.some(({ zone }) => zone !== devices[0]?.zone);
     const total = (what: string) => Number(new RegExp(`, ([\\d.]+) ${what}`).exec(text)?.[1]);
-    const [replicas, balance, dispersion] = [total('replicas'), total('balance'), total('dispersion')];
+    const replicas = total('replicas');
+    const balance = total('balance');
+    const dispersion = total('dispersion');
     const found = devices.length;
     const announced = total('devices');
     const areCopies = Number.isInteger(replicas) && replicas > 0 && replicas <= MAX_COPIES;

@@ -46,7 +46,8 @@ describe('the key map', () => {
     expect(mapOf(halfOf((i) => ['get', `hot/${i % 6}`])).patterns[0]).toMatchObject({ prefix: 'hot/', share: 0.5 });
   });
 
-  const [zipf, stream] = [new ZipfPopularity(5_000, 0.6), surveyStream('keys')];
+  const zipf = new ZipfPopularity(5_000, 0.6);
+  const stream = surveyStream('keys');
   it.each<[string, Log]>([
     ['random names', noise],
     ['a few equal keys', (i) => ['get', `k${i % 8}`]],

@@ -14,7 +14,8 @@ export async function mapTrace(path: string, options: ReadOptions = {}) {
   const { fromMs = -Infinity, untilMs = Infinity } = options;
   const originMs = fromMs > 0 || untilMs < Infinity ? (await surveyTrace(path, options)).startMs : undefined;
   const sample = new KeySample();
-  let [startMs, lastMs] = [Infinity, -Infinity];
+  let startMs = Infinity;
+  let lastMs = -Infinity;
   const { origin, format } = await scanTrace(path, options, ({ key, op, timeMs }) => {
     if (originMs !== undefined && (timeMs < originMs + fromMs || timeMs >= originMs + untilMs)) return;
     startMs = Math.min(startMs, timeMs);

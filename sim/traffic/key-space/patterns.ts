@@ -55,7 +55,8 @@ function hotKeys({ requests, keys }: SortedSample): KeyPattern[] {
 
 /** The requests, of which each of these keys keeps only this share. */
 function capped({ requests }: SortedSample, keys: readonly KeyPattern[], share: number): SampledRequest[] {
-  const [hot, most] = [new Set(keys.map(({ prefix }) => prefix)), Math.floor(share * requests.length)];
+  const hot = new Set(keys.map(({ prefix }) => prefix));
+  const most = Math.floor(share * requests.length);
   return requests.filter(({ key }, i) => !hot.has(key) || requests[i - most]?.key !== key);
 }
 
@@ -77,7 +78,9 @@ function hotRanges(sample: SortedSample, rest: readonly SampledRequest[]): KeyPa
 function densest({ requests, keys }: SortedSample, rest: readonly SampledRequest[]): SampledRequest[] {
   const costOfKey = (MIN_DENSITY * requests.length) / keys.length;
   let best = { excess: 0, from: 0, to: 0 };
-  let [excess, from, passed] = [0, 0, 0];
+  let excess = 0;
+  let from = 0;
+  let passed = 0;
   for (const [i, { key }] of rest.entries()) {
     if (key !== rest[i - 1]?.key) {
       for (; (keys[passed]?.key ?? key) < key; passed++) excess -= costOfKey;
@@ -93,7 +96,8 @@ function densest({ requests, keys }: SortedSample, rest: readonly SampledRequest
 /** By a folder or else a prefix, if that covers few other keys. */
 function named(sample: SortedSample, hot: readonly SampledRequest[]): KeyPattern {
   const keyAt = (share: number) => hot[Math.round(share * (hot.length - 1))]?.key ?? '';
-  const [first, last] = [keyAt(0), keyAt(1)];
+  const first = keyAt(0);
+  const last = keyAt(1);
   const range = measured(sample, 'range', commonPrefix(first, last), ({ key }) => key >= first && key <= last);
   const common = commonPrefix(keyAt(BLUR), keyAt(1 - BLUR));
   const fitting = [common.slice(0, common.lastIndexOf('/') + 1), common]
@@ -109,7 +113,8 @@ function measured(
   isWithin: (each: SampledKey | SampledRequest) => boolean,
 ): KeyPattern {
   const own = requests.filter(isWithin);
-  const [firstKey = prefix, lastKey = prefix] = [own[0]?.key, own.at(-1)?.key];
+  const firstKey = own[0]?.key ?? prefix;
+  const lastKey = own.at(-1)?.key ?? prefix;
   const keyShare = keys.filter(isWithin).length / keys.length;
   return { kind, prefix, firstKey, lastKey, share: own.length / requests.length, keyShare };
 }
@@ -125,7 +130,8 @@ function tails(sample: SortedSample, placeOf: (key: string) => string): KeyPatte
     const births = group.map(({ birth }) => birth);
     if (Math.abs(sampleCorrelation([...births.keys()], births)) < MIN_CORRELATION) return [];
     const keyAt = (share: number) => group[Math.round(share * (group.length - 1))] ?? group[0];
-    const [before, after] = [written[written.indexOf(keyAt(0)) - 1], written[written.indexOf(keyAt(1)) + 1]];
+    const before = written[written.indexOf(keyAt(0)) - 1];
+    const after = written[written.indexOf(keyAt(1)) + 1];
     const prefix = commonPrefix(keyAt(BLUR).key, keyAt(1 - BLUR).key).replace(/\d+$/, '');
     return measured(sample, 'tail', prefix, (each) => {
       if (!each.key.startsWith(prefix) || ('isWrite' in each && !each.isWrite)) return false;

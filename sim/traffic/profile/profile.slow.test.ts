@@ -68,7 +68,8 @@ describe.each(committed)('the profile %s', (name) => {
 
     // Number of requests: within four standard deviations of Poisson's.
     expect(Math.abs(count - profile.requests)).toBeLessThan(4 * Math.sqrt(profile.requests));
-    // Popularity: the share of the ten hottest within 0.005, of keys met once within 0.005, the number of keys within 0.5 %.
+    // Popularity: the share of the ten hottest within 0.005, of keys met once within 0.005, the number of keys within
+    // 0.5 %.
     expect(Math.abs(sum(counts.slice(0, 10)) / count - check.top10Share)).toBeLessThan(0.005);
     const once = counts.filter((found) => found === 1).length;
     expect(Math.abs(once / counts.length - check.onceShare)).toBeLessThan(0.005);

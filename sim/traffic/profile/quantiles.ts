@@ -15,8 +15,8 @@ const tables = new LRUCache<string, Float64Array, readonly number[]>({
 });
 
 /**
- * Summarizes positive numbers by their quantiles at `probabilities`, to three digits; a single number if all are the same. Empty for
- * no values.
+ * Summarizes positive numbers by their quantiles at `probabilities`, to three digits; a single number if all are the
+ * same. Empty for no values.
  */
 export function summarise(values: ArrayLike<number>): readonly number[] {
   const sorted = new Float64Array(values).sort();

@@ -85,7 +85,9 @@ export const profileSchema = strict({
     /** Requests in each bin of time. */
     requests: z.array(wholeFromZero).min(1),
     windowMs: positive,
-    /** Variance of the rate of a window inside its bin, over the square of its mean, beyond that of Poisson arrivals. */
+    /**
+     * Variance of the rate of a window inside its bin, over the square of its mean, beyond that of Poisson arrivals.
+     */
     burstiness: notNegative,
   }),
   popularity: popularitySchema,

@@ -4,7 +4,8 @@ import { PACE_MS, plainTable } from './table.ts';
 const BLOCK_BYTES = 512;
 
 /**
- * The traces of the ARC cache (Megiddo & Modha, FAST'03): first block, number of blocks, an ignored field, number of the request.
+ * The traces of the ARC cache (Megiddo & Modha, FAST'03): first block, number of blocks, an ignored field, number of
+ * the request.
  *
  * Each block → one get; those of a line are issued together. There are no times.
  */

@@ -1,7 +1,10 @@
 import type { TraceRecord } from './format.ts';
 import { headedTable } from './table.ts';
 
-/** Accesses of Azure's functions to blobs (Romero et al., SoCC'21); ms from 1970. A line that both reads and writes is two requests. */
+/**
+ * Accesses of Azure's functions to blobs (Romero et al., SoCC'21); ms from 1970. A line that both reads and writes is
+ * two requests.
+ */
 export const azureBlob = headedTable({
   name: 'azure-blob',
   title: 'Azure Functions blobs 2020',

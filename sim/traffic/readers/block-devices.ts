@@ -3,7 +3,10 @@ import { notice } from '../../notices/notice.ts';
 import { BadField, type TraceFormat } from './format.ts';
 import { plainTable, words } from './table.ts';
 
-/** Accesses to the volumes of clouds and of simulators of disks. The key is the volume and the offset in bytes, as in MSR Cambridge's. */
+/**
+ * Accesses to the volumes of clouds and of simulators of disks. The key is the volume and the offset in bytes, as in
+ * MSR Cambridge's.
+ */
 const common = { unknownSizeBytes: 4096, separator: ',' };
 
 const SECTOR_BYTES = 512;
@@ -63,8 +66,8 @@ export const k5Cloud = plainTable({
 const PER_MS: Readonly<Record<TimeUnit, number>> = { s: 1e-3, ms: 1, µs: 1e3, ns: 1e6 };
 
 /**
- * DiskSim's ASCII, whose times are ms with a fraction, and MQSim's, where they are whole ns. 0 is a write here, but a read in
- * Tencent's format.
+ * DiskSim's ASCII, whose times are ms with a fraction, and MQSim's, where they are whole ns. 0 is a write here, but a
+ * read in Tencent's format.
  */
 export const diskSim: TraceFormat = {
   ...diskSimIn('ns'),
@@ -97,7 +100,8 @@ const msrTypes = words({ get: ['Read'], put: ['Write'] });
 const EPOCH = 116_444_736_000_000_000n;
 
 /**
- * Block accesses of Microsoft Research's servers (Narayanan et al., FAST'08). The key is host, disk and offset. Times are exact to a µs.
+ * Block accesses of Microsoft Research's servers (Narayanan et al., FAST'08). The key is host, disk and offset. Times
+ * are exact to a µs.
  */
 export const msrCambridge = plainTable({
   name: 'msr-cambridge',

@@ -4,8 +4,8 @@ import { DAY_MS } from '../../units.ts';
 const MONTHS = 'JanFebMarAprMayJunJulAugSepOctNovDec';
 
 /**
- * Parses times within the lines of logs, without a substring for each: a log has millions. Returns ms since 1970, and NaN for anything else. A time
- * without a zone is in UTC.
+ * Parses times within the lines of logs, without a substring for each: a log has millions. Returns ms since 1970, and
+ * NaN for anything else. A time without a zone is in UTC.
  */
 export class LogClock {
   /** Most lines share the date of the line before. */
@@ -32,7 +32,8 @@ export class LogClock {
   day(text: string, from: number): number {
     if (!text.startsWith(this.#date, from)) {
       const year = twoDigits(text, from) * 100 + twoDigits(text, from + 2);
-      const [month, day] = [twoDigits(text, from + 5), twoDigits(text, from + 8)];
+      const month = twoDigits(text, from + 5);
+      const day = twoDigits(text, from + 8);
       const isDate = text[from + 4] === '-' && text[from + 7] === '-';
       if (!isDate || !this.#take(text.slice(from, from + 10), year, month, day)) return Number.NaN;
     }

@@ -8,8 +8,8 @@ import { Tokens } from './tokens.ts';
 import type { Unread } from './vocabulary.ts';
 
 /**
- * Common Log Format of web servers, and Combined, which adds referrer and agent. Apache's vhost formats put the site first. Fields that servers are configured
- * to append are recognised by their form (`tail.ts`).
+ * Common Log Format of web servers, and Combined, which adds referrer and agent. Apache's vhost formats put the site
+ * first. Fields that servers are configured to append are recognised by their form (`tail.ts`).
  */
 export const commonLog = accessLog({
   name: 'common-log',
@@ -101,7 +101,10 @@ function timeAt(tokens: Tokens): number {
   return time;
 }
 
-/** Index of the client, which is followed by ident, user and time; -1 if there is none. A user's name may have blanks, and a site may come first. */
+/**
+ * Index of the client, which is followed by ident, user and time; -1 if there is none. A user's name may have blanks,
+ * and a site may come first.
+ */
 function clientAt(tokens: Tokens, time: number): number {
   if (tokens.count < FIELDS.length || tokens.isQuoted(0)) return -1;
   if (time <= 3 || tokens.text(1) === '-') return 0;

@@ -73,7 +73,10 @@ export function isCustomFormat(text: string): boolean {
   return VARIABLE.test(text);
 }
 
-/** The format that nginx's `log_format` or Apache's `LogFormat` describes. @throws TrafficError if it lacks a time or a request */
+/**
+ * The format that nginx's `log_format` or Apache's `LogFormat` describes. @throws TrafficError if it lacks a time or a
+ * request
+ */
 export function customFormat(text: string): TraceFormat {
   const variables: string[] = [];
   // Both configurations have quotes of their own around it.

@@ -17,8 +17,9 @@ const time = /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d(?:\.\d+)?)Z$/;
 /**
  * IBM's Docker registry (Anwar et al., FAST'18): a JSON array of requests.
  *
- * Layers and manifests are the objects, their paths the keys. The pieces of an upload are skipped: the layer is one put, at its end. `written` is the size
- * of both, as in the authors' own replay. 404 means that there is no such object.
+ * Layers and manifests are the objects, their paths the keys. The pieces of an upload are skipped: the layer is one
+ * put, at its end. `written` is the size of both, as in the authors' own replay. 404 means that there is no such
+ * object.
  */
 export const dockerRegistry: TraceFormat = {
   name: 'docker-registry',

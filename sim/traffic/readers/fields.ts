@@ -92,7 +92,10 @@ const FIELDS = {
     request.bucket = text.slice(from, to);
     return to > from;
   }),
-  /** As S3 logs it: encoded twice, but for deletions of many keys at once (Yelp, "S3 server access logs at scale", 2025). */
+  /**
+   * As S3 logs it: encoded twice, but for deletions of many keys at once (Yelp, "S3 server access logs at scale",
+   * 2025).
+   */
   s3Key: field('key', 'a name', (request, text, from, to) => {
     const key = text.slice(from, to);
     if (key !== '-') request.object = request.call.startsWith('BATCH.') ? decoded(key) : decoded(decoded(key));
@@ -193,8 +196,8 @@ const FIELDS = {
     return true;
   }),
   /**
-   * `12ms`, `latency=0.011s` or `0.012`, which are seconds: a duration with its unit, and perhaps its name. If there are several, the
-   * longest counts, since it includes the others.
+   * `12ms`, `latency=0.011s` or `0.012`, which are seconds: a duration with its unit, and perhaps its name. If there
+   * are several, the longest counts, since it includes the others.
    */
   longest: field('duration', 'such as 12ms', (request, text, from, to) => {
     const [, value, unit = 's'] = WITH_UNIT.exec(text.slice(from, to)) ?? [];
@@ -293,7 +296,9 @@ function takeStatus(request: LoggedRequest, text: string, from: number, to: numb
   return status <= 0 || (to - from === 3 && status >= 0);
 }
 
-/** A whole number; -1 for a dash or a negative number, which servers write for an unknown value; NaN for anything else. */
+/**
+ * A whole number; -1 for a dash or a negative number, which servers write for an unknown value; NaN for anything else.
+ */
 function wholeIn(text: string, from: number, to: number): number {
   if (text[from] === '-') return to - from === 1 || wholeIn(text, from + 1, to) >= 0 ? -1 : Number.NaN;
   let value = from === to ? Number.NaN : 0;

@@ -33,7 +33,10 @@ export interface TraceRecord {
   readonly joined?: boolean;
 }
 
-/** Parses the lines of one file, in order; for a binary format its records, each a string with one character per byte. Stateful: a header names the columns of later lines. */
+/**
+ * Parses the lines of one file, in order; for a binary format its records, each a string with one character per byte.
+ * Stateful: a header names the columns of later lines.
+ */
 export interface LineParser {
   /**
    * The records of a line; none for a line that is well formed but no request for an object.

@@ -10,8 +10,8 @@ const operations = words({
 const short = ['time', 'operation', 'object'];
 
 /**
- * IBM Cloud Object Storage (SNIA IOTTA): ms from the start, operation, object, and where it applies size and the first and last
- * byte of a range.
+ * IBM Cloud Object Storage (SNIA IOTTA): ms from the start, operation, object, and where it applies size and the first
+ * and last byte of a range.
  *
  * A COPY is played as a put (the trace lacks its source). Times are exact.
  */

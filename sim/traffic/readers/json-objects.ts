@@ -1,4 +1,8 @@
-const [QUOTE, BACKSLASH, OPEN, CLOSE, LIST] = [0x22, 0x5c, 0x7b, 0x7d, 0x5b];
+const QUOTE = 0x22;
+const BACKSLASH = 0x5c;
+const OPEN = 0x7b;
+const CLOSE = 0x7d;
+const LIST = 0x5b;
 /** Allowed between objects: blanks, the array's commas and brackets, a leading byte-order mark. */
 const BETWEEN = Buffer.from(' \t\r\n,[]\ufeff');
 

@@ -4,8 +4,8 @@ import { binaryTable, headedTable, words } from './table.ts';
 const NEVER = 0x7fffffffffffffffn;
 
 /**
- * libCacheSim's binary format, in which most public cache traces are offered: little-endian records of 24 bytes, u32 seconds, u64 object, u32
- * size, i64 number of the object's next request (-1 or the largest if there is none).
+ * libCacheSim's binary format, in which most public cache traces are offered: little-endian records of 24 bytes, u32
+ * seconds, u64 object, u32 size, i64 number of the object's next request (-1 or the largest if there is none).
  *
  * Each is a get: the format has no operations. The number of the next request is not used. Whole seconds are the grid.
  */
@@ -51,7 +51,8 @@ interface Layout {
 }
 
 /**
- * VMware's vscsiStats as libCacheSim ships it: little-endian records with command, length in bytes, first block, and time in µs.
+ * VMware's vscsiStats as libCacheSim ships it: little-endian records with command, length in bytes, first block, and
+ * time in µs.
  *
  * The block is the key; commands other than reads and writes are left out.
  */
@@ -83,8 +84,8 @@ export const vscsi1 = vscsi({ version: 1, bytes: 32, command: 12, length: 4, blo
 export const vscsi2 = vscsi({ version: 2, bytes: 40, command: 0, length: 8, block: 16, time: 24 });
 
 /**
- * Block or cache accesses as libCacheSim ships them (the CloudPhysics sample: `version,time,op,size,lbn`). `op` may be absent (all
- * reads). A block's address is the key. Whole seconds are the grid.
+ * Block or cache accesses as libCacheSim ships them (the CloudPhysics sample: `version,time,op,size,lbn`). `op` may be
+ * absent (all reads). A block's address is the key. Whole seconds are the grid.
  */
 export const libCacheSimCsv = headedTable({
   name: 'libcachesim-csv',
@@ -98,8 +99,11 @@ export const libCacheSimCsv = headedTable({
   mark: /\blbn\b|\bnext_access_vtime\b/,
   aliases: {
     timestamp: 'time',
-    ...{ lbn: 'object', obj_id: 'object', object_id: 'object' },
-    ...{ obj_size: 'size', object_size: 'size' },
+    lbn: 'object',
+    obj_id: 'object',
+    object_id: 'object',
+    obj_size: 'size',
+    object_size: 'size',
   },
   record: (row) => ({
     timeMs: row.whole('time') * 1000,

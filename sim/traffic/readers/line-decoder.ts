@@ -5,7 +5,8 @@ import type { Encoding } from '../../input/text.ts';
 const BYTE_ORDER_MARK = Buffer.from([0xef, 0xbb, 0xbf]);
 
 /**
- * Splits the bytes of a text into lines, which end with LF or CRLF. A line that is not valid UTF-8 is read as latin-1, which old servers write.
+ * Splits the bytes of a text into lines, which end with LF or CRLF. A line that is not valid UTF-8 is read as latin-1,
+ * which old servers write.
  */
 export class LineDecoder {
   /** The unterminated line: as bytes, for UTF-16 as text. */
@@ -58,7 +59,8 @@ function linesOf(bytes: Buffer, lineEnd: string): string[] {
   const text = bytes.toString(isPlain || !isUtf8(bytes) ? 'latin1' : 'utf8');
   const lines = text.split(lineEnd);
   const ended = text.includes('\r') ? lines.map(withoutReturn) : lines;
-  // Some line is not valid UTF-8. Each is then decoded by itself, so that the result does not depend on where chunks end.
+  // Some line is not valid UTF-8. Each is then decoded by itself, so that the result does not depend on where chunks
+  // end.
   return isPlain || isUtf8(bytes) ? ended : ended.map(decodedAlone);
 }
 

@@ -27,7 +27,10 @@ export interface FileDigest {
 export interface LineOptions {
   /** Name of the file in messages. */
   readonly name?: string;
-  /** Called with the beginning of the content. Returns the length of a record if that is binary: records then replace lines, with one character per byte. */
+  /**
+   * Called with the beginning of the content. Returns the length of a record if that is binary: records then replace
+   * lines, with one character per byte.
+   */
   readonly recordBytesOf?: (start: string) => number | undefined;
   /** Called with the share of the file that has been read, from 0 to 1. */
   readonly onProgress?: ((share: number) => void) | undefined;

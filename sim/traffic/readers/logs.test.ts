@@ -215,7 +215,10 @@ describe('a request in a log', () => {
     );
     const key = '/b/a%20b';
     expect(requests(lines).map(([, name]) => name)).toEqual([
-      ...[key, key, key, key],
+      key,
+      key,
+      key,
+      key,
       '/page?se=3&comp=x&policy=7',
       '/100%/%FF',
     ]);

@@ -4,8 +4,8 @@ import { headedTable, type Row, words } from './table.ts';
 const cacheOperations = words({ get: ['GET', 'GET_LEASE'], put: ['SET', 'SET_LEASE'], delete: ['DELETE'] });
 
 /**
- * Meta's key-value cache (CacheLib, 2022 and 2024, whose columns come in another order). A line stands for `op_count` requests of one second. A
- * read of 0 bytes was a miss. Whole seconds are the grid.
+ * Meta's key-value cache (CacheLib, 2022 and 2024, whose columns come in another order). A line stands for `op_count`
+ * requests of one second. A read of 0 bytes was a miss. Whole seconds are the grid.
  */
 export const metaCache = headedTable({
   name: 'meta-cache',
@@ -35,7 +35,8 @@ const chunkOperations = words({
 });
 
 /**
- * Chunks of Tectonic, Meta's file system (CacheLib): a block's shards are objects of their own. What is read or written of one counts as its size. Whole seconds from 1970 are the grid.
+ * Chunks of Tectonic, Meta's file system (CacheLib): a block's shards are objects of their own. What is read or written
+ * of one counts as its size. Whole seconds from 1970 are the grid.
  */
 export const tectonic = headedTable({
   name: 'tectonic',

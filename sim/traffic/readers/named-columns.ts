@@ -17,7 +17,8 @@ import { type Column, meaningOf, REPEATED } from './vocabulary.ts';
 const FIELDS = (['query', 'status', 'client', 'forwarded', 'host', 'range', 'contentRange', 'cache'] as const).map(
   (column) => [column, fieldNamed(column)] as const,
 );
-const [REQUEST, URL] = [fieldNamed('request'), fieldNamed('url')];
+const REQUEST = fieldNamed('request');
+const URL = fieldNamed('url');
 const REQUEST_LINE = /^[A-Z-]+ (?:[/*-]|https?:|.* HTTP\/)/;
 const TIME_OF_DAY = /^\d\d?:\d\d/;
 const TIME_UNITS: readonly TimeUnit[] = ['s', 'ms', 'µs', 'ns'];
@@ -210,7 +211,8 @@ class NamedReader implements LineReader {
   /** @returns false if the line is no request */
   #takeOperation(cells: Cells, request: LoggedRequest): boolean {
     const { method, operation, request: line } = this.#columns;
-    const [verb, name] = [cellOf(cells, method), cellOf(cells, operation)];
+    const verb = cellOf(cells, method);
+    const name = cellOf(cells, operation);
     const text = verb === '' || (verb === 'POST' && methodCalled(name)) ? name : verb;
     request.method = methodCalled(text) ?? (OTHER_METHODS.test(text) ? text : request.method);
     const call = name.replace(/^s3[.:]/, '');

@@ -24,23 +24,35 @@ import { worldCup98 } from './world-cup-98.ts';
 import { wrappedFormat } from './wrapping.ts';
 
 export const traceFormats: readonly TraceFormat[] = [
-  ...[commonLog, libCacheSimCsv, mooncake, twitter, ibmCos, msrCambridge, wikimedia, wikimedia2016, wikiBench],
-  ...[
-    alibabaBlock,
-    tencentCbs,
-    k5Cloud,
-    diskSim,
-    arc,
-    identities,
-    metaCache,
-    tectonic,
-    azureBlob,
-    dockerRegistry,
-    swim,
-  ],
-  ...[...spacedLogs, ...jsonLogs, w3cLog],
-  ...[table, jsonLines],
-  ...[oracleGeneral, worldCup98, vscsi1, vscsi2],
+  commonLog,
+  libCacheSimCsv,
+  mooncake,
+  twitter,
+  ibmCos,
+  msrCambridge,
+  wikimedia,
+  wikimedia2016,
+  wikiBench,
+  alibabaBlock,
+  tencentCbs,
+  k5Cloud,
+  diskSim,
+  arc,
+  identities,
+  metaCache,
+  tectonic,
+  azureBlob,
+  dockerRegistry,
+  swim,
+  ...spacedLogs,
+  ...jsonLogs,
+  w3cLog,
+  table,
+  jsonLines,
+  oracleGeneral,
+  worldCup98,
+  vscsi1,
+  vscsi2,
 ];
 
 /** Records at the start of a file by which a binary format is recognised. */
@@ -48,7 +60,10 @@ const LOOKED_AT = 50;
 
 const known = traceFormats.map((format) => format.name);
 
-/** The format of this name, or the one that a server's log configuration describes. @throws TrafficError if there is none. */
+/**
+ * The format of this name, or the one that a server's log configuration describes. @throws TrafficError if there is
+ * none.
+ */
 export function formatNamed(name: string): TraceFormat {
   if (isCustomFormat(name)) return customFormat(name);
   const format = traceFormats.find((candidate) => candidate.name === name);
@@ -57,7 +72,8 @@ export function formatNamed(name: string): TraceFormat {
 }
 
 /**
- * The format of a file that begins with these lines: the one that most of them fit, adapted to this file. Undefined if no line fits any.
+ * The format of a file that begins with these lines: the one that most of them fit, adapted to this file. Undefined if
+ * no line fits any.
  *
  * @param name of the format, if the user named it
  * @param unit of the times, if the user named it
@@ -72,7 +88,8 @@ export function formatOf(lines: readonly string[], name?: string, unit?: TimeUni
     return among([format])(lines) ?? wrappedFormat(lines, among([format])) ?? format.fitted?.(lines, unit) ?? format;
   }
   // Logs of known servers may have named fields, too, but their own format fits them better.
-  const [known, named] = [among(traceFormats.filter((format) => format !== jsonLines)), among([jsonLines])];
+  const known = among(traceFormats.filter((format) => format !== jsonLines));
+  const named = among([jsonLines]);
   return known(lines) ?? wrappedFormat(lines, known) ?? named(lines) ?? wrappedFormat(lines, named);
 }
 

@@ -29,7 +29,10 @@ const METHODS: ReadonlyMap<string, RecordedOperation> = new Map([
   ['LIST', 'list'],
 ]);
 
-/** Names of requests for objects in the logs of object stores. Other calls, such as those for access rights, are skipped. */
+/**
+ * Names of requests for objects in the logs of object stores. Other calls, such as those for access rights, are
+ * skipped.
+ */
 const CALLS: ReadonlyMap<string, Action> = new Map([
   ...calls('get', 'GetObject REST.GET.OBJECT WEBSITE.GET.OBJECT REST.COPY.OBJECT_GET REST.COPY.PART_GET'),
   ...calls('head', 'HeadObject REST.HEAD.OBJECT WEBSITE.HEAD.OBJECT'),
@@ -69,12 +72,16 @@ function calls(action: Action, names: string): [string, Action][] {
 /**
  * Translates the HTTP requests of access logs to operations on objects.
  *
- * GET, HEAD, PUT or POST, and DELETE are get, head, put and delete. A GET answered 304 is a head, since no body was sent; 404 and 410 mean that
- * there is no such object. A multipart upload is one put, when it completes. A request for names is a list, whose key is their prefix. Other methods, and requests for
- * properties of an object or a bucket, such as access rights, are skipped.
+ * GET, HEAD, PUT or POST, and DELETE are get, head, put and delete. A GET answered 304 is a head, since no body was
+ * sent; 404 and 410 mean that there is no such object. A multipart upload is one put, when it completes. A request for
+ * names is a list, whose key is their prefix. Other methods, and requests for properties of an object or a bucket, such
+ * as access rights, are skipped.
  */
 export class RequestTranslator {
-  /** True if all keys begin with their site. Otherwise only those of further sites do: in a log of one site the name is redundant. */
+  /**
+   * True if all keys begin with their site. Otherwise only those of further sites do: in a log of one site the name is
+   * redundant.
+   */
   readonly #hasSites: boolean;
   #firstSite = '';
   readonly #uploads = new Map<string, Upload>();

@@ -4,7 +4,10 @@ import type { RecordedOperation } from '../request.ts';
 import { BadField, type LineParser, type TraceFormat, type TraceRecord } from './format.ts';
 import { unreadNotices } from './vocabulary.ts';
 
-/** One line of a table: its fields by the names of their columns. Every method throws BadField if the field is missing or malformed. */
+/**
+ * One line of a table: its fields by the names of their columns. Every method throws BadField if the field is missing
+ * or malformed.
+ */
 export class Row {
   readonly #columns: readonly string[];
   readonly #cells: readonly string[];

@@ -14,7 +14,10 @@ export interface Tail {
   readonly empty: readonly number[];
 }
 
-/** Forms by which a field is recognised: nginx's `0.012`, Traefik's `12ms`, `rt=0.012`; the addresses that a request came through; a number. */
+/**
+ * Forms by which a field is recognised: nginx's `0.012`, Traefik's `12ms`, `rt=0.012`; the addresses that a request
+ * came through; a number.
+ */
 const LOOKS: readonly (readonly [field: string, look: RegExp])[] = [
   // nginx's $msec looks like a duration.
   ['-', /^\d{10}\.\d{3}$/],
@@ -39,7 +42,8 @@ const IRRELEVANT = [
 /**
  * Recognises the fields at the end of lines by their form.
  *
- * @param rows of some lines, the bytes that were sent and what follows them: referrer and agent, as a rule, and further fields
+ * @param rows of some lines, the bytes that were sent and what follows them: referrer and agent, as a rule, and further
+ * fields
  */
 export function tailOf(rows: readonly (readonly string[])[]): Tail {
   const [sent = [], ...columns] = (rows[0] ?? []).map((_, at) => rows.map((row) => row[at] ?? ''));

@@ -12,8 +12,8 @@ const BRACE = 123;
 const MAX_FIELDS = 64;
 
 /**
- * The fields of a log line: separated by blanks, in "quotes" or [brackets] if they contain any. Stored as positions in the line, since most are never read.
- * Text in {braces} is skipped: HAProxy can be configured to log headers there.
+ * The fields of a log line: separated by blanks, in "quotes" or [brackets] if they contain any. Stored as positions in
+ * the line, since most are never read. Text in {braces} is skipped: HAProxy can be configured to log headers there.
  */
 export class Tokens {
   count = 0;
@@ -80,8 +80,8 @@ export class Tokens {
 }
 
 /**
- * The quote that ends a field: a blank or the end of the line follows it. Old servers do not escape the quotes in a URL, but no word follows a request. A
- * truncated field ends with its line.
+ * The quote that ends a field: a blank or the end of the line follows it. Old servers do not escape the quotes in a
+ * URL, but no word follows a request. A truncated field ends with its line.
  */
 function closingQuote(line: string, from: number, isRequest: boolean): number {
   for (let at = line.indexOf('"', from); at >= 0; at = line.indexOf('"', at + 1)) {

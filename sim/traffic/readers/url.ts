@@ -18,7 +18,8 @@ type Kind = 'signature' | 'signed' | 'listing' | 'of-bucket' | 'detail' | 'value
 const KINDS: readonly (readonly [Kind, RegExp])[] = [
   // Parameters of uploads, whose values are read below.
   ['value', /^(?:uploads|uploadid|uploadtype|upload_id|partnumber|blockid|comp|versions)$/],
-  // Parameters of lists. A web site may use those of the second kind for other purposes, but not in a request for a bucket.
+  // Parameters of lists. A web site may use those of the second kind for other purposes, but not in a request for a
+  // bucket.
   ['listing', /^(?:list-type|delimiter|continuation-token|start-after)$/],
   ['of-bucket', /^(?:prefix|marker|max-keys|encoding-type)$/],
   // Signature and response parameters are not part of an object's name.

@@ -41,7 +41,11 @@ const s3 = (query: string) =>
 const beast = `${time} 7f2a 1 beast: 0x7f: 192.0.2.7 - u ${stamp} "GET /b/a HTTP/1.1" 200 50 - "curl" - latency=0.012s`;
 const traefik = { StartUTC: time, RequestMethod: 'GET', RequestPath: '/a', DownstreamStatus: 200, RequestCount: 7 };
 const caddy = {
-  ...{ level: 'info', ts: timeMs / 1000, logger: 'http.log.access', msg: 'handled request', status: 200 },
+  level: 'info',
+  ts: timeMs / 1000,
+  logger: 'http.log.access',
+  msg: 'handled request',
+  status: 200,
   request: { method: 'GET', uri: '/a', remote_port: '1', headers: { Accept: ['*/*'] }, tls: { resumed: true } },
   resp_headers: { 'Cache-Control': ['no-cache'], 'X-Cache': ['MISS'] },
 };

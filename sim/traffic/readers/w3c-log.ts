@@ -7,7 +7,8 @@ import { addedField } from './vocabulary.ts';
 const HEADER = '#Fields: ';
 
 /**
- * W3C's extended log format, in which a line names the fields of the lines behind it (https://www.w3.org/TR/WD-logfile). CloudFront and IIS write it.
+ * W3C's extended log format, in which a line names the fields of the lines behind it
+ * (https://www.w3.org/TR/WD-logfile). CloudFront and IIS write it.
  */
 export const w3cLog = accessLog({
   name: 'w3c-extended',

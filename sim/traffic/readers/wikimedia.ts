@@ -2,7 +2,8 @@ import { BadField } from './format.ts';
 import { PACE_MS, plainTable, words } from './table.ts';
 
 /**
- * Requests to Wikimedia's content delivery network in 2019, with or without a header; files of text have no type of image.
+ * Requests to Wikimedia's content delivery network in 2019, with or without a header; files of text have no type of
+ * image.
  *
  * Each is a get. Whole seconds are the grid.
  */
@@ -52,8 +53,8 @@ export const wikimedia2016 = plainTable({
 const changes = words({ get: ['-'], put: ['save'] });
 
 /**
- * Requests to Wikipedia in 2007 (Urdaneta et al., Computer Networks 2009): a counter, seconds from 1970 with ms, address, and `save` where a
- * page was changed. There are no sizes.
+ * Requests to Wikipedia in 2007 (Urdaneta et al., Computer Networks 2009): a counter, seconds from 1970 with ms,
+ * address, and `save` where a page was changed. There are no sizes.
  */
 export const wikiBench = plainTable({
   name: 'wikibench',

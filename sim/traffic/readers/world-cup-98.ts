@@ -15,12 +15,12 @@ const SEASON = { fromS: 891_000_000, untilS: 902_000_000 };
 const isInSeason = (timeS: number) => timeS >= SEASON.fromS && timeS < SEASON.untilS;
 
 /**
- * The web site of the 1998 World Cup (Arlitt & Jin, 2000): big-endian records of 20 bytes, u32 seconds from 1970, u32 client, u32
- * object, u32 size, u8 method, u8 status, u8 type, u8 server.
+ * The web site of the 1998 World Cup (Arlitt & Jin, 2000): big-endian records of 20 bytes, u32 seconds from 1970, u32
+ * client, u32 object, u32 size, u8 method, u8 status, u8 type, u8 server.
  *
- * As in a common log: POST and PUT → put, a GET that was answered 304 → head, 404 means that there is no such object, and
- * the size is that of an answer 200. An answer 206 is a range, and refused writes are left out.
- * Whole seconds are the grid.
+ * As in a common log: POST and PUT → put, a GET that was answered 304 → head, 404 means that there is no such object,
+ * and the size is that of an answer 200. An answer 206 is a range, and refused writes are left out. Whole seconds are
+ * the grid.
  */
 export const worldCup98 = binaryTable({
   name: 'world-cup-98',

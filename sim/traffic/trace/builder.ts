@@ -21,8 +21,8 @@ const BEFORE = 1;
 const AFTER = 2;
 
 /**
- * Collects records into columns: all of them, or those of a time range, which counts from the first request. Files may be out of order, so the time
- * of the first request is certain only at the end; until then it can only become earlier.
+ * Collects records into columns: all of them, or those of a time range, which counts from the first request. Files may
+ * be out of order, so the time of the first request is certain only at the end; until then it can only become earlier.
  */
 export class TraceBuilder {
   readonly #fromMs: number;
@@ -173,7 +173,10 @@ export class TraceBuilder {
     };
   }
 
-  /** Times and kinds of the kept records from time 0 on, and their rows in the other columns: only the number of rows if they are in order. */
+  /**
+   * Times and kinds of the kept records from time 0 on, and their rows in the other columns: only the number of rows if
+   * they are in order.
+   */
   #sorted(): { readonly timeMs: Float64Array; readonly kind: Uint8Array; readonly rows: Uint32Array | number } {
     const order = this.#outOfOrder > 0 ? sortedOrder(this.#timeMs.values) : undefined;
     const timeMs = this.#timeMs.take(order ?? this.#timeMs.length);
@@ -199,7 +202,10 @@ export class TraceBuilder {
     return timeMs < fromMs && timeMs + this.#gridMs <= fromMs;
   }
 
-  /** The size of a key is that of its first line in the kept part, else of the last one before, else of the first one after it. */
+  /**
+   * The size of a key is that of its first line in the kept part, else of the last one before, else of the first one
+   * after it.
+   */
   #learnSize(key: number, { timeMs, sizeBytes, leastBytes }: TraceRecord): void {
     if (leastBytes !== undefined && leastBytes > this.#leastBytes.get(key)) this.#leastBytes.set(key, leastBytes);
     if (sizeBytes === undefined) return;

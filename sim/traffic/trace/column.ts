@@ -73,7 +73,9 @@ interface GrowingBuffer extends ArrayBuffer {
   resize(bytes: number): void;
 }
 
-/** Memory outside V8's heap that grows in place, since copying would need twice as much. `resize(0)` frees it at once. */
+/**
+ * Memory outside V8's heap that grows in place, since copying would need twice as much. `resize(0)` frees it at once.
+ */
 export function growingBuffer(bytes = 0): GrowingBuffer {
   const Resizable = ArrayBuffer as unknown as new (bytes: number, limits: { maxByteLength: number }) => GrowingBuffer;
   return new Resizable(bytes, { maxByteLength: MAX_BYTES });

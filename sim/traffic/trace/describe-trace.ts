@@ -49,8 +49,9 @@ const STEPS = 18;
 
 /**
  * The Zipf exponent under which these counts per key are most likely (the estimator of Clauset, Shalizi & Newman,
- * "Power-law distributions in empirical data", 2009, on ranks up to the number of keys). It is the one under which the mean of
- * the rank's logarithm is the counted one. Too high if most keys have one or two requests: chance then orders the ranks.
+ * "Power-law distributions in empirical data", 2009, on ranks up to the number of keys). It is the one under which the
+ * mean of the rank's logarithm is the counted one. Too high if most keys have one or two requests: chance then orders
+ * the ranks.
  *
  * @param counts - From the hottest key on.
  * @returns from 0 (all keys equally popular) to 16 (almost only the first); undefined for fewer than two keys

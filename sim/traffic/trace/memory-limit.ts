@@ -4,19 +4,28 @@ import { TrafficError } from '../traffic-error.ts';
 /** Memory per request while a trace is read, and the peak while it is sorted. */
 const READ_BYTES = 25;
 const SORTED_BYTES = 38;
-/** Peak memory per request and per key while a trace is described or fitted, without the names of keys, which are allocated before. */
+/**
+ * Peak memory per request and per key while a trace is described or fitted, without the names of keys, which are
+ * allocated before.
+ */
 const DESCRIBED_BYTES = 33;
 const DESCRIBED_KEY_BYTES = 50;
 /** Querying free memory costs as much as reading a hundred lines. */
 const CHECKED_EVERY = 1 << 16;
 
-/** Memory that this process may still allocate, in bytes. A container's page cache does not count as used, as it would in `availableMemory`. */
+/**
+ * Memory that this process may still allocate, in bytes. A container's page cache does not count as used, as it would
+ * in `availableMemory`.
+ */
 export function freeMemory(): number {
   const limit = process.constrainedMemory();
   return Math.min(freemem(), limit > 0 ? limit - process.memoryUsage.rss() : Number.POSITIVE_INFINITY);
 }
 
-/** Refuses a trace that does not fit into memory. It does so early: the share of the file that has been read predicts the total. */
+/**
+ * Refuses a trace that does not fit into memory. It does so early: the share of the file that has been read predicts
+ * the total.
+ */
 export function memoryLimit(path: string, available: () => number) {
   let checked = 0;
   return (requests: number, keys: number, share: number): void => {

@@ -12,8 +12,8 @@ const MIN_SLOTS = 1 << 10;
 const HEAD = 2;
 
 /**
- * Numbers distinct texts in order of appearance. They are kept as UTF-8 outside of V8's heap: millions of keys would fill that heap, and
- * substrings of lines would keep the lines alive.
+ * Numbers distinct texts in order of appearance. They are kept as UTF-8 outside of V8's heap: millions of keys would
+ * fill that heap, and substrings of lines would keep the lines alive.
  */
 export class NameTable implements Names {
   readonly #buffer = growingBuffer();

@@ -74,7 +74,10 @@ export class TracePacing {
     return (this.#stretch(timeScale).requests * SECOND_MS) / this.#playedMs;
   }
 
-  /** The lowest time scale that reaches this mean number of requests per second; rounded down by up to 1 %, to be readable. */
+  /**
+   * The lowest time scale that reaches this mean number of requests per second; rounded down by up to 1 %, to be
+   * readable.
+   */
   timeScaleFor(perS: number): number {
     if (perS >= this.perS(this.once)) return readable((perS * this.#part.durationMs) / (this.#part.count * SECOND_MS));
     return readable(bisect(0, this.once, (timeScale) => this.perS(timeScale) >= perS));
@@ -132,7 +135,8 @@ function partOf(survey: TraceSurvey, fromMs: number, untilMs: number): TraceSurv
 
 /** The lowest number from `least` to `most` that is enough. All higher ones must be enough, too. */
 export function bisect(least: number, most: number, isEnough: (value: number) => boolean): number {
-  let [low, high] = [least, most];
+  let low = least;
+  let high = most;
   for (let step = 0; step < STEPS; step++) {
     const middle = (low + high) / 2;
     if (isEnough(middle)) high = middle;

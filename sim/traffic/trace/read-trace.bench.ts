@@ -92,7 +92,8 @@ function lineOf(i: number, requests: number): string {
   const key = i % 5 === 0 ? known - 1 : Math.floor(Math.exp(toUnit(mixPair(i, 1)) * Math.log(known + 1))) - 1;
   const lateS = toUnit(mixPair(i, 2)) < 0.01 ? 2 : 0;
   const second = Math.max(0, Math.floor((i * DAY_S) / requests) - lateS);
-  const [client, name] = [mixPair(i, 3), mixPair(key, 4)];
+  const client = mixPair(i, 3);
+  const name = mixPair(key, 4);
   const address = `10.${client & 3}.${(client >>> 2) & 63}.${(client >>> 8) & 63}`;
   const stamp = [Math.floor(second / 3_600), Math.floor(second / 60) % 60, second % 60].map(twoDigits).join(':');
   const path = `/photos/2025/${name.toString(16)}-${key}.jpg`;

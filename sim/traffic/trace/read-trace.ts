@@ -19,8 +19,8 @@ export interface ReadOptions extends ScanOptions {
  * Reads a recorded trace, plain or gzip, into columns. The file is streamed; what stays in memory is the
  * columns (about 30 bytes a request) and each key once, of those requests that are kept.
  *
- * @throws TrafficError naming the file, and of a malformed line its number, the field, what was found and what is accepted; or if there is no memory for all
- * of it
+ * @throws TrafficError naming the file, and of a malformed line its number, the field, what was found and what is
+ * accepted; or if there is no memory for all of it
  */
 export async function readTrace(path: string, options: ReadOptions = {}): Promise<Trace> {
   const { fromMs = 0, untilMs = Number.POSITIVE_INFINITY } = options;

@@ -54,7 +54,8 @@ export interface ScannedTrace {
  * Streams the requests of a recorded trace, plain or gzip, in the order of its lines.
  *
  * @param onRecord called with each request; the record is not used again
- * @throws TrafficError naming the file, and of a malformed line its number, the field, what was found and what is accepted
+ * @throws TrafficError naming the file, and of a malformed line its number, the field, what was found and what is
+ * accepted
  */
 export async function scanTrace(
   path: string,

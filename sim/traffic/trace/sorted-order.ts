@@ -1,6 +1,7 @@
 /**
- * The order that sorts these values, ascending and stable, as indices. A merge sort of the runs that are in order already, which is what a log consists of:
- * a few late lines cost next to nothing. `Array.sort` would box each of millions of values.
+ * The order that sorts these values, ascending and stable, as indices. A merge sort of the runs that are in order
+ * already, which is what a log consists of: a few late lines cost next to nothing. `Array.sort` would box each of
+ * millions of values.
  */
 export function sortedOrder(values: Float64Array): Uint32Array {
   const order = new Uint32Array(values.length);
@@ -46,7 +47,8 @@ function merge(
   if (middle === until) return;
   const valueAt = (at: number) => values[order[at] ?? 0] ?? 0;
   const second = valueAt(middle);
-  // The part of the first run that precedes the second stays in place; the end of the second run that follows the first is never reached.
+  // The part of the first run that precedes the second stays in place; the end of the second run that follows the first
+  // is never reached.
   const start = firstWhere(from, middle, (at) => valueAt(at) > second);
   spare.set(order.subarray(start, middle));
   const count = middle - start;

@@ -8,7 +8,8 @@ import { mixPair, toUnit } from '../hash.ts';
  *
  * @param timeMs ascending times
  * @param joined 1 where a request was issued together with the one before it: it gets the same moment
- * @param earlier number of requests before these, and `nextMs` the time of the one after them: a part is spread as in the whole
+ * @param earlier number of requests before these, and `nextMs` the time of the one after them: a part is spread as in
+ * the whole
  */
 export function spreadTicks(
   timeMs: Float64Array,

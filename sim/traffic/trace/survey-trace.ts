@@ -67,7 +67,10 @@ export function busiestStretch({ count, durationMs, rate }: TraceSurvey, lengthM
   return { fromMs: startMs, untilMs: startMs + lengthMs, requests: Math.round(most) };
 }
 
-/** Counts requests in time bins, whose width doubles when there would be too many. Bins start at multiples of the width, so that the order of lines does not matter. */
+/**
+ * Counts requests in time bins, whose width doubles when there would be too many. Bins start at multiples of the width,
+ * so that the order of lines does not matter.
+ */
 class Survey {
   readonly #unknownSizeBytes: number | undefined;
   #binMs = 0;

@@ -8,7 +8,8 @@ const LIST = operations.indexOf('list');
 export function objectRequests({ key, op }: Trace): Pick<Trace, 'key' | 'op'> {
   if (!op.includes(LIST)) return { key, op };
   // `filter` would collect millions of numbers on the heap.
-  const [keys, ops] = [key.slice(), op.slice()];
+  const keys = key.slice();
+  const ops = op.slice();
   let count = 0;
   op.forEach((each, request) => {
     if (each === LIST) return;

@@ -8,12 +8,15 @@ import type { Trace } from './trace.ts';
 
 const maxKept = 2;
 
-/** Larger traces are not sent to worker threads: each copy takes memory, and to replay them takes longer than to read them. */
+/**
+ * Larger traces are not sent to worker threads: each copy takes memory, and to replay them takes longer than to read
+ * them.
+ */
 const MAX_SENT = 1_000_000;
 
 /**
- * Like `readTrace`, but reads an unchanged file only once: the trials of a sweep share the trace, and worker threads receive what was read before
- * they started. Caches the last two files.
+ * Like `readTrace`, but reads an unchanged file only once: the trials of a sweep share the trace, and worker threads
+ * receive what was read before they started. Caches the last two files.
  */
 export const readTraceOnce = once('trace', readTrace, sendable);
 

@@ -11,17 +11,29 @@ const COUNT = 100;
 const column = (of: (i: number) => number) => Array.from({ length: COUNT }, (_, i) => of(i));
 const trace: Trace = {
   origin: {
-    ...{ path: 'a.log', format: 'made-up', bytes: 1, sha256: '', startMs: 0 },
-    ...{ lines: COUNT, badLines: 0, otherLines: 0, notices: [], outOfOrder: 0 },
+    path: 'a.log',
+    format: 'made-up',
+    bytes: 1,
+    sha256: '',
+    startMs: 0,
+    lines: COUNT,
+    badLines: 0,
+    otherLines: 0,
+    notices: [],
+    outOfOrder: 0,
   },
-  ...{ count: COUNT, durationMs: 10_000 },
+  count: COUNT,
+  durationMs: 10_000,
   timeMs: Float64Array.from(column((i) => i * 100)),
   key: new Uint32Array(COUNT),
   op: Uint8Array.from(column((i) => (i % 10 === 9 ? 1 : 0))),
   sizeBytes: new Float64Array(COUNT).fill(10),
   client: new Int32Array(COUNT),
   tookMs: Float32Array.from(column((i) => (i % 7 === 0 ? -1 : i))),
-  ...{ clientCount: 1, keys: ['a'], keySizeBytes: Float64Array.of(10), storedBefore: Uint8Array.of(1) },
+  clientCount: 1,
+  keys: ['a'],
+  keySizeBytes: Float64Array.of(10),
+  storedBefore: Uint8Array.of(1),
 };
 
 const planOf = (fields: Partial<TraceSpec> = {}, limitMs = Number.POSITIVE_INFINITY, of = trace) =>

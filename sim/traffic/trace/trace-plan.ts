@@ -131,7 +131,8 @@ function withoutLarger(trace: Trace, mostBytes: number): Trace {
   return {
     ...trace,
     origin: { ...origin, notices: [...origin.notices, ...notices] },
-    ...{ keySizeBytes: cut(keySizeBytes), sizeBytes: cut(sizeBytes) },
+    keySizeBytes: cut(keySizeBytes),
+    sizeBytes: cut(sizeBytes),
   };
 }
 

@@ -24,11 +24,17 @@ export interface TraceOrigin {
   readonly date?: string;
 }
 
-/** A recorded trace, or a part of one, in memory: one typed array a column, one element a request, sorted by time. Never mutated. */
+/**
+ * A recorded trace, or a part of one, in memory: one typed array a column, one element a request, sorted by time. Never
+ * mutated.
+ */
 export interface Trace {
   readonly origin: TraceOrigin;
   readonly count: number;
-  /** From time 0, which is the first request or the beginning of the part, to the end of the last one's tick of the clock or of the part. */
+  /**
+   * From time 0, which is the first request or the beginning of the part, to the end of the last one's tick of the
+   * clock or of the part.
+   */
   readonly durationMs: number;
   /** From time 0, ascending; spread inside the format's grid. */
   readonly timeMs: Float64Array;

@@ -12,7 +12,14 @@ const SETTINGS: Record<string, Record<string, string>> = {
 
 function hot(id: string, share: number, firstKey: string, lastKey: string): Hotspot {
   return {
-    ...{ subject: 'node', id, startMs: 0, endMs: null, peakFactor: 4, meanFactor: 4, keys: [], ended: '' },
+    subject: 'node',
+    id,
+    startMs: 0,
+    endMs: null,
+    peakFactor: 4,
+    meanFactor: 4,
+    keys: [],
+    ended: '',
     cause: { kind: 'range', firstKey, lastKey },
     harm: { requests: 100 * share, share },
     busy: { share: 1, peersShare: 0.2, isSaturated: true },
@@ -29,7 +36,10 @@ function compared(baseline: Partial<RunRecord>, remedy = 'salted') {
   };
   const { comparison, records: bare } = comparing({ getP99Ms }, { warmupMs: 0 });
   const records = bare.map((record) => ({
-    ...{ ...record, faults: [], hotspots: [], heat: [] },
+    ...record,
+    faults: [],
+    hotspots: [],
+    heat: [],
     variant: { ...record.variant, settings: SETTINGS[record.variant.name] ?? {} },
     ...(record.variant.name === 'plain' && baseline),
   }));
@@ -75,8 +85,15 @@ it('gives no all-clear for a range that may be hotter than in the log', () => {
   const range = { kind: 'range', prefix: '', firstKey: 'a', lastKey: 'b', share: 0.5, keyShare: 0.1 } as const;
   const made = compared({ keyMap: { durationMs: 1, columnMs: 1, sampledShare: 1, rows: [], patterns: [range] } });
   const replay = {
-    ...{ trace: 'a.log', fromMs: 0, lengthMs: 1, playedMs: 1, times: 1, timeScale: 1 },
-    ...{ recordedPerS: 1, requestsPerS: 1, busyShare: 0.4 },
+    trace: 'a.log',
+    fromMs: 0,
+    lengthMs: 1,
+    playedMs: 1,
+    times: 1,
+    timeScale: 1,
+    recordedPerS: 1,
+    requestsPerS: 1,
+    busyShare: 0.4,
   };
   expect(hotspotLead(made)?.headline).toMatch(/^No node is hot under plain/);
   expect(hotspotLead({ ...made, comparison: { ...made.comparison, replay } })?.headline).toContain('may be hotter');

@@ -41,7 +41,8 @@ export function judgeRemedies(
   const margin = unit === 'fraction' ? SHARE_WITHIN : untreated * TIE_WITHIN;
   const failing = failingMore(row, card);
   const tried = ranked(row, card.variants).flatMap((variant): Remedy[] => {
-    const [run, value] = [runs.find((each) => each.variant.name === variant), cellOf(row, variant)?.mean];
+    const run = runs.find((each) => each.variant.name === variant);
+    const value = cellOf(row, variant)?.mean;
     if (run === undefined || run === baseline || value == null) return [];
     if (differences(run, baseline).some((path) => isOfTraffic(path) && !isSalt(path))) return [];
     const gain = (value - untreated) * (row.better === 'lower' ? -1 : 1);

@@ -18,7 +18,8 @@ export function keysOf(pattern: KeyPattern): string {
 
 export function describePattern(pattern: KeyPattern): string {
   const { kind, prefix, keyShare } = pattern;
-  const [keys, share] = [keysOf(pattern), `${formatPercent(pattern.share)} of the requests`];
+  const keys = keysOf(pattern);
+  const share = `${formatPercent(pattern.share)} of the requests`;
   if (kind === 'tail') return `Sequential writes ${prefix === '' ? 'from' : 'under'} ${keys} are ${share}`;
   if (kind === 'key') return `The key ${keys} draws ${share}`;
   const size = keyShare < 0.01 ? 'under 1 %' : formatPercent(keyShare);

@@ -37,7 +37,8 @@ export function outcome(record: LongRecord): string {
   const unchargedBytes = events.length > 0 && !outages ? read('bytesMovedWithoutFault') : 0;
   const bytes = read('bytesMoved') - unchargedBytes;
   const moved = formatBytes(bytes);
-  const [repairMs, balanceMs] = [read('timeToFullRedundancyMs'), read('timeToBalanceMs')];
+  const repairMs = read('timeToFullRedundancyMs');
+  const balanceMs = read('timeToBalanceMs');
   const lost = read('lostPartitions');
   const parts = lost > 0 ? [`the data of ${lost} of ${counted(scenario.partitions, 'partition')} is lost`] : [];
   if (obstacle?.kind === 'latency') parts.push(`${moved} have to move, which takes at least ${formatMs(balanceMs)}`);
@@ -185,7 +186,8 @@ function whetherItFits(run: LongRunRecord, fullest: number) {
 
 /** Nothing if no request fails. */
 export function availability({ figures, longRun: { servedMs, availabilityAfter } }: LongRecord): string[] {
-  const [whole, worst] = [figures['availability']?.value, figures['worstAvailability']?.value];
+  const whole = figures['availability']?.value;
+  const worst = figures['worstAvailability']?.value;
   if (servedMs === undefined || whole == null || worst == null || worst === 1) return [];
   const after = availabilityAfter?.['availability'] ?? 1;
   const lasting = after < 1 ? `; it stays at ${formatValue(after, 'fraction')} for good` : '';
@@ -218,7 +220,8 @@ export function latency({ longRun, variant }: LongRecord, all: readonly LongReco
 
 /** Why a light load can have a p99 of a second: gets queue behind the transfers' large blocks. */
 export function saturation({ figures, longRun, nodes }: LongRecord): string[] {
-  const [before, during] = [figures['getP99BeforeMs']?.value, figures['getP99Ms']?.value];
+  const before = figures['getP99BeforeMs']?.value;
+  const during = figures['getP99Ms']?.value;
   if (before == null || during == null || during < MIN_EXPLAINED_RISE * before) return [];
   const names = new Map(longRun.disks.map(({ id, name }) => [id, shorten(name)]));
   const saturated = nodes.flatMap(({ id, series }) =>

@@ -1,11 +1,11 @@
 import type { RandomStream } from '../../../host.ts';
 
 /**
- * Draws positions in proportion to weight in O(1): each position keeps a part of an equal column and gives the rest of it
- * to one other, its alias.
+ * Draws positions in proportion to weight in O(1): each position keeps a part of an equal column and gives the rest of
+ * it to one other, its alias.
  *
- * Source: A. J. Walker (1977), built in O(n) as M. D. Vose, "A linear algorithm for generating random numbers with a given
- * distribution" (1991), has it.
+ * Source: A. J. Walker (1977), built in O(n) as M. D. Vose, "A linear algorithm for generating random numbers with a
+ * given distribution" (1991), has it.
  */
 export class AliasTable {
   /** The probability of keeping each column instead of its alias. */

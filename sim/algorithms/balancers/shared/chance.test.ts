@@ -37,7 +37,8 @@ function fullest(name: string, options: unknown, count: number, seed: number): n
 }
 
 describe('balls into bins: the fullest of 256, over 200 trials', () => {
-  // Azar, Broder, Karlin, Upfal (1999); Mitzenmacher, Richa, Sitaraman (2001), where two choices give 2 in 10 % and 3 in 90 %.
+  // Azar, Broder, Karlin, Upfal (1999); Mitzenmacher, Richa, Sitaraman (2001), where two choices give 2 in 10 % and 3
+  // in 90 %.
   it.each([
     { name: 'random', options: {}, range: [3, 8], usual: [4, 5] },
     { name: 'power-of-two', options: { choices: 1 }, range: [3, 8], usual: [4, 5] },
@@ -65,8 +66,8 @@ describe('power of two', () => {
   });
 
   it('looks at every set of three alike', () => {
-    // The least loaded of a set identifies it: ranks 0 < 1 < 2 < 3 < 4, and of C(5, 3) = 10 sets the least is rank 0 in 6, rank 1 in
-    // 3, rank 2 in 1.
+    // The least loaded of a set identifies it: ranks 0 < 1 < 2 < 3 < 4, and of C(5, 3) = 10 sets the least is rank 0 in
+    // 6, rank 1 in 3, rank 2 in 1.
     const table = bins(5);
     table.forEach((bin, index) => {
       bin.inFlight = index;

@@ -17,13 +17,13 @@ const MAX_GROWTH = 10;
 const HYSTERESIS_MS = 4 * INTERVAL_MS;
 
 /**
- * Limits a gateway's send rate to one backend with tokens. If the rate exceeds the answer rate, it drops at once. Otherwise it grows
- * along a cubic that is flat near the rate of the last drop.
+ * Limits a gateway's send rate to one backend with tokens. If the rate exceeds the answer rate, it drops at once.
+ * Otherwise it grows along a cubic that is flat near the rate of the last drop.
  *
- * Source: C3 (NSDI ’15), constants and details as in the authors’ Cassandra, `RateController`. Its moving average overshoots after a
- * pause of more than 20 intervals; here the weight of the newest interval ends at 1. It also drops each answer that follows an empty
- * interval: where fewer than 50 come in a second, that takes every backend for one that does not answer. Here all count, unless
- * `dropsAfterPause`.
+ * Source: C3 (NSDI ’15), constants and details as in the authors’ Cassandra, `RateController`. Its moving average
+ * overshoots after a pause of more than 20 intervals; here the weight of the newest interval ends at 1. It also drops
+ * each answer that follows an empty interval: where fewer than 50 come in a second, that takes every backend for one
+ * that does not answer. Here all count, unless `dropsAfterPause`.
  */
 export class CubicRate {
   readonly #dropsAfterPause: boolean;

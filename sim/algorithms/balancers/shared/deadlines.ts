@@ -8,14 +8,14 @@ import { carryOver, Table } from './table.ts';
 const MAX_TURNS = 429_496_729;
 
 /**
- * Earliest deadline first in virtual time: a backend's next turn is due 1 / weight after its last, and the backend that is due
- * first is picked. If several are due together, the one whose turn was set first.
+ * Earliest deadline first in virtual time: a backend's next turn is due 1 / weight after its last, and the backend that
+ * is due first is picked. If several are due together, the one whose turn was set first.
  *
- * Time never runs backward, though each request has its own replicas. A backend that was not eligible for long is picked at the
- * next chance, once, and does not catch up on all missed turns.
+ * Time never runs backward, though each request has its own replicas. A backend that was not eligible for long is
+ * picked at the next chance, once, and does not catch up on all missed turns.
  *
- * Source: Envoy, `EdfScheduler`. A scan of the eligible backends replaces its heap, since they change with each request. Envoy
- * starts again at each change of hosts; here the remaining ones keep their turns.
+ * Source: Envoy, `EdfScheduler`. A scan of the eligible backends replaces its heap, since they change with each
+ * request. Envoy starts again at each change of hosts; here the remaining ones keep their turns.
  */
 export class Deadlines implements Balancer {
   readonly #table = new Table();
@@ -43,7 +43,10 @@ export class Deadlines implements Balancer {
     else for (const backend of backends) if ((origins[backend.index] ?? -1) < 0) this.#schedule(backend);
   }
 
-  /** Begins as if this many turns had passed: first the whole turns of each backend at once, then the remaining ones one by one. */
+  /**
+   * Begins as if this many turns had passed: first the whole turns of each backend at once, then the remaining ones one
+   * by one.
+   */
   #startAfter(turns: number, backends: readonly Backend[]): void {
     const byPlace = [...backends].sort((a, b) => a.index - b.index);
     // Without the epsilon, rounding separates equal deadlines for weights such as 25 and 75.

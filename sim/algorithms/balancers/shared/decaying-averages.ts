@@ -5,7 +5,8 @@ import type { Backend } from '../balancer.ts';
 import { carryOver, Table } from './table.ts';
 
 /**
- * One moving average per backend, in which a sample's weight fades by e in each window of time, however unevenly samples come.
+ * One moving average per backend, in which a sample's weight fades by e in each window of time, however unevenly
+ * samples come.
  *
  * Source: A. Eckner, "Algorithms for unevenly spaced time series"; Finagle's `Ema` has the same formula.
  */

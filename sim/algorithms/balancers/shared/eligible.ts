@@ -82,8 +82,8 @@ export class EligibleMarks {
 const MAX_WEIGHT = 256;
 
 /**
- * Weights as the whole numbers that nginx and HAProxy know. Whole weights up to 256 stay as they are; others are scaled so that the
- * largest is `scale`, and rounded, none to less than 1.
+ * Weights as the whole numbers that nginx and HAProxy know. Whole weights up to 256 stay as they are; others are scaled
+ * so that the largest is `scale`, and rounded, none to less than 1.
  */
 export function wholeWeights(backends: readonly Backend[], scale = MAX_WEIGHT): readonly number[] {
   const largest = backends.reduce((most, { weight }) => Math.max(most, weight), 0);

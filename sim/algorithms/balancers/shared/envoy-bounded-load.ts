@@ -13,15 +13,18 @@ export const hashBalanceFactorOption = z
   );
 
 /**
- * Envoy's consistent hashing with bounded loads. It does not walk the ring: where the backend that the hash chose is overloaded, the
- * eligible are tried in an order of their own, shuffled with the hash as seed, so that the overflow of one backend does not all
- * land on its neighbour. The first one that is not overloaded is picked, or the least overloaded of all.
+ * Envoy's consistent hashing with bounded loads. It does not walk the ring: where the backend that the hash chose is
+ * overloaded, the eligible are tried in an order of their own, shuffled with the hash as seed, so that the overflow of
+ * one backend does not all land on its neighbour. The first one that is not overloaded is picked, or the least
+ * overloaded of all.
  *
- * Hosts, loads and weights are those of the eligible backends: they are what Envoy calls the healthy hosts. Like Envoy's, the bound lets in one
- * request more than its paper, because a backend that is exactly full counts as not overloaded.
+ * Hosts, loads and weights are those of the eligible backends: they are what Envoy calls the healthy hosts. Like
+ * Envoy's, the bound lets in one request more than its paper, because a backend that is exactly full counts as not
+ * overloaded.
  *
- * Source: Envoy, `thread_aware_lb_impl.cc`; Mirrokni et al. (2016), and J. Chen et al., "Revisiting consistent hashing with
- * bounded loads" (2019) for the jump. Cost: O(eligible), and the 624 words of a seeded Mersenne Twister where it jumps.
+ * Source: Envoy, `thread_aware_lb_impl.cc`; Mirrokni et al. (2016), and J. Chen et al., "Revisiting consistent hashing
+ * with bounded loads" (2019) for the jump. Cost: O(eligible), and the 624 words of a seeded Mersenne Twister where it
+ * jumps.
  */
 export class EnvoyBoundedLoad {
   readonly #factor: number;

@@ -9,9 +9,10 @@ const WALK_STEPS = 32;
 /**
  * The table of backends, laid out around a circle by hashes: as the points of a ring, or the slots of a lookup table.
  *
- * A hash maps a key to a position of the *whole* table, so keys stay where they are whichever backends are eligible. The key then
- * goes to the next eligible backend around the circle. If many are eligible, a walk soon finds one. If only a few are, the search
- * looks at their positions near the key's, so its cost does not grow with the table. Both ways give the same pick.
+ * A hash maps a key to a position of the *whole* table, so keys stay where they are whichever backends are eligible.
+ * The key then goes to the next eligible backend around the circle. If many are eligible, a walk soon finds one. If
+ * only a few are, the search looks at their positions near the key's, so its cost does not grow with the table. Both
+ * ways give the same pick.
  */
 export class HashedTable {
   #backends: readonly Backend[] = [];
@@ -57,7 +58,10 @@ export class HashedTable {
     return NOWHERE;
   }
 
-  /** The last position before this one that belongs to one of `candidates`, going back around the circle; −1 if they have none. */
+  /**
+   * The last position before this one that belongs to one of `candidates`, going back around the circle; −1 if they
+   * have none.
+   */
   previous(position: number, candidates: readonly Backend[]): number {
     if (this.#areFew(candidates)) return this.#search(position, candidates, 1);
     const owners = this.#owners;

@@ -137,7 +137,8 @@ describe('peak ewma', () => {
   });
 
   it('compares a peak with the decayed average once that has been read', () => {
-    // Finagle’s `get` observes 0: of 100 ms, 20 are left after 1.61 s. So 50 ms are a peak, and not 50 (1 − 0.2) + 100 × 0.2 = 60.
+    // Finagle’s `get` observes 0: of 100 ms, 20 are left after 1.61 s. So 50 ms are a peak, and not 50 (1 − 0.2) +
+    // 100 × 0.2 = 60.
     const { clock, a, b, balancer, always } = pair('peak-ewma', { decayMs: 1_000 });
     balancer.onDone(a, 'ok', 100);
     clock.ms = 1_610;
@@ -157,7 +158,8 @@ describe('peak ewma', () => {
     expect(always()).toEqual([1]);
   });
 
-  // Finagle, P2CPeakEwmaTest: 100 nodes that take 1, or 5, and one that never answers, or takes 10; a request each tick.
+  // Finagle, P2CPeakEwmaTest: 100 nodes that take 1, or 5, and one that never answers, or takes 10; a request each
+  // tick.
   it.each([
     { latency: 1, last: Number.POSITIVE_INFINITY, least: 1, most: 1 },
     { latency: 5, last: 10, least: 40, most: 60 },

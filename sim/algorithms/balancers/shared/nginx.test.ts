@@ -39,8 +39,8 @@ describe('recorded from nginx', () => {
       const serve = (): number[] => {
         const tried: number[] = [];
         for (;;) {
-          // nginx itself leaves out a server that failed maxFails times, and a backup while others are left; here that is the
-          // gateway's part.
+          // nginx itself leaves out a server that failed maxFails times, and a backup while others are left; here that
+          // is the gateway's part.
           const left = table.filter(
             ({ index }) => !tried.includes(servers[index]?.name ?? -1) && (fails[index] ?? 0) < maxFails,
           );

@@ -13,9 +13,9 @@ interface Probe {
 }
 
 /**
- * The latest answers to probes, at most one for each backend and `capacity` in all, the oldest first. Answers are used up or
- * expire. Others are removed, the oldest and the worst in turn, since the pool would otherwise end up with the backends that are
- * never picked.
+ * The latest answers to probes, at most one for each backend and `capacity` in all, the oldest first. Answers are used
+ * up or expire. Others are removed, the oldest and the worst in turn, since the pool would otherwise end up with the
+ * backends that are never picked.
  *
  * Source: Prequal (NSDI ’24), "Probing" and "Probe reuse and removal".
  */
@@ -91,7 +91,10 @@ export class ProbePool {
     while (this.#size > 0 && nowMs - (this.#probes[0]?.receivedMs ?? nowMs) > this.#maxAgeMs) this.#remove(0);
   }
 
-  /** Throws one answer out: the oldest and the worst by turns. Worst is the hot one with the most requests, else the slowest. */
+  /**
+   * Throws one answer out: the oldest and the worst by turns. Worst is the hot one with the most requests, else the
+   * slowest.
+   */
   evict(threshold: number): void {
     if (this.#size === 0) return;
     this.#remove(this.#takesOldest ? 0 : this.#worst(threshold));

@@ -6,9 +6,9 @@ import { meanTimeInSystem } from '../../testdata/supermarket.ts';
 const tail = (name: string, crowd: Crowd, share: number) => quantile(latenciesOf(name, {}, crowd), share);
 
 /**
- * Wydrowski et al. (NSDI ’24), figure 6: beyond what servers are allotted, weighted round robin runs into the timeout of 5 s from 1.03
- * times the allotment on; Prequal does not up to 1.74 times, because it finds those whose machines have time to spare. Here a quarter
- * of the servers get what they are allotted and no more, the others 2.5 times that.
+ * Wydrowski et al. (NSDI ’24), figure 6: beyond what servers are allotted, weighted round robin runs into the timeout
+ * of 5 s from 1.03 times the allotment on; Prequal does not up to 1.74 times, because it finds those whose machines
+ * have time to spare. Here a quarter of the servers get what they are allotted and no more, the others 2.5 times that.
  */
 describe('Prequal against weighted round robin, 99.9th percentile', () => {
   const crowd = (load: number): Crowd => ({
@@ -32,9 +32,9 @@ describe('Prequal against weighted round robin, 99.9th percentile', () => {
 });
 
 /**
- * Suresh et al. (NSDI ’15): a tail that is up to 3 times shorter. As in the paper's simulations of 150 clients and 50 servers, these are fast
- * or slow at random, again every 500 ms, by a factor of 3, at 70 % of what they can do on average; service takes 4 ms, exponentially
- * distributed, and three servers can answer a request.
+ * Suresh et al. (NSDI ’15): a tail that is up to 3 times shorter. As in the paper's simulations of 150 clients and 50
+ * servers, these are fast or slow at random, again every 500 ms, by a factor of 3, at 70 % of what they can do on
+ * average; service takes 4 ms, exponentially distributed, and three servers can answer a request.
  */
 it('C3 against the fewest requests in flight: the 99th percentile is 1.2 to 3 times shorter', () => {
   const crowd: Crowd = {

@@ -82,8 +82,8 @@ export class SmoothWeights implements Balancer {
   }
 
   /**
-   * Backends that left took their credit or debt with them. The remaining ones share the difference, so that all credits sum to
-   * zero again, and a new backend, which starts at zero, is neither favoured nor starved.
+   * Backends that left took their credit or debt with them. The remaining ones share the difference, so that all
+   * credits sum to zero again, and a new backend, which starts at zero, is neither favoured nor starved.
    */
   #settle(origins: Int32Array): void {
     let credit = 0;

@@ -9,7 +9,9 @@ export class WideRing {
   readonly #highs: Uint32Array;
   readonly #lows: Uint32Array;
 
-  /** @param write - Writes the `i`-th point of a node to `into`; asked for as many as `counts` has at the node's place. */
+  /**
+   * @param write - Writes the `i`-th point of a node to `into`; asked for as many as `counts` has at the node's place.
+   */
   constructor(
     nodes: readonly { readonly id: NodeId }[],
     counts: readonly number[],

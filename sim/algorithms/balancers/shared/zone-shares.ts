@@ -10,9 +10,9 @@ export interface ZoneShares {
 const WHOLE = 10_000;
 
 /**
- * Envoy's zone-aware routing. A zone with at least as large a share of the backends as of the gateways keeps all its requests; one with a
- * smaller share keeps what its backends can take of them, and spills the rest over the zones that have room, in proportion to it. If all
- * gateways have as much traffic, all backends then get as much.
+ * Envoy's zone-aware routing. A zone with at least as large a share of the backends as of the gateways keeps all its
+ * requests; one with a smaller share keeps what its backends can take of them, and spills the rest over the zones that
+ * have room, in proportion to it. If all gateways have as much traffic, all backends then get as much.
  *
  * Source: Envoy, `load_balancer_impl.cc`, `regenerateLocalityRoutingStructures`, with its whole-number shares.
  *
@@ -40,7 +40,8 @@ export function zoneShares(
     Math.floor((WHOLE * gateways.filter((other) => other === zone).length) / gateways.length),
   );
   const home = zones.indexOf(own);
-  const [here, wanted] = [upstream[home] ?? 0, local[home] ?? 0];
+  const here = upstream[home] ?? 0;
+  const wanted = local[home] ?? 0;
   const residual = zones.map((_, i) => (i === home ? 0 : Math.max(0, (upstream[i] ?? 0) - (local[i] ?? 0))));
   if (home >= 0 && here > 0 && here >= wanted) return { local: WHOLE, residual };
   return { local: wanted > 0 ? Math.floor((here * WHOLE) / wanted) : 0, residual };

@@ -33,10 +33,11 @@ interface Device {
 const fixedOne = 0x10000;
 
 /**
- * The tree of a cluster: root, zones, racks, hosts, and nodes as devices. Numbers are hashes of names, while Ceph counts up. So
- * they depend neither on the order in which nodes joined nor on other nodes.
+ * The tree of a cluster: root, zones, racks, hosts, and nodes as devices. Numbers are hashes of names, while Ceph
+ * counts up. So they depend neither on the order in which nodes joined nor on other nodes.
  *
- * A node that has left keeps its weight in the tree and is out, as Ceph marks one that failed, so all other draws stay the same.
+ * A node that has left keeps its weight in the tree and is out, as Ceph marks one that failed, so all other draws stay
+ * the same.
  * Ceph forgets it when an operator purges it; here it stays until it is back.
  *
  * @param nodes - In the order of ids.

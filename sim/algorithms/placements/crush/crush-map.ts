@@ -26,7 +26,10 @@ export interface CrushTunables {
   readonly chooseTotalTries: number;
   /** Tries again in the same bucket after a collision; 0 since Ceph's `bobtail` profile. */
   readonly chooseLocalTries: number;
-  /** Above 0, a bucket is then searched through in an order of its own, for as many tries more than it has members; 0 since `bobtail`. */
+  /**
+   * Above 0, a bucket is then searched through in an order of its own, for as many tries more than it has members; 0
+   * since `bobtail`.
+   */
   readonly chooseLocalFallbackTries: number;
   /** If a leaf is rejected, retry from the top instead of within its bucket. */
   readonly chooseleafDescendOnce: boolean;
@@ -48,7 +51,8 @@ const jewel: CrushTunables = {
 const firefly: CrushTunables = { ...jewel, chooseleafStable: false };
 
 /**
- * Ceph's profiles, as `ceph osd crush tunables` sets them. `hammer` differs from `firefly` only in that it allows straw2.
+ * Ceph's profiles, as `ceph osd crush tunables` sets them. `hammer` differs from `firefly` only in that it allows
+ * straw2.
  *
  * Source: Ceph, `src/crush/CrushWrapper.h`.
  */
@@ -73,7 +77,9 @@ export type CrushStep =
   | {
       /** `chooseleaf` goes on from each chosen bucket to one device below it. */
       readonly op: 'choose' | 'chooseleaf';
-      /** `indep` keeps each replica at its place and leaves a hole for one that is not found; erasure codes need that. */
+      /**
+       * `indep` keeps each replica at its place and leaves a hole for one that is not found; erasure codes need that.
+       */
       readonly mode: 'firstn' | 'indep';
       /** How many items below each taken bucket. 0 or less: that many fewer than the rule is asked for. */
       readonly count: number;
@@ -103,7 +109,7 @@ export type CrushRule = readonly CrushStep[];
 export const noItem = 0x7fffffff;
 
 /**
- * Whether a device is in, as 16.16 fixed point: from 65,536 on always, at 0 never, otherwise for that share of the inputs. Ceph
- * calls it the reweight. Unlike the weight in the tree, it does not change the draws of other devices.
+ * Whether a device is in, as 16.16 fixed point: from 65,536 on always, at 0 never, otherwise for that share of the
+ * inputs. Ceph calls it the reweight. Unlike the weight in the tree, it does not change the draws of other devices.
  */
 export type CrushReweight = (device: number) => number;

@@ -14,7 +14,8 @@ import { MultiStepRetry } from './multi-step-retry.ts';
 /**
  * Runs rules over trees of straw and straw2 buckets, bit-exact with `crushtool`. Left out: uniform, list and tree.
  *
- * Source: Ceph, `crush_do_rule`; S. Weil et al., "CRUSH: controlled, scalable, decentralized placement of replicated data" (SC 2006).
+ * Source: Ceph, `crush_do_rule`; S. Weil et al., "CRUSH: controlled, scalable, decentralized placement of replicated
+ * data" (SC 2006).
  */
 export class CrushMapper {
   readonly #tunables: CrushTunables;

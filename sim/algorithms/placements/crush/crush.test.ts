@@ -31,7 +31,8 @@ describe('straw2', () => {
         const place = which % light.length;
         const heavy = light.map((weight, at) => (at === place ? weight + more : weight));
         for (let x = 0; x < 100; x++) {
-          const [before, after] = [straw2(bucket(light), x, 0), straw2(bucket(heavy), x, 0)];
+          const before = straw2(bucket(light), x, 0);
+          const after = straw2(bucket(heavy), x, 0);
           if (before !== after) expect(after).toBe(place);
         }
       }),

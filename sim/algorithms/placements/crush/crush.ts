@@ -36,11 +36,12 @@ interface RuleQuery {
 }
 
 /**
- * Runs `chooseleaf firstn 0 type zone`. If that gives too few, it runs a rule that goes through all zones to distinct racks, then
- * hosts, then devices, as operators write for clusters with few zones. Remaining nodes come last, in the order of their ids.
+ * Runs `chooseleaf firstn 0 type zone`. If that gives too few, it runs a rule that goes through all zones to distinct
+ * racks, then hosts, then devices, as operators write for clusters with few zones. Remaining nodes come last, in the
+ * order of their ids.
  *
- * A custom rule is followed exactly, as in Ceph. If it finds too few replicas, Ceph would accept that; here the rules above
- * add the others.
+ * A custom rule is followed exactly, as in Ceph. If it finds too few replicas, Ceph would accept that; here the rules
+ * above add the others.
  */
 class CrushPlacement implements Placement, Candidates {
   readonly #tree: ClusterTree;
@@ -120,7 +121,10 @@ class CrushPlacement implements Placement, Candidates {
   }
 }
 
-/** Rules for replicas in distinct zones, else in distinct racks of all zones, else on distinct hosts, else on distinct devices. */
+/**
+ * Rules for replicas in distinct zones, else in distinct racks of all zones, else on distinct hosts, else on distinct
+ * devices.
+ */
 function spreadRules({ root, widest }: ClusterTree, count: number): readonly CrushRule[] {
   const widths = [widest.root, widest.zone, widest.rack, widest.host];
   const types = [crushTypes.zone, crushTypes.rack, crushTypes.host, crushTypes.device];

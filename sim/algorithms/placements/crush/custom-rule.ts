@@ -12,7 +12,10 @@ const setting = /^(set_\w+) (\d+)$/;
 const retriedChoice = /^choosemsr (\d+) type (\S+)$/;
 const take = /^take (\S+)$/;
 
-/** One step of a rule as `crushtool -d` writes it, without the word `step`; undefined if it can't be read or names what is not there. */
+/**
+ * One step of a rule as `crushtool -d` writes it, without the word `step`; undefined if it can't be read or names what
+ * is not there.
+ */
 export function parseStep(text: string, names: CrushNames): CrushStep | undefined {
   const [, op, mode, number, typeName = ''] = choice.exec(text) ?? [];
   const type = names.type(typeName);

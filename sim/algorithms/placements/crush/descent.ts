@@ -24,7 +24,10 @@ export class CrushSearch {
   }
 }
 
-/** How one draw ended: at an item of the wanted type, in a bucket above it, or at one that has none of that type below it. */
+/**
+ * How one draw ended: at an item of the wanted type, in a bucket above it, or at one that has none of that type below
+ * it.
+ */
 export type Drawn = 'arrived' | 'above' | 'dead-end';
 
 /** One walk down the tree; kept and used again, so that a search allocates nothing. */
@@ -77,8 +80,8 @@ export function isOut({ x, reweight }: CrushSearch, device: number): boolean {
 }
 
 /**
- * Position of the item number `r` in an order of the bucket's items that depends on `x` but not on weights. It makes a search
- * through the whole bucket possible.
+ * Position of the item number `r` in an order of the bucket's items that depends on `x` but not on weights. It makes a
+ * search through the whole bucket possible.
  *
  * Source: Ceph, `bucket_perm_choose`.
  */
@@ -87,7 +90,8 @@ function permuted({ id, items }: CrushBucket, x: number, r: number): number {
   const wanted = r % items.length;
   for (let at = 0; at <= wanted; at++) {
     const other = at + (rjenkins3(x, id, at) % (items.length - at));
-    const [one = 0, two = 0] = [order[at], order[other]];
+    const one = order[at] ?? 0;
+    const two = order[other] ?? 0;
     order[at] = two;
     order[other] = one;
   }

@@ -2,8 +2,8 @@ import type { CrushBucket, CrushType } from './crush-map.ts';
 import { type CrushSearch, Descent, isAmong, isOut } from './descent.ts';
 
 /**
- * Chooses up to `count` distinct items below one bucket, and where `leaves` are sought a device below each. An item that is not found
- * is left out, and those behind it move up: right for replicas, any of which is as good as another.
+ * Chooses up to `count` distinct items below one bucket, and where `leaves` are sought a device below each. An item
+ * that is not found is left out, and those behind it move up: right for replicas, any of which is as good as another.
  *
  * Source: Ceph, `crush_choose_firstn`.
  */

@@ -5,8 +5,9 @@ import { type CrushSearch, Descent, isAmong, isOut } from './descent.ts';
 const undecided = 0x7ffffffe;
 
 /**
- * Chooses `places` distinct items below one bucket, each for its place alone: one that is not found leaves a hole, and no other moves
- * for it. All places are tried once before any is tried again. That is what erasure codes need, where place i holds piece i.
+ * Chooses `places` distinct items below one bucket, each for its place alone: one that is not found leaves a hole, and
+ * no other moves for it. All places are tried once before any is tried again. That is what erasure codes need, where
+ * place i holds piece i.
  *
  * Source: Ceph, `crush_choose_indep`.
  */
@@ -19,7 +20,10 @@ export class Indep {
     this.#search = search;
   }
 
-  /** @param stride - How many replicas the rule is asked for, though fewer places may be left: so much r grows at each new try. */
+  /**
+   * @param stride - How many replicas the rule is asked for, though fewer places may be left: so much r grows at each
+   * new try.
+   */
   choose(
     bucket: CrushBucket,
     type: CrushType,

@@ -1,6 +1,7 @@
 /**
- * The two tables of Ceph's fixed-point logarithm. They are data, not formulas: 44 entries of the second are off the value of their
- * formula for no reason that is known, and a map computed with the true logarithm places some partitions elsewhere.
+ * The two tables of Ceph's fixed-point logarithm. They are data, not formulas: 44 entries of the second are off the
+ * value of their formula for no reason that is known, and a map computed with the true logarithm places some partitions
+ * elsewhere.
  *
  * Source: Ceph, `src/crush/crush_ln_table.h` (the same in libcrush de2e859a), by way of the project's `crush.json`.
  */

@@ -12,8 +12,9 @@ function bucket(id: number, type: number, items: readonly number[], children: re
 }
 
 /**
- * Recorded from `crush_do_rule` of Ceph 20.2.4 by tchaikov/rados-rs (`mapper-regressions.txt`, scenario 5): two hosts of two devices, a rule
- * of type `msr_firstn` over two hosts and two devices of each, asked for three replicas of inputs 0 to 24; by the devices that are out.
+ * Recorded from `crush_do_rule` of Ceph 20.2.4 by tchaikov/rados-rs (`mapper-regressions.txt`, scenario 5): two hosts
+ * of two devices, a rule of type `msr_firstn` over two hosts and two devices of each, asked for three replicas of
+ * inputs 0 to 24; by the devices that are out.
  */
 const recorded = [
   [[2], '30 013 103 30 103 30 103 103 103 103 013 30 013 013 31 31 103 103 31 03 13 013 31 013 31'],

@@ -8,9 +8,9 @@ interface RetriedStep {
 }
 
 /**
- * Runs all steps from the root to devices, and runs all of them again if the device is out or taken. So a replica whose whole
- * host or rack is out finds another one, even if the rule asks for several replicas in each. Replicas of two domains of a step
- * never share one. Those of one domain may end up in several if some of its devices are out.
+ * Runs all steps from the root to devices, and runs all of them again if the device is out or taken. So a replica whose
+ * whole host or rack is out finds another one, even if the rule asks for several replicas in each. Replicas of two
+ * domains of a step never share one. Those of one domain may end up in several if some of its devices are out.
  *
  * Source: Ceph since 19 (Squid), `crush_msr_do_rule` with rules of type `msr_firstn`; doc/dev/crush-msr.rst.
  */
@@ -51,8 +51,8 @@ export class MultiStepRetry {
   }
 
   /**
-   * Ends a block: appends the devices that its steps find below `root` to the `written` first ones of `out`, in the order in which they are
-   * found.
+   * Ends a block: appends the devices that its steps find below `root` to the `written` first ones of `out`, in the
+   * order in which they are found.
    *
    * @param size - How many the rule is asked for.
    * @returns how many are written then.
@@ -72,7 +72,9 @@ export class MultiStepRetry {
     return this.#written;
   }
 
-  /** Fills the open positions `from` up to `to` by the step at `depth` and those below it; returns how many it filled. */
+  /**
+   * Fills the open positions `from` up to `to` by the step at `depth` and those below it; returns how many it filled.
+   */
   #fill(bucket: CrushBucket, capacity: number, from: number, to: number, depth: number, descent: number): number {
     const { count, type } = this.#steps[depth] ?? { count: 1, type: 0 };
     const length = capacity / (count || this.#size);

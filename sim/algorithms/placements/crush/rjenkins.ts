@@ -1,6 +1,6 @@
 /**
- * Robert Jenkins' 32-bit mix as Ceph calls it `rjenkins1`: two and three numbers to one. Arguments count as unsigned 32-bit numbers,
- * so that the negative ids of buckets wrap.
+ * Robert Jenkins' 32-bit mix as Ceph calls it `rjenkins1`: two and three numbers to one. Arguments count as unsigned
+ * 32-bit numbers, so that the negative ids of buckets wrap.
  *
  * Source: R. Jenkins, "evahash" (1997); Ceph, `src/crush/hash.c`.
  */

@@ -3,12 +3,12 @@ import { lowLogs, reciprocalsAndHighLogs } from './log-tables.ts';
 import { rjenkins3 } from './rjenkins.ts';
 
 /**
- * Index of the item that draws the longest straw for input `x` and replica `r`: the logarithm of a hash divided by its weight, so
- * that an item whose weight changes takes from others or gives to them, and nothing moves between those. The first wins a tie;
- * a bucket whose weights are all 0 gives its first item.
+ * Index of the item that draws the longest straw for input `x` and replica `r`: the logarithm of a hash divided by its
+ * weight, so that an item whose weight changes takes from others or gives to them, and nothing moves between those. The
+ * first wins a tie; a bucket whose weights are all 0 gives its first item.
  *
- * The quotient of doubles rounds to that of whole numbers: both are below 2^49, so no quotient lies nearer to a whole number than
- * 2^−49 of itself without being one.
+ * The quotient of doubles rounds to that of whole numbers: both are below 2^49, so no quotient lies nearer to a whole
+ * number than 2^−49 of itself without being one.
  *
  * Source: Ceph, `bucket_straw2_choose`; S. Weil et al., "CRUSH" (SC 2006) for straws.
  */
@@ -31,8 +31,8 @@ const two24 = 0x1000000;
 const two48 = 0x1000000000000;
 
 /**
- * 2^44 × log₂(`value` + 1) in Ceph's fixed point, for a whole `value` from 0 to 65,535. Exact to the bit, the table's quirks
- * included; all numbers on the way are whole and below 2^53.
+ * 2^44 × log₂(`value` + 1) in Ceph's fixed point, for a whole `value` from 0 to 65,535. Exact to the bit, the table's
+ * quirks included; all numbers on the way are whole and below 2^53.
  *
  * Source: Ceph, `crush_ln` of `src/crush/mapper.c`.
  */
@@ -57,7 +57,10 @@ export function fixedLog(value: number): number {
 
 let table: Float64Array | undefined;
 
-/** By the 16 low bits of a hash, read as a fraction of 1: 2^44 × log₂ of it, at most 0. Made once, at first need: 512 KiB. */
+/**
+ * By the 16 low bits of a hash, read as a fraction of 1: 2^44 × log₂ of it, at most 0. Made once, at first need: 512
+ * KiB.
+ */
 function logsOfFractions(): Float64Array {
   table ??= Float64Array.from({ length: 0x10000 }, (_, value) => fixedLog(value) - two48);
   return table;

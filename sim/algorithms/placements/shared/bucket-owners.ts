@@ -14,8 +14,8 @@ export interface BucketOwners {
 }
 
 /**
- * Nodes keep their buckets for as long as they stay. One that joins gets the bucket that was vacated last, or a new one at the end
- * where none is vacant: the order that AnchorHash and MementoHash build on.
+ * Nodes keep their buckets for as long as they stay. One that joins gets the bucket that was vacated last, or a new one
+ * at the end where none is vacant: the order that AnchorHash and MementoHash build on.
  *
  * @param before - The previous `bucketTable`; without it the nodes have their buckets in the order of their names.
  */
@@ -53,8 +53,8 @@ export function bucketTable({ nodes, places, vacant }: BucketOwners, ...more: re
 }
 
 /**
- * The nodes by bucket, for algorithms in which no bucket may be empty. Nodes that stay keep their buckets. If more nodes leave
- * than join, the last ones take the buckets that became free.
+ * The nodes by bucket, for algorithms in which no bucket may be empty. Nodes that stay keep their buckets. If more
+ * nodes leave than join, the last ones take the buckets that became free.
  *
  * @param before - The ids by bucket until now; without them the nodes are in the order of their names.
  */

@@ -1,6 +1,7 @@
 /**
- * Nodes in ascending order of cost, found one by one with a binary heap, since only a few of many nodes are needed. A cost is a
- * pair of numbers, the second of which decides between equals. If both are equal, the lower position comes first.
+ * Nodes in ascending order of cost, found one by one with a binary heap, since only a few of many nodes are needed. A
+ * cost is a pair of numbers, the second of which decides between equals. If both are equal, the lower position comes
+ * first.
  */
 export class CheapestFirst {
   /** Costs by place, to be written before `start`. */

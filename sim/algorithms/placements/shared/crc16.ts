@@ -17,8 +17,8 @@ export function crc16(bytes: Uint8Array, start = 0, end = bytes.length): number 
 }
 
 /**
- * The Redis hash slot of a key. If the text between the first `{` and the next `}` is not empty, only that is hashed, so keys
- * with the same text share a slot.
+ * The Redis hash slot of a key. If the text between the first `{` and the next `}` is not empty, only that is hashed,
+ * so keys with the same text share a slot.
  *
  * Source: Redis cluster specification.
  */

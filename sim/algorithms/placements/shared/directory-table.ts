@@ -6,9 +6,9 @@ import { Overlap } from './domains.ts';
 const unassigned = -1;
 
 /**
- * A table of owners. Each replica goes to the emptiest node that keeps it apart from the others. `rows[r]` has replica r of each
- * partition as a position in `nodes`. The table is even over all rows. A new table is filled row by row, so that its first
- * replicas are about as even.
+ * A table of owners. Each replica goes to the emptiest node that keeps it apart from the others. `rows[r]` has replica
+ * r of each partition as a position in `nodes`. The table is even over all rows. A new table is filled row by row, so
+ * that its first replicas are about as even.
  */
 export class DirectoryTable {
   /** In the order of ids. */
@@ -78,8 +78,8 @@ export class DirectoryTable {
   }
 
   /**
-   * The emptiest of the nodes that keep the replica apart best. Ties are decided by hash, so that no two nodes always share their
-   * partitions.
+   * The emptiest of the nodes that keep the replica apart best. Ties are decided by hash, so that no two nodes always
+   * share their partitions.
    */
   #emptiest(partition: number): number {
     let best = unassigned;
@@ -102,7 +102,9 @@ export class DirectoryTable {
     return best;
   }
 
-  /** Moves replicas from the fullest node that can give to the emptiest that can take, as long as that evens them out. */
+  /**
+   * Moves replicas from the fullest node that can give to the emptiest that can take, as long as that evens them out.
+   */
   #level(): void {
     const stuck = new Uint8Array(this.nodes.length);
     const within = new Float64Array(this.nodes.length);
@@ -126,7 +128,8 @@ export class DirectoryTable {
   }
 
   /**
-   * Moves one replica off `from`, the one that finds the emptiest node, and returns that node; none if there is no such move.
+   * Moves one replica off `from`, the one that finds the emptiest node, and returns that node; none if there is no such
+   * move.
    *
    * @param start - Where in the table the search begins: anywhere, so that moves do not crowd in its first partitions.
    * @param within - A node that is no fuller than this is accepted at once.

@@ -21,8 +21,9 @@ function numbered(names: readonly string[]): Domains {
 }
 
 /**
- * Scores the failure-domain overlap of a further replica, by the rules of `Spread`, for tables that are filled one replica at a time.
- * First it counts whether the zone is new, or else the rack, or else the host; then how many replicas the zone has.
+ * Scores the failure-domain overlap of a further replica, by the rules of `Spread`, for tables that are filled one
+ * replica at a time. First it counts whether the zone is new, or else the rack, or else the host; then how many
+ * replicas the zone has.
  */
 export class Overlap {
   /** For zones, racks and hosts: the domain of each node, and the replicas in each domain. */

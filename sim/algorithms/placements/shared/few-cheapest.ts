@@ -19,8 +19,8 @@ export function fewFor(replicas: number): number {
 const worthwhile = 4;
 
 /**
- * Nodes in ascending order of cost, of which usually only a few are needed. These are found in one pass that skips expensive
- * nodes by a cheap bound. The others are sorted only once the few are used up.
+ * Nodes in ascending order of cost, of which usually only a few are needed. These are found in one pass that skips
+ * expensive nodes by a cheap bound. The others are sorted only once the few are used up.
  */
 export class FewCheapest implements Candidates {
   readonly #nodes: number;

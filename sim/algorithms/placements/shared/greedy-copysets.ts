@@ -4,12 +4,12 @@ import type { Copyset, Copysets } from './copyset-placement.ts';
 import { domainsOf } from './domains.ts';
 
 /**
- * Copysets made one by one. Each is made for a node that shares data with too few others, from the nodes that share with the
- * fewest, until every node shares with enough. The members of a set are in distinct zones, racks and hosts, as far as there are
- * enough.
+ * Copysets made one by one. Each is made for a node that shares data with too few others, from the nodes that share
+ * with the fewest, until every node shares with enough. The members of a set are in distinct zones, racks and hosts, as
+ * far as there are enough.
  *
- * Source: A. Cidon et al., "Tiered replication" (ATC 2015), algorithm 1; bit-exact with `trepl` (Chartbeat). That stops with an
- * error if the scatter width cannot be reached; here it is as large as the zones allow.
+ * Source: A. Cidon et al., "Tiered replication" (ATC 2015), algorithm 1; bit-exact with `trepl` (Chartbeat). That stops
+ * with an error if the scatter width cannot be reached; here it is as large as the zones allow.
  */
 export class GreedyCopysets implements Copysets {
   readonly nodes: readonly PlacementNode[];
@@ -28,7 +28,8 @@ export class GreedyCopysets implements Copysets {
 
   /**
    * @param nodes - In the order of ids.
-   * @param kept - The result of `toTable`. In the sets of a node that left another takes its place; one that joined gets sets of its own.
+   * @param kept - The result of `toTable`. In the sets of a node that left another takes its place; one that joined
+   * gets sets of its own.
    */
   constructor(nodes: readonly PlacementNode[], size: number, scatterWidth: number, kept?: PlacementTable) {
     this.nodes = nodes;
@@ -89,8 +90,8 @@ export class GreedyCopysets implements Copysets {
   }
 
   /**
-   * The members and the nodes that can join them, those that share with the fewest first. Shorter than a set if there are not
-   * enough.
+   * The members and the nodes that can join them, those that share with the fewest first. Shorter than a set if there
+   * are not enough.
    */
   #filled(members: readonly number[]): readonly number[] {
     const set = [...members];

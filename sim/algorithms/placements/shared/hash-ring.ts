@@ -32,7 +32,8 @@ export class HashRing<Owner extends { readonly id: NodeId }> {
    * @param nodes - Of distinct ids.
    * @param countOf - How many points one of them has.
    * @param pointsOf - These points, unsigned.
-   * @param before - A ring of the same kind. The nodes of both keep their points, which are neither computed nor sorted again.
+   * @param before - A ring of the same kind. The nodes of both keep their points, which are neither computed nor sorted
+   * again.
    */
   constructor(
     nodes: readonly Owner[],
@@ -113,7 +114,9 @@ export function compareIds(a: { readonly id: NodeId }, b: { readonly id: NodeId 
   return byName(a.id, b.id);
 }
 
-/** How many points a node of `weight` has, if one of `unitWeight` has `virtualNodes`: in proportion, and at least one. */
+/**
+ * How many points a node of `weight` has, if one of `unitWeight` has `virtualNodes`: in proportion, and at least one.
+ */
 export function pointCount(weight: number, unitWeight: number, virtualNodes: number): number {
   return Math.max(1, Math.round((virtualNodes * weight) / unitWeight));
 }

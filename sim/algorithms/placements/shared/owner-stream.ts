@@ -12,8 +12,8 @@ export interface OwnerStream {
 }
 
 /**
- * Replicas from a stream of owners: each node at its first occurrence. A stream may miss a node for long or always, so after
- * `limit` owners the remaining nodes follow in the order of the list.
+ * Replicas from a stream of owners: each node at its first occurrence. A stream may miss a node for long or always, so
+ * after `limit` owners the remaining nodes follow in the order of the list.
  */
 export class StreamPlacement implements Placement, Candidates {
   readonly #nodes: number;
@@ -69,11 +69,11 @@ type OwnerOf = (hash: Word64) => number;
 export const hashesPerNode = 8;
 
 /**
- * A placement by an algorithm that knows one owner of a hash: the replicas are the owners of the partition's first hash, its second
- * and so on. This is an extension: the papers have one owner per key.
+ * A placement by an algorithm that knows one owner of a hash: the replicas are the owners of the partition's first
+ * hash, its second and so on. This is an extension: the papers have one owner per key.
  *
- * The first replica is exactly the algorithm's. With more, a join or leave moves slightly more than the algorithm does, because two hashes
- * of one partition can change to the same node.
+ * The first replica is exactly the algorithm's. With more, a join or leave moves slightly more than the algorithm does,
+ * because two hashes of one partition can change to the same node.
  */
 export function placementByHash(nodes: readonly PlacementNode[], ownerOf: OwnerOf): Placement {
   const hashes = new PartitionHashes();

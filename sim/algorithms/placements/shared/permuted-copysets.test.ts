@@ -53,7 +53,8 @@ describe('copysets', () => {
     }
   });
 
-  // ATC 2013: the figures of the text and of its example, in papers.json under `copysets`; the text’s 0.15 % is often quoted as 0.1 %.
+  // ATC 2013: the figures of the text and of its example, in papers.json under `copysets`; the text’s 0.15 % is often
+  // quoted as 0.1 %.
   it.each([
     ['5,000 nodes, 1 % fail: 1,666 copysets', 1666, 5000, 50, 0.001567, 0.000001],
     ['5,000 nodes, 1 % fail: Facebook’s 275,000', 275_000, 5000, 50, 0.2281, 0.0001],

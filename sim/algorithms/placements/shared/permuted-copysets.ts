@@ -16,14 +16,14 @@ export class PermutedCopysets implements Copysets {
   #made: number;
 
   /**
-   * Cuts permutations of the nodes into sets of `size`. If the rest of a permutation cannot fill a set with full spread, the set
-   * borrows nodes that are already used.
+   * Cuts permutations of the nodes into sets of `size`. If the rest of a permutation cannot fill a set with full
+   * spread, the set borrows nodes that are already used.
    *
    * Source: A. Cidon et al., "Copysets" (ATC 2013), section 4.
    *
    * @param nodes - In the order of ids.
-   * @param kept - The result of `toTable`. A node that left is replaced in each of its sets; one that joined gets as many new sets as there
-   * are permutations; all other sets stay.
+   * @param kept - The result of `toTable`. A node that left is replaced in each of its sets; one that joined gets as
+   * many new sets as there are permutations; all other sets stay.
    */
   constructor(nodes: readonly PlacementNode[], size: number, permutations: number, kept?: PlacementTable) {
     this.nodes = nodes;
@@ -77,7 +77,10 @@ export class PermutedCopysets implements Copysets {
     return Int32Array.from(hashes.sort(), (hash) => hash % 0x100000);
   }
 
-  /** Fills a set with the nodes that keep it apart best, unused ones first, then in the given order, and marks all as used. */
+  /**
+   * Fills a set with the nodes that keep it apart best, unused ones first, then in the given order, and marks all as
+   * used.
+   */
   #filled(members: readonly number[], order: Int32Array, used: Uint8Array): Int32Array {
     const set = [...members];
     this.#overlap.clear();

@@ -3,7 +3,9 @@ import { fewFor } from './few-cheapest.ts';
 import { type Candidates, Spread } from './spread.ts';
 import { WeightedDraws } from './weighted-draws.ts';
 
-/** Replicas from the few nodes that a table names for a partition, and beyond them from all others, by hash and weight. */
+/**
+ * Replicas from the few nodes that a table names for a partition, and beyond them from all others, by hash and weight.
+ */
 export class PreferredFirst implements Candidates {
   readonly #spread: Spread;
   readonly #rest: WeightedDraws;

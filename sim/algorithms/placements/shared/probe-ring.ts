@@ -9,11 +9,11 @@ export interface ProbePoint {
 }
 
 /**
- * Multi-probe consistent hashing: each node has one point on the circle and each key several. The node with the shortest clockwise
- * distance from any of the key's points owns the key.
+ * Multi-probe consistent hashing: each node has one point on the circle and each key several. The node with the
+ * shortest clockwise distance from any of the key's points owns the key.
  *
- * Source: B. Appleton, M. O'Reilly, "Multi-probe consistent hashing" (2015). Points and ties are as in go-mpchash: a node at the very
- * point of a probe is a full circle away, and the first probe wins a tie.
+ * Source: B. Appleton, M. O'Reilly, "Multi-probe consistent hashing" (2015). Points and ties are as in go-mpchash: a
+ * node at the very point of a probe is a full circle away, and the first probe wins a tie.
  */
 export class ProbeRing {
   readonly #places: Int32Array;

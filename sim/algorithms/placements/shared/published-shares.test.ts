@@ -5,7 +5,8 @@ import { HashRing } from './hash-ring.ts';
 
 /** Shares of the circle, over their mean, of nodes with this many random points each, in ascending order. */
 function shares(nodes: number, pointsPerNode: number): Float64Array {
-  const [state, out] = [new Word64(pointsPerNode), new Word64()];
+  const state = new Word64(pointsPerNode);
+  const out = new Word64();
   const members = Array.from({ length: nodes }, (_, i) => ({ id: `node-${i}` }));
   const draw = () => {
     splitMix64(state, out);
@@ -27,9 +28,10 @@ function shares(nodes: number, pointsPerNode: number): Float64Array {
 
 describe('shares on a ring of 1,000 nodes', () => {
   /**
-   * J. Lamping, E. Veach (2014), the table that sets the ring beside jump: standard error and 99 % interval of a bucket's size over the
-   * mean. Of 1,000 shares the deviation is known to 2.2 %, five times that is allowed, with one point to 4.5 %
-   * (an exponential distribution); the ends of the interval, each with five shares beyond it, to 20 % of their distance from 1.
+   * J. Lamping, E. Veach (2014), the table that sets the ring beside jump: standard error and 99 % interval of a
+   * bucket's size over the mean. Of 1,000 shares the deviation is known to 2.2 %, five times that is allowed, with one
+   * point to 4.5 % (an exponential distribution); the ends of the interval, each with five shares beyond it, to 20 % of
+   * their distance from 1.
    */
   it.each([
     [1, 0.997906, 0.005, 5.25, 0.16],

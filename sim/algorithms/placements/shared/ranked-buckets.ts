@@ -13,8 +13,8 @@ export const lastInFirstOut =
 
 /**
  * A placement by a function from a hash and the number of buckets to a bucket, which knows no names: the buckets are
- * numbered here (`ranksOf`). A join at the end is as cheap as the source promises; where another node than the last leaves, the
- * last one changes buckets, as is usual with these algorithms.
+ * numbered here (`ranksOf`). A join at the end is as cheap as the source promises; where another node than the last
+ * leaves, the last one changes buckets, as is usual with these algorithms.
  *
  * @param bucketOf - Bucket of a hash, 0 to `buckets` − 1; `buckets` is 1 or more.
  */

@@ -26,11 +26,11 @@ export function createSlots(masters: readonly NodeId[]): NodeId[] {
 }
 
 /**
- * The owner of each slot after a rebalance over these masters, empty ones included. The master furthest below its share takes
- * slots from the master furthest above it, lowest slot first. Nothing moves while all are within the threshold.
+ * The owner of each slot after a rebalance over these masters, empty ones included. The master furthest below its share
+ * takes slots from the master furthest above it, lowest slot first. Nothing moves while all are within the threshold.
  *
- * Source: `redis-cli --cluster rebalance --cluster-use-empty-masters --cluster-weight …`, in single precision where it computes
- * so.
+ * Source: `redis-cli --cluster rebalance --cluster-use-empty-masters --cluster-weight …`, in single precision where it
+ * computes so.
  *
  * @param threshold - Percent of what a master has, above 0.
  */

@@ -64,7 +64,8 @@ describe('slices', () => {
         const steps = evolved(history);
         steps.slice(1).forEach((after, step) => {
           const before = steps[step] ?? [];
-          const [old, now] = [lengths(before), lengths(after)];
+          const old = lengths(before);
+          const now = lengths(after);
           const least = [...now].reduce((sum, [id, length]) => sum + Math.max(0, length - (old.get(id) ?? 0)), 0);
           expect(moved(before, after)).toBe(least);
         });

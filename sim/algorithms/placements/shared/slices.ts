@@ -22,9 +22,9 @@ interface Gap {
 }
 
 /**
- * Cuts the line again for other owners or weights. Only as much changes hands as owners must give up: whole slices as far as they
- * fit, then a piece of one, cut off next to an existing gap, so that few slices arise. All sums are whole numbers, so shares are
- * exact to a point each and do not drift over many changes.
+ * Cuts the line again for other owners or weights. Only as much changes hands as owners must give up: whole slices as
+ * far as they fit, then a piece of one, cut off next to an existing gap, so that few slices arise. All sums are whole
+ * numbers, so shares are exact to a point each and do not drift over many changes.
  *
  * Source: A. Miranda et al., "Random Slicing" (ACM TOS 2014): gap collection and assignment.
  *

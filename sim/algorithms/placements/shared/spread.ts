@@ -12,9 +12,9 @@ export interface Candidates {
 const degradations = [undefined, 'zone', 'rack', 'host'] as const;
 
 /**
- * Picks replicas from a stream of candidates so that as few as possible fail together. Each replica is the most preferred node in
- * a zone without a replica; if there is no such zone, in such a rack; then on such a host; then any. If zones must be shared, the
- * one with the fewest replicas is taken, so four replicas in two zones are two and two.
+ * Picks replicas from a stream of candidates so that as few as possible fail together. Each replica is the most
+ * preferred node in a zone without a replica; if there is no such zone, in such a rack; then on such a host; then any.
+ * If zones must be shared, the one with the fewest replicas is taken, so four replicas in two zones are two and two.
  *
  * With at least as many zones as replicas, a node that joins the stream changes a set only by entering it.
  */

@@ -21,11 +21,11 @@ interface Owner {
 export type OwnedToken = readonly [token: number, place: number];
 
 /**
- * A circle of tokens. Each new node gets tokens that cut into the largest ranges of the nodes that own most, so that all own
- * about the same.
+ * A circle of tokens. Each new node gets tokens that cut into the largest ranges of the nodes that own most, so that
+ * all own about the same.
  *
- * Source: Apache Cassandra, `NoReplicationTokenAllocator.addUnit`. If nodes own equally much, Cassandra leaves the order to
- * chance; here it is that of their positions.
+ * Source: Apache Cassandra, `NoReplicationTokenAllocator.addUnit`. If nodes own equally much, Cassandra leaves the
+ * order to chance; here it is that of their positions.
  */
 export class TokenRing {
   /** The largest owner first. */
@@ -95,8 +95,8 @@ function give(owner: Owner, range: Range): void {
 }
 
 /**
- * Cuts the largest ranges of a node that should own `target`, and gives away the first part of each. Returns the tokens at the
- * ends of those parts.
+ * Cuts the largest ranges of a node that should own `target`, and gives away the first part of each. Returns the tokens
+ * at the ends of those parts.
  */
 function relieve(giver: Owner, target: number, cuts: number, joiner: Owner): number[] {
   giver.ranges.sort((a, b) => b.length - a.length || a.token - b.token);

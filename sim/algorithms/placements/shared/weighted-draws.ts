@@ -8,12 +8,13 @@ import type { Candidates } from './spread.ts';
 const slack = 1 + 1e-12;
 
 /**
- * Nodes in an order drawn by hash and weight for each number. Every node draws a deterministic u in (0, 1), and the least −ln u /
- * w comes first. That is an exponential draw of rate w, so each node comes first with the probability of its share of the weight.
+ * Nodes in an order drawn by hash and weight for each number. Every node draws a deterministic u in (0, 1), and the
+ * least −ln u / w comes first. That is an exponential draw of rate w, so each node comes first with the probability of
+ * its share of the weight.
  * If nodes leave, the others keep their order.
  *
- * The logarithm costs more than everything else, and −ln u ≥ 1 − u. So a node that cannot be among the best few by that bound is
- * skipped.
+ * The logarithm costs more than everything else, and −ln u ≥ 1 − u. So a node that cannot be among the best few by that
+ * bound is skipped.
  */
 export class WeightedDraws implements Candidates, NodeCosts {
   readonly #weights: readonly number[];

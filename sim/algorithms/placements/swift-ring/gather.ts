@@ -1,6 +1,9 @@
 import { canMove, countTiers, type RingDevice, type RingState, take, wantedByTier } from './ring-state.ts';
 
-/** Which replicas a rebalance takes from their devices, in Swift's words: gathers. Source: OpenStack Swift, `RingBuilder._gather_parts_…`. */
+/**
+ * Which replicas a rebalance takes from their devices, in Swift's words: gathers. Source: OpenStack Swift,
+ * `RingBuilder._gather_parts_…`.
+ */
 
 /** Takes replicas from tiers that have more of a partition than the plan allows. */
 export function gatherForDispersion(state: RingState): void {
@@ -22,7 +25,9 @@ export function gatherForDispersion(state: RingState): void {
   }
 }
 
-/** Takes replicas from devices that hold too many, first those for which a device that wants more is dispersed as well. */
+/**
+ * Takes replicas from devices that hold too many, first those for which a device that wants more is dispersed as well.
+ */
 export function gatherForBalance(state: RingState, start: number, dispersedFirst: boolean): void {
   if (dispersedFirst) gatherDispersed(state, start);
   for (let offset = 0; offset < state.parts; offset++) {

@@ -3,11 +3,11 @@ import { countTiers, type RingState, wantedByTier } from './ring-state.ts';
 import type { Tier } from './tier-tree.ts';
 
 /**
- * Gives every unplaced replica to a device: from the cluster down, always into the tier that wants most of those that may still
- * take a replica of this partition. Ties go to the tier with the device that wants most, then to chance.
+ * Gives every unplaced replica to a device: from the cluster down, always into the tier that wants most of those that
+ * may still take a replica of this partition. Ties go to the tier with the device that wants most, then to chance.
  *
- * Source: OpenStack Swift, `RingBuilder._reassign_parts`. Where Swift would stop with "no home", the tier with the fewest
- * replicas takes it.
+ * Source: OpenStack Swift, `RingBuilder._reassign_parts`. Where Swift would stop with "no home", the tier with the
+ * fewest replicas takes it.
  */
 export function reassign(state: RingState, random: PythonRandom): void {
   const { devices, tree, plan, rows, unplaced } = state;
@@ -66,7 +66,8 @@ function childrenInOrder({ devices, tree }: RingState, random: PythonRandom): re
 function shuffled(parts: number[], random: PythonRandom): number[] {
   for (let at = parts.length - 1; at > 0; at--) {
     const other = random.below(at + 1);
-    const [one = 0, two = 0] = [parts[at], parts[other]];
+    const one = parts[at] ?? 0;
+    const two = parts[other] ?? 0;
     parts[at] = two;
     parts[other] = one;
   }

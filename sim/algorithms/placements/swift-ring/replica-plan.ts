@@ -1,14 +1,20 @@
 import type { PlacementNode } from '../placement.ts';
 import type { Tier, TierTree } from './tier-tree.ts';
 
-/** How many replicas of a partition each tier should hold, by the tier's index. A fraction means that share of the partitions. */
+/**
+ * How many replicas of a partition each tier should hold, by the tier's index. A fraction means that share of the
+ * partitions.
+ */
 export interface ReplicaPlan {
   readonly target: Float64Array;
   /** Whole replicas next below the target. */
   readonly min: Float64Array;
   /** Whole replicas next above it: no partition may have more there. */
   readonly max: Float64Array;
-  /** Whole replicas that a tier has at most if all are spread evenly, weights aside; what dispersion is measured against. */
+  /**
+   * Whole replicas that a tier has at most if all are spread evenly, weights aside; what dispersion is measured
+   * against.
+   */
   readonly dispersed: Float64Array;
   /** The overload that is needed to spread replicas as far as the tiers allow. */
   readonly requiredOverload: number;
@@ -17,8 +23,8 @@ export interface ReplicaPlan {
 const rounding = 1e-10;
 
 /**
- * Trades off weight against dispersion. A device may be given up to `overload` (0.1 is 10 %) more than its weight's share where that
- * keeps replicas further apart.
+ * Trades off weight against dispersion. A device may be given up to `overload` (0.1 is 10 %) more than its weight's
+ * share where that keeps replicas further apart.
  *
  * Source: OpenStack Swift, `RingBuilder._build_replica_plan` and what it calls (d57c078e).
  *
@@ -80,7 +86,9 @@ function evenReplicas({ cluster, tiers }: TierTree, replicas: number, round: (sh
   return even;
 }
 
-/** Replicas by weight within the bounds that even spreading sets for each tier, and never more than a tier has devices. */
+/**
+ * Replicas by weight within the bounds that even spreading sets for each tier, and never more than a tier has devices.
+ */
 function wantedReplicas(tree: TierTree, weighted: Float64Array, replicas: number): Float64Array {
   const even = evenReplicas(tree, replicas, (share) => share);
   const wanted = new Float64Array(tree.tiers.length);

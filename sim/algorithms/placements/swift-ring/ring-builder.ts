@@ -15,7 +15,9 @@ export interface RingOptions {
   readonly minPartHours: number;
   /** By how much a device may be over its weight's share where that keeps replicas apart: 0.1 is 10 %. */
   readonly overload: number;
-  /** Seed of the draws that decide between equals: a whole number, given to Python's `random.seed` at each rebalance. */
+  /**
+   * Seed of the draws that decide between equals: a whole number, given to Python's `random.seed` at each rebalance.
+   */
   readonly seed: number;
 }
 
@@ -43,15 +45,15 @@ export interface RingBefore extends Pick<Ring, 'gatherStart' | 'version'> {
 const gathers = 3;
 
 /**
- * One rebalance. It takes replicas from devices that are gone, then those that must be further apart, then those of devices with
- * too many, and gives them to the devices that want most. No partition has two replicas moved within `minPartHours`, so a large
- * change takes several rebalances. The previous ring is not changed.
+ * One rebalance. It takes replicas from devices that are gone, then those that must be further apart, then those of
+ * devices with too many, and gives them to the devices that want most. No partition has two replicas moved within
+ * `minPartHours`, so a large change takes several rebalances. The previous ring is not changed.
  *
- * Source: OpenStack Swift, `RingBuilder.rebalance`, bit-exact with 2.30.1 and d57c078e under CPython 3.11. Left out: replica
- * counts with a fraction.
+ * Source: OpenStack Swift, `RingBuilder.rebalance`, bit-exact with 2.30.1 and d57c078e under CPython 3.11. Left out:
+ * replica counts with a fraction.
  *
- * @param nodes - In a fixed order, at least `options.replicas` of them with a weight. One of weight 0 gives everything away, as
- * `minPartHours` allows; one that is no longer listed, at once.
+ * @param nodes - In a fixed order, at least `options.replicas` of them with a weight. One of weight 0 gives everything
+ * away, as `minPartHours` allows; one that is no longer listed, at once.
  * @param before - The ring until now; undefined for a new one.
  * @param hours - Time since that was made.
  */
@@ -139,8 +141,8 @@ function changes({ rows, devices, parts }: RingState, before: RingBefore | undef
 }
 
 /**
- * Whole numbers of partition replicas for each device, as near to the plan's targets as adding up allows: each tier gets the whole part of its
- * target, and what is left goes round, one each, from the smallest target up.
+ * Whole numbers of partition replicas for each device, as near to the plan's targets as adding up allows: each tier
+ * gets the whole part of its target, and what is left goes round, one each, from the smallest target up.
  *
  * Source: OpenStack Swift, `RingBuilder._set_parts_wanted`.
  *

@@ -41,8 +41,8 @@ const options = z.strictObject({
 export type SwiftRingOptions = z.infer<typeof options>;
 
 /**
- * The preferred replica is drawn by hash, as Swift’s proxy shuffles them. The builder fills the heaviest devices first, so they
- * have far more than their share of its first row.
+ * The preferred replica is drawn by hash, as Swift’s proxy shuffles them. The builder fills the heaviest devices first,
+ * so they have far more than their share of its first row.
  */
 const turnSeed = murmur3('turn');
 

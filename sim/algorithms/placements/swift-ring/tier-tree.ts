@@ -1,7 +1,10 @@
 import { byName } from '../../../names.ts';
 import type { PlacementNode } from '../placement.ts';
 
-/** A failure domain of Swift's ring: the cluster, a region, a zone, a server or a device. Here those are our zones, racks, hosts and nodes. */
+/**
+ * A failure domain of Swift's ring: the cluster, a region, a zone, a server or a device. Here those are our zones,
+ * racks, hosts and nodes.
+ */
 export interface Tier {
   /** Index in `TierTree.tiers`. */
   readonly index: number;

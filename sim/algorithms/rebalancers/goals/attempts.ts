@@ -20,14 +20,19 @@ interface Constraint {
   accepts(action: Action): boolean;
 }
 
-/** The net amount of a resource that an action moves from `from` to `to`. For a leader, all transferable load counts. */
+/**
+ * The net amount of a resource that an action moves from `from` to `to`. For a leader, all transferable load counts.
+ */
 export function flowOf(action: Action, resource: Resource): number {
   const load = action.replica.load[resource];
   if (action.kind === 'swap') return load - action.other.load[resource];
   return action.kind === 'move' || ofLeaders.has(resource) ? load : 0;
 }
 
-/** Which of the two replicas of a swap has to move first, since they move one by one: the one that goes to the emptier disk. */
+/**
+ * Which of the two replicas of a swap has to move first, since they move one by one: the one that goes to the emptier
+ * disk.
+ */
 export function firstOf({ replica, other, from, to }: Extract<Action, { kind: 'swap' }>): Replica {
   return to.usage('disk') <= from.usage('disk') ? replica : other;
 }
@@ -131,7 +136,8 @@ export class Attempts {
 
   /** While there are new nodes, only between them, or back to where one of the two came from. */
   #maySwap(replica: Replica, other: Replica): boolean {
-    const [from, to] = [replica.member, other.member];
+    const from = replica.member;
+    const to = other.member;
     if (!this.#cluster.isFilling) return true;
     if (from.node.joining) return to.node.joining || replica.origin === to;
     return to.node.joining && other.origin === from;
@@ -156,8 +162,9 @@ function isPossible(replica: Replica, to: Member): boolean {
 }
 
 /**
- * The store's conditions on a plan beside its goals: one change for each partition, space for the first of two exchanged replicas
- * while the second is still there, racks and hosts kept apart, and no node above the fullest one before.
+ * The store's conditions on a plan beside its goals: one change for each partition, space for the first of two
+ * exchanged replicas while the second is still there, racks and hosts kept apart, and no node above the fullest one
+ * before.
  */
 export class StoreRules implements Rules {
   readonly #cluster: Cluster;

@@ -103,7 +103,10 @@ export class Partition {
   }
 }
 
-/** The cluster as Cruise Control models it: replicas can be moved at will, and any number of times, before a plan is made of the outcome. */
+/**
+ * The cluster as Cruise Control models it: replicas can be moved at will, and any number of times, before a plan is
+ * made of the outcome.
+ */
 export class Cluster {
   /** Joining and active nodes, sorted by id. */
   readonly members: readonly Member[];
@@ -211,7 +214,8 @@ export class Cluster {
 }
 
 function byPlace(a: Replica, b: Replica): number {
-  const [one, other] = [a.partition, b.partition];
+  const one = a.partition;
+  const other = b.partition;
   return one.place - other.place || a.origin.order - b.origin.order || one.topic - other.topic;
 }
 

@@ -24,8 +24,8 @@ export function replicaDistribution(cluster: Cluster, { replicaBalance }: Limits
 }
 
 /**
- * Each node leads about as many partitions as the others. Leadership is handed over, which copies nothing; leaders move where that is
- * not enough.
+ * Each node leads about as many partitions as the others. Leadership is handed over, which copies nothing; leaders move
+ * where that is not enough.
  *
  * Source: `LeaderReplicaDistributionGoal`.
  */
@@ -66,7 +66,8 @@ const mostGap = 40;
 /**
  * Each node has about as many replicas of a topic as the others.
  *
- * Source: `TopicReplicaDistributionGoal`. As there, a node that has never had any of a topic is not given any for being under the limit.
+ * Source: `TopicReplicaDistributionGoal`. As there, a node that has never had any of a topic is not given any for being
+ * under the limit.
  */
 export function topicDistribution(cluster: Cluster, { topicBalance: factor }: Limits): Goal {
   const topics = new Map<number, Counts>();
@@ -101,7 +102,8 @@ export function topicDistribution(cluster: Cluster, { topicBalance: factor }: Li
 
 function topicBounds(mean: number, factor: number): readonly [number, number] {
   const [least, most] = countsAround(mean, factor);
-  const [below, above] = [Math.floor(mean), Math.ceil(mean)];
+  const below = Math.floor(mean);
+  const above = Math.ceil(mean);
   return [
     Math.max(0, below - mostGap, Math.min(least, below - leastGap)),
     Math.max(above + leastGap, Math.min(most, above + mostGap)),

@@ -54,33 +54,36 @@ function planned(view: RebalanceView, chosen: Options): Layout {
 }
 
 /**
- * Cruise Control for Kafka: goals in order of priority, each optimised greedily by actions that all goals before it accept. Nodes
- * over a limit hand over leaders, give replicas away, and exchange them for smaller ones if no single move helps.
+ * Cruise Control for Kafka: goals in order of priority, each optimised greedily by actions that all goals before it
+ * accept. Nodes over a limit hand over leaders, give replicas away, and exchange them for smaller ones if no single
+ * move helps.
  *
- * The goals, their order, limits, margins and tie-breaks are those of its `default.goals`; `cruise-control.test.ts` compares them
- * with what the original answers. Its terms mean the following here:
+ * The goals, their order, limits, margins and tie-breaks are those of its `default.goals`; `cruise-control.test.ts`
+ * compares them with what the original answers. Its terms mean the following here:
  *
- * - A leader is the first replica, if clients read from that one (`primary-first`). Otherwise the goals for leaders are left out.
+ * - A leader is the first replica, if clients read from that one (`primary-first`). Otherwise the goals for leaders are
+ *   left out.
  * - A topic is a run of neighbouring partitions (`topicPartitions`).
  * - Inbound traffic is written bytes, outbound traffic is read bytes, and CPU is counted in requests. Capacities are in
  *   proportion to weight; those of disks are known.
  *
  * Differences:
  *
- * - Cruise Control uses means over hours, and this the means of the last seconds. Sizes differ, so bytes per second are uneven by
- *   chance alone, and the three soft goals that use them are off unless named in `goals`. Nine nodes under even load moved 280 MB
- *   within eight seconds with them, 37 MB without.
- * - Cruise Control makes one plan and carries it out. Here plans are made all the time, so a partition that has moved for balance
- *   stays until it may move back, or goes to a new node. A plan changes each partition once, and makes neither the fullest nor
- *   the hottest node worse (`StoreRules`).
+ * - Cruise Control uses means over hours, and this the means of the last seconds. Sizes differ, so bytes per second are
+ *   uneven by chance alone, and the three soft goals that use them are off unless named in `goals`. Nine nodes under
+ *   even load moved 280 MB within eight seconds with them, 37 MB without.
+ * - Cruise Control makes one plan and carries it out. Here plans are made all the time, so a partition that has moved
+ *   for balance stays until it may move back, or goes to a new node. A plan changes each partition once, and makes
+ *   neither the fullest nor the hottest node worse (`StoreRules`).
  * - Replicas that must leave a node permanently are planned before any goal, as by all rebalancers here.
- * - A hard goal that cannot be met leaves its nodes as they are instead of failing the plan, since the leader checks capacity
- *   itself.
- * - There are no timeouts. The original gives up on a node after half a second, and on exchanges after a second, which clusters
- *   of hundreds of partitions never take.
- * - Where the original changes a node while it is in a sorted set, it may lose the node's place there and go on to fill the same
- *   one. This sorts again.
- * - `PreferredLeaderElectionGoal`, which is no default goal, has no counterpart: the first replica is the preferred one.
+ * - A hard goal that cannot be met leaves its nodes as they are instead of failing the plan, since the leader checks
+ *   capacity itself.
+ * - There are no timeouts. The original gives up on a node after half a second, and on exchanges after a second, which
+ *   clusters of hundreds of partitions never take.
+ * - Where the original changes a node while it is in a sorted set, it may lose the node's place there and go on to fill
+ *   the same one. This sorts again.
+ * - `PreferredLeaderElectionGoal`, which is no default goal, has no counterpart: the first replica is the preferred
+ *   one.
  */
 export const goals: RebalancerDefinition<Options> = {
   name: 'goals',
@@ -116,8 +119,8 @@ export const goals: RebalancerDefinition<Options> = {
 const tolerance = 1e-9;
 
 /**
- * Orders moves so that each finds space, and leaves the fullest node no fuller, after those before it: any first part of a plan
- * may be all that is carried out. Moves without a place in such an order are left out.
+ * Orders moves so that each finds space, and leaves the fullest node no fuller, after those before it: any first part
+ * of a plan may be all that is carried out. Moves without a place in such an order are left out.
  *
  * @param purpose - What must not rise: bytes for `load`, requests for `heat`.
  * @param plan - Takes the move into the plan, and changes the layout by it.

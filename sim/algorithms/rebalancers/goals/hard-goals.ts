@@ -88,7 +88,8 @@ export function replicaCapacity(cluster: Cluster, { maxReplicasPerNode }: Limits
 }
 
 /**
- * No node uses more of a resource than it may. One that does hands over leaders, then gives away replicas, the largest first.
+ * No node uses more of a resource than it may. One that does hands over leaders, then gives away replicas, the largest
+ * first.
  *
  * Source: `CapacityGoal`, for each of its four resources.
  *

@@ -23,7 +23,8 @@ export const limits = {
 export type Limits = { readonly [name in keyof typeof limits]: z.output<(typeof limits)[name]> };
 
 /**
- * A plan aims at this share of the allowed distance from the mean, so that the next change does not trigger another plan at once.
+ * A plan aims at this share of the allowed distance from the mean, so that the next change does not trigger another
+ * plan at once.
  */
 const margin = 0.9;
 

@@ -39,8 +39,8 @@ export function potentialOut(cluster: Cluster, { maxReadBytesPerS }: Limits): Go
 /**
  * No node leads partitions to which much more is written than to those of others. Only leadership is handed over.
  *
- * Source: `LeaderBytesInDistributionGoal`. As there, the mean knows no capacities, the margin is not applied, and leaders are tried in
- * the order of partitions, because the original looks up its sort key under a wrong name.
+ * Source: `LeaderBytesInDistributionGoal`. As there, the mean knows no capacities, the margin is not applied, and
+ * leaders are tried in the order of partitions, because the original looks up its sort key under a wrong name.
  */
 export function leaderInflow(cluster: Cluster, { servedBalance }: Limits): Goal {
   const most = cluster.mean(({ ledIn }) => ledIn) * servedBalance;

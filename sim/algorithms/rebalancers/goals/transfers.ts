@@ -66,8 +66,8 @@ export function take(
 }
 
 /**
- * Exchanges replicas of a node for those of others, if no single move helps. A node that has exchanged one is tried again in its
- * turn.
+ * Exchanges replicas of a node for those of others, if no single move helps. A node that has exchanged one is tried
+ * again in its turn.
  *
  * @param own - What the node would give, as it is now.
  * @param theirs - What a partner might give for it.

@@ -4,8 +4,8 @@ import { around } from './limits.ts';
 import { exchange, give, ranked, type Scale, take } from './transfers.ts';
 
 /**
- * Keeps each node's utilisation of a resource near the mean. A node over the limit hands over leaders, then gives replicas away, the
- * largest first, and at last exchanges them for smaller ones; a node under it does the contrary.
+ * Keeps each node's utilisation of a resource near the mean. A node over the limit hands over leaders, then gives
+ * replicas away, the largest first, and at last exchanges them for smaller ones; a node under it does the contrary.
  *
  * Source: `ResourceDistributionGoal`, for each of its four resources.
  */

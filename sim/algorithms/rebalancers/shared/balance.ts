@@ -94,7 +94,8 @@ export class Holdings extends Distribution {
 }
 
 /**
- * Requests that each node serves. The requests of a replica move with it, and a further reader takes an equal part of the reads.
+ * Requests that each node serves. The requests of a replica move with it, and a further reader takes an equal part of
+ * the reads.
  */
 export class Heat extends Distribution {
   readonly #served: readonly Map<NodeId, number>[];

@@ -9,8 +9,9 @@ export interface WeightedNode {
 }
 
 /**
- * The share of all replicas that each node should hold: in proportion to weight, but at most one replica of each partition on a
- * node, and in a zone, if there are enough zones. Anything beyond a limit is spread over the others by weight.
+ * The share of all replicas that each node should hold: in proportion to weight, but at most one replica of each
+ * partition on a node, and in a zone, if there are enough zones. Anything beyond a limit is spread over the others by
+ * weight.
  *
  * @returns shares by node, adding up to 1 (to less if there are fewer nodes than replicas).
  */

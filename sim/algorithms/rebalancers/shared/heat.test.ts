@@ -7,7 +7,10 @@ import { createRebalancer } from '../registry.ts';
 
 type Served = Readonly<Record<NodeId, number>>;
 
-/** Nodes a to d, and e if it is named, each in a zone of its own. `partitions`: owners in order, with the requests per second that each serves. */
+/**
+ * Nodes a to d, and e if it is named, each in a zone of its own. `partitions`: owners in order, with the requests per
+ * second that each serves.
+ */
 function view(partitions: readonly Served[], more: Partial<RebalancePartition> = {}): RebalanceView {
   const ids = partitions.some((served) => 'e' in served) ? ['a', 'b', 'c', 'd', 'e'] : ['a', 'b', 'c', 'd'];
   const nodes = ids.map((id): RebalanceNode => {
@@ -19,7 +22,11 @@ function view(partitions: readonly Served[], more: Partial<RebalancePartition> =
     replication: Object.keys(partitions[0] ?? {}).length,
     nodes,
     partitions: partitions.map((served, number) => ({
-      ...{ number, replicas: Object.keys(served), joining: [], target: Object.keys(served), bytes: 10 },
+      number,
+      replicas: Object.keys(served),
+      joining: [],
+      target: Object.keys(served),
+      bytes: 10,
       movedMs: Number.NEGATIVE_INFINITY,
       traffic: Object.values(served).map((requestsPerS) => ({
         requestsPerS,
@@ -60,7 +67,8 @@ describe('leaseholders', () => {
     expect(ask('leaseholders', view([{ a: 60, b: 0 }, ...others]))).toEqual({ moves: ['1: a → d'], serving: [] });
   });
 
-  // CockroachDB's TestChooseLeaseToTransfer (24.3): stores a to e serve 1500, 1300, 1000, 900 and 500 requests per second.
+  // CockroachDB's TestChooseLeaseToTransfer (24.3): stores a to e serve 1500, 1300, 1000, 900 and 500 requests per
+  // second.
   it.each([
     { owners: 'a', served: 100, to: '' },
     { owners: 'ab', served: 100, to: '' },

@@ -49,8 +49,8 @@ export interface Step {
 }
 
 /**
- * A copy of the view on which a rebalancer tries its moves, and the resulting plan. Open moves count as done, so a plan that is
- * made while an earlier one is carried out does not plan the same moves again.
+ * A copy of the view on which a rebalancer tries its moves, and the resulting plan. Open moves count as done, so a plan
+ * that is made while an earlier one is carried out does not plan the same moves again.
  */
 export class Layout {
   /** In the order of the view, followed by owners that the view no longer lists. */
@@ -154,7 +154,8 @@ export class Layout {
     const { owners, heat } = partition;
     const at = owners.indexOf(to);
     const [first] = owners;
-    const [most = 0, least = 0] = [heat[0], heat[at]];
+    const most = heat[0] ?? 0;
+    const least = heat[at] ?? 0;
     if (first === undefined || at < 1) return;
     first.heat += least - most;
     to.heat += most - least;
@@ -181,7 +182,10 @@ export class Layout {
 }
 
 /** How near two nodes are: the smallest failure domain that they share. */
-const [APART, ZONE, RACK, HOST] = [0, 1, 2, 3];
+const APART = 0;
+const ZONE = 1;
+const RACK = 2;
+const HOST = 3;
 
 /** How near a node is to the nearest replica that stays. */
 function nearness({ partition, from }: Step, node: LayoutNode): number {
@@ -264,8 +268,8 @@ export function ownersOf({ replicas, joining, leaving }: RebalancePartition): re
 }
 
 /**
- * Plans the replicas that must leave nodes that no longer belong, before any move for balance. Each goes to the node that keeps
- * it in most domains and, of those, would be least full for its share.
+ * Plans the replicas that must leave nodes that no longer belong, before any move for balance. Each goes to the node
+ * that keeps it in most domains and, of those, would be least full for its share.
  */
 export function evacuate(layout: Layout): void {
   const takers = layout.members().filter(({ accepts }) => accepts);

@@ -10,11 +10,11 @@ export interface MembershipChange {
 }
 
 /**
- * The least bytes that any plan must move to go from fair shares before to fair shares after a change: the sum of all increases. One
- * node more among n equal ones costs 1/(n+1) of the data, one of n less costs 1/n.
+ * The least bytes that any plan must move to go from fair shares before to fair shares after a change: the sum of all
+ * increases. One node more among n equal ones costs 1/(n+1) of the data, one of n less costs 1/n.
  *
- * Source: the optimum of consistent hashing (Karger et al., 1997), for weights and replicas as in Brinkmann et al., "Dynamic and
- * redundant data placement" (2007).
+ * Source: the optimum of consistent hashing (Karger et al., 1997), for weights and replicas as in Brinkmann et al.,
+ * "Dynamic and redundant data placement" (2007).
  */
 export function leastMoveBytes(change: MembershipChange): number {
   const before = fairShares(change.before, change.replication);

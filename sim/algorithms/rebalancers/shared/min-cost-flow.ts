@@ -4,11 +4,11 @@ export type Arc = number;
 const epsilon = 1e-6;
 
 /**
- * Cheapest flow from vertices that have too much to vertices that have too little, by successive shortest paths: each path
- * is found by Dijkstra's algorithm on costs that potentials keep from being negative.
+ * Cheapest flow from vertices that have too much to vertices that have too little, by successive shortest paths: each
+ * path is found by Dijkstra's algorithm on costs that potentials keep from being negative.
  *
- * The flow may begin at any feasible one that is cheapest for its own surpluses, for instance at one of cost 0. Amounts are whole
- * numbers, or come out as exact as the numbers are.
+ * The flow may begin at any feasible one that is cheapest for its own surpluses, for instance at one of cost 0. Amounts
+ * are whole numbers, or come out as exact as the numbers are.
  *
  * Source: Ahuja, Magnanti, Orlin, "Network Flows" (1993), section 9.7; Edmonds and Karp (1972) for the potentials.
  */
@@ -197,7 +197,8 @@ class VertexHeap {
   }
 
   #swap(a: number, b: number): void {
-    const [vertex = 0, key = 0] = [this.#vertices[a], this.#keys[a]];
+    const vertex = this.#vertices[a] ?? 0;
+    const key = this.#keys[a] ?? 0;
     this.#vertices[a] = this.#vertices[b] ?? 0;
     this.#keys[a] = this.#keys[b] ?? 0;
     this.#vertices[b] = vertex;

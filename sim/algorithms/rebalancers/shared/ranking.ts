@@ -16,7 +16,8 @@ export class Ranking<T> {
   }
 
   #placeFor(item: T): number {
-    let [low, high] = [0, this.items.length];
+    let low = 0;
+    let high = this.items.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       if (this.#compare(this.items[middle] ?? item, item) < 0) low = middle + 1;

@@ -37,10 +37,10 @@ interface Channel extends Omit<Piece, 'fraction'> {
 }
 
 /**
- * The least bytes that must be copied so that every node is within its limits, if replicas could be cut into pieces. It is a flow
- * from partitions through zones to nodes that starts at the current distribution, so only changes cost. Each zone has as many
- * replicas of a partition as an even spread gives it, each node at most one, and nodes that must be emptied none. Partitions that
- * are closed to moves count where they are.
+ * The least bytes that must be copied so that every node is within its limits, if replicas could be cut into pieces. It
+ * is a flow from partitions through zones to nodes that starts at the current distribution, so only changes cost. Each
+ * zone has as many replicas of a partition as an even spread gives it, each node at most one, and nodes that must be
+ * emptied none. Partitions that are closed to moves count where they are.
  *
  * Source: min-cost flow for data migration; see Ahuja, Magnanti, Orlin (1993), chapter 1, for assignment as flow.
  */
@@ -55,7 +55,9 @@ export function relax(layout: Layout, limits: Limits): Relaxation {
   const channels: Channel[] = [];
   movable.forEach((partition, p) => {
     const { bytes, owners } = partition;
-    const [least, most, staying] = [zones.least(partition), zones.most(partition), zones.staying(partition)];
+    const least = zones.least(partition);
+    const most = zones.most(partition);
+    const staying = zones.staying(partition);
     staying.forEach((count, zone) => {
       const hub = movable.length + p * zones.names.length + zone;
       flow.addArc(p, hub, Math.max(0, most - count) * bytes, 0, Math.max(0, count - least) * bytes);

@@ -14,10 +14,12 @@ interface Slot {
 export type WholeReplicas = ReadonlyMap<LayoutPartition, readonly LayoutNode[]>;
 
 /**
- * Rounds pieces to whole replicas. This copies no more bytes, and changes each node by at most its largest partition. The pieces of
- * each node fill slots of one replica each, the largest first, and each replica goes to a slot that has a piece of it.
+ * Rounds pieces to whole replicas. This copies no more bytes, and changes each node by at most its largest partition.
+ * The pieces of each node fill slots of one replica each, the largest first, and each replica goes to a slot that has a
+ * piece of it.
  *
- * Source: Shmoys and Tardos, "An approximation algorithm for the generalized assignment problem" (1993); zones keep it a flow.
+ * Source: Shmoys and Tardos, "An approximation algorithm for the generalized assignment problem" (1993); zones keep it
+ * a flow.
  */
 export function roundUp(layout: Layout, given: readonly Piece[]): WholeReplicas {
   const zones = new ZoneLimits(layout);

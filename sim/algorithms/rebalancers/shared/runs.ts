@@ -1,8 +1,9 @@
 import type { Layout, LayoutNode, LayoutPartition } from './layout.ts';
 
 /**
- * Neighbouring partitions with the same owners: what other stores keep as one range, slice or tablet. The number of partitions is fixed, so
- * a range is split by moving a part of a run away, and merged by bringing neighbours together again.
+ * Neighbouring partitions with the same owners: what other stores keep as one range, slice or tablet. The number of
+ * partitions is fixed, so a range is split by moving a part of a run away, and merged by bringing neighbours together
+ * again.
  */
 export type Run = readonly LayoutPartition[];
 

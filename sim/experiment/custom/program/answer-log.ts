@@ -11,7 +11,8 @@ export class AnswerLog {
   /** Notes the answer to the call at `position`, counted from 0 in each process. False if it was another before. */
   agrees(position: number, calls: string, answer: unknown): boolean {
     if (position >= MAX_CALLS) return true;
-    const [asked, answered] = [murmur3(calls, 0), murmur3(JSON.stringify(answer), 0)];
+    const asked = murmur3(calls, 0);
+    const answered = murmur3(JSON.stringify(answer), 0);
     if (this.#calls[position] === asked) return this.#answers[position] === answered;
     if (position < this.#calls.length) this.#calls.length = position;
     this.#calls[position] = asked;

@@ -20,7 +20,9 @@ type Fields<Type> = { readonly [Key in keyof Type]-?: z.ZodType<AsJson<Type[Key]
 /** JSON has null for an infinite number. */
 type AsJson<Type> = Type extends number ? Type | null : { readonly [Key in keyof Type]: AsJson<Type[Key]> };
 
-const [text, number, whole] = [z.string(), z.number(), z.int()];
+const text = z.string();
+const number = z.number();
+const whole = z.int();
 const list = <Item extends z.ZodType>(item: Item) => z.array(item).readonly();
 const ids = list(text);
 /** Many languages write null for what is absent, and Go for an empty list. */

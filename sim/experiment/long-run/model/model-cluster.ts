@@ -150,7 +150,13 @@ export class ModelCluster {
     else if (neededBytes > order.fillTo * to.reportedBytes) this.#end(order, to, 'no-space');
     else
       this.#route({
-        ...{ order, to, sources: [], loads: [], leftBytes: this.#replicaBytes, bytesPerS: 0, bottleneck: undefined },
+        order,
+        to,
+        sources: [],
+        loads: [],
+        leftBytes: this.#replicaBytes,
+        bytesPerS: 0,
+        bottleneck: undefined,
         maxBytesPerS: Math.min(order.bytesPerSecond, paceBytesPerS),
       });
   }
@@ -176,7 +182,11 @@ export class ModelCluster {
   #end({ transferId, partition, blocks }: TransferCommand, to: ModelNode, failure: string): void {
     const verified = failure === '' ? blocks.map(({ id }) => id) : [];
     to.endedTransfers.push({
-      ...{ transferId, partition, state: failure === '' ? 'done' : 'failed', verified, detail: failure },
+      transferId,
+      partition,
+      state: failure === '' ? 'done' : 'failed',
+      verified,
+      detail: failure,
       copiedBlocks: verified.length,
       copiedBytes: verified.length * this.#replicaBytes,
     });

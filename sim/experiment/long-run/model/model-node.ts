@@ -71,12 +71,21 @@ export class ModelNode {
   /** Takes the news along. */
   heartbeat(epoch: number): Heartbeat {
     return {
-      ...{ kind: 'node.heartbeat', id: this.disk.id, incarnation: this.incarnation, epoch, controlBytes: 0 },
+      kind: 'node.heartbeat',
+      id: this.disk.id,
+      incarnation: this.incarnation,
+      epoch,
+      controlBytes: 0,
       usedBytes: this.usedBytes,
       capacityBytes: this.reportedBytes,
       readOnly: false,
       inFlight: 0,
-      ...{ diskErrors: 0, diskFailing: false, quarantined: 0, unreachable: [], corrupt: [], digests: undefined },
+      diskErrors: 0,
+      diskFailing: false,
+      quarantined: 0,
+      unreachable: [],
+      corrupt: [],
+      digests: undefined,
       transfers: this.endedTransfers.splice(0),
       doneCommands: this.doneCommands.splice(0),
       traffic: this.traffic,

@@ -45,7 +45,8 @@ export class History {
     let step = 0;
     for (const point of this.#points.filter(({ atMs }) => atMs <= endMs)) {
       while ((starts[step] ?? Infinity) <= point.atMs) step++;
-      const [last, next] = [lastOf(points), { ...point, step }];
+      const last = lastOf(points);
+      const next = { ...point, step };
       // Work appears at once, not since the last point.
       if (last && isJump(last, next)) points.push({ ...last, atMs: next.atMs, writtenBytes: next.writtenBytes });
       points.push(next);
@@ -54,7 +55,8 @@ export class History {
     const slotOf = (point: Point | undefined) => point && Math.floor((MAX_POINTS * point.atMs) / (endMs + 1));
     return points
       .filter((point, i) => {
-        const [last, next] = [points[i - 1], points[i + 1]];
+        const last = points[i - 1];
+        const next = points[i + 1];
         return slotOf(point) !== slotOf(next) || isJump(last, point) || isJump(point, next);
       })
       .map(({ atMs, writtenBytes, underReplicated, step }) => {

@@ -12,7 +12,8 @@ import { AccessLog } from './access-log.ts';
 function startLog() {
   const folder = mkdtempSync(join(tmpdir(), 'evenkeel-log-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
-  const [path, warnings] = [join(folder, 'access.log'), [] as string[]];
+  const path = join(folder, 'access.log');
+  const warnings = [] as string[];
   return { folder, path, warnings, log: new AccessLog(path, (line) => warnings.push(line)) };
 }
 
@@ -31,7 +32,8 @@ it('is replayed as the requests were sent, whatever a key holds, and keeps no si
   expect(text.match(/[\r\n\u2028\u0085]/g)).toHaveLength(7);
   expect(text).not.toContain('hidden');
 
-  const [plan, kernel] = [await openTraffic(trafficSchema.parse({ trace: path })), new Kernel('log')];
+  const plan = await openTraffic(trafficSchema.parse({ trace: path }));
+  const kernel = new Kernel('log');
   const [load] = plan.loads((purpose) => kernel.stream(purpose));
   expect(Array.from({ length: plan.expectedRequests }, () => ({ ...load?.source.next() }))).toMatchObject([
     { op: 'put', key: `box/${key}`, sizeBytes: 2_500 },

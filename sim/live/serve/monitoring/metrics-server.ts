@@ -77,7 +77,8 @@ export class MetricsServer {
     if (!PATHS.includes(path) || (method !== 'GET' && method !== 'HEAD'))
       return reply(404, 'text/plain', `accepted: GET of ${PATHS.join(', ')}\n`);
     this.#survey ??= this.#monitored.survey().finally(() => (this.#survey = undefined));
-    const [survey, local] = [await this.#survey, this.#monitored.local()];
+    const survey = await this.#survey;
+    const local = this.#monitored.local();
     if (path === '/metrics') {
       const registry = metricsOf(survey, local);
       return reply(200, registry.contentType, await registry.metrics());

@@ -32,7 +32,10 @@ export interface BlockEntry {
 export class PartitionInventory {
   readonly partition: number;
   readonly #entries = new Map<string, BlockEntry>();
-  /** Blocks of a bulk fill wait here for the first lookup: to fill one table at a time misses the processor's cache far less. */
+  /**
+   * Blocks of a bulk fill wait here for the first lookup: to fill one table at a time misses the processor's cache far
+   * less.
+   */
   #unindexed: BlockEntry[] | undefined;
   /** Blocks that are not quarantined. */
   blocks = 0;

@@ -5,10 +5,10 @@ const APPENDED = 0;
 const SYNCED = 1;
 
 /**
- * The cluster that the blocks on this disk belong to. It is written before the first block is accepted, and sent with each
- * registration. So a metadata service that has lost its state and bootstraps a new cluster cannot take the blocks for garbage.
- * HDFS's datanodes keep the cluster id of their namenode in the same way, Ceph's OSDs the fsid, and Kafka's brokers the cluster
- * id.
+ * The cluster that the blocks on this disk belong to. It is written before the first block is accepted, and sent with
+ * each registration. So a metadata service that has lost its state and bootstraps a new cluster cannot take the blocks
+ * for garbage. HDFS's datanodes keep the cluster id of their namenode in the same way, Ceph's OSDs the fsid, and
+ * Kafka's brokers the cluster id.
  */
 export class ClusterMark implements DiskHandler {
   readonly #host: Host;

@@ -103,7 +103,9 @@ describe('compaction', () => {
     const deleteAll = (blocks: TestBlock[]): void => {
       for (const one of blocks) rig.ask(deleteRequest(one));
     };
-    const [second, third, fourth] = [junk('second'), junk('third'), junk('fourth')];
+    const second = junk('second');
+    const third = junk('third');
+    const fourth = junk('fourth');
     // The oldest segment stays for ever, with the block's first record in it.
     rig.add(block);
     addAll(junk('first').slice(1));

@@ -14,8 +14,8 @@ import type { UpkeepPace } from './upkeep-pace.ts';
 export type CompactionOutcome = 'removed' | 'damaged' | 'failed';
 
 /**
- * Rewrites one segment: copies its live records to the end of the log and, once everything appended so far is durable, removes
- * the file. A crash at any point leaves at worst two copies of a record, of which the later counts.
+ * Rewrites one segment: copies its live records to the end of the log and, once everything appended so far is durable,
+ * removes the file. A crash at any point leaves at worst two copies of a record, of which the later counts.
  */
 export class Compaction implements SegmentVisitor, CommitWaiter, DiskHandler {
   readonly #log: BlockLog;

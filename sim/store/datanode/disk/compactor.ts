@@ -9,8 +9,8 @@ import type { UpkeepPace } from './upkeep-pace.ts';
 const RETRY_MS = 10_000;
 
 /**
- * The space of dropped partitions is reclaimed after a quiet period, or at the latest after the longer time. So a series of moves
- * costs one compaction.
+ * The space of dropped partitions is reclaimed after a quiet period, or at the latest after the longer time. So a
+ * series of moves costs one compaction.
  */
 const QUIET_MS = 5_000;
 const MAX_WAIT_MS = 60_000;
@@ -22,16 +22,16 @@ const RECLAIM = 1;
 const RELIEVE = 2;
 
 /**
- * Keeps the log's size in proportion to its live data: a full segment whose live share has fallen below the threshold is
- * rewritten, one at a time, the emptiest first. With threshold t the log is at most about 1/t times its live data (Rosenblum and
- * Ousterhout, "The design and implementation of a log-structured file system", 1992).
+ * Keeps the log's size in proportion to its live data: a full segment whose live share has fallen below the threshold
+ * is rewritten, one at a time, the emptiest first. With threshold t the log is at most about 1/t times its live data
+ * (Rosenblum and Ousterhout, "The design and implementation of a log-structured file system", 1992).
  *
- * After partitions have moved away, segments above the threshold are rewritten, too. Otherwise a node that gave a quarter of its
- * data to new nodes would stay as full as it was, since none of its segments is half dead. A restarted process no longer knows
- * what was dropped, so only the threshold counts for that.
+ * After partitions have moved away, segments above the threshold are rewritten, too. Otherwise a node that gave a
+ * quarter of its data to new nodes would stay as full as it was, since none of its segments is half dead. A restarted
+ * process no longer knows what was dropped, so only the threshold counts for that.
  *
- * Compaction keeps to a rate, and starts a segment only when it can reserve space for all its live data. So it never runs out of
- * space half-way, and always frees space on a disk full of dead data.
+ * Compaction keeps to a rate, and starts a segment only when it can reserve space for all its live data. So it never
+ * runs out of space half-way, and always frees space on a disk full of dead data.
  */
 export class Compactor implements TimerHandler {
   readonly #log: BlockLog;

@@ -51,7 +51,8 @@ describe('a read that the disk fails', () => {
 
   it('of one block for very long makes it be given up, and repaired', () => {
     const rig = new Rig({ config: { unreadableMs: 10_000 } });
-    const [bad, good] = [testBlock('c.1.1.'), testBlock('c.1.2.')];
+    const bad = testBlock('c.1.1.');
+    const good = testBlock('c.1.2.');
     rig.add(bad);
     rig.add(good);
     rig.node().disk.overlays.add(new ReadFailure('c.1.1.'));

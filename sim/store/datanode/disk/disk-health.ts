@@ -23,10 +23,10 @@ interface Unreadable {
 const FAILURES_TO_GIVE_UP = 3;
 
 /**
- * Errors of this node's disk, to be reported to metadata. Bytes that fail their checksum are bad for good, while a failed read
- * may succeed a moment later (a controller that resets, a bad cable). So an unreadable block stays until it has been unreadable
- * for long (a latent sector error: Bairavasundaram et al., "An analysis of latent sector errors in disk drives", SIGMETRICS
- * 2007).
+ * Errors of this node's disk, to be reported to metadata. Bytes that fail their checksum are bad for good, while a
+ * failed read may succeed a moment later (a controller that resets, a bad cable). So an unreadable block stays until it
+ * has been unreadable for long (a latent sector error: Bairavasundaram et al., "An analysis of latent sector errors in
+ * disk drives", SIGMETRICS 2007).
  */
 export class DiskHealth {
   readonly #host: Host;

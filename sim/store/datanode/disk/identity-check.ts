@@ -9,8 +9,8 @@ const APPENDED = 2;
 const SYNCED = 3;
 
 /**
- * Verifies the names of the disk and of its cluster, and replaces damaged copies. A node refuses a disk whose name it cannot read
- * at the next start, so damage must be repaired while the process still knows the names.
+ * Verifies the names of the disk and of its cluster, and replaces damaged copies. A node refuses a disk whose name it
+ * cannot read at the next start, so damage must be repaired while the process still knows the names.
  */
 export class IdentityCheck implements DiskHandler {
   readonly #host: Host;

@@ -4,8 +4,8 @@ import type { BlockLog } from './log.ts';
 import type { Segment } from './segment.ts';
 
 /**
- * A write to the log. Exactly one of these is called: `onStored` when it would survive a crash (with `fsync: 'never'`, when it is
- * written), or `onNoSpace` when the disk was full and the log is unchanged.
+ * A write to the log. Exactly one of these is called: `onStored` when it would survive a crash (with `fsync: 'never'`,
+ * when it is written), or `onNoSpace` when the disk was full and the log is unchanged.
  */
 export abstract class LogWrite implements DiskHandler, CommitWaiter {
   #failed = false;

@@ -41,8 +41,8 @@ export interface BlockWithBody extends BlockRef {
 }
 
 /**
- * The append-only log of blocks and tombstones, and the index over it. The last record of an id counts. The index changes at
- * once, so that later requests see a write; {@link isDurable} says whether it may be returned yet.
+ * The append-only log of blocks and tombstones, and the index over it. The last record of an id counts. The index
+ * changes at once, so that later requests see a write; {@link isDurable} says whether it may be returned yet.
  */
 export class BlockLog {
   readonly host: Host;
@@ -91,8 +91,8 @@ export class BlockLog {
   }
 
   /**
-   * Appends blocks with new ids in one append: the one at `first`, and those after it that fit into the segment and onto the disk. A
-   * full segment that may not end yet takes one block at a time.
+   * Appends blocks with new ids in one append: the one at `first`, and those after it that fit into the segment and
+   * onto the disk. A full segment that may not end yet takes one block at a time.
    */
   putNew(blocks: readonly BlockWithBody[], first: number, write: LogWrite): BlockEntry[] {
     const segment = this.#activeSegment();

@@ -63,7 +63,10 @@ export type BlockFields = Pick<
   'id' | 'partition' | 'generation' | 'sizeBytes' | 'lengthBytes' | 'checksum'
 >;
 
-/** The header's checksum of an encoded record whose body begins at `bodyAt`. Signed, so that V8 need not box it in the index. */
+/**
+ * The header's checksum of an encoded record whose body begins at `bodyAt`. Signed, so that V8 need not box it in the
+ * index.
+ */
 export function headerChecksumOf(record: Uint8Array, bodyAt: number): number {
   return getU32(record, bodyAt - CHECKSUM_BYTES) | 0;
 }
@@ -98,14 +101,19 @@ function getU64(bytes: Uint8Array, at: number): number {
   return high === 0 ? low : low + high * TWO_TO_32;
 }
 
-/** Encodes a block with its body, into bytes that nothing else uses. The id was validated in `messages/block-shapes.ts`. */
+/**
+ * Encodes a block with its body, into bytes that nothing else uses. The id was validated in `messages/block-shapes.ts`.
+ */
 export function encodeBlock(block: BlockFields, body: Uint8Array, salt: number): Uint8Array {
   const out = arena.take(headerBytes(block.id.length, body.length) + body.length);
   writeBlock(out, 0, block, body, salt);
   return out;
 }
 
-/** Encodes a block with its body into `out`, from `at` on. @returns the header's checksum, as {@link headerChecksumOf} does. */
+/**
+ * Encodes a block with its body into `out`, from `at` on. @returns the header's checksum, as {@link headerChecksumOf}
+ * does.
+ */
 export function writeBlock(out: Uint8Array, at: number, block: BlockFields, body: Uint8Array, salt: number): number {
   return write(out, at, BLOCK, block, block.sizeBytes, block.checksum, body, 0, 0, salt);
 }

@@ -19,7 +19,8 @@ export interface SegmentVisitor {
  * Walks through one segment from its beginning, a window at a time. `skim` looks at headers only and is charged for
  * the real bytes it reads; `whole` reads bodies too and is charged for their declared sizes.
  *
- * With a `pace` it waits for its turn before each read, and never reads much more than a window's declared bytes at once.
+ * With a `pace` it waits for its turn before each read, and never reads much more than a window's declared bytes at
+ * once.
  *
  * After something unreadable it goes on at the next header whose checksum holds, so one bad record never hides others.
  */

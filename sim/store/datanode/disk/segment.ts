@@ -10,7 +10,8 @@ export class Segment {
   /** The part of `chargedBytes` that is still needed. */
   liveBytes = 0;
   /**
-   * Dead bytes of partitions that have left the node. Their space should be freed soon, however much live data is in the segment.
+   * Dead bytes of partitions that have left the node. Their space should be freed soon, however much live data is in
+   * the segment.
    */
   droppedBytes = 0;
   state: 'active' | 'sealed' | 'compacting' = 'active';

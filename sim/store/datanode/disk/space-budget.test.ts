@@ -176,7 +176,8 @@ describe('a disk that fills up', () => {
       return { ...common, commandId: transferId, transferId, blocks: refs, bytesPerSecond: 100, fillTo };
     };
     const blocks = (name: string) => Array.from({ length: 40 }, (_, n) => testBlock(`${name}.${n}`, 40, 1_000));
-    const [first, second] = [blocks('first'), blocks('second')];
+    const first = blocks('first');
+    const second = blocks('second');
     for (const block of [...first, ...second]) rig.add(block, 'data-2');
     rig.order(order(1, first, 0.9));
     expect(promisedBytes()).toBeGreaterThan(38_000);

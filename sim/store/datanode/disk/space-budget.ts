@@ -15,10 +15,10 @@ export type SpaceConfig = Pick<
 >;
 
 /**
- * Decides what may use the remaining disk space. In this order: clients' blocks up to the read-only limit; copies for repairs and
- * moves in the reserve above it; compaction, which frees space, up to the last reserve; tombstones to the end, so that deletes
- * always work. A copy on its way and a segment being rewritten reserve their space first, so used + reserved never exceeds the
- * capacity.
+ * Decides what may use the remaining disk space. In this order: clients' blocks up to the read-only limit; copies for
+ * repairs and moves in the reserve above it; compaction, which frees space, up to the last reserve; tombstones to the
+ * end, so that deletes always work. A copy on its way and a segment being rewritten reserve their space first, so used
+ * + reserved never exceeds the capacity.
  */
 export class SpaceBudget {
   readonly #disk: Disk;

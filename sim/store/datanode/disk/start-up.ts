@@ -31,12 +31,12 @@ const RELISTED = 5;
 const SYNCED = 6;
 
 /**
- * Opens the disk when the process starts: names it if it is new, reads all segments to rebuild the index, verifies the bodies of
- * the newest segments (older ones were synced as a whole, and are verified when read), cuts off a torn tail, and syncs the rest
- * so that it may be acknowledged.
+ * Opens the disk when the process starts: names it if it is new, reads all segments to rebuild the index, verifies the
+ * bodies of the newest segments (older ones were synced as a whole, and are verified when read), cuts off a torn tail,
+ * and syncs the rest so that it may be acknowledged.
  *
- * A bad record in the middle of the log is quarantined or, if its header is bad as well, skipped. A disk that cannot be read ends
- * the process, so the node never registers.
+ * A bad record in the middle of the log is quarantined or, if its header is bad as well, skipped. A disk that cannot be
+ * read ends the process, so the node never registers.
  */
 export class StartUp implements DiskHandler, SegmentVisitor {
   readonly #host: Host;

@@ -8,8 +8,8 @@ interface Tombstone {
 }
 
 /**
- * Tracks which tombstones are still needed. A tombstone says which segments may hold older records of its id; once they are
- * all gone the block cannot reappear at the next start, and the tombstone is garbage like any other.
+ * Tracks which tombstones are still needed. A tombstone says which segments may hold older records of its id; once they
+ * are all gone the block cannot reappear at the next start, and the tombstone is garbage like any other.
  */
 export class TombstoneLedger {
   readonly #segments: readonly Segment[];

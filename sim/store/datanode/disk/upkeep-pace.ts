@@ -23,8 +23,8 @@ export interface PaceLimits {
 const YIELD_MS = 5;
 
 /**
- * Keeps background work on the disk out of the way of requests. It limits the rate, and starts a step only when few requests are
- * in progress or when the step has waited for long enough.
+ * Keeps background work on the disk out of the way of requests. It limits the rate, and starts a step only when few
+ * requests are in progress or when the step has waited for long enough.
  */
 export class UpkeepPace implements TimerHandler {
   readonly #host: Host;

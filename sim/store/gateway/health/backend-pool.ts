@@ -5,8 +5,8 @@ import type { PeerHealth } from '../../passive-health.ts';
 import { TrafficWindow } from '../traffic-window.ts';
 
 /**
- * What the map says of a data node as a source of reads: `healthy` (up and not gray), `degraded` (suspect or gray: read only
- * where no healthy one can be), `down` (the last resort, because a failure detector may be wrong).
+ * What the map says of a data node as a source of reads: `healthy` (up and not gray), `degraded` (suspect or gray: read
+ * only where no healthy one can be), `down` (the last resort, because a failure detector may be wrong).
  */
 export type Standing = 'healthy' | 'degraded' | 'down';
 
@@ -58,7 +58,10 @@ export class PooledBackend implements Backend, PeerHealth {
   }
 }
 
-/** The data nodes that may be sent requests, by id. Entries outlive changes of the map, so that counts of open requests do too. */
+/**
+ * The data nodes that may be sent requests, by id. Entries outlive changes of the map, so that counts of open requests
+ * do too.
+ */
 export class BackendPool {
   readonly #balancer: Balancer;
   readonly #healthChecks: boolean;
@@ -82,8 +85,8 @@ export class BackendPool {
   }
 
   /**
-   * Takes over the nodes of a new map, and forgets nodes that left. The balancer gets them by {@link reweigh}, after the policies
-   * have set the weights of new nodes.
+   * Takes over the nodes of a new map, and forgets nodes that left. The balancer gets them by {@link reweigh}, after
+   * the policies have set the weights of new nodes.
    *
    * @throws RangeError naming a node that is listed twice or has no finite weight above 0. Nothing is changed then.
    */

@@ -70,8 +70,8 @@ describe('a circuit', () => {
     expect(isOpen(rig)).toBe(false);
   });
 
-  // Resilience4j, CircuitBreakerStateMachineTest: half-open, four calls permitted, both limits at a half, slow after four seconds.
-  // Each probe by how it ends and after how long, in s.
+  // Resilience4j, CircuitBreakerStateMachineTest: half-open, four calls permitted, both limits at a half, slow after
+  // four seconds. Each probe by how it ends and after how long, in s.
   it.each([
     {
       test: 'FailureRateIsAboveThreshold',

@@ -5,13 +5,13 @@ import type { CircuitBreakerConfig } from './config.ts';
 import type { BackendPolicy, PolicyContext } from './policy.ts';
 
 /**
- * One circuit for each backend. Closed: requests pass. Open, when the share of faults or slow calls among the last ones reaches a
- * limit: nothing is sent. Half-open, after a pause: a few probes are judged by the same limits.
+ * One circuit for each backend. Closed: requests pass. Open, when the share of faults or slow calls among the last ones
+ * reaches a limit: nothing is sent. Half-open, after a pause: a few probes are judged by the same limits.
  *
- * Sources: Resilience4j's CircuitBreaker, with the count-based window and the automatic transition to half-open; M. Nygard,
- * "Release It!", chapter "Stability patterns", for consecutive faults, which open a closed circuit, too. Unlike Resilience4j, a
- * circuit ignores calls that were sent before its present state began. Otherwise time-outs from before the pause would count as
- * probes and open it again.
+ * Sources: Resilience4j's CircuitBreaker, with the count-based window and the automatic transition to half-open; M.
+ * Nygard, "Release It!", chapter "Stability patterns", for consecutive faults, which open a closed circuit, too. Unlike
+ * Resilience4j, a circuit ignores calls that were sent before its present state began. Otherwise time-outs from before
+ * the pause would count as probes and open it again.
  */
 export class CircuitBreaker implements BackendPolicy {
   readonly name = 'circuit-breaker';
@@ -173,7 +173,10 @@ class Circuit implements TimerHandler {
 const FAULT = 1;
 const SLOW = 2;
 
-/** The latest calls, each a fault or not, and slow or not. A ring, so that recording a call is O(1) and allocates nothing. */
+/**
+ * The latest calls, each a fault or not, and slow or not. A ring, so that recording a call is O(1) and allocates
+ * nothing.
+ */
 export class CallWindow {
   readonly #ring: Uint8Array;
   #next = 0;

@@ -12,9 +12,15 @@ export interface Route {
   readonly down: readonly PooledBackend[];
   /** All of these, in the order of the map: under an erasure code, by position. */
   readonly replicas: readonly PooledBackend[];
-  /** For writes: first the replicas, then the joining nodes and readers; none that is down, and none that takes no more data. */
+  /**
+   * For writes: first the replicas, then the joining nodes and readers; none that is down, and none that takes no more
+   * data.
+   */
   readonly writers: readonly PooledBackend[];
-  /** How many of the writers, from the first on, are replicas: the others' acknowledgements do not count towards the quorum. */
+  /**
+   * How many of the writers, from the first on, are replicas: the others' acknowledgements do not count towards the
+   * quorum.
+   */
   readonly voters: number;
   /** Replicas that would be writers if they had room. */
   readonly full: number;
@@ -34,8 +40,8 @@ const NOWHERE: Route = {
 /**
  * The replicas to which a request for a partition may go, computed once for each epoch of the map.
  *
- * A failure detector may be wrong, and a refused attempt costs less than an outage. So reads may fall back to replicas that are
- * not up, and writes go to suspect and gray ones, which redundancy needs.
+ * A failure detector may be wrong, and a refused attempt costs less than an outage. So reads may fall back to replicas
+ * that are not up, and writes go to suspect and gray ones, which redundancy needs.
  */
 export class Director {
   readonly #pool: BackendPool;
@@ -98,7 +104,10 @@ const isDegraded = ({ standing }: PooledBackend): boolean => standing === 'degra
 const isDown = ({ standing }: PooledBackend): boolean => standing === 'down';
 const isNotDown = ({ standing }: PooledBackend): boolean => standing !== 'down';
 
-/** As `filter`, but shares the array where all or none are kept: there are as many routes as partitions, at each gateway. */
+/**
+ * As `filter`, but shares the array where all or none are kept: there are as many routes as partitions, at each
+ * gateway.
+ */
 function keep(backends: readonly PooledBackend[], test: (backend: PooledBackend) => boolean): readonly PooledBackend[] {
   let kept = 0;
   for (const backend of backends) if (test(backend)) kept += 1;

@@ -18,7 +18,8 @@ import { SlowStart } from './slow-start.ts';
 export type WriteAdmission = 'all' | 'overloaded' | readonly boolean[];
 
 /**
- * Applies the health policies that the settings name, between director and balancer. With none of them on, a pick reads only two numbers per replica.
+ * Applies the health policies that the settings name, between director and balancer. With none of them on, a pick reads
+ * only two numbers per replica.
  */
 export class BackendGuard implements PolicyContext {
   readonly clock: Clock;
@@ -116,9 +117,9 @@ export class BackendGuard implements PolicyContext {
   }
 
   /**
-   * Which targets a write is sent to. One with an open circuit is left out while a quorum remains without it, and sent to
-   * where it is needed: a refusal would be certain, a failure is not. Ejection and doubt concern reads only; a replica that
-   * misses a write costs a repair. A limit is never passed: the write is refused if no quorum remains.
+   * Which targets a write is sent to. One with an open circuit is left out while a quorum remains without it, and sent
+   * to where it is needed: a refusal would be certain, a failure is not. Ejection and doubt concern reads only; a
+   * replica that misses a write costs a repair. A limit is never passed: the write is refused if no quorum remains.
    */
   admitWrite({ writers, voters }: Route, writeQuorum: number, retry: boolean): WriteAdmission {
     if (!this.#isLimited && writers.every(isClosed)) return 'all';

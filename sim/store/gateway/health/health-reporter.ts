@@ -11,9 +11,10 @@ const REPORT_BYTES = 32;
 const NODE_BYTES = 24;
 
 /**
- * Reports to metadata, once an interval while there is traffic, how the data nodes answer this gateway: what a failure detector
- * by heartbeats cannot see. Without health checks it reports only how long reads take. Latencies are those of reads, which say
- * more about a single node than writes do. A lost report is not repeated, since the next one is fresher.
+ * Reports to metadata, once an interval while there is traffic, how the data nodes answer this gateway: what a failure
+ * detector by heartbeats cannot see. Without health checks it reports only how long reads take. Latencies are those of
+ * reads, which say more about a single node than writes do. A lost report is not repeated, since the next one is
+ * fresher.
  */
 export class HealthReporter implements TimerHandler, MetadataHandler {
   readonly #host: Host;

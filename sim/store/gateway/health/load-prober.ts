@@ -12,8 +12,8 @@ const PROBE: ProbeRequest = { kind: 'block.probe' };
 const MIN_PAUSE_MS = 1;
 
 /**
- * Asks data nodes for their load on behalf of the balancer, and lets the balancer send probes while no request comes. A missing
- * answer is not held against the node.
+ * Asks data nodes for their load on behalf of the balancer, and lets the balancer send probes while no request comes. A
+ * missing answer is not held against the node.
  */
 export class LoadProber implements CallHandler, TimerHandler {
   readonly #host: Host;

@@ -20,15 +20,15 @@ interface History {
 const NAME = 'outlier-ejection';
 
 /**
- * Stops reads from a backend that fails more than its peers: at once after a number of consecutive faults, or at the end of an
- * interval when its success rate is far below the mean or its share of failures is beyond a limit. An ejection lasts for the base
- * time multiplied by the number of recent ejections. At most a fixed share of the backends is ejected: what looks like many
- * outliers is an overload, which ejection would make worse.
+ * Stops reads from a backend that fails more than its peers: at once after a number of consecutive faults, or at the
+ * end of an interval when its success rate is far below the mean or its share of failures is beyond a limit. An
+ * ejection lasts for the base time multiplied by the number of recent ejections. At most a fixed share of the backends
+ * is ejected: what looks like many outliers is an overload, which ejection would make worse.
  *
- * Source: Envoy's outlier detection, in the form that gRPC gave it (gRFC A50): order of the checks, limit, growth and decay of
- * the multiplier. Consecutive faults are Envoy's `consecutive_5xx`, which gRPC leaves out. Envoy 1.28 made the limit strict, so
- * that with the default of a tenth none of nine nodes is ejected; since 1.31 `always_eject_one_host` allows one all the same: see
- * `alwaysEjectOne`.
+ * Source: Envoy's outlier detection, in the form that gRPC gave it (gRFC A50): order of the checks, limit, growth and
+ * decay of the multiplier. Consecutive faults are Envoy's `consecutive_5xx`, which gRPC leaves out. Envoy 1.28 made the
+ * limit strict, so that with the default of a tenth none of nine nodes is ejected; since 1.31 `always_eject_one_host`
+ * allows one all the same: see `alwaysEjectOne`.
  */
 export class OutlierEjection implements BackendPolicy, TimerHandler {
   readonly name = NAME;
@@ -159,7 +159,8 @@ function successRateOf({ successes, faults }: History): number {
 }
 
 /**
- * The success rate below which a backend is an outlier among its peers: mean − factor × standard deviation of all rates.
+ * The success rate below which a backend is an outlier among its peers: mean − factor × standard deviation of all
+ * rates.
  *
  * Source: Envoy, outlier detection by success rate (`success_rate_stdev_factor`, which is in thousandths there); the
  * deviation is that of the population, as in gRFC A50.

@@ -10,8 +10,8 @@ export interface SwitchedOff {
 }
 
 /**
- * Judges backends by this gateway's own requests. It may exclude a backend (a bit in `exclusions`) or lower the weight that balancers
- * see (`ramp`), so it works with any balancer. One instance for each gateway.
+ * Judges backends by this gateway's own requests. It may exclude a backend (a bit in `exclusions`) or lower the weight
+ * that balancers see (`ramp`), so it works with any balancer. One instance for each gateway.
  */
 export interface BackendPolicy {
   readonly name: string;

@@ -2,15 +2,19 @@ import type { PooledBackend } from './backend-pool.ts';
 
 /** A request whose replicas are all at their limit of open requests. */
 export interface QueuedRequest {
-  /** One of its replicas has room. Returns whether the request was sent, to that one or another; then it has left the queue. */
+  /**
+   * One of its replicas has room. Returns whether the request was sent, to that one or another; then it has left the
+   * queue.
+   */
   onRoom(): boolean;
 }
 
 /**
- * Requests that wait for a data node with room: whenever a node ends a request, the one that has waited longest for it is sent.
+ * Requests that wait for a data node with room: whenever a node ends a request, the one that has waited longest for it
+ * is sent.
  *
- * Source: HAProxy's queues, where requests beyond a server's `maxconn` wait for up to `timeout queue`. There, one that no server is bound to
- * waits for any of them; here, for any of its replicas.
+ * Source: HAProxy's queues, where requests beyond a server's `maxconn` wait for up to `timeout queue`. There, one that
+ * no server is bound to waits for any of them; here, for any of its replicas.
  */
 export class RequestQueue {
   /** By data node, in the order in which they came. */

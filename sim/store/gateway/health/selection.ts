@@ -6,12 +6,13 @@ import type { Route } from './director.ts';
 const NONE: readonly PooledBackend[] = [];
 
 /**
- * The replicas that a balancer may pick from now: the first non-empty group of these. Healthy ones without any objection;
- * degraded ones (suspect, gray) without one; ejected ones and those that have just failed, since a read is worth a try; those
- * that are down. A backend that is barred or at a limit is never among them: the read is refused instead.
+ * The replicas that a balancer may pick from now: the first non-empty group of these. Healthy ones without any
+ * objection; degraded ones (suspect, gray) without one; ejected ones and those that have just failed, since a read is
+ * worth a try; those that are down. A backend that is barred or at a limit is never among them: the read is refused
+ * instead.
  *
- * In panic all replicas are eligible but those at a limit. Source: Envoy's panic threshold: when most backends look unhealthy,
- * the checks are more likely wrong than the backends, and the few that remain would be overloaded.
+ * In panic all replicas are eligible but those at a limit. Source: Envoy's panic threshold: when most backends look
+ * unhealthy, the checks are more likely wrong than the backends, and the few that remain would be overloaded.
  */
 export class Selection {
   panic = false;
@@ -27,7 +28,8 @@ export class Selection {
   }
 
   /**
-   * The replicas that may be picked, in map order; none if all were tried or must not be asked. Holds until the next call.
+   * The replicas that may be picked, in map order; none if all were tried or must not be asked. Holds until the next
+   * call.
    *
    * @param tried - Those that this read has tried by the present map, or leaves for last.
    * @param isRetry - Whether the limit on retries applies.

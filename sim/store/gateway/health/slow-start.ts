@@ -8,12 +8,12 @@ import type { BackendPolicy, PolicyContext } from './policy.ts';
 const STEPS = 20;
 
 /**
- * Raises the weight of a backend that joins or returns little by little. Its caches are cold, and balancers that count open
- * requests would send it everything at once. Balancers that ignore weights are not affected. The time begins when the backend may
- * be picked.
+ * Raises the weight of a backend that joins or returns little by little. Its caches are cold, and balancers that count
+ * open requests would send it everything at once. Balancers that ignore weights are not affected. The time begins when
+ * the backend may be picked.
  *
- * Source: Envoy's slow start: weight × max(minimum, (time ÷ window)^(1 ÷ aggression)). In Envoy an ejected backend returns at
- * full weight; here it starts slowly, as in nginx and HAProxy.
+ * Source: Envoy's slow start: weight × max(minimum, (time ÷ window)^(1 ÷ aggression)). In Envoy an ejected backend
+ * returns at full weight; here it starts slowly, as in nginx and HAProxy.
  */
 export class SlowStart implements BackendPolicy, TimerHandler {
   readonly name = 'slow-start';

@@ -11,10 +11,11 @@ interface Confirmation {
 const DEADLINE_MS = 2_000;
 
 /**
- * Reports to metadata, in batches, replicas that had a block durably only after its write was answered. A lost report only causes a needless repair check.
+ * Reports to metadata, in batches, replicas that had a block durably only after its write was answered. A lost report
+ * only causes a needless repair check.
  *
- * A report is sent at least `everyMs` after the write's answer. Metadata learns of a block from its object's commit, which the
- * client sends when all blocks are stored, and ignores confirmations that come before that.
+ * A report is sent at least `everyMs` after the write's answer. Metadata learns of a block from its object's commit,
+ * which the client sends when all blocks are stored, and ignores confirmations that come before that.
  */
 export class StragglerReporter implements TimerHandler, MetadataHandler {
   readonly #host: Host;

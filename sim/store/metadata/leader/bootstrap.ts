@@ -2,8 +2,8 @@ import { uniqueName } from '../../unique-name.ts';
 import type { Leader } from './leader.ts';
 
 /**
- * Gives a new cluster its name. Data nodes keep it beside their blocks, and serve no other cluster. A metadata service that has
- * lost its state bootstraps a new cluster, and must not get the blocks of the old one.
+ * Gives a new cluster its name. Data nodes keep it beside their blocks, and serve no other cluster. A metadata service
+ * that has lost its state bootstraps a new cluster, and must not get the blocks of the old one.
  */
 export function bootstrapIfNew(leader: Leader): void {
   if (leader.state.cluster !== '') return;

@@ -10,9 +10,9 @@ const maxPerNode = 32 * maxPerCommand;
 const maxPerEntry = 1_024;
 
 /**
- * Has data nodes delete what is no longer needed: blocks of replaced and deleted versions once they are old enough, and copies of
- * former owners. Garbage is forgotten only when every holder has confirmed the deletion. So a node that was away still deletes
- * its blocks when it returns, and no deleted object comes back.
+ * Has data nodes delete what is no longer needed: blocks of replaced and deleted versions once they are old enough, and
+ * copies of former owners. Garbage is forgotten only when every holder has confirmed the deletion. So a node that was
+ * away still deletes its blocks when it returns, and no deleted object comes back.
  */
 export class Collector {
   readonly #leader: Leader;

@@ -35,7 +35,10 @@ export class DigestWatch {
     this.#reported.set(id, reported);
   }
 
-  /** Finds partitions that a node does not report. Heartbeats list only partitions with blocks, so the node has none of them. */
+  /**
+   * Finds partitions that a node does not report. Heartbeats list only partitions with blocks, so the node has none of
+   * them.
+   */
   compareUnreported(nowMs: number): void {
     if (this.#reported.size === 0) return;
     for (const partition of this.#state.partitions) {

@@ -17,12 +17,12 @@ export interface Judgement {
 }
 
 /**
- * Decides which nodes are alive, by the leader's clock alone: from heartbeats, and from peers that report a node as unreachable.
- * Reports of peers can only make a node suspect. A node is down only after the lease of its last heartbeat has run out, so it has
- * stopped accepting writes by then.
+ * Decides which nodes are alive, by the leader's clock alone: from heartbeats, and from peers that report a node as
+ * unreachable. Reports of peers can only make a node suspect. A node is down only after the lease of its last heartbeat
+ * has run out, so it has stopped accepting writes by then.
  *
- * Nodes that flap stay suspect after their return, each time twice as long. Their history is in the replicated state, so a new
- * leader continues with it.
+ * Nodes that flap stay suspect after their return, each time twice as long. Their history is in the replicated state,
+ * so a new leader continues with it.
  */
 export class FailureDetector {
   readonly #settings: MetadataSettings;
@@ -44,7 +44,10 @@ export class FailureDetector {
     return known !== undefined && this.#flaps(known, clusterMs) ? 'suspect' : 'up';
   }
 
-  /** The node's registration is being committed. A verdict after it in the log would revoke the lease that it is about to get. */
+  /**
+   * The node's registration is being committed. A verdict after it in the log would revoke the lease that it is about
+   * to get.
+   */
   admitted(id: NodeId, nowMs: number): void {
     this.#admittedMs.set(id, nowMs);
   }

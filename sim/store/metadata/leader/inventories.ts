@@ -21,9 +21,10 @@ interface OpenInventory {
 const inventoryTimeoutMs = 30_000;
 
 /**
- * Finds blocks that nodes hold and should not, and blocks that they should hold and lack. It requests an inventory where a digest
- * differs for long, and acts on the answer. It deletes nothing before the log refuses commits that name the block, so it cannot
- * race with an upload, a change of leader or a restart. If anything is lost on the way, the digest differs again.
+ * Finds blocks that nodes hold and should not, and blocks that they should hold and lack. It requests an inventory
+ * where a digest differs for long, and acts on the answer. It deletes nothing before the log refuses commits that name
+ * the block, so it cannot race with an upload, a change of leader or a restart. If anything is lost on the way, the
+ * digest differs again.
  */
 export class Inventories implements ProposalHandler<CommandResult> {
   readonly #leader: Leader;

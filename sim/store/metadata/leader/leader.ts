@@ -17,8 +17,8 @@ type DecisionEvent = Extract<StoreEvent, { kind: 'decision' }>;
 type Decision = Omit<DecisionEvent, 'kind' | 'rejected'> & Partial<Pick<DecisionEvent, 'rejected'>>;
 
 /**
- * A leader's volatile state, reset at each election: judgements of nodes and open orders. Its planner keeps the open transfers.
- * Everything else is in the log.
+ * A leader's volatile state, reset at each election: judgements of nodes and open orders. Its planner keeps the open
+ * transfers. Everything else is in the log.
  */
 export class Leader {
   readonly host: Host;
@@ -107,9 +107,9 @@ class IdSource {
 }
 
 /**
- * Cluster time: the milliseconds for which there has been a leader, by the leaders' monotonic clocks. Commands carry it, so
- * waiting times survive restarts and changes of leader, and no jump of a wall clock can shorten them. Without a leader it stands
- * still, which only prolongs them.
+ * Cluster time: the milliseconds for which there has been a leader, by the leaders' monotonic clocks. Commands carry
+ * it, so waiting times survive restarts and changes of leader, and no jump of a wall clock can shorten them. Without a
+ * leader it stands still, which only prolongs them.
  */
 class ClusterClock {
   readonly #clock: Clock;

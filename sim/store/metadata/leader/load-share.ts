@@ -4,8 +4,8 @@ import type { NodeHealth } from '../../messages/metadata.ts';
 const hotFactor = 1.5;
 
 /**
- * Whether a node has so much more traffic than the others that this alone may make it slow, or make it refuse requests. It is not
- * unhealthy, and taking its traffic away would only overload the next node.
+ * Whether a node has so much more traffic than the others that this alone may make it slow, or make it refuse requests.
+ * It is not unhealthy, and taking its traffic away would only overload the next node.
  */
 export function isHot(health: NodeHealth, all: readonly NodeHealth[]): boolean {
   const others = all.filter(({ node }) => node !== health.node).map(({ attempts }) => attempts);

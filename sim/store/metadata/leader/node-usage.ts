@@ -42,7 +42,10 @@ export class NodeUsage {
     return this.#byNode.get(node)?.usedBytes ?? 0;
   }
 
-  /** The fullness level by the last heartbeat, with hysteresis from `before`; undefined until this leader has a heartbeat. */
+  /**
+   * The fullness level by the last heartbeat, with hysteresis from `before`; undefined until this leader has a
+   * heartbeat.
+   */
   level(node: NodeId, before: Fullness): Fullness | undefined {
     const usage = this.#byNode.get(node);
     if (usage === undefined) return undefined;
@@ -64,8 +67,8 @@ export class NodeUsage {
   }
 
   /**
-   * Why a transfer must not put `extraBytes` more there, undefined if it may. Repairs may fill a node further than moves
-   * and clients may: what lies between is their reserve.
+   * Why a transfer must not put `extraBytes` more there, undefined if it may. Repairs may fill a node further than
+   * moves and clients may: what lies between is their reserve.
    */
   whyTooFull(node: NodeId, extraBytes: number, isRepair: boolean): string | undefined {
     const usage = this.#byNode.get(node);

@@ -14,9 +14,9 @@ interface Observation {
 }
 
 /**
- * Finds nodes that are slow or failing in part, by what gateways report. Such a node slows down everything that waits for it more
- * than a dead one would, while its heartbeats look well (Huang et al., "Gray failure", HotOS 2017). Nodes are compared with each
- * other, so load that slows down all of them makes no outlier.
+ * Finds nodes that are slow or failing in part, by what gateways report. Such a node slows down everything that waits
+ * for it more than a dead one would, while its heartbeats look well (Huang et al., "Gray failure", HotOS 2017). Nodes
+ * are compared with each other, so load that slows down all of them makes no outlier.
  */
 export class Outliers {
   readonly #settings: MetadataSettings['gray'];

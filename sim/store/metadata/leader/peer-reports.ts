@@ -6,9 +6,9 @@ import { HoldDown } from './hold-down.ts';
 import { isHot } from './load-share.ts';
 
 /**
- * Nodes that their peers cannot reach, as gateways and data nodes have reported recently, though metadata may still get their
- * heartbeats. A node becomes suspect only if several peers report it: a single peer may itself be cut off, and one that reports most
- * nodes surely is (Dadgar et al., "Lifeguard", 2018).
+ * Nodes that their peers cannot reach, as gateways and data nodes have reported recently, though metadata may still get
+ * their heartbeats. A node becomes suspect only if several peers report it: a single peer may itself be cut off, and
+ * one that reports most nodes surely is (Dadgar et al., "Lifeguard", 2018).
  */
 export class PeerReports {
   readonly #settings: MetadataSettings['suspicion'];

@@ -5,9 +5,9 @@ import type { Leader } from './leader.ts';
 import { waitFor, whyGuarded, whyLeftIn } from './zone-guard.ts';
 
 /**
- * Replaces nodes that have been down for `replaceAfterMs`: their replicas are rebuilt elsewhere. If the zone guard forbids it, a
- * decision and the node's status say so. Then metadata waits until the others return, or until an operator drains the node, which
- * moves its replicas without further conditions.
+ * Replaces nodes that have been down for `replaceAfterMs`: their replicas are rebuilt elsewhere. If the zone guard
+ * forbids it, a decision and the node's status say so. Then metadata waits until the others return, or until an
+ * operator drains the node, which moves its replicas without further conditions.
  */
 export function replaceDownNodes(leader: Leader): void {
   const { state, settings, clock, blockers } = leader;

@@ -18,8 +18,8 @@ interface Expected {
 /**
  * The traffic that each replica serves, as data nodes reported with their last heartbeats. In the leader's memory.
  *
- * Rates cover the last seconds, so a replica that has just taken over seems idle. Until then it counts with the traffic of its
- * predecessor. Otherwise every plan would send more to the node that the last one chose.
+ * Rates cover the last seconds, so a replica that has just taken over seems idle. Until then it counts with the traffic
+ * of its predecessor. Otherwise every plan would send more to the node that the last one chose.
  */
 export class ReplicaTraffic {
   readonly #settleMs: number;

@@ -3,9 +3,9 @@ import type { MetadataSettings } from '../config.ts';
 import type { NodeRecord } from '../state/node-table.ts';
 
 /**
- * Keeps a new leader from judging nodes too early. After a restart of the whole cluster none has reported, and most are about to.
- * Until enough have, or a time has passed, no node is judged to be down or replaced, and nothing is repaired or collected (HDFS's safe
- * mode). After a mere change of leader this is over within a heartbeat.
+ * Keeps a new leader from judging nodes too early. After a restart of the whole cluster none has reported, and most are
+ * about to. Until enough have, or a time has passed, no node is judged to be down or replaced, and nothing is repaired
+ * or collected (HDFS's safe mode). After a mere change of leader this is over within a heartbeat.
  */
 export class SafeMode {
   readonly #share: number;

@@ -2,9 +2,9 @@ import type { MetadataSettings } from '../config.ts';
 import type { NodeRecord } from '../state/node-table.ts';
 
 /**
- * Why metadata must not take a node out of use by itself; undefined if it may. When a whole zone or a large share of the cluster
- * looks unhealthy at once, the network is the likelier cause, and acting on all of it would overload the rest. Then an operator must
- * decide (as after the outage of Amazon EBS in April 2011).
+ * Why metadata must not take a node out of use by itself; undefined if it may. When a whole zone or a large share of
+ * the cluster looks unhealthy at once, the network is the likelier cause, and acting on all of it would overload the
+ * rest. Then an operator must decide (as after the outage of Amazon EBS in April 2011).
  *
  * @param nodes - All members.
  * @param isOut - Which of them are out, or would be with this one.

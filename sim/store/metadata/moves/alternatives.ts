@@ -19,8 +19,9 @@ interface Outcome {
 }
 
 /**
- * Answers what an engineer would ask about a plan: why does this partition not go to a node that has less? If nothing moves: why
- * not from the fullest node to the emptiest ones? The answers follow from the view alone, so they work with any rebalancer.
+ * Answers what an engineer would ask about a plan: why does this partition not go to a node that has less? If nothing
+ * moves: why not from the fullest node to the emptiest ones? The answers follow from the view alone, so they work with
+ * any rebalancer.
  */
 export class Alternatives {
   readonly #view: RebalanceView;
@@ -48,10 +49,15 @@ export class Alternatives {
     });
   }
 
-  /** Why a plan without moves may be right: how uneven it is, and whether the fullest node could give the emptiest anything. */
+  /**
+   * Why a plan without moves may be right: how uneven it is, and whether the fullest node could give the emptiest
+   * anything.
+   */
   none(): { readonly why: string; readonly rejected: Rejection[] } {
-    const [stored, served] = [this.#stored(), this.#served()];
-    const [fullest, hottest] = [stored.members.at(-1)?.id, served.members.at(-1)?.id];
+    const stored = this.#stored();
+    const served = this.#served();
+    const fullest = stored.members.at(-1)?.id;
+    const hottest = served.members.at(-1)?.id;
     if (fullest === undefined || hottest === undefined) return { why: 'there are no nodes', rejected: [] };
     const emptiest = stored.members.filter(({ id, accepts }) => accepts && id !== fullest).slice(0, MAX_LISTED);
     return {

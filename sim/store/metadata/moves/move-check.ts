@@ -8,8 +8,8 @@ import type { Reservations } from './reservations.ts';
 import { type Refusal, refused } from './verdict.ts';
 
 /**
- * Why a planned move must not begin; undefined if it may. Plans come from custom algorithms as well, so every condition is
- * checked.
+ * Why a planned move must not begin; undefined if it may. Plans come from custom algorithms as well, so every condition
+ * is checked.
  */
 export function refusalOf(leader: Leader, move: PlannedMove, reservations: Reservations): Refusal | undefined {
   const { state, usage } = leader;
@@ -65,7 +65,10 @@ export function barredFrom({ clock, settings }: Leader, { balancedFrom, movedMs 
   return agoMs < settings.hysteresisMs ? balancedFrom : undefined;
 }
 
-/** Whether an owner has space for the blocks that it lacks of a partition; `unknown` until its first heartbeat to this leader. */
+/**
+ * Whether an owner has space for the blocks that it lacks of a partition; `unknown` until its first heartbeat to this
+ * leader.
+ */
 export function roomOn({ state, usage }: Leader, partition: number, node: NodeId): 'enough' | 'too little' | 'unknown' {
   if (!usage.isKnown(node)) return 'unknown';
   const lackedBytes = state.partition(partition)?.lackedBytes(node) ?? 0;

@@ -20,8 +20,9 @@ interface Latency {
 }
 
 /**
- * Limits the rate of transfers so that clients do not suffer: halved in each second in which the p99 of gets is over its limit,
- * and raised step by step while it is not, within bounds (additive increase, multiplicative decrease; Chiu and Jain, 1989).
+ * Limits the rate of transfers so that clients do not suffer: halved in each second in which the p99 of gets is over
+ * its limit, and raised step by step while it is not, within bounds (additive increase, multiplicative decrease; Chiu
+ * and Jain, 1989).
  */
 export class TransferPace {
   readonly #settings: MetadataSettings['transfers'];

@@ -10,8 +10,8 @@ import { isMember, type NodeRecord } from '../state/node-table.ts';
 import type { MetadataState } from '../state/state.ts';
 
 /**
- * The owners that placement computes for each partition with the current members. They are computed again only when a member or a
- * weight changes. A stateful placement starts from the table by which the present owners were chosen.
+ * The owners that placement computes for each partition with the current members. They are computed again only when a
+ * member or a weight changes. A stateful placement starts from the table by which the present owners were chosen.
  */
 export class PlacementTargets {
   readonly #settings: MetadataSettings;
@@ -63,7 +63,9 @@ export class PlacementTargets {
     return areReached;
   }
 
-  /** The placement state to commit with the first owners that the current targets choose; undefined if there is none. */
+  /**
+   * The placement state to commit with the first owners that the current targets choose; undefined if there is none.
+   */
   uncommittedOrigin(): PlacementOrigin | undefined {
     this.current();
     return this.#origin;

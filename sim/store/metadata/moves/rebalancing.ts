@@ -359,7 +359,8 @@ export class Rebalancing {
     this.#rebalancer().onVerdict?.(move, verdict);
     if (verdict.kind !== 'refused') return;
     const { rule, why } = verdict;
-    const [subject, option] = [`partition ${move.partition}`, `${move.from} → ${move.to}`];
+    const subject = `partition ${move.partition}`;
+    const option = `${move.from} → ${move.to}`;
     const key = `${subject} ${option} ${rule}`;
     const { before, now } = this.#refusals;
     if (!before.has(key) && !now.has(key))

@@ -15,8 +15,8 @@ import type { TransferControl } from './transfer-control.ts';
 const MAX_EXPLAINED_NODES = 32;
 
 /**
- * Starts repairs, the most urgent first, as far as the limits on open transfers allow. It completes live owners, and moves
- * replicas away from nodes that were replaced or have no space for what they lack.
+ * Starts repairs, the most urgent first, as far as the limits on open transfers allow. It completes live owners, and
+ * moves replicas away from nodes that were replaced or have no space for what they lack.
  */
 export class Repairs {
   readonly #leader: Leader;

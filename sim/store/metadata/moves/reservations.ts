@@ -3,8 +3,9 @@ import type { MetadataState } from '../state/state.ts';
 import type { TransferTable } from './transfer-table.ts';
 
 /**
- * The bytes that open transfers will still write to a node, so that no two of them are planned into the same space. Writes since
- * the node's last heartbeat are not known here, so the node itself decides in the end (`fillTo` of its orders).
+ * The bytes that open transfers will still write to a node, so that no two of them are planned into the same space.
+ * Writes since the node's last heartbeat are not known here, so the node itself decides in the end (`fillTo` of its
+ * orders).
  */
 export class Reservations {
   readonly #byNode = new Map<NodeId, number>();

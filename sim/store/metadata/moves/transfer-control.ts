@@ -116,8 +116,8 @@ export class TransferControl {
   }
 
   /**
-   * The blocks that `to` lacks and that can be copied, with their sources: live holders, the one with most of the blocks first,
-   * then `sender`, then those that are not gray, then the least busy.
+   * The blocks that `to` lacks and that can be copied, with their sources: live holders, the one with most of the
+   * blocks first, then `sender`, then those that are not gray, then the least busy.
    */
   copyFor(partition: Partition, to: NodeId, sender?: NodeId): Copy {
     const { state, clock } = this.#leader;

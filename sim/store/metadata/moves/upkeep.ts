@@ -8,8 +8,8 @@ import type { Partition } from '../state/partition.ts';
 import type { MetadataState } from '../state/state.ts';
 
 /**
- * Housekeeping that needs no decision: reports of complete and incomplete replicas, lost blocks, copies to drop, nodes that have
- * finished joining or leaving.
+ * Housekeeping that needs no decision: reports of complete and incomplete replicas, lost blocks, copies to drop, nodes
+ * that have finished joining or leaving.
  */
 export class Upkeep {
   readonly #leader: Leader;
@@ -26,8 +26,9 @@ export class Upkeep {
   }
 
   /**
-   * Reports replicas that have become incomplete or complete since the last round. A replica that is no longer an owner counts as
-   * complete. The first round of a new leader reports all, since it does not know what its predecessor reported.
+   * Reports replicas that have become incomplete or complete since the last round. A replica that is no longer an owner
+   * counts as complete. The first round of a new leader reports all, since it does not know what its predecessor
+   * reported.
    */
   reportReplicas(): void {
     const { state, clock, log } = this.#leader;
@@ -104,8 +105,8 @@ export class Upkeep {
   }
 
   /**
-   * Readers that cannot serve: their node is not up or is to leave, or they lack blocks. They are copied again only if they are
-   * wanted again.
+   * Readers that cannot serve: their node is not up or is to leave, or they lack blocks. They are copied again only if
+   * they are wanted again.
    */
   unfitReaders(): ServingChange[] {
     const { state, clock } = this.#leader;

@@ -59,7 +59,9 @@ function returnReason(known: NodeRecord, wiped: boolean, liveness: NodeRecord['l
   return `${wiped ? 'returned with an empty disk' : 'returned'}${held}`;
 }
 
-/** A node that has left stays so until it comes with a new disk; one whose replicas were rebuilt must be filled again. */
+/**
+ * A node that has left stays so until it comes with a new disk; one whose replicas were rebuilt must be filled again.
+ */
 function membershipAtReturn(known: NodeRecord, wiped: boolean): NodeRecord['membership'] {
   if (wiped && known.membership === 'left') return 'joining';
   return known.replaced && known.membership === 'active' ? 'joining' : known.membership;

@@ -262,7 +262,8 @@ describe('a bulk load', () => {
   const row = (key: string, id: string, acked = ['n1', 'n2']): ObjectRow => [key, [[id, 0, 3, 1, acked]]];
 
   it('leaves the state that a commit leaves, but no token', () => {
-    const [committed, loaded] = [new Store(), new Store()];
+    const committed = new Store();
+    const loaded = new Store();
     committed.put('a', 'w.1.1');
     loaded.load(row('a', 'w.1.1'));
     const withoutTokens = [...committed.machine.snapshot()].filter((text) => JSON.parse(text).kind !== 'tokens');

@@ -134,8 +134,8 @@ function applyGarbageCollected(state: MetadataState, command: CommandOf<'garbage
 }
 
 /**
- * From here on commits that name the blocks are refused, so deleting them cannot race with one. Blocks that were committed since
- * the leader looked are left alone.
+ * From here on commits that name the blocks are refused, so deleting them cannot race with one. Blocks that were
+ * committed since the leader looked are left alone.
  */
 function applyCondemn(state: MetadataState, command: CommandOf<'orphans.condemn'>): CommandResult {
   const blocks: BlockAt[] = [];

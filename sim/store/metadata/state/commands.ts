@@ -106,7 +106,10 @@ export type Command = At &
     | { readonly kind: 'blocks.lost'; readonly blocks: readonly BlockAt[] }
     /** Deleted on every holder. */
     | { readonly kind: 'garbage.collected'; readonly blocks: readonly BlockAt[] }
-    /** Data that nodes should not hold: unreferenced blocks older than any upload, and copies of partitions that they do not own. */
+    /**
+     * Data that nodes should not hold: unreferenced blocks older than any upload, and copies of partitions that they do
+     * not own.
+     */
     | {
         readonly kind: 'orphans.condemn';
         readonly blocks: readonly BlockAt[];
@@ -118,7 +121,10 @@ export type Command = At &
         readonly paused: boolean;
         readonly epoch: number | 'any';
       }
-    /** `knownDisk` is the node's disk as the leader knew it, '' for none. The command is refused if another registration has changed that. */
+    /**
+     * `knownDisk` is the node's disk as the leader knew it, '' for none. The command is refused if another registration
+     * has changed that.
+     */
     | {
         readonly kind: 'node.register';
         readonly node: NodeDescription;

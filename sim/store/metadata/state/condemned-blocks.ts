@@ -1,9 +1,10 @@
 import { parseSerial, type Serial, SerialFloors } from '../../serial.ts';
 
 /**
- * Blocks that no object ever referred to and that are being deleted. Commits that name them are refused. They are remembered by
- * id for a fixed time. After that only the latest one of each client is kept, and all earlier blocks of that client are refused
- * as well, since their uploads are older than the fixed time. So the memory is bounded and the refusal is permanent.
+ * Blocks that no object ever referred to and that are being deleted. Commits that name them are refused. They are
+ * remembered by id for a fixed time. After that only the latest one of each client is kept, and all earlier blocks of
+ * that client are refused as well, since their uploads are older than the fixed time. So the memory is bounded and the
+ * refusal is permanent.
  */
 export class CondemnedBlocks {
   /** Since when, in cluster time; oldest first. */

@@ -28,9 +28,9 @@ export interface HistoryBounds {
 }
 
 /**
- * Recently ended versions, so that a listing of many pages can go on at the revision of its first one. Bounded by number and by age,
- * both taken from the log, so that all members forget alike. Each key's past is linked from its slot, so a write neither searches nor
- * hashes anything for it.
+ * Recently ended versions, so that a listing of many pages can go on at the revision of its first one. Bounded by
+ * number and by age, both taken from the log, so that all members forget alike. Each key's past is linked from its
+ * slot, so a write neither searches nor hashes anything for it.
  *
  * The idea is etcd's multi-version store and its compaction (etcd documentation, "Data model").
  */

@@ -62,7 +62,8 @@ describe('a listing', () => {
     const request = { kind: 'object.list', prefix: '', delimiter: '', after: '', limit: 100 } as const;
     fc.assert(
       fc.property(fc.array(change, { maxLength: 80, size: 'max' }), (changes) => {
-        const [running, restored] = [new MetadataMachine(options), new MetadataMachine(options)];
+        const running = new MetadataMachine(options);
+        const restored = new MetadataMachine(options);
         changes.forEach((one, index) => {
           const command = commandOf({ ...one, key: one.key.slice(0, 2) }, index, index + 1);
           if (index % 5 === 0) running.state.objects.deferSorting();

@@ -50,8 +50,8 @@ export class ObjectTable {
   }
 
   /**
-   * Leaves the sorting of keys to the next listing, which most runs never send. Only for a bulk fill: a real server would pause
-   * for most of a second for each million keys.
+   * Leaves the sorting of keys to the next listing, which most runs never send. Only for a bulk fill: a real server
+   * would pause for most of a second for each million keys.
    */
   deferSorting(): void {
     this.#keys = undefined;

@@ -25,9 +25,9 @@ class MissingBlocks extends Map<string, number> {
 /**
  * One partition: its owners, its committed blocks, and which holder lacks which of them.
  *
- * Holders are owners, nodes that are being filled, readers, and former owners and readers that have no order yet to drop their
- * copy. Every holder has every committed block but those in `missing`. So a move, a late replica, a wiped disk and a corrupt
- * block are all the same: entries in `missing`, which a repair removes.
+ * Holders are owners, nodes that are being filled, readers, and former owners and readers that have no order yet to
+ * drop their copy. Every holder has every committed block but those in `missing`. So a move, a late replica, a wiped
+ * disk and a corrupt block are all the same: entries in `missing`, which a repair removes.
  *
  * Under an erasure code a holder has one shard of each block, and keeps its position until it has dropped them all.
  */
@@ -135,8 +135,8 @@ export class Partition {
   }
 
   /**
-   * One version less refers to it. With the last one it becomes garbage, for which the tombstone of `key` and `generation`
-   * waits. @returns whether it did.
+   * One version less refers to it. With the last one it becomes garbage, for which the tombstone of `key` and
+   * `generation` waits. @returns whether it did.
    */
   discard(id: string, sinceMs: number, key: string, generation: number): boolean {
     const block = this.blocks.get(id);
@@ -172,8 +172,8 @@ export class Partition {
   }
 
   /**
-   * Digest of the blocks that `node` should have: all blocks except those it lacks, and garbage that it has not deleted yet; 0 if
-   * it is no holder. Data nodes compute theirs in the same way, so equal digests mean equal inventories.
+   * Digest of the blocks that `node` should have: all blocks except those it lacks, and garbage that it has not deleted
+   * yet; 0 if it is no holder. Data nodes compute theirs in the same way, so equal digests mean equal inventories.
    */
   expectedDigest(node: NodeId): number {
     if (!this.isHolder(node)) return 0;

@@ -10,8 +10,9 @@ import type { Garbage, Partition } from './partition.ts';
 import type { MetadataState } from './state.ts';
 
 /**
- * The state as JSON texts. Every collection is written in the order in which it is visited, so that a member that starts from a
- * snapshot behaves exactly like one that has applied every command. Derived data (blocks by partition, the map) is rebuilt.
+ * The state as JSON texts. Every collection is written in the order in which it is visited, so that a member that
+ * starts from a snapshot behaves exactly like one that has applied every command. Derived data (blocks by partition,
+ * the map) is rebuilt.
  */
 type SnapshotRecord =
   | {

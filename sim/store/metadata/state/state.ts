@@ -26,8 +26,8 @@ export interface StateOptions {
 }
 
 /**
- * The metadata: nodes, partitions with their blocks, objects, open moves, and the cluster map. Only commands change it (see
- * apply.ts).
+ * The metadata: nodes, partitions with their blocks, objects, open moves, and the cluster map. Only commands change it
+ * (see apply.ts).
  */
 export class MetadataState {
   readonly options: StateOptions;

@@ -8,10 +8,10 @@ interface Remembered {
 }
 
 /**
- * The answers to writes by their idempotency token, so that a repeated write gets the answer of the first. Answers are kept for a
- * number of revisions, which all members count alike. Then only the latest token of each client is kept, and any token that is
- * not later is `expired`. So a late repetition is never carried out again. A first attempt is refused by this only if the client
- * got an answer to a later write more than that number of revisions ago.
+ * The answers to writes by their idempotency token, so that a repeated write gets the answer of the first. Answers are
+ * kept for a number of revisions, which all members count alike. Then only the latest token of each client is kept, and
+ * any token that is not later is `expired`. So a late repetition is never carried out again. A first attempt is refused
+ * by this only if the client got an answer to a later write more than that number of revisions ago.
  */
 export class TokenTable {
   readonly #maxAge: number;

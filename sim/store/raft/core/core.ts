@@ -24,8 +24,8 @@ export interface Leadership {
 }
 
 /**
- * The caller's next steps, in this order: write `hardState`, `snapshot` and `entries` (which replace everything on disk from the first
- * of them on) and sync if `mustSync`; send `messages`; restore `snapshot`; apply `committed`.
+ * The caller's next steps, in this order: write `hardState`, `snapshot` and `entries` (which replace everything on disk
+ * from the first of them on) and sync if `mustSync`; send `messages`; restore `snapshot`; apply `committed`.
  */
 export interface Ready {
   /** Set only if changed since the last Ready. */
@@ -41,9 +41,9 @@ export interface Ready {
 }
 
 /**
- * One member of a Raft group without input or output (Ongaro and Ousterhout, 2014; Ongaro's thesis, 2014). Ticks, messages and
- * proposals go in; `ready` says what to write, send and apply; `advance` reports that it is done. Between the two, everything but
- * `ready` may be called.
+ * One member of a Raft group without input or output (Ongaro and Ousterhout, 2014; Ongaro's thesis, 2014). Ticks,
+ * messages and proposals go in; `ready` says what to write, send and apply; `advance` reports that it is done. Between
+ * the two, everything but `ready` may be called.
  */
 export class RaftCore {
   readonly #member: Member;

@@ -9,8 +9,8 @@ export interface LogStart {
 }
 
 /**
- * The log in memory. Invariants: base (a snapshot holds everything up to it) ≤ applied ≤ committed ≤ last, and stable (durable here) ≤
- * last, which falls back when a leader replaces entries.
+ * The log in memory. Invariants: base (a snapshot holds everything up to it) ≤ applied ≤ committed ≤ last, and stable
+ * (durable here) ≤ last, which falls back when a leader replaces entries.
  */
 export class EntryLog {
   #entries: Entry[];
@@ -87,7 +87,10 @@ export class EntryLog {
     for (const entry of entries) this.#entries.push(entry);
   }
 
-  /** Merges a leader's entries after `prevIndex`. Returns the last matching index, or undefined if the previous entry does not match. */
+  /**
+   * Merges a leader's entries after `prevIndex`. Returns the last matching index, or undefined if the previous entry
+   * does not match.
+   */
   merge(prevIndex: number, prevTerm: number, entries: readonly Entry[], commit: number): number | undefined {
     if (this.term(prevIndex) !== prevTerm) return undefined;
     const agrees = prevIndex + entries.length;
@@ -104,8 +107,8 @@ export class EntryLog {
   }
 
   /**
-   * The highest index, not above `index`, whose term is not above `term`: the last possible match with a log that has `term` at
-   * `index`. Term 0 means unknown.
+   * The highest index, not above `index`, whose term is not above `term`: the last possible match with a log that has
+   * `term` at `index`. Term 0 means unknown.
    */
   lastNotAbove(index: number, term: number): { readonly index: number; readonly term: number } {
     for (let at = index; at > 0; at--) {

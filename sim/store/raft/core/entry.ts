@@ -1,7 +1,8 @@
 import type { NodeId } from '../../../host.ts';
 
 /**
- * The members of the group. Learners receive the log, but neither vote nor count for a commit (Ongaro's thesis, 2014, §4.2.1).
+ * The members of the group. Learners receive the log, but neither vote nor count for a commit (Ongaro's thesis, 2014,
+ * §4.2.1).
  */
 export interface Membership {
   readonly voters: readonly NodeId[];
@@ -9,14 +10,16 @@ export interface Membership {
 }
 
 /**
- * Adds or removes at most one voter, so any majority before overlaps any majority after (Ongaro's thesis, §4.1). `admit`: a learner
- * joins, in the place of another member if `replaces` names one. `add`: it becomes a voter.
+ * Adds or removes at most one voter, so any majority before overlaps any majority after (Ongaro's thesis, §4.1).
+ * `admit`: a learner joins, in the place of another member if `replaces` names one. `add`: it becomes a voter.
  */
 export type MembershipChange =
   | { readonly op: 'admit'; readonly node: NodeId; readonly replaces?: NodeId | undefined }
   | { readonly op: 'add' | 'remove'; readonly node: NodeId };
 
-/** The content of an entry. A new leader appends an `empty` one, since only entries of its own term commit by counting. */
+/**
+ * The content of an entry. A new leader appends an `empty` one, since only entries of its own term commit by counting.
+ */
 export type Payload =
   | { readonly kind: 'empty' }
   | { readonly kind: 'command'; readonly text: string }
@@ -30,7 +33,9 @@ export interface Entry {
   readonly payload: Payload;
 }
 
-/** State that must be durable before a message that depends on it is sent. `commit` may lag: the leader sends it again. */
+/**
+ * State that must be durable before a message that depends on it is sent. `commit` may lag: the leader sends it again.
+ */
 export interface HardState {
   readonly term: number;
   readonly vote: NodeId | undefined;

@@ -28,8 +28,8 @@ export interface ReadableAt {
 }
 
 /**
- * A member's initial state, recovered or bootstrapped. The members are those as of the snapshot; the entries after it change them
- * again when they are applied.
+ * A member's initial state, recovered or bootstrapped. The members are those as of the snapshot; the entries after it
+ * change them again when they are applied.
  */
 export interface MemberStart extends LogStart, Membership {
   readonly currentTerm: number;
@@ -46,8 +46,8 @@ export interface Roles {
 export type Election = 'pre-vote' | 'vote' | 'transfer';
 
 /**
- * State shared by all roles: identity, term, vote, log and outbox, and the rules about terms that apply in every role (Ongaro and
- * Ousterhout, "In Search of an Understandable Consensus Algorithm", 2014, figure 2).
+ * State shared by all roles: identity, term, vote, log and outbox, and the rules about terms that apply in every role
+ * (Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm", 2014, figure 2).
  */
 export class Member {
   readonly id: NodeId;
@@ -66,7 +66,9 @@ export class Member {
   elapsedTicks = 0;
   /** Randomized between `electionTicks` and twice that. */
   #electionTimeoutTicks = 0;
-  /** Outgoing messages, in order. Votes and acknowledgements, even to itself, queue separately until they are durable. */
+  /**
+   * Outgoing messages, in order. Votes and acknowledgements, even to itself, queue separately until they are durable.
+   */
   outbox: RaftMessage[] = [];
   afterSync: RaftMessage[] = [];
   readable: ReadableAt[] = [];

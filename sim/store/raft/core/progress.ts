@@ -1,6 +1,6 @@
 /**
- * How a leader sends to one follower. `probe`: one append at a time, until it is known where the logs diverge; `replicate`: appends
- * follow each other without waiting; `snapshot`: none, until the snapshot is answered.
+ * How a leader sends to one follower. `probe`: one append at a time, until it is known where the logs diverge;
+ * `replicate`: appends follow each other without waiting; `snapshot`: none, until the snapshot is answered.
  */
 export type ProgressState = 'probe' | 'replicate' | 'snapshot';
 

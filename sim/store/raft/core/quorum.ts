@@ -13,7 +13,10 @@ export function majority(voters: number): number {
   return Math.floor(voters / 2) + 1;
 }
 
-/** The highest index that a majority has. Without voters it is infinite, which makes an empty half neutral in a joint quorum. */
+/**
+ * The highest index that a majority has. Without voters it is infinite, which makes an empty half neutral in a joint
+ * quorum.
+ */
 export function committedIndex(voters: readonly NodeId[], acknowledged: Acknowledged): number {
   if (voters.length === 0) return Number.POSITIVE_INFINITY;
   const ascending = voters.map((voter) => acknowledged(voter) ?? 0).sort((a, b) => a - b);

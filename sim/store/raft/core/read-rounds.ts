@@ -9,9 +9,9 @@ export interface WaitingRead {
 }
 
 /**
- * Reads without a log entry (ReadIndex, Ongaro's thesis, 2014, §6.4). A leader that a majority confirms after a read came in has
- * committed everything that was acknowledged before. All reads between two rounds of heartbeats share the later round, and an
- * answer to a round confirms all rounds before it.
+ * Reads without a log entry (ReadIndex, Ongaro's thesis, 2014, §6.4). A leader that a majority confirms after a read
+ * came in has committed everything that was acknowledged before. All reads between two rounds of heartbeats share the
+ * later round, and an answer to a round confirms all rounds before it.
  */
 export class ReadRounds {
   #round = 0;

@@ -4,9 +4,14 @@ export interface RaftSettings {
   readonly electionTicks: number;
   /** Ticks between a leader's heartbeats; fewer than `electionTicks`. */
   readonly heartbeatTicks: number;
-  /** Runs a pre-vote before each election, so that a returning member does not disturb the others (Ongaro's thesis, §9.6). */
+  /**
+   * Runs a pre-vote before each election, so that a returning member does not disturb the others (Ongaro's thesis,
+   * §9.6).
+   */
   readonly preVote: boolean;
-  /** A leader that cannot reach a majority steps down, and a member with an active leader refuses votes (§6.2, §4.2.3). */
+  /**
+   * A leader that cannot reach a majority steps down, and a member with an active leader refuses votes (§6.2, §4.2.3).
+   */
   readonly checkQuorum: boolean;
   /** A leader steps down once its own removal is applied. */
   readonly stepDownOnRemoval: boolean;

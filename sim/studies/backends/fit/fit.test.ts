@@ -11,7 +11,12 @@ const fitOf = async (log: string) => fitBackends(await readProxyLog('.', scratch
 const near = (ms: number) => expect.toSatisfy((found: number) => Math.abs(found - ms) < 1_000, `${ms} ± 1000`);
 const spell = { fromMs: near(15_000), untilMs: near(27_000) };
 const visit = (atMs: number, outcome: Visit['outcome'], tookMs = 0): Visit => ({
-  ...{ backend: 'a', atMs, tookMs, outcome, status: outcome === 'answered' ? 200 : 500, isRetried: false },
+  backend: 'a',
+  atMs,
+  tookMs,
+  outcome,
+  status: outcome === 'answered' ? 200 : 500,
+  isRetried: false,
   request: { atMs, target: '/', client: '', sentBytes: 0, attempts: [] },
 });
 

@@ -72,7 +72,10 @@ export function fitBackends(log: ProxyLog, policy: string, turns = log.requests)
     const service = serviceTimeOf(hasAnswered ? services : (peers[0] ?? []), durationMs);
     const slow = hasAnswered ? slowSpells(service, services, peers, durationMs) : [];
     return {
-      ...{ ...backend, weight: weights?.[i] ?? 1, service, slow },
+      ...backend,
+      weight: weights?.[i] ?? 1,
+      service,
+      slow,
       ...failuresOf(withoutQueueTimeouts(visits, slow), pauses, durationMs),
       absences: pauses.filter(({ failedMs }) => failedMs === undefined || rules.failTimeoutMs === 0),
     };

@@ -132,6 +132,7 @@ function meansWithin(services: readonly Service[], { fromMs, untilMs }: Period) 
 
 function joined(first: Spell, second: Spell): Spell {
   const area = ({ fromMs, untilMs, factor }: Spell) => factor * (untilMs - fromMs);
-  const [fromMs, untilMs] = [first.fromMs, second.untilMs];
+  const fromMs = first.fromMs;
+  const untilMs = second.untilMs;
   return { fromMs, untilMs, factor: (area(first) + area(second)) / (untilMs - fromMs) };
 }

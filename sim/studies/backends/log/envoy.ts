@@ -10,9 +10,23 @@ const BROKEN = /\b(?:UC|UF|UR|UPE|LR|UT|SI|UMSDR)\b/;
 
 /** gRPC's statuses in order of their numbers, each with the HTTP status of that meaning. */
 const GRPC = Object.entries({
-  ...{ ok: 200, canceled: CLIENT_LEFT, unknown: 500, invalidargument: 400, deadlineexceeded: 504, notfound: 404 },
-  ...{ alreadyexists: 409, permissiondenied: 403, resourceexhausted: 429, failedprecondition: 400, aborted: 409 },
-  ...{ outofrange: 400, unimplemented: 501, internal: 500, unavailable: 503, dataloss: 500, unauthenticated: 401 },
+  ok: 200,
+  canceled: CLIENT_LEFT,
+  unknown: 500,
+  invalidargument: 400,
+  deadlineexceeded: 504,
+  notfound: 404,
+  alreadyexists: 409,
+  permissiondenied: 403,
+  resourceexhausted: 429,
+  failedprecondition: 400,
+  aborted: 409,
+  outofrange: 400,
+  unimplemented: 501,
+  internal: 500,
+  unavailable: 503,
+  dataloss: 500,
+  unauthenticated: 401,
 });
 const GRPC_BY_NAME = new Map(GRPC);
 const GRPC_PATH = /^\/(?:\w+\.)+[A-Z]\w*\/[A-Z]\w*$/;

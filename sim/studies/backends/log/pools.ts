@@ -69,7 +69,8 @@ export class Pools {
   #join(folder: string, attempts: Passage['attempts']): string {
     for (const { backend } of attempts) {
       const known = this.#servedBy.get(folder);
-      const [own, other] = [this.#rootOf(backend), this.#rootOf(known ?? backend)];
+      const own = this.#rootOf(backend);
+      const other = this.#rootOf(known ?? backend);
       if (known === undefined && this.#servedBy.size < MAX_FOLDERS)
         this.#servedBy.set(structuredClone(folder), structuredClone(own));
       if (own !== other) this.#parents.set(own, other);

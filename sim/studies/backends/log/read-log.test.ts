@@ -8,7 +8,9 @@ const read = (lines: readonly string[], options?: LogOptions) =>
 const combined = '192.0.2.7 - - [14/Mar/2026:09:00:01 +0000] "POST /a%20b HTTP/1.1" 200 9 "-" "curl/8.5"';
 const ARRIVAL_MS = Date.UTC(2026, 2, 14, 9, 0, 1, 100);
 const answered = { backend: '10.0.0.2:80', tookMs: 120, outcome: 'answered' };
-const [addresses, times, msec] = ['10.0.0.1:80, 10.0.0.2:80', '0.030, 0.120', '1773478801.260'];
+const addresses = '10.0.0.1:80, 10.0.0.2:80';
+const times = '0.030, 0.120';
+const msec = '1773478801.260';
 
 describe("a proxy's log", () => {
   it.each<[string, string, LogOptions?]>([

@@ -102,7 +102,8 @@ function scanPassages(
 /** The survey's rows begin after the `skipped` ones before `--from`. */
 async function surveyLog(path: string, options: LogOptions & ScanOptions) {
   const part = await partOf(path, options);
-  const [survey, pools] = [new Survey(), new Pools()];
+  const survey = new Survey();
+  const pools = new Pools();
   let skipped: number | undefined;
   let others = 0;
   const { origin } = await scanPassages(path, options, (row, { timeMs, host, target }, read) => {

@@ -8,7 +8,9 @@ function stretches(seconds: number, [fromS, untilS]: readonly [number, number], 
   const requests = Array.from(
     { length: 20 * seconds },
     (_, i): Surveyed => ({
-      ...{ atMs: 50 * i, member: i % 4, tookMs: 50 + 100 * toUnit(mixPair(1, i)) },
+      atMs: 50 * i,
+      member: i % 4,
+      tookMs: 50 + 100 * toUnit(mixPair(1, i)),
       ending: i >= 20 * 500 && i < 20 * 900 ? 'refused' : 'served',
       ...(i % 4 === 1 && i >= 20 * fromS && i < 20 * untilS && trouble),
     }),
@@ -27,7 +29,8 @@ it.each<[[number, number], Partial<Surveyed>]>([
   [[5_970, 6_000], { tookMs: 900 }],
 ])('the worst stretch has the onset of trouble in %j s, and the usual one none of it: %o', (period, trouble) => {
   const [worst, usual] = stretches(6_000, period, trouble);
-  const [fromMs, untilMs] = [1_000 * period[0], 1_000 * period[1]];
+  const fromMs = 1_000 * period[0];
+  const untilMs = 1_000 * period[1];
   expect(worst?.fromMs).toBeLessThanOrEqual(fromMs);
   expect(worst?.untilMs).toBeGreaterThanOrEqual(fromMs + 30_000);
   expect(usual && (usual.untilMs <= fromMs || usual.fromMs >= untilMs)).toBe(true);

@@ -25,7 +25,8 @@ export function cacheSign(backends: ByBackend): readonly Sign[] {
   uses.sort((a, b) => a.atMs - b.atMs);
   const pairs = [...groupBy(uses, ({ url }) => url).values()].flatMap(([, ...later]) => {
     const calm = later.filter(({ isCalm }) => isCalm).sort((a, b) => a.since - b.since);
-    const [warm, cold] = [calm.find(({ isRepeat }) => isRepeat), calm.at(-1)];
+    const warm = calm.find(({ isRepeat }) => isRepeat);
+    const cold = calm.at(-1);
     if (warm === undefined || cold === undefined || cold.since < 3 * warm.since) return [];
     return { ratio: cold.cost / warm.cost, warm: warm.since, cold: cold.since };
   });

@@ -41,7 +41,8 @@ export function correlationOf(pairs: readonly (readonly [number, number])[]): nu
 export function centred<T>(items: readonly T[], groupOf: (item: T) => unknown, pairOf: (item: T) => [number, number]) {
   return [...groupBy(items, groupOf).values()].flatMap((group) => {
     const pairs = group.map(pairOf);
-    const [meanX, meanY] = [mean(pairs.map(([x]) => x)), mean(pairs.map(([, y]) => y))];
+    const meanX = mean(pairs.map(([x]) => x));
+    const meanY = mean(pairs.map(([, y]) => y));
     return pairs.map(([x, y]) => [x - meanX, y - meanY] as const);
   });
 }

@@ -40,7 +40,8 @@ export function picksOf(backends: ByBackend, blur: number): Picks {
   if (near <= MAX_STRICT_DRIFT + (far < byChance / 3 ? (1.25 * blur) / count : 0))
     return { kind: 'rotation', mayBeLeastOpen: (leastOpen ?? 1) > 0.7 };
   const visits = turns.map(({ visit }) => visit);
-  const [byUrl, byClient] = [stayingShare(visits, 'target'), stayingShare(visits, 'client')];
+  const byUrl = stayingShare(visits, 'target');
+  const byClient = stayingShare(visits, 'client');
   if (Math.max(byUrl, byClient) >= chance + MIN_AFFINITY * (1 - chance))
     return byUrl >= byClient ? { kind: 'by-url' } : { kind: 'by-client', share: byClient };
   if ((leastOpen ?? 0) >= MIN_LEAST_OPEN) return { kind: 'least-open' };

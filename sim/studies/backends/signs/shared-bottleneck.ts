@@ -8,7 +8,8 @@ const MIN_LIKENESS = 0.2;
 /** Whether latency follows the other backends' open requests, among visits that found equally many on their own. */
 export function sharedBottleneck(backends: ByBackend, hasWholeSeconds: boolean): readonly Sign[] {
   const all = backends.flat();
-  const [open, rank] = [openAt(all), countBelow(all.map(({ tookMs }) => tookMs))];
+  const open = openAt(all);
+  const rank = countBelow(all.map(({ tookMs }) => tookMs));
   const pairs = backends.flatMap((visits) => {
     const own = openAt(visits);
     return centred(

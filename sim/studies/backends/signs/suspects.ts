@@ -32,7 +32,8 @@ function hidesBodies({ requests }: ProxyLog): boolean {
 function isClosedLoop(backends: ByBackend, durationMs: number): boolean {
   const all = backends.flat();
   const stepMs = Math.max(medianMs(all), durationMs / all.length);
-  const [open, begun] = [openAt(all), countBelow(all.map(({ atMs }) => atMs))];
+  const open = openAt(all);
+  const begun = countBelow(all.map(({ atMs }) => atMs));
   const times = Array.from({ length: (0.9 * durationMs) / stepMs }, (_, i) => 0.05 * durationMs + i * stepMs);
   return correlationOf(times.map((ms) => [open(ms), begun(ms + stepMs) - begun(ms)])) < -0.25;
 }
@@ -41,13 +42,11 @@ function isClosedLoop(backends: ByBackend, durationMs: number): boolean {
 function hasStalls(backends: ByBackend): boolean {
   const all = backends.flat();
   if (all.length === 0) return false;
-  const [usualMs, slowMs] = [
-    medianMs(all),
-    quantile(
-      all.map(({ tookMs }) => tookMs),
-      0.98,
-    ),
-  ];
+  const usualMs = medianMs(all);
+  const slowMs = quantile(
+    all.map(({ tookMs }) => tookMs),
+    0.98,
+  );
   const slowest = backends.flatMap((visits) => {
     const ended = countBelow(visits.map(({ atMs, tookMs }) => atMs + tookMs));
     return visits

@@ -47,7 +47,7 @@ export function mockLog(mock: Mock = {}): string {
   const lines: [endMs: number, text: string][] = [];
   for (let atMs = 0; atMs < seconds * 1_000; atMs += random.exponential(1_000 / perS)) {
     const plain = {
-      ...{ atMs, backend: round[lines.length % round.length] ?? 0, client: 1 },
+      atMs, backend: round[lines.length % round.length] ?? 0, client: 1,
       serviceMs: floorMs + random.exponential(100 - floorMs),
       path: `/item/${random.below(200)}`,
     };

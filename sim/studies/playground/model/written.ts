@@ -25,7 +25,8 @@ export function variantsIn(yaml: string, parts: Parts): (name: string) => Resolv
     if (Array.isArray(value)) return value.map(withParts);
     return isObject(value) ? mapValues(value, withParts) : value;
   };
-  const [file, raw] = ['scenario', withParts(parse(yaml))];
+  const file = 'scenario';
+  const raw = withParts(parse(yaml));
   const loaded = { file, raw, scenario: parseScenario(file, raw, []), overrides: [] };
   const known = new Map<string, ResolvedVariant>();
   const variantOf = (name: string) => {

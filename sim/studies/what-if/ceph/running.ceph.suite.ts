@@ -109,7 +109,8 @@ describe(`a running Ceph, with CEPH_SEED=${SEED}`, () => {
       await finished();
       await expectFills(earlier.result, 0.3);
       const cluster = await halfDrained(osd);
-      const [pgs, dumped] = [await ceph.pgs(), await entries()];
+      const pgs = await ceph.pgs();
+      const dumped = await entries();
       const change = kind === 'reweight' ? { reweight: [{ target: host, factor: 0.7 }] } : { [kind]: [host] };
       const { result, before, beforeUndo, plan, undo } = await planned({ cluster, ...change });
       await expect(ceph.run(plan)).rejects.toThrow('not as planned for');

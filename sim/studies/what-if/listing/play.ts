@@ -209,7 +209,8 @@ function movesOf({ start, metadata: { state } }: LongRun): readonly ShardMove[] 
   return state.partitions.flatMap(({ number, replicas }) =>
     replicas.flatMap((id, position) => {
       const old = start.owners[number]?.[position] ?? id;
-      const [from = null, to = id] = [names.get(old), names.get(id)];
+      const from = names.get(old) ?? null;
+      const to = names.get(id) ?? id;
       return old === id ? [] : { partition: String(number), from, to, bytes: start.replicaBytes };
     }),
   );

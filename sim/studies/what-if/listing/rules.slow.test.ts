@@ -39,11 +39,9 @@ describe('Cassandra', () => {
 
   it('has no verdict without capacities, and the same moves as with room', async () => {
     const change = { lose: ['10.0.0.1'], backfillRate: [5e7, 5e7] as const };
-    const [unknown, roomy, tight] = [
-      await ask(cassandra('950 GiB'), change),
-      await ask(cassandra('950 GiB'), { ...change, capacity: 4e12 }),
-      await ask(cassandra('950 GiB'), { ...change, capacity: 1.2e12 }),
-    ];
+    const unknown = await ask(cassandra('950 GiB'), change);
+    const roomy = await ask(cassandra('950 GiB'), { ...change, capacity: 4e12 });
+    const tight = await ask(cassandra('950 GiB'), { ...change, capacity: 1.2e12 });
     expect([unknown.fits, roomy.fits, tight.fits]).toEqual([null, true, false]);
     expect(unknown.bytesToMove / roomy.bytesToMove).toBeCloseTo(1, 2);
     expect(jsonOf(unknown)).toMatchObject({

@@ -65,7 +65,8 @@ export function disksOf(
   usage: Dumps['osdDf'],
   newCapacityOf: (osd: number) => number | undefined,
 ): Cluster['disks'] {
-  const [old, now] = [locationsIn(before.crush), locationsIn(after.crush)];
+  const old = locationsIn(before.crush);
+  const now = locationsIn(after.crush);
   const bytesPerWeight = [...old].flatMap(([id, { weight }]) => {
     const { isUp, reweight } = before.osds.get(id) ?? {};
     if (!isUp || !reweight || weight === 0) return [];

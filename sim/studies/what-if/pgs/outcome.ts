@@ -6,7 +6,8 @@ import { bytesMissing } from './room.ts';
 
 /** How the cluster ends once all shards have moved. */
 export function outcomeOf(cluster: Cluster, moves = allMoves(cluster)) {
-  const [fills, health] = [new Fills(cluster, moves), healthOf(cluster)];
+  const fills = new Fills(cluster, moves);
+  const health = healthOf(cluster);
   const disks = Array.from(cluster.disks.values(), (disk): DiskFill => {
     const { name, host, group, capacityBytes, usedBytes, isIn } = disk;
     const percentBefore = capacityBytes === 0 ? 0 : 100 * (usedBytes / capacityBytes);

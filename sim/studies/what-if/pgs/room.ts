@@ -13,7 +13,8 @@ import { isLost, isTooFull, type Move } from './moves.ts';
  */
 export function bytesMissing(cluster: Cluster, end: Fills): number {
   const { disks, pgs, limit } = cluster;
-  const [source, sink] = [new Junction(), new Junction()];
+  const source = new Junction();
+  const sink = new Junction();
   const spaceOf = (disk: Disk) => ({
     osd: disk.id,
     junction: new Junction(),
@@ -25,7 +26,8 @@ export function bytesMissing(cluster: Cluster, end: Fills): number {
     const demands = new Map<Block, number>();
     for (const { osds, diskBytes } of own)
       for (const [position, osd] of osds.entries()) {
-        const [space, block] = [spaces.get(osd), own[0]?.rule.blockOf(position, osd)];
+        const space = spaces.get(osd);
+        const block = own[0]?.rule.blockOf(position, osd);
         if (!space || !block) continue;
         space.bytes += diskBytes;
         demands.set(block, (demands.get(block) ?? 0) + diskBytes);
@@ -57,7 +59,8 @@ export function bytesMissing(cluster: Cluster, end: Fills): number {
  * shard's size, so where it has refused a PG, a target must get emptier before that PG counts as free.
  */
 export function blockedPgs(cluster: Cluster, moves: readonly Move[], dumped: readonly Pg[]): number {
-  const [fills, start] = [new Fills(cluster), new Fills(cluster)];
+  const fills = new Fills(cluster);
+  const start = new Fills(cluster);
   const refused = new Map(dumped.filter(isTooFull).map(({ id, osds }) => [id, osds.join()]));
   const isAsRefused = ({ pg, to }: Move) => refused.get(pg.id) === pg.osds.join() && fills.of(to) >= start.of(to);
   const open = new Set(groupBy(moves, ({ pg }) => pg).values());

@@ -77,7 +77,9 @@ describe('a plan', () => {
         );
       expect(result.fullest.percent).toBeLessThan(60);
       for (const { partition, bytes, ...move } of result.moves) {
-        const [from, to, spread] = [idOf(move.from), idOf(move.to), spreadOf(partition)];
+        const from = idOf(move.from);
+        const to = idOf(move.to);
+        const spread = spreadOf(partition);
         mapping[partition] = mapping[partition]?.map((osd) => (osd === from ? to : osd)) ?? [];
         for (const [osd, added] of [
           [from, -bytes],

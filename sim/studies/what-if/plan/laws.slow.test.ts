@@ -8,7 +8,8 @@ const CLUSTERS = ['lose-during-repair', 'stuck-toofull', 'split-under-way', 'mix
 
 it.each([...Array(48).keys()])('a plan keeps its promises after a random change: seed %i', async (seed) => {
   const random = seedrandom(`${seed}`);
-  const [osd, host] = [`osd.${Math.floor(6 * random())}`, `h${Math.floor(3 * random())}`];
+  const osd = `osd.${Math.floor(6 * random())}`;
+  const host = `h${Math.floor(3 * random())}`;
   const changes = [
     {},
     { drain: [host] },

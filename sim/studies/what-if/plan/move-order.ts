@@ -51,7 +51,9 @@ export function canMoveSingly(pg: Pg, disks: Cluster['disks']): boolean {
  */
 export function orderedMoves(cluster: Cluster): readonly Move[] {
   const moves = allMoves(cluster);
-  const [fills, final, progress] = [new Fills(cluster), new Fills(cluster, moves), new Progress()];
+  const fills = new Fills(cluster);
+  const final = new Fills(cluster, moves);
+  const progress = new Progress();
   const batches = [...groupBy(moves, ({ pg }) => pg)].flatMap(([pg, own]) =>
     canMoveSingly(pg, cluster.disks) ? own.map((move) => [move]) : [own],
   );

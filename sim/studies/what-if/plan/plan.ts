@@ -19,12 +19,14 @@ export function planFor(loaded: Loaded, question: Question) {
   const { cluster: changed, osdDump, change } = loaded;
   const scope = scopeOf(loaded, question);
   const cluster = balanced(changed, scope);
-  const [moves, unplanned] = [orderedMoves(cluster), allMoves(changed)];
+  const moves = orderedMoves(cluster);
+  const unplanned = allMoves(changed);
   const turns = new Map(moves.map(({ pg }, turn) => [pg, turn]));
   const remapped = cluster.pgs
     .filter((pg, i) => pg !== changed.pgs[i])
     .sort((a, b) => (turns.get(a) ?? -1) - (turns.get(b) ?? -1));
-  const [fills, fillsWithout] = [new Fills(cluster, moves), new Fills(changed, unplanned)];
+  const fills = new Fills(cluster, moves);
+  const fillsWithout = new Fills(changed, unplanned);
   const capacities = capacitiesOf(cluster, fills, osdDump.full_ratio);
   const capacitiesWithout = capacitiesOf(changed, fillsWithout, osdDump.full_ratio);
   const pause = change.commands.length > 0 && !osdDump.flags.includes('nobackfill');
@@ -34,7 +36,8 @@ export function planFor(loaded: Loaded, question: Question) {
     upmapEntries: remapped.length,
     without: { bytesToMove: totalsOf(unplanned).bytesToMove, fullestPercent: 100 * fillsWithout.peak() },
     pools: cluster.map.pools.flatMap(({ id, name }) => {
-      const [before, after] = [capacitiesWithout.get(id), capacities.get(id)];
+      const before = capacitiesWithout.get(id);
+      const after = capacities.get(id);
       return before && after ? { name, before, after } : [];
     }),
     commands: {

@@ -84,7 +84,8 @@ describe('plan.sh', () => {
 
 describe('undo.sh', () => {
   it('needs the same cluster with the disk in, and verifies', () => {
-    const [map, later] = [dumpsOf(withScripts(SMALL, commands.slice(0, 2)))['osd-dump'], small['osd-dump']];
+    const map = dumpsOf(withScripts(SMALL, commands.slice(0, 2)))['osd-dump'];
+    const later = small['osd-dump'];
     for (const wrong of [drained(commands), { ...map, fsid: 'f00d' }])
       expect(runScript(undo, { map: wrong, crush, later })).toMatchObject({ status: 1, changes: '' });
     expect(runScript(undo, { map, crush, later })).toMatchObject({ status: 0, stderr: '' });

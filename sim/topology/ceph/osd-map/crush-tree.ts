@@ -52,7 +52,9 @@ function strawsOf({ items }: Bucket, version: number): Uint32Array {
   const rivalsAt = (weight: number) =>
     weights.filter((other) => (version > 0 ? other >= weight : other > weight || other <= (rising[0] ?? 0))).length;
   const lengths = new Map<number, number>();
-  let [length, below, lighter] = [1, 0, 0];
+  let length = 1;
+  let below = 0;
+  let lighter = 0;
   for (const weight of rising) {
     const rivals = rivalsAt(weight);
     // Ceph multiplies in 32 bits here. Cutting a straw to 16 binary places hides the last bit of the power.

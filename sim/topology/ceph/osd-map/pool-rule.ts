@@ -119,7 +119,8 @@ export class PoolRule {
   /** Whether a PG on `osds` is spread as before, at every step of the rule, once one shard has moved. */
   keepsSpread(osds: readonly number[], from: number, to: number): boolean {
     const keeps = ({ domains }: Level) => {
-      const [source, target] = [domains.get(from)?.realName, domains.get(to)?.realName];
+      const source = domains.get(from)?.realName;
+      const target = domains.get(to)?.realName;
       const shardsIn = (domain?: string) => osds.filter((osd) => domains.get(osd)?.realName === domain).length;
       return source === target || shardsIn(target) + 1 === shardsIn(source);
     };
