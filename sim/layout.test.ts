@@ -25,7 +25,7 @@ const RULES = [
   {
     rule: 'each variable has a declaration of its own',
     pattern:
-      /^( *)(?:export )?(?:const|let) \[[^.\n]*\] = \[(?!\.\.\.)(?:(?!.*\]\.).*|\n(?:\1 .*\n)+\1)\](?: as const)?;$/gm,
+      /^( *)(?:export )?(?:const|let) \[[^.[\n]*\] = \[(?!\.\.\.)(?:(?!.*\]\.).*|\n(?:\1 .*\n)+\1)\](?: as const)?;$/gm,
     bad: ['const [a, b] = [x, y];', 'let [a, b = 0] = [x[0], y] as const;', 'const [a, b] = [\n  x,\n  y,\n];'],
     good: ['const [a, b] = [x, y].map(f);', 'const [a, b] = pair;', 'const [a, ...b] = [x, y];'],
   },

@@ -1,6 +1,6 @@
 import type { CustomRebalancer, NodeId, PlannedMove } from 'evenkeel';
 
-/** A rebalancer with one bug, which sim/algorithms/README.md finds in three commands. */
+/** A rebalancer with one bug, which sim/docs/guides/own-algorithm.md finds in three commands. */
 export const level: CustomRebalancer = {
   name: 'level',
   summary: 'Moves replicas from the fullest node to the emptiest.',

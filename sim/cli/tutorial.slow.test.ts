@@ -13,11 +13,11 @@ const EVENKEEL = /npm run evenkeel --|npx --no-install evenkeel/;
 
 it.each([
   ['tutorial.md', 7],
-  ['real-library.md', 2],
+  ['guides/real-library.md', 2],
 ])('gives what %s says for each of its commands', { timeout: 600_000 }, async (name, commands) => {
   const root = await mkdtemp(join(tmpdir(), 'evenkeel-tutorial-'));
   onTestFinished(() => rm(root, { recursive: true }));
-  const page = await readFile(join(HOME, 'scenarios', name), 'utf8');
+  const page = await readFile(join(HOME, 'sim/docs', name), 'utf8');
   const printed: string[] = [];
   for (const [, how, file, language, text = ''] of page.matchAll(BLOCK)) {
     if (file !== undefined) await (how === 'as' ? writeWhole : appendFile)(join(root, file), text);

@@ -4,7 +4,7 @@ import { FIGURES } from './figures.ts';
 
 describe('figures', () => {
   it('stand in the README as they are, in their order', () => {
-    const readme = readFileSync(new URL('./README.md', import.meta.url), 'utf8');
+    const readme = readFileSync(new URL('../docs/reference/figures.md', import.meta.url), 'utf8');
     const rows = readme.split('\n').filter((line) => line.startsWith('| `') && line.split(' | ').length >= 5);
     expect(rows.map((row) => row.split(' | ').slice(0, 4).join(' | '))).toEqual(
       FIGURES.map(({ name, label, unit, better }) => `| \`${name}\` | ${label} | ${unit} | ${better}`),

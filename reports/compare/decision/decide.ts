@@ -19,7 +19,9 @@ export interface Claim {
   readonly worse: string;
 }
 
-/** The conclusion of a comparison. `phrase.ts` words it; "Who wins" in `reports/statistics/README.md` has its rules. */
+/**
+ * The conclusion of a comparison. `phrase.ts` words it; "Who wins" in `sim/docs/reference/statistics.md` has its rules.
+ */
 export interface Decision {
   /** `nearest`: no variant did its job, but some came closer. `ranking`: the question is how the baseline ranks. */
   readonly kind:

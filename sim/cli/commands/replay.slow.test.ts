@@ -53,7 +53,9 @@ describe('run as a debugger', { timeout: 120_000 }, () => {
     const save = (file: string, ...more: string[]) =>
       evenkeel('run', GROW, '--at', '12s', '--save-test', join(folder, file), ...more);
     const { stdout } = await save('plan.test.ts');
-    const quoted = /```text\n(The rebalancer level[^`]*)\n```/.exec(readFileSync('sim/algorithms/README.md', 'utf8'));
+    const quoted = /```text\n(The rebalancer level[^`]*)\n```/.exec(
+      readFileSync('sim/docs/guides/own-algorithm.md', 'utf8'),
+    );
     expect(stdout.split('\n')).toEqual(expect.arrayContaining(quoted?.[1]?.split('\n') ?? ['nothing']));
     const large = ['--seed', '7', '--set', 'cluster.data.standby=30', '--set', 'faults.0.target=role:data'];
     for (const text of [stdout, (await save('owners.test.mjs', '--placements', 'directory', ...large)).stdout]) {

@@ -22,7 +22,7 @@ const MAX_RUNS = 1_000_000;
 const SHARES = [0.5, 0.75, 1];
 /** Where the manual shows the result: behind the line `begin`. */
 export const RESULT_PLACE = {
-  page: 'reports/gate/README.md',
+  page: 'sim/docs/guides/gate.md',
   begin: '<!-- written by npm run gate:power -- --write -->',
 };
 

@@ -57,7 +57,7 @@ describe('custom algorithms', { timeout: TIMEOUT_MS }, () => {
   afterEach(allowNondeterminism);
 
   it('run beside shipped ones from outside the project, and fail only their variant', async () => {
-    const page = await readFile(join(ROOT, 'sim/algorithms/README.md'), 'utf8');
+    const page = await readFile(join(ROOT, 'sim/docs/guides/own-algorithm.md'), 'utf8');
     const [, example = ''] = /```ts\n(import type \{ CustomBalancer \}[^`]*)```/.exec(page) ?? [];
     expect(example).toContain('fewest-open');
     const variants = {

@@ -34,7 +34,7 @@ async function folderWith(files: Readonly<Record<string, string>>): Promise<stri
 
 describe('the examples in the manual', () => {
   async function examples(appended = '') {
-    const page = await readFile(join(ROOT, 'scenarios/README.md'), 'utf8');
+    const page = await readFile(join(ROOT, 'sim/docs/reference/scenarios.md'), 'utf8');
     const files = [...page.matchAll(/```\w+\n(?:#|\/\/) (\S+)\n(.*?)```/gs)].map(([, name, text = '']) => [
       name,
       text.replace("'evenkeel'", `'${ROOT}/sim/index.ts'`) + appended,

@@ -37,7 +37,7 @@ The run counts what each entry affected. An entry that affected nothing fails th
 
 const LOG = `## A recorded failure log
 
-\`--failures outages.csv\` plays [your own outages](your-cluster.md#outages) in any scenario, in place of its faults: machines lose power when they did, and come back when they did. In a scenario it is one entry:
+\`--failures outages.csv\` plays [your own outages](../guides/your-cluster.md#outages) in any scenario, in place of its faults: machines lose power when they did, and come back when they did. In a scenario it is one entry:
 
 \`\`\`ts
 { kind: 'failure-log', file: 'outages.csv', timeScale: 'fit', repairTime: '4h' }
@@ -54,7 +54,7 @@ const LOG = `## A recorded failure log
 const PACE = `
 ### Weeks in a minute
 
-A short run plays a log faster; a [long run](your-cluster.md) plays it at its real pace, unless you set \`repairTime\`.
+A short run plays a log faster; a [long run](../guides/your-cluster.md) plays it at its real pace, unless you set \`repairTime\`.
 That is how long your cluster takes to copy what a lost machine held. The store then keeps pace with the log: heartbeats, waits and copies are sped up as much as the outages. So redundancy is
 restored before the next outage, or not, as in your cluster. With \`--failures\` it is set by \`--set faults.0.repairTime=3h\`, and is 6 hours by default. An entry without \`fit\` and \`repairTime\` repairs at real speed, while days of
 the log pass; evenkeel warns of it.
@@ -67,7 +67,7 @@ it('the manual lists exactly the registered faults', async () => {
   const operations = kinds.filter((kind) => !WORLD_FAULTS.includes(kind));
   const text = `${HEAD}\n## Faults\n\n${table(WORLD_FAULTS)}\n## Operations\n\n${table(operations)}\n${LOG}${fieldLines(failureLogSchema)}${PACE}`;
   expect(text).not.toContain('undefined');
-  await expect(text).toMatchFileSnapshot('../../../scenarios/faults.md');
+  await expect(text).toMatchFileSnapshot('../../docs/reference/faults.md');
 });
 
 function table(kinds: readonly FaultKind[]): string {

@@ -4,13 +4,13 @@ const INTRODUCTION = `# Settings
 
 <!-- Written from the schemas by: npm test -- reference --update -->
 
-Every field of a [scenario](README.md), except [faults](faults.md). Set one in the file, in a variant's \`set\`, or with
+Every field of a [scenario](scenarios.md), except [faults](faults.md). Set one in the file, in a variant's \`set\`, or with
 \`--set cluster.settings.gateway.attemptTimeoutMs=2s\`. \`npm run evenkeel -- list settings timeout\` searches them.
 
 - A *time* is a number of ms, or a text such as \`250ms\`, \`60s\` or \`2h\`.
 - A *size* is a number of bytes, or a text such as \`64kb\` or \`1tb\`; 1 kb is 1,024 bytes. Reports count in
   1,000s, so \`100TB\` gets a warning: write \`100TiB\` or \`100e12\`.
-- A *file* is the path of a [custom part](README.md#custom-parts), alone or as \`{ name, options }\`.
+- A *file* is the path of a [custom part](scenarios.md#custom-parts), alone or as \`{ name, options }\`.
 - \`*\` stands for any name, or any position in a list.
 - Brackets name the algorithms, kinds or forms of traffic that have the setting.
 - A field that is *required* is so only where its group or form is used.
@@ -31,7 +31,7 @@ const SECTIONS = {
   distribution: 'Distributions',
 };
 
-/** The text of `scenarios/settings.md`. */
+/** The text of `sim/docs/reference/settings.md`. */
 export function settingsPage(): string {
   const settings = allSettings();
   const sectionOf = ({ path }: Setting) => Object.keys(SECTIONS).findLast((start) => path.startsWith(start));

@@ -10,7 +10,7 @@ const settings = allSettings();
 
 describe('the reference of settings', () => {
   it('is committed as it is generated; run this file with --update to rewrite it', async () => {
-    await expect(settingsPage()).toMatchFileSnapshot('../../../scenarios/settings.md');
+    await expect(settingsPage()).toMatchFileSnapshot('../../docs/reference/settings.md');
     await expect(editorTypes()).toMatchFileSnapshot('../setting-hints.ts');
   });
 

@@ -6,7 +6,7 @@ import { ROOT } from '../../testdata/trials.ts';
 import { loadScenario } from '../load.ts';
 
 it('the scenario in the manual loads, and is the same in YAML', async () => {
-  const manual = await readFile(join(ROOT, 'scenarios/README.md'), 'utf8');
+  const manual = await readFile(join(ROOT, 'sim/docs/reference/scenarios.md'), 'utf8');
   const example = (language: string, start: string) =>
     manual
       .split(`\`\`\`${language}\n`)

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 
 it("restores the later of two backups by the manual's own lines, each time", () => {
-  const page = readFileSync(new URL('README.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../docs/guides/serve.md', import.meta.url), 'utf8');
   const [, backUp = '', restore = ''] = /(# Back up.*?)(# Restore.*?)```/s.exec(page) ?? [];
   const cwd = mkdtempSync(join(tmpdir(), 'evenkeel-backup-'));
   onTestFinished(() => rmSync(cwd, { recursive: true }));

@@ -14,7 +14,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 const SECRET = { EVENKEEL_SECRET: 'x'.repeat(32) };
 const KEYS = { ...SECRET, EVENKEEL_ACCESS_KEY: 'id', EVENKEEL_SECRET_KEY: 'hidden' };
-const page = readFileSync(join(import.meta.dirname, 'README.md'), 'utf8');
+const page = readFileSync(join(import.meta.dirname, '../../docs/guides/serve.md'), 'utf8');
 const [ONE_MACHINE = '', SEVERAL = ''] = [...page.matchAll(/```yaml\n([^`]*)/g)].map(([, text]) => text);
 
 function read(text: string | Buffer, options: ServeOptions = {}, env = {}) {

@@ -9,7 +9,7 @@ export type ComparedTime = Resemblance['times'][number];
 
 /**
  * Simulated and logged times that differ by more than this factor do not describe the same cluster. Disks twice as slow
- * can multiply the lead of a balancer: see `reports/README.md`.
+ * can multiply the lead of a balancer: see `sim/docs/reference/reports.md`.
  */
 export const MAX_LATENCY_RATIO = 2;
 

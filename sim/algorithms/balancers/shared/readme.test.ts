@@ -6,7 +6,7 @@ import { rebalancers } from '../../rebalancers/registry.ts';
 import { balancerConformance } from '../balancer.conformance.ts';
 import { balancers } from '../registry.ts';
 
-const page = readFileSync(new URL('../../README.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../../../docs/guides/own-algorithm.md', import.meta.url), 'utf8');
 
 it('the page on algorithms shows the example that is tested here', () => {
   const example = readFileSync(new URL('../../../../scenarios/examples/my-balancer.ts', import.meta.url), 'utf8');
