@@ -1,4 +1,4 @@
-// #!/usr/bin/env node
+#!/usr/bin/env node
 // Starts the command line from the built program. A package brings it along; a checkout builds it whenever a source
 // file has changed, because compiling a thousand modules one by one would cost each command seconds.
 import { createHash } from 'node:crypto';
