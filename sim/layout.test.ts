@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest';
 const ROOT = resolve(import.meta.dirname, '..');
 
 /** Generated code, output, and the examples below. */
-const EXEMPT = /^(sim.experiment.setting-hints\.ts|reports.out.|sim.layout\.test\.ts)/;
+const EXEMPT = /^(sim.experiment.schema.setting-hints\.ts|reports.out.|sim.layout\.test\.ts)/;
 
 const RULES = [
   {

@@ -1,11 +1,11 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { z } from 'zod';
 import { ACCEPTED_CODES, parseCode } from '../algorithms/codes/code.ts';
-import { CLUSTER_FILES } from '../experiment/cluster-import.ts';
+import { firstSeeds } from '../experiment/runner/batch-plan.ts';
 import { listNames } from '../experiment/scenario-file/algorithm-list.ts';
 import { type Override, parseOverride } from '../experiment/scenario-file/override.ts';
 import { parseSweep, type Sweep } from '../experiment/scenario-file/set-path.ts';
-import { firstSeeds } from '../experiment/sweep/sweep-plan.ts';
+import { CLUSTER_FILES } from '../experiment/schema/cluster-import.ts';
 import { UserError } from '../experiment/user-error.ts';
 import { byteSize, TIME_UNITS, timeUnit } from '../input/units.ts';
 import { didYouMean } from '../names.ts';

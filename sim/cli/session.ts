@@ -4,9 +4,9 @@ import { describeReplay } from '../../reports/compare/statistics/load.ts';
 import { bullet } from '../../reports/export/terminal.ts';
 import type { PlannedSession } from '../studies/compare/plan.ts';
 import {
+  runSessionBatch,
   type SessionResult,
   type SessionTrials,
-  sweepSession,
   trialLimits,
   writeReports,
 } from '../studies/compare/run.ts';
@@ -61,7 +61,7 @@ export async function runTrials(
   for (const text of session.loaded.scenario.outages?.played ?? []) say(text);
   return interruptible(async (interrupt) => {
     const progress = progressOf(session.loaded.scenario.name, isSilent);
-    const result = await sweepSession(root, session, options, progress, interrupt);
+    const result = await runSessionBatch(root, session, options, progress, interrupt);
     const { trials, interrupted } = result.comparison;
     if (interrupted !== undefined) {
       const share = `${trials.length} of ${interrupted.planned}`;

@@ -1,7 +1,7 @@
-import type { ImportInput } from './cluster-import.ts';
 import type { Omissible, ScenarioInput } from './scenario.ts';
-import type { SettingHints } from './setting-hints.ts';
-import type { WithUnits } from './with-units.ts';
+import type { ImportInput } from './schema/cluster-import.ts';
+import type { SettingHints } from './schema/setting-hints.ts';
+import type { WithUnits } from './schema/with-units.ts';
 
 type Hinted<T> = T | (T & SettingHints);
 type Short<T> = T extends unknown ? Omit<T, Omissible> & Partial<Pick<ScenarioInput, Omissible>> : never;

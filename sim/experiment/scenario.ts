@@ -26,10 +26,10 @@ import {
 } from '../simulator/spec.ts';
 import { trafficSchema } from '../traffic/schema.ts';
 import { parseByteSize } from '../units.ts';
-import { withBackfillRate } from './backfill-rate.ts';
-import { codeSchema, DEFAULT_WRITE_QUORUM, withCodeApplied } from './cluster-code.ts';
-import type { CustomCheck, CustomFigure } from './custom-parts.ts';
-import { gatePolicySchema } from './gate-policy.ts';
+import { withBackfillRate } from './schema/backfill-rate.ts';
+import { codeSchema, DEFAULT_WRITE_QUORUM, withCodeApplied } from './schema/cluster-code.ts';
+import type { CustomCheck, CustomFigure } from './schema/custom-parts.ts';
+import { gatePolicySchema } from './schema/gate-policy.ts';
 
 /** The schema of a scenario: cluster, traffic, faults, variants and checks. */
 

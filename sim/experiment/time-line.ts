@@ -2,7 +2,7 @@ import type { z } from 'zod';
 import type { WorldFault } from '../simulator/faults/registry.ts';
 import type { TargetSelector } from '../simulator/faults/targets.ts';
 import type { OperationKind } from './faults/operations.ts';
-import type { WithUnits } from './with-units.ts';
+import type { WithUnits } from './schema/with-units.ts';
 
 /**
  * A builder for faults: `at('60s').cut(gateways, dataNodes).for('10s')`. Each line gives the plain value that `faults`

@@ -6,7 +6,6 @@ import { CACHE_FIGURES } from '../record/cache-figures.ts';
 import { CODE_FIGURES } from '../record/code-figures.ts';
 import { withNamesResolved } from './cluster/fault-targets.ts';
 import { strikesHottest } from './cluster/hottest.ts';
-import { clusterCode } from './cluster-code.ts';
 import { customParts } from './custom/parts.ts';
 import type { LoadedScenario, ResolvedVariant } from './load.ts';
 import { families, type Scenario, scenarioSchema } from './scenario.ts';
@@ -15,6 +14,7 @@ import { isAt, type Override } from './scenario-file/override.ts';
 import { scenarioWithNumbers } from './scenario-file/quantities.ts';
 import { type Setting, valueAt, withSetting } from './scenario-file/set-path.ts';
 import { checkScenario } from './scenario-file/validate.ts';
+import { clusterCode } from './schema/cluster-code.ts';
 import { UserError } from './user-error.ts';
 
 /** From a scenario whose files have been read to what one trial runs. It needs no Node. */

@@ -1,5 +1,5 @@
 import { setMaxListeners } from 'node:events';
-import { WorkerPool } from '../experiment/sweep/worker-pool.ts';
+import { WorkerPool } from '../experiment/runner/worker-pool.ts';
 import { byName } from '../names.ts';
 import { drawTrial, type FuzzTrial, type TrialKey } from './fuzz-trial.ts';
 import { type Failure, type Verdict, withoutRecord } from './judge.ts';

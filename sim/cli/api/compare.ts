@@ -1,11 +1,11 @@
 import { Command } from 'commander';
+import { firstSeeds } from '../../experiment/runner/batch-plan.ts';
 import { DEFAULT_OUT, readConfig } from '../../experiment/scenario-file/config.ts';
 import { overrides } from '../../experiment/scenario-file/override.ts';
-import { firstSeeds } from '../../experiment/sweep/sweep-plan.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import type { SessionOptions } from '../../studies/compare/options.ts';
 import { planSession } from '../../studies/compare/plan.ts';
-import { sweepSession, writeReports } from '../../studies/compare/run.ts';
+import { runSessionBatch, writeReports } from '../../studies/compare/run.ts';
 import { exitCodeOf, outcomeOf } from '../failure.ts';
 import { sweepOption, withRunOptions } from '../options.ts';
 import { plainResult } from '../output/comparison.ts';
@@ -63,7 +63,7 @@ export async function compare(scenario: ScenarioChoice, options: CompareOptions 
     },
     onTrial: (_: unknown, finished: number) => onTrial?.(finished, planned),
   };
-  const trials = await sweepSession(root, session, run, progress, signal ?? new AbortController().signal);
+  const trials = await runSessionBatch(root, session, run, progress, signal ?? new AbortController().signal);
   const report = await writeReports(root, trials, run);
   return { ...plainResult(root, { ...trials, report }), exitCode: exitCodeOf(outcomeOf(trials)) };
 }

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
-import { withTrialRunner } from '../../experiment/sweep/trial-runner.ts';
+import { withTrialRunner } from '../../experiment/runner/trial-runner.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { claimFolder, STUDY_FILES } from '../../files.ts';
 import { expm1, log1p } from '../../math.ts';

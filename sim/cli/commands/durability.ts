@@ -1,6 +1,6 @@
 import { Command, Option } from 'commander';
 import { ACCEPTED_CODES, type Code, parseCode } from '../../algorithms/codes/code.ts';
-import { CLUSTER_FILES } from '../../experiment/cluster-import.ts';
+import { CLUSTER_FILES } from '../../experiment/schema/cluster-import.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { byteSize } from '../../input/units.ts';
 import type { Effort } from '../../studies/durability/durability.ts';

@@ -5,11 +5,11 @@ import pc from 'picocolors';
 import { type LiveSummary, liveSummary } from '../../../reports/compare/topics/live.ts';
 import { bullet, wrapped } from '../../../reports/export/terminal.ts';
 import { resolveVariant } from '../../experiment/load.ts';
+import { firstSeeds } from '../../experiment/runner/batch-plan.ts';
+import { quoted } from '../../experiment/runner/command.ts';
 import { placeOf } from '../../experiment/scenario-file/find.ts';
 import { readMachineFile } from '../../experiment/scenario-file/machine-file.ts';
 import { overrides } from '../../experiment/scenario-file/override.ts';
-import { quoted } from '../../experiment/sweep/command.ts';
-import { firstSeeds } from '../../experiment/sweep/sweep-plan.ts';
 import { UserError, withErrorPrefix } from '../../experiment/user-error.ts';
 import { commandLine } from '../../installation.ts';
 import { calibrationFor } from '../../live/fidelity/calibrate.ts';
@@ -17,7 +17,7 @@ import { checkPlayable, type LiveSetup } from '../../live/fidelity/live-trial.ts
 import { compareLive } from '../../live/fidelity/rounds.ts';
 import { writeComparison } from '../../record/comparison-file.ts';
 import { planSession } from '../../studies/compare/plan.ts';
-import { sweepSession, writeReports } from '../../studies/compare/run.ts';
+import { runSessionBatch, writeReports } from '../../studies/compare/run.ts';
 import { setExitCode } from '../failure.ts';
 import { MAX_SEEDS, type RunOptions, wholeBetween, withRunOptions } from '../options.ts';
 import { openReport } from '../output/open-report.ts';
@@ -63,7 +63,7 @@ async function live(reference: string, given: LiveOptions, setup: LiveSetup, wor
   setExitCode({ isInterrupted: interrupt.aborted });
   if (!options.json) printSummary(summary);
 
-  const cached = await sweepSession(root, session, options, progressOf('', true), new AbortController().signal);
+  const cached = await runSessionBatch(root, session, options, progressOf('', true), new AbortController().signal);
   const comparison = { ...cached.comparison, live: result };
   await writeComparison(cached.folder, comparison);
   const report = placeOf(root, await writeReports(root, { ...cached, comparison }, options));

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { Command } from 'commander';
-import { mergeShards } from '../../experiment/sweep/merge-shards.ts';
+import { mergeShards } from '../../experiment/runner/merge-shards.ts';
 import { writeReports } from '../../studies/compare/run.ts';
 import { outcomeOf, setExitCode } from '../failure.ts';
 import { verboseOption } from '../options.ts';

@@ -4,10 +4,10 @@ import { counted } from '../../../reports/answer/format.ts';
 import { malfunctions } from '../../../reports/compare/decision/verdict.ts';
 import { judge } from '../../../reports/compare/statement.ts';
 import { wrapped } from '../../../reports/export/terminal.ts';
+import { firstSeeds } from '../../experiment/runner/batch-plan.ts';
 import { scenarioNames } from '../../experiment/scenario-file/find.ts';
 import { MAX_SCENARIO_SEEDS } from '../../experiment/scenario-file/limits.ts';
 import { unlessOtherModule } from '../../experiment/scenario-file/read.ts';
-import { firstSeeds } from '../../experiment/sweep/sweep-plan.ts';
 import { type PlannedSession, planSession } from '../../studies/compare/plan.ts';
 import {
   jobsOption,

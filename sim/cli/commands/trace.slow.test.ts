@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { quoted } from '../../experiment/sweep/command.ts';
+import { quoted } from '../../experiment/runner/command.ts';
 import { evenkeel, shell } from '../../testdata/command-line.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'evenkeel-keys-'));

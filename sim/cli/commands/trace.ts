@@ -3,7 +3,7 @@ import { Command } from 'commander';
 import { rankNotices } from '../../../reports/answer/notices.ts';
 import { bullet } from '../../../reports/export/terminal.ts';
 import { logFormatOf } from '../../experiment/custom/load-parts.ts';
-import { quoted } from '../../experiment/sweep/command.ts';
+import { quoted } from '../../experiment/runner/command.ts';
 import { claimFolder, STUDY_FILES, writeWhole } from '../../files.ts';
 import type { TraceOptions } from '../../studies/compare/options.ts';
 import { keySpaceStudy, remedyCommands } from '../../studies/key-space/answer.ts';

@@ -3,7 +3,7 @@ import { readBaselines } from '../../../reports/gate/baseline.ts';
 import { type GateResult, type JudgedFigure, resultOf } from '../../../reports/gate/result.ts';
 import { judgeSuite } from '../../../reports/gate/suite.ts';
 import { acceptHint } from '../../../reports/gate/words.ts';
-import { quoted } from '../../experiment/sweep/command.ts';
+import { quoted } from '../../experiment/runner/command.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import { type Bases, explain } from './first-divergence.ts';

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Measurement, measure, measuredTrialSchema } from '../../../reports/gate/measurement.ts';
 import { resolveVariant } from '../../experiment/load.ts';
-import { WorkerPool } from '../../experiment/sweep/worker-pool.ts';
+import { WorkerPool } from '../../experiment/runner/worker-pool.ts';
 import { writeWhole } from '../../files.ts';
 import { mutantProgram } from '../../mutants/mutate.ts';
 import type { PlannedSession } from '../../studies/compare/plan.ts';

@@ -1,16 +1,16 @@
 import { Presets, SingleBar } from 'cli-progress';
 import { counted } from '../../../reports/answer/format.ts';
-import type { SweepProgress } from '../../experiment/sweep.ts';
+import type { BatchProgress } from '../../experiment/runner/run-batch.ts';
 import type { SearchProgress } from '../../search/search.ts';
 import { type ReadShare, readings } from '../../traffic/trace/reading.ts';
+import { batchDisplay } from './batch-display.ts';
 import { canRedraw } from './live-block.ts';
-import { sweepDisplay } from './sweep-display.ts';
 import { describeRunning, describeTrial } from './trial-words.ts';
 
-/** Shows a sweep on stderr as it runs: redrawn on a terminal, as lines elsewhere. */
-export function progressOf(label: string, quiet: boolean): SweepProgress {
+/** Shows a batch of trials on stderr as it runs: redrawn on a terminal, as lines elsewhere. */
+export function progressOf(label: string, quiet: boolean): BatchProgress {
   if (quiet) return { onStart: () => {}, onTrial: () => {} };
-  return canRedraw() ? sweepDisplay(label) : sweepLines(label);
+  return canRedraw() ? batchDisplay(label) : batchLines(label);
 }
 
 /** Writes labelled lines to stderr, unless the options ask for the result alone. */
@@ -24,7 +24,7 @@ const FIRST_SILENCE_MS = 10_000;
 const MAX_SILENCE_MS = 300_000;
 
 /** A few lines for a log: the start, the first trial, and then ever more rarely. */
-function sweepLines(label: string): SweepProgress {
+function batchLines(label: string): BatchProgress {
   const write = progressLines(label);
   let total = 0;
   let done = 0;

@@ -1,5 +1,5 @@
-import type { TrialProgress } from '../../experiment/sweep/trial-progress.ts';
-import type { TrialReport } from '../../experiment/sweep/trial-report.ts';
+import type { TrialProgress } from '../../experiment/runner/trial-progress.ts';
+import type { TrialReport } from '../../experiment/runner/trial-report.ts';
 
 /** The name comes last, since a narrow terminal cuts the line. */
 export function describeRunning({ variant, seed, activity, percent }: TrialProgress): string {

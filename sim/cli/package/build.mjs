@@ -11,7 +11,7 @@ const ENTRIES = [
   'sim/cli/api/compare.ts',
   'sim/cli/api/studies.ts',
   'sim/cli/gate/event-log.ts',
-  'sim/experiment/sweep/worker-entry.mjs',
+  'sim/experiment/runner/worker-entry.mjs',
   'sim/live/fidelity/entry.ts',
   'sim/search/worker.ts',
   'sim/studies/audit/worker.ts',

@@ -7,7 +7,7 @@ import { basename, join, relative } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
 import { build, transform } from 'esbuild';
 import { PAGE_SOURCES } from '../../../reports/page/bundle.ts';
-import { WORKER } from '../../experiment/sweep/worker-pool.ts';
+import { WORKER } from '../../experiment/runner/worker-pool.ts';
 import { HOME, PACKAGED_PROGRAM } from '../../installation.ts';
 import { MUTANTS } from '../../mutants/mutants.ts';
 import { MATH, PACKED_SOURCES } from '../../packed-sources.ts';

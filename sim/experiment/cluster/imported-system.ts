@@ -21,8 +21,8 @@ import {
   USUAL_BACKFILL_RATES,
   writeQuorumOf,
 } from '../../topology/systems.ts';
-import { DEFAULT_WRITE_QUORUM } from '../cluster-code.ts';
 import type { Scenario } from '../scenario.ts';
+import { DEFAULT_WRITE_QUORUM } from '../schema/cluster-code.ts';
 
 const OWN = metadataConfigSchema.parse({ members: ['-'] });
 

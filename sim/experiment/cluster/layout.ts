@@ -1,6 +1,6 @@
 import { meanOf } from '../../collections.ts';
 import { type Device, TIB } from '../../topology/device.ts';
-import type { Import } from '../cluster-import.ts';
+import type { Import } from '../schema/cluster-import.ts';
 import { machineOf } from './machines.ts';
 
 interface Machine extends Device {

@@ -6,7 +6,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { balancerSource, placementSource, rebalancerSource } from '../../testdata/algorithms.ts';
 import { ROOT, smallScenario } from '../../testdata/trials.ts';
 import { loadScenario, resolveVariant } from '../load.ts';
-import { type SweepResult, sweep } from '../sweep.ts';
+import { type BatchResult, runBatch } from '../runner/run-batch.ts';
 import { allowNondeterminism, forbidNondeterminism, loadDeterministically } from './forbidden.ts';
 
 const TIMEOUT_MS = 120_000;
@@ -29,7 +29,7 @@ async function written(name: string, variants: Variants, files: Readonly<Record<
   return join(folder, 'scenario.ts');
 }
 
-async function run(name: string, variants: Variants, files: Readonly<Record<string, string>>): Promise<SweepResult> {
+async function run(name: string, variants: Variants, files: Readonly<Record<string, string>>): Promise<BatchResult> {
   const reference = await written(name, variants, files);
   const plan = {
     root: ROOT,
@@ -41,7 +41,7 @@ async function run(name: string, variants: Variants, files: Readonly<Record<stri
     outDir: join(home, name, 'out'),
     callLimitMs: 2_000,
   };
-  return sweep(plan, { onStart: () => {}, onTrial: () => {} }, new AbortController().signal);
+  return runBatch(plan, { onStart: () => {}, onTrial: () => {} }, new AbortController().signal);
 }
 
 /** Runs a CommonJS module and its neighbours, bypassing the require cache. */

@@ -5,7 +5,7 @@ import type { Timers } from '../../host.ts';
 import type { LayerDefinition, Middleware, Next } from '../../store/gateway/middleware.ts';
 import type { RequestContext } from '../../store/gateway/request-context.ts';
 import { GATEWAY_ERRORS, type GatewayReply } from '../../store/messages/gateway.ts';
-import type { CustomLayer } from '../custom-parts.ts';
+import type { CustomLayer } from '../schema/custom-parts.ts';
 import { type Call, CallWatch, shown } from './call-watch.ts';
 
 /** The same layer, checked against its contract at every call. A violation throws a PartFailure. */

@@ -6,7 +6,7 @@ import { InputError } from '../../input/input-error.ts';
 import type { TraceFormat, TraceRecord } from '../../traffic/readers/format.ts';
 import { operations } from '../../traffic/request.ts';
 import { TrafficError } from '../../traffic/traffic-error.ts';
-import type { CustomLogFormat } from '../custom-parts.ts';
+import type { CustomLogFormat } from '../schema/custom-parts.ts';
 import { messageOf } from '../user-error.ts';
 import { CallWatch, leaveAllCalls, shown } from './call-watch.ts';
 import { withoutNondeterminism } from './forbidden.ts';

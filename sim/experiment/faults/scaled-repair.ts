@@ -2,8 +2,8 @@ import { type Notice, notice } from '../../notices/notice.ts';
 import type { MetadataSettings } from '../../store/metadata/config.ts';
 import type { StoredObject } from '../../traffic/request.ts';
 import { metadataSettings } from '../cluster/settings.ts';
-import { clusterCode } from '../cluster-code.ts';
 import type { ClusterSpec, TrialScenario } from '../scenario.ts';
+import { clusterCode } from '../schema/cluster-code.ts';
 
 /** The shortest interval of heartbeats, in ms. Any faster, and they would be most of a run's work. */
 const MIN_HEARTBEAT_MS = 20;

@@ -1,6 +1,6 @@
 import { exposureFacts, exposureOn } from '../../algorithms/codes/exposure.ts';
 import { layOut } from '../cluster/components.ts';
-import { clusterCode } from '../cluster-code.ts';
+import { clusterCode } from '../schema/cluster-code.ts';
 import { warning } from '../warning.ts';
 import type { Rule } from './lint.ts';
 

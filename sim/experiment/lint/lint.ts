@@ -2,7 +2,7 @@ import type { Notice } from '../../notices/notice.ts';
 import type { Comparison } from '../../record/schema.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
 import { hasReadCache } from '../cluster/machines.ts';
-import { type Demand, demandOf } from '../demand.ts';
+import { type Demand, demandOf } from '../demand/demand.ts';
 import { checkHeap } from '../heap-limit.ts';
 import { type LoadedScenario, type ResolvedVariant, resolveVariant } from '../load.ts';
 import { bytesPerDataNode } from '../read-cache/cache-sizes.ts';

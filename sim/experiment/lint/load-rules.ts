@@ -1,7 +1,7 @@
 import { distinctNotices } from '../../notices/notice.ts';
 import type { Resizing } from '../../notices/scenario.ts';
 import { hasReadCache } from '../cluster/machines.ts';
-import { BUSY } from '../demand.ts';
+import { BUSY } from '../demand/demand.ts';
 import { warning, warningsAt } from '../warning.ts';
 import { fillMethod, hasClientCache } from '../workload/fill.ts';
 import type { LintedVariant, Rule } from './lint.ts';

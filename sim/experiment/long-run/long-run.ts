@@ -14,7 +14,7 @@ import type { TrafficPlan } from '../../traffic/plan.ts';
 import { HottestNodes } from '../cluster/hottest.ts';
 import { LiveRoles } from '../cluster/live-roles.ts';
 import { hasReadCache } from '../cluster/machines.ts';
-import { demandOf } from '../demand.ts';
+import { demandOf } from '../demand/demand.ts';
 import { MembershipBytes } from '../observation/membership.ts';
 import { playedSpan } from '../real-size.ts';
 import type { TrialScenario } from '../scenario.ts';

@@ -14,9 +14,9 @@ import { gatewayConfigSchema } from '../../store/gateway/config.ts';
 import { metadataConfigSchema } from '../../store/metadata/config.ts';
 import { holdDownMs } from '../../store/metadata/leader/hold-down.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { clusterCode } from '../cluster-code.ts';
 import { programIn } from '../custom/fresh-programs.ts';
 import type { TrialScenario } from '../scenario.ts';
+import { clusterCode } from '../schema/cluster-code.ts';
 import { convergenceMs } from './convergence-time.ts';
 import { fastestRate, slowestRate } from './true-time.ts';
 

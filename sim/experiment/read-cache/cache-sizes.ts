@@ -1,7 +1,7 @@
 import { mapValues } from '../../collections.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
-import { clusterCode } from '../cluster-code.ts';
 import type { ClusterSpec } from '../scenario.ts';
+import { clusterCode } from '../schema/cluster-code.ts';
 
 /** What a mean data node stores of the objects that exist at the start. */
 export function bytesPerDataNode(cluster: ClusterSpec, { keySpace }: Pick<TrafficPlan, 'keySpace'>): number {

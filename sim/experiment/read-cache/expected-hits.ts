@@ -6,8 +6,8 @@ import { Lru } from '../../simulator/lru.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
 import type { TrafficRequest } from '../../traffic/request.ts';
 import { dataMachines } from '../cluster/machines.ts';
-import { clusterCode } from '../cluster-code.ts';
 import type { ClusterSpec } from '../scenario.ts';
+import { clusterCode } from '../schema/cluster-code.ts';
 import { OpeningTraffic } from './opening-traffic.ts';
 
 const WARMING_REQUESTS = { perKey: 10, most: 300_000 };

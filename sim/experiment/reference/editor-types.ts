@@ -5,7 +5,7 @@ const HEAD = `// Written from the schemas by: npm test -- reference --update
 // Editors complete and explain settings by these types. They refuse nothing: the loader checks the values.
 `;
 
-/** The text of `../setting-hints.ts`. Types inferred by zod would lack the meanings and defaults. */
+/** The text of `../schema/setting-hints.ts`. Types inferred by zod would lack the meanings and defaults. */
 export function editorTypes(): string {
   const root = scenarioJsonSchema();
   const used = new Set<string>();

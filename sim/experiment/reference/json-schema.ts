@@ -16,12 +16,12 @@ import { closedLoopSchema } from '../../traffic/closed-loop.ts';
 import { generatedSchema, profileTrafficSchema, traceSchema } from '../../traffic/schema.ts';
 import { workloads } from '../../traffic/workloads.ts';
 import { byteSizeText, durationText } from '../../units.ts';
-import { importSchema } from '../cluster-import.ts';
 import { MODULE_PATH } from '../custom/load-parts.ts';
 import { faultRegistry } from '../faults/operations.ts';
 import { failureLogSchema } from '../faults/schema.ts';
 import { scenarioSchema } from '../scenario.ts';
 import { plainUnit } from '../scenario-file/quantities.ts';
+import { importSchema } from '../schema/cluster-import.ts';
 
 /**
  * The JSON Schema of scenarios in YAML or JSON, for editors; `sim/scenario.schema.json` holds it.

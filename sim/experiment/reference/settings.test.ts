@@ -11,7 +11,7 @@ const settings = allSettings();
 describe('the reference of settings', () => {
   it('is committed as it is generated; run this file with --update to rewrite it', async () => {
     await expect(settingsPage()).toMatchFileSnapshot('../../docs/reference/settings.md');
-    await expect(editorTypes()).toMatchFileSnapshot('../setting-hints.ts');
+    await expect(editorTypes()).toMatchFileSnapshot('../schema/setting-hints.ts');
   });
 
   it('gives every setting a meaning', () => {

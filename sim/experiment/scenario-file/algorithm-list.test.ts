@@ -6,7 +6,7 @@ import { balancers } from '../../algorithms/balancers/registry.ts';
 import { balancerSource } from '../../testdata/algorithms.ts';
 import { ROOT } from '../../testdata/trials.ts';
 import { loadScenario, resolveVariant } from '../load.ts';
-import { reproductionCommand } from '../sweep/command.ts';
+import { reproductionCommand } from '../runner/command.ts';
 import { settingsOf } from './algorithm-list.ts';
 import { parseOverride } from './override.ts';
 

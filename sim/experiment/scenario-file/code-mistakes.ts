@@ -1,8 +1,8 @@
 import { AlgorithmError } from '../../algorithms/algorithm.ts';
 import { createRebalancer, rebalancers } from '../../algorithms/rebalancers/registry.ts';
-import { clusterCode } from '../cluster-code.ts';
 import { programIn } from '../custom/fresh-programs.ts';
 import type { ClusterSpec } from '../scenario.ts';
+import { clusterCode } from '../schema/cluster-code.ts';
 
 type Coded = Pick<ClusterSpec, 'code' | 'replication' | 'writeQuorum' | 'rebalancer'>;
 

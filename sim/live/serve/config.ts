@@ -1,10 +1,10 @@
 import { resolve } from 'node:path';
 import { bootOf, type Component, componentOf } from '../../experiment/cluster/components.ts';
 import type { Role } from '../../experiment/cluster/machines.ts';
-import { clusterCode } from '../../experiment/cluster-code.ts';
 import { withCustomClusterParts } from '../../experiment/custom/load-parts.ts';
 import { scenarioSchema } from '../../experiment/scenario.ts';
 import { withNumbers } from '../../experiment/scenario-file/quantities.ts';
+import { clusterCode } from '../../experiment/schema/cluster-code.ts';
 import { FieldError, UserError } from '../../experiment/user-error.ts';
 import { differences, isAmong } from '../../store/change-settings.ts';
 import { dataNodeConfigSchema } from '../../store/datanode/config.ts';

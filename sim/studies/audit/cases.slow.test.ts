@@ -3,9 +3,9 @@ import { sum } from 'simple-statistics';
 import { expect, it } from 'vitest';
 import { TABLES } from '../../../reports/export/tables.ts';
 import { loadScenario, resolveVariant } from '../../experiment/load.ts';
+import { firstSeeds, plannedTrials } from '../../experiment/runner/batch-plan.ts';
+import { resolvedDigest } from '../../experiment/runner/resolved-digest.ts';
 import { parseOverride } from '../../experiment/scenario-file/override.ts';
-import { resolvedDigest } from '../../experiment/sweep/resolved-digest.ts';
-import { firstSeeds, plannedTrials } from '../../experiment/sweep/sweep-plan.ts';
 import { canKeepMaximum, type Figure, isViolated, type RunRecord } from '../../record/schema.ts';
 import { runAll, statementOn } from './in-process.ts';
 

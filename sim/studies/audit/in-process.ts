@@ -1,6 +1,6 @@
 import { judge, statementOf } from '../../../reports/compare/statement.ts';
 import { resolveVariant } from '../../experiment/load.ts';
-import type { RunTrials } from '../../experiment/sweep/trial-runner.ts';
+import type { RunTrials } from '../../experiment/runner/trial-runner.ts';
 import { runTrial } from '../../experiment/trial.ts';
 import { comparisonSchema, RECORD_VERSION, type RunRecord, type SweepAxis } from '../../record/schema.ts';
 

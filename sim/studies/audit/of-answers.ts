@@ -4,7 +4,7 @@ import { judge as judgeGate } from '../../../reports/gate/judge.ts';
 import { measure } from '../../../reports/gate/measurement.ts';
 import { codeOf } from '../../algorithms/codes/code.ts';
 import { loadScenario } from '../../experiment/load.ts';
-import { firstSeeds } from '../../experiment/sweep/sweep-plan.ts';
+import { firstSeeds } from '../../experiment/runner/batch-plan.ts';
 import { withScratchFolder, writeWhole } from '../../files.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import { listing } from '../../search/laws/draw.ts';

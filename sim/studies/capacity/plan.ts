@@ -1,6 +1,6 @@
 import { noticeOfWarning } from '../../../reports/answer/warnings.ts';
 import { hasReadCache } from '../../experiment/cluster/machines.ts';
-import { demandOf } from '../../experiment/demand.ts';
+import { demandOf } from '../../experiment/demand/demand.ts';
 import { type LoadedScenario, type ResolvedVariant, resolveVariant } from '../../experiment/load.ts';
 import { importedBytes } from '../../experiment/real-size.ts';
 import type { Scenario } from '../../experiment/scenario.ts';

@@ -1,7 +1,7 @@
 import { resolveVariant } from '../../experiment/load.ts';
 import { isLongRun } from '../../experiment/real-size.ts';
-import type { SweepSubject } from '../../experiment/sweep/sweep-plan.ts';
-import type { RunProbes, RunTrials } from '../../experiment/sweep/trial-runner.ts';
+import type { BatchSubject } from '../../experiment/runner/batch-plan.ts';
+import type { RunProbes, RunTrials } from '../../experiment/runner/trial-runner.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { type CheckResult, isViolated, type RunRecord } from '../../record/schema.ts';
 import type { Objective } from '../compare/objectives.ts';
@@ -59,7 +59,7 @@ export class Prober {
     return this.#isLossUnknown && variant === this.#plan.session.variants[0];
   }
 
-  async #subjectOf(variant: string, seed: number, level: number): Promise<SweepSubject> {
+  async #subjectOf(variant: string, seed: number, level: number): Promise<BatchSubject> {
     const { reference } = this.#plan.session;
     return {
       root: this.#root,

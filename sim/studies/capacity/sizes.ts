@@ -1,7 +1,7 @@
 import { groupBy } from '../../collections.ts';
 import { type ClusterNode, layOut } from '../../experiment/cluster/components.ts';
-import { DEFAULT_WRITE_QUORUM } from '../../experiment/cluster-code.ts';
 import type { Scenario } from '../../experiment/scenario.ts';
+import { DEFAULT_WRITE_QUORUM } from '../../experiment/schema/cluster-code.ts';
 import { levelsBetween } from './load-limit.ts';
 
 /** The sizes in which a scenario's cluster can be built. */

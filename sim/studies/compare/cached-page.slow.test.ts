@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { syntheticComparison } from '../../../reports/testdata/synthetic.ts';
-import { TrialCache } from '../../experiment/sweep/trial-cache.ts';
+import { TrialCache } from '../../experiment/runner/trial-cache.ts';
 import { cachedPage } from './cached-page.ts';
 
 it('draws a page again only if its input or the program has changed', async () => {

@@ -3,7 +3,7 @@ import { readdir } from 'node:fs/promises';
 import { pageScripts } from '../../../reports/page/bundle.ts';
 import type { ReportInput } from '../../../reports/page/parts.ts';
 import { pageStyle } from '../../../reports/page/style.ts';
-import { TrialCache } from '../../experiment/sweep/trial-cache.ts';
+import { TrialCache } from '../../experiment/runner/trial-cache.ts';
 import { programFolder } from '../../installation.ts';
 
 /**

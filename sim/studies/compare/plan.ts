@@ -4,10 +4,10 @@ import { scorecard } from '../../../reports/compare/statistics/scorecard.ts';
 import { hasCustomAlgorithms } from '../../experiment/custom/parts.ts';
 import { lint } from '../../experiment/lint/lint.ts';
 import { type LoadedScenario, loadScenario, resolveVariant } from '../../experiment/load.ts';
+import { type BatchPlan, firstSeeds, type Round } from '../../experiment/runner/batch-plan.ts';
 import { DEFAULT_SEEDS } from '../../experiment/scenario.ts';
 import { findScenario, isShipped } from '../../experiment/scenario-file/find.ts';
 import { isAt, overrides } from '../../experiment/scenario-file/override.ts';
-import { firstSeeds, type Round, type SweepPlan } from '../../experiment/sweep/sweep-plan.ts';
 import { checkTrial } from '../../experiment/trial.ts';
 import { UserError, withErrorPrefix } from '../../experiment/user-error.ts';
 import { didYouMean } from '../../names.ts';
@@ -18,7 +18,7 @@ import { overridesOf, type SessionOptions } from './options.ts';
 import { loadWithTraffic, unpaced } from './traffic.ts';
 
 /** A scenario that was loaded and checked, with the variants and seeds to run. */
-export interface PlannedSession extends Pick<SweepPlan, 'backends' | 'nextRound' | 'inspectPort'> {
+export interface PlannedSession extends Pick<BatchPlan, 'backends' | 'nextRound' | 'inspectPort'> {
   readonly reference: string;
   readonly loaded: LoadedScenario;
   readonly variants: readonly string[];

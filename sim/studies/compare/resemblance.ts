@@ -1,8 +1,8 @@
 import { loadScenario, resolveVariant } from '../../experiment/load.ts';
+import type { BatchPlan } from '../../experiment/runner/batch-plan.ts';
+import { runBatch } from '../../experiment/runner/run-batch.ts';
 import { isAt, type Override, overrides } from '../../experiment/scenario-file/override.ts';
 import { valueAt } from '../../experiment/scenario-file/set-path.ts';
-import type { SweepPlan } from '../../experiment/sweep/sweep-plan.ts';
-import { sweep } from '../../experiment/sweep.ts';
 import { trafficOf } from '../../experiment/trial.ts';
 import { isUserError } from '../../experiment/user-error.ts';
 import { withScratchFolder } from '../../files.ts';
@@ -23,7 +23,7 @@ const WARMUP_MS = 1_000;
 const OVERLOADED = 0.9;
 
 /** A variant of a scenario, and how it may run. */
-interface Subject extends Pick<SweepPlan, 'root' | 'reference' | 'loaded' | 'jobs' | 'cache' | 'callLimitMs'> {
+interface Subject extends Pick<BatchPlan, 'root' | 'reference' | 'loaded' | 'jobs' | 'cache' | 'callLimitMs'> {
   readonly variant: string;
 }
 
@@ -117,7 +117,7 @@ async function runOnce(
   const loaded = await loadScenario(subject.root, subject.reference, sets);
   return withScratchFolder('log', async (outDir) => {
     const plan = { ...subject, loaded, variants: [variant], seeds: [1], outDir, inspectPort: undefined };
-    const { folder } = await sweep(plan, { onStart: () => {}, onTrial: () => {} }, interrupt);
+    const { folder } = await runBatch(plan, { onStart: () => {}, onTrial: () => {} }, interrupt);
     const [record] = (await readComparison(folder)).records;
     if (record === undefined) throw new Error(`${variant}: its trial left no record`);
     return record;

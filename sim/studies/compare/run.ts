@@ -1,7 +1,7 @@
 import { join, resolve } from 'node:path';
 import { playgroundIn } from '../../../reports/page/playground-link.ts';
-import type { SweepPlan } from '../../experiment/sweep/sweep-plan.ts';
-import { type SweepProgress, type SweepResult, sweep } from '../../experiment/sweep.ts';
+import type { BatchPlan } from '../../experiment/runner/batch-plan.ts';
+import { type BatchProgress, type BatchResult, runBatch } from '../../experiment/runner/run-batch.ts';
 import { writeOwn } from '../../files.ts';
 import { readComparison } from '../../record/comparison-file.ts';
 import type { RunRecord } from '../../record/schema.ts';
@@ -9,7 +9,7 @@ import type { SessionOptions } from './options.ts';
 import type { PlannedSession } from './plan.ts';
 import { resemblanceOf } from './resemblance.ts';
 
-export interface SessionTrials extends SweepResult {
+export interface SessionTrials extends BatchResult {
   readonly records: readonly RunRecord[];
 }
 
@@ -19,11 +19,11 @@ export interface SessionResult extends SessionTrials {
 }
 
 /** The trials of a session with their records. */
-export async function sweepSession(
+export async function runSessionBatch(
   root: string,
   session: PlannedSession,
   { shard, out, ...options }: Pick<SessionOptions, 'out' | 'jobs' | 'cache' | 'shard'>,
-  progress: SweepProgress,
+  progress: BatchProgress,
   interrupt: AbortSignal,
 ): Promise<SessionTrials> {
   const limits = trialLimits(root, options);
@@ -35,11 +35,11 @@ export async function sweepSession(
   const outDir = resolve(root, out);
   const plan = { root, ...session, ...limits, resemblance, outDir, ...(shard === undefined ? {} : { shard }) };
   let known: readonly RunRecord[] = [];
-  const nextRound: SweepPlan['nextRound'] = (comparison, records) => {
+  const nextRound: BatchPlan['nextRound'] = (comparison, records) => {
     known = records;
     return session.nextRound?.(comparison, records);
   };
-  const result = await sweep(session.nextRound ? { ...plan, nextRound } : plan, progress, interrupt);
+  const result = await runBatch(session.nextRound ? { ...plan, nextRound } : plan, progress, interrupt);
   return { ...result, records: (await readComparison(result.folder, known)).records };
 }
 
@@ -47,7 +47,7 @@ export function trialLimits(root: string, { jobs, cache }: Pick<SessionOptions, 
   return { ...(jobs === undefined ? {} : { jobs }), ...(cache === false ? {} : { cache: resolve(root, cache) }) };
 }
 
-/** Writes the report of a sweep, and the index over all reports beside it. Gives the report's path. */
+/** Writes the report of a batch of trials, and the index over all reports beside it. Gives the report's path. */
 export async function writeReports(
   root: string,
   { folder, comparison, records }: SessionTrials,

@@ -2,10 +2,10 @@ import { hasCustomAlgorithms } from '../../experiment/custom/parts.ts';
 import { type ResolvedVariant, resolveVariant } from '../../experiment/load.ts';
 import { isLongRun, MEMBERSHIP_FAULTS } from '../../experiment/real-size.ts';
 import type { Findings, Question } from '../../experiment/replay/findings.ts';
+import { nextBatchId, plannedTrials, taskOf } from '../../experiment/runner/batch-plan.ts';
+import type { BatchProgress } from '../../experiment/runner/run-batch.ts';
+import { describeFailure, runTasks } from '../../experiment/runner/run-tasks.ts';
 import type { Family } from '../../experiment/scenario.ts';
-import { describeFailure, runTasks } from '../../experiment/sweep/run-tasks.ts';
-import { nextSweep, plannedTrials, taskOf } from '../../experiment/sweep/sweep-plan.ts';
-import type { SweepProgress } from '../../experiment/sweep.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import type { PlannedSession } from '../compare/plan.ts';
 
@@ -45,12 +45,12 @@ export async function explain(
   root: string,
   { session, variant, seed }: Subject,
   question: Question,
-  progress: SweepProgress,
+  progress: BatchProgress,
   interrupt: AbortSignal,
 ): Promise<Findings> {
   const one = { root, ...session, variants: [variant.name], seeds: [seed] };
   const tasks = plannedTrials(one).map((trial) => ({
-    ...taskOf(one, trial, { sweep: nextSweep(), folder: '' }),
+    ...taskOf(one, trial, { batchId: nextBatchId(), folder: '' }),
     question,
   }));
   const found: Findings[] = [];

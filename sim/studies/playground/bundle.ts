@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { pack } from '../../../reports/page/bundle.ts';
 import { digest } from '../../../reports/page/style.ts';
 import { build } from '../../bundler.ts';
-import { externalInputOf } from '../../experiment/sweep/program.ts';
+import { externalInputOf } from '../../experiment/runner/program.ts';
 import { messageOf } from '../../experiment/user-error.ts';
 import { isReplaceable, writeWhole } from '../../files.ts';
 import { isPackaged, programFolder } from '../../installation.ts';

@@ -2,7 +2,7 @@ import { setFlagsFromString } from 'node:v8';
 import { createPulse } from '../../experiment/custom/call-watch.ts';
 import { CALL_LIMIT_MS, watchForHang } from '../../experiment/custom/hang-watch.ts';
 import { measuredV8Flags } from '../../experiment/platform.ts';
-import { WorkerPool } from '../../experiment/sweep/worker-pool.ts';
+import { WorkerPool } from '../../experiment/runner/worker-pool.ts';
 import { messageOf } from '../../experiment/user-error.ts';
 import { formatMs } from '../../units.ts';
 import { type ExaminedTrait, failedTraits } from './measure.ts';

@@ -1,9 +1,9 @@
 import { meanOf } from '../../collections.ts';
-import { UNLIMITED } from '../../experiment/backfill-rate.ts';
-import { deliverableBytes } from '../../experiment/demand.ts';
+import { deliverableBytes } from '../../experiment/demand/demand.ts';
+import { pacingOf } from '../../experiment/demand/trace-pace.ts';
 import type { Moment } from '../../experiment/long-run/moment.ts';
 import { playWindow } from '../../experiment/long-run/window.ts';
-import { pacingOf } from '../../experiment/trace-pace.ts';
+import { UNLIMITED } from '../../experiment/schema/backfill-rate.ts';
 import { trafficOf } from '../../experiment/trial.ts';
 import { traceFields } from '../../traffic/schema.ts';
 import { type OnStage, type Question, ratesOf, slowProgress } from './question.ts';

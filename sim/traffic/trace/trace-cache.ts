@@ -15,8 +15,8 @@ const maxKept = 2;
 const MAX_SENT = 1_000_000;
 
 /**
- * Like `readTrace`, but reads an unchanged file only once: the trials of a sweep share the trace, and worker threads
- * receive what was read before they started. Caches the last two files.
+ * Like `readTrace`, but reads an unchanged file only once: the trials of a comparison share the trace, and worker
+ * threads receive what was read before they started. Caches the last two files.
  */
 export const readTraceOnce = once('trace', readTrace, sendable);
 

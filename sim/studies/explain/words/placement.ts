@@ -1,9 +1,9 @@
 import { counted, formatNumber } from '../../../../reports/answer/format.ts';
 import { wrapped } from '../../../../reports/export/terminal.ts';
 import { unsalted } from '../../../experiment/cluster/seeded-layout.ts';
-import { clusterCode } from '../../../experiment/cluster-code.ts';
 import type { PlacedPartition, PlacementCall } from '../../../experiment/replay/findings.ts';
 import type { ClusterSpec } from '../../../experiment/scenario.ts';
+import { clusterCode } from '../../../experiment/schema/cluster-code.ts';
 import { effectOfPlacement } from '../effects.ts';
 import { nodeName, nodeTable, someLines } from './screen.ts';
 

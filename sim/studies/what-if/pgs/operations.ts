@@ -1,4 +1,4 @@
-import { quoted } from '../../../experiment/sweep/command.ts';
+import { quoted } from '../../../experiment/runner/command.ts';
 import { UserError } from '../../../experiment/user-error.ts';
 import { COMPAT } from '../../../topology/ceph/osd-map/crush-tree.ts';
 import { withLost, withoutWeight, withReweight, withTarget } from '../../../topology/ceph/osd-map/edits.ts';

@@ -11,7 +11,7 @@ import {
 } from '../../../../reports/answer/format.ts';
 import type { DiskPanel, KeyFigure, Study } from '../../../../reports/answer/study.ts';
 import { groupBy } from '../../../collections.ts';
-import { quoted } from '../../../experiment/sweep/command.ts';
+import { quoted } from '../../../experiment/runner/command.ts';
 import { type Notice, notice } from '../../../notices/notice.ts';
 import type { Question } from '../question.ts';
 import { type Bottleneck, fullestFirst, type Plan, type WhatIf } from '../result.ts';

@@ -7,7 +7,7 @@ import { CALL_LIMIT_MS, watchForHang } from '../custom/hang-watch.ts';
 import { describeOutOfMemory } from '../heap-limit.ts';
 import type { Findings } from '../replay/findings.ts';
 import { messageOf, UserError } from '../user-error.ts';
-import type { TaskLimits } from './sweep-plan.ts';
+import type { TaskLimits } from './batch-plan.ts';
 import { readProgress, type TrialProgress } from './trial-progress.ts';
 import type { TrialReport } from './trial-report.ts';
 import { acquireThreads, releaseThreads, type TrialThreads } from './trial-threads.ts';
@@ -137,7 +137,7 @@ export function describeFailure({ variant, failure }: TrialFailure): string {
 
 /**
  * Bundles of the worker, one for each defect that a variant names; the store itself has no switches for them. They are
- * built when the sweep starts, like its other workers.
+ * built when the batch starts, like its other workers.
  */
 async function mutantWorkers(tasks: readonly TrialTask[]): Promise<ReadonlyMap<string, MutantProgram>> {
   const workers = new Map<string, MutantProgram>();

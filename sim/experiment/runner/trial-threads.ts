@@ -1,15 +1,15 @@
 import type { TrialOutcome, TrialTask } from './worker.ts';
 import { WORKER, WorkerPool } from './worker-pool.ts';
 
-/** Threads that run trials. One sweep has them at a time. */
+/** Threads that run trials. One batch has them at a time. */
 export type TrialThreads = WorkerPool<TrialTask, TrialOutcome>;
 
-/** Idle threads of the last sweep. They do not keep the process alive. */
+/** Idle threads of the last batch. They do not keep the process alive. */
 let idle: TrialThreads | undefined;
 
 /**
- * Threads for a sweep: those of the one before it if there are any, since each thread takes seconds to load and compile
- * the code.
+ * Threads for a batchId: those of the one before it if there are any, since each thread takes seconds to load and
+ * compile the code.
  */
 export async function acquireThreads(maxThreads: number): Promise<TrialThreads> {
   const threads = idle;
@@ -23,7 +23,7 @@ export async function acquireThreads(maxThreads: number): Promise<TrialThreads> 
 }
 
 /**
- * Leaves the threads to the next sweep. Threads that were stopped during a trial, or that have loaded custom code, must
+ * Leaves the threads to the next batch. Threads that were stopped during a trial, or that have loaded custom code, must
  * be destroyed instead.
  */
 export async function releaseThreads(threads: TrialThreads): Promise<void> {

@@ -5,7 +5,7 @@ import { measuredV8Flags } from '../platform.ts';
 import { programOf } from './program.ts';
 
 /** The entry point of trial workers. It imports all code that affects a record. */
-export const WORKER = 'sim/experiment/sweep/worker-entry.mjs';
+export const WORKER = 'sim/experiment/runner/worker-entry.mjs';
 
 /** A run makes much short-lived garbage: a larger nursery saves a quarter of its time. */
 const YOUNG_GENERATION_MB = 64;

@@ -1,9 +1,9 @@
-import { openTraffic } from '../traffic/open.ts';
-import type { TraceSpec } from '../traffic/schema.ts';
-import { type Pace, TracePacing } from '../traffic/trace/pace.ts';
+import { openTraffic } from '../../traffic/open.ts';
+import type { TraceSpec } from '../../traffic/schema.ts';
+import { type Pace, TracePacing } from '../../traffic/trace/pace.ts';
+import type { TrialScenario } from '../scenario.ts';
 import { BUSY, demandOf, maxGetsPerS } from './demand.ts';
 import { busiestRangeShare } from './range-demand.ts';
-import type { TrialScenario } from './scenario.ts';
 
 /** Accepted relative error of the estimated cost per request. */
 const TOLERANCE = 0.1;

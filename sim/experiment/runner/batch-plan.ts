@@ -11,7 +11,7 @@ import { createProgressCell } from './trial-progress.ts';
 import type { TrialTask } from './worker.ts';
 
 /** One scenario, with the variants and seeds to compare. */
-export interface SweepSubject {
+export interface BatchSubject {
   readonly root: string;
   readonly reference: string;
   readonly loaded: LoadedScenario;
@@ -36,8 +36,8 @@ export interface TaskLimits {
   readonly callLimitMs?: number;
 }
 
-/** A sweep, and where its results go. */
-export interface SweepPlan extends SweepSubject, TaskLimits {
+/** A batch, and where its results go. */
+export interface BatchPlan extends BatchSubject, TaskLimits {
   /** Folder that gets a folder named for the scenario. */
   readonly outDir: string;
   /** Folder in which records are kept, so that no trial is run twice; by default all are run. */
@@ -45,21 +45,21 @@ export interface SweepPlan extends SweepSubject, TaskLimits {
   /** Only this part of the trials; the others run elsewhere. */
   readonly shard?: Shard;
   /**
-   * Makes the sweep sequential: gets the results after each round, and names the trials that must have run before it is
+   * Makes the batch sequential: gets the results after each round, and names the trials that must have run before it is
    * asked again.
    */
   readonly nextRound?: (comparison: Comparison, records: readonly RunRecord[]) => Round | undefined;
 }
 
 /** Each of these variants on each of these seeds. */
-export type Round = Pick<SweepSubject, 'variants' | 'seeds'>;
+export type Round = Pick<BatchSubject, 'variants' | 'seeds'>;
 
 /** Seeds 1 to `count`. */
 export function firstSeeds(count: number): readonly number[] {
   return Array.from({ length: count }, (_, i) => i + 1);
 }
 
-/** One trial of a sweep before it runs. */
+/** One trial of a batch before it runs. */
 export interface PlannedTrial {
   readonly variant: string;
   readonly seed: number;
@@ -71,8 +71,8 @@ export interface PlannedTrial {
   readonly runTwice: boolean;
 }
 
-/** All trials, seed by seed, so that an interrupted sweep can still be compared in pairs. */
-export function plannedTrials(subject: SweepSubject, { variants, seeds }: Round = subject): readonly PlannedTrial[] {
+/** All trials, seed by seed, so that an interrupted batch can still be compared in pairs. */
+export function plannedTrials(subject: BatchSubject, { variants, seeds }: Round = subject): readonly PlannedTrial[] {
   const { reference, loaded } = subject;
   return seeds.flatMap((seed) =>
     variants.map((variant) => ({
@@ -92,18 +92,18 @@ export function plannedTrials(subject: SweepSubject, { variants, seeds }: Round 
   );
 }
 
-let sweeps = 0;
+let batches = 0;
 
 /** A new number, by which a thread knows that it must load the scenario again. */
-export function nextSweep(): number {
-  return ++sweeps;
+export function nextBatchId(): number {
+  return ++batches;
 }
 
 /** A trial as a worker thread gets it. */
 export function taskOf(
-  { root, loaded, inspectPort }: SweepSubject,
+  { root, loaded, inspectPort }: BatchSubject,
   trial: PlannedTrial,
-  place: Pick<TrialTask, 'sweep' | 'folder'>,
+  place: Pick<TrialTask, 'batchId' | 'folder'>,
 ): TrialTask {
   const variant = resolveVariant(loaded, trial.variant);
   return {

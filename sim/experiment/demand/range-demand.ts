@@ -1,11 +1,11 @@
 import { sumSimple } from 'simple-statistics';
-import type { TrafficPlan } from '../traffic/plan.ts';
-import { surveyStream } from '../traffic/survey-stream.ts';
-import { keyLayoutOf, rangeLengthOf } from './cluster/key-ranges.ts';
-import { machineOf } from './cluster/machines.ts';
-import { workMsOn } from './cluster/work.ts';
-import { clusterCode } from './cluster-code.ts';
-import type { ClusterSpec } from './scenario.ts';
+import type { TrafficPlan } from '../../traffic/plan.ts';
+import { surveyStream } from '../../traffic/survey-stream.ts';
+import { keyLayoutOf, rangeLengthOf } from '../cluster/key-ranges.ts';
+import { machineOf } from '../cluster/machines.ts';
+import { workMsOn } from '../cluster/work.ts';
+import type { ClusterSpec } from '../scenario.ts';
+import { clusterCode } from '../schema/cluster-code.ts';
 
 /** Estimates how busy the nodes of the busiest range of ordered keys are, if all other load is even. */
 export function busiestRangeShare(cluster: ClusterSpec, plan: TrafficPlan): number {

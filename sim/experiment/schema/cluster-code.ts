@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { ACCEPTED_CODES, type Code, codeOf, parseCode } from '../algorithms/codes/code.ts';
-import { accepted } from '../input/fields.ts';
+import { ACCEPTED_CODES, type Code, codeOf, parseCode } from '../../algorithms/codes/code.ts';
+import { accepted } from '../../input/fields.ts';
 
 /** How `code` in a scenario or a cluster file decides replication and write quorum. */
 

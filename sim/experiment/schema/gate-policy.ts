@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { kindsOf, notNegative, strict } from '../input/fields.ts';
+import { kindsOf, notNegative, strict } from '../../input/fields.ts';
 
 const direction = {
   better: z

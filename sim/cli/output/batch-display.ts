@@ -1,14 +1,14 @@
 import pc from 'picocolors';
 import { scorecard } from '../../../reports/compare/statistics/scorecard.ts';
-import type { SweepProgress } from '../../experiment/sweep.ts';
+import type { BatchProgress } from '../../experiment/runner/run-batch.ts';
 import { clearLive, liveHeight, showLive } from './live-block.ts';
 import { describeRunning, describeTrial } from './trial-words.ts';
 import { variantTable } from './variant-table.ts';
 
 const BAR_WIDTH = 12;
 
-/** Shows a sweep on a terminal: how far it is, and below that the table of the seeds that are finished. */
-export function sweepDisplay(label: string): SweepProgress {
+/** Shows a batch of trials on a terminal: how far it is, and below that the table of the seeds that are finished. */
+export function batchDisplay(label: string): BatchProgress {
   let total = 0;
   let done = 0;
   let last = 'starting';
@@ -16,7 +16,7 @@ export function sweepDisplay(label: string): SweepProgress {
   let isOver = false;
   const clock = new TimeLeft();
   let table: readonly string[] = [];
-  let newest: Parameters<NonNullable<SweepProgress['onResults']>>[0] | undefined;
+  let newest: Parameters<NonNullable<BatchProgress['onResults']>>[0] | undefined;
   let isReading = false;
 
   const draw = () => {
@@ -34,7 +34,7 @@ export function sweepDisplay(label: string): SweepProgress {
     if (read === undefined || isReading) return;
     newest = undefined;
     isReading = true;
-    // The sweep may have ended and moved its records. Any other error shows in its final result.
+    // The batch may have ended and moved its records. Any other error shows in its final result.
     table = await read()
       .then(({ comparison, records }) => (isOver ? [] : variantTable(scorecard(comparison, records)).split('\n')))
       .catch(() => table);
@@ -57,7 +57,7 @@ export function sweepDisplay(label: string): SweepProgress {
     },
     onResults(read) {
       newest = read;
-      // A sweep that comes from the cache is over before a table could be read.
+      // A batch of trials that comes from the cache is over before a table could be read.
       if (clock.hasTrials) void updateTable();
     },
     onProgress(trial) {

@@ -1,4 +1,4 @@
-import { isObject } from '../input/fields.ts';
+import { isObject } from '../../input/fields.ts';
 
 /** Far above any limit of time, latency or count that the store could reach. */
 export const UNLIMITED = 1e9;

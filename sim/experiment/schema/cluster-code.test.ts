@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { smallScenario, variantOf } from '../testdata/trials.ts';
+import { smallScenario, variantOf } from '../../testdata/trials.ts';
 
 function clusterOf(set: Record<string, unknown>, name = 'coded') {
   const scenario = smallScenario({ cluster: { data: { count: 6 } }, variants: { plain: {}, coded: { set } } });

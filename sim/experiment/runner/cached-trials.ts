@@ -17,7 +17,7 @@ export interface CachePlan {
   readonly cache: string;
 }
 
-/** Looks up a sweep's trials in the cache, and stores new ones. */
+/** Looks up a batch's trials in the cache, and stores new ones. */
 export class CachedTrials {
   readonly #plan: CachePlan;
   readonly #keyed: KeyedTrials;

@@ -5,8 +5,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readComparison } from '../../record/comparison-file.ts';
 import { ROOT, trialOf } from '../../testdata/trials.ts';
 import { loadScenario, resolveVariant } from '../load.ts';
-import { type SweepProgress, sweep } from '../sweep.ts';
 import { runTrial } from '../trial.ts';
+import { type BatchProgress, runBatch } from './run-batch.ts';
 
 const REFERENCE = 'sim/testdata/defective-variant.ts';
 
@@ -16,18 +16,18 @@ beforeAll(async () => {
 });
 afterAll(() => rm(folder, { recursive: true, force: true }));
 
-async function sweepAll(progress: Partial<SweepProgress> = {}) {
+async function runAllVariants(progress: Partial<BatchProgress> = {}) {
   const loaded = await loadScenario(ROOT, REFERENCE, []);
   const plan = { root: ROOT, reference: REFERENCE, loaded, variants: ['broken', 'sound'], seeds: [1] };
-  const listener: SweepProgress = { onStart: () => {}, onTrial: () => {}, ...progress };
+  const listener: BatchProgress = { onStart: () => {}, onTrial: () => {}, ...progress };
   const limits = { outDir: folder, cache: join(folder, 'cache'), jobs: 1 };
-  const result = await sweep({ ...plan, ...limits }, listener, new AbortController().signal);
+  const result = await runBatch({ ...plan, ...limits }, listener, new AbortController().signal);
   return (await readComparison(result.folder)).records;
 }
 
 describe('a variant with a defect', { timeout: 120_000 }, () => {
   it('runs on a mutated copy, beside healthy variants, and is cached', async () => {
-    const records = await sweepAll();
+    const records = await runAllVariants();
     const violated = records.map(({ variant, checks }) => [
       variant.name,
       checks.filter(({ verdict }) => verdict === 'violated').map(({ id, expected }) => [id, expected]),
@@ -37,7 +37,7 @@ describe('a variant with a defect', { timeout: 120_000 }, () => {
       ['sound', []],
     ]);
     const notes: string[] = [];
-    expect(await sweepAll({ onNote: (text) => notes.push(text) })).toEqual(records);
+    expect(await runAllVariants({ onNote: (text) => notes.push(text) })).toEqual(records);
     expect(notes.join()).toContain('2 of 2 trials ran before');
   });
 

@@ -1,16 +1,16 @@
-import type { Code } from '../algorithms/codes/code.ts';
-import { Kernel } from '../simulator/kernel/kernel.ts';
-import { meanOf } from '../simulator/sampler.ts';
-import { gatewayConfigSchema } from '../store/gateway/config.ts';
-import type { TrafficPlan } from '../traffic/plan.ts';
-import type { Operation, StoredObject, TrafficRequest, TrafficSource } from '../traffic/request.ts';
-import { SECOND_MS } from '../units.ts';
-import { dataMachines, hasReadCache, type Machine } from './cluster/machines.ts';
-import { cpuMs, transferMs } from './cluster/work.ts';
-import { clusterCode } from './cluster-code.ts';
-import { withCacheSizes } from './read-cache/cache-sizes.ts';
-import { ExpectedHits } from './read-cache/expected-hits.ts';
-import type { ClusterSpec, TrialScenario } from './scenario.ts';
+import type { Code } from '../../algorithms/codes/code.ts';
+import { Kernel } from '../../simulator/kernel/kernel.ts';
+import { meanOf } from '../../simulator/sampler.ts';
+import { gatewayConfigSchema } from '../../store/gateway/config.ts';
+import type { TrafficPlan } from '../../traffic/plan.ts';
+import type { Operation, StoredObject, TrafficRequest, TrafficSource } from '../../traffic/request.ts';
+import { SECOND_MS } from '../../units.ts';
+import { dataMachines, hasReadCache, type Machine } from '../cluster/machines.ts';
+import { cpuMs, transferMs } from '../cluster/work.ts';
+import { withCacheSizes } from '../read-cache/cache-sizes.ts';
+import { ExpectedHits } from '../read-cache/expected-hits.ts';
+import type { ClusterSpec, TrialScenario } from '../scenario.ts';
+import { clusterCode } from '../schema/cluster-code.ts';
 
 /**
  * Target utilisation of data nodes. Below `least`, requests rarely queue. Above `most`, one failed node overloads the

@@ -28,8 +28,8 @@ import { reportOf, type TrialReport } from './trial-report.ts';
 
 /** One trial for a worker thread. The worker loads the scenario itself: algorithms are code and can't be sent. */
 export interface TrialTask {
-  /** The sweep's number within this process; a thread may serve several in turn. */
-  readonly sweep: number;
+  /** The batch's number within this process; a thread may serve several in turn. */
+  readonly batchId: number;
   readonly root: string;
   readonly reference: string;
   readonly overrides: readonly Override[];
@@ -47,7 +47,7 @@ export interface TrialTask {
   readonly runTwice: boolean;
   /** The planted defect; by default the trial runs on the healthy store. */
   readonly defect?: Mutant;
-  /** Digest of the variant as the sweep resolved it. */
+  /** Digest of the variant as the batch resolved it. */
   readonly resolved: string;
   /** Shared memory through which the watchdog sees calls of custom code. */
   readonly pulse: Int32Array<SharedArrayBuffer>;
@@ -94,22 +94,22 @@ export default async function runTask(task: TrialTask): Promise<TrialOutcome> {
   }
 }
 
-/** The sweep that this thread serves, and its scenario as it was when the first trial began. */
-let served: { readonly sweep: number; readonly scenario: ReturnType<typeof loadScenario> } | undefined;
+/** The batch that this thread serves, and its scenario as it was when the first trial began. */
+let served: { readonly batchId: number; readonly scenario: ReturnType<typeof loadScenario> } | undefined;
 
-/** The windows that the trials of one sweep and seed share. */
+/** The windows that the trials of one batch and seed share. */
 let shared = { of: '', calmWindows: new Map<string, RunRecord['figures']>() };
 
 async function run(task: TrialTask, printer: AuthorConsole): Promise<TrialOutcome> {
-  if (served?.sweep !== task.sweep)
-    served = { sweep: task.sweep, scenario: loadScenario(task.root, task.reference, task.overrides) };
+  if (served?.batchId !== task.batchId)
+    served = { batchId: task.batchId, scenario: loadScenario(task.root, task.reference, task.overrides) };
   const loaded = await served.scenario;
   const variant = resolveVariant(loaded, task.variant);
   if (resolvedDigest(variant) !== task.resolved)
     throw new UserError(
       `${loaded.file}: it, or an algorithm that it names, was changed while its trials ran; run them again`,
     );
-  const of = `${task.sweep} ${task.seed}`;
+  const of = `${task.batchId} ${task.seed}`;
   if (shared.of !== of) shared = { of, calmWindows: new Map() };
   const trial = { root: task.root, variant, seed: task.seed, command: task.command, calmWindows: shared.calmWindows };
   const watcher: TrialWatcher = { onProgress: (activity, share) => writeProgress(task.progress, activity, share) };

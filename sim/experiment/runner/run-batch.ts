@@ -2,27 +2,27 @@ import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { version } from '../installation.ts';
-import { readOwnRecord } from '../record/read.ts';
-import type { Comparison, RunRecord } from '../record/schema.ts';
-import { RECORD_VERSION } from '../record/schema.ts';
-import { dealt } from '../record/shard.ts';
-import { hasCustomAlgorithms } from './custom/parts.ts';
-import { resolveVariant } from './load.ts';
-import { CachedTrials } from './sweep/cached-trials.ts';
-import { reproductionCommand } from './sweep/command.ts';
-import { inputsDigest } from './sweep/inputs-digest.ts';
-import { describeFailure, runTasks } from './sweep/run-tasks.ts';
-import { StagedFolder } from './sweep/staged-folder.ts';
-import { nextSweep, plannedTrials, type Round, type SweepPlan, taskOf } from './sweep/sweep-plan.ts';
-import type { TrialProgress } from './sweep/trial-progress.ts';
-import { nothingMeasured, type TrialReport } from './sweep/trial-report.ts';
-import type { TrialFailure, TrialTask } from './sweep/worker.ts';
-import { UserError } from './user-error.ts';
+import { version } from '../../installation.ts';
+import { readOwnRecord } from '../../record/read.ts';
+import type { Comparison, RunRecord } from '../../record/schema.ts';
+import { RECORD_VERSION } from '../../record/schema.ts';
+import { dealt } from '../../record/shard.ts';
+import { hasCustomAlgorithms } from '../custom/parts.ts';
+import { resolveVariant } from '../load.ts';
+import { UserError } from '../user-error.ts';
+import { type BatchPlan, nextBatchId, plannedTrials, type Round, taskOf } from './batch-plan.ts';
+import { CachedTrials } from './cached-trials.ts';
+import { reproductionCommand } from './command.ts';
+import { inputsDigest } from './inputs-digest.ts';
+import { describeFailure, runTasks } from './run-tasks.ts';
+import { StagedFolder } from './staged-folder.ts';
+import type { TrialProgress } from './trial-progress.ts';
+import { nothingMeasured, type TrialReport } from './trial-report.ts';
+import type { TrialFailure, TrialTask } from './worker.ts';
 
 /** Progress callbacks. Trials are reported in the order in which they end. */
-export interface SweepProgress {
-  /** Called again with the new total whenever a sequential sweep adds trials. */
+export interface BatchProgress {
+  /** Called again with the new total whenever a sequential batch adds trials. */
   onStart(trials: number, isSequential?: boolean): void;
   onTrial(report: TrialReport, finished: number, isCached?: boolean): void;
   /** There are new results that can be compared: another seed is finished, or another trial of the first one. */
@@ -38,7 +38,7 @@ export interface SweepProgress {
 }
 
 /** A folder with `comparison.json` and its records. */
-export interface SweepResult {
+export interface BatchResult {
   readonly folder: string;
   readonly comparison: Comparison;
   /** False if it was interrupted: the comparison then holds the trials that had ended. */
@@ -54,11 +54,11 @@ export interface SweepResult {
  * @throws UserError if the output folder can't be written, or every variant failed; the first error of a trial
  * otherwise. Nothing is left behind then.
  */
-export async function sweep(plan: SweepPlan, progress: SweepProgress, interrupt: AbortSignal): Promise<SweepResult> {
+export async function runBatch(plan: BatchPlan, progress: BatchProgress, interrupt: AbortSignal): Promise<BatchResult> {
   const shard = plan.shard && { ...plan.shard, inputs: await inputsDigest(plan) };
   const files = plannedTrials(plan).map(({ file }) => file);
   const staged = await StagedFolder.claim(plan.outDir, plan.loaded.scenario.name, files);
-  const place = { sweep: nextSweep(), folder: staged.path };
+  const place = { batchId: nextBatchId(), folder: staged.path };
   const tasks: TrialTask[] = [];
   const reports: TrialReport[] = [];
   const failures: TrialFailure[] = [];
@@ -78,7 +78,7 @@ export async function sweep(plan: SweepPlan, progress: SweepProgress, interrupt:
   const fresh: TrialTask[] = [];
   const records = new Map<string, Promise<RunRecord>>();
   let { seeds } = plan;
-  /** The seeds of the last look at a sequential sweep, and whether it decided the answer. */
+  /** The seeds of the last look at a sequential batch, and whether it decided the answer. */
   let lastLook: { readonly seeds: readonly number[]; readonly isFinal: boolean } | undefined;
   const hasNotFailed = (name: string) => !failures.some(({ variant }) => variant === name);
   const survivingPlan = () => ({ ...plan, seeds, variants: plan.variants.filter(hasNotFailed) });
@@ -184,12 +184,12 @@ function comparableSeeds(
 }
 
 /** The seeds that every variant has finished; without any, the first one that has a trial. */
-function wholeSeeds({ seeds, variants }: SweepPlan, trials: readonly TrialReport[]): readonly number[] {
+function wholeSeeds({ seeds, variants }: BatchPlan, trials: readonly TrialReport[]): readonly number[] {
   const whole = seeds.filter((seed) => trials.filter((trial) => trial.seed === seed).length === variants.length);
   return whole.length > 0 ? whole : trials.slice(0, 1).map(({ seed }) => seed);
 }
 
-async function comparisonOf(plan: SweepPlan, trials: readonly TrialReport[]): Promise<Omit<Comparison, 'failures'>> {
+async function comparisonOf(plan: BatchPlan, trials: readonly TrialReport[]): Promise<Omit<Comparison, 'failures'>> {
   return {
     version: RECORD_VERSION,
     scenario: plan.loaded.scenario.name,
@@ -217,18 +217,18 @@ async function comparisonOf(plan: SweepPlan, trials: readonly TrialReport[]): Pr
   };
 }
 
-async function openCache({ cache, ...plan }: SweepPlan, progress: SweepProgress): Promise<CachedTrials | undefined> {
+async function openCache({ cache, ...plan }: BatchPlan, progress: BatchProgress): Promise<CachedTrials | undefined> {
   return cache === undefined ? undefined : CachedTrials.open({ ...plan, cache }, (text) => progress.onNote?.(text));
 }
 
-function baselineOf({ loaded, variants }: SweepPlan): string {
+function baselineOf({ loaded, variants }: BatchPlan): string {
   const { baseline } = loaded.scenario;
   const chosen = baseline !== undefined && variants.includes(baseline) ? baseline : variants[0];
   if (chosen === undefined) throw new UserError('--variants: found none; accepted: at least one');
   return chosen;
 }
 
-function combinedDigest({ loaded, variants }: SweepPlan): string {
+function combinedDigest({ loaded, variants }: BatchPlan): string {
   const hash = createHash('sha256');
   for (const name of variants) hash.update(resolveVariant(loaded, name).digest);
   return hash.digest('hex').slice(0, 16);

@@ -7,24 +7,24 @@ import type { RunRecord } from '../../record/schema.ts';
 import { CALL_LIMIT_MS } from '../custom/hang-watch.ts';
 import type { ProbeRecord, ProbeStop } from '../observation/probe.ts';
 import { UserError } from '../user-error.ts';
+import { type BatchPlan, type BatchSubject, nextBatchId, plannedTrials, taskOf } from './batch-plan.ts';
 import { CachedTrials } from './cached-trials.ts';
 import { describeFailure, runRound, type TrialListener } from './run-tasks.ts';
-import { nextSweep, plannedTrials, type SweepPlan, type SweepSubject, taskOf } from './sweep-plan.ts';
 import type { TrialReport } from './trial-report.ts';
 import { acquireThreads } from './trial-threads.ts';
 import type { TrialFailure, TrialTask } from './worker.ts';
 
 /** Runs the trials of a subject and gives their records. Calls may overlap. @throws UserError if custom code fails */
-export type RunTrials = (subject: SweepSubject, how?: Pick<TrialTask, 'runTwice'>) => Promise<readonly RunRecord[]>;
+export type RunTrials = (subject: BatchSubject, how?: Pick<TrialTask, 'runTwice'>) => Promise<readonly RunRecord[]>;
 
 /** As {@link RunTrials}, but only for the clients' figures, and only until a stop is reached. */
-export type RunProbes = (subject: SweepSubject, stops: readonly ProbeStop[]) => Promise<readonly ProbeRecord[]>;
+export type RunProbes = (subject: BatchSubject, stops: readonly ProbeStop[]) => Promise<readonly ProbeRecord[]>;
 
 /**
- * For searches, which choose each trial by the results so far: threads and cache as in a sweep, but no files are left.
+ * For searches, which choose each trial by the results so far: threads and cache as in a batch, but no files are left.
  */
 export async function withTrialRunner<Result>(
-  { jobs = availableParallelism(), cache }: Pick<SweepPlan, 'jobs' | 'cache'>,
+  { jobs = availableParallelism(), cache }: Pick<BatchPlan, 'jobs' | 'cache'>,
   interrupt: AbortSignal,
   search: (run: RunTrials, probe: RunProbes) => Promise<Result>,
 ): Promise<Result> {
@@ -33,10 +33,10 @@ export async function withTrialRunner<Result>(
   const end = new AbortController();
   const stop = AbortSignal.any([interrupt, end.signal]);
   setMaxListeners(0, stop);
-  const play = async <Played>(subject: SweepSubject, change: (task: TrialTask) => TrialTask): Promise<Played[]> => {
+  const play = async <Played>(subject: BatchSubject, change: (task: TrialTask) => TrialTask): Promise<Played[]> => {
     stop.throwIfAborted();
-    const sweep = nextSweep();
-    const place = { sweep, folder: join(scratch.path, String(sweep)) };
+    const batchId = nextBatchId();
+    const place = { batchId, folder: join(scratch.path, String(batchId)) };
     const tasks = plannedTrials(subject).map((trial) => change(taskOf(subject, trial, place)));
     const cached = cache === undefined ? undefined : await CachedTrials.open({ ...subject, cache }, () => {});
     const restored = await Promise.all(tasks.map((task) => cached?.restore(task)));

@@ -2,23 +2,23 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promis
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { readComparison } from '../record/comparison-file.ts';
-import type { StoreEvent } from '../store/events.ts';
-import { ROOT, trialOf } from '../testdata/trials.ts';
-import { loadScenario, resolveVariant } from './load.ts';
-import { parseOverride } from './scenario-file/override.ts';
-import type { SweepPlan } from './sweep/sweep-plan.ts';
-import { type SweepProgress, type SweepResult, sweep } from './sweep.ts';
-import { runTrial } from './trial.ts';
+import { readComparison } from '../../record/comparison-file.ts';
+import type { StoreEvent } from '../../store/events.ts';
+import { ROOT, trialOf } from '../../testdata/trials.ts';
+import { loadScenario, resolveVariant } from '../load.ts';
+import { parseOverride } from '../scenario-file/override.ts';
+import { runTrial } from '../trial.ts';
+import type { BatchPlan } from './batch-plan.ts';
+import { type BatchProgress, type BatchResult, runBatch } from './run-batch.ts';
 
 const TIMEOUT_MS = 120_000;
 
 const REFERENCE = 'sim/testdata/two-variants.ts';
-const SILENT: SweepProgress = { onStart: () => {}, onTrial: () => {} };
+const SILENT: BatchProgress = { onStart: () => {}, onTrial: () => {} };
 
 let folder = '';
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'evenkeel-sweep-'));
+  folder = await mkdtemp(join(tmpdir(), 'evenkeel-batch-'));
 });
 afterAll(() => rm(folder, { recursive: true, force: true }));
 
@@ -26,13 +26,13 @@ interface Wish {
   readonly out: string;
   readonly jobs?: number;
   readonly sets?: readonly string[];
-  readonly progress?: Partial<SweepProgress>;
+  readonly progress?: Partial<BatchProgress>;
   readonly interrupt?: AbortSignal;
   readonly cache?: string;
-  readonly nextRound?: SweepPlan['nextRound'];
+  readonly nextRound?: BatchPlan['nextRound'];
 }
 
-async function sweepTwo({
+async function runTwoVariants({
   out,
   jobs = 2,
   sets = [],
@@ -40,9 +40,9 @@ async function sweepTwo({
   interrupt,
   cache,
   nextRound,
-}: Wish): Promise<SweepResult> {
+}: Wish): Promise<BatchResult> {
   const loaded = await loadScenario(ROOT, REFERENCE, sets.map(parseOverride));
-  return sweep(
+  return runBatch(
     {
       root: ROOT,
       reference: REFERENCE,
@@ -66,20 +66,20 @@ async function filesIn(path: string): Promise<Record<string, string>> {
   );
 }
 
-describe('a sweep', { timeout: TIMEOUT_MS }, () => {
+describe('a batch', { timeout: TIMEOUT_MS }, () => {
   it('offers the first seed trial by trial, and later seeds only when all variants have them', async () => {
     const offered: Promise<number>[] = [];
-    const onResults: SweepProgress['onResults'] = (read) =>
+    const onResults: BatchProgress['onResults'] = (read) =>
       offered.push(read().then(({ comparison }) => comparison.trials.length));
-    await sweepTwo({ out: 'early', jobs: 1, progress: { onResults }, nextRound: () => undefined });
+    await runTwoVariants({ out: 'early', jobs: 1, progress: { onResults }, nextRound: () => undefined });
     expect(await Promise.all(offered)).toEqual([1, 2, 4]);
   });
 
   it('gives the same bytes from one worker, seed by seed, from two, and from none', async () => {
     const inOrder: string[] = [];
-    const onTrial: SweepProgress['onTrial'] = ({ variant, seed }) => inOrder.push(`${variant} ${seed}`);
-    const one = await sweepTwo({ out: 'one', jobs: 1, progress: { onTrial } });
-    const two = await sweepTwo({ out: 'two', jobs: 2 });
+    const onTrial: BatchProgress['onTrial'] = ({ variant, seed }) => inOrder.push(`${variant} ${seed}`);
+    const one = await runTwoVariants({ out: 'one', jobs: 1, progress: { onTrial } });
+    const two = await runTwoVariants({ out: 'two', jobs: 2 });
     expect(inOrder).toEqual(['chance 1', 'choices 1', 'chance 2', 'choices 2']);
     const { 'comparison.json': _one, ...recordsOfOne } = await filesIn(one.folder);
     const { 'comparison.json': _two, ...recordsOfTwo } = await filesIn(two.folder);
@@ -101,12 +101,12 @@ describe('a sweep', { timeout: TIMEOUT_MS }, () => {
 
   it('reports the progress of a trial while its thread is busy', async () => {
     const interrupt = new AbortController();
-    const onProgress: SweepProgress['onProgress'] = (trial) => {
+    const onProgress: BatchProgress['onProgress'] = (trial) => {
       if (trial.activity === 'playing the traffic' && trial.percent > 0) interrupt.abort(trial);
     };
     const sets = ['duration=3000s'];
     await expect(
-      sweepTwo({ out: 'long', jobs: 1, sets, progress: { onProgress }, interrupt: interrupt.signal }),
+      runTwoVariants({ out: 'long', jobs: 1, sets, progress: { onProgress }, interrupt: interrupt.signal }),
     ).rejects.toThrow();
     expect(interrupt.signal.reason).toMatchObject({ variant: 'chance', seed: 1 });
   });
@@ -117,7 +117,7 @@ describe('a sweep', { timeout: TIMEOUT_MS }, () => {
       comparison,
       complete,
       folder: left,
-    } = await sweepTwo({
+    } = await runTwoVariants({
       out: 'interrupted',
       jobs: 1,
       progress: { onTrial: () => interrupt.abort() },
@@ -136,7 +136,7 @@ describe('a sweep', { timeout: TIMEOUT_MS }, () => {
     ['the seeds of the last look at a race', 6, [1, 2, 3, 4], { planned: 8, seeds: [1, 2] }],
   ])('compares %s when it is interrupted', async (_what, after, seeds, interrupted) => {
     const interrupt = new AbortController();
-    const { comparison } = await sweepTwo({
+    const { comparison } = await runTwoVariants({
       out: `interrupted-after-${after}`,
       jobs: 1,
       progress: { onTrial: (_report, finished) => finished === after && interrupt.abort() },
@@ -148,16 +148,16 @@ describe('a sweep', { timeout: TIMEOUT_MS }, () => {
 
   it('leaves nothing when it is interrupted before a trial has ended', async () => {
     const interrupt = AbortSignal.abort();
-    await expect(sweepTwo({ out: 'nothing', interrupt })).rejects.toThrow(/abort/i);
+    await expect(runTwoVariants({ out: 'nothing', interrupt })).rejects.toThrow(/abort/i);
     expect(await readdir(folder)).not.toContain('nothing');
   });
 
   it('keeps earlier results when a trial fails, and reports the error', async () => {
     const earlier = join(folder, 'failing', 'two-variants');
-    const comparison = '{ "version": 1, "scenario": "of an earlier sweep" }';
+    const comparison = '{ "version": 1, "scenario": "of an earlier batch" }';
     await mkdir(earlier, { recursive: true });
     await writeFile(join(earlier, 'comparison.json'), comparison);
-    await expect(sweepTwo({ out: 'failing', sets: ['cluster.data.disk.capacity=1kb'] })).rejects.toMatchObject({
+    await expect(runTwoVariants({ out: 'failing', sets: ['cluster.data.disk.capacity=1kb'] })).rejects.toMatchObject({
       name: 'UserError',
       message: expect.stringMatching(
         /^filling the store: .* could not be stored \(no-space\); accepted: .*disk\.capacity$/,
@@ -168,17 +168,17 @@ describe('a sweep', { timeout: TIMEOUT_MS }, () => {
   });
 });
 
-describe('a sweep with a cache', { timeout: TIMEOUT_MS }, () => {
+describe('a batch with a cache', { timeout: TIMEOUT_MS }, () => {
   it('runs only trials without a valid cached record, and gives the same bytes', async () => {
     const notes: string[] = [];
     const progress = { onNote: (text: string) => notes.push(text.replaceAll(folder, '')) };
-    const first = await filesIn((await sweepTwo({ out: 'first', cache: 'cache', progress })).folder);
+    const first = await filesIn((await runTwoVariants({ out: 'first', cache: 'cache', progress })).folder);
     expect(notes).toEqual([]);
 
     const entries = (await readdir(join(folder, 'cache'))).sort();
     expect(entries).toHaveLength(4);
     await writeFile(join(folder, 'cache', entries[0] ?? ''), 'no record');
-    const second = await filesIn((await sweepTwo({ out: 'second', cache: 'cache', progress })).folder);
+    const second = await filesIn((await runTwoVariants({ out: 'second', cache: 'cache', progress })).folder);
     expect(notes).toEqual([
       `/cache/${entries[0]} is damaged: its trial is run again`,
       '3 of 4 trials ran before: taken from /cache',

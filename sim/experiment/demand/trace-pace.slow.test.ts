@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { smallScenario, variantOf } from '../testdata/trials.ts';
-import { openTraffic } from '../traffic/open.ts';
-import { type TraceSpec, trafficSchema } from '../traffic/schema.ts';
+import { smallScenario, variantOf } from '../../testdata/trials.ts';
+import { openTraffic } from '../../traffic/open.ts';
+import { type TraceSpec, trafficSchema } from '../../traffic/schema.ts';
 import { demandOf } from './demand.ts';
 import { fittingPace } from './trace-pace.ts';
 

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { accepted, strict, text } from '../input/fields.ts';
-import { byteSize } from '../input/units.ts';
+import { accepted, strict, text } from '../../input/fields.ts';
+import { byteSize } from '../../input/units.ts';
 
 export const CLUSTER_FILES = 'a listing such as `ceph osd df tree`, a folder of Ceph’s dumps, or a table';
 

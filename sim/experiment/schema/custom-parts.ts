@@ -1,10 +1,10 @@
 import type { z } from 'zod';
-import type { ClusterMap } from '../algorithms/cluster-map.ts';
-import type { NodeId } from '../host.ts';
-import type { CheckResult, Figure, RunRecord } from '../record/schema.ts';
-import type { StoreEvent } from '../store/events.ts';
-import type { LayerContext, Middleware } from '../store/gateway/middleware.ts';
-import type { TraceRecord } from '../traffic/readers/format.ts';
+import type { ClusterMap } from '../../algorithms/cluster-map.ts';
+import type { NodeId } from '../../host.ts';
+import type { CheckResult, Figure, RunRecord } from '../../record/schema.ts';
+import type { StoreEvent } from '../../store/events.ts';
+import type { LayerContext, Middleware } from '../../store/gateway/middleware.ts';
+import type { TraceRecord } from '../../traffic/readers/format.ts';
 
 /** The contracts of custom figures, checks, gateway layers and log formats. `custom/` loads them and enforces these. */
 

@@ -5,8 +5,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ROOT } from '../../testdata/trials.ts';
 import { loadScenario } from '../load.ts';
 import { parseOverride } from '../scenario-file/override.ts';
-import { sweep } from '../sweep.ts';
 import { mergeShards } from './merge-shards.ts';
+import { runBatch } from './run-batch.ts';
 
 const TIMEOUT_MS = 240_000;
 const REFERENCE = 'sim/testdata/two-variants.ts';
@@ -22,7 +22,7 @@ beforeAll(async () => {
   const loaded = await loadScenario(ROOT, REFERENCE, ['duration=1s'].map(parseOverride));
   const subject = { root: ROOT, reference: REFERENCE, loaded, variants: ['chance', 'choices'], seeds: [1, 2], jobs: 1 };
   const run = (out: string, more: object) =>
-    sweep(
+    runBatch(
       { ...subject, outDir: at(out), ...more },
       { onStart: () => {}, onTrial: () => {} },
       new AbortController().signal,
@@ -65,7 +65,7 @@ describe('merged shards', { timeout: TIMEOUT_MS }, () => {
     const plan = { root: ROOT, reference: REFERENCE, loaded, variants: ['chance'], seeds: [1], jobs: 1 };
     const silent = { onStart: () => {}, onTrial: () => {} };
     const shard = { number: 1, of: 1 };
-    await sweep({ ...plan, outDir: at('empty'), shard }, silent, new AbortController().signal);
+    await runBatch({ ...plan, outDir: at('empty'), shard }, silent, new AbortController().signal);
     await expect(mergeShards([at('empty')], at('no'))).rejects.toThrow(
       /^two-variants: no request was measured from 0\.999 s/,
     );

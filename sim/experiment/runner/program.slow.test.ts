@@ -11,9 +11,9 @@ it('the digest of a program changes with any code that it holds, and not with a 
     const copy = join(folder, 'sim');
     await cp(join(ROOT, 'sim'), copy, { recursive: true });
     await symlink(join(ROOT, 'node_modules'), join(folder, 'node_modules'));
-    const { customCode } = await import(pathToFileURL(join(copy, 'experiment/sweep/program.ts')).href);
+    const { customCode } = await import(pathToFileURL(join(copy, 'experiment/runner/program.ts')).href);
     const codeDigest = async (files: string[]) => (await customCode(files)).digest;
-    const worker = [join(copy, 'experiment/sweep/worker.ts')];
+    const worker = [join(copy, 'experiment/runner/worker.ts')];
     const file = join(copy, 'simulator/kernel/kernel.ts');
     const text = await readFile(file, 'utf8');
     const before = await codeDigest(worker);
