@@ -1,28 +1,28 @@
 import { formatBytes, formatMs, formatNumber, formatValue } from '../answer/format.ts';
 import type { Change } from '../compare/statistics/rebalancing.ts';
-import { causeLegend, causesOf } from './causes.ts';
 import type { Chart, Row } from './chart.ts';
+import type { PageData, VariantData } from './data/model.ts';
+import { moveBars, moveColumns } from './moves.ts';
+import { causeLegend, moveCausesOf } from './parts/causes.ts';
 import {
   bandLabelLayer,
   bandLabels,
   bandLayer,
   bandRows,
+  binMidpoint,
   CAPTION,
-  config,
+  CHART_CONFIG,
+  horizontalRuleLayer,
   hoverLayer,
   type Layer,
-  levelLayer,
   lineMark,
   MARGIN_PX,
   MS_AXIS,
-  middle,
-  quantity,
+  quantitativeField,
+  timeEncoding,
   timeParameters,
-  timeX,
   Y_AXIS,
-} from './frame.ts';
-import type { PageData, VariantData } from './model.ts';
-import { moveBars, moveColumns } from './moves.ts';
+} from './parts/layers.ts';
 
 const PANEL_PX = 62;
 /** The mean character width of the bold captions. */
@@ -40,32 +40,32 @@ export const benefit: Chart = {
   legend: (page) => [...causeLegend(page), ['dashes', 'base', 'p99 while nothing moves']],
   ofOneVariant: true,
   switches: () => [],
-  drawable: (page) => causesOf(page).length > 0,
+  drawable: (page) => moveCausesOf(page).length > 0,
   table: {
     from: 'lines',
     columns: { t: 'time', p99: 'p99, ms', stored: 'disk usage, peak to mean', requests: 'requests, peak to mean' },
   },
   spec: (page) => {
-    const even = levelLayer('even', quantity('y'), 'muted');
+    const even = horizontalRuleLayer('even', quantitativeField('y'), 'muted');
     const ratio = {
       axis: { ...Y_AXIS, tickCount: 2, format: '.3~r' },
       scale: { zero: false, nice: false, padding: 3 },
     };
     return {
-      config: { ...config, concat: { spacing: 24 } },
+      config: { ...CHART_CONFIG, concat: { spacing: 24 } },
       params: timeParameters(page),
       datasets: { moved: [], lines: [], usual: [], even: [], captions: [], bands: [], bandLabels: [] },
       vconcat: [
-        panel(page, 'moved', [
+        panelSpec(page, 'moved', [
           { data: { name: 'moved' }, ...moveBars(page) },
           bandLabelLayer(page, true, undefined, 21),
         ]),
-        panel(page, 'p99', [
-          levelLayer('usual', quantity('p99'), 'base', [4, 3]),
-          line(page, 'p99', { scale: { type: 'log', nice: false, padding: 3 }, axis: MS_AXIS }),
+        panelSpec(page, 'p99', [
+          horizontalRuleLayer('usual', quantitativeField('p99'), 'base', [4, 3]),
+          lineLayer(page, 'p99', { scale: { type: 'log', nice: false, padding: 3 }, axis: MS_AXIS }),
         ]),
-        panel(page, 'stored', [even, line(page, 'stored', ratio)]),
-        panel(page, 'requests', [even, line(page, 'requests', ratio)]),
+        panelSpec(page, 'stored', [even, lineLayer(page, 'stored', ratio)]),
+        panelSpec(page, 'requests', [even, lineLayer(page, 'requests', ratio)]),
       ],
     };
   },
@@ -75,36 +75,36 @@ export const benefit: Chart = {
     return {
       moved: variant === undefined ? [] : moveColumns(page, variant),
       lines: page.time.starts.map((_, i) => ({
-        t: middle(page.time, i),
+        t: binMidpoint(page.time, i),
         p99: variant?.operations['all']?.p99[i] ?? null,
         stored: variant?.imbalance.storedPeakToMean[i] ?? null,
         requests: variant?.imbalance.peakToMean[i] ?? null,
       })),
       usual: still === null ? [] : [{ p99: still }],
       even: [{ y: 1 }],
-      captions: variant === undefined ? [] : captions(variant, choice.widthPx),
+      captions: variant === undefined ? [] : captionRows(variant, choice.widthPx),
       bands: bandRows(page, variant?.bands ?? []),
       bandLabels: bandLabels(variant?.bands ?? [], choice),
     };
   },
 };
 
-function line(page: PageData, field: string, y: { readonly axis: object; readonly scale: object }): Layer {
+function lineLayer(page: PageData, field: string, y: { readonly axis: object; readonly scale: object }): Layer {
   return {
     data: { name: 'lines' },
     mark: lineMark('ink', 1.6),
-    encoding: { x: timeX(page, 't'), y: { ...quantity(field), ...y } },
+    encoding: { x: timeEncoding(page, 't'), y: { ...quantitativeField(field), ...y } },
   };
 }
 
-function panel(page: PageData, name: string, layers: readonly Layer[]) {
+function panelSpec(page: PageData, name: string, layers: readonly Layer[]) {
   const caption = { data: { name: 'captions' }, transform: [{ filter: `datum.panel === '${name}'` }], ...CAPTION };
   const layer = [bandLayer(page, true, name === 'requests'), ...layers, hoverLayer, caption];
   return { width: 600, height: PANEL_PX, layer };
 }
 
 /** The caption of each panel; the short form in a narrow picture. */
-function captions({ rebalancing }: VariantData, widthPx: number): Row[] {
+function captionRows({ rebalancing }: VariantData, widthPx: number): Row[] {
   const { movedBytes, isUnfinished, leastBytes, movedBackBytes, p99Ms, stored, requests } = rebalancing;
   const ms = (value: number | null): string => (value === null ? 'no sample' : formatMs(value));
   const change = (what: string, value: Change | null, when = 'after'): readonly [string, string] => {

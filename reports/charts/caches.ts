@@ -1,14 +1,23 @@
 import { median } from 'simple-statistics';
 import { formatPercent, shorten } from '../answer/format.ts';
 import type { Chart, Row } from './chart.ts';
-import { lineMark, MARGIN_PX, middle, nominal, ofKind, quantity, timeX, Y_AXIS } from './frame.ts';
-import type { Choice, PageData, VariantData } from './model.ts';
-import { stripData, stripName, stripsSpec } from './strips.ts';
+import type { Choice, PageData, VariantData } from './data/model.ts';
+import {
+  binMidpoint,
+  filterByKind,
+  lineMark,
+  MARGIN_PX,
+  nominalField,
+  quantitativeField,
+  timeEncoding,
+  Y_AXIS,
+} from './parts/layers.ts';
+import { stripData, stripName, stripsSpec } from './parts/strips.ts';
 
 /** A node is named at its lowest point if that is so far below the cluster's median. */
 const MIN_DIP = 0.3;
 /** Closer names would overlap. */
-const NAME_PX = 60;
+const MIN_LABEL_GAP_PX = 60;
 /** Names stand to the right of their point, except near the end of the axis. */
 const IS_AT_END = 'datum.t > from + 0.85 * (to - from)';
 
@@ -31,17 +40,21 @@ export const caches: Chart = {
   drawable: (page) => page.variants.some(({ cacheHits }) => cacheHits?.all.some((ratio) => ratio !== null)),
   table: { from: 'strips', columns: { variant: 'variant', node: 'node', t: 'time', ratio: 'hit ratio' } },
   spec: (page) => {
-    const x = timeX(page, 't');
+    const x = timeEncoding(page, 't');
     const y = {
-      ...quantity('ratio'),
+      ...quantitativeField('ratio'),
       scale: { domain: [0, 1.04], nice: false },
       axis: { ...Y_AXIS, values: [0, 0.5, 1], format: '.0%' },
     };
     return stripsSpec(
       page,
       [
-        { transform: ofKind('node'), mark: lineMark('base', 0.9), encoding: { x, y, detail: nominal('node') } },
-        { transform: ofKind('all'), mark: lineMark('accent', 1.8), encoding: { x, y } },
+        {
+          transform: filterByKind('node'),
+          mark: lineMark('base', 0.9),
+          encoding: { x, y, detail: nominalField('node') },
+        },
+        { transform: filterByKind('all'), mark: lineMark('accent', 1.8), encoding: { x, y } },
         {
           transform: [{ filter: "datum.kind === 'dip' && datum.t >= from && datum.t <= to" }],
           mark: {
@@ -51,7 +64,7 @@ export const caches: Chart = {
             baseline: 'bottom',
             fontSize: 10,
           },
-          encoding: { x, y, text: nominal('node') },
+          encoding: { x, y, text: nominalField('node') },
         },
       ],
       { readout: 'datum.text' },
@@ -60,42 +73,42 @@ export const caches: Chart = {
   data: (page, choice) => {
     const rows = page.variants.flatMap(({ name, cacheHits: hits }) => {
       if (hits === null) return [];
-      const lines = linesOf(page, hits);
+      const lines = hitRatioRows(page, hits);
       const own = choice.isTable
         ? lines.map((row) => ({ ...row, kind: 'point' }))
-        : [...lines, ...dips(page, hits, choice), ...readouts(page, hits)];
+        : [...lines, ...dipLabelRows(page, hits, choice), ...hoverReadoutRows(page, hits)];
       return own.map((row) => ({ ...row, variant: name }));
     });
     return stripData(page, choice, rows, (variant) => stripName(page, variant, 48));
   },
 };
 
-function timeOf({ time }: PageData, { width }: Hits, bin: number): number {
+function hitBinMidpoint({ time }: PageData, { width }: Hits, bin: number): number {
   return Number(((bin * width + Math.min(time.end, (bin + 1) * width)) / 2).toPrecision(6));
 }
 
-function linesOf(page: PageData, hits: Hits): Row[] {
+function hitRatioRows(page: PageData, hits: Hits): Row[] {
   const line = (kind: string, node: string, ratios: Hits['all']) =>
-    ratios.map((ratio, i) => ({ kind, node, t: timeOf(page, hits, i), ratio }));
+    ratios.map((ratio, i) => ({ kind, node, t: hitBinMidpoint(page, hits, i), ratio }));
   return [...line('all', 'all', hits.all), ...hits.nodes.flatMap(({ name, ratios }) => line('node', name, ratios))];
 }
 
-function dips(page: PageData, hits: Hits, { from, to, widthPx }: Choice): Row[] {
+function dipLabelRows(page: PageData, hits: Hits, { from, to, widthPx }: Choice): Row[] {
   const known = hits.all.filter((ratio) => ratio !== null);
   const usual = known.length === 0 ? 0 : median(known);
   const named: { kind: string; node: string; t: number; ratio: number }[] = [];
   for (const { name, ratios, lowest } of hits.nodes) {
-    const t = timeOf(page, hits, ratios.indexOf(lowest));
-    const hasRoom = named.every((other) => Math.abs(other.t - t) > (NAME_PX * (to - from)) / widthPx);
+    const t = hitBinMidpoint(page, hits, ratios.indexOf(lowest));
+    const hasRoom = named.every((other) => Math.abs(other.t - t) > (MIN_LABEL_GAP_PX * (to - from)) / widthPx);
     if (lowest < usual - MIN_DIP && hasRoom) named.push({ kind: 'dip', node: shorten(name, 16), t, ratio: lowest });
   }
   return named;
 }
 
 /** The page marks an instant by its own bins, which are finer. */
-function readouts({ time }: PageData, { width, all, nodes }: Hits): Row[] {
+function hoverReadoutRows({ time }: PageData, { width, all, nodes }: Hits): Row[] {
   return time.starts.flatMap((_, i) => {
-    const t = middle(time, i);
+    const t = binMidpoint(time, i);
     const bin = Math.floor(t / width);
     const ratio = all[bin] ?? null;
     const [coldest] = nodes

@@ -1,6 +1,6 @@
 import type { TopLevelSpec } from 'vega-lite';
 import { shorten } from '../answer/format.ts';
-import type { Choice, PageData } from './model.ts';
+import type { Choice, PageData } from './data/model.ts';
 
 export type Cell = string | number | null;
 export type Row = Readonly<Record<string, Cell>>;
@@ -59,16 +59,16 @@ export function operationSwitch(page: PageData): Switch[] {
   return [{ name: 'operation', label: 'Operation', options: page.operations.map((op) => ({ value: op, label: op })) }];
 }
 
-export function entryIf(isShown: boolean, ...entry: LegendEntry): LegendEntry[] {
+export function legendEntryIf(isShown: boolean, ...entry: LegendEntry): LegendEntry[] {
   return isShown ? [entry] : [];
 }
 
-export function marginOf(chart: Chart, page: PageData): number {
+export function totalMarginPx(chart: Chart, page: PageData): number {
   return chart.marginPx + (chart.extraPx?.(page) ?? 0);
 }
 
 /** The title, with the variant if the chart draws one of several. */
-export function titleOf(chart: Chart, page: PageData, choice: Choice): string {
+export function chartTitle(chart: Chart, page: PageData, choice: Choice): string {
   const name = chart.ofOneVariant && page.variants.length > 1 && page.variants[choice.variant]?.name;
   return `${chart.title(page, choice)}${name ? ` · ${shorten(name)}` : ''}`;
 }

@@ -5,13 +5,13 @@ import { arrangeTrials } from '../compare/statistics/trials.ts';
 import { comparing } from '../testdata/comparing.ts';
 import { type SyntheticOptions, syntheticComparison } from '../testdata/synthetic.ts';
 import { CHARTS } from './all.ts';
+import { defaultChoice, type PageData } from './data/model.ts';
+import { pageData } from './data/page-data.ts';
+import { thinningNotes } from './data/thinning-notes.ts';
 import { differences } from './differences.ts';
 import { heatmap } from './heatmap.ts';
 import { latencyOverTime } from './latency-over-time.ts';
-import { defaultChoice, type PageData } from './model.ts';
 import { moves } from './moves.ts';
-import { pageData } from './page-data.ts';
-import { thinningNotes } from './thinning-notes.ts';
 import { transferMatrix } from './transfer-matrix.ts';
 
 function page(options: SyntheticOptions): PageData {

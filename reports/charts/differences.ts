@@ -1,7 +1,7 @@
 import { formatSome, shorten } from '../answer/format.ts';
 import type { Chart } from './chart.ts';
-import { config, nominal, quantity, RIGHT_PX } from './frame.ts';
-import type { PageData } from './model.ts';
+import type { PageData } from './data/model.ts';
+import { CHART_CONFIG, nominalField, quantitativeField, RIGHT_PX } from './parts/layers.ts';
 
 /** Room for the names of variants. */
 const NAMES_PX = 120;
@@ -15,7 +15,7 @@ function ratioTicks({ differences: rows }: PageData): number[] {
   return span > 1.5 ? [0.3, 0.5, 0.7, 1, 1.4, 2, 3] : [0.7, 0.8, 0.9, 1, 1.1, 1.2, 1.4];
 }
 
-function leftOut({ stoppedEarly }: PageData): string {
+function describeStoppedVariants({ stoppedEarly }: PageData): string {
   if (stoppedEarly.length === 0) return '';
   return ` ${formatSome(stoppedEarly.map((name) => shorten(name)))} stopped early and ${stoppedEarly.length === 1 ? 'is' : 'are'} not drawn.`;
 }
@@ -28,7 +28,7 @@ export const differences: Chart = {
   absent: 'No headline figure has a significant ratio to the baseline, so none is plotted.',
   title: () => 'Which differences are real?',
   look: (page) =>
-    `Each dot is a variant’s figure divided by that of ${shorten(page.variants[page.baseline]?.name ?? 'the baseline')}, with its 95 % interval over ${page.seeds} seeds. Among many comparisons, some intervals miss 1 by chance. Lower bounds (≥) are not drawn.${leftOut(page)}`,
+    `Each dot is a variant’s figure divided by that of ${shorten(page.variants[page.baseline]?.name ?? 'the baseline')}, with its 95 % interval over ${page.seeds} seeds. Among many comparisons, some intervals miss 1 by chance. Lower bounds (≥) are not drawn.${describeStoppedVariants(page)}`,
   legend: () => [
     ['line', 'good', 'significantly better'],
     ['line', 'bad', 'significantly worse'],
@@ -43,7 +43,7 @@ export const differences: Chart = {
   spec: (page) => {
     const figures = [...new Set(page.differences.map((row) => row.figure))];
     const y = {
-      ...nominal('variant'),
+      ...nominalField('variant'),
       sort: page.variants.map(({ name }) => name),
       scale: { padding: 0.4 },
       axis: { title: null, grid: false, minExtent: NAMES_PX, maxExtent: NAMES_PX, labelLimit: NAMES_PX - 8 },
@@ -52,12 +52,12 @@ export const differences: Chart = {
       expr: "datum.judgement === 'better' ? 'var(--good)' : datum.judgement === 'worse' ? 'var(--bad)' : 'var(--base)'",
     };
     return {
-      config,
+      config: CHART_CONFIG,
       datasets: { ratios: [] },
       data: { name: 'ratios' },
       facet: {
         row: {
-          ...nominal('figure'),
+          ...nominalField('figure'),
           sort: figures,
           header: {
             title: null,
@@ -84,7 +84,7 @@ export const differences: Chart = {
             mark: { type: 'rule', strokeWidth: 2, stroke: fill },
             encoding: {
               x: {
-                ...quantity('low'),
+                ...quantitativeField('low'),
                 scale: { type: 'log', nice: false, padding: 12 },
                 axis: {
                   title: null,
@@ -101,7 +101,7 @@ export const differences: Chart = {
           },
           {
             mark: { type: 'circle', size: 46, opacity: 1, fill },
-            encoding: { x: quantity('ratio'), y },
+            encoding: { x: quantitativeField('ratio'), y },
           },
         ],
       },

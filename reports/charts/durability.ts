@@ -1,9 +1,9 @@
 import { shorten } from '../answer/format.ts';
 import type { Chart, Row } from './chart.ts';
-import { MARGIN_PX, ofKind, quantity, timeX, Y_AXIS } from './frame.ts';
-import { DURABILITY_LEVELS, type PageData, type VariantData } from './model.ts';
-import { stripData, stripsSpec } from './strips.ts';
-import { runsOf } from './thin.ts';
+import { runsOfEqualValues } from './data/bins.ts';
+import { DURABILITY_LEVELS, type PageData, type VariantData } from './data/model.ts';
+import { filterByKind, MARGIN_PX, quantitativeField, timeEncoding, Y_AXIS } from './parts/layers.ts';
+import { stripData, stripsSpec } from './parts/strips.ts';
 
 const COLOURS = { 'under-replicated': 'warn', unavailable: 'bad', lost: 'ink' };
 
@@ -18,7 +18,7 @@ export const durability: Chart = {
     'Partitions with fewer replicas than configured. Look at how long this lasts: a second failure in that time is more dangerous.',
   legend: () => DURABILITY_LEVELS.map((level) => ['area', COLOURS[level], level]),
   switches: () => [],
-  drawable: (page) => page.variants.some((variant) => spans(page, variant).length > 0),
+  drawable: (page) => page.variants.some((variant) => durabilityRectangles(page, variant).length > 0),
   table: {
     from: 'strips',
     columns: { variant: 'variant', level: 'level', t0: 'from', t1: 'to', partitions: 'partitions' },
@@ -28,12 +28,12 @@ export const durability: Chart = {
       page,
       [
         {
-          transform: ofKind('point'),
+          transform: filterByKind('point'),
           mark: { type: 'rect', clip: true, fill: { expr: 'datum.colour' } },
           encoding: {
-            x: timeX(page, 't0'),
+            x: timeEncoding(page, 't0'),
             x2: { field: 't1' },
-            y: { ...quantity('partitions'), axis: { ...Y_AXIS, tickCount: 2 } },
+            y: { ...quantitativeField('partitions'), axis: { ...Y_AXIS, tickCount: 2 } },
             y2: { datum: 0 },
           },
         },
@@ -41,15 +41,15 @@ export const durability: Chart = {
       { readout: "datum.level + ': ' + datum.partitions", height: page.variants.length > 3 ? 36 : 52 },
     ),
   data: (page, choice) => {
-    const rows = page.variants.flatMap((variant) => spans(page, variant));
-    return stripData(page, choice, rows, caption);
+    const rows = page.variants.flatMap((variant) => durabilityRectangles(page, variant));
+    return stripData(page, choice, rows, stripCaption);
   },
 };
 
 /** Neighbouring bins with the same count as one rectangle, worst level last so that it lies on top. */
-function spans({ time }: PageData, { name, durability }: VariantData): Row[] {
+function durabilityRectangles({ time }: PageData, { name, durability }: VariantData): Row[] {
   return DURABILITY_LEVELS.flatMap((level) =>
-    runsOf(durability[level])
+    runsOfEqualValues(durability[level])
       .filter(({ value }) => value > 0)
       .map(({ value, from, to }) => {
         const t0 = time.starts[from] ?? 0;
@@ -61,7 +61,7 @@ function spans({ time }: PageData, { name, durability }: VariantData): Row[] {
 }
 
 /** The caption gives no duration: whole bins would add up to more than the scorecard's figure. */
-function caption({ name, durability }: VariantData): string {
+function stripCaption({ name, durability }: VariantData): string {
   const most = Math.max(0, ...durability['under-replicated']);
   return `${shorten(name, 32)}  ·  ${most > 0 ? `up to ${most}` : 'none'}`;
 }

@@ -3,14 +3,14 @@ import { resetSVGDefIds } from 'vega';
 import { describe, expect, it } from 'vitest';
 import { scorecard } from '../compare/statistics/scorecard.ts';
 import { arrangeTrials } from '../compare/statistics/trials.ts';
-import { draw } from '../page/draw.ts';
-import { PATTERNS } from '../page/figure.ts';
-import { pageStyle } from '../page/style.ts';
+import { pageStyle } from '../page/document/style.ts';
+import { drawChart } from '../page/figures/draw.ts';
+import { PATTERNS } from '../page/figures/figure.ts';
 import { syntheticComparison } from '../testdata/synthetic.ts';
 import { CHARTS } from './all.ts';
-import { defaultChoice } from './model.ts';
-import { pageData } from './page-data.ts';
-import { standalone } from './standalone.ts';
+import { defaultChoice } from './data/model.ts';
+import { pageData } from './data/page-data.ts';
+import { standaloneSvg } from './standalone.ts';
 
 const { comparison, records } = syntheticComparison({ variants: ['ring-hash', 'p2c'], seeds: 3, buckets: 50 });
 const page = pageData(arrangeTrials(comparison, records), scorecard(comparison, records));
@@ -21,11 +21,11 @@ describe('gallery', async () => {
 
   it.each(CHARTS.map((chart) => ({ id: chart.id, chart })))('shows $id as it is drawn', async ({ id, chart }) => {
     resetSVGDefIds();
-    const { svg } = await draw(chart, page);
+    const { svg } = await drawChart(chart, page);
     expect(chart.drawable(page)).toBe(true);
     expect(svg).toMatch(/^<svg role="img" aria-label="/);
     expect(svg).not.toMatch(/NaN|undefined|Infinity|null/);
-    const lines = standalone(svg, surroundings).replaceAll('><', '>\n<');
+    const lines = standaloneSvg(svg, surroundings).replaceAll('><', '>\n<');
     await expect(`${lines}\n`).toMatchFileSnapshot(`../testdata/chart-${id}.svg`);
   });
 

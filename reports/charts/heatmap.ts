@@ -1,25 +1,25 @@
 import { meanOf } from '../../sim/collections.ts';
 import { formatBytes, formatNumber } from '../answer/format.ts';
 import type { Chart, Row } from './chart.ts';
+import { runsOfEqualValues } from './data/bins.ts';
+import { type Choice, HEAT_METRICS, type HeatMetric, type HeatRows, type PageData } from './data/model.ts';
 import {
   AXIS_PX,
   bandLabelLayer,
   bandLabels,
-  config,
+  CHART_CONFIG,
   hoverLayer,
   MARGIN_PX,
-  nominal,
+  nominalField,
+  timeEncoding,
   timeParameters,
-  timeX,
   Y_AXIS,
-} from './frame.ts';
-import { type Choice, HEAT_METRICS, type HeatMetric, type HeatRows, type PageData } from './model.ts';
-import { runsOf } from './thin.ts';
+} from './parts/layers.ts';
 
 /** Steps of colour. With few steps, a row is a few runs of equal colour and not hundreds of cells. */
 export const HEAT_STEPS = 9;
 
-const UNITS: Readonly<Record<HeatMetric, string>> = {
+const METRIC_DESCRIPTIONS: Readonly<Record<HeatMetric, string>> = {
   utilisation: 'how busy its busiest resource is',
   queue: 'requests waiting or in service, mean',
   requests: 'requests per second',
@@ -41,12 +41,12 @@ export const heatmap: Chart = {
   id: 'heatmap',
   timed: true,
   marginPx: MARGIN_PX,
-  extraPx: (page) => namesPx(page) - AXIS_PX,
+  extraPx: (page) => nodeNamesWidthPx(page) - AXIS_PX,
   ofOneVariant: true,
   absent: 'The records hold no loads of nodes.',
   title: (_page, choice) => `Which node is hot, and when? (${choice.heat})`,
   look: (_page, choice) =>
-    `Look for a row that stands out from its neighbours for long, and for what the neighbours of a dying node get. Colour: ${UNITS[choice.heat]}.`,
+    `Look for a row that stands out from its neighbours for long, and for what the neighbours of a dying node get. Colour: ${METRIC_DESCRIPTIONS[choice.heat]}.`,
   switches: (page) => [
     {
       name: 'heat',
@@ -63,7 +63,7 @@ export const heatmap: Chart = {
   drawable: (page) => page.roles.length > 0,
   table: { from: 'cells', columns: { node: 'node', from: 'from', to: 'to', value: 'mean load' } },
   spec: (page) => ({
-    config,
+    config: CHART_CONFIG,
     width: 600,
     height: { step: rowHeight(page) },
     params: timeParameters(page),
@@ -79,15 +79,15 @@ export const heatmap: Chart = {
         },
         encoding: {
           y: {
-            ...nominal('node'),
+            ...nominalField('node'),
             sort: null,
             scale: { paddingInner: 0.1, paddingOuter: 0 },
             axis: {
               ...Y_AXIS,
               grid: false,
-              minExtent: namesPx(page),
-              maxExtent: namesPx(page),
-              labelLimit: namesPx(page) - 6,
+              minExtent: nodeNamesWidthPx(page),
+              maxExtent: nodeNamesWidthPx(page),
+              labelLimit: nodeNamesWidthPx(page) - 6,
               labelOverlap: rowHeight(page) < 10 ? 'greedy' : false,
               labelFontSize: rowHeight(page) < 12 ? 9 : 10.5,
               labelColor: {
@@ -103,7 +103,7 @@ export const heatmap: Chart = {
         data: { name: 'cells' },
         mark: { type: 'rect', clip: true },
         encoding: {
-          ...cell(page),
+          ...cellEncoding(page),
           fill: {
             field: 'level',
             type: 'ordinal',
@@ -124,17 +124,17 @@ export const heatmap: Chart = {
           stroke: { expr: 'datum.stroke' },
           strokeWidth: 1,
         },
-        encoding: cell(page),
+        encoding: cellEncoding(page),
       },
       {
         data: { name: 'episodes' },
         mark: { type: 'rect', clip: true, fill: 'none', stroke: 'var(--ink)', strokeWidth: 1.5 },
-        encoding: cell(page),
+        encoding: cellEncoding(page),
       },
       {
         data: { name: 'bands' },
         mark: { type: 'rule', stroke: 'var(--fault)', strokeDash: [3, 2], clip: true },
-        encoding: { x: timeX(page, 'edge') },
+        encoding: { x: timeEncoding(page, 'edge') },
       },
       hoverLayer,
       bandLabelLayer(page),
@@ -148,8 +148,8 @@ export const heatmap: Chart = {
     const steps = heatSteps(page, choice.role, choice.heat);
     const names = heat.rows.map((row) => row.id);
     return {
-      nodes: withZones(heat),
-      cells: runs(heat, choice.heat, steps),
+      nodes: rowsWithZoneHeadings(heat),
+      cells: cellRectangles(heat, choice.heat, steps),
       states: heat.states.map(({ row, from, to, state }) => ({
         node: names[row] ?? '',
         from: heat.starts[from] ?? 0,
@@ -170,12 +170,12 @@ export const heatmap: Chart = {
   },
 };
 
-function cell(page: PageData) {
-  return { x: timeX(page, 'from'), x2: { field: 'to' }, y: { ...nominal('node'), sort: null } };
+function cellEncoding(page: PageData) {
+  return { x: timeEncoding(page, 'from'), x2: { field: 'to' }, y: { ...nominalField('node'), sort: null } };
 }
 
 /** Addresses differ at their ends, so they get the room that they need. */
-function namesPx({ variants }: PageData): number {
+function nodeNamesWidthPx({ variants }: PageData): number {
   const lengths = variants.flatMap(({ heat }) => heat['data']?.rows.map(({ id }) => id.length) ?? []);
   return Math.max(AXIS_PX, Math.min(2 * AXIS_PX, 7 * Math.max(...lengths)));
 }
@@ -183,14 +183,14 @@ function namesPx({ variants }: PageData): number {
 /** Height of a row, px, by the most rows any variant or role has. */
 function rowHeight(page: PageData): number {
   const tables = page.variants.flatMap(({ heat }) => Object.values(heat));
-  const most = Math.max(...tables.map((heat) => withZones(heat).length));
+  const most = Math.max(...tables.map((heat) => rowsWithZoneHeadings(heat).length));
   return most <= 20 ? 19 : most <= 40 ? 13 : 9;
 }
 
 /**
  * One row for each node, with a heading row before each zone where there is more than one. An en space marks a heading.
  */
-function withZones({ rows }: HeatRows): Row[] {
+function rowsWithZoneHeadings({ rows }: HeatRows): Row[] {
   const several = new Set(rows.map((row) => row.zone)).size > 1;
   return rows.flatMap((row, i) =>
     several && row.zone !== rows[i - 1]?.zone ? [{ node: `\u2002${row.zone}` }, { node: row.id }] : [{ node: row.id }],
@@ -214,7 +214,7 @@ export function heatSteps(page: PageData, role: string, metric: HeatMetric): num
 }
 
 /** The ends of the colour scale as text. */
-export function heatScale(page: PageData, choice: Choice): { low: string; high: string } {
+export function heatScaleLabels(page: PageData, choice: Choice): { low: string; high: string } {
   const highest = heatSteps(page, choice.role, choice.heat).at(-1) ?? 1;
   const print: Readonly<Record<HeatMetric, string>> = {
     utilisation: '1',
@@ -226,7 +226,7 @@ export function heatScale(page: PageData, choice: Choice): { low: string; high: 
 }
 
 /** The loads of one node at one instant, in words; null where there is no such row or bin. */
-export function heatReadout(page: PageData, choice: Choice, node: string, time: number): string | null {
+export function describeNodeLoad(page: PageData, choice: Choice, node: string, time: number): string | null {
   const heat = page.variants[choice.variant]?.heat[choice.role];
   const row = heat?.rows.findIndex(({ id }) => id === node) ?? -1;
   if (heat === undefined || row < 0) return null;
@@ -243,13 +243,13 @@ export function heatLevel(value: number, steps: readonly number[]): number {
 }
 
 /** Neighbouring bins of one colour as one rectangle; `value` is their mean. */
-function runs(heat: HeatRows, metric: HeatMetric, steps: readonly number[]): Row[] {
+function cellRectangles(heat: HeatRows, metric: HeatMetric, steps: readonly number[]): Row[] {
   return heat.metrics[metric].flatMap((values, row) => {
     const node = heat.rows[row]?.id ?? '';
     const gone = heat.states.filter((span) => span.row === row && span.state !== 'draining' && span.state !== 'paused');
     const levels: (number | null)[] = values.map((value) => heatLevel(value, steps));
     for (const { from, to } of gone) levels.fill(null, from, to);
-    return runsOf(levels).flatMap(({ value: level, from, to }) => {
+    return runsOfEqualValues(levels).flatMap(({ value: level, from, to }) => {
       const value = Number(meanOf(values.slice(from, to))?.toPrecision(4));
       const span = { from: heat.starts[from] ?? 0, to: (heat.starts[to - 1] ?? 0) + heat.width };
       return level === null ? [] : { node, ...span, level, value };

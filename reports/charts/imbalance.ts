@@ -1,24 +1,24 @@
 import { formatNumber, formatValue } from '../answer/format.ts';
-import { type Chart, entryIf, type Row } from './chart.ts';
+import { type Chart, legendEntryIf, type Row } from './chart.ts';
+import { runsOfEqualValues } from './data/bins.ts';
+import { IMBALANCE_METRICS, type ImbalanceMetric, type PageData, type VariantData } from './data/model.ts';
 import {
+  binMidpoint,
+  filterByKind,
   type Layer,
   lineMark,
   MARGIN_PX,
-  middle,
-  nominal,
-  ofKind,
-  quantity,
-  timeX,
+  nominalField,
+  quantitativeField,
+  timeEncoding,
   VARIANT_COLOUR,
   variantColour,
   Y_AXIS,
-} from './frame.ts';
-import { IMBALANCE_METRICS, type ImbalanceMetric, type PageData, type VariantData } from './model.ts';
-import { objectivesOn } from './objectives.ts';
-import { stripData, stripName, stripsSpec } from './strips.ts';
-import { runsOf } from './thin.ts';
+} from './parts/layers.ts';
+import { objectiveLines } from './parts/objective-lines.ts';
+import { stripData, stripName, stripsSpec } from './parts/strips.ts';
 
-const NAMES: Readonly<
+const METRICS: Readonly<
   Record<ImbalanceMetric, { label: string; optimum: number; description: string; figures: readonly string[] }>
 > = {
   peakToMean: {
@@ -56,13 +56,13 @@ export const imbalance: Chart = {
   absent: 'No load was measured on the data nodes, so there is no imbalance to show.',
   title: () => 'How evenly is the load spread?',
   look: (page, choice) =>
-    `Shows ${NAMES[choice.imbalance].description}. Look at how soon a line recovers after a fault.${topOf(page, choice.imbalance) < Number.POSITIVE_INFINITY ? ' ▲ marks values above the axis.' : ''}`,
+    `Shows ${METRICS[choice.imbalance].description}. Look at how soon a line recovers after a fault.${axisMaximum(page, choice.imbalance) < Number.POSITIVE_INFINITY ? ' ▲ marks values above the axis.' : ''}`,
   legend: (page, { imbalance: metric }) => [
-    ['line', 'state', `${NAMES[metric].label} (optimum ${NAMES[metric].optimum})`],
-    ...entryIf(page.variants.length > 1, 'line', 'base', 'baseline'),
-    ...entryIf(metric === 'peakToMean', 'dashes', 'base', 'random choice of node'),
-    ...entryIf(metric === 'peakToMean', 'dashes', 'bad', `hotspot factor ${formatNumber(page.hotspotFactor)}`),
-    ...objectivesOn(page, NAMES[metric].figures).legend,
+    ['line', 'state', `${METRICS[metric].label} (optimum ${METRICS[metric].optimum})`],
+    ...legendEntryIf(page.variants.length > 1, 'line', 'base', 'baseline'),
+    ...legendEntryIf(metric === 'peakToMean', 'dashes', 'base', 'random choice of node'),
+    ...legendEntryIf(metric === 'peakToMean', 'dashes', 'bad', `hotspot factor ${formatNumber(page.hotspotFactor)}`),
+    ...objectiveLines(page, METRICS[metric].figures).legend,
   ],
   switches: (page) => [
     {
@@ -70,7 +70,7 @@ export const imbalance: Chart = {
       label: 'Measure',
       options: IMBALANCE_METRICS.filter((metric) => !page.isProxy || metric !== 'storedPeakToMean').map((metric) => ({
         value: metric,
-        label: NAMES[metric].label,
+        label: METRICS[metric].label,
       })),
     },
   ],
@@ -90,15 +90,15 @@ export const imbalance: Chart = {
           },
           encoding: {
             y: {
-              ...quantity('y'),
+              ...quantitativeField('y'),
               scale: { type: 'sqrt', zero: false, nice: false, padding: 2 },
               axis: { ...Y_AXIS, tickCount: 3, format: '.3~r' },
             },
           },
         },
-        line(page, 'random', { ...lineMark('base', 1), strokeDash: [4, 3] }),
-        line(page, 'base', { ...lineMark('base', 1.2), strokeDash: [1, 0] }),
-        line(page, 'drawn', lineMark(VARIANT_COLOUR, 1.6)),
+        lineLayer(page, 'random', { ...lineMark('base', 1), strokeDash: [4, 3] }),
+        lineLayer(page, 'base', { ...lineMark('base', 1.2), strokeDash: [1, 0] }),
+        lineLayer(page, 'drawn', lineMark(VARIANT_COLOUR, 1.6)),
         {
           // Filtered and not clipped: a label outside the window would push the axes of the strips aside.
           transform: [{ filter: "datum.kind === 'over' && datum.t >= from && datum.t <= to" }],
@@ -110,7 +110,7 @@ export const imbalance: Chart = {
             fontSize: 10,
             fontWeight: 700,
           },
-          encoding: { x: timeX(page, 't'), y: quantity('drawn'), text: nominal('label') },
+          encoding: { x: timeEncoding(page, 't'), y: quantitativeField('drawn'), text: nominalField('label') },
         },
       ],
       { readout: "isValid(datum.value) ? format(datum.value, '.3~r') : 'no sample'", extra: { references: [] } },
@@ -118,58 +118,58 @@ export const imbalance: Chart = {
   data: (page, choice) => {
     const metric = choice.imbalance;
     const base = page.variants[page.baseline];
-    const top = topOf(page, metric);
+    const top = axisMaximum(page, metric);
     const points = page.variants.flatMap((variant, v) =>
       page.time.starts.map(
         (_, i): Row => ({
           kind: 'point',
           variant: variant.name,
           own: variantColour(variant.colour),
-          t: middle(page.time, i),
+          t: binMidpoint(page.time, i),
           value: variant.imbalance[metric][i] ?? null,
-          drawn: below(variant.imbalance[metric][i], top),
-          base: v === page.baseline ? null : below(base?.imbalance[metric][i], top),
-          random: metric === 'peakToMean' ? below(variant.imbalance.random[i], top) : null,
+          drawn: clipToMaximum(variant.imbalance[metric][i], top),
+          base: v === page.baseline ? null : clipToMaximum(base?.imbalance[metric][i], top),
+          random: metric === 'peakToMean' ? clipToMaximum(variant.imbalance.random[i], top) : null,
         }),
       ),
     );
-    const references: Row[] = [{ kind: 'optimum', y: NAMES[metric].optimum }];
+    const references: Row[] = [{ kind: 'optimum', y: METRICS[metric].optimum }];
     if (metric === 'peakToMean') references.push({ kind: 'hotspot', y: page.hotspotFactor });
-    references.push(...objectivesOn(page, NAMES[metric].figures).rows.map(({ y }) => ({ kind: 'objective', y })));
+    references.push(...objectiveLines(page, METRICS[metric].figures).rows.map(({ y }) => ({ kind: 'objective', y })));
     const caption = (variant: VariantData) =>
       `${stripName(page, variant, 32)}${variant.meanImbalance[metric] === null ? '' : `  ·  mean ${formatValue(variant.meanImbalance[metric], 'ratio')}`}`;
-    return { ...stripData(page, choice, [...points, ...spikes(page, metric, top)], caption), references };
+    return { ...stripData(page, choice, [...points, ...spikeLabelRows(page, metric, top)], caption), references };
   },
 };
 
 /**
  * Where the axis ends: a bucket with a handful of requests can be ten times off, and would flatten all others. What is
- * cut off is named by {@link spikes}.
+ * cut off is named by {@link spikeLabelRows}.
  */
-function topOf(page: PageData, metric: ImbalanceMetric): number {
+function axisMaximum(page: PageData, metric: ImbalanceMetric): number {
   const values = page.variants
     .flatMap((variant) => variant.imbalance[metric].filter((value) => value !== null))
     .sort((a, b) => a - b);
   const usual = values[Math.floor(0.98 * (values.length - 1))] ?? 0;
-  const lines = objectivesOn(page, NAMES[metric].figures).rows.map(({ y }) => y);
+  const lines = objectiveLines(page, METRICS[metric].figures).rows.map(({ y }) => y);
   if (metric === 'peakToMean') lines.push(page.hotspotFactor);
   const top = Math.max(usual * 1.2, ...lines.map((y) => y * 1.1));
   return (values.at(-1) ?? 0) > top * 1.3 ? top : Number.POSITIVE_INFINITY;
 }
 
-function below(value: number | null | undefined, top: number): number | null {
+function clipToMaximum(value: number | null | undefined, top: number): number | null {
   return value === null || value === undefined ? null : Math.min(value, top);
 }
 
 /** The highest value of each run of bins above the axis' end. */
-function spikes(page: PageData, metric: ImbalanceMetric, top: number): Row[] {
+function spikeLabelRows(page: PageData, metric: ImbalanceMetric, top: number): Row[] {
   return page.variants.flatMap((variant) => {
     const values = variant.imbalance[metric].map((value) => value ?? 0);
-    const rows = runsOf(values.map((value) => value > top))
+    const rows = runsOfEqualValues(values.map((value) => value > top))
       .filter(({ value }) => value)
       .map(({ from, to }) => {
         const peak = Math.max(...values.slice(from, to));
-        const t = middle(page.time, values.indexOf(peak, from));
+        const t = binMidpoint(page.time, values.indexOf(peak, from));
         return { kind: 'over', variant: variant.name, t, drawn: top, peak, label: `▲${formatNumber(peak)}` };
       });
     // Only the worst few get a label; the table behind the chart has all.
@@ -180,6 +180,14 @@ function spikes(page: PageData, metric: ImbalanceMetric, top: number): Row[] {
   });
 }
 
-function line(page: PageData, field: string, mark: ReturnType<typeof lineMark> & { strokeDash?: number[] }): Layer {
-  return { transform: ofKind('point'), mark, encoding: { x: timeX(page, 't'), y: quantity(field) } };
+function lineLayer(
+  page: PageData,
+  field: string,
+  mark: ReturnType<typeof lineMark> & { strokeDash?: number[] },
+): Layer {
+  return {
+    transform: filterByKind('point'),
+    mark,
+    encoding: { x: timeEncoding(page, 't'), y: quantitativeField(field) },
+  };
 }

@@ -1,8 +1,16 @@
 import { shorten } from '../answer/format.ts';
 import { type Chart, operationSwitch, type Row } from './chart.ts';
-import { AXIS_PX, config, levelLayer, MS_AXIS, nominal, quantity, variantColour } from './frame.ts';
-import type { Choice, PageData, VariantData } from './model.ts';
-import { timeoutLegend, timeoutsReached } from './timeouts.ts';
+import type { Choice, PageData, VariantData } from './data/model.ts';
+import {
+  AXIS_PX,
+  CHART_CONFIG,
+  horizontalRuleLayer,
+  MS_AXIS,
+  nominalField,
+  quantitativeField,
+  variantColour,
+} from './parts/layers.ts';
+import { timeoutLegend, timeoutsReached } from './parts/timeouts.ts';
 
 const HEIGHT_PX = 300;
 const LABEL_STEP_PX = 14;
@@ -24,7 +32,7 @@ export const latencyByPercentile: Chart = {
   title: (_page, choice) => `How long is the tail? (${choice.operation})`,
   look: (page) =>
     `Each step to the right is a tenth as many requests. A steep end means that a few of them wait very long.${page.seeds > 1 ? ` Lines are means of ${page.sharedSeeds < page.seeds ? 'up to ' : ''}${page.seeds} seeds, shades their range.` : ''}`,
-  legend: (page, choice) => timeoutLegend(timeouts(page, choice.operation)),
+  legend: (page, choice) => timeoutLegend(timeoutsOfAllVariants(page, choice.operation)),
   switches: operationSwitch,
   drawable: (page) => page.variants.some((variant) => Object.values(variant.quantiles).some((list) => list.length > 0)),
   table: {
@@ -32,7 +40,7 @@ export const latencyByPercentile: Chart = {
     columns: { variant: 'variant', quantile: 'quantile', ms: 'latency, ms', least: 'least of any seed', most: 'most' },
   },
   spec: (page) => ({
-    config: { ...config, padding: { left: 0, right: 4, top: 6, bottom: 2 } },
+    config: { ...CHART_CONFIG, padding: { left: 0, right: 4, top: 6, bottom: 2 } },
     width: 600,
     height: HEIGHT_PX,
     datasets: { quantiles: [], ends: [], timeouts: [] },
@@ -41,13 +49,13 @@ export const latencyByPercentile: Chart = {
         data: { name: 'quantiles' },
         mark: { type: 'area', opacity: 0.13, interpolate: 'monotone' },
         encoding: {
-          x: quantity('nines'),
-          y: quantity('least'),
+          x: quantitativeField('nines'),
+          y: quantitativeField('least'),
           y2: { field: 'most' },
-          fill: colour(page),
+          fill: variantColourEncoding(page),
         },
       },
-      levelLayer('timeouts', quantity('ms'), 'muted', [5, 3]),
+      horizontalRuleLayer('timeouts', quantitativeField('ms'), 'muted', [5, 3]),
       {
         data: { name: 'quantiles' },
         mark: {
@@ -58,7 +66,7 @@ export const latencyByPercentile: Chart = {
         },
         encoding: {
           x: {
-            ...quantity('nines'),
+            ...quantitativeField('nines'),
             scale: { nice: false },
             axis: {
               title: null,
@@ -68,8 +76,12 @@ export const latencyByPercentile: Chart = {
               labelFlush: true,
             },
           },
-          y: { ...quantity('ms'), scale: { type: 'log', nice: false }, axis: { ...MS_AXIS, values: FINE_LOG_TICKS } },
-          stroke: colour(page),
+          y: {
+            ...quantitativeField('ms'),
+            scale: { type: 'log', nice: false },
+            axis: { ...MS_AXIS, values: FINE_LOG_TICKS },
+          },
+          stroke: variantColourEncoding(page),
         },
       },
       {
@@ -84,18 +96,18 @@ export const latencyByPercentile: Chart = {
           fontWeight: 500,
           fill: { expr: 'datum.colour' },
         },
-        encoding: { text: nominal('label') },
+        encoding: { text: nominalField('label') },
       },
     ],
   }),
   data: (page, choice) => ({
     quantiles: quantileRows(page, choice),
     ends: endLabels(page, choice),
-    timeouts: [...new Set(timeouts(page, choice.operation).map(({ ms }) => ms))].map((ms) => ({ ms })),
+    timeouts: [...new Set(timeoutsOfAllVariants(page, choice.operation).map(({ ms }) => ms))].map((ms) => ({ ms })),
   }),
 };
 
-function colour(page: PageData) {
+function variantColourEncoding(page: PageData) {
   return {
     field: 'order',
     type: 'ordinal',
@@ -104,7 +116,7 @@ function colour(page: PageData) {
   } as const;
 }
 
-function timeouts(page: PageData, operation: string): VariantData['timeouts'] {
+function timeoutsOfAllVariants(page: PageData, operation: string): VariantData['timeouts'] {
   return page.variants.flatMap(({ quantiles, timeouts }) =>
     timeoutsReached(timeouts, operation, quantiles[operation]?.at(-1)?.[1] ?? 0),
   );

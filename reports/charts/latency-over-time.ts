@@ -1,22 +1,22 @@
-import { type Chart, entryIf, operationSwitch, type Row } from './chart.ts';
+import { type Chart, legendEntryIf, operationSwitch, type Row } from './chart.ts';
+import { fillGapsWithZero } from './data/bins.ts';
+import type { Choice, VariantData } from './data/model.ts';
 import {
+  binMidpoint,
+  filterByKind,
+  horizontalRuleLayer,
   type Layer,
-  levelLayer,
   lineMark,
   MARGIN_PX,
   MS_AXIS,
-  middle,
-  ofKind,
-  quantity,
-  timeX,
+  quantitativeField,
+  timeEncoding,
   VARIANT_COLOUR,
   variantColour,
-} from './frame.ts';
-import type { Choice, VariantData } from './model.ts';
-import { objectivesOn } from './objectives.ts';
-import { stripData, stripName, stripsSpec } from './strips.ts';
-import { filled } from './thin.ts';
-import { timeoutLegend, timeoutsReached } from './timeouts.ts';
+} from './parts/layers.ts';
+import { objectiveLines } from './parts/objective-lines.ts';
+import { stripData, stripName, stripsSpec } from './parts/strips.ts';
+import { timeoutLegend, timeoutsReached } from './parts/timeouts.ts';
 
 /** Median and 99th percentile over time, with one strip for each variant. */
 export const latencyOverTime: Chart = {
@@ -30,9 +30,9 @@ export const latencyOverTime: Chart = {
   legend: (page, choice) => [
     ['line', 'state', 'p99'],
     ['shade', 'state', 'p50 to p99'],
-    ...entryIf(page.variants.length > 1, 'line', 'base', 'baseline’s p99'),
-    ...objectivesOn(page, judgedBy(choice.operation)).legend,
-    ...timeoutLegend(page.variants.flatMap((variant) => reached(variant, choice))),
+    ...legendEntryIf(page.variants.length > 1, 'line', 'base', 'baseline’s p99'),
+    ...objectiveLines(page, latencyFigureNames(choice.operation)).legend,
+    ...timeoutLegend(page.variants.flatMap((variant) => timeoutsOfVariant(variant, choice))),
   ],
   switches: operationSwitch,
   drawable: (page) =>
@@ -41,22 +41,23 @@ export const latencyOverTime: Chart = {
     ),
   table: { from: 'strips', columns: { variant: 'variant', t: 'time', p50: 'p50, ms', p99: 'p99, ms' } },
   spec: (page) => {
-    const x = timeX(page, 't');
-    const y = (field: string) => ({ ...quantity(field), scale: { type: 'log', nice: false }, axis: MS_AXIS }) as const;
+    const x = timeEncoding(page, 't');
+    const y = (field: string) =>
+      ({ ...quantitativeField(field), scale: { type: 'log', nice: false }, axis: MS_AXIS }) as const;
     const layers: Layer[] = [
-      levelLayer('references', y('y'), 'bad', [2, 3]),
+      horizontalRuleLayer('references', y('y'), 'bad', [2, 3]),
       {
-        transform: ofKind('timeout'),
+        transform: filterByKind('timeout'),
         mark: { type: 'rule', stroke: 'var(--muted)', strokeDash: [5, 3] },
         encoding: { y: y('y') },
       },
       {
-        transform: ofKind('point'),
+        transform: filterByKind('point'),
         mark: { type: 'area', clip: true, fill: VARIANT_COLOUR, opacity: 0.16, invalid: 'break-paths-show-domains' },
         encoding: { x, y: y('p99'), y2: { field: 'p50' } },
       },
-      { transform: ofKind('point'), mark: lineMark('base', 1.2), encoding: { x, y: y('base') } },
-      { transform: ofKind('point'), mark: lineMark(VARIANT_COLOUR, 1.6), encoding: { x, y: y('p99') } },
+      { transform: filterByKind('point'), mark: lineMark('base', 1.2), encoding: { x, y: y('base') } },
+      { transform: filterByKind('point'), mark: lineMark(VARIANT_COLOUR, 1.6), encoding: { x, y: y('p99') } },
     ];
     const both = "'p50 ' + format(datum.p50, '.3~r') + ' ms, p99 ' + format(datum.p99, '.3~r') + ' ms'";
     const readout = `isValid(datum.p99) ? ${both} : 'no sample'`;
@@ -73,7 +74,7 @@ export const latencyOverTime: Chart = {
           kind: 'point',
           variant: variant.name,
           own: variantColour(variant.colour),
-          t: middle(page.time, i),
+          t: binMidpoint(page.time, i),
           p50: floor(series?.p50[i]),
           p99: floor(series?.p99[i]),
           base: v === page.baseline ? null : floor(base?.p99[i]),
@@ -81,20 +82,20 @@ export const latencyOverTime: Chart = {
       );
     });
     const timeouts = page.variants.flatMap((variant) =>
-      reached(variant, choice).map(({ ms }) => ({ kind: 'timeout', variant: variant.name, y: ms })),
+      timeoutsOfVariant(variant, choice).map(({ ms }) => ({ kind: 'timeout', variant: variant.name, y: ms })),
     );
     return {
       ...stripData(page, choice, [...points, ...timeouts], (variant) => stripName(page, variant, 40)),
-      references: objectivesOn(page, judgedBy(choice.operation)).rows.map(({ y }) => ({ y: floor(y) })),
+      references: objectiveLines(page, latencyFigureNames(choice.operation)).rows.map(({ y }) => ({ y: floor(y) })),
     };
   },
 };
 
 /** Figures that sum up the lines of an operation. */
-function judgedBy(operation: string): string[] {
+function latencyFigureNames(operation: string): string[] {
   return [`${operation}P50Ms`, `${operation}P99Ms`, ...(operation === 'all' ? ['worstP99Ms'] : [])];
 }
 
-function reached({ operations, timeouts }: VariantData, { operation }: Choice) {
-  return timeoutsReached(timeouts, operation, Math.max(0, ...filled(operations[operation]?.p99 ?? [])));
+function timeoutsOfVariant({ operations, timeouts }: VariantData, { operation }: Choice) {
+  return timeoutsReached(timeouts, operation, Math.max(0, ...fillGapsWithZero(operations[operation]?.p99 ?? [])));
 }

@@ -1,7 +1,7 @@
 import type { TopLevelSpec } from 'vega-lite';
 import type { LongRunRecord } from '../../sim/record/schema.ts';
 import { formatBytes } from '../answer/format.ts';
-import { legendColumns, variantColour } from './frame.ts';
+import { legendColumns, variantColour } from './parts/layers.ts';
 
 export interface DrawnRun {
   readonly variant: string;
@@ -9,16 +9,16 @@ export interface DrawnRun {
   readonly run: LongRunRecord;
 }
 
-const MS_IN = { days: 86_400_000, hours: 3_600_000, minutes: 60_000 };
+const MS_PER_UNIT = { days: 86_400_000, hours: 3_600_000, minutes: 60_000 };
 
 /** One line for each variant over the whole long run, and a rule at each fault. */
-export function courseSpec(
+export function longRunSpec(
   runs: readonly DrawnRun[],
   measure: 'leftBytes' | 'underReplicated',
   widthPx: number,
 ): TopLevelSpec {
   const endMs = Math.max(...runs.map(({ run }) => run.endMs));
-  const [timeUnit, unitMs] = Object.entries(MS_IN).find(([, ms]) => endMs >= 2 * ms) ?? ['seconds', 1_000];
+  const [timeUnit, unitMs] = Object.entries(MS_PER_UNIT).find(([, ms]) => endMs >= 2 * ms) ?? ['seconds', 1_000];
   const peak = Math.max(1, ...runs.flatMap(({ run }) => run.course.map((point) => point[measure])));
   const size = measure === 'leftBytes' ? 1_000 ** Math.floor(Math.log10(peak) / 3) : 1;
   const title = measure === 'leftBytes' ? formatBytes(size).replace(/^1\s/, '') : 'partitions';
@@ -48,6 +48,6 @@ export function courseSpec(
   };
 }
 
-export function fullestFirst({ disks }: LongRunRecord): LongRunRecord['disks'] {
+export function disksFullestFirst({ disks }: LongRunRecord): LongRunRecord['disks'] {
   return disks.toSorted((a, b) => (b.after ?? -1) - (a.after ?? -1));
 }

@@ -1,15 +1,15 @@
 import type { Field } from 'vega-lite/types_unstable/channeldef.js';
 import type { UnitSpec } from 'vega-lite/types_unstable/spec/index.js';
 import { formatBytes, formatValue, shorten } from '../answer/format.ts';
-import { causeColour, causeLegend, causesOf } from './causes.ts';
 import type { Chart, Row } from './chart.ts';
-import { MARGIN_PX, nominal, ofKind, quantity, timeX, Y_AXIS } from './frame.ts';
-import type { PageData, VariantData } from './model.ts';
-import { stripData, stripsSpec } from './strips.ts';
-import { binsFor, grouped } from './thin.ts';
+import { binsFor, reduceBins } from './data/bins.ts';
+import type { PageData, VariantData } from './data/model.ts';
+import { causeColour, causeLegend, moveCausesOf } from './parts/causes.ts';
+import { filterByKind, MARGIN_PX, nominalField, quantitativeField, timeEncoding, Y_AXIS } from './parts/layers.ts';
+import { stripData, stripsSpec } from './parts/strips.ts';
 
 /** The maximum number of columns in a strip: movement is bursty, and a column must stay visible. */
-const COLUMNS = 150;
+const MAX_COLUMNS = 150;
 
 /** Bytes that arrived on other nodes, by cause. */
 export const moves: Chart = {
@@ -21,16 +21,16 @@ export const moves: Chart = {
   look: () => 'Look for movement that no fault explains, and for a total far above the least needed.',
   legend: causeLegend,
   switches: () => [],
-  drawable: (page) => causesOf(page).length > 0,
+  drawable: (page) => moveCausesOf(page).length > 0,
   table: { from: 'strips', columns: { variant: 'variant', t0: 'from', t1: 'to', cause: 'cause', bytes: 'bytes/s' } },
   spec: (page) =>
-    stripsSpec(page, [{ transform: ofKind('point'), ...moveBars(page) }], {
+    stripsSpec(page, [{ transform: filterByKind('point'), ...moveBars(page) }], {
       readout: "datum.cause + ': ' + format(datum.bytes, '.3~s') + 'B/s'",
       height: page.variants.length > 6 ? 44 : 62,
     }),
   data: (page, choice) => {
     const rows = page.variants.flatMap((variant) => moveColumns(page, variant));
-    return stripData(page, choice, rows, total);
+    return stripData(page, choice, rows, describeMovedBytes);
   },
 };
 
@@ -39,24 +39,24 @@ export function moveBars(page: PageData): UnitSpec<Field> {
   return {
     mark: { type: 'bar', clip: true, binSpacing: 0, fill: { expr: 'datum.colour' } },
     encoding: {
-      x: { ...timeX(page, 't0'), bin: 'binned' },
+      x: { ...timeEncoding(page, 't0'), bin: 'binned' },
       x2: { field: 't1' },
       y: {
-        ...quantity('bytes'),
+        ...quantitativeField('bytes'),
         stack: 'zero',
         axis: { ...Y_AXIS, tickCount: 2, labelExpr: "format(datum.value, '~s') + 'B/s'" },
       },
-      detail: nominal('cause'),
+      detail: nominalField('cause'),
     },
   };
 }
 
-/** Bytes per second that arrived, by cause, in at most {@link COLUMNS} steps of time. */
+/** Bytes per second that arrived, by cause, in at most {@link MAX_COLUMNS} steps of time. */
 export function moveColumns(page: PageData, variant: VariantData): Row[] {
   const { starts, width, msPerUnit } = page.time;
-  const columns = binsFor(starts.length, COLUMNS);
-  return causesOf(page).flatMap((cause) =>
-    grouped(variant.moved[cause] ?? [], columns, (part) => part).flatMap((part, i) => {
+  const columns = binsFor(starts.length, MAX_COLUMNS);
+  return moveCausesOf(page).flatMap((cause) =>
+    reduceBins(variant.moved[cause] ?? [], columns, (part) => part).flatMap((part, i) => {
       const sum = part.reduce((total, value) => total + value, 0);
       if (sum === 0) return [];
       const t0 = starts[i * columns.merged] ?? 0;
@@ -76,7 +76,7 @@ export function moveColumns(page: PageData, variant: VariantData): Row[] {
   );
 }
 
-function total(variant: VariantData): string {
+function describeMovedBytes(variant: VariantData): string {
   const { movedBytes, isUnfinished, leastBytes } = variant.rebalancing;
   const drawn = Object.values(variant.moved).reduce((sum, series) => sum + series.reduce((s, v) => s + v, 0), 0);
   const later = movedBytes - drawn;

@@ -3,11 +3,11 @@ import type { RunRecord } from '../../sim/record/schema.ts';
 import { scorecard } from '../compare/statistics/scorecard.ts';
 import { arrangeTrials } from '../compare/statistics/trials.ts';
 import { syntheticComparison } from '../testdata/synthetic.ts';
+import { type Choice, defaultChoice, type PageData } from './data/model.ts';
+import { pageData } from './data/page-data.ts';
 import { imbalance } from './imbalance.ts';
 import { latencyOverTime } from './latency-over-time.ts';
-import { type Choice, defaultChoice, type PageData } from './model.ts';
 import { overview } from './overview.ts';
-import { pageData } from './page-data.ts';
 
 /** A page over 40 buckets of 1 s, the first of them warm-up, each with 1000 requests of which `failed` went wrong. */
 function page(slo: RunRecord['scenario']['slo'], failed: Readonly<Record<number, number>> = {}): PageData {

@@ -1,19 +1,19 @@
-import { type Chart, entryIf } from './chart.ts';
+import { type Chart, legendEntryIf } from './chart.ts';
 import {
   bandLabelLayer,
   bandLabels,
   bandLayer,
   bandRows,
-  config,
+  CHART_CONFIG,
+  horizontalRuleLayer,
   hoverLayer,
-  levelLayer,
   MARGIN_PX,
-  quantity,
+  quantitativeField,
+  timeEncoding,
   timeParameters,
-  timeX,
   Y_AXIS,
-} from './frame.ts';
-import { objectivesOn } from './objectives.ts';
+} from './parts/layers.ts';
+import { objectiveLines } from './parts/objective-lines.ts';
 
 /** The whole run at a glance; its window is what all other time charts show. */
 export const overview: Chart = {
@@ -27,10 +27,10 @@ export const overview: Chart = {
   legend: (page) => [
     ['area', 'quiet', 'answered'],
     ['area', 'bad', 'failed or unknown'],
-    ...entryIf(page.time.warmup > 0, 'area', 'warmup', 'warm-up, not counted'),
-    ...objectivesOn(page, ['goodputPerS']).legend,
+    ...legendEntryIf(page.time.warmup > 0, 'area', 'warmup', 'warm-up, not counted'),
+    ...objectiveLines(page, ['goodputPerS']).legend,
     ...page.objectives.flatMap(({ figure, says }) =>
-      entryIf(figure === 'availability', 'line', 'bad', `along the top: short of ${says}`),
+      legendEntryIf(figure === 'availability', 'line', 'bad', `along the top: short of ${says}`),
     ),
   ],
   ofOneVariant: true,
@@ -38,7 +38,7 @@ export const overview: Chart = {
   drawable: (page) => page.variants.some((variant) => variant.operations['all'] !== undefined),
   table: { from: 'rate', columns: { t: 'time', answered: 'answered/s', failed: 'failed or unknown/s' } },
   spec: (page) => ({
-    config,
+    config: CHART_CONFIG,
     width: 600,
     height: 96,
     params: timeParameters(page),
@@ -49,9 +49,9 @@ export const overview: Chart = {
         data: { name: 'rate' },
         mark: { type: 'area', fill: 'var(--quiet)', interpolate: 'step-after', clip: true },
         encoding: {
-          x: timeX(page, 't', false),
+          x: timeEncoding(page, 't', false),
           y: {
-            ...quantity('answered'),
+            ...quantitativeField('answered'),
             axis: {
               ...Y_AXIS,
               tickCount: 3,
@@ -63,13 +63,13 @@ export const overview: Chart = {
       {
         data: { name: 'rate' },
         mark: { type: 'area', fill: 'var(--bad)', interpolate: 'step-after', clip: true },
-        encoding: { x: timeX(page, 't', false), y: quantity('failed') },
+        encoding: { x: timeEncoding(page, 't', false), y: quantitativeField('failed') },
       },
-      levelLayer('references', quantity('y'), 'bad', [2, 3]),
+      horizontalRuleLayer('references', quantitativeField('y'), 'bad', [2, 3]),
       {
         data: { name: 'short' },
         mark: { type: 'rect', fill: 'var(--bad)', y: 0, y2: 5 },
-        encoding: { x: timeX(page, 'start', false), x2: { field: 'end' } },
+        encoding: { x: timeEncoding(page, 'start', false), x2: { field: 'end' } },
       },
       {
         data: { values: [{}] },
@@ -97,7 +97,7 @@ export const overview: Chart = {
         const failed = series?.failed[i] ?? 0;
         return { t: start, answered: Math.max(0, (series?.requests[i] ?? 0) - failed), failed };
       }),
-      references: objectivesOn(page, ['goodputPerS']).rows,
+      references: objectiveLines(page, ['goodputPerS']).rows,
       short: (variant?.shortOfAvailability ?? []).map((span) => ({ ...span })),
       bands: bandRows(page, bands),
       bandLabels: bandLabels(bands, { ...choice, from: 0, to: page.time.end }),

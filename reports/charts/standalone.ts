@@ -1,5 +1,5 @@
 /** What a picture takes from the page around it. */
-export interface Surroundings {
+export interface PageAssets {
   /** The page's style sheet, where the colours are. */
   readonly style: string;
   /** Definitions of hatchings, as SVG. */
@@ -9,7 +9,7 @@ export interface Surroundings {
 }
 
 /** Makes a chart's SVG self-contained, with the colours, the font and the hatchings that it uses. */
-export function standalone(svg: string, { style, patterns, theme }: Surroundings): string {
+export function standaloneSvg(svg: string, { style, patterns, theme }: PageAssets): string {
   const colours = (block: RegExp): string =>
     [...(block.exec(style)?.[1] ?? '').matchAll(/(--[a-z0-9]+): ?([^;]+);/g)]
       .filter(([, name]) => name === '--page' || `${svg}${patterns}`.includes(`var(${name})`))

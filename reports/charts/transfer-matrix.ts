@@ -1,9 +1,9 @@
 import type { Field, PositionDef } from 'vega-lite/types_unstable/channeldef.js';
 import { formatBytes, shorten } from '../answer/format.ts';
-import { causeColour, causeLegend, causesOf } from './causes.ts';
 import type { Chart, Row } from './chart.ts';
-import { AXIS_PX, config, nominal } from './frame.ts';
-import type { Choice, PageData, Transfer } from './model.ts';
+import type { Choice, PageData, Transfer } from './data/model.ts';
+import { causeColour, causeLegend, moveCausesOf } from './parts/causes.ts';
+import { AXIS_PX, CHART_CONFIG, nominalField } from './parts/layers.ts';
 
 const ROW_PX = 20;
 /** The width of the senders' totals. */
@@ -45,7 +45,7 @@ export const transferMatrix: Chart = {
     const y = place('y');
     const span = { x, x2: { field: 'x2' }, y, y2: { field: 'y2' } };
     return {
-      config: { ...config, padding: { left: 0, right: 0, top: 4, bottom: 4 } },
+      config: { ...CHART_CONFIG, padding: { left: 0, right: 0, top: 4, bottom: 4 } },
       width: 600,
       height: page.senders.length * ROW_PX,
       datasets: { lines: [], bars: [], names: [] },
@@ -63,7 +63,7 @@ export const transferMatrix: Chart = {
             fill: { expr: "datum.role === 'sum' ? 'var(--ink)' : 'var(--muted)'" },
             fontSize: 10.5,
           },
-          encoding: { x, y, text: nominal('label') },
+          encoding: { x, y, text: nominalField('label') },
         },
       ],
     };
@@ -77,14 +77,14 @@ export const transferMatrix: Chart = {
         ...Array.from({ length: rows + 1 }, (_, y) => ({ x: 0, x2: columns, y, y2: y })),
         ...page.receivers.map((_, x) => ({ x, x2: x, y: 0, y2: rows })),
       ],
-      bars: bars(page, transfers),
-      names: names(page, transfers, choice),
+      bars: barRows(page, transfers),
+      names: labelRows(page, transfers, choice),
     };
   },
 };
 
 /** Bars begin at the left of their cell, one cause after the other; the longest of all variants fills its cell. */
-function bars(page: PageData, transfers: readonly Transfer[]): Row[] {
+function barRows(page: PageData, transfers: readonly Transfer[]): Row[] {
   const cell = (one: Transfer): number => one.from * page.receivers.length + one.to;
   let most = 1;
   for (const variant of page.variants) {
@@ -93,7 +93,7 @@ function bars(page: PageData, transfers: readonly Transfer[]): Row[] {
     most = Math.max(most, ...sums.values());
   }
   const drawn = new Map<number, number>();
-  const order = causesOf(page);
+  const order = moveCausesOf(page);
   return [...transfers]
     .sort((a, b) => order.indexOf(a.cause) - order.indexOf(b.cause))
     .map((one) => {
@@ -115,7 +115,7 @@ function bars(page: PageData, transfers: readonly Transfer[]): Row[] {
 }
 
 /** Names of senders and receivers, with their totals. They are rotated where columns are narrow. */
-function names(page: PageData, transfers: readonly Transfer[], choice: Choice): Row[] {
+function labelRows(page: PageData, transfers: readonly Transfer[], choice: Choice): Row[] {
   const rows = page.senders.length;
   const columns = page.receivers.length;
   const angle = choice.widthPx / columns < LABEL_PX ? -90 : 0;

@@ -1,6 +1,6 @@
 import type { TopLevelSpec } from 'vega-lite';
 import type { Figure } from '../../sim/record/schema.ts';
-import { variantColour } from './frame.ts';
+import { variantColour } from './parts/layers.ts';
 
 /** A figure's value at one step of a line, with its 95 % interval if it has one. */
 export interface TrendPoint {

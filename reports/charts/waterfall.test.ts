@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { scorecard } from '../compare/statistics/scorecard.ts';
 import { arrangeTrials } from '../compare/statistics/trials.ts';
 import { syntheticComparison } from '../testdata/synthetic.ts';
-import { defaultChoice } from './model.ts';
-import { pageData } from './page-data.ts';
+import { defaultChoice } from './data/model.ts';
+import { pageData } from './data/page-data.ts';
 import { waterfall } from './waterfall.ts';
 
 it('draws a step that outlasts its request at its whole length', () => {

@@ -1,10 +1,10 @@
 import { formatMs, formatValue, shorten } from '../answer/format.ts';
-import { type Chart, entryIf, type Row } from './chart.ts';
-import { config, type Layer, nominal, pixels, quantity } from './frame.ts';
-import type { Choice, FollowedRequest, PageData } from './model.ts';
+import { type Chart, legendEntryIf, type Row } from './chart.ts';
+import type { Choice, FollowedRequest, PageData } from './data/model.ts';
+import { CHART_CONFIG, type Layer, nominalField, pixelField, quantitativeField } from './parts/layers.ts';
 
 /** Requests that are shown: the slowest of the window, and one of the others to compare them with. */
-const SLOWEST = 3;
+const MAX_SLOWEST = 3;
 const ROW_PX = 15;
 const NAMES_PX = 184;
 const INDENT_PX = 8;
@@ -21,19 +21,19 @@ export const waterfall: Chart = {
   absent: 'No request was followed; a scenario asks for it with followRequests: 500.',
   title: () => 'Where did sampled requests lose their time?',
   look: (page, choice) =>
-    `The ${SLOWEST} slowest of a sample` +
+    `The ${MAX_SLOWEST} slowest of a sample` +
     `${choice.from > 0 || choice.to < page.time.end ? ' in the chosen window' : ''}, and a typical one. ` +
     'All bars have one scale, and each step stands below its caller. The innermost long bar is where the time went. ' +
     'The run may have had far slower ones: run --request slowest follows the slowest.',
   legend: (page, choice) => {
-    const steps = chosen(page, choice).flatMap((request) => stepsOf(request, page));
+    const steps = chooseRequests(page, choice).flatMap((request) => stepRows(request, page));
     const isFailed = steps.some((step) => step['outcome'] !== '');
     const isLate = steps.some((step) => step['to'] !== step['awaited']);
     return [
       ['area', 'state', 'works or queues'],
       ['area', 'quiet', 'waits for the steps below'],
-      ...entryIf(isFailed, 'area', 'bad', 'failed'),
-      ...entryIf(isLate, 'shade', 'state', 'goes on after the request has ended'),
+      ...legendEntryIf(isFailed, 'area', 'bad', 'failed'),
+      ...legendEntryIf(isLate, 'shade', 'state', 'goes on after the request has ended'),
     ];
   },
   ofOneVariant: true,
@@ -44,14 +44,14 @@ export const waterfall: Chart = {
     columns: { request: 'request', node: 'node', what: 'step', from: 'from, ms', to: 'to, ms', outcome: 'outcome' },
   },
   spec: () => ({
-    config: { ...config, padding: { left: 0, right: 0, top: 4, bottom: 2 } },
+    config: { ...CHART_CONFIG, padding: { left: 0, right: 0, top: 4, bottom: 2 } },
     width: 600,
     height: 20,
     datasets: { steps: [] },
     data: { name: 'steps' },
     layer: [
-      bars('to', { opacity: 0.2 }),
-      bars('awaited', { stroke: COLOUR, strokeWidth: 0.8 }),
+      barLayer('to', { opacity: 0.2 }),
+      barLayer('awaited', { stroke: COLOUR, strokeWidth: 0.8 }),
       {
         mark: {
           type: 'text',
@@ -62,19 +62,19 @@ export const waterfall: Chart = {
           fontWeight: { expr: 'datum.depth < 0 ? 600 : 400' },
           fill: { expr: "datum.depth < 0 ? 'var(--ink)' : 'var(--muted)'" },
         },
-        encoding: { y: pixels('middle'), text: nominal('label') },
+        encoding: { y: pixelField('middle'), text: nominalField('label') },
       },
       {
         mark: { type: 'text', align: 'left', baseline: 'middle', dx: 6, fontSize: 10.5 },
-        encoding: { x: quantity('to'), y: pixels('middle'), text: nominal('took') },
+        encoding: { x: quantitativeField('to'), y: pixelField('middle'), text: nominalField('took') },
       },
     ],
   }),
   data: (page, choice) => {
     let row = 0;
-    const steps = chosen(page, choice).flatMap((request, n) => {
+    const steps = chooseRequests(page, choice).flatMap((request, n) => {
       if (n > 0) row += 1;
-      return stepsOf(request, page).map((step): Row => {
+      return stepRows(request, page).map((step): Row => {
         const y = row++ * ROW_PX;
         return { ...step, y: y + 2, y2: y + ROW_PX - 2, middle: y + ROW_PX / 2 };
       });
@@ -104,23 +104,23 @@ const AXIS = {
 } as const;
 
 /** A bar for each step, from its start to the time in this field. */
-function bars(end: string, look: object): Layer {
+function barLayer(end: string, look: object): Layer {
   return {
     mark: { type: 'rect', fill: COLOUR, ...look },
     encoding: {
-      x: { ...quantity('from'), scale: { nice: false, zero: true }, axis: AXIS },
+      x: { ...quantitativeField('from'), scale: { nice: false, zero: true }, axis: AXIS },
       x2: { field: end },
-      y: pixels('y'),
+      y: pixelField('y'),
       y2: { field: 'y2' },
     },
   };
 }
 
-function chosen(page: PageData, choice: Choice): FollowedRequest[] {
+function chooseRequests(page: PageData, choice: Choice): FollowedRequest[] {
   const followed = (page.variants[choice.variant]?.followed ?? []).filter(
     ({ at }) => at >= choice.from && at <= choice.to,
   );
-  const slowest = [...followed].sort((a, b) => b.latencyMs - a.latencyMs).slice(0, SLOWEST);
+  const slowest = [...followed].sort((a, b) => b.latencyMs - a.latencyMs).slice(0, MAX_SLOWEST);
   const ordinary = followed
     .filter((request) => request.chosen === 'any' && request.op === slowest[0]?.op && !slowest.includes(request))
     .sort((a, b) => a.latencyMs - b.latencyMs);
@@ -128,7 +128,7 @@ function chosen(page: PageData, choice: Choice): FollowedRequest[] {
 }
 
 /** The whole request, then its steps, each after the one that asked for it. */
-function stepsOf(request: FollowedRequest, { time }: PageData): Row[] {
+function stepRows(request: FollowedRequest, { time }: PageData): Row[] {
   const { op, key, at, latencyMs, status, spans } = request;
   const name = `${op} ${key} at ${formatMs(at * time.msPerUnit)}`;
   const below = (parent: number, depth: number): Row[] =>

@@ -10,10 +10,10 @@ const FORMULA_STARTS = '=+-@\t\r\n\0＝＋－＠';
  * @see https://owasp.org/www-community/attacks/CSV_Injection
  */
 export function csvOf(rows: readonly (readonly (string | number | null)[])[]): string {
-  return csvFormatRows(rows.map((cells) => cells.map((cell) => textOf(cell ?? ''))));
+  return csvFormatRows(rows.map((cells) => cells.map((cell) => escapeFormula(cell ?? ''))));
 }
 
-function textOf(cell: string | number): string {
+function escapeFormula(cell: string | number): string {
   const text = String(cell);
   const isFormula = text !== '' && FORMULA_STARTS.includes(text.charAt(0)) && Number.isNaN(Number(text));
   return isFormula ? `'${text}` : text;

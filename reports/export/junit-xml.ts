@@ -32,12 +32,12 @@ const FORBIDDEN = /[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu;
 
 export function junitDocument(name: string, suites: readonly TestSuite[]): string {
   const all = suites.flatMap(({ cases }) => cases);
-  const testsuite = suites.map((suite) => ({ ...totals(suite), testcase: suite.cases.map(caseElement) }));
-  const testsuites = { ...totals({ name, cases: all }), testsuite };
+  const testsuite = suites.map((suite) => ({ ...suiteTotals(suite), testcase: suite.cases.map(caseElement) }));
+  const testsuites = { ...suiteTotals({ name, cases: all }), testsuite };
   return builder.build({ '?xml': { $version: '1.0', $encoding: 'UTF-8' }, testsuites }).replace(FORBIDDEN, '');
 }
 
-function totals({ name, cases }: TestSuite) {
+function suiteTotals({ name, cases }: TestSuite) {
   const count = (field: keyof TestCase) => cases.filter((each) => each[field]).length;
   return {
     $name: name,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { judge } from '../compare/statement.ts';
 import { comparing } from '../testdata/comparing.ts';
-import { comparisonMarkdown, escaped } from './markdown.ts';
+import { comparisonMarkdown, escapeMarkdown } from './markdown.ts';
 
 it('names a variant whose custom code failed, above the answer', () => {
   const { comparison, records } = comparing({ getP99Ms: { a: [10, 11, 12], b: [100, 111, 119] } });
@@ -22,4 +22,4 @@ it.each([
   ['@team fixes #12', '@&#8288;team fixes #&#8288;12'],
   ['a\\|b &lt;', 'a\\\\\\|b &amp;lt;'],
   ['least_conn, -50%', 'least_conn, -50%'],
-])('keeps the name %s as text', (name, text) => expect(escaped(name)).toBe(text));
+])('keeps the name %s as text', (name, text) => expect(escapeMarkdown(name)).toBe(text));

@@ -18,30 +18,30 @@ export function comparisonMarkdown(judged: Judged, report: string): string {
       row.cells.filter((cell) => cell.variant === variant).map((cell) => formatCell(cell, row)),
     ),
   ]);
-  return paragraphs([
-    `## ${escaped(card.scenario)}`,
-    `**${escaped(headline)}**`,
-    escaped(asProse(why)),
-    ...leads.map((lead) => (lead.table === undefined ? '' : table(lead.table.head, lead.table.rows))),
-    card.load === null ? '' : escaped(`This holds ${card.load.holds} (${card.load.replayed}).`),
-    table(['variant', ...(hasRemarks ? ['remark'] : []), ...figures.map(({ label }) => label)], rows),
-    list([...brokenVariants(card), ...failures(card), ...notes.map(({ text }) => text), reportLine(report)]),
+  return joinParagraphs([
+    `## ${escapeMarkdown(card.scenario)}`,
+    `**${escapeMarkdown(headline)}**`,
+    escapeMarkdown(asProse(why)),
+    ...leads.map((lead) => (lead.table === undefined ? '' : markdownTable(lead.table.head, lead.table.rows))),
+    card.load === null ? '' : escapeMarkdown(`This holds ${card.load.holds} (${card.load.replayed}).`),
+    markdownTable(['variant', ...(hasRemarks ? ['remark'] : []), ...figures.map(({ label }) => label)], rows),
+    markdownList([...brokenVariants(card), ...failures(card), ...notes.map(({ text }) => text), reportLine(report)]),
   ]);
 }
 
-export function paragraphs(texts: readonly string[]): string {
+export function joinParagraphs(texts: readonly string[]): string {
   return `${texts.filter((text) => text !== '').join('\n\n')}\n`;
 }
 
-export function table(head: readonly string[], rows: readonly (readonly (string | Markup)[])[]): string {
+export function markdownTable(head: readonly string[], rows: readonly (readonly (string | Markup)[])[]): string {
   if (rows.length === 0) return '';
   return [head, head.map(() => ({ markup: '---' })), ...rows]
-    .map((cells) => `| ${cells.map(escaped).join(' | ')} |`)
+    .map((cells) => `| ${cells.map(escapeMarkdown).join(' | ')} |`)
     .join('\n');
 }
 
-export function list(items: readonly (string | Markup)[]): string {
-  return items.map((item) => `- ${escaped(item)}`).join('\n');
+export function markdownList(items: readonly (string | Markup)[]): string {
+  return items.map((item) => `- ${escapeMarkdown(item)}`).join('\n');
 }
 
 /** Text that is Markdown already. */
@@ -50,7 +50,7 @@ export interface Markup {
 }
 
 export function bold(text: string): Markup {
-  return { markup: `**${escaped(text)}**` };
+  return { markup: `**${escapeMarkdown(text)}**` };
 }
 
 /** A line that names a report. Its fence is longer than any run of backticks in the path. */
@@ -64,7 +64,7 @@ export function reportLine(path: string): Markup {
  * Names come from scenario files and may hold anything. They must not break a table, or become emphasis, code, tags or
  * links. GitHub finds mentions and issues after it has read the escapes, so a joiner without width parts those.
  */
-export function escaped(text: string | Markup): string {
+export function escapeMarkdown(text: string | Markup): string {
   if (typeof text !== 'string') return text.markup;
   return text
     .replace(/\s+/g, ' ')

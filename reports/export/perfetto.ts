@@ -1,5 +1,5 @@
 import type { RunRecord } from '../../sim/record/schema.ts';
-import { stateSpans } from '../charts/heat-rows.ts';
+import { stateSpans } from '../charts/data/heat-rows.ts';
 
 /** An event of the Trace Event Format, which Perfetto and Chrome's tracing open. Times are µs. */
 interface TraceEvent {
@@ -14,7 +14,7 @@ interface TraceEvent {
 }
 
 /** The process that stands for the cluster as a whole; nodes follow. */
-const CLUSTER = 1;
+const CLUSTER_PID = 1;
 
 /**
  * One run on a time line: a track for each node, with its loads as counters, and spans for its states, moves (with the
@@ -23,7 +23,7 @@ const CLUSTER = 1;
  * @see https://docs.google.com/document/d/1CvAClvFfyA5R-PhYUmn5OOQtYMH4h6I0nSsKchNAySU (Trace Event Format)
  */
 export function perfettoTrace(record: RunRecord): { traceEvents: TraceEvent[]; displayTimeUnit: 'ms' } {
-  const pids = new Map(record.nodes.map(({ id }, i) => [id, CLUSTER + 1 + i]));
+  const pids = new Map(record.nodes.map(({ id }, i) => [id, CLUSTER_PID + 1 + i]));
   const endMs = record.scenario.durationMs;
   const events: TraceEvent[] = [];
   let spans = 0;
@@ -34,53 +34,58 @@ export function perfettoTrace(record: RunRecord): { traceEvents: TraceEvent[]; d
   /** Spans of one category overlap: as asynchronous events each has a line of its own. */
   const span = (pid: number, cat: string, name: string, fromMs: number, toMs: number | null, args: object): void => {
     const id = ++spans;
-    events.push({ ph: 'b', pid, cat, id, name, ts: us(fromMs), args: { ...args } });
-    events.push({ ph: 'e', pid, cat, id, name, ts: us(Math.max(fromMs, toMs ?? endMs)) });
+    events.push({ ph: 'b', pid, cat, id, name, ts: toMicroseconds(fromMs), args: { ...args } });
+    events.push({ ph: 'e', pid, cat, id, name, ts: toMicroseconds(Math.max(fromMs, toMs ?? endMs)) });
   };
   const moment = (name: string, atMs: number, args: object): void => {
-    events.push({ ph: 'i', pid: CLUSTER, name, ts: us(atMs), s: 'p', args: { ...args } });
+    events.push({ ph: 'i', pid: CLUSTER_PID, name, ts: toMicroseconds(atMs), s: 'p', args: { ...args } });
   };
 
-  track(CLUSTER, `${record.scenario.name}, ${record.variant.name}, seed ${record.seed}`);
+  track(CLUSTER_PID, `${record.scenario.name}, ${record.variant.name}, seed ${record.seed}`);
   for (const { line, startMs, endMs: toMs, effects } of record.faults)
-    span(CLUSTER, 'fault', line, startMs, toMs, { effects });
+    span(CLUSTER_PID, 'fault', line, startMs, toMs, { effects });
   for (const { level, startMs, endMs: toMs, peakPartitions } of record.durability.spans)
-    span(CLUSTER, 'redundancy', level, startMs, toMs, { peakPartitions });
+    span(CLUSTER_PID, 'redundancy', level, startMs, toMs, { peakPartitions });
   for (const { atMs, epoch, why } of record.epochs) moment(`epoch ${epoch}`, atMs, { why });
   for (const { atMs, by, subject, chose, why, rejected } of record.decisions.entries)
     moment(`${by}: ${chose}`, atMs, { subject, why, rejected });
   for (const { op, series } of record.operations)
     for (const quantile of ['p50Ms', 'p99Ms'] as const)
-      events.push(...counter(CLUSTER, `${op} ${quantile}`, series[quantile], record.buckets.widthMs));
+      events.push(...counterEvents(CLUSTER_PID, `${op} ${quantile}`, series[quantile], record.buckets.widthMs));
 
   for (const node of record.nodes) {
-    const pid = pids.get(node.id) ?? CLUSTER;
+    const pid = pids.get(node.id) ?? CLUSTER_PID;
     track(pid, `${node.id} (${node.zone})`);
     for (const metric of ['utilisation', 'queueMean', 'requests', 'storedBytes'] as const)
-      events.push(...counter(pid, metric, node.series[metric], record.buckets.widthMs));
+      events.push(...counterEvents(pid, metric, node.series[metric], record.buckets.widthMs));
     for (const { state, from, to } of stateSpans([node], { count: record.buckets.count, merged: 1 }))
       span(pid, 'state', state, from * record.buckets.widthMs, to * record.buckets.widthMs, {});
   }
   for (const { subject, id, startMs, endMs: toMs, peakFactor, keys } of record.hotspots)
-    span(pids.get(id) ?? CLUSTER, 'hotspot', `hot ${subject} ${id}`, startMs, toMs, { peakFactor, keys });
+    span(pids.get(id) ?? CLUSTER_PID, 'hotspot', `hot ${subject} ${id}`, startMs, toMs, { peakFactor, keys });
   for (const { from, to, cause, partition, startMs, endMs: toMs, ...rest } of record.ledger.entries)
-    span(pids.get(to) ?? CLUSTER, 'move', `${cause}: partition ${partition} from ${from}`, startMs, toMs, rest);
+    span(pids.get(to) ?? CLUSTER_PID, 'move', `${cause}: partition ${partition} from ${from}`, startMs, toMs, rest);
   for (const { op, key, atMs, latencyMs, status, spans: steps } of record.requests?.entries ?? []) {
     const request = `${op} ${key}`;
-    span(CLUSTER, 'request', request, atMs, atMs + latencyMs, { status });
+    span(CLUSTER_PID, 'request', request, atMs, atMs + latencyMs, { status });
     for (const { node, what, fromMs, toMs, outcome } of steps)
-      span(pids.get(node) ?? CLUSTER, 'request', what, atMs + fromMs, atMs + (toMs ?? latencyMs), { request, outcome });
+      span(pids.get(node) ?? CLUSTER_PID, 'request', what, atMs + fromMs, atMs + (toMs ?? latencyMs), {
+        request,
+        outcome,
+      });
   }
   return { traceEvents: events, displayTimeUnit: 'ms' };
 }
 
-function us(ms: number): number {
+function toMicroseconds(ms: number): number {
   return Math.round(ms * 1000);
 }
 
 /** A step wherever a series changes. */
-function counter(pid: number, name: string, series: readonly (number | null)[], widthMs: number): TraceEvent[] {
+function counterEvents(pid: number, name: string, series: readonly (number | null)[], widthMs: number): TraceEvent[] {
   return series.flatMap((value, i) =>
-    i > 0 && series[i - 1] === value ? [] : [{ ph: 'C', pid, name, ts: us(i * widthMs), args: { value: value ?? 0 } }],
+    i > 0 && series[i - 1] === value
+      ? []
+      : [{ ph: 'C', pid, name, ts: toMicroseconds(i * widthMs), args: { value: value ?? 0 } }],
   );
 }

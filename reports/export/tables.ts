@@ -224,7 +224,7 @@ export const TABLES: readonly ExportTable[] = [
     omitted: ({ ledger, longRun }) => (longRun?.moves ?? ledger).omitted,
     rows: ({ ledger, longRun }) =>
       longRun
-        ? longMoves(longRun)
+        ? longRunMoveRows(longRun)
         : ledger.entries.map((move) => [
             move.startMs,
             move.endMs,
@@ -331,7 +331,7 @@ export const TABLES: readonly ExportTable[] = [
   },
 ];
 
-function longMoves({ moves, disks }: LongRunRecord): Cell[][] {
+function longRunMoveRows({ moves, disks }: LongRunRecord): Cell[][] {
   const names = new Map(disks.map(({ id, name }) => [id, name]));
   return (moves?.entries ?? []).map(({ startMs, endMs, cause, partition, from, to, bytes, isDone }) => [
     startMs,

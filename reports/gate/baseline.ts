@@ -61,7 +61,7 @@ export async function readBaseline(
   hint = acceptHint(),
 ): Promise<Baseline | undefined> {
   const file = join(folder, `${scenario}.json`);
-  const text = await readFile(file, 'utf8').catch((error) => unlessMissing(file, error));
+  const text = await readFile(file, 'utf8').catch((error) => throwUnlessMissing(file, error));
   if (text === undefined) return undefined;
   const baseline = parseBaseline(file, text, hint);
   const found = baseline.measurement.scenario;
@@ -110,7 +110,7 @@ function parseJson(file: string, text: string, hint: string): unknown {
  * @throws BaselineError if any is unusable
  */
 export async function readBaselines(folder: string, hint?: string): Promise<ReadonlyMap<string, Baseline>> {
-  const files = (await readdir(folder).catch((error) => unlessMissing(folder, error))) ?? [];
+  const files = (await readdir(folder).catch((error) => throwUnlessMissing(folder, error))) ?? [];
   const baselines = new Map<string, Baseline>();
   for (const file of files.filter((name) => name.endsWith('.json')).sort()) {
     const scenario = file.slice(0, -'.json'.length);
@@ -136,7 +136,7 @@ export async function writeBaseline(
     ...(traits && { traits }),
     accepted: [accepted, ...(earlier?.accepted ?? [])].slice(0, MAX_ACCEPTANCES),
   });
-  await writeOwn(file, 'baseline', `${printed({ ...baseline, digest: digestOf(baseline) })}\n`);
+  await writeOwn(file, 'baseline', `${formatJson({ ...baseline, digest: digestOf(baseline) })}\n`);
   return file;
 }
 
@@ -148,21 +148,21 @@ function digestOf({ environment, measurement, accepted, traits }: Omit<Baseline,
 }
 
 /** JSON with lists of numbers and words on one line: a figure that moved is one line of a diff. */
-function printed(value: unknown, indent = ''): string {
+function formatJson(value: unknown, indent = ''): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
   const inner = `${indent} `;
   if (Array.isArray(value)) {
     const isFlat = value.every((item) => typeof item !== 'object' || item === null);
     return isFlat
-      ? `[${value.map((item) => printed(item)).join(', ')}]`
-      : `[\n${value.map((item) => inner + printed(item, inner)).join(',\n')}\n${indent}]`;
+      ? `[${value.map((item) => formatJson(item)).join(', ')}]`
+      : `[\n${value.map((item) => inner + formatJson(item, inner)).join(',\n')}\n${indent}]`;
   }
   const fields = Object.entries(value).map(
-    ([name, item]) => `${inner}${JSON.stringify(name)}: ${printed(item, inner)}`,
+    ([name, item]) => `${inner}${JSON.stringify(name)}: ${formatJson(item, inner)}`,
   );
   return fields.length === 0 ? '{}' : `{\n${fields.join(',\n')}\n${indent}}`;
 }
 
-function unlessMissing(path: string, error: NodeJS.ErrnoException): undefined {
+function throwUnlessMissing(path: string, error: NodeJS.ErrnoException): undefined {
   if (error.code !== 'ENOENT') throw new BaselineError(`${path}: can't be read (${error})`);
 }

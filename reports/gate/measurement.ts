@@ -70,7 +70,7 @@ export function lengthMismatch({ seeds, variants }: Pick<Measurement, 'seeds' | 
  * Gathers the named figures and all checks of a scenario's records. Seeds ascending; every variant must have run with
  * the same ones. @throws Error otherwise.
  */
-export function measure(
+export function measurementOf(
   records: readonly MeasuredTrial[],
   figures: readonly string[],
   policies: Policies = {},
@@ -90,16 +90,16 @@ export function measure(
     variants[name] = {
       digest: trials[0]?.scenario.digest ?? '',
       fingerprints: trials.map(({ fingerprint }) => fingerprint),
-      figures: Object.fromEntries(figures.flatMap((figure) => figureOver(trials, figure, policies[figure]))),
+      figures: Object.fromEntries(figures.flatMap((figure) => collectFigure(trials, figure, policies[figure]))),
       ...(movedShare > 0 && { movedShare: Number(movedShare.toPrecision(4)) }),
-      checks: checksOver(trials),
+      checks: collectVerdicts(trials),
     };
   }
   return { scenario: first.scenario.name, seeds, variants };
 }
 
 /** Nothing for a figure that no trial has: the judge then says that it is missing. */
-function figureOver(trials: readonly MeasuredTrial[], figure: string, policy?: Policy): [string, MeasuredFigure][] {
+function collectFigure(trials: readonly MeasuredTrial[], figure: string, policy?: Policy): [string, MeasuredFigure][] {
   const known = trials.map((trial) => trial.figures[figure]).find((candidate) => candidate !== undefined);
   if (known === undefined) return [];
   const { label, unit, better } = known;
@@ -113,7 +113,7 @@ function figureOver(trials: readonly MeasuredTrial[], figure: string, policy?: P
   return [[figure, { label, unit, better, values, ...(cutShort.length > 0 && { cutShort }) }]];
 }
 
-function checksOver(trials: readonly MeasuredTrial[]): MeasuredVariant['checks'] {
+function collectVerdicts(trials: readonly MeasuredTrial[]): MeasuredVariant['checks'] {
   const ids = [...new Set(trials.flatMap(({ checks }) => checks.map(({ id }) => id)))];
   return Object.fromEntries(
     ids.map((id) => [id, trials.map(({ checks }) => checks.find((check) => check.id === id)?.verdict ?? null)]),

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { junitXml } from './junit.ts';
-import { markdown } from './markdown.ts';
+import { junitXml } from './output/junit.ts';
+import { gateMarkdown } from './output/markdown.ts';
+import { formatForTerminal, githubAnnotations } from './output/terminal.ts';
 import {
   type GateResult,
   type JudgedFigure,
@@ -11,7 +12,6 @@ import {
   resultSchema,
   type Violation,
 } from './result.ts';
-import { annotations, terminal } from './terminal.ts';
 
 const figure = (judgement: Judgement, changes: Partial<JudgedFigure> = {}): JudgedFigure => ({
   scenario: 'crash',
@@ -124,7 +124,7 @@ describe('its outputs', () => {
   );
 
   it('are Markdown that names each failure, by how much, how sure, and what was allowed', async () => {
-    await expect(markdown(mixed)).toMatchFileSnapshot('../testdata/gate-result.md');
+    await expect(gateMarkdown(mixed)).toMatchFileSnapshot('../testdata/gate-result.md');
   });
 
   it('are JUnit XML with a case a figure, and the reason of a failure where GitLab and others look', async () => {
@@ -132,21 +132,21 @@ describe('its outputs', () => {
   });
 
   it('call an improvement better', () => {
-    const text = terminal(result([figure('improved', { head: 7.4, worse: -2.6, interval: [-3, -2.2] })]));
+    const text = formatForTerminal(result([figure('improved', { head: 7.4, worse: -2.6, interval: [-3, -2.2] })]));
     expect(text).toContain('10 ms → 7.4 ms\n  better by 26 % [22, 30]\n');
     expect(text).not.toContain('worse');
   });
 
   it('are annotations, a line each', () => {
-    expect(annotations(mixed)).toHaveLength(4);
-    expect(annotations(mixed)[1]).toBe(
+    expect(githubAnnotations(mixed)).toHaveLength(4);
+    expect(githubAnnotations(mixed)[1]).toBe(
       '::error title=evenkeel gate::get p99 of crash p2c: regressed, worse by 10 %25 [8, 12] (10 ms → 11 ms; p < 0.001; allowed: 1 %25)',
     );
-    expect(annotations(result([figure('same')]))).toEqual([]);
+    expect(githubAnnotations(result([figure('same')]))).toEqual([]);
   });
 
   it('are no more annotations than GitHub shows of a step, the last of which counts the others', () => {
-    const of = (count: number) => annotations(result(Array.from({ length: count }, () => figure('regressed'))));
+    const of = (count: number) => githubAnnotations(result(Array.from({ length: count }, () => figure('regressed'))));
     expect(of(10).filter((line) => line.includes('get p99'))).toHaveLength(10);
     expect(of(25).filter((line) => line.includes('get p99'))).toHaveLength(9);
     expect(of(25).slice(9)).toEqual(["::error title=evenkeel gate::16 more; see the job's summary"]);
@@ -155,7 +155,7 @@ describe('its outputs', () => {
 
 it('prints the worst seed of a broken budget, since its mean may keep it', () => {
   const broken = figure('regressed', { policy: 'budget', head: 10, worstSeed: { seed: 4, base: 12, head: 30 } });
-  expect(terminal(result([broken]))).toContain('12 ms → 30 ms on seed 4');
+  expect(formatForTerminal(result([broken]))).toContain('12 ms → 30 ms on seed 4');
 });
 
 describe('traits', () => {
@@ -184,16 +184,16 @@ describe('traits', () => {
   it('are named with both values and an example in every output', () => {
     const failed = withTraits(trait({}));
     for (const text of [
-      terminal(failed),
-      markdown(failed),
+      formatForTerminal(failed),
+      gateMarkdown(failed),
       junitXml(failed),
-      decodeURIComponent(annotations(failed).join()),
+      decodeURIComponent(githubAnnotations(failed).join()),
     ])
       expect(text).toMatch(/a new backend is not flooded.*0 % → 83 %.*data-6 got 60 of 60/s);
   });
 
   it('give a cost with its factor, and no advice to accept it into a baseline', () => {
-    const text = terminal(withTraits(trait({ trait: 'time of a pick', unit: 'ms', base: 0.001, head: 0.14 })));
+    const text = formatForTerminal(withTraits(trait({ trait: 'time of a pick', unit: 'ms', base: 0.001, head: 0.14 })));
     expect(text).toContain('1 µs → 140 µs (140 ×)');
     expect(text).not.toContain('accept');
   });

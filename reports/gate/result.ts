@@ -125,7 +125,7 @@ function verdictOf({
   return unjudged.length > 0 ? 'cannot-judge' : 'passed';
 }
 
-export function fails({ judgement }: JudgedFigure): boolean {
+export function failsGate({ judgement }: JudgedFigure): boolean {
   return judgement === 'regressed' || judgement === 'cannot-judge';
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { describeChanges, leavesOf } from './shape.ts';
+import { describeChanges, flattenJson } from './shape.ts';
 
 const scenario = { traffic: { rate: 500, mix: { get: 1 } }, faults: [{ kind: 'crash', at: 4_000 }], warmup: 0 };
 
@@ -17,5 +17,5 @@ it.each([
     'traffic.rate 500 → 1, traffic.mix.get 1 is gone, faults.0.kind crash → pause, faults.0.at 4000 → 1 and 2 more',
   ],
 ])('names the changed setting: %s', (_what, changed, reported) => {
-  expect(describeChanges(leavesOf(scenario), leavesOf(changed))).toBe(reported);
+  expect(describeChanges(flattenJson(scenario), flattenJson(changed))).toBe(reported);
 });

@@ -6,11 +6,11 @@ export const shapeSchema = z.record(z.string(), z.union([z.string(), z.number(),
 type Shape = z.infer<typeof shapeSchema>;
 
 /** The leaves of a value of JSON, by their paths. */
-export function leavesOf(value: unknown, path = ''): Shape {
+export function flattenJson(value: unknown, path = ''): Shape {
   if (typeof value === 'object' && value !== null)
     return Object.assign(
       {},
-      ...Object.entries(value).map(([name, part]) => leavesOf(part, path === '' ? name : `${path}.${name}`)),
+      ...Object.entries(value).map(([name, part]) => flattenJson(part, path === '' ? name : `${path}.${name}`)),
     );
   const leaf = shapeSchema.valueType.safeParse(value);
   return leaf.success ? { [path]: leaf.data } : {};

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { syntheticComparison } from '../testdata/synthetic.ts';
 import { readBaseline, readBaselines, writeBaseline } from './baseline.ts';
-import { type Measurement, measure } from './measurement.ts';
+import { type Measurement, measurementOf } from './measurement.ts';
 import type { Policy } from './policy.ts';
-import { failingAlone, judgeSuite, type SuiteRun } from './suite.ts';
+import { failuresWithoutBaseline, judgeSuite, type SuiteRun } from './suite.ts';
 
 const accepted = { reason: 'r [1]', author: 'a', on: '2024-01-01', changes: [] };
 const environment = { evenkeel: '0.1.0', node: '20.19.0' };
@@ -49,7 +49,7 @@ describe('judging a suite', () => {
     const broken = { ...run('one'), failures: [{ variant: 'mine', failure: 'pick threw' }] };
     const row = expect.objectContaining({ variant: 'mine', judgement: 'cannot-judge' });
     expect(judgeSuite(await readBaselines(folder), ['one', 'two'], [broken]).figures).toContainEqual(row);
-    expect(failingAlone([broken])).toEqual([row]);
+    expect(failuresWithoutBaseline([broken])).toEqual([row]);
   });
 
   it('cannot judge a baseline whose scenario is not in the suite', async () => {
@@ -62,7 +62,7 @@ describe('judging a suite', () => {
 
   it('knows what would fail against itself', () => {
     const paired = { kind: 'paired', worsePercent: 1, worseAbsolute: 0 } as const;
-    const asking = (policy: Policy) => failingAlone([{ ...run('one'), policies: { p99: policy } }]);
+    const asking = (policy: Policy) => failuresWithoutBaseline([{ ...run('one'), policies: { p99: policy } }]);
     expect(asking({ kind: 'exact' })).toEqual([]);
     expect(asking({ kind: 'budget', max: 10 })).toMatchObject([{ judgement: 'regressed' }]);
     expect(asking(paired)).toMatchObject([{ judgement: 'cannot-judge' }]);
@@ -151,6 +151,6 @@ describe('measuring', () => {
     const [check] = first.checks;
     if (check === undefined) throw new Error('a check expected');
     const without = { ...second, checks: second.checks.filter(({ id }) => id !== check.id) };
-    expect(measure([first, without], []).variants['v']?.checks[check.id]).toEqual([check.verdict, null]);
+    expect(measurementOf([first, without], []).variants['v']?.checks[check.id]).toEqual([check.verdict, null]);
   });
 });

@@ -1,10 +1,10 @@
 import { formatList } from '../answer/format.ts';
 import type { Baseline, Environment } from './baseline.ts';
-import { type Case, judge, outsideSuite, unjudged } from './judge.ts';
+import { type Case, judge, orphanedBaselineRow, unjudgedRow } from './judge/judge.ts';
 import type { Measurement } from './measurement.ts';
-import { modelOf } from './model.ts';
+import { modelVersionOf } from './model-version.ts';
 import type { Policies } from './policy.ts';
-import { fails, type JudgedFigure } from './result.ts';
+import { failsGate, type JudgedFigure } from './result.ts';
 import { changedAlgorithms } from './shape.ts';
 import { acceptHint } from './words.ts';
 
@@ -36,23 +36,23 @@ export function judgeSuite(
   const cases = runs.map((run) => ({ ...caseOf(run, baselines.get(run.measurement.scenario)), hint }));
   const dropped = [...baselines.keys()].filter((scenario) => !suite.includes(scenario));
   return {
-    figures: [...runs.flatMap(failedVariants), ...judge(cases), ...dropped.map(outsideSuite)],
+    figures: [...runs.flatMap(failedVariants), ...judge(cases), ...dropped.map(orphanedBaselineRow)],
     notes: [
-      ...olderModels(cases, hint),
+      ...describeOlderModels(cases, hint),
       ...runs.flatMap(({ measurement, environment }) => [
-        ...differences(baselines.get(measurement.scenario), environment),
-        ...changedFiles(baselines.get(measurement.scenario)?.measurement, measurement),
+        ...describeEnvironmentChanges(baselines.get(measurement.scenario), environment),
+        ...describeChangedAlgorithms(baselines.get(measurement.scenario)?.measurement, measurement),
       ]),
     ],
   };
 }
 
 export function caseOf({ measurement, policies, environment }: SuiteRun, base: Base | undefined): Case {
-  const modelsAhead = modelOf(environment) - modelOf(base?.environment ?? environment);
+  const modelsAhead = modelVersionOf(environment) - modelVersionOf(base?.environment ?? environment);
   return { baseline: base?.measurement, head: measurement, policies, modelsAhead };
 }
 
-function olderModels(cases: readonly Case[], hint = acceptHint()): readonly string[] {
+function describeOlderModels(cases: readonly Case[], hint = acceptHint()): readonly string[] {
   const names = cases.filter(({ modelsAhead = 0 }) => modelsAhead > 0).map(({ head }) => head.scenario);
   if (names.length === 0) return [];
   const cause = 'An older model measured the baseline, so only budgets and checks are judged';
@@ -62,16 +62,18 @@ function olderModels(cases: readonly Case[], hint = acceptHint()): readonly stri
 /**
  * What fails even against itself: a broken budget, a figure without a sample, too few seeds. No baseline can mend that.
  */
-export function failingAlone(runs: readonly SuiteRun[]): readonly JudgedFigure[] {
+export function failuresWithoutBaseline(runs: readonly SuiteRun[]): readonly JudgedFigure[] {
   const cases = runs.map(({ measurement, policies }) => ({ baseline: measurement, head: measurement, policies }));
-  return [...runs.flatMap(failedVariants), ...judge(cases)].filter(fails);
+  return [...runs.flatMap(failedVariants), ...judge(cases)].filter(failsGate);
 }
 
 function failedVariants({ measurement, failures }: SuiteRun): readonly JudgedFigure[] {
-  return failures.map(({ variant, failure }) => unjudged(measurement.scenario, variant, '', `it failed: ${failure}`));
+  return failures.map(({ variant, failure }) =>
+    unjudgedRow(measurement.scenario, variant, '', `it failed: ${failure}`),
+  );
 }
 
-function changedFiles(baseline: Measurement | undefined, now: Measurement): readonly string[] {
+function describeChangedAlgorithms(baseline: Measurement | undefined, now: Measurement): readonly string[] {
   return Object.entries(now.variants).flatMap(([variant, { shape }]) =>
     (changedAlgorithms(baseline?.variants[variant]?.shape, shape) ?? []).map(
       (algorithm) => `${now.scenario}, ${variant}: the file of ${algorithm} has changed since the baseline`,
@@ -79,7 +81,7 @@ function changedFiles(baseline: Measurement | undefined, now: Measurement): read
   );
 }
 
-function differences(baseline: Base | undefined, now: Environment): readonly string[] {
+function describeEnvironmentChanges(baseline: Base | undefined, now: Environment): readonly string[] {
   if (baseline === undefined) return [];
   const { environment: then, measurement } = baseline;
   const of = `the baseline of ${measurement.scenario} was measured`;

@@ -3,7 +3,7 @@ import { formatList, formatNumber, formatValue, inSentence } from '../answer/for
 import { describeWitness } from '../compare/statistics/witness.ts';
 import {
   type Divergence,
-  fails,
+  failsGate,
   type GateResult,
   type JudgedFigure,
   type JudgedTask,
@@ -11,12 +11,12 @@ import {
 } from './result.ts';
 
 /** Rows that fail the gate. */
-export function failing({ figures }: GateResult): readonly JudgedFigure[] {
-  return figures.filter(fails);
+export function failingFigures({ figures }: GateResult): readonly JudgedFigure[] {
+  return figures.filter(failsGate);
 }
 
 /** `gate-steady power-of-two`, or as much of it as there is. */
-export function placeOf({ scenario, variant }: Pick<JudgedFigure, 'scenario' | 'variant'>): string {
+export function scenarioAndVariant({ scenario, variant }: Pick<JudgedFigure, 'scenario' | 'variant'>): string {
   return `${scenario} ${variant}`.trim();
 }
 
@@ -48,7 +48,7 @@ function describeAllowed({ allowed, base, unit, policy }: JudgedFigure): string 
 }
 
 /** The p-value, only for a figure that looks worse than allowed. */
-function describeChance({ chance, judgement }: JudgedFigure): string {
+function describePValue({ chance, judgement }: JudgedFigure): string {
   if (chance === null || (judgement !== 'regressed' && judgement !== 'unclear')) return '';
   return chance < 0.001 ? 'p < 0.001' : `p = ${formatNumber(chance, 2)}`;
 }
@@ -56,9 +56,9 @@ function describeChance({ chance, judgement }: JudgedFigure): string {
 /** One sentence for one row: what, where, by how much, how sure, what was allowed. */
 export function describeFigure(row: JudgedFigure): string {
   const label = row.label === row.figure ? row.figure : inSentence(row.label);
-  const what = label === '' ? placeOf(row) : `${label} of ${placeOf(row)}`;
+  const what = label === '' ? scenarioAndVariant(row) : `${label} of ${scenarioAndVariant(row)}`;
   if (row.judgement === 'cannot-judge') return `${what} can't be judged: ${row.note}`;
-  const { before, now, change, sure, allowed } = rowOf(row);
+  const { before, now, change, sure, allowed } = tableRowOf(row);
   if (row.judgement === 'not-comparable') return `${what}: ${before} under an older model, now ${now}`;
   const details = [`${before} → ${now}`, sure, allowed && `allowed: ${allowed}`, row.note].filter(Boolean);
   return `${what}: ${row.judgement}${change && `, ${change}`} (${details.join('; ')})`;
@@ -67,7 +67,7 @@ export function describeFigure(row: JudgedFigure): string {
 /** One sentence for a violated check, with its first occurrence and the replay command. */
 export function describeViolation(violation: Violation): string {
   const { id, statement, detail, witness, command, seed } = violation;
-  return `${id} is violated in ${placeOf(violation)}, seed ${seed}: ${statement} (${detail}); ${describeWitness(witness, command)}`;
+  return `${id} is violated in ${scenarioAndVariant(violation)}, seed ${seed}: ${statement} (${detail}); ${describeWitness(witness, command)}`;
 }
 
 /** One sentence for a task on the wall clock: how much longer it takes, and how sure that is. */
@@ -77,7 +77,7 @@ export function describeTask({ task, unit, judgement, ratio, interval, note }: J
 }
 
 /** The wall-clock benchmarks: a sentence for each task that changed, and one for all that are too noisy. */
-export function describeRace({ wallClock }: GateResult): readonly string[] {
+export function describeWallClock({ wallClock }: GateResult): readonly string[] {
   const of = (judgement: JudgedTask['judgement']) => wallClock.filter((row) => row.judgement === judgement);
   const unsure = of('inconclusive').map(({ task, note }) => `${task}${note === '' ? '' : ` (${note})`}`);
   return [
@@ -90,10 +90,10 @@ export function describeRace({ wallClock }: GateResult): readonly string[] {
 export function describeDivergence(divergence: Divergence) {
   const { seed, base, before, now, command } = divergence;
   const rows = Object.entries({ before, now, replay: command }).map(([label, text]) => `${label.padEnd(8)}${text}`);
-  return { heading: `${placeOf(divergence)}, seed ${seed}, first differs from ${base} here:`, rows };
+  return { heading: `${scenarioAndVariant(divergence)}, seed ${seed}, first differs from ${base} here:`, rows };
 }
 
-export function headline({ verdict, figures, violated, wallClock, traits = [], against }: GateResult): string {
+export function gateHeadline({ verdict, figures, violated, wallClock, traits = [], against }: GateResult): string {
   const count = (judgement: JudgedFigure['judgement']): number =>
     figures.filter((row) => row.judgement === judgement).length;
   const lost = traits.filter(({ judgement }) => judgement === 'regressed').length;
@@ -123,18 +123,18 @@ export function acceptHint(flags: readonly string[] = []): string {
 }
 
 /** One judged figure as the cells of a table. */
-export type Row = ReturnType<typeof rowOf>;
+export type Row = ReturnType<typeof tableRowOf>;
 
 /** Table rows for the figures that changed, regressions first, and a sentence for each that can't be judged. */
-export function rowsOf({ figures }: Pick<GateResult, 'figures'>) {
+export function tableRowsOf({ figures }: Pick<GateResult, 'figures'>) {
   const of = (judgement: JudgedFigure['judgement']) => figures.filter((row) => row.judgement === judgement);
   return {
-    judged: (['regressed', 'unclear', 'improved', 'different'] as const).flatMap(of).map(rowOf),
+    judged: (['regressed', 'unclear', 'improved', 'different'] as const).flatMap(of).map(tableRowOf),
     unjudged: of('cannot-judge').map(describeFigure),
   };
 }
 
-function rowOf(row: JudgedFigure) {
+function tableRowOf(row: JudgedFigure) {
   const { judgement, label, unit, note, worstSeed } = row;
   // The mean of a broken budget may well be within its limits.
   const { base, head } = worstSeed ?? row;
@@ -142,12 +142,12 @@ function rowOf(row: JudgedFigure) {
   return {
     judgement,
     variant: row.variant,
-    where: placeOf(row),
+    where: scenarioAndVariant(row),
     figure: label,
     before: value(base, row.baseAtLeast),
     now: value(head, row.headAtLeast) + (worstSeed ? ` on seed ${worstSeed.seed}` : ''),
     change: describeChange(row),
-    sure: describeChance(row),
+    sure: describePValue(row),
     allowed: describeAllowed(row),
     note,
   };

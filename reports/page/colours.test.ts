@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { variantColour } from '../charts/frame.ts';
+import { defaultChoice } from '../charts/data/model.ts';
 import { imbalance } from '../charts/imbalance.ts';
 import { latencyByPercentile } from '../charts/latency-by-percentile.ts';
 import { latencyOverTime } from '../charts/latency-over-time.ts';
-import { defaultChoice } from '../charts/model.ts';
+import { variantColour } from '../charts/parts/layers.ts';
 import { syntheticComparison } from '../testdata/synthetic.ts';
 import { BLACK, BLUE, coloursOf } from './colours.ts';
-import { opening } from './first-screen/opening.ts';
-import { pairOf } from './motion/programme.ts';
-import { stage } from './motion/stage.ts';
-import { partsOf } from './parts.ts';
+import { firstScreen } from './first-screen/opening.ts';
+import { shownPair } from './motion/playlist.ts';
+import { clusterPlayerHtml } from './motion/stage.ts';
+import { choosePageParts } from './parts.ts';
 
 describe('the colours of variants', () => {
   it('differ for eight variants, wherever baseline and rival stand', () => {
@@ -21,13 +21,15 @@ describe('the colours of variants', () => {
 
   it('are the same in the ranking, the moving picture and the charts', () => {
     const variants = ['ring-hash', 'random', 'p2c'];
-    const parts = partsOf(syntheticComparison({ variants, seeds: 2, buckets: 20 }));
+    const parts = choosePageParts(syntheticComparison({ variants, seeds: 2, buckets: 20 }));
     const { page, programme } = parts;
     const choice = defaultChoice(page, 900);
     for (const [i, name] of variants.entries()) {
       const colour = parts.colourOf(name);
-      expect(opening(parts).text).toMatch(new RegExp(`<tr class="v${colour} \\w*" data-variant="${i}"`));
-      expect(stage(pairOf(programme, i), 0).text).toMatch(new RegExp(`panel v${colour}"[^>]*>\n.*<b>${name}<`));
+      expect(firstScreen(parts).text).toMatch(new RegExp(`<tr class="v${colour} \\w*" data-variant="${i}"`));
+      expect(clusterPlayerHtml(shownPair(programme, i), 0).text).toMatch(
+        new RegExp(`panel v${colour}"[^>]*>\n.*<b>${name}<`),
+      );
       const rows = [latencyOverTime, imbalance].flatMap((chart) => chart.data(page, choice)['strips'] ?? []);
       const own = rows.filter((row) => row['variant'] === name && row['kind'] === 'point');
       expect(new Set(own.map((row) => row['own']))).toEqual(new Set([variantColour(colour)]));

@@ -1,4 +1,4 @@
-/** A piece of HTML that is safe to put into a page as it is. Only {@link html} and {@link raw} make one. */
+/** A piece of HTML that is safe to put into a page as it is. Only {@link html} and {@link rawHtml} make one. */
 export class Html {
   readonly text: string;
   constructor(text: string) {
@@ -26,18 +26,20 @@ export function escapeHtml(text: string): string {
  * vanish.
  */
 export function html(strings: TemplateStringsArray, ...values: readonly Value[]): Html {
-  return new Html(strings.reduce((text, part, i) => text + part + (i < values.length ? print(values[i]) : ''), ''));
+  return new Html(
+    strings.reduce((text, part, i) => text + part + (i < values.length ? renderValue(values[i]) : ''), ''),
+  );
 }
 
 /** Marks text as HTML. For what this program wrote itself: pictures, styles, scripts. */
-export function raw(text: string): Html {
+export function rawHtml(text: string): Html {
   return new Html(text);
 }
 
-function print(value: Value): string {
+function renderValue(value: Value): string {
   if (value === null || value === undefined || value === false) return '';
   if (value instanceof Html) return value.text;
   if (typeof value === 'string') return escapeHtml(value);
   if (typeof value === 'number') return String(value);
-  return value.map(print).join('');
+  return value.map(renderValue).join('');
 }

@@ -3,8 +3,8 @@ import { join, resolve, sep } from 'node:path';
 import { z } from 'zod';
 import { isReplaceable, writeWhole } from '../../sim/files.ts';
 import { counted, shorten } from '../answer/format.ts';
+import { staticPage } from './document/style.ts';
 import { html } from './html.ts';
-import { staticPage } from './style.ts';
 
 const summarySchema = z.object({
   scenario: z.string(),

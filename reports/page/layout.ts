@@ -1,40 +1,48 @@
 import { capitalised, formatMs, shorten } from '../answer/format.ts';
 import { CHARTS_BY_SECTION } from '../charts/all.ts';
-import { backendsSection } from './backends.ts';
-import type { Drawing } from './draw.ts';
-import { expected } from './expected.ts';
-import { chartFigure } from './figure.ts';
-import { opening } from './first-screen/opening.ts';
-import { topBar } from './frame.ts';
+import { topBar } from './document/top-bar.ts';
+import type { Drawing } from './figures/draw.ts';
+import { chartFigure } from './figures/figure.ts';
+import { firstScreen } from './first-screen/opening.ts';
 import { type Html, html } from './html.ts';
-import { keyMapFigures } from './key-map.ts';
-import { latencyTable } from './latency.ts';
-import { liveSection } from './live.ts';
-import { longRunParts } from './long-run.ts';
-import { pairOf } from './motion/programme.ts';
-import { stage } from './motion/stage.ts';
-import { objectivesTable } from './objectives.ts';
+import { shownPair } from './motion/playlist.ts';
+import { clusterPlayerHtml } from './motion/stage.ts';
 import type { PageParts } from './parts.ts';
-import { rebalancingTable } from './rebalancing.ts';
-import { replay } from './replay.ts';
-import { resemblanceSection } from './resemblance.ts';
-import { revisionsSection } from './revisions.ts';
-import { scorecardSection } from './scorecard.ts';
-import { decisions, eventList, faultButtons, hotspots, limitations, moves, phases } from './sections.ts';
-import { standingsSection } from './standings.ts';
+import { backendsSection } from './sections/backends.ts';
+import { expectationSection } from './sections/expectation.ts';
+import { keyMapFigures } from './sections/key-map.ts';
+import { latencyTable } from './sections/latency.ts';
+import { liveSection } from './sections/live.ts';
+import { longRunParts } from './sections/long-run.ts';
+import { objectivesTable } from './sections/objectives.ts';
+import { rebalancingTable } from './sections/rebalancing.ts';
+import { replaySection } from './sections/replay.ts';
+import { resemblanceSection } from './sections/resemblance.ts';
+import { revisionsSection } from './sections/revisions.ts';
+import {
+  decisionsSection,
+  eventList,
+  faultButtons,
+  hotspotsSection,
+  limitationsSection,
+  movesSection,
+  phasesSection,
+} from './sections/run-sections.ts';
+import { scorecardSection } from './sections/scorecard.ts';
+import { standingsSection } from './sections/standings.ts';
+import { sweepParts } from './sections/sweep.ts';
 import { studyTable } from './study.ts';
-import { sweepParts } from './sweep.ts';
 
 type Content = Html | null | undefined;
 
 /** The page's body. With scripts it shows one view at a time; without them, and in print, all in turn. */
-export async function body(parts: PageParts, drawings: ReadonlyMap<string, Drawing>): Promise<Html> {
+export async function reportBody(parts: PageParts, drawings: ReadonlyMap<string, Drawing>): Promise<Html> {
   const views = Object.entries(await viewsOf(parts, drawings)).filter(([, contents]) => contents.some(Boolean));
   const basis = parts.page.isProxy
     ? 'a replay of your log, in virtual time, on backends that were fitted to it'
     : 'a simulation of the real store code in virtual time; they compare algorithms, and are about your hardware ' +
       'only with a calibrated machine file';
-  return html`${navigation(
+  return html`${navigationBar(
     views.map(([id]) => id),
     parts,
   )}
@@ -54,15 +62,15 @@ async function viewsOf(parts: PageParts, drawings: ReadonlyMap<string, Drawing>)
   const sweep = await sweepParts(parts);
   const longRun = await longRunParts(parts);
   const motion = {
-    content: html`<div id="motion">${stage(pairOf(parts.programme), page.restMs)}</div>`,
+    content: html`<div id="motion">${clusterPlayerHtml(shownPair(parts.programme), page.restMs)}</div>`,
     seed: page.seed,
   };
   const picture = longRun?.picture ?? motion;
-  const window = windowNote(parts);
+  const window = longRunWindowNote(parts);
   return {
     answer: [
-      opening(parts, { ...picture, content: html`${sweep?.curves}${picture.content}` }),
-      section('asked', asked(parts)),
+      firstScreen(parts, { ...picture, content: html`${sweep?.curves}${picture.content}` }),
+      section('asked', expectationsAndResults(parts)),
       resemblanceSection(comparison.resemblance),
       revisionsSection(comparison),
     ],
@@ -71,23 +79,26 @@ async function viewsOf(parts: PageParts, drawings: ReadonlyMap<string, Drawing>)
       window,
       section('cluster', picture === motion ? null : motion.content),
       section('keys', ...(await keyMapFigures(shown))),
-      section('hot', hotspots(shown, page)),
+      section('hot', hotspotsSection(shown, page)),
       section('load', charts('load')),
     ],
     latency: [
       window,
       section('waits', latencyTable(shown, page), charts('latency', faultButtons(page))),
-      section('phases', phases(shown, page)),
+      section('phases', phasesSection(shown, page)),
     ],
     moves: [
       section('long-run', longRun?.rest),
-      section('moved', moves(shown, page, drawings.has('moves') ? charts('moves', rebalancingTable(page)) : null)),
+      section(
+        'moved',
+        movesSection(shown, page, drawings.has('moves') ? charts('moves', rebalancingTable(page)) : null),
+      ),
       section('durability', charts('durability')),
     ],
     events: [
       section('course', window, charts('course', faultButtons(page))),
       section('happened', eventList(page)),
-      section('decisions', decisions(shown)),
+      section('decisions', decisionsSection(shown)),
     ],
     statistics: [
       section('live', liveSection(comparison.live)),
@@ -97,8 +108,8 @@ async function viewsOf(parts: PageParts, drawings: ReadonlyMap<string, Drawing>)
         scorecardSection(card, parts.statement.answer.sentence, trials.variants, charts('scorecard')),
       ),
       section('curves', sweep?.rest),
-      section('notes', limitations(shown, page, trials, drawings)),
-      section('replay', replay(parts)),
+      section('notes', limitationsSection(shown, page, trials, drawings)),
+      section('replay', replaySection(parts)),
     ],
   };
 }
@@ -108,23 +119,23 @@ function section(id: string, ...contents: readonly Content[]): Html | null {
   return contents.some(Boolean) ? html`<section id="${id}">${contents}</section>` : null;
 }
 
-function asked({ statement: { leads, answer }, drawn, card, record }: PageParts): Html | null {
+function expectationsAndResults({ statement: { leads, answer }, drawn, card, record }: PageParts): Html | null {
   const own = leads.find(({ table }) => table !== undefined)?.table;
   const table = own === undefined ? objectivesTable(drawn, answer.figure) : studyTable(own);
-  const expectation = expected(record, card);
+  const expectation = expectationSection(record, card);
   if (!expectation && !table) return null;
   const results = table && html`<div><h2>How did each do?</h2>${table}</div>`;
   return html`${expectation && html`<div>${expectation}</div>`}${results}`;
 }
 
-function windowNote({ record: { longRun, scenario, variant } }: PageParts): Content {
+function longRunWindowNote({ record: { longRun, scenario, variant } }: PageParts): Content {
   if (longRun === undefined) return null;
   return html`<p class="warnings">These charts show ${formatMs(scenario.durationMs)} of the full store, as it is
 ${formatMs(longRun.windowAtMs)} into the run of ${shorten(variant.name)}. They leave out the seconds in which a failure
 is not yet detected.</p>`;
 }
 
-function navigation(views: readonly string[], { page: { variants }, playground }: PageParts): Html {
+function navigationBar(views: readonly string[], { page: { variants }, playground }: PageParts): Html {
   const options = variants.map(({ name }, i) => html`<option value="${i}">${shorten(name, 32)}</option>`);
   const links = html`${views.map((id) => html`<a href="#${id}">${capitalised(id)}</a>`)}
 ${playground && html`<a class="playground" href="${playground}">Playground ↗</a>`}`;

@@ -3,7 +3,7 @@ import { TIE_WITHIN } from '../compare/statistics/margins.ts';
 import { cellOf, ranked, type Scorecard } from '../compare/statistics/scorecard.ts';
 
 /** The variant to show beside the baseline: the winner, else the best that differs. None if all ran as it did. */
-export function rivalOf(
+export function chooseRival(
   { rows, variants, baseline, alike, fitness }: Scorecard,
   decision: Decision,
 ): string | undefined {
@@ -18,7 +18,7 @@ export function rivalOf(
 }
 
 /** What a picture calls a variant. Only the decision recommends one. */
-export function roleOf(variant: string, { variants, baseline }: Scorecard, { best }: Decision): string {
+export function roleLabel(variant: string, { variants, baseline }: Scorecard, { best }: Decision): string {
   const roles = [variants.length > 1 && variant === baseline && 'baseline', best.includes(variant) && 'recommended'];
   return roles.filter(Boolean).join(', ');
 }

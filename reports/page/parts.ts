@@ -1,5 +1,5 @@
 import type { Comparison, RunRecord } from '../../sim/record/schema.ts';
-import { drawnRecords, pageData } from '../charts/page-data.ts';
+import { drawnRecords, pageData } from '../charts/data/page-data.ts';
 import { medianSeed } from '../compare/decision/median-seed.ts';
 import { standings, withColumns } from '../compare/decision/standings.ts';
 import { shortAnswer } from '../compare/short-answer.ts';
@@ -8,10 +8,10 @@ import { arrangeTrials, onlyOf } from '../compare/statistics/trials.ts';
 import { leadingRun } from '../compare/topics/long-run/lead.ts';
 import { BLUE, coloursOf } from './colours.ts';
 import { filmOf } from './motion/film.ts';
-import { measureOf, tellingMoment } from './motion/moments.ts';
-import { type Programme, pairOf } from './motion/programme.ts';
-import { underOwnNames } from './own-names.ts';
-import { rivalOf, roleOf } from './pair.ts';
+import { measureForFigure, momentOfLargestDifference } from './motion/moments.ts';
+import { type Playlist, shownPair } from './motion/playlist.ts';
+import { withUserNodeNames } from './node-names.ts';
+import { chooseRival, roleLabel } from './pair.ts';
 import { asProxyCard, asProxyRecord } from './proxy.ts';
 
 /** What a report is made of: `comparison.json` and the records it names. */
@@ -22,17 +22,17 @@ export interface ReportInput {
   readonly playground?: string | undefined;
 }
 
-export type PageParts = ReturnType<typeof partsOf>;
+export type PageParts = ReturnType<typeof choosePageParts>;
 
 /** Decides what a page shows: which variants, seed and moment, and under which names. */
-export function partsOf(input: ReportInput) {
+export function choosePageParts(input: ReportInput) {
   const judged = judge(input);
   const { comparison, records, leads, card: whole } = judged;
   const statement = statementOf(whole, leads);
   const { answer } = statement;
   const isProxy = comparison.backends !== undefined;
   const card = isProxy ? asProxyCard(whole) : whole;
-  const all = arrangeTrials(comparison, (isProxy ? records.map(asProxyRecord) : records).map(underOwnNames));
+  const all = arrangeTrials(comparison, (isProxy ? records.map(asProxyRecord) : records).map(withUserNodeNames));
   const ranks = standings(card, answer.best);
   const drawn = ranks === null ? card : withColumns(card, ranks.closer);
   const trials = onlyOf(all, drawn.variants);
@@ -43,22 +43,22 @@ export function partsOf(input: ReportInput) {
   if (record === undefined) throw new Error('records: found none to draw');
 
   const figure = answer.figure ?? '';
-  const rival = rivalOf(drawn, answer);
+  const rival = chooseRival(drawn, answer);
   const colours = coloursOf(trials.variants, trials.baseline, rival);
   const colourOf = (variant: string) => colours[trials.variants.indexOf(variant)] ?? BLUE;
-  const programme: Programme = {
+  const programme: Playlist = {
     reels: shown.map((each) => ({
       // The records of two revisions are repeated by `compare`.
       film: { ...filmOf(each, { films: shown.length, figure }), canStop: comparison.revisions === undefined },
-      role: roleOf(each.variant.name, card, answer),
+      role: roleLabel(each.variant.name, card, answer),
       colour: colourOf(each.variant.name),
     })),
     baseline,
     rival: rival === undefined ? -1 : trials.variants.indexOf(rival),
   };
-  const restMs = tellingMoment(
-    pairOf(programme).map(({ film }) => film),
-    measureOf(figure),
+  const restMs = momentOfLargestDifference(
+    shownPair(programme).map(({ film }) => film),
+    measureForFigure(figure),
   );
   return {
     comparison,

@@ -2,9 +2,9 @@ import type { RunRecord } from '../../sim/record/schema.ts';
 import type { Scorecard } from '../compare/statistics/scorecard.ts';
 
 /** The figures that a proxy has, too. */
-const FIGURES = /^(getP\d+Ms|worstP99Ms|availability|goodputPerS|failed|(busyP|p)eakToMean|attemptsPerRequest)$/;
+const PROXY_FIGURES = /^(getP\d+Ms|worstP99Ms|availability|goodputPerS|failed|(busyP|p)eakToMean|attemptsPerRequest)$/;
 /** The faults that play what a log shows. */
-const SPELLS: Readonly<Record<string, string>> = {
+const PROXY_FAULT_NAMES: Readonly<Record<string, string>> = {
   'slow-disk': 'slow',
   'fast-errors': 'failing',
   disable: 'left out',
@@ -22,7 +22,7 @@ export function asProxyRecord(record: RunRecord): RunRecord {
     nodes: record.nodes
       .filter(({ role }) => role === 'data')
       .map((node) => ({ ...node, series: { ...node.series, storedBytes: [] } })),
-    faults: record.faults.map((fault) => ({ ...fault, kind: SPELLS[fault.kind] ?? fault.kind })),
+    faults: record.faults.map((fault) => ({ ...fault, kind: PROXY_FAULT_NAMES[fault.kind] ?? fault.kind })),
     // Rare URLs share keys in a replay, so the counts of keys are not the log's.
     heat: undefined,
     hotspots: record.hotspots.filter(({ subject }) => subject === 'node'),
@@ -39,7 +39,7 @@ export function asProxyRecord(record: RunRecord): RunRecord {
 export function asProxyCard(card: Scorecard): Scorecard {
   return {
     ...card,
-    rows: card.rows.filter(({ figure, headline }) => headline !== null || FIGURES.test(figure)),
+    rows: card.rows.filter(({ figure, headline }) => headline !== null || PROXY_FIGURES.test(figure)),
     checks: card.checks.filter(({ violatedSeeds }) => violatedSeeds.length > 0),
   };
 }

@@ -3,13 +3,13 @@ import { resetSVGDefIds } from 'vega';
 import { writeOwn } from '../../sim/files.ts';
 import { CHARTS } from '../charts/all.ts';
 import { brokenVariants, failures } from '../compare/decision/verdict.ts';
-import { type Drawing, draw } from './draw.ts';
-import { PATTERNS } from './figure.ts';
-import { html, raw } from './html.ts';
+import { scriptedPage } from './document/scripted-page.ts';
+import { type Drawing, drawChart } from './figures/draw.ts';
+import { PATTERNS } from './figures/figure.ts';
+import { html, rawHtml } from './html.ts';
 import type { ReportSummary } from './index-page.ts';
-import { body } from './layout.ts';
-import { partsOf, type ReportInput } from './parts.ts';
-import { scriptedPage } from './scripted-page.ts';
+import { reportBody } from './layout.ts';
+import { choosePageParts, type ReportInput } from './parts.ts';
 
 /**
  * Writes the report of a comparison: one HTML file that needs nothing else, not even scripts. Written atomically; its
@@ -27,14 +27,14 @@ export async function writeReport(input: ReportInput, outFile: string): Promise<
 
 /** The report as text, see {@link writeReport}. */
 export async function renderReport(input: ReportInput): Promise<string> {
-  const parts = partsOf(input);
+  const parts = choosePageParts(input);
   const { comparison, records, card, short, page, programme } = parts;
   // Vega numbers clip paths per process. The reset makes a page's bytes independent of earlier pages.
   resetSVGDefIds();
   const drawings = new Map<string, Drawing>();
-  for (const chart of CHARTS) if (chart.drawable(page)) drawings.set(chart.id, await draw(chart, page));
+  for (const chart of CHARTS) if (chart.drawable(page)) drawings.set(chart.id, await drawChart(chart, page));
 
-  const content = await body(parts, drawings);
+  const content = await reportBody(parts, drawings);
   const specs = Object.fromEntries([...drawings].map(([id, { spec }]) => [id, spec]));
   const summary: ReportSummary = {
     scenario: comparison.scenario,
@@ -45,7 +45,7 @@ export async function renderReport(input: ReportInput): Promise<string> {
     seeds: card.seeds.length,
     hasDropped: card.dropped.length > 0,
   };
-  const listed = raw(JSON.stringify(summary).replaceAll('<', '\\u003c'));
+  const listed = rawHtml(JSON.stringify(summary).replaceAll('<', '\\u003c'));
   return scriptedPage(
     comparison.scenario,
     html`${PATTERNS}${content}<script type="application/json" id="summary">${listed}</script>`,

@@ -1,11 +1,11 @@
 import { asProse } from '../answer/answer.ts';
 import { withWholeQuantities } from '../answer/format.ts';
 import { answerOfStudy, type Study, type StudyPicture } from '../answer/study.ts';
-import { fills } from './first-screen/fills.ts';
+import { staticDocument } from './document/style.ts';
+import { topBar } from './document/top-bar.ts';
+import { diskFillPicture } from './first-screen/fills.ts';
 import { keyFigures, studyRanking } from './first-screen/study-figures.ts';
-import { topBar } from './frame.ts';
-import { type Html, html, raw } from './html.ts';
-import { staticDocument } from './style.ts';
+import { type Html, html, rawHtml } from './html.ts';
 
 /** The picture is drawn twice, so that its labels stay legible on a phone. */
 const WIDTHS_PX = { desktop: 830, phone: 368 };
@@ -34,13 +34,13 @@ async function firstScreen(study: Study): Promise<Html> {
   const { headline, why, notes } = answerOfStudy(study);
   const isBeside = table.head.length <= MAX_COLUMNS_BESIDE;
   const figures = html`${keyFigures(study.keyFigures)}${ranking && studyRanking(ranking)}`;
-  const items = notes.map(({ text }) => html`<li>${prose(text)}</li>`);
-  const pictures = html`${disks.length > 0 && fills(html`<b>How full each disk gets</b>`, disks)}
+  const items = notes.map(({ text }) => html`<li>${joinSentences(text)}</li>`);
+  const pictures = html`${disks.length > 0 && diskFillPicture(html`<b>How full each disk gets</b>`, disks)}
 ${picture && (await studyFigure(picture))}`;
   return html`<header class="page" id="answer"><p class="eyebrow">${subject}</p>
 <h1>${question}</h1>
 <p class="answer">${withWholeQuantities(headline)}</p>
-${why.length > 0 && html`<p class="lede">${prose(...why)}</p>`}
+${why.length > 0 && html`<p class="lede">${joinSentences(...why)}</p>`}
 <div class="first"><div>${figures}${isBeside && studyTable(table)}</div>
 <div class="picture">${pictures}</div>
 ${items.length > 0 && html`<ul class="details">${items}</ul>`}</div>
@@ -56,21 +56,21 @@ async function sectionsOf(study: Study): Promise<Record<string, Html | null>> {
       'spec' in part ? studyFigure(part) : html`<div><h2>${part.title}</h2>${studyTable(part)}</div>`,
     ),
   );
-  if (more.length > 0) parts.unshift(html`<div><h2>What else was found</h2>${list('findings', more)}</div>`);
+  if (more.length > 0) parts.unshift(html`<div><h2>What else was found</h2>${sentenceList('findings', more)}</div>`);
   return {
     Steps: commands.length === 0 ? null : html`${commands.map(({ title, lines }) => commandBlock(title, lines))}`,
     Details: parts.length === 0 ? null : html`<div class="parts">${parts}</div>`,
-    Method: html`${limits.length > 0 && html`<h2>Method and limits</h2>${list('notes', limits)}`}
+    Method: html`${limits.length > 0 && html`<h2>Method and limits</h2>${sentenceList('notes', limits)}`}
 ${commandBlock('Repeat it', [command])}`,
   };
 }
 
-function prose(...sentences: readonly string[]): string {
+function joinSentences(...sentences: readonly string[]): string {
   return withWholeQuantities(asProse(sentences));
 }
 
-function list(kind: string, sentences: readonly string[]): Html {
-  return html`<ul class="${kind}">${sentences.map((sentence) => html`<li>${prose(sentence)}</li>`)}</ul>`;
+function sentenceList(kind: string, sentences: readonly string[]): Html {
+  return html`<ul class="${kind}">${sentences.map((sentence) => html`<li>${joinSentences(sentence)}</li>`)}</ul>`;
 }
 
 function commandBlock(title: string, lines: readonly string[]): Html {
@@ -88,10 +88,10 @@ export function studyTable({ head, rows }: Study['table']): Html {
 
 export async function studyFigure({ title, caption, spec }: StudyPicture): Promise<Html> {
   // The chart libraries take half a second to load, which must not delay the start of a command.
-  const { drawFitted } = await import('./draw.ts');
+  const { drawAtWidth } = await import('./figures/draw.ts');
   const drawn = await Promise.all(
     Object.entries(WIDTHS_PX).map(
-      async ([name, px]) => html`<div class="${name}">${raw(await drawFitted(spec(px), px, title))}</div>`,
+      async ([name, px]) => html`<div class="${name}">${rawHtml(await drawAtWidth(spec(px), px, title))}</div>`,
     ),
   );
   return html`<figure class="study"><h2>${title}</h2><p class="look">${caption}</p>${drawn}</figure>`;

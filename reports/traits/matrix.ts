@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { groupBy, meanOf } from '../../sim/collections.ts';
 import { HOME } from '../../sim/installation.ts';
 import { capitalised } from '../answer/format.ts';
-import { type Html, html, raw } from '../page/html.ts';
-import { digest, pageStyle, titled } from '../page/style.ts';
+import { bodyWithTitle, pageStyle, policyHash } from '../page/document/style.ts';
+import { type Html, html, rawHtml } from '../page/html.ts';
 import { formatTraitValue } from './format.ts';
 import { type Grade, gradeOf, type MeasuredTrait } from './grade.ts';
 
@@ -40,21 +40,21 @@ const LEGEND: Readonly<Record<Grade, string>> = {
 
 /** A page of matrices of algorithms by traits. Selecting a cell shows its run. */
 export async function matrixPage(title: string, above: Html, matrices: readonly Matrix[], below?: Html) {
-  const styles = (await pageStyle()) + (await readFile(join(HOME, 'reports/page/traits.css'), 'utf8'));
-  const policy = `default-src 'none'; style-src ${digest(styles)}; script-src ${digest(SCRIPT)}`;
+  const styles = (await pageStyle()) + (await readFile(join(HOME, 'reports/page/document/traits.css'), 'utf8'));
+  const policy = `default-src 'none'; style-src ${policyHash(styles)}; script-src ${policyHash(SCRIPT)}`;
   const legend = Object.entries(LEGEND).map(
     ([grade, text]) => html`<span><i class="${grade}">${SIGNS[grade as Grade]}</i> ${text}</span>`,
   );
   const body = html`${above}<p class="grades">${legend}<span>Select a cell to see its run.</span></p>
-${matrices.map(matrixOf)}${below}`;
+${matrices.map(matrixTable)}${below}`;
   return html`<!doctype html>
-<html lang="en"><head><meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="${raw(policy)}">
+<html lang="en"><head><meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="${rawHtml(policy)}">
 <meta name="viewport" content="width=device-width, initial-scale=1"><title>${title} · evenkeel</title>
-<style>${raw(styles)}</style></head><body>${titled(title, body)}<script>${raw(SCRIPT)}</script></body></html>
+<style>${rawHtml(styles)}</style></head><body>${bodyWithTitle(title, body)}<script>${rawHtml(SCRIPT)}</script></body></html>
 `.text;
 }
 
-function matrixOf({ rows, selected }: Matrix): Html {
+function matrixTable({ rows, selected }: Matrix): Html {
   const columns = rows[0]?.traits ?? [];
   const groups = [...groupBy(columns, ({ group }) => group)];
   const edge = (at: number) => (columns[at - 1]?.group === columns[at]?.group ? '' : 'edge');
@@ -67,7 +67,7 @@ function matrixOf({ rows, selected }: Matrix): Html {
       const grade = gradeOf(trait);
       return html`<td class="${edge(at)}"><button type="button" class="${grade}"
 tabindex="${row === 0 && at === first ? 0 : -1}" aria-label="${name}: ${trait.name}: ${LEGEND[grade]}"
-data-run="${JSON.stringify(runOf(trait))}">${SIGNS[grade]}</button></td>`;
+data-run="${JSON.stringify(cellDetails(trait))}">${SIGNS[grade]}</button></td>`;
     });
     const well = traits.filter((trait) => gradeOf(trait) === 'well').length;
     return html`<tr><th scope="row" class="${isOwn ? 'own' : ''}">${name} <small>${well} ${SIGNS.well}</small></th>${cells}</tr>`;
@@ -79,7 +79,7 @@ ${columns.map(({ name }, at) => html`<th scope="col" class="${edge(at)}"><span>$
 <tbody>${lines}</tbody></table></div><div class="run" aria-live="polite"></div></div>`;
 }
 
-function runOf({ scale, values, example, picture }: PicturedTrait) {
+function cellDetails({ scale, values, example, picture }: PicturedTrait) {
   const mean = meanOf(values ?? []);
   const limit = `it does well up to ${formatTraitValue(scale.good, scale.unit)}`;
   const figure = mean === null ? '' : `${formatTraitValue(mean, scale.unit)} ${scale.meaning}; ${limit}.`;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { LiveComparison } from '../../../sim/record/schema.ts';
-import { liveSection } from '../../page/live.ts';
+import { liveSection } from '../../page/sections/live.ts';
 import { liveSummary } from './live.ts';
 
 /** By variant: the simulated p99, then the live one of each round. */

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import type { Resemblance } from '../../../sim/record/schema.ts';
-import { opening } from '../../page/first-screen/opening.ts';
-import { partsOf } from '../../page/parts.ts';
-import { resemblanceSection } from '../../page/resemblance.ts';
+import { firstScreen } from '../../page/first-screen/opening.ts';
+import { choosePageParts } from '../../page/parts.ts';
+import { resemblanceSection } from '../../page/sections/resemblance.ts';
 import { syntheticComparison } from '../../testdata/synthetic.ts';
 import { resemblance } from './resemblance.ts';
 
@@ -51,10 +51,10 @@ it('says what would bring them together, or that no single setting does', () => 
 
 it('stands on the page with the verdict, and with names as text', () => {
   const { comparison, records } = syntheticComparison({ variants: ['random', 'p2c'], seeds: 1, buckets: 20 });
-  expect(opening(partsOf({ comparison: { ...comparison, resemblance: APART }, records })).text).toContain(
+  expect(firstScreen(choosePageParts({ comparison: { ...comparison, resemblance: APART }, records })).text).toContain(
     'may not hold for your cluster',
   );
-  expect(opening(partsOf({ comparison, records })).text).not.toContain('may not hold');
+  expect(firstScreen(choosePageParts({ comparison, records })).text).not.toContain('may not hold');
   const section = resemblanceSection({ ...APART, variant: '<img src=x>' })?.text;
   expect(section).toMatch(/&lt;img src=x&gt;[\s\S]*disk\.seek=13ms[\s\S]*13\.2 ms[\s\S]*28\.9 ms/);
   expect(section).not.toContain('<img');

@@ -1,21 +1,21 @@
 import type { Spec } from 'vega';
 import { formatMs } from '../../answer/format.ts';
 import { CHARTS } from '../../charts/all.ts';
-import { heatScale } from '../../charts/heatmap.ts';
-import { type Choice, HEAT_METRICS, IMBALANCE_METRICS, type PageData } from '../../charts/model.ts';
-import { type Programme, pairOf } from '../motion/programme.ts';
+import { type Choice, HEAT_METRICS, IMBALANCE_METRICS, type PageData } from '../../charts/data/model.ts';
+import { heatScaleLabels } from '../../charts/heatmap.ts';
+import { type Playlist, shownPair } from '../motion/playlist.ts';
 import { EventList } from './event-list.ts';
 import { listenToHeatGrids } from './heat-cells.ts';
 import { fromFragment, toFragment, type View } from './link.ts';
 import { LiveChart } from './live-chart.ts';
-import { unpack } from './payload.ts';
+import { readPackedBlock } from './payload.ts';
 import { Player } from './player.ts';
 import { listenToPointer } from './pointer.ts';
-import { save } from './save.ts';
-import { reveal, showView, unfoldVariant, viewOf } from './views.ts';
+import { saveChart } from './save.ts';
+import { scrollToAnchor, showView, unfoldVariant, viewOf } from './views.ts';
 
 /** Browsers refuse an address that changes too often, as it would while the clock runs. */
-const ADDRESS_AFTER_MS = 250;
+const ADDRESS_UPDATE_DELAY_MS = 250;
 
 /** Makes the static page interactive: views, zoom with undo, linked hover, switches, theme and deep links. */
 export class Application {
@@ -23,14 +23,14 @@ export class Application {
   readonly page: PageData;
   #view: View;
   readonly #undo: { from: number; to: number }[] = [];
-  readonly #programme: Programme;
+  readonly #programme: Playlist;
   readonly #player: Player | null;
   #events: EventList | null = null;
   #addressing: ReturnType<typeof setTimeout> | undefined;
   #hover = -1;
   #hoverQueued = false;
 
-  constructor(page: PageData, programme: Programme) {
+  constructor(page: PageData, programme: Playlist) {
     this.page = page;
     this.#programme = programme;
     const stage = document.getElementById('motion');
@@ -133,7 +133,7 @@ export class Application {
     clearTimeout(this.#addressing);
     this.#addressing = setTimeout(
       () => history.replaceState(null, '', `#${toFragment(this.page, this.#view)}`),
-      ADDRESS_AFTER_MS,
+      ADDRESS_UPDATE_DELAY_MS,
     );
   }
 
@@ -157,7 +157,7 @@ export class Application {
       const chosen = choice[(button.dataset['switch'] ?? '') as keyof Choice];
       button.setAttribute('aria-pressed', String(button.dataset['value'] === String(chosen)));
     }
-    for (const [end, text] of Object.entries(heatScale(this.page, choice))) {
+    for (const [end, text] of Object.entries(heatScaleLabels(this.page, choice))) {
       const label = document.querySelector(`.heat-${end}`);
       if (label) label.textContent = text;
     }
@@ -203,7 +203,7 @@ export class Application {
     this.#player?.stop();
     this.change({ name });
     showView(name);
-    reveal(id);
+    scrollToAnchor(id);
     this.hover(-1);
     return true;
   }
@@ -225,7 +225,7 @@ export class Application {
     const { variant, at } = this.choice;
     const menu = document.querySelector('select');
     if (menu) menu.selectedIndex = variant;
-    this.#player?.show(pairOf(this.#programme, variant), at * this.page.time.msPerUnit);
+    this.#player?.show(shownPair(this.#programme, variant), at * this.page.time.msPerUnit);
     for (const live of charts) void live.show(this.choice);
     this.#showControls();
   }
@@ -251,7 +251,7 @@ export class Application {
   async #save(button: HTMLButtonElement, form: string): Promise<void> {
     const live = this.charts.get(button.closest<HTMLElement>('[data-chart]')?.dataset['chart'] ?? '');
     if (live === undefined) return;
-    await save(live, form, `${this.page.scenario.replace(/[^\w-]+/g, '-').slice(0, 60)}-${live.chart.id}`);
+    await saveChart(live, form, `${this.page.scenario.replace(/[^\w-]+/g, '-').slice(0, 60)}-${live.chart.id}`);
     if (form === 'copy') button.textContent = 'Copied';
   }
 
@@ -272,7 +272,7 @@ function systemTheme(): 'dark' | 'light' {
 }
 
 async function main(): Promise<void> {
-  const { page, programme, specs, reels, restMs } = JSON.parse(await unpack('payload'));
+  const { page, programme, specs, reels, restMs } = JSON.parse(await readPackedBlock('payload'));
   const stage = document.getElementById('motion');
   document.documentElement.classList.add('script');
   // The gate's page has the picture of the cluster, and no charts.

@@ -1,4 +1,4 @@
-import { unpack } from './payload.ts';
+import { readPackedBlock } from './payload.ts';
 
 /**
  * The only script of the page that is not packed. It sets the theme before the first paint, then unpacks and starts the
@@ -11,6 +11,6 @@ root.dataset['theme'] = chosen ?? (matchMedia('(prefers-color-scheme: dark)').ma
 
 document.addEventListener('DOMContentLoaded', async () => {
   const script = document.createElement('script');
-  script.textContent = await unpack('application');
+  script.textContent = await readPackedBlock('application');
   document.body.append(script);
 });

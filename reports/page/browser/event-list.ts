@@ -1,5 +1,5 @@
 import { formatMs, formatNumber } from '../../answer/format.ts';
-import { eventFilter } from '../../charts/events.ts';
+import { parseEventFilter } from '../../charts/data/events.ts';
 import type { Application } from './app.ts';
 
 const MAX_ROWS = 200;
@@ -38,7 +38,7 @@ export class EventList {
     const { events, omitted } = this.#app.page.variants[choice.variant]?.events ?? { events: [], omitted: 0 };
     const fromMs = choice.from * msPerUnit;
     const toMs = choice.to >= end ? Number.POSITIVE_INFINITY : choice.to * msPerUnit;
-    const picked = events.filter(({ atMs }) => atMs >= fromMs && atMs <= toMs).filter(eventFilter(filter));
+    const picked = events.filter(({ atMs }) => atMs >= fromMs && atMs <= toMs).filter(parseEventFilter(filter));
     const body = this.#section.querySelector('tbody');
     const output = this.#section.querySelector('output');
     if (output)

@@ -1,5 +1,5 @@
-import { describeCell } from '../../charts/heat-cell.ts';
-import type { PageData } from '../../charts/model.ts';
+import { describeHeatCell } from '../../charts/data/heat-cell.ts';
+import type { PageData } from '../../charts/data/model.ts';
 
 /** Lets the reader select a cell of the heatmaps that stand side by side. */
 export function listenToHeatGrids({ heatGrids }: PageData): void {
@@ -13,7 +13,7 @@ export function listenToHeatGrids({ heatGrids }: PageData): void {
       if (cells[index] === undefined) return;
       document.querySelector('.heat-grid .selected')?.classList.remove('selected');
       cells[index].classList.add('selected');
-      output.textContent = describeCell(grid, Math.floor(index / columns), index % columns);
+      output.textContent = describeHeatCell(grid, Math.floor(index / columns), index % columns);
     };
     panel.addEventListener('click', ({ target }) => target instanceof HTMLElement && select(cells.indexOf(target)));
     panel.addEventListener('keydown', (event) => {

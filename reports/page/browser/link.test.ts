@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { defaultChoice } from '../../charts/model.ts';
-import { pageData } from '../../charts/page-data.ts';
+import { defaultChoice } from '../../charts/data/model.ts';
+import { pageData } from '../../charts/data/page-data.ts';
 import { scorecard } from '../../compare/statistics/scorecard.ts';
 import { arrangeTrials } from '../../compare/statistics/trials.ts';
 import { syntheticComparison } from '../../testdata/synthetic.ts';

@@ -1,4 +1,4 @@
-import { type Choice, defaultChoice, HEAT_METRICS, IMBALANCE_METRICS, type PageData } from '../../charts/model.ts';
+import { type Choice, defaultChoice, HEAT_METRICS, IMBALANCE_METRICS, type PageData } from '../../charts/data/model.ts';
 
 /** The state that a deep link holds. */
 export interface View {

@@ -1,9 +1,9 @@
 import { changeset, parse, type Spec, View } from 'vega';
 import { expressionInterpreter } from 'vega-interpreter';
-import { type Chart, marginOf, titleOf } from '../../charts/chart.ts';
-import { widthSignal } from '../../charts/frame.ts';
-import type { Choice, PageData } from '../../charts/model.ts';
-import { legend } from '../legend.ts';
+import { type Chart, chartTitle, totalMarginPx } from '../../charts/chart.ts';
+import type { Choice, PageData } from '../../charts/data/model.ts';
+import { widthSignalName } from '../../charts/parts/layers.ts';
+import { legendHtml } from '../figures/legend.ts';
 import { fillTable, type Table, tableOf } from './table.ts';
 
 /** An interactive Vega view that replaces a static picture. */
@@ -21,7 +21,7 @@ export class LiveChart {
     this.figure = figure;
     this.#page = page;
     this.plot = figure.querySelector<HTMLElement>('.plot') ?? figure;
-    this.#widthSignal = widthSignal(spec);
+    this.#widthSignal = widthSignalName(spec);
     this.view = new View(parse(spec, {}, { ast: true }), {
       renderer: 'svg',
       expr: expressionInterpreter,
@@ -47,7 +47,7 @@ export class LiveChart {
   get widthPx(): number {
     // The plot has no width of its own while its view is hidden.
     const pagePx = document.querySelector('.view.shown')?.clientWidth ?? 0;
-    return Math.max(80, Math.floor(pagePx - marginOf(this.chart, this.#page)));
+    return Math.max(80, Math.floor(pagePx - totalMarginPx(this.chart, this.#page)));
   }
 
   /** Draws another choice: other data, title and advice. */
@@ -62,11 +62,11 @@ export class LiveChart {
   #describe(choice: Choice): void {
     const title = this.figure.querySelector('.title');
     const look = this.figure.querySelector('.look');
-    if (title) title.textContent = titleOf(this.chart, this.#page, choice);
+    if (title) title.textContent = chartTitle(this.chart, this.#page, choice);
     this.plot.querySelector('[role="img"]')?.setAttribute('aria-label', title?.textContent ?? '');
     if (look) look.textContent = this.chart.look(this.#page, choice);
     const series = this.figure.querySelector('.series');
-    if (series) series.innerHTML = legend(this.chart.legend?.(this.#page, choice)).text;
+    if (series) series.innerHTML = legendHtml(this.chart.legend?.(this.#page, choice)).text;
   }
 
   /** Moves the window of time; only the names of faults have new places, the data stays. */

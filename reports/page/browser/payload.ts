@@ -1,5 +1,5 @@
 /** Text of a gzipped, base64 data block of the page. */
-export async function unpack(id: string): Promise<string> {
+export async function readPackedBlock(id: string): Promise<string> {
   const packed = atob(document.getElementById(id)?.textContent ?? '');
   const bytes = Uint8Array.from(packed, (character) => character.charCodeAt(0));
   return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'))).text();

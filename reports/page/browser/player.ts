@@ -1,8 +1,8 @@
-import { eventTimes, tellingMoment } from '../motion/moments.ts';
+import { eventTimes, momentOfLargestDifference } from '../motion/moments.ts';
 import { nodeCard } from '../motion/node-card.ts';
 import type { Reel } from '../motion/scene.ts';
-import { movingParts, stage } from '../motion/stage.ts';
-import { endOf } from '../motion/timeline.ts';
+import { clusterPlayerHtml, timeDependentParts } from '../motion/stage.ts';
+import { longestDurationMs } from '../motion/timeline.ts';
 
 /** How long a whole run plays. */
 const PLAY_MS = 14_000;
@@ -57,10 +57,10 @@ export class Player {
     return this.#atMs;
   }
 
-  show(reels: readonly Reel[], atMs = tellingMoment(reels.map(({ film }) => film))): void {
+  show(reels: readonly Reel[], atMs = momentOfLargestDifference(reels.map(({ film }) => film))): void {
     this.stop();
     this.#reels = reels;
-    this.#element.innerHTML = stage(reels, atMs).text;
+    this.#element.innerHTML = clusterPlayerHtml(reels, atMs).text;
     this.seek(atMs);
   }
 
@@ -90,7 +90,7 @@ export class Player {
   get #clock() {
     const films = this.#reels.map(({ film }) => film);
     const frameMs = Math.min(...films.map((film) => film.frameMs));
-    const endMs = endOf(films);
+    const endMs = longestDurationMs(films);
     return { films, frameMs, endMs, frame: Math.floor(this.#atMs / frameMs), last: Math.ceil(endMs / frameMs) - 1 };
   }
 
@@ -160,7 +160,7 @@ export class Player {
     this.#widthPx = this.#element.clientWidth || this.#widthPx;
     if (this.#reels.length === 0 || this.#widthPx === 0) return;
     const focused = this.#tiles().findIndex((tile) => tile.matches(':focus'));
-    for (const [name, part] of Object.entries(movingParts(this.#reels, this.#atMs, this.#widthPx)))
+    for (const [name, part] of Object.entries(timeDependentParts(this.#reels, this.#atMs, this.#widthPx)))
       this.#fill(name, part.text);
     // All tiles are one stop of the tab key; arrows move among them.
     for (const [i, tile] of this.#tiles().entries()) {

@@ -1,5 +1,5 @@
-import { describeCell } from '../../charts/heat-cell.ts';
-import { heatReadout } from '../../charts/heatmap.ts';
+import { describeHeatCell } from '../../charts/data/heat-cell.ts';
+import { describeNodeLoad } from '../../charts/heatmap.ts';
 import type { Application } from './app.ts';
 import type { LiveChart } from './live-chart.ts';
 
@@ -47,7 +47,7 @@ export function listenToPointer(live: LiveChart, app: Application): void {
       app.zoomTo(Math.min(a, b), Math.max(a, b));
     } else {
       app.moveTo(timeAt(px));
-      if (live.chart.id === 'heatmap') showCell(live, app, event, timeAt(px));
+      if (live.chart.id === 'heatmap') showHeatCell(live, app, event, timeAt(px));
     }
     startPx = null;
     selection.hidden = true;
@@ -63,17 +63,17 @@ function showReadout(live: LiveChart, app: Application, event: PointerEvent, tim
   const readout = live.figure.querySelector('.readout');
   if (!readout) return;
   const node = nodeAt(live, event);
-  readout.textContent = (node === undefined ? null : heatReadout(app.page, app.choice, node, time)) ?? '';
+  readout.textContent = (node === undefined ? null : describeNodeLoad(app.page, app.choice, node, time)) ?? '';
 }
 
-function showCell(live: LiveChart, { page, choice }: Application, event: PointerEvent, time: number): void {
+function showHeatCell(live: LiveChart, { page, choice }: Application, event: PointerEvent, time: number): void {
   const output = live.figure.querySelector('.heat-cell');
   const grid = page.heatGrids[choice.variant];
   if (!output || !grid?.windows.length) return;
   const node = nodeAt(live, event);
   const row = grid.rows.findIndex(({ id }) => id === node);
   const column = grid.windows.findLastIndex(({ startMs }) => startMs <= time * page.time.msPerUnit);
-  output.textContent = describeCell(grid, row, column) || 'The page holds keys for the busiest data nodes only.';
+  output.textContent = describeHeatCell(grid, row, column) || 'The page holds keys for the busiest data nodes only.';
 }
 
 function nodeAt(live: LiveChart, event: PointerEvent): string | undefined {

@@ -1,37 +1,37 @@
-import { standalone } from '../../charts/standalone.ts';
+import { standaloneSvg } from '../../charts/standalone.ts';
 import { csvOf } from '../../export/csv.ts';
 import type { LiveChart } from './live-chart.ts';
 
 /** The pixel ratio of a saved PNG. */
-const SCALE = 2;
+const PIXEL_RATIO = 2;
 
 /** Saves or copies what a chart shows: its data as CSV or JSON, its picture as SVG or PNG. */
-export async function save(live: LiveChart, form: string, name: string): Promise<void> {
+export async function saveChart(live: LiveChart, form: string, name: string): Promise<void> {
   const { rows, columns } = live.table();
   const csv = () => csvOf([columns, ...rows.map((row) => columns.map((column) => row[column] ?? null))]);
   if (form === 'copy') return navigator.clipboard.writeText(csv());
   if (form === 'csv') return download(csv(), 'text/csv', `${name}.csv`);
   if (form === 'json') return download(JSON.stringify(rows, null, 1), 'application/json', `${name}.json`);
-  const svg = await picture(live);
+  const svg = await chartSvg(live);
   if (form === 'svg') return download(svg, 'image/svg+xml', `${name}.svg`);
-  return download(await painted(svg), 'image/png', `${name}.png`);
+  return download(await svgToPng(svg), 'image/png', `${name}.png`);
 }
 
-async function picture(live: LiveChart): Promise<string> {
-  return standalone(await live.view.toSVG(), {
+async function chartSvg(live: LiveChart): Promise<string> {
+  return standaloneSvg(await live.view.toSVG(), {
     style: document.querySelector('style')?.textContent ?? '',
     patterns: document.querySelector('.patterns defs')?.outerHTML ?? '',
     theme: document.documentElement.dataset['theme'] === 'dark' ? 'dark' : 'light',
   });
 }
 
-async function painted(svg: string): Promise<Blob> {
+async function svgToPng(svg: string): Promise<Blob> {
   const image = new Image();
   image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`;
   await image.decode();
   const canvas = document.createElement('canvas');
-  canvas.width = image.width * SCALE;
-  canvas.height = image.height * SCALE;
+  canvas.width = image.width * PIXEL_RATIO;
+  canvas.height = image.height * PIXEL_RATIO;
   canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height);
   return new Promise((resolve, reject) => {
     canvas.toBlob((blob) => (blob ? resolve(blob) : reject(new Error('the browser painted nothing'))), 'image/png');

@@ -1,6 +1,6 @@
 import { formatNumber } from '../../answer/format.ts';
 import type { Cell, Chart } from '../../charts/chart.ts';
-import type { Choice, PageData } from '../../charts/model.ts';
+import type { Choice, PageData } from '../../charts/data/model.ts';
 
 /** Longer tables slow the browser down. */
 const MAX_ROWS = 1500;
@@ -33,7 +33,7 @@ export function fillTable(details: HTMLElement, { columns, rows }: Table): void 
   const body = table.createTBody();
   for (const row of rows.slice(0, MAX_ROWS)) {
     const line = body.insertRow();
-    for (const column of columns) line.insertCell().textContent = print(row[column] ?? null);
+    for (const column of columns) line.insertCell().textContent = formatCell(row[column] ?? null);
   }
   const note = document.createElement('p');
   note.className = 'muted';
@@ -42,6 +42,6 @@ export function fillTable(details: HTMLElement, { columns, rows }: Table): void 
   target.replaceChildren(table, note);
 }
 
-function print(value: Cell): string {
+function formatCell(value: Cell): string {
   return value === null ? 'no sample' : typeof value === 'number' ? formatNumber(value, 6) : value;
 }

@@ -14,7 +14,7 @@ export function viewOf(id: string): string | undefined {
 }
 
 /** Goes to where a link leads, and opens the list around it: not every browser does so by itself. */
-export function reveal(id: string): void {
+export function scrollToAnchor(id: string): void {
   const place = document.getElementById(id);
   place?.closest('details')?.setAttribute('open', '');
   if (place?.matches('.view')) scrollTo(0, 0);

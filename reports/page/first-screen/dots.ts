@@ -1,6 +1,6 @@
 import { meanOf } from '../../../sim/collections.ts';
 import type { Figure } from '../../../sim/record/schema.ts';
-import type { Gappy } from '../../charts/model.ts';
+import type { SeriesWithGaps } from '../../charts/data/model.ts';
 import { type Html, html } from '../html.ts';
 
 /** Shares above this differ only in their remainder, so their axis does not begin at 0. */
@@ -11,7 +11,7 @@ const HEIGHT_PX = 34;
 
 export type DotAxis = ReturnType<typeof dotAxis>;
 
-export function dotAxis(samples: Gappy, unit: Figure['unit'], objective: number | null = null) {
+export function dotAxis(samples: SeriesWithGaps, unit: Figure['unit'], objective: number | null = null) {
   const values = samples.filter((value) => value !== null);
   // An objective far away would leave no room for what differs.
   const limit = objective !== null && objective <= 4 * Math.max(...values) ? objective : null;
@@ -30,7 +30,12 @@ export function dotAxis(samples: Gappy, unit: Figure['unit'], objective: number 
 }
 
 /** A dot for each value, and a stroke at their mean. Each has its own height, so that equal ones stay countable. */
-export function dots(values: Gappy, axis: DotAxis, describe: (value: number, i: number) => string, marked = -1): Html {
+export function dotPlot(
+  values: SeriesWithGaps,
+  axis: DotAxis,
+  describe: (value: number, i: number) => string,
+  marked = -1,
+): Html {
   const scaled = axis.isLog ? Math.log : Number;
   const x = (value: number) =>
     `${((100 * (scaled(value) - scaled(axis.from))) / (scaled(axis.to) - scaled(axis.from))).toFixed(1)}%`;
@@ -52,6 +57,6 @@ ${mean !== null && html`<line class="stem" x2="${x(mean)}" y1="50%" y2="50%"/>`}
 ${stroke('limit', axis.limit, 0)}${values.length > 1 && stroke('mean', mean, 2)}${circles}</svg>`;
 }
 
-export function scaleOf({ from, to }: DotAxis, format: (value: number) => string): Html {
+export function axisEndLabels({ from, to }: DotAxis, format: (value: number) => string): Html {
   return html`<span class="scale"><span>${from === 0 ? 0 : format(from)}</span><span>${format(to)}</span></span>`;
 }

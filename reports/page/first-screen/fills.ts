@@ -1,7 +1,7 @@
 import { groupBy } from '../../../sim/collections.ts';
 import { formatPercent, shorten } from '../../answer/format.ts';
 import type { DiskPanel } from '../../answer/study.ts';
-import { naturalOrder } from '../../charts/names.ts';
+import { naturalOrder } from '../../charts/data/names.ts';
 import { BLUE, colourClass } from '../colours.ts';
 import { type Html, html } from '../html.ts';
 
@@ -20,17 +20,17 @@ interface Panel extends DiskPanel {
 }
 
 /** How full each disk is before and after a change, in one panel or two. */
-export function fills(title: Html, panels: readonly Panel[]): Html {
+export function diskFillPicture(title: Html, panels: readonly Panel[]): Html {
   const isGrouped = panels.some(({ disks }) => disks.length > MAX_COLUMNS);
   const drawn = panels.map((panel) => {
     const { disks, limit, role, colour = BLUE } = panel;
-    const fullest = fullestOf(disks);
+    const fullest = fullestDisk(disks);
     const isOver = (fullest?.after ?? 0) > limit;
     return html`<div class="panel ${colourClass(colour)}">
 <p class="who"><b>${shorten(panel.title, 40)}</b><span>${role}</span></p>
-<p class="felt"><span>fullest disk <b class="${isOver && 'bad'}">${percent(fullest?.after ?? null)}</b></span>
+<p class="felt"><span>fullest disk <b class="${isOver && 'bad'}">${formatFill(fullest?.after ?? null)}</b></span>
 ${shorten(fullest?.name ?? '', 24)}</p>
-${columns(panel)}</div>`;
+${diskColumns(panel)}</div>`;
   });
   const occurs = (test: (from: number, to: number, limit: number) => boolean) =>
     panels.some(({ disks, limit }) => disks.some(({ before, after }) => test(before ?? 0, after ?? 0, limit)));
@@ -48,8 +48,8 @@ ${Object.entries(marks).map(([mark, text]) => text && html`<span><i class="mark-
 <span>A column is ${isGrouped ? 'the fullest disk of a host, or of a few' : 'a disk'}.</span></p></div>`;
 }
 
-function columns({ disks: all, limit }: DiskPanel): Html {
-  const groups = groupsOf(all);
+function diskColumns({ disks: all, limit }: DiskPanel): Html {
+  const groups = groupDisksByHost(all);
   const gap = groups.some((group) => group.disks.length > 1) ? 0.6 : 0;
   const slots = groups.reduce((sum, group) => sum + group.disks.length + gap, -gap);
   const x = (slot: number) => `${((100 * slot) / slots).toFixed(2)}%`;
@@ -61,7 +61,7 @@ function columns({ disks: all, limit }: DiskPanel): Html {
  y="${y(high)}" height="${(y(low) - y(high)).toFixed(1)}"/>`;
     const from = before ?? 0;
     const to = after ?? 0;
-    return html`<g><title>${shorten(name)}: ${percent(before)} → ${percent(after)}</title>${part('ground', 0, 1)}
+    return html`<g><title>${shorten(name)}: ${formatFill(before)} → ${formatFill(after)}</title>${part('ground', 0, 1)}
 ${part('kept', 0, Math.min(from, to))}${part('gained', from, to)}
 ${to > limit && part('over', Math.min(from, limit), to)}${part('shed', to, from)}</g>`;
   };
@@ -79,20 +79,20 @@ ${to > limit && part('over', Math.min(from, limit), to)}${part('shed', to, from)
 <text class="limit" x="100%" y="${y(limit) - 4}">${formatPercent(limit)}</text></svg>`;
 }
 
-function groupsOf(disks: readonly Disk[]) {
+function groupDisksByHost(disks: readonly Disk[]) {
   const hosts = [...groupBy(disks, ({ host }) => host)].sort(([a], [b]) => naturalOrder(a, b));
   if (disks.length <= MAX_COLUMNS) return hosts.map(([host, own]) => ({ name: shorten(host, 16), disks: own }));
   const size = Math.ceil(hosts.length / MAX_COLUMNS);
   return hosts.flatMap(([host], i) => {
-    const fullest = i % size === 0 && fullestOf(hosts.slice(i, i + size).flatMap(([, own]) => own));
+    const fullest = i % size === 0 && fullestDisk(hosts.slice(i, i + size).flatMap(([, own]) => own));
     return fullest ? { name: shorten(host, 16), disks: [fullest] } : [];
   });
 }
 
-function fullestOf(disks: readonly Disk[]): Disk | undefined {
+function fullestDisk(disks: readonly Disk[]): Disk | undefined {
   return disks.toSorted((a, b) => (b.after ?? -1) - (a.after ?? -1))[0];
 }
 
-function percent(share: number | null): string {
+function formatFill(share: number | null): string {
   return share === null ? 'none' : formatPercent(share, 3);
 }

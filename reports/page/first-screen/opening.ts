@@ -5,7 +5,7 @@ import type { Scorecard } from '../../compare/statistics/scorecard.ts';
 import { liveSummary } from '../../compare/topics/live.ts';
 import { type Html, html } from '../html.ts';
 import type { PageParts } from '../parts.ts';
-import { ranking } from './ranking.ts';
+import { rankingTable } from './ranking.ts';
 
 /** What stands beside the ranking, and its seed if it shows one. */
 export interface Picture {
@@ -14,28 +14,28 @@ export interface Picture {
 }
 
 /** The first screen: question, answer, why, what went wrong, the ranking beside a picture, and at most three notes. */
-export function opening(parts: PageParts, picture?: Picture): Html {
+export function firstScreen(parts: PageParts, picture?: Picture): Html {
   const { card, drawn, record, statement, short } = parts;
   const { answer } = statement;
   const { headline, why } = short;
-  const details = [...short.notes.map(({ text }) => prose(text)), ...remarks(parts)];
-  return html`<header class="page"><p class="eyebrow"><b>${record.scenario.name}</b> · ${size(parts)}</p>
+  const details = [...short.notes.map(({ text }) => sentenceHtml(text)), ...remarks(parts)];
+  return html`<header class="page"><p class="eyebrow"><b>${record.scenario.name}</b> · ${describeComparisonSize(parts)}</p>
 <h1>${record.scenario.question}</h1>
 <p class="answer">${withWholeQuantities(headline)}</p>
-${why.map((sentence) => html`<p class="lede">${prose(sentence)}</p>`)}${failures(card)}
+${why.map((sentence) => html`<p class="lede">${sentenceHtml(sentence)}</p>`)}${failureBox(card)}
 <div class="first"><div>
-${ranking(drawn, answer, picture?.seed, parts.colours)}${drawn !== card && selection(drawn, card)}</div>
+${rankingTable(drawn, answer, picture?.seed, parts.colours)}${drawn !== card && shownVariantsNote(drawn, card)}</div>
 <div class="picture">${picture?.content}</div>
 <ul class="details">${details.map((detail) => html`<li>${detail}</li>`)}</ul></div></header>`;
 }
 
 /** A sentence with its full stop, and its `directives` as code. */
-function prose(sentence: string): Html {
+function sentenceHtml(sentence: string): Html {
   const pieces = withWholeQuantities(asProse([sentence])).split(/(?<= )`([^`]+)`/);
   return html`${pieces.map((piece, i) => (i % 2 === 0 ? piece : html`<code>${piece}</code>`))}`;
 }
 
-function size({ card, record, page }: PageParts): string {
+function describeComparisonSize({ card, record, page }: PageParts): string {
   const from = card.dataNodes.length > 1 ? `${card.dataNodes[0]} to ` : '';
   const nodes = `${from}${counted(Math.max(...card.dataNodes), page.isProxy ? 'backend' : 'data node')}`;
   const seeds = `${card.dropped.length > 0 ? 'up to ' : ''}${counted(card.seeds.length, 'seed')}`;
@@ -44,7 +44,7 @@ function size({ card, record, page }: PageParts): string {
   return withWholeQuantities(`${counted(card.variants.length, 'variant')} × ${seeds}, ${nodes}${time}`);
 }
 
-function selection(shown: Scorecard, { variants, fitness }: Scorecard): Html {
+function shownVariantsNote(shown: Scorecard, { variants, fitness }: Scorecard): Html {
   const fit = fitness.unfit.length === 0 ? '' : ` Of all ${variants.length}, ${fitness.fit.length} did their job.`;
   return html`<p class="key">These are ${shown.variants.length} of the ${variants.length} variants.${fit}
 <a href="#standings">Standings of all</a></p>`;
@@ -59,15 +59,17 @@ function remarks({ card, page, short, comparison: { live, resemblance, backends 
     live && html`${liveSummary(live).answer}. <a href="#live">Simulated and live figures</a>`,
     resemblance && html`<a href="#resemblance">How close the simulation comes to your log</a>`,
     load && html`<b>Load.</b> ${load.replayed}. The results hold ${load.holds}.`,
-    parting && html`${brief(parting)}. <a href="#revisions">Details</a>`,
-    !page.isProxy && failures(card) === null && html`<a class="allheld" href="#checks">${held(card)}</a>`,
+    parting && html`${shortenDivergence(parting)}. <a href="#revisions">Details</a>`,
+    !page.isProxy &&
+      failureBox(card) === null &&
+      html`<a class="allheld" href="#checks">${describeHeldChecks(card)}</a>`,
     more.length > 0 &&
       html`<details><summary>${counted(more.length, 'more finding')}</summary>
-${more.map((sentence) => html`<p>${prose(sentence)}</p>`)}</details>`,
+${more.map((sentence) => html`<p>${sentenceHtml(sentence)}</p>`)}</details>`,
   ].flatMap((remark) => remark || []);
 }
 
-function failures(card: Scorecard): Html | null {
+function failureBox(card: Scorecard): Html | null {
   const failed = [...brokenVariants(card).map((sentence) => ({ sentence, witness: '' })), ...malfunctions(card)];
   if (failed.length === 0) return null;
   const items = failed.map(
@@ -78,7 +80,7 @@ function failures(card: Scorecard): Html | null {
 }
 
 /** Without the details in brackets, where they are many: the section of the revisions has them. */
-function brief(divergence: string): string {
+function shortenDivergence(divergence: string): string {
   return divergence.length > 200 ? divergence.replaceAll(/ \([^()]*\)/g, '') : divergence;
 }
 
@@ -96,7 +98,7 @@ function failureTitle(card: Scorecard): string {
 }
 
 /** What was checked and held; silence must not pass for success. */
-function held(card: Scorecard): string {
+function describeHeldChecks(card: Scorecard): string {
   const shown = new Set(card.checks.filter((check) => check.expectedSeeds.length > 0).map((check) => check.id));
   const checks = new Set(card.checks.filter(({ id, held }) => held > 0 && !shown.has(id)).map((check) => check.id));
   const isPartly = card.checks.some(({ id, unjudgedSeeds }) => checks.has(id) && unjudgedSeeds.length > 0);

@@ -3,8 +3,8 @@ import type { RunRecord } from '../../../sim/record/schema.ts';
 import { decide } from '../../compare/decision/decide.ts';
 import { scorecard } from '../../compare/statistics/scorecard.ts';
 import { syntheticComparison } from '../../testdata/synthetic.ts';
-import { objectivesTable } from '../objectives.ts';
-import { ranking } from './ranking.ts';
+import { objectivesTable } from '../sections/objectives.ts';
+import { rankingTable } from './ranking.ts';
 
 /** Get p99 by variant and seed, with an objective or without. */
 function page(
@@ -27,7 +27,7 @@ function page(
     },
   }));
   const card = scorecard(comparison, measured);
-  return `${ranking(card, decide(card))?.text}${objectivesTable(card, 'getP99Ms')?.text}`;
+  return `${rankingTable(card, decide(card))?.text}${objectivesTable(card, 'getP99Ms')?.text}`;
 }
 
 const rowsOf = (text: string): string[] =>
@@ -87,7 +87,7 @@ describe('the picture of the answer', () => {
       },
     }));
     const card = scorecard(comparison, answered);
-    const text = ranking(card, decide(card))?.text ?? '';
+    const text = rankingTable(card, decide(card))?.text ?? '';
     expect([...text.matchAll(/<circle cx="([\d.]+)%"/g)].map(([, x]) => Number(x))).toEqual([98, 98, 0, 0]);
     expect(text).toContain('<span>95 %</span><span>100 %</span>');
   });

@@ -5,7 +5,7 @@ import { placeOf } from '../../compare/decision/standings.ts';
 import type { Scorecard, ScorecardCell, ScorecardRow } from '../../compare/statistics/scorecard.ts';
 import { colourClass } from '../colours.ts';
 import { type Html, html } from '../html.ts';
-import { type DotAxis, dotAxis, dots, scaleOf } from './dots.ts';
+import { axisEndLabels, type DotAxis, dotAxis, dotPlot } from './dots.ts';
 
 /**
  * The variants in the figure that decides, with each seed as a dot.
@@ -13,7 +13,7 @@ import { type DotAxis, dotAxis, dots, scaleOf } from './dots.ts';
  * @param shownSeed - The seed of the picture beside it.
  * @param colours - By variant.
  */
-export function ranking(
+export function rankingTable(
   card: Scorecard,
   { figure, best }: Decision,
   shownSeed?: number,
@@ -38,31 +38,31 @@ export function ranking(
   ];
   return html`<table class="ranking"><caption>${shorten(row.label, 60)}
 <small>${row.better} is better${axis.isLog && ', log scale'}</small></caption>
-<tbody>${inOrder(row, card).map((cell) => line(cell, row, card, { axis, marked, best, colours }))}</tbody>
-<tfoot><tr><td></td><td>${scaleOf(axis, (value) => formatValue(value, row.unit))}</td></tr></tfoot></table>
+<tbody>${cellsByRank(row, card).map((cell) => rankingRow(cell, row, card, { axis, marked, best, colours }))}</tbody>
+<tfoot><tr><td></td><td>${axisEndLabels(axis, (value) => formatValue(value, row.unit))}</td></tr></tfoot></table>
 <p class="key">${key.filter(Boolean).join('. ')}.</p>`;
 }
 
 /** The best first; after them those that did not do the job. */
-export function inOrder(row: ScorecardRow, { fitness }: Scorecard): readonly ScorecardCell[] {
+export function cellsByRank(row: ScorecardRow, { fitness }: Scorecard): readonly ScorecardCell[] {
   const last = row.cells.length;
   const isUnfit = (cell: ScorecardCell) => fitness.unfit.some(({ variant }) => variant === cell.variant);
   const place = (cell: ScorecardCell) => (isUnfit(cell) ? last : 0) + (placeOf(cell, row) ?? last);
   return row.cells.toSorted((a, b) => place(a) - place(b));
 }
 
-interface LineOptions {
+interface RowOptions {
   readonly axis: DotAxis;
   readonly marked: number;
   readonly best: readonly string[];
   readonly colours: readonly number[];
 }
 
-function line(
+function rankingRow(
   cell: ScorecardCell,
   { unit }: ScorecardRow,
   { fitness, variants, seeds }: Scorecard,
-  { axis, marked, best, colours }: LineOptions,
+  { axis, marked, best, colours }: RowOptions,
 ): Html {
   const { variant, bySeed, atLeast } = cell;
   const why = fitness.unfit.find((each) => each.variant === variant)?.why;
@@ -70,12 +70,12 @@ function line(
   const describe = (value: number, i: number) => `seed ${seeds[i]}: ${formatValue(value, unit, atLeast)}`;
   const index = variants.indexOf(variant);
   return html`<tr class="${colourClass(colours[index] ?? index)} ${kind}" data-variant="${index}">
-<th scope="row" title="${shorten(variant, 200)}">${breakable(shorten(variant, 40))}</th>
-<td class="dots">${dots(bySeed, axis, describe, marked)}</td>
+<th scope="row" title="${shorten(variant, 200)}">${withBreakPoints(shorten(variant, 40))}</th>
+<td class="dots">${dotPlot(bySeed, axis, describe, marked)}</td>
 <td class="value">${formatMean(cell, unit)}</td><td class="mark" title="${meaning}">${mark}</td></tr>`;
 }
 
 /** A swept value that breaks in the middle reads as another number. */
-function breakable(name: string): Html[] {
+function withBreakPoints(name: string): Html[] {
   return name.split(/(?<==)/).map((piece, i) => (i === 0 ? html`${piece}` : html`<wbr>${piece}`));
 }

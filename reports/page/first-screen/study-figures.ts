@@ -2,7 +2,7 @@ import { formatValue, shorten, withWholeQuantities } from '../../answer/format.t
 import type { KeyFigure, StudyRanking } from '../../answer/study.ts';
 import { colourClass } from '../colours.ts';
 import { type Html, html } from '../html.ts';
-import { dotAxis, dots, scaleOf } from './dots.ts';
+import { axisEndLabels, dotAxis, dotPlot } from './dots.ts';
 
 /** What stands left of the picture on the first screen of a study. */
 
@@ -24,11 +24,11 @@ export function studyRanking({ title, note, unit, rows }: StudyRanking): Html {
   const format = (value: number) => formatValue(value, unit);
   const lines = rows.map(
     ({ name, bySeed, value, colour, isBest }) => html`<tr class="${colourClass(colour)}${isBest && ' best'}">
-<th scope="row">${shorten(name, 40)}</th><td class="dots">${dots(bySeed, axis, format)}</td>
+<th scope="row">${shorten(name, 40)}</th><td class="dots">${dotPlot(bySeed, axis, format)}</td>
 <td class="value">${value}</td></tr>`,
   );
   return html`<table class="ranking"><caption>${title}
 <small>${note}${axis.isLog && ', log scale'}</small></caption>
-<tbody>${lines}</tbody><tfoot><tr><td></td><td>${scaleOf(axis, format)}</td></tr></tfoot></table>
+<tbody>${lines}</tbody><tfoot><tr><td></td><td>${axisEndLabels(axis, format)}</td></tr></tfoot></table>
 <p class="key">A dot is a seed, a stroke their mean.</p>`;
 }

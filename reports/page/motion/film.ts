@@ -1,9 +1,17 @@
 import { type Footage, isQuestion, type NodeRecord } from '../../../sim/record/schema.ts';
 import { shorten } from '../../answer/format.ts';
-import { stateSpans } from '../../charts/heat-rows.ts';
-import { type Bins, binsFor, filled, keepMax, keepMean, keepSum, rounded } from '../../charts/thin.ts';
+import {
+  type Bins,
+  binsFor,
+  fillGapsWithZero,
+  maxPerBin,
+  meanPerBin,
+  roundSeries,
+  sumPerBin,
+} from '../../charts/data/bins.ts';
+import { stateSpans } from '../../charts/data/heat-rows.ts';
 import { describeCause, formatKey } from '../../compare/topics/hotspot/words.ts';
-import { tilesOf } from './tiles.ts';
+import { arrangeTiles } from './tiles.ts';
 
 const MAX_FRAMES = 100;
 const MIN_FRAMES = 25;
@@ -25,7 +33,7 @@ export type Film = ReturnType<typeof filmOf>;
 export function filmOf(record: Footage, { films = 2, figure = '' } = {}) {
   const { scenario, buckets, ledger = NO_MOVES, hotspots = [], decisions: log = NO_DECISIONS, longRun } = record;
   const most = (what: keyof typeof MAX_IN_PAGE) => Math.floor(MAX_IN_PAGE[what] / films);
-  const nodes = notableNodes(record);
+  const nodes = nodesToDraw(record);
   const bins = binsFor(buckets.count, Math.max(MIN_FRAMES, Math.min(MAX_FRAMES, most('nodeFrames') / nodes.length)));
   const indexes = new Map(nodes.map(({ id }, i) => [id, i]));
   const indexOf = (id: string) => indexes.get(id) ?? -1;
@@ -36,7 +44,9 @@ export function filmOf(record: Footage, { films = 2, figure = '' } = {}) {
   const moves = ledger.entries.slice(0, most('moves'));
   // The decisions of a long run are on another clock than its window.
   const decisions = longRun === undefined ? log.entries.slice(0, most('decisions')) : [];
-  const arrived = Object.values<readonly number[]>(ledger.movedBytes).map((bytes) => filled(keepMean(bytes, bins)));
+  const arrived = Object.values<readonly number[]>(ledger.movedBytes).map((bytes) =>
+    fillGapsWithZero(meanPerBin(bytes, bins)),
+  );
   return {
     variant: record.variant.name,
     seed: record.seed,
@@ -49,17 +59,18 @@ export function filmOf(record: Footage, { films = 2, figure = '' } = {}) {
     warmupMs: scenario.warmupMs,
     frames: bins.count,
     frameMs: bins.merged * buckets.widthMs,
-    clients: clientsOf(record, figure, bins),
+    clients: clientSeries(record, figure, bins),
     nodes: nodes.map(({ id, name = id, role, series }) => ({
       id,
       name,
       isData: role === 'data',
-      busyPercent: filled(keepMean(series.utilisation, bins)).map((share) => Math.round(100 * share)),
-      queue: filled(keepMean(series.queueMean, bins)).map(Math.round),
+      busyPercent: fillGapsWithZero(meanPerBin(series.utilisation, bins)).map((share) => Math.round(100 * share)),
+      queue: fillGapsWithZero(meanPerBin(series.queueMean, bins)).map(Math.round),
       // The few bytes that stand in for a real cluster's would mislead.
-      storedBytes: longRun || record.standIn ? [] : rounded(filled(keepMean(series.storedBytes, bins)), 2),
+      storedBytes:
+        longRun || record.standIn ? [] : roundSeries(fillGapsWithZero(meanPerBin(series.storedBytes, bins)), 2),
     })),
-    ...tilesOf(nodes),
+    ...arrangeTiles(nodes),
     states: stateSpans(nodes, bins),
     faults: record.faults
       .filter((fault) => !isQuestion(fault))
@@ -79,7 +90,7 @@ export function filmOf(record: Footage, { films = 2, figure = '' } = {}) {
       Math.round((1_000 * arrived.reduce((sum, bytes) => sum + (bytes[frame] ?? 0), 0)) / buckets.widthMs),
     ),
     /** Partitions that lack a replica. */
-    degraded: filled(keepMax(record.durability?.underReplicated ?? [], bins)),
+    degraded: fillGapsWithZero(maxPerBin(record.durability?.underReplicated ?? [], bins)),
     decisions: decisions.map(({ atMs, by, subject, chose, why }) => ({
       atMs: Math.round(atMs),
       nodes: `${subject} ${chose}`.split(/,? /).flatMap((word) => indexes.get(word) ?? []),
@@ -87,11 +98,11 @@ export function filmOf(record: Footage, { films = 2, figure = '' } = {}) {
     })),
     /** Later decisions are missing; null if none is. */
     decisionsUntilMs: log.entries.length + log.omitted > decisions.length ? (decisions.at(-1)?.atMs ?? 0) : null,
-    keys: keysOf(record, most('nodesWithKeys')),
+    keys: busiestKeysByWindow(record, most('nodesWithKeys')),
   };
 }
 
-function notableNodes({ nodes, faults }: Footage): NodeRecord[] {
+function nodesToDraw({ nodes, faults }: Footage): NodeRecord[] {
   const struck = new Set(faults.flatMap(({ targets }) => targets));
   const isNotable = ({ id, series }: NodeRecord) =>
     struck.has(id) || series.utilisation.some((share) => share >= MIN_NOTABLE_BUSY);
@@ -99,7 +110,7 @@ function notableNodes({ nodes, faults }: Footage): NodeRecord[] {
   return nodes.filter(({ role }) => role === 'data' || (role !== 'client' && roles.has(role)));
 }
 
-function clientsOf({ operations, scenario }: Footage, figure: string, bins: Bins) {
+function clientSeries({ operations, scenario }: Footage, figure: string, bins: Bins) {
   const wanted = figure.startsWith('put') ? 'put' : /^(all|worst)P99/.test(figure) ? 'all' : 'get';
   const all = operations.find(({ op }) => op === 'all');
   const { op = 'all', series } = operations.find((each) => each.op === wanted && each.requests > 0) ?? all ?? {};
@@ -107,15 +118,15 @@ function clientsOf({ operations, scenario }: Footage, figure: string, bins: Bins
   const lost = failed.map((count, i) => count + (unknown[i] ?? 0));
   return {
     op,
-    p99Ms: rounded(keepMax(series?.p99Ms ?? [], bins)),
+    p99Ms: roundSeries(maxPerBin(series?.p99Ms ?? [], bins)),
     /** Of all operations, with those whose outcome is unknown. */
-    failed: keepSum(lost, bins),
+    failed: sumPerBin(lost, bins),
     objectiveMs: scenario.slo.find((limits) => limits.figure === `${op}P99Ms`)?.max ?? null,
   };
 }
 
 /** For each window of the record, the busiest keys of the hot nodes and of the busiest others. */
-function keysOf({ heat = [], hotspots = [] }: Footage, most: number) {
+function busiestKeysByWindow({ heat = [], hotspots = [] }: Footage, most: number) {
   const hot = new Set(hotspots.map(({ id }) => id));
   return heat.map(({ startMs, endMs, nodes }) => ({
     startMs,

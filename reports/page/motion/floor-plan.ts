@@ -15,10 +15,10 @@ export interface Box {
 /** Places blocks and their tiles: of all grids, the one with the largest well-shaped tiles. */
 export function floorPlan(blocks: readonly Block[], widthPx: number, heightPx: number) {
   const largest = Math.max(1, ...blocks.map(({ tiles }) => tiles.length));
-  const grids = upTo(blocks.length).flatMap((across) =>
-    upTo(largest).map((columns) => gridOf(blocks, widthPx, heightPx, across, columns)),
+  const grids = rangeFromOne(blocks.length).flatMap((across) =>
+    rangeFromOne(largest).map((columns) => candidateGrid(blocks, widthPx, heightPx, across, columns)),
   );
-  const [grid = gridOf(blocks, widthPx, heightPx, 1, 1)] = grids.sort((a, b) => b.score - a.score);
+  const [grid = candidateGrid(blocks, widthPx, heightPx, 1, 1)] = grids.sort((a, b) => b.score - a.score);
   const { across, columns, blockPx, width, height, rows } = grid;
   const topOf = (shelf: number) =>
     rows.slice(0, shelf).reduce((y, count) => y + LABEL_PX + count * (height + GAP_PX), 0);
@@ -37,10 +37,10 @@ export function floorPlan(blocks: readonly Block[], widthPx: number, heightPx: n
 }
 
 /** @param across - Blocks side by side on a shelf. */
-function gridOf(blocks: readonly Block[], widthPx: number, heightPx: number, across: number, columns: number) {
+function candidateGrid(blocks: readonly Block[], widthPx: number, heightPx: number, across: number, columns: number) {
   const blockPx = Math.floor((widthPx + BLOCK_GAP_PX) / across - BLOCK_GAP_PX);
   const width = Math.floor((blockPx + GAP_PX) / columns - GAP_PX);
-  const rows = upTo(Math.ceil(blocks.length / across)).map((shelf) =>
+  const rows = rangeFromOne(Math.ceil(blocks.length / across)).map((shelf) =>
     Math.max(
       ...blocks.slice((shelf - 1) * across, shelf * across).map(({ tiles }) => Math.ceil(tiles.length / columns)),
     ),
@@ -53,6 +53,6 @@ function gridOf(blocks: readonly Block[], widthPx: number, heightPx: number, acr
   return { across, columns, blockPx, width, height: Math.max(TILE_PX.minHeight, room), rows, score };
 }
 
-function upTo(count: number): number[] {
+function rangeFromOne(count: number): number[] {
   return Array.from({ length: count }, (_, i) => i + 1);
 }

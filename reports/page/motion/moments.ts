@@ -18,7 +18,7 @@ export type Measure = keyof typeof MEASURES;
 /** The frames on each side that count too, so that one stray request does not choose the moment. */
 const NEIGHBOURS = 2;
 
-export function measureOf(figure: string): Measure {
+export function measureForFigure(figure: string): Measure {
   if (/moved|balance|redundancy|repair|replicated|owned|stored/i.test(figure)) return 'moves';
   if (/availab|goodput|fail|lost/i.test(figure)) return 'failures';
   return /peakToMean|cov$|jain|gini|busy|hotspot/i.test(figure) ? 'load' : 'latency';
@@ -28,7 +28,7 @@ export function measureOf(figure: string): Measure {
  * The moment after warm-up at which the run with more of the measure is furthest above the other; of one run, its
  * peak. If the measure shows nothing, latency stands in.
  */
-export function tellingMoment(films: readonly Film[], measure: Measure = 'latency'): number {
+export function momentOfLargestDifference(films: readonly Film[], measure: Measure = 'latency'): number {
   const [film, other] = films;
   if (film === undefined) return 0;
   const endMs = Math.min(film.durationMs, other?.durationMs ?? Number.POSITIVE_INFINITY);
@@ -41,8 +41,8 @@ export function tellingMoment(films: readonly Film[], measure: Measure = 'latenc
   });
   if (gaps.every((gap) => gap === 0)) {
     const isAbsent = times.every((atMs) => !MEASURES[measure](film, frameAt(film, atMs)));
-    if (isAbsent && measure !== 'latency') return tellingMoment(films);
-    if (other !== undefined) return tellingMoment([film], measure);
+    if (isAbsent && measure !== 'latency') return momentOfLargestDifference(films);
+    if (other !== undefined) return momentOfLargestDifference([film], measure);
   }
   const sign = Math.sign(meanOf(gaps) ?? 0) || 1;
   const scores = gaps.map((gap, i) => {

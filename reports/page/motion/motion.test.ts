@@ -3,10 +3,10 @@ import type { RunRecord } from '../../../sim/record/schema.ts';
 import { type SyntheticOptions, syntheticComparison } from '../../testdata/synthetic.ts';
 import { type Film, filmOf } from './film.ts';
 import { floorPlan } from './floor-plan.ts';
-import { measureOf, tellingMoment } from './moments.ts';
+import { measureForFigure, momentOfLargestDifference } from './moments.ts';
 import { nodeCard } from './node-card.ts';
 import { sceneAt } from './scene.ts';
-import { stage } from './stage.ts';
+import { clusterPlayerHtml } from './stage.ts';
 
 function recorded(options: SyntheticOptions = {}): RunRecord {
   const [record] = syntheticComparison({ variants: ['p2c'], seeds: 1, buckets: 60, ...options }).records;
@@ -17,7 +17,7 @@ function recorded(options: SyntheticOptions = {}): RunRecord {
 const record = recorded();
 const film = filmOf(record);
 const drawn = (atMs: number, ...films: Film[]) =>
-  stage(
+  clusterPlayerHtml(
     films.map((each) => ({ film: each, role: '' })),
     atMs,
   ).text;
@@ -70,12 +70,14 @@ describe('the picture of the cluster', () => {
     expect(drawn(200_000, film, filmOf(recorded({ durationMs: 60_000 })))).toContain('This run ended at 60 s');
     const ledger = { ...record.ledger, entries: record.ledger.entries.slice(0, 1), omitted: 9 };
     const cut = filmOf({ ...record, ledger });
-    expect(drawn(tellingMoment([cut], 'moves'), cut)).toContain('not all drawn');
+    expect(drawn(momentOfLargestDifference([cut], 'moves'), cut)).toContain('not all drawn');
   });
 
   it('draws a run without requests or keys', () => {
     const bare = filmOf({ ...record, operations: [], heat: undefined });
-    expect(drawn(tellingMoment([bare]), bare) + nodeCard(bare, 0, 0)?.text).not.toMatch(/NaN|undefined|Infinity/);
+    expect(drawn(momentOfLargestDifference([bare]), bare) + nodeCard(bare, 0, 0)?.text).not.toMatch(
+      /NaN|undefined|Infinity/,
+    );
   });
 });
 
@@ -89,13 +91,15 @@ describe('the moment at which it rests', () => {
   it('is the lasting gap: not the warm-up, a stray peak, or what both suffer', () => {
     const slow = withP99({ 1: 9_000, 10: 900, 20: 5_000, 38: 400, 39: 400, 40: 500, 41: 400, 42: 400 });
     const fast = withP99({ 20: 5_000 });
-    expect([tellingMoment([slow, fast]), tellingMoment([fast, slow])]).toEqual([202_500, 202_500]);
-    expect(tellingMoment([fast, fast])).toBe(102_500);
+    expect([momentOfLargestDifference([slow, fast]), momentOfLargestDifference([fast, slow])]).toEqual([
+      202_500, 202_500,
+    ]);
+    expect(momentOfLargestDifference([fast, fast])).toBe(102_500);
   });
 
   it('follows the figure that decides', () => {
     const figures = ['putP99Ms', 'availability', 'timeToFullRedundancyMs', 'busyPeakToMean', 'ownedPeakToMean'];
-    expect(figures.map(measureOf)).toEqual(['latency', 'failures', 'moves', 'load', 'moves']);
+    expect(figures.map(measureForFigure)).toEqual(['latency', 'failures', 'moves', 'load', 'moves']);
   });
 });
 

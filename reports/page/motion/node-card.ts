@@ -20,24 +20,26 @@ export function nodeCard(film: Film, index: number, atMs: number): Html | null {
     ...node.faults.map(({ line }) => line),
   ];
   return html`<p><b>${shorten(node.name)}</b> under ${shorten(film.variant)}: ${facts.filter(Boolean).join('; ')}.</p>
-<div class="columns">${hasKeys && keys(film, node, atMs)}${decisions(film, node, atMs)}</div>
+<div class="columns">${hasKeys && keyList(film, node, atMs)}${decisionList(film, node, atMs)}</div>
 <pre>${film.command}${film.canStop && ` --at ${momentWord(film.windowAtMs ?? atMs)}`}</pre>`;
 }
 
-function keys(film: Film, { id }: SceneNode, atMs: number): Html {
+function keyList(film: Film, { id }: SceneNode, atMs: number): Html {
   const window = film.keys.findLast(({ startMs }) => startMs <= atMs);
-  if (window === undefined) return list('Keys', ['The record holds none of this time.']);
+  if (window === undefined) return titledList('Keys', ['The record holds none of this time.']);
   const title = `Keys, ${formatMs(window.startMs)} to ${formatMs(window.endMs)}`;
   const found = window.nodes.find((node) => node.id === id);
   if (found === undefined)
-    return list(title, [window.isWhole ? 'It got no request.' : 'The page holds those of the busiest nodes only.']);
-  return list(
+    return titledList(title, [
+      window.isWhole ? 'It got no request.' : 'The page holds those of the busiest nodes only.',
+    ]);
+  return titledList(
     `${title}, of ${counted(found.requests, 'request')}`,
     found.keys.map(([key, requests]) => html`<code>${key}</code> ≥\u202f${formatPercent(requests / found.requests)}`),
   );
 }
 
-function decisions(film: Film, { index }: SceneNode, untilMs: number): Html | null {
+function decisionList(film: Film, { index }: SceneNode, untilMs: number): Html | null {
   if (film.decisions.length === 0) return null;
   const own = film.decisions.filter(({ nodes }) => nodes.includes(index));
   const line = ({ atMs, text }: (typeof own)[number]) => `${formatMs(atMs)}: ${text}`;
@@ -45,7 +47,7 @@ function decisions(film: Film, { index }: SceneNode, untilMs: number): Html | nu
   const next = own.find(({ atMs }) => atMs > untilMs);
   const { decisionsUntilMs } = film;
   const isCut = decisionsUntilMs !== null && decisionsUntilMs < untilMs;
-  return list('Decisions about it', [
+  return titledList('Decisions about it', [
     ...past.map(line),
     ...(isCut
       ? [`The page holds none after ${formatMs(decisionsUntilMs)}.`]
@@ -56,6 +58,6 @@ function decisions(film: Film, { index }: SceneNode, untilMs: number): Html | nu
   ]);
 }
 
-function list(title: string, items: readonly (Html | string)[]): Html {
+function titledList(title: string, items: readonly (Html | string)[]): Html {
   return html`<div><small>${title}</small><ul>${items.map((item) => html`<li>${item}</li>`)}</ul></div>`;
 }

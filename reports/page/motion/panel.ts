@@ -4,11 +4,11 @@ import { type Html, html } from '../html.ts';
 import type { Film } from './film.ts';
 import { type Box, floorPlan } from './floor-plan.ts';
 import {
-  busiestOf,
+  busiestNode,
   colourClassOf,
   describeState,
   isRunning,
-  membersOf,
+  nodesOfTile,
   type Reel,
   type Scene,
   type SceneNode,
@@ -32,24 +32,24 @@ export interface PanelOptions {
 }
 
 /** One variant at one instant: what its clients feel, and its nodes. */
-export function panel(reel: Reel, side: number, options: PanelOptions): Html {
+export function variantPanel(reel: Reel, side: number, options: PanelOptions): Html {
   const { film, role } = reel;
   const isOver = options.atMs > Math.max(film.durationMs, film.frames * film.frameMs);
   const scene = sceneAt(film, options.atMs);
   return html`<div class="panel ${colourClassOf(reel, side)}" data-side="${side}">
-<p class="who"><b>${shorten(film.variant, 40)}</b><span>${role}</span>${!isOver && moving(film, scene)}</p>
-<p class="felt">${isOver ? `This run ended at ${formatMs(film.durationMs)}.` : felt(scene)}</p>
-${!isOver && floor(film, scene, options)}</div>`;
+<p class="who"><b>${shorten(film.variant, 40)}</b><span>${role}</span>${!isOver && formatDataMovement(film, scene)}</p>
+<p class="felt">${isOver ? `This run ended at ${formatMs(film.durationMs)}.` : formatClientImpact(scene)}</p>
+${!isOver && nodesSvg(film, scene, options)}</div>`;
 }
 
-function felt({ p99Ms, failed, nodes }: Scene): Html {
+function formatClientImpact({ p99Ms, failed, nodes }: Scene): Html {
   const queue = Math.max(0, ...nodes.filter(isRunning).map((node) => node.queue));
   return html`<span>p99 now <b>${p99Ms === null ? '–' : formatMs(p99Ms)}</b></span>
 ${failed > 0 && html`<span class="bad">${formatNumber(failed, 9)} failed</span>`}
 <span>longest queue <b>${queue}</b></span>`;
 }
 
-function moving({ movesUntilMs }: Film, { moves, movedBytesPerS, degraded, toMs }: Scene): Html | null {
+function formatDataMovement({ movesUntilMs }: Film, { moves, movedBytesPerS, degraded, toMs }: Scene): Html | null {
   const isPart = moves.length > MAX_ARCS || (movesUntilMs !== null && toMs > movesUntilMs);
   const facts = [
     degraded > 0 && `${formatNumber(degraded, 9)} degraded`,
@@ -59,22 +59,22 @@ function moving({ movesUntilMs }: Film, { moves, movedBytesPerS, degraded, toMs 
   return html`<span class="moving" title="A degraded partition lacks a replica">${facts.join(', ')}</span>`;
 }
 
-function floor(film: Film, scene: Scene, { atMs, widthPx, roomPx, maxStoredBytes }: PanelOptions): Html {
+function nodesSvg(film: Film, scene: Scene, { atMs, widthPx, roomPx, maxStoredBytes }: PanelOptions): Html {
   const { blocks, heightPx } = floorPlan(film.blocks, widthPx, roomPx);
   const tiles = blocks.flatMap((block) => block.tiles);
   const boxes = new Map(tiles.flatMap(({ nodes, box }) => nodes.map((node) => [node, box])));
   const arcs = scene.moves.slice(0, MAX_ARCS).map(({ from, to, startMs, endMs }) => {
     const done = (atMs - startMs) / Math.max(1, endMs - startMs);
-    return arc(boxes.get(from), boxes.get(to), Math.max(0.15, Math.min(0.9, done)));
+    return moveArrow(boxes.get(from), boxes.get(to), Math.max(0.15, Math.min(0.9, done)));
   });
   return html`<svg viewBox="0 0 ${widthPx} ${heightPx}" role="group" aria-label="Nodes under ${shorten(film.variant)}">
-${blocks.map(({ name, x, y, width }) => html`<text class="zone" x="${x}" y="${y + 11}">${fitted(name, width)}</text>`)}
-${tiles.map((each) => tile(each.name, membersOf(each, scene), each.box, maxStoredBytes))}
+${blocks.map(({ name, x, y, width }) => html`<text class="zone" x="${x}" y="${y + 11}">${shortenToWidth(name, width)}</text>`)}
+${tiles.map((each) => tileSvg(each.name, nodesOfTile(each, scene), each.box, maxStoredBytes))}
 <g class="arcs">${arcs}</g></svg>`;
 }
 
-function tile(name: string, members: readonly SceneNode[], box: Box, maxStoredBytes: number): Html | null {
-  const lead = busiestOf(members);
+function tileSvg(name: string, members: readonly SceneNode[], box: Box, maxStoredBytes: number): Html | null {
+  const lead = busiestNode(members);
   if (lead === undefined) return null;
   const { x, y, width, height } = box;
   const isHot = members.some((node) => node.hotspot !== undefined && isRunning(node));
@@ -86,15 +86,15 @@ function tile(name: string, members: readonly SceneNode[], box: Box, maxStoredBy
   const inset = width < 64 ? 3 : 7;
   return html`<g class="tile ${kind}" data-node="${lead.index}"
  transform="translate(${x},${y})"><title>${label}</title>
-<rect class="ground" width="${width}" height="${height}" rx="3"/>${levels(members, box)}
+<rect class="ground" width="${width}" height="${height}" rx="3"/>${utilisationBars(members, box)}
 <rect class="edge" width="${width}" height="${height}" rx="3"/>
 ${storedPx > 0 && html`<path class="stored" d="M0,${height + 2.5}h${Math.round(storedPx)}"/>`}
-<text x="${inset}" y="${height < 40 ? 14 : 18}">${fitted(name, width - inset)}</text>
-${figures(lead, box, inset)}${fault !== undefined && tag(fault, width)}</g>`;
+<text x="${inset}" y="${height < 40 ? 14 : 18}">${shortenToWidth(name, width - inset)}</text>
+${loadLabels(lead, box, inset)}${fault !== undefined && faultTag(fault, width)}</g>`;
 }
 
 /** A column for each node, as high as it is busy. */
-function levels(members: readonly SceneNode[], { width, height }: Box): Html[] {
+function utilisationBars(members: readonly SceneNode[], { width, height }: Box): Html[] {
   const step = width / members.length;
   const columnPx = step - (members.length > 1 && step > 4 ? 1 : 0);
   return members.map((node, i) => {
@@ -107,10 +107,10 @@ function levels(members: readonly SceneNode[], { width, height }: Box): Html[] {
 }
 
 /** Load and queue in numbers where there is room, and a dot for each request in the queue as far as they fit. */
-function figures(node: SceneNode, { width, height }: Box, inset: number): Html {
+function loadLabels(node: SceneNode, { width, height }: Box, inset: number): Html {
   const hasLine = height >= 48;
   if (!isRunning(node)) {
-    const state = height >= 34 && fitted(describeState(node), width);
+    const state = height >= 34 && shortenToWidth(describeState(node), width);
     return html`<text x="${inset}" y="${hasLine ? 35 : 30}">${state}</text>`;
   }
   const perRow = Math.max(1, Math.floor((width - 2 * inset) / DOT_PX));
@@ -125,15 +125,15 @@ ${hasCount && html`<text class="count" x="${width - inset}" y="35">${node.queue}
 ${rows.length > 0 && html`<path class="queue" d="${rows.join('')}"/>`}`;
 }
 
-function tag(text: string, tilePx: number): Html {
-  const shown = fitted(text, tilePx);
+function faultTag(text: string, tilePx: number): Html {
+  const shown = shortenToWidth(text, tilePx);
   const width = Math.round(shown.length * 5.6 + 10);
   return html`<g class="tag" transform="translate(${tilePx - width},-9)"><rect width="${width}" height="14" rx="7"/>
 <text x="${width / 2}" y="10.5">${shown}</text></g>`;
 }
 
 /** A curve from the old owner to the new, with an arrowhead as far along it as the move's time has run. */
-function arc(from: Box | undefined, to: Box | undefined, done: number): Html | null {
+function moveArrow(from: Box | undefined, to: Box | undefined, done: number): Html | null {
   if (from === undefined || to === undefined || from === to) return null;
   const portOf = ({ x, y, width, height }: Box) => ({ x: x + 0.75 * width, y: y + 0.58 * height });
   const a = portOf(from);
@@ -149,6 +149,6 @@ function arc(from: Box | undefined, to: Box | undefined, done: number): Html | n
 <path d="M5,0l-9,4v-8z" transform="translate(${at(between(tail, head))})rotate(${degrees})"/>`;
 }
 
-function fitted(text: string, widthPx: number): string {
+function shortenToWidth(text: string, widthPx: number): string {
   return shorten(text, Math.max(4, Math.floor(widthPx / CHARACTER_PX)));
 }

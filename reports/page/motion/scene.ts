@@ -59,12 +59,12 @@ export function isRunning({ state }: SceneNode): boolean {
   return !['down', 'absent', 'left'].includes(state);
 }
 
-export function membersOf({ nodes }: Tile, scene: Scene): SceneNode[] {
+export function nodesOfTile({ nodes }: Tile, scene: Scene): SceneNode[] {
   return nodes.flatMap((index) => scene.nodes[index] ?? []);
 }
 
 /** The node that speaks for a tile. */
-export function busiestOf(nodes: readonly SceneNode[]): SceneNode | undefined {
+export function busiestNode(nodes: readonly SceneNode[]): SceneNode | undefined {
   return nodes.toSorted(
     (a, b) => Number(isRunning(b)) - Number(isRunning(a)) || b.busyPercent - a.busyPercent || b.queue - a.queue,
   )[0];
@@ -76,7 +76,7 @@ export function describeState(node: SceneNode): string {
 }
 
 /** `crash data-3`, or `crash (4 nodes)`. */
-export function nameFault({ kind, nodes }: Film['faults'][number], film: Film): string {
+export function faultLabel({ kind, nodes }: Film['faults'][number], film: Film): string {
   const [first] = nodes;
   if (first === undefined) return kind;
   return nodes.length > 1 ? `${kind} (${nodes.length} nodes)` : `${kind} ${shorten(film.nodes[first]?.name ?? '', 24)}`;

@@ -1,9 +1,9 @@
 import { formatMs, formatSome } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
 import type { Film } from './film.ts';
-import { NEARLY_SATURATED_PERCENT, panel } from './panel.ts';
-import { nameFault, type Reel, sceneAt } from './scene.ts';
-import { timeline } from './timeline.ts';
+import { NEARLY_SATURATED_PERCENT, variantPanel } from './panel.ts';
+import { faultLabel, type Reel, sceneAt } from './scene.ts';
+import { timelineSvg } from './timeline.ts';
 
 /** As the style sheet has them. */
 const STATIC_WIDTH_PX = 830;
@@ -13,8 +13,8 @@ const STACKED_BELOW_PX = 560;
 const ROOM_PX = { beside: 306, stacked: 240 };
 
 /** The cluster in motion, at rest. It reads without scripts; `browser/player.ts` moves it. */
-export function stage(reels: readonly Reel[], atMs: number, widthPx = STATIC_WIDTH_PX): Html {
-  const parts = movingParts(reels, atMs, widthPx);
+export function clusterPlayerHtml(reels: readonly Reel[], atMs: number, widthPx = STATIC_WIDTH_PX): Html {
+  const parts = timeDependentParts(reels, atMs, widthPx);
   return html`<div class="stage"><div class="clock">
 <button type="button" data-clock="play" aria-pressed="false">Play</button>
 <button type="button" data-clock="before" aria-label="To the event before" title="To the event before">‹</button>
@@ -23,40 +23,40 @@ export function stage(reels: readonly Reel[], atMs: number, widthPx = STATIC_WID
 <div class="panels" data-part="panels">${parts.panels}</div>
 <div class="timeline"><div data-part="timeline">${parts.timeline}</div><input type="range" aria-label="Moment"></div>
 <div class="node-card" hidden><div data-part="card"></div><div class="actions"></div></div>
-${key(reels.map(({ film }) => film))}</div>`;
+${playerLegend(reels.map(({ film }) => film))}</div>`;
 }
 
 /** What changes with the instant, by the `data-part` of its place. */
-export function movingParts(reels: readonly Reel[], atMs: number, widthPx: number) {
+export function timeDependentParts(reels: readonly Reel[], atMs: number, widthPx: number) {
   const films = reels.map(({ film }) => film);
   const across = widthPx < STACKED_BELOW_PX ? 1 : reels.length;
   const options = {
     atMs,
     widthPx: Math.floor((widthPx + PANEL_GAP_PX) / across - PANEL_GAP_PX),
     roomPx: across < reels.length ? ROOM_PX.stacked : ROOM_PX.beside,
-    maxStoredBytes: isDataTelling(films) ? maxStored(films) : Number.POSITIVE_INFINITY,
+    maxStoredBytes: shouldShowStoredBytes(films) ? maxStoredBytes(films) : Number.POSITIVE_INFINITY,
   };
-  const faults = new Set(films.flatMap((film) => sceneAt(film, atMs).faults.map((fault) => nameFault(fault, film))));
+  const faults = new Set(films.flatMap((film) => sceneAt(film, atMs).faults.map((fault) => faultLabel(fault, film))));
   return {
     moment: html`<b>${formatMs(atMs)}</b> of seed ${films[0]?.seed} <span>${formatSome([...faults], 4)}</span>`,
-    panels: html`${reels.map((reel, side) => panel(reel, side, options))}`,
-    timeline: timeline(reels, atMs, widthPx),
+    panels: html`${reels.map((reel, side) => variantPanel(reel, side, options))}`,
+    timeline: timelineSvg(reels, atMs, widthPx),
   };
 }
 
 /** Whether data moves, or lies differently from the start. */
-function isDataTelling(films: readonly Film[]): boolean {
-  if (maxStored(films) <= 1) return false;
+function shouldShowStoredBytes(films: readonly Film[]): boolean {
+  if (maxStoredBytes(films) <= 1) return false;
   const layouts = films.map(({ nodes }) => nodes.flatMap(({ isData, storedBytes }) => (isData ? storedBytes[0] : [])));
   return films.some(({ moves }) => moves.length > 0) || new Set(layouts.map(String)).size > 1;
 }
 
-function maxStored(films: readonly Film[]): number {
+function maxStoredBytes(films: readonly Film[]): number {
   return Math.max(1, ...films.flatMap(({ nodes }) => nodes.map(({ storedBytes }) => Math.max(0, ...storedBytes))));
 }
 
 /** Names only the marks that occur. */
-function key(films: readonly Film[]): Html | null {
+function playerLegend(films: readonly Film[]): Html | null {
   const [first] = films;
   if (first === undefined) return null;
   const { clients, frameMs } = first;
@@ -69,7 +69,7 @@ function key(films: readonly Film[]): Html | null {
     hot: films.some(({ hotspots }) => hotspots.length > 0) && 'hotspot',
     move: hasMoves && 'a replica, from its old owner to its new',
     moves: hasMoves && 'above the curves: data moves',
-    stored: isDataTelling(films) && 'data held',
+    stored: shouldShowStoredBytes(films) && 'data held',
     p99: `${clients.op === 'all' ? '' : `${clients.op} `}p99, peak of each ${formatMs(frameMs)}`,
     objective: clients.objectiveMs !== null && 'objective',
     failed: films.some((film) => film.clients.failed.some((count) => count > 0)) && 'below the axis: requests fail',

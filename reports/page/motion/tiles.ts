@@ -1,6 +1,6 @@
 import { groupBy } from '../../../sim/collections.ts';
 import type { NodeRecord } from '../../../sim/record/schema.ts';
-import { naturalOrder, zoneName } from '../../charts/names.ts';
+import { naturalOrder, zoneName } from '../../charts/data/names.ts';
 
 /** More tiles leave no room for their names. */
 const MAX_TILES = 40;
@@ -26,19 +26,19 @@ interface Member {
 }
 
 /** Tiles are of the finest level that fits, and blocks of the highest one that divides them. */
-export function tilesOf(nodes: readonly NodeRecord[]): { tileOf: (typeof LEVELS)[number]; blocks: Block[] } {
+export function arrangeTiles(nodes: readonly NodeRecord[]): { tileOf: (typeof LEVELS)[number]; blocks: Block[] } {
   const ofRole = (wanted: NodeRecord['role']): Member[] =>
     nodes.flatMap(({ role, id, name = id, zone, rack, host = name }, index) =>
       role === wanted ? { index, path: ['all', zoneName(zone), rack, host, name] } : [],
     );
   const data = ofRole('data');
-  const counts = LEVELS.map((_, level) => divide(data, level).length);
+  const counts = LEVELS.map((_, level) => groupByLevel(data, level).length);
   const tileLevel = counts.findLastIndex((count) => count <= MAX_TILES);
   const blockLevel = counts.findIndex((count) => count > 1 && count <= MAX_BLOCKS && count < (counts[tileLevel] ?? 0));
   const hasZones = tileLevel > 1 && (counts[1] ?? 0) > 1 && (counts[1] ?? 0) <= MAX_BLOCKS;
   const tiles = (members: readonly Member[], level: number) =>
-    divide(members, level).map((part) => ({ name: part.name, nodes: part.members.map(({ index }) => index) }));
-  const domains = divide(data, hasZones ? 1 : Math.max(0, blockLevel));
+    groupByLevel(members, level).map((part) => ({ name: part.name, nodes: part.members.map(({ index }) => index) }));
+  const domains = groupByLevel(data, hasZones ? 1 : Math.max(0, blockLevel));
   const others = (['gateway', 'metadata'] as const).map((name) => {
     const members = ofRole(name);
     return { name, tiles: tiles(members, members.length > MAX_BLOCKS ? 0 : LEVELS.length - 1) };
@@ -54,7 +54,7 @@ export function tilesOf(nodes: readonly NodeRecord[]): { tileOf: (typeof LEVELS)
 }
 
 /** Racks of different zones may share a name, so the whole path tells them apart. */
-function divide(all: readonly Member[], level: number) {
+function groupByLevel(all: readonly Member[], level: number) {
   const parts = groupBy(all, ({ path }) => JSON.stringify(path.slice(0, level + 1)));
   return Array.from(parts.values(), (members) => ({ name: members[0]?.path[level] ?? '', members })).sort((a, b) =>
     naturalOrder(a.name, b.name),

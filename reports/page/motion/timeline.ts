@@ -1,33 +1,33 @@
 import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../sim/units.ts';
 import { formatMs, shorten } from '../../answer/format.ts';
-import { runsOf } from '../../charts/thin.ts';
+import { runsOfEqualValues } from '../../charts/data/bins.ts';
 import { type Html, html } from '../html.ts';
 import type { Film } from './film.ts';
-import { colourClassOf, nameFault, type Reel } from './scene.ts';
+import { colourClassOf, faultLabel, type Reel } from './scene.ts';
 
 const TOP_PX = 18;
 const PLOT_PX = 96;
 const BOTTOM_PX = TOP_PX + PLOT_PX;
 /** Lines are drawn this wide, and stretched to the page. */
-const UNITS = 1_000;
+const VIEW_BOX_WIDTH = 1_000;
 const MIN_TICK_PX = 90;
 const TICK_STEPS_MS = [20, SECOND_MS, MINUTE_MS, HOUR_MS].flatMap((ms) => [1, 2, 5, 10, 20].map((n) => n * ms));
 const MIN_MS = 0.01;
 const CHARACTER_PX = 6.4;
 
-export function endOf(films: readonly Film[]): number {
+export function longestDurationMs(films: readonly Film[]): number {
   return Math.max(...films.map(({ durationMs }) => durationMs));
 }
 
 /** The clients' p99 of each film on a logarithmic axis, with faults, failures and the shown instant. */
-export function timeline(reels: readonly Reel[], atMs: number, widthPx: number): Html {
+export function timelineSvg(reels: readonly Reel[], atMs: number, widthPx: number): Html {
   const films = reels.map(({ film }) => film);
-  const endMs = endOf(films);
+  const endMs = longestDurationMs(films);
   const x = (ms: number) => `${((100 * Math.min(ms, endMs)) / endMs).toFixed(2)}%`;
   const { y, ticks } = latencyAxis(films);
   const objectiveMs = films[0]?.clients.objectiveMs ?? null;
   const level = (kind: string, ms: number) => html`<line class="${kind}" x2="100%" y1="${y(ms)}" y2="${y(ms)}"/>`;
-  const faults = faultsOf(films, widthPx).map(
+  const faults = labelledFaults(films, widthPx).map(
     ({ startMs, endMs: untilMs, label, labelMs }) => html`
 <rect class="band" x="${x(startMs)}" width="${x(Math.min(untilMs, endMs) - startMs)}"
  y="${TOP_PX}" height="${PLOT_PX}"/>
@@ -39,19 +39,19 @@ export function timeline(reels: readonly Reel[], atMs: number, widthPx: number):
     return html`<text x="${x(ms)}" y="${BOTTOM_PX + 22}" text-anchor="${anchor}">${ms && formatMs(ms)}</text>`;
   });
   return html`<svg width="100%" height="${BOTTOM_PX + 26}" role="img" aria-label="The p99 of clients over time">
-${faults}${times}${films.map((film, side) => moving(film, side, x))}
+${faults}${times}${films.map((film, side) => movementBars(film, side, x))}
 ${objectiveMs !== null && level('objective', objectiveMs)}
 ${ticks.map((ms) => html`${level('grid', ms)}<text x="-7" y="${y(ms) + 4}" text-anchor="end">${formatMs(ms)}</text>`)}
-<svg viewBox="0 0 ${UNITS} ${BOTTOM_PX}" height="${BOTTOM_PX}" preserveAspectRatio="none">
-${reels.map((reel, side) => lines(reel, side, endMs, y))}</svg>
+<svg viewBox="0 0 ${VIEW_BOX_WIDTH} ${BOTTOM_PX}" height="${BOTTOM_PX}" preserveAspectRatio="none">
+${reels.map((reel, side) => latencyAndFailureLines(reel, side, endMs, y))}</svg>
 <line class="grid" x2="100%" y1="${BOTTOM_PX}" y2="${BOTTOM_PX}"/>
 <line class="now" x1="${x(atMs)}" x2="${x(atMs)}" y1="${TOP_PX}" y2="${BOTTOM_PX}"/>
 <circle class="now" cx="${x(atMs)}" cy="${BOTTOM_PX}" r="5"/></svg>`;
 }
 
 /** A bar at the top of the plot for each time in which data moves. */
-function moving({ movedBytesPerS, frameMs }: Film, side: number, x: (ms: number) => string): Html[] {
-  const runs = runsOf(movedBytesPerS.map((bytes) => bytes > 0)).filter(({ value }) => value);
+function movementBars({ movedBytesPerS, frameMs }: Film, side: number, x: (ms: number) => string): Html[] {
+  const runs = runsOfEqualValues(movedBytesPerS.map((bytes) => bytes > 0)).filter(({ value }) => value);
   return runs.map(
     ({ from, to }) => html`<rect class="moves" x="${x(from * frameMs)}" width="${x((to - from) * frameMs)}"
  y="${TOP_PX + 5 * side}" height="4"/>`,
@@ -79,10 +79,10 @@ function latencyAxis(films: readonly Film[]) {
   };
 }
 
-function lines(reel: Reel, side: number, endMs: number, y: (ms: number) => number) {
+function latencyAndFailureLines(reel: Reel, side: number, endMs: number, y: (ms: number) => number) {
   const { frameMs, clients } = reel.film;
   const { p99Ms, failed } = clients;
-  const x = (frame: number) => Math.min(UNITS, Math.round((UNITS * frame * frameMs) / endMs));
+  const x = (frame: number) => Math.min(VIEW_BOX_WIDTH, Math.round((VIEW_BOX_WIDTH * frame * frameMs) / endMs));
   const latency = p99Ms.map((ms, i) => {
     if (ms === null) return '';
     return p99Ms[i - 1] == null ? `M${x(i + 0.5)},${y(ms)}h0` : `L${x(i + 0.5)},${y(ms)}`;
@@ -93,12 +93,12 @@ function lines(reel: Reel, side: number, endMs: number, y: (ms: number) => numbe
 }
 
 /** The faults of all films. One that only some have names its variant; a label without room is left out. */
-function faultsOf(films: readonly Film[], widthPx: number) {
-  const endMs = endOf(films);
+function labelledFaults(films: readonly Film[], widthPx: number) {
+  const endMs = longestDurationMs(films);
   const all = films.flatMap((film, side) =>
     film.faults.flatMap((fault) => {
       const isShared = films.every(({ faults }) => faults.some(({ line }) => line === fault.line));
-      const label = `${nameFault(fault, film)}${isShared ? '' : ` (${shorten(film.variant, 20)})`}`;
+      const label = `${faultLabel(fault, film)}${isShared ? '' : ` (${shorten(film.variant, 20)})`}`;
       return (isShared && side > 0) || fault.startMs >= endMs ? [] : { ...fault, label: shorten(label, 44) };
     }),
   );

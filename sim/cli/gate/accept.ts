@@ -2,10 +2,10 @@ import { userInfo } from 'node:os';
 import { resolve } from 'node:path';
 import { Command } from 'commander';
 import { readBaseline, writeBaseline } from '../../../reports/gate/baseline.ts';
-import { judge, lackOfSeeds } from '../../../reports/gate/judge.ts';
+import { describeLackOfSeeds, judge } from '../../../reports/gate/judge/judge.ts';
+import { describeTraitChange } from '../../../reports/gate/output/trait-words.ts';
 import type { JudgedFigure } from '../../../reports/gate/result.ts';
-import { caseOf, failingAlone } from '../../../reports/gate/suite.ts';
-import { describeTraitChange } from '../../../reports/gate/trait-words.ts';
+import { caseOf, failuresWithoutBaseline } from '../../../reports/gate/suite.ts';
 import { describeFigure, describeViolation } from '../../../reports/gate/words.ts';
 import { placeOf } from '../../experiment/scenario-file/find.ts';
 import { UserError } from '../../experiment/user-error.ts';
@@ -43,7 +43,7 @@ async function accept(root: string, options: SuiteOptions & { readonly reason: s
     process.exitCode = exitCodeOf({ violated: violations });
     return;
   }
-  const unacceptable = failingAlone(runs.map(suiteRun));
+  const unacceptable = failuresWithoutBaseline(runs.map(suiteRun));
   if (unacceptable.length > 0)
     throw new UserError(
       unacceptable.map((row) => `${describeFigure(row)}; a new baseline can't change that`).join('\n'),
@@ -79,7 +79,7 @@ async function accept(root: string, options: SuiteOptions & { readonly reason: s
 
 /** @throws UserError if a scenario has too few seeds for its paired policies */
 function requireSeeds({ sessions }: Suite): void {
-  const lines = lackOfSeeds(
+  const lines = describeLackOfSeeds(
     sessions.map(({ loaded: { scenario }, variants, seeds }) => ({
       scenario: scenario.name,
       policies: scenario.gate,

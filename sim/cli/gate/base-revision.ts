@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { cp, mkdir, readdir, readFile } from 'node:fs/promises';
 import { basename, dirname, extname, join, relative, resolve } from 'node:path';
 import { promisify } from 'node:util';
-import { type Measurement, measure, measuredTrialSchema } from '../../../reports/gate/measurement.ts';
+import { type Measurement, measuredTrialSchema, measurementOf } from '../../../reports/gate/measurement.ts';
 import { isProgramCode } from '../../experiment/custom/program/program-file.ts';
 import { holdsCode } from '../../experiment/import-module.ts';
 import { plainOverrides } from '../../experiment/scenario-file/algorithm-list.ts';
@@ -45,7 +45,7 @@ export async function measureBase(
   );
   const measured = trials.map((trial) => measuredTrialSchema.parse(trial));
   return {
-    measurement: measure(measured, Object.keys(session.loaded.scenario.gate)),
+    measurement: measurementOf(measured, Object.keys(session.loaded.scenario.gate)),
     // Only the page's picture needs whole records, so those of another format are no error.
     records: trials.flatMap((trial) => recordSchema.safeParse(trial).data ?? []),
   };

@@ -1,10 +1,10 @@
 import { basename, dirname, join, resolve } from 'node:path';
 import { Command } from 'commander';
-import { markdown } from '../../../reports/gate/markdown.ts';
-import { failurePage, traitsPage } from '../../../reports/gate/page.ts';
-import { annotations, terminal } from '../../../reports/gate/terminal.ts';
-import { bencherJson, githubBenchmarkJson } from '../../../reports/gate/trackers.ts';
-import { failing } from '../../../reports/gate/words.ts';
+import { gateMarkdown } from '../../../reports/gate/output/markdown.ts';
+import { failurePage, traitsPage } from '../../../reports/gate/output/page.ts';
+import { formatForTerminal, githubAnnotations } from '../../../reports/gate/output/terminal.ts';
+import { bencherJson, githubBenchmarkJson } from '../../../reports/gate/output/trackers.ts';
+import { failingFigures } from '../../../reports/gate/words.ts';
 import { placeOf } from '../../experiment/scenario-file/find.ts';
 import { requireReplaceable, writeOwn } from '../../files.ts';
 import { isPackaged } from '../../installation.ts';
@@ -65,17 +65,17 @@ async function gate(root: string, options: GateOptions): Promise<void> {
 }
 
 async function writeOutputs(root: string, { runs, result }: Judged, options: GateOptions): Promise<void> {
-  process.stdout.write(options.json === true ? `${JSON.stringify(result, null, 2)}\n` : terminal(result));
+  process.stdout.write(options.json === true ? `${JSON.stringify(result, null, 2)}\n` : formatForTerminal(result));
   await writeResultFiles(root, options, {
-    junit: async () => (await import('../../../reports/gate/junit.ts')).junitXml(result),
-    markdown: () => markdown(result),
+    junit: async () => (await import('../../../reports/gate/output/junit.ts')).junitXml(result),
+    markdown: () => gateMarkdown(result),
     bencher: () => bencherJson(runs.map(suiteRun), 1),
     bencherV0: () => bencherJson(runs.map(suiteRun), 0),
     githubBenchmark: () => githubBenchmarkJson(runs.map(suiteRun)),
   });
   // With --json stdout is the result alone; GitHub reads both.
   if (process.env['GITHUB_ACTIONS'] === 'true')
-    for (const line of annotations(result)) process.stderr.write(`${line}\n`);
+    for (const line of githubAnnotations(result)) process.stderr.write(`${line}\n`);
 }
 
 /** Reports take a second each, so unchanged scenarios get none by default. */
@@ -84,7 +84,7 @@ async function reportsOf(
   { runs, bases, oldRecords, worse, result }: Judged,
   options: GateOptions,
 ): Promise<readonly string[]> {
-  const failed = new Set([...failing(result), ...result.violated].map(({ scenario }) => scenario));
+  const failed = new Set([...failingFigures(result), ...result.violated].map(({ scenario }) => scenario));
   const paths: string[] = [];
   for (const { trials, measurement } of runs) {
     const { scenario } = measurement;

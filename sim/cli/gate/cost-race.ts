@@ -1,4 +1,4 @@
-import { judgeWallClock } from '../../../reports/gate/judge-wall-clock.ts';
+import { judgeWallClock } from '../../../reports/gate/judge/wall-clock.ts';
 import { medianWithInterval } from '../../../reports/statistics/median.ts';
 import { COSTS, type Cost, MAX_CALL_MS, unitOf } from '../../studies/traits/costs.ts';
 import type { Examiner } from '../../studies/traits/examiner.ts';

@@ -3,8 +3,12 @@ import { existsSync } from 'node:fs';
 import { cp, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { type FirstDivergence, firstDivergenceOf, type LoggedEvent } from '../../../reports/gate/divergence.ts';
-import { forkOf } from '../../../reports/gate/fork.ts';
+import {
+  type FirstDivergence,
+  firstDivergenceOf,
+  type LoggedEvent,
+} from '../../../reports/gate/divergence/divergence.ts';
+import { findFork } from '../../../reports/gate/divergence/fork.ts';
 import type { Divergence, JudgedFigure } from '../../../reports/gate/result.ts';
 import type { Base } from '../../../reports/gate/suite.ts';
 import type { LoadedScenario } from '../../experiment/load.ts';
@@ -89,7 +93,7 @@ export async function explain(
       const trial = { loaded: session.loaded, variant, seed, baseFile: bases.get(scenario)?.file };
       const logs = await bothLogs(root, there, trial);
       const divergence = firstDivergenceOf(...logs);
-      const fork = forkOf(...logs);
+      const fork = findFork(...logs);
       const record = trials.records.find((each) => each.variant.name === variant && each.seed === seed);
       if (divergence === undefined || fork === undefined || record === undefined) continue;
       const { atMs, family, before, now } = fork;

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { writeBaseline } from '../../../reports/gate/baseline.ts';
-import { historyPage, historyTable } from '../../../reports/gate/history.ts';
+import { historyPage, historyTable } from '../../../reports/gate/output/history.ts';
 import { git } from './git.ts';
 import { readHistory } from './history.ts';
 

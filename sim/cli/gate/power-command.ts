@@ -2,9 +2,9 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { Command } from 'commander';
 import { formatMs } from '../../../reports/answer/format.ts';
-import { type Planted, powerOf } from '../../../reports/gate/power.ts';
-import type { Builds } from '../../../reports/gate/power-draw.ts';
-import { powerForReadme, powerForTerminal } from '../../../reports/gate/power-tables.ts';
+import type { Builds } from '../../../reports/gate/power/draw.ts';
+import { estimateGatePower, type PlantedRegression } from '../../../reports/gate/power/power.ts';
+import { powerForReadme, powerForTerminal } from '../../../reports/gate/power/tables.ts';
 import { writeTable } from '../../search/mutation/report.ts';
 import { jobsOption, parseNames, wholeBetween } from '../options.ts';
 import { progressLines } from '../output/progress.ts';
@@ -59,7 +59,7 @@ async function measurePower(root: string, options: PowerOptions): Promise<void> 
   const suite = await harmlessBuilds(root, plan, copying);
   const planted = await plantedRegressions(root, plan, suite, copying);
   note(`drawing ${options.runs} gate runs of each kind from these trials`);
-  const power = powerOf(suite, planted, SHARES, options.runs);
+  const power = estimateGatePower(suite, planted, SHARES, options.runs);
   process.stdout.write(options.json === true ? `${JSON.stringify(power, null, 2)}\n` : powerForTerminal(power));
   const took = cachedTrials > 0 ? '' : `This took ${formatMs(performance.now() - startedMs)} on ${jobs} cores.`;
   if (took !== '') note(took);
@@ -83,7 +83,7 @@ async function plantedRegressions(
   { sessions }: Suite,
   suite: readonly Builds[],
   copying: CopyOptions,
-): Promise<readonly Planted[]> {
+): Promise<readonly PlantedRegression[]> {
   const wanted = REGRESSIONS.flatMap((change) => {
     const session = sessionOf({ sessions }, change.scenario);
     const plain = suite.map(({ builds: [first] }) => first).find((build) => build?.scenario === change.scenario);

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type Measurement, measure, measuredTrialSchema } from '../../../reports/gate/measurement.ts';
+import { type Measurement, measuredTrialSchema, measurementOf } from '../../../reports/gate/measurement.ts';
 import { resolveVariant } from '../../experiment/load.ts';
 import { WorkerPool } from '../../experiment/runner/worker-pool.ts';
 import { writeWhole } from '../../files.ts';
@@ -83,7 +83,7 @@ async function measureCopy(
           return trial;
         }),
       );
-      measurements.push(measure(await Promise.all(trials), Object.keys(loaded.scenario.gate)));
+      measurements.push(measurementOf(await Promise.all(trials), Object.keys(loaded.scenario.gate)));
       onMeasured(`${loaded.scenario.name}, ${change?.description ?? 'the code as it is'}`, cached);
     }
   } finally {

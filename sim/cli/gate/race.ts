@@ -2,7 +2,7 @@ import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { copyFile, mkdir, readdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { confirmed, judgeWallClock, type Timing } from '../../../reports/gate/judge-wall-clock.ts';
+import { confirmRegressions, judgeWallClock, type Timing } from '../../../reports/gate/judge/wall-clock.ts';
 import type { Ask, Ready, Sample } from './stopwatch.ts';
 import type { Worktree } from './worktree.ts';
 
@@ -43,7 +43,7 @@ export async function raceAgainst(root: string, { root: there, interrupt }: Work
     const second = await race((name) =>
       first.some(({ task, judgement }) => task === name && judgement === 'regressed'),
     );
-    return { tasks: confirmed(first, second), notes };
+    return { tasks: confirmRegressions(first, second), notes };
   } finally {
     base.child.kill();
     head.child.kill();

@@ -1,9 +1,9 @@
 import { resolve } from 'node:path';
 import { unmetBy } from '../../../reports/compare/statistics/expectations.ts';
-import { type Measurement, measure } from '../../../reports/gate/measurement.ts';
-import { MODEL_VERSION } from '../../../reports/gate/model.ts';
+import { type Measurement, measurementOf } from '../../../reports/gate/measurement.ts';
+import { MODEL_VERSION } from '../../../reports/gate/model-version.ts';
 import type { Violation } from '../../../reports/gate/result.ts';
-import { leavesOf } from '../../../reports/gate/shape.ts';
+import { flattenJson } from '../../../reports/gate/shape.ts';
 import type { SuiteRun } from '../../../reports/gate/suite.ts';
 import { mapValues } from '../../collections.ts';
 import { type LoadedScenario, resolveVariant } from '../../experiment/load.ts';
@@ -89,7 +89,7 @@ export async function runSuite(
     const trials = await (known?.(session) ?? runTrials(root, session, options));
     if (!trials.complete) return undefined;
     const { gate } = session.loaded.scenario;
-    const measurement = withShapes(measure(trials.records, Object.keys(gate), gate), session.loaded);
+    const measurement = withShapes(measurementOf(trials.records, Object.keys(gate), gate), session.loaded);
     runs.push({ session, trials, measurement, violations: trials.records.flatMap(violationsOf) });
   }
   return runs;
@@ -99,7 +99,7 @@ export async function runSuite(
 function withShapes(measurement: Measurement, loaded: LoadedScenario): Measurement {
   const variants = mapValues(measurement.variants, (variant, name) => {
     const { scenario, defect } = resolveVariant(loaded, name);
-    return { ...variant, shape: leavesOf(JSON.parse(JSON.stringify(shapeOf(scenario, defect)))) };
+    return { ...variant, shape: flattenJson(JSON.parse(JSON.stringify(shapeOf(scenario, defect)))) };
   });
   return { ...measurement, variants };
 }

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { formatList } from '../../../reports/answer/format.ts';
 import { type Baseline, readBaseline, type StoredTraits } from '../../../reports/gate/baseline.ts';
-import { judgeTrait } from '../../../reports/gate/judge-traits.ts';
+import { judgeTrait } from '../../../reports/gate/judge/traits.ts';
 import { isCost, type JudgedTrait } from '../../../reports/gate/result.ts';
 import type { TraitValues } from '../../../reports/traits/grade.ts';
 import { groupBy, meanOf } from '../../collections.ts';

@@ -6,7 +6,7 @@ import { existsSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileS
 import { basename, join, relative } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
 import { build, transform } from 'esbuild';
-import { PAGE_SOURCES } from '../../../reports/page/bundle.ts';
+import { PAGE_SOURCES } from '../../../reports/page/document/bundle.ts';
 import { WORKER } from '../../experiment/runner/worker-pool.ts';
 import { HOME, PACKAGED_PROGRAM } from '../../installation.ts';
 import { MUTANTS } from '../../mutants/mutants.ts';

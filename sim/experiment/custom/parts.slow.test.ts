@@ -2,7 +2,7 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { changedAlgorithms, leavesOf } from '../../../reports/gate/shape.ts';
+import { changedAlgorithms, flattenJson } from '../../../reports/gate/shape.ts';
 import { recordSchema } from '../../record/schema.ts';
 import { ROOT, smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import { readTrace } from '../../traffic/trace/read-trace.ts';
@@ -62,7 +62,7 @@ describe('the examples in the manual', () => {
       files.map((file) => join(before.root, file)),
     );
     const [base, head] = [before, after].map(({ variant }) =>
-      leavesOf(JSON.parse(JSON.stringify(shapeOf(variant.scenario, undefined)))),
+      flattenJson(JSON.parse(JSON.stringify(shapeOf(variant.scenario, undefined)))),
     );
     expect(changedAlgorithms(base, head)).toEqual(files.map((file) => expect.stringContaining(file)));
   });

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { Answer } from '../../../reports/compare/decision/answer.ts';
-import { judge as judgeGate } from '../../../reports/gate/judge.ts';
-import { measure } from '../../../reports/gate/measurement.ts';
+import { judge as judgeGate } from '../../../reports/gate/judge/judge.ts';
+import { measurementOf } from '../../../reports/gate/measurement.ts';
 import { codeOf } from '../../algorithms/codes/code.ts';
 import { loadScenario } from '../../experiment/load.ts';
 import { firstSeeds } from '../../experiment/runner/batch-plan.ts';
@@ -33,7 +33,7 @@ export const LAWS_OF_ANSWERS: readonly Law[] = [
       const renamed = records.map((each) => ({ ...each, variant: { ...each.variant, name: name(each.variant.name) } }));
       const first = statementOn(records, 'drawn').answer;
       const second = statementOn(renamed.toReversed(), 'z').answer;
-      const head = measure(records, ['availability', 'bytesMoved']);
+      const head = measurementOf(records, ['availability', 'bytesMoved']);
       const band = { kind: 'band', worsePercent: 1, worseAbsolute: 0 } as const;
       const gated = judgeGate([{ baseline: head, head, policies: { availability: band, bytesMoved: band } }]);
       return [

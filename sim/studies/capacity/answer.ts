@@ -12,7 +12,7 @@ import {
 } from '../../../reports/answer/format.ts';
 import { firstThatFits } from '../../../reports/answer/headline.ts';
 import type { Study, StudyRanking } from '../../../reports/answer/study.ts';
-import { legendColumns, quantity, variantColour } from '../../../reports/charts/frame.ts';
+import { legendColumns, quantitativeField, variantColour } from '../../../reports/charts/parts/layers.ts';
 import { type Notice, notice } from '../../notices/notice.ts';
 import { type Capacity, canLead, type Growth, monthsUntil, type Probe, type Reading, type Sought } from './estimate.ts';
 
@@ -256,7 +256,7 @@ function curvesOf(
     .map(({ variant, level, readings }) => ({ variant, level, value: readings[0]?.value }));
   const limit = drawn?.limit ?? 0;
   const scale = drawn?.bound === 'max' && limit > 0 ? { domain: [0, 2 * limit] } : { zero: false };
-  const x = { ...quantity('level'), title: TITLES[sought], scale: { zero: true }, axis: { tickCount: 6 } };
+  const x = { ...quantitativeField('level'), title: TITLES[sought], scale: { zero: true }, axis: { tickCount: 6 } };
   const y = { field: 'value', type: 'quantitative', title: `${drawn?.label} (${drawn?.unit})`, scale } as const;
   const color = {
     field: 'variant',

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { readdir } from 'node:fs/promises';
-import { pageScripts } from '../../../reports/page/bundle.ts';
+import { pageScripts } from '../../../reports/page/document/bundle.ts';
+import { pageStyle } from '../../../reports/page/document/style.ts';
 import type { ReportInput } from '../../../reports/page/parts.ts';
-import { pageStyle } from '../../../reports/page/style.ts';
 import { TrialCache } from '../../experiment/runner/trial-cache.ts';
 import { programFolder } from '../../installation.ts';
 

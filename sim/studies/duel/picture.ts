@@ -1,6 +1,6 @@
 import type { TopLevelSpec } from 'vega-lite';
 import { shorten } from '../../../reports/answer/format.ts';
-import { variantColour } from '../../../reports/charts/frame.ts';
+import { variantColour } from '../../../reports/charts/parts/layers.ts';
 import type { DuelFigures } from './verdict.ts';
 
 /** A row for each case, with a mark for each run. `colours` go by `names`. */

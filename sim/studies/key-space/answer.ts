@@ -3,7 +3,7 @@ import { formatMs, formatNumber, formatPercent } from '../../../reports/answer/f
 import { firstThatFits } from '../../../reports/answer/headline.ts';
 import type { Study } from '../../../reports/answer/study.ts';
 import { describePattern, formatKey, keysOf } from '../../../reports/compare/topics/hotspot/words.ts';
-import { keyMapPicture } from '../../../reports/page/key-map.ts';
+import { keyMapPicture } from '../../../reports/page/sections/key-map.ts';
 import { quoted } from '../../experiment/runner/command.ts';
 import { commandLine } from '../../installation.ts';
 import type { mapTrace } from '../../traffic/key-space/map-trace.ts';

@@ -2,8 +2,8 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { BuildOptions } from 'esbuild';
 import { z } from 'zod';
-import { pack } from '../../../reports/page/bundle.ts';
-import { digest } from '../../../reports/page/style.ts';
+import { gzipBase64 } from '../../../reports/page/document/bundle.ts';
+import { policyHash } from '../../../reports/page/document/style.ts';
 import { build } from '../../bundler.ts';
 import { externalInputOf } from '../../experiment/runner/program.ts';
 import { messageOf } from '../../experiment/user-error.ts';
@@ -50,7 +50,7 @@ async function keptOrBuilt(cache: string | undefined): Promise<Bundle> {
     isPackaged ? PACKED_SOURCES : join(sourceFolder(), PLAYGROUND_SOURCES.style),
     'latin1',
   );
-  const key = digest(programFolder + sources);
+  const key = policyHash(programFolder + sources);
   const file = join(cache, 'playground.json');
   try {
     return bundleSchema.extend({ key: z.literal(key) }).parse(JSON.parse(await readFile(file, 'utf8')));
@@ -71,7 +71,10 @@ async function buildShared(): Promise<Bundle> {
       return outputFiles[0]?.text;
     }),
   );
-  return { application: { packed: pack(application), digest: digest(application), style }, simulator: pack(simulator) };
+  return {
+    application: { packed: gzipBase64(application), digest: policyHash(application), style },
+    simulator: gzipBase64(simulator),
+  };
 }
 
 export interface CustomCode {

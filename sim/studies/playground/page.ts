@@ -1,9 +1,9 @@
 import { formatList, formatSome, shorten } from '../../../reports/answer/format.ts';
 import { wordNotice } from '../../../reports/answer/notices.ts';
-import { pack } from '../../../reports/page/bundle.ts';
-import { topBar } from '../../../reports/page/frame.ts';
-import { html, raw } from '../../../reports/page/html.ts';
-import { scriptedPage } from '../../../reports/page/scripted-page.ts';
+import { gzipBase64 } from '../../../reports/page/document/bundle.ts';
+import { scriptedPage } from '../../../reports/page/document/scripted-page.ts';
+import { topBar } from '../../../reports/page/document/top-bar.ts';
+import { html, rawHtml } from '../../../reports/page/html.ts';
 import { groupBy } from '../../collections.ts';
 import { scaledToOutages, speedUpNotices } from '../../experiment/faults/scaled-repair.ts';
 import type { Scenario } from '../../experiment/scenario.ts';
@@ -35,8 +35,8 @@ fingerprints. For a verdict, run <code>compare</code> on it, without <code>--see
 <button id="copy" disabled>Copy scenario</button><output id="copied"></output>
 <pre id="command"></pre><details id="scenario"><summary>The scenario</summary><pre id="yaml"></pre></details>
 </section></div></main>
-<script type="text/plain" id="simulator">${raw(bundle.simulator)}</script>
-<script type="text/plain" id="custom">${raw(pack(custom.script))}</script>`;
+<script type="text/plain" id="simulator">${rawHtml(bundle.simulator)}</script>
+<script type="text/plain" id="custom">${rawHtml(gzipBase64(custom.script))}</script>`;
   return scriptedPage(`${kit.name} · playground`, body, kit, bundle.application);
 }
 

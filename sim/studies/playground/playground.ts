@@ -1,6 +1,6 @@
 import { join, resolve } from 'node:path';
 import { judge, statementOf } from '../../../reports/compare/statement.ts';
-import { rivalOf } from '../../../reports/page/pair.ts';
+import { chooseRival } from '../../../reports/page/pair.ts';
 import { PLAYGROUND } from '../../../reports/page/playground-link.ts';
 import { removeOwn, writeOwn } from '../../files.ts';
 import type { SessionOptions } from '../compare/options.ts';
@@ -24,7 +24,7 @@ export async function writePlayground(
   if (records.length === 0 || seed === undefined) return { kind: 'no-trial' };
   const { card, leads } = judge(trials);
   const { answer } = statementOf(card, leads);
-  const variants = [...new Set([card.baseline, rivalOf(card, answer) ?? card.baseline, ...card.variants])];
+  const variants = [...new Set([card.baseline, chooseRival(card, answer) ?? card.baseline, ...card.variants])];
   const plan = await planPlayground({ root, folder, loaded, variants, seed, figure: answer.figure });
   if ('kind' in plan) return plan;
   for (const [file, text] of plan.files.extracts) await writeOwn(file, 'part of a playground', text);

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { judgeTrait } from '../../../reports/gate/judge-traits.ts';
+import { judgeTrait } from '../../../reports/gate/judge/traits.ts';
 import { programAlgorithm } from '../../conformance.ts';
 import { BUGS, measureOne } from './testdata/bugs.ts';
 

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { judgeTrait } from '../../../reports/gate/judge-traits.ts';
+import { judgeTrait } from '../../../reports/gate/judge/traits.ts';
 import { gradeOf } from '../../../reports/traits/grade.ts';
 import { murmur3 } from '../../algorithms/hashes/hash.ts';
 import { importModule } from '../../experiment/import-module.ts';

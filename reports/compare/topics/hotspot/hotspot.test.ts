@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { RunRecord } from '../../../../sim/record/schema.ts';
-import { describeCell } from '../../../charts/heat-cell.ts';
-import { heatGrids } from '../../../charts/heat-grid.ts';
+import { describeHeatCell } from '../../../charts/data/heat-cell.ts';
+import { heatGrids } from '../../../charts/data/heat-grid.ts';
 import { comparing } from '../../../testdata/comparing.ts';
 import { decide } from '../../decision/decide.ts';
 import { scorecard } from '../../statistics/scorecard.ts';
@@ -116,7 +116,7 @@ it('finds nothing in a popular key that makes no node hot, or in an older record
 });
 
 it('says what is in a cell of the heatmap', () => {
-  const [text] = heatGrids(compared({ none: HOT }).records).map((grid) => describeCell(grid, 0, 1));
+  const [text] = heatGrids(compared({ none: HOT }).records).map((grid) => describeHeatCell(grid, 0, 1));
   expect(text).toMatch(/^osd.0 under none, .*: 80 % busy, 800 requests\nPartitions: 7 \(75 %\)\nKeys: logo.png \(75 %/);
 });
 

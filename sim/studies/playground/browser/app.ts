@@ -1,8 +1,12 @@
-import { busiestRepairMs, measureOf, tellingMoment } from '../../../../reports/page/motion/moments.ts';
-import { underOwnNames } from '../../../../reports/page/own-names.ts';
+import {
+  busiestRepairMs,
+  measureForFigure,
+  momentOfLargestDifference,
+} from '../../../../reports/page/motion/moments.ts';
+import { withUserNodeNames } from '../../../../reports/page/node-names.ts';
 import type { Footage, RunRecord } from '../../../record/schema.ts';
 import './without-eval.ts';
-import { unpack } from '../../../../reports/page/browser/payload.ts';
+import { readPackedBlock } from '../../../../reports/page/browser/payload.ts';
 import { Player, type Selection } from '../../../../reports/page/browser/player.ts';
 import { BLUE, PAIR_COLOURS } from '../../../../reports/page/colours.ts';
 import { html } from '../../../../reports/page/html.ts';
@@ -146,8 +150,10 @@ class Playground {
     if (records.length === 0) return;
     const { figure } = this.#kit;
     this.#records = records;
-    this.#films = records.map((record) => filmOf(underOwnNames(record), { figure }));
-    const restMs = this.#keepsMoment ? this.#player.atMs : tellingMoment(this.#films, measureOf(figure));
+    this.#films = records.map((record) => filmOf(withUserNodeNames(record), { figure }));
+    const restMs = this.#keepsMoment
+      ? this.#player.atMs
+      : momentOfLargestDifference(this.#films, measureForFigure(figure));
     const repairMs = this.#repair && busiestRepairMs(this.#films, this.#nextMs ?? 0);
     this.#player.show(this.#reels, repairMs ?? this.#nextMs ?? restMs);
     find('#figures', HTMLElement).innerHTML = figures(records, faults, (side) => this.#colourOf(side)).text;
@@ -180,7 +186,11 @@ class Playground {
 }
 
 async function start(): Promise<void> {
-  const [kit, simulator, custom] = await Promise.all([unpack('payload'), unpack('simulator'), unpack('custom')]);
+  const [kit, simulator, custom] = await Promise.all([
+    readPackedBlock('payload'),
+    readPackedBlock('simulator'),
+    readPackedBlock('custom'),
+  ]);
   document.documentElement.classList.add('script');
   new Playground(JSON.parse(kit), `${simulator}\n${custom}`).run();
   document.documentElement.dataset['ready'] = '';

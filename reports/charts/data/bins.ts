@@ -1,0 +1,80 @@
+import { meanOf } from '../../../sim/collections.ts';
+import type { SeriesWithGaps } from './model.ts';
+
+/**
+ * Bins are groups of `merged` neighbouring buckets of a record. A short burst must stay visible, so a bin keeps its
+ * worst value; only rates are averaged.
+ */
+export interface Bins {
+  readonly count: number;
+  readonly merged: number;
+}
+
+/** The fewest neighbours to merge so that at most `limit` bins remain. */
+export function binsFor(buckets: number, limit: number): Bins {
+  const merged = Math.max(1, Math.ceil(buckets / Math.max(1, limit)));
+  return { count: Math.ceil(buckets / merged), merged };
+}
+
+/** The start of each bin, and their width, in units of the time axis. */
+export function binStarts({ count, merged }: Bins, bucketMs: number, msPerUnit: number) {
+  const width = (merged * bucketMs) / msPerUnit;
+  return { starts: Array.from({ length: count }, (_, i) => Number((i * width).toPrecision(8))), width };
+}
+
+/** The runs of equal neighbours, each with its first index and the one after its last. */
+export function runsOfEqualValues<T>(values: readonly T[]) {
+  const runs: { value: T; from: number; to: number }[] = [];
+  for (const [i, value] of values.entries()) {
+    const last = runs.at(-1);
+    if (last !== undefined && last.value === value) last.to++;
+    else runs.push({ value, from: i, to: i + 1 });
+  }
+  return runs;
+}
+
+export function reduceBins<T, R>(series: readonly T[], bins: Bins, reduce: (group: readonly T[]) => R): R[] {
+  return Array.from({ length: bins.count }, (_, i) => reduce(series.slice(i * bins.merged, (i + 1) * bins.merged)));
+}
+
+/** Largest value of each bin; null where no bucket of it has one. */
+export function maxPerBin(series: SeriesWithGaps, bins: Bins): (number | null)[] {
+  if (bins.merged === 1 && series.length === bins.count) return [...series];
+  return reduceBins(series, bins, (group) =>
+    group.reduce((most, value) => (value === null ? most : most === null ? value : Math.max(most, value)), null),
+  );
+}
+
+/** Least value of each bin, for measures where low is bad. */
+export function minPerBin(series: SeriesWithGaps, bins: Bins): (number | null)[] {
+  return reduceBins(series, bins, (group) =>
+    group.reduce((least, value) => (value === null ? least : least === null ? value : Math.min(least, value)), null),
+  );
+}
+
+/** Mean of each bin over the buckets that have a value. */
+export function meanPerBin(series: SeriesWithGaps, bins: Bins): (number | null)[] {
+  return reduceBins(series, bins, meanOf);
+}
+
+export function sumPerBin(series: readonly number[], bins: Bins): number[] {
+  return reduceBins(series, bins, (group) => group.reduce((sum, value) => sum + value, 0));
+}
+
+export function fillGapsWithZero(series: SeriesWithGaps): number[] {
+  return series.map((value) => value ?? 0);
+}
+
+/** Rounds to `digits` significant digits: what a picture can show, at a fraction of the bytes. */
+export function roundSeries(series: readonly number[], digits?: number): number[];
+export function roundSeries(series: SeriesWithGaps, digits?: number): (number | null)[];
+export function roundSeries(series: SeriesWithGaps, digits = 3): (number | null)[] {
+  // Rounding by way of text is slow, and most series repeat a few values.
+  const known = new Map<number, number>();
+  return series.map((value) => {
+    if (value === null) return null;
+    const short = known.get(value) ?? Number(value.toPrecision(digits));
+    known.set(value, short);
+    return short;
+  });
+}

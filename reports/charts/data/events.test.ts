@@ -1,0 +1,36 @@
+import { describe, expect, it } from 'vitest';
+import { syntheticRecord } from '../../testdata/synthetic.ts';
+import { listRunEvents, parseEventFilter } from './events.ts';
+
+const record = syntheticRecord('ring-hash', 1, { buckets: 20 });
+
+describe('events', () => {
+  it('are all that the record lists, in order of time', () => {
+    const { events, omitted } = listRunEvents(record, 1_000);
+    const times = events.map(({ atMs }) => atMs);
+    expect(times).toEqual([...times].sort((a, b) => a - b));
+    expect(events.filter(({ kind }) => kind === 'move')).toHaveLength(record.ledger.entries.length);
+    expect(events.filter(({ kind }) => kind === 'fault')).toHaveLength(record.faults.length);
+    expect(omitted).toBe(record.ledger.omitted + record.decisions.omitted);
+  });
+
+  it('leave out moves first where there are too many, and count them', () => {
+    const all = listRunEvents(record, 1_000);
+    const few = listRunEvents(record, 12);
+    expect(few.events).toHaveLength(12);
+    expect(few.events.filter(({ kind }) => kind === 'fault')).toHaveLength(record.faults.length);
+    expect(few.omitted - all.omitted).toBe(all.events.length - 12);
+  });
+
+  it('are picked by node, kind and words', () => {
+    const { events } = listRunEvents(record, 1_000);
+    const picked = (words: string) => events.filter(parseEventFilter(words));
+    const moves = record.ledger.entries.filter(({ from, to }) => from === 'data-1' || to === 'data-1');
+    expect(picked('node:data-1 kind:move')).toHaveLength(moves.length);
+    expect(picked('NODE:1 kind:move')).toHaveLength(moves.length);
+    expect(picked('"partition 37"').every(({ text }) => text.includes('partition 37'))).toBe(true);
+    expect(picked('37 partition').length).toBeGreaterThanOrEqual(picked('"partition 37"').length);
+    expect(picked('')).toHaveLength(events.length);
+    expect(picked('node:nobody')).toEqual([]);
+  });
+});

@@ -1,0 +1,65 @@
+import type { RunRecord } from '../../../sim/record/schema.ts';
+import { counted, formatBytes, formatNumber, formatPercent, shorten } from '../../answer/format.ts';
+import { describeCause } from '../../compare/topics/hotspot/words.ts';
+
+/** Something that happened in a run, in words. */
+export interface RunEvent {
+  readonly atMs: number;
+  readonly kind: 'fault' | 'move' | 'hotspot' | 'decision' | 'epoch' | 'redundancy' | 'violation';
+  readonly nodes: readonly string[];
+  readonly text: string;
+}
+
+/** Everything that happened, in order of time: at most `most`, and how many more there are in the record. */
+export function listRunEvents(record: RunRecord, most: number): { events: RunEvent[]; omitted: number } {
+  const ids = new Set(record.nodes.map(({ id }) => id));
+  const all: RunEvent[] = [];
+  const add = (atMs: number, kind: RunEvent['kind'], names: readonly string[], text: string) =>
+    all.push({ atMs: Math.round(atMs), kind, nodes: names.filter((name) => ids.has(name)), text: shorten(text, 240) });
+  for (const { startMs, targets, line } of record.faults) add(startMs, 'fault', targets, line);
+  for (const { id, verdict, witness, detail } of record.checks)
+    if (verdict === 'violated' && witness)
+      add(Math.max(0, witness.timeMs ?? 0), 'violation', [witness.node], `${id}: ${detail}`);
+  for (const { startMs, subject, id, peakFactor, keys, busy, cause } of record.hotspots) {
+    const shares = keys.map(({ key, share }) => `, ${key} ${formatPercent(share)}`).join('');
+    const state =
+      busy?.isSaturated && cause
+        ? `saturated by ${describeCause(cause)}`
+        : `at ${formatNumber(peakFactor)} × its share`;
+    add(startMs, 'hotspot', [id], `${subject} ${id} ${state}${shares}`);
+  }
+  for (const { startMs, level, peakPartitions } of record.durability.spans)
+    add(startMs, 'redundancy', [], `${counted(peakPartitions, 'partition')} ${level}`);
+  for (const { atMs, epoch, why } of record.epochs) add(atMs, 'epoch', [], `epoch ${epoch}: ${why}`);
+  // The decisions of a long run are on another clock than its window.
+  const decisions = record.longRun === undefined ? record.decisions : { entries: [], omitted: 0 };
+  for (const { atMs, by, subject, chose, why } of decisions.entries)
+    add(atMs, 'decision', [subject, chose], `${by}${subject === 'balance' ? '' : `, ${subject}`}: ${chose}; ${why}`);
+  for (const { startMs, cause, partition, from, to, bytes, outcome, why } of record.ledger.entries) {
+    const move = `partition ${partition}, ${formatBytes(bytes)} from ${from} to ${to}`;
+    add(startMs, 'move', [from, to], `${move} for ${cause}, ${outcome}: ${why}`);
+  }
+  const left = decisions.omitted + record.ledger.omitted;
+  // If there are too many events, rare kinds are kept first.
+  return {
+    events: all.slice(0, most).sort((a, b) => a.atMs - b.atMs),
+    omitted: left + Math.max(0, all.length - most),
+  };
+}
+
+/**
+ * Parses a filter of events: `node:data-7`, or `node:7` for short, `kind:move`, and any other word or "quoted
+ * words" that the text must contain.
+ */
+export function parseEventFilter(words: string): (event: RunEvent) => boolean {
+  const tests = (words.match(/"[^"]*"|\S+/g) ?? []).map((word) => {
+    const [, field, value = ''] = /^(node|kind):(.*)$/i.exec(word) ?? [];
+    const wanted = (field === undefined ? word.replaceAll('"', '') : value).toLowerCase();
+    return ({ kind, nodes, text }: RunEvent): boolean => {
+      if (field === undefined) return text.toLowerCase().includes(wanted);
+      if (field.toLowerCase() === 'kind') return kind.startsWith(wanted);
+      return nodes.some((node) => node.toLowerCase() === wanted || node.toLowerCase().endsWith(`-${wanted}`));
+    };
+  });
+  return (event) => tests.every((test) => test(event));
+}

@@ -1,0 +1,44 @@
+import type { RunRecord } from '../../../sim/record/schema.ts';
+import { shorten } from '../../answer/format.ts';
+import { busyNodes, busyShareOf } from '../../compare/topics/hotspot/hot-key.ts';
+import { naturalOrder } from './names.ts';
+
+const MAX_ROWS = 24;
+const MAX_ROWS_IN_ALL = 144;
+/** Over all variants: each cell brings its keys into the page. */
+const MAX_CELLS = 1_800;
+
+export type HeatGrid = ReturnType<typeof heatGrids>[number];
+
+/** For each variant, data nodes × windows of time, with each cell's partitions and keys. All have the same rows. */
+export function heatGrids(records: readonly RunRecord[]) {
+  const columns = records.flatMap(({ heat = [] }) => heat).length;
+  const shown = busiestNodesOfAllVariants(
+    records,
+    Math.floor(Math.min(MAX_ROWS, MAX_ROWS_IN_ALL / records.length, MAX_CELLS / columns)),
+  );
+  return records.map((record) => {
+    const { heat = [], variant, nodes } = record;
+    const rows = shown.map(([id, name]) => {
+      const node = nodes.find((each) => each.id === id);
+      const cells = heat.map((window) => {
+        const { requests = 0, partitions = [], keys = [] } = window.nodes.find((each) => each.id === id) ?? {};
+        const busy = node === undefined ? null : busyShareOf(node, record, window);
+        const named = keys.map((count) => ({ ...count, key: shorten(count.key, 64) }));
+        return { busy: busy && Number(busy.toPrecision(2)), requests, partitions, keys: named };
+      });
+      return { id, name, cells };
+    });
+    return { variant: variant.name, windows: heat.map(({ startMs, endMs }) => ({ startMs, endMs })), rows };
+  });
+}
+
+/** Ids and names of the busiest node of each variant, then of the second busiest, and so on. */
+function busiestNodesOfAllVariants(records: readonly RunRecord[], count: number) {
+  const ranked = records
+    .flatMap((record) => [...busyNodes(record, { startMs: 0, endMs: record.scenario.durationMs }).entries()])
+    .sort(([a], [b]) => a - b);
+  return [...new Map(ranked.map(([, { id, name }]) => [id, name]))]
+    .slice(0, count)
+    .sort((a, b) => naturalOrder(a[1], b[1]));
+}

@@ -1,0 +1,109 @@
+import { sumSimple } from 'simple-statistics';
+import { recordOf } from '../../../sim/collections.ts';
+import { byName } from '../../../sim/names.ts';
+import { NODE_STATES, type NodeRecord, type RunRecord } from '../../../sim/record/schema.ts';
+import {
+  type Bins,
+  binStarts,
+  binsFor,
+  fillGapsWithZero,
+  maxPerBin,
+  reduceBins,
+  roundSeries,
+  runsOfEqualValues,
+} from './bins.ts';
+import { HEAT_METRICS, type HeatMetric } from './model.ts';
+import { naturalOrder, zoneName } from './names.ts';
+
+/** With more nodes than this, the busiest are shown, and quantiles for the rest. */
+const MAX_NODES = 58;
+const MIN_NODES = 24;
+const QUANTILES = [1, 0.95, 0.75, 0.5, 0.25, 0];
+const MAX_BINS = 300;
+const MIN_BINS = 60;
+/** Cells of one picture: more makes a browser stutter. */
+const MAX_CELLS = 9600;
+const UP = NODE_STATES.indexOf('up');
+
+/**
+ * Rows of the heatmap for the nodes of one role: by zone, then in natural order of their names.
+ *
+ * @param cells about how many cells the picture may have; time is thinned to fit
+ */
+export function heatRows(record: RunRecord, role: NodeRecord['role'], cells: number, msPerUnit: number) {
+  const most = Math.max(MIN_NODES, Math.min(MAX_NODES, Math.floor(cells / 100)));
+  const all = record.nodes.filter((node) => node.role === role);
+  const struck = new Set(record.faults.flatMap((fault) => fault.targets));
+  const chosen = chooseShownNodes(all, struck, most);
+  const limit =
+    chosen.length <= 12
+      ? MAX_BINS
+      : Math.max(MIN_BINS, Math.min(MAX_BINS, Math.floor(Math.min(cells, MAX_CELLS) / chosen.length)));
+  const bins = binsFor(record.buckets.count, limit);
+  const perSecond = 1000 / record.buckets.widthMs;
+  const read = (node: NodeRecord, metric: HeatMetric): number[] => {
+    const { series } = node;
+    const values = metric === 'queue' ? series.queueMean : series[metric];
+    const scale = metric === 'requests' || metric === 'bytes' ? perSecond : 1;
+    return roundSeries(
+      fillGapsWithZero(maxPerBin(values, bins)).map((value) => value * scale),
+      2,
+    );
+  };
+
+  const quantiles = chosen.length < all.length ? QUANTILES : [];
+  const nameOf = (q: number) => (q === 1 ? 'highest' : q === 0 ? 'lowest' : `p${q * 100}`);
+  const table = (metric: HeatMetric) => [
+    ...chosen.map((node) => read(node, metric)),
+    ...(quantiles.length === 0 ? [] : quantileRows(all, bins, (node) => read(node, metric))),
+  ];
+  return {
+    rows: [
+      ...chosen.map(({ id, zone }) => ({ id, zone: zoneName(zone) })),
+      ...quantiles.map((q) => ({ id: nameOf(q), zone: `all ${all.length}` })),
+    ],
+    metrics: recordOf(HEAT_METRICS, table),
+    states: stateSpans(chosen, bins),
+    nodes: all.length,
+    shown: chosen.length,
+    ...binStarts(bins, record.buckets.widthMs, msPerUnit),
+  };
+}
+
+function chooseShownNodes(nodes: readonly NodeRecord[], struck: ReadonlySet<string>, most: number): NodeRecord[] {
+  const byZone = (a: NodeRecord, b: NodeRecord) => byName(a.zone, b.zone) || naturalOrder(a.id, b.id);
+  if (nodes.length <= most) return [...nodes].sort(byZone);
+  const eventful = (node: NodeRecord): number =>
+    struck.has(node.id) ? 2 : node.series.state.some((state) => state !== UP) ? 1 : 0;
+  const heat = (node: NodeRecord): number =>
+    sumSimple(node.series.requests) / Math.max(node.loadWeight ?? node.weight, 1e-9);
+  // A rolling restart touches every node; then being touched must not push the busiest out.
+  const touched = nodes.filter((node) => eventful(node) > 0).length;
+  const rank = (node: NodeRecord): number => (touched <= most / 2 ? eventful(node) : 0);
+  return nodes
+    .map((node) => ({ node, rank: rank(node), heat: heat(node) }))
+    .sort((a, b) => b.rank - a.rank || b.heat - a.heat || naturalOrder(a.node.id, b.node.id))
+    .slice(0, most)
+    .map(({ node }) => node)
+    .sort(byZone);
+}
+
+function quantileRows(nodes: readonly NodeRecord[], bins: Bins, read: (node: NodeRecord) => number[]): number[][] {
+  const series = nodes.map(read);
+  const columns = Array.from({ length: bins.count }, (_, i) =>
+    series.map((values) => values[i] ?? 0).sort((a, b) => a - b),
+  );
+  return QUANTILES.map((q) => columns.map((column) => column[Math.round(q * (column.length - 1))] ?? 0));
+}
+
+/** Spans of bins in which a node was not up. A bin shows the least healthy state of its buckets. */
+export function stateSpans(nodes: readonly NodeRecord[], bins: Bins) {
+  const severity = ['up', 'draining', 'paused', 'absent', 'left', 'down'];
+  const worst = (states: readonly number[]) =>
+    severity.findLast((state) => states.some((index) => NODE_STATES[index] === state)) ?? 'up';
+  return nodes.flatMap(({ series }, row) =>
+    runsOfEqualValues(reduceBins(series.state, bins, worst))
+      .filter(({ value }) => value !== 'up')
+      .map(({ value, from, to }) => ({ row, from, to, state: value })),
+  );
+}

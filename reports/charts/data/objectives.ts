@@ -1,0 +1,35 @@
+import type { RunRecord } from '../../../sim/record/schema.ts';
+import { formatLimits, inSentence } from '../../answer/format.ts';
+import type { Scorecard } from '../../compare/statistics/scorecard.ts';
+import { type Bins, reduceBins, runsOfEqualValues } from './bins.ts';
+import type { TimeAxis } from './model.ts';
+
+/** The objectives of the scenario, each once. */
+export function objectivesOf({ slos }: Scorecard) {
+  return slos
+    .filter(({ figure }, i) => slos.findIndex((slo) => slo.figure === figure) === i)
+    .map(({ figure, label, unit, max, min }) => ({
+      figure,
+      limits: [max, min].filter((limit) => limit !== null),
+      says: `${inSentence(label)} ${formatLimits(max, min, unit)}`,
+    }));
+}
+
+/** The spans after warm-up in which some bucket missed the availability objective. */
+export function availabilityShortfalls(record: RunRecord, bins: Bins, time: TimeAxis) {
+  const { scenario, operations, buckets } = record;
+  const least = scenario.slo.find(({ figure }) => figure === 'availability')?.min ?? 0;
+  const series = operations.find(({ op }) => op === 'all')?.series;
+  const isShort = (i: number): boolean => {
+    const requests = series?.requests[i] ?? 0;
+    const answered = requests - (series?.failed[i] ?? 0) - (series?.unknown[i] ?? 0);
+    return i * buckets.widthMs >= scenario.warmupMs && requests > 0 && answered / requests < least;
+  };
+  const short = Array.from({ length: buckets.count }, (_, i) => isShort(i));
+  return runsOfEqualValues(reduceBins(short, bins, (group) => group.includes(true)))
+    .filter(({ value }) => value)
+    .map(({ from, to }) => ({
+      start: time.starts[from] ?? 0,
+      end: Math.min(time.end, (time.starts[to - 1] ?? 0) + time.width),
+    }));
+}

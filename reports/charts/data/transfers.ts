@@ -1,0 +1,57 @@
+import { groupBy } from '../../../sim/collections.ts';
+import type { RunRecord } from '../../../sim/record/schema.ts';
+import type { Transfer } from './model.ts';
+import { naturalOrder, zoneName } from './names.ts';
+
+/** With more nodes than this, the busiest are shown singly, and the others are summed by zone, or over all zones. */
+const MAX_LINES = 24;
+const MAX_SINGLE_NODES = 16;
+/** A node with less than this share of the busiest one's bytes gets no line of its own. */
+const MIN_SHARE = 0.1;
+
+/** Lines of the matrix, and on which of them a node is. */
+type MatrixAxis = ReturnType<typeof matrixAxis>;
+
+/**
+ * The senders (`from`) or receivers (`to`) of any variant, sorted by name. If there are many: the busiest, and the
+ * others by zone.
+ */
+export function matrixAxis(records: readonly RunRecord[], side: 'from' | 'to') {
+  const bytes = new Map<string, number>();
+  for (const { ledger } of records) {
+    const here = new Map<string, number>();
+    for (const flow of ledger.flows) here.set(flow[side], (here.get(flow[side]) ?? 0) + flow.bytes);
+    for (const [id, sum] of here) bytes.set(id, Math.max(bytes.get(id) ?? 0, sum));
+  }
+  const zones = new Map(records.flatMap((record) => record.nodes.map(({ id, zone }) => [id, zone] as const)));
+  const zone = (id: string): string => zones.get(id) ?? '';
+  const busiest = [...bytes].sort((a, b) => b[1] - a[1] || naturalOrder(a[0], b[0])).map(([id]) => id);
+  const threshold = MIN_SHARE * (bytes.get(busiest[0] ?? '') ?? 0);
+  const own = new Set(
+    busiest.length <= MAX_LINES
+      ? busiest
+      : busiest.slice(0, MAX_SINGLE_NODES).filter((id) => (bytes.get(id) ?? 0) > threshold),
+  );
+  const rest = busiest.filter((id) => !own.has(id));
+  const byZone = new Set(rest.map(zone)).size <= MAX_LINES - MAX_SINGLE_NODES;
+  const groups = groupBy(rest, zone);
+  const nameOf = (id: string): string => {
+    if (own.has(id)) return id;
+    return byZone ? `${groups.get(zone(id))?.length} in ${zoneName(zone(id))}` : `${rest.length} others`;
+  };
+  const placed = [...busiest].sort((a, b) => Number(own.has(b)) - Number(own.has(a)) || naturalOrder(a, b));
+  const names = [...new Set(placed.map(nameOf))];
+  return { names, of: new Map(placed.map((id) => [id, names.indexOf(nameOf(id))])) };
+}
+
+/** What one run moved, between lines of the matrix. */
+export function transfersOf(record: RunRecord, senders: MatrixAxis, receivers: MatrixAxis): Transfer[] {
+  const sums = new Map<string, Transfer>();
+  for (const { cause, ...flow } of record.ledger.flows) {
+    const from = senders.of.get(flow.from) ?? 0;
+    const to = receivers.of.get(flow.to) ?? 0;
+    const key = `${from} ${to} ${cause}`;
+    sums.set(key, { from, to, cause, bytes: (sums.get(key)?.bytes ?? 0) + flow.bytes });
+  }
+  return [...sums.values()];
+}

@@ -1,0 +1,219 @@
+import type { Spec } from 'vega';
+import type { Config } from 'vega-lite';
+import type { Field, PositionDef } from 'vega-lite/types_unstable/channeldef.js';
+import type { LayerSpec, UnitSpec } from 'vega-lite/types_unstable/spec/index.js';
+import type { TopLevelParameter } from 'vega-lite/types_unstable/spec/toplevel.js';
+import type { Row } from '../chart.ts';
+import type { Band, Choice, PageData, TimeAxis } from '../data/model.ts';
+
+/**
+ * What all charts share: colours (as CSS custom properties, so that one picture serves dark and light), axes of equal
+ * extent (so that the time axes of separate charts stand exactly below each other), the time window, fault bands and
+ * the hover rule.
+ */
+
+export type Layer = LayerSpec<Field> | UnitSpec<Field>;
+
+/** Width of the static pictures, in px: the text column of the page at its widest. */
+export const STATIC_WIDTH_PX = 1024;
+/** The width of the y axis in every chart. */
+export const AXIS_PX = 74;
+export const RIGHT_PX = 18;
+export const MARGIN_PX = AXIS_PX + RIGHT_PX + 2;
+
+const FONT = 'system-ui, sans-serif';
+
+export const CHART_CONFIG: Config = {
+  background: 'transparent',
+  font: FONT,
+  aria: false,
+  padding: { left: 0, right: RIGHT_PX, top: 4, bottom: 2 },
+  view: { stroke: null },
+  axis: {
+    domain: false,
+    ticks: false,
+    grid: true,
+    gridColor: 'var(--grid)',
+    gridWidth: 1,
+    labelColor: 'var(--muted)',
+    labelFontSize: 11,
+    labelPadding: 6,
+    titleColor: 'var(--muted)',
+    titleFontWeight: 400,
+    titleFontSize: 11,
+  },
+  text: { font: FONT, fontSize: 11, fill: 'var(--ink)' },
+  facet: { spacing: 26 },
+};
+
+export const Y_AXIS = { title: null, minExtent: AXIS_PX, maxExtent: AXIS_PX } as const;
+
+/** A logarithmic axis of latency, with two ticks a decade. Ticks outside the data are not drawn. */
+export const MS_AXIS = {
+  ...Y_AXIS,
+  values: [0.01, 0.03, 0.1, 0.3, 1, 3, 10, 30, 100, 300, 1e3, 3e3, 1e4, 3e4, 1e5, 3e5, 1e6],
+  labelExpr: "datum.value >= 1000 ? format(datum.value / 1000, '.3~r') + ' s' : format(datum.value, '.3~r') + ' ms'",
+  labelOverlap: 'greedy' as const,
+};
+
+export const quantitativeField = (field: string) => ({ field, type: 'quantitative' }) as const;
+export const nominalField = (field: string) => ({ field, type: 'nominal' }) as const;
+/** A position that the data gives in px. The picture grows with its content. */
+export const pixelField = (field: string) => ({ ...quantitativeField(field), scale: null, axis: null });
+export const filterByKind = (kind: string) => [{ filter: `datum.kind === '${kind}'` }];
+
+/** The bold line above a strip or panel. */
+export const CAPTION = {
+  mark: { type: 'text', align: 'left', baseline: 'bottom', x: 0, y: -4, fontWeight: 600 },
+  encoding: { text: nominalField('caption') },
+} as const;
+
+/** A line over time, with gaps where there is no sample. */
+export function lineMark(colour: string | { readonly expr: string }, strokeWidth: number) {
+  return {
+    type: 'line',
+    clip: true,
+    stroke: typeof colour === 'string' ? `var(--${colour})` : colour,
+    strokeWidth,
+    invalid: 'break-paths-show-domains',
+  } as const;
+}
+
+/** A horizontal line for each row of a data set. */
+export function horizontalRuleLayer(name: string, y: PositionDef<Field>, colour: string, strokeDash?: number[]): Layer {
+  const mark = { type: 'rule', stroke: `var(--${colour})`, ...(strokeDash && { strokeDash }) } as const;
+  return { data: { name }, mark, encoding: { y } };
+}
+
+/** Signals that the page sets: the window of time and the instant under the pointer. */
+export function timeParameters(page: PageData): TopLevelParameter[] {
+  return [
+    { name: 'from', value: 0 },
+    { name: 'to', value: page.time.end },
+    { name: 'hover', value: -1 },
+  ];
+}
+
+/**
+ * Encodes virtual time on x; `windowed` follows the reader's zoom. Without `labels` a plot leaves them to the one below
+ * it.
+ */
+export function timeEncoding(page: PageData, field: string, windowed = true, labels = true): PositionDef<Field> {
+  return {
+    ...quantitativeField(field),
+    scale: { domain: windowed ? [{ expr: 'from' }, { expr: 'to' }] : [0, page.time.end], nice: false, zero: false },
+    axis: {
+      title: null,
+      grid: false,
+      labelExpr: `datum.label + ' ${page.time.unit}'`,
+      // Every other label is dropped, so that the steps stay equal.
+      labelOverlap: 'parity',
+      labelSeparation: 16,
+      labelFlush: true,
+      ...(labels ? {} : { labels }),
+    },
+  };
+}
+
+/** Shading of warm-up and fault windows; the data set `bands` holds them. */
+export function bandLayer(page: PageData, windowed = true, labels = true): Layer {
+  return {
+    data: { name: 'bands' },
+    mark: { type: 'rect', fill: { expr: 'datum.fill' }, clip: true },
+    encoding: { x: timeEncoding(page, 'start', windowed, labels), x2: { field: 'end' } },
+  };
+}
+
+/** Names of fault windows above the plot, in lanes. Rows come from {@link bandLabels}. */
+export function bandLabelLayer(page: PageData, windowed = true, filter?: string, abovePx = 5): Layer {
+  const source = filter === undefined ? { data: { name: 'bandLabels' } } : { transform: [{ filter }] };
+  const y = { expr: `-${abovePx} - 13 * datum.lane` };
+  return {
+    ...source,
+    mark: { type: 'text', align: 'left', baseline: 'bottom', dx: 1, y, fill: 'var(--fault)', fontSize: 10.5 },
+    encoding: { x: timeEncoding(page, 'x', windowed), text: nominalField('label') },
+  };
+}
+
+/** The instant under the pointer, in every chart at once. */
+export const hoverLayer: Layer = {
+  data: { values: [{}] },
+  mark: {
+    type: 'rule',
+    stroke: 'var(--ink)',
+    strokeWidth: 1,
+    clip: true,
+    opacity: { expr: 'hover < from || hover > to ? 0 : 0.7' },
+  },
+  encoding: { x: { datum: { expr: 'max(hover, from)' }, type: 'quantitative' } },
+};
+
+/** An expression: whether a row's bin holds the marked instant. On the edge between two, only one does. */
+export function isHoveredExpression({ time }: PageData): string {
+  return `floor(datum.t / ${time.width}) === floor(hover / ${time.width})`;
+}
+
+/** Rows for {@link bandLayer}. */
+export function bandRows({ time }: PageData, bands: readonly Band[]): Row[] {
+  return [
+    ...(time.warmup > 0 ? [{ start: 0, end: time.warmup, fill: 'var(--warmup)' }] : []),
+    ...bands.map(({ start, end }) => ({ start, end, fill: 'var(--band)' })),
+  ];
+}
+
+/** Mean width of a character in a chart's labels. */
+export const CHARACTER_PX = 5.6;
+const MAX_LANES = 4;
+
+/**
+ * Rows for {@link bandLabelLayer}: one for each fault in the window, in the first lane where it fits. The rest are
+ * counted.
+ */
+export function bandLabels(bands: readonly Band[], choice: Choice): Row[] {
+  const span = choice.to - choice.from;
+  const perPx = span / Math.max(1, choice.widthPx);
+  const ends: number[] = [];
+  const rows: Row[] = [];
+  let hidden = 0;
+  for (const band of bands) {
+    if (band.end <= choice.from || band.start >= choice.to) continue;
+    const limit = Math.max(8, Math.floor(choice.widthPx / CHARACTER_PX / 1.5));
+    const label = band.label.length > limit ? `${band.label.slice(0, limit - 1)}…` : band.label;
+    const width = label.length * CHARACTER_PX * perPx;
+    const x = Math.max(choice.from, Math.min(Math.max(band.start, choice.from), choice.to - width));
+    const lane = [0, 1, 2, 3].find((candidate) => (ends[candidate] ?? Number.NEGATIVE_INFINITY) <= x);
+    if (lane === undefined) {
+      hidden += 1;
+      continue;
+    }
+    ends[lane] = x + width + 8 * perPx;
+    rows.push({ x, label, lane });
+  }
+  if (hidden > 0) rows.push({ x: choice.from, label: `and ${hidden} more faults in this window`, lane: MAX_LANES });
+  return rows;
+}
+
+/** Middle of bin `i`. */
+export function binMidpoint(time: TimeAxis, i: number): number {
+  return (time.starts[i] ?? 0) + time.width / 2;
+}
+
+export function variantColour(i: number): string {
+  return `var(--v${i % 8})`;
+}
+
+/** For rows that carry their variant's colour as `own`. */
+export const VARIANT_COLOUR = { expr: 'datum.own' } as const;
+
+const LEGEND_PX = { axis: 50, symbol: 40, letter: 7 };
+
+/** As many columns as the longest name leaves room for. */
+export function legendColumns(names: readonly string[], widthPx: number): number {
+  const entryPx = LEGEND_PX.symbol + LEGEND_PX.letter * Math.max(0, ...names.map(({ length }) => length));
+  return Math.max(1, Math.floor((widthPx - LEGEND_PX.axis) / entryPx));
+}
+
+/** Vega-Lite gives the width of a faceted chart another name. */
+export function widthSignalName({ signals }: Spec): string {
+  return signals?.some(({ name }) => name === 'child_width') ? 'child_width' : 'width';
+}

@@ -1,0 +1,107 @@
+import type { TopLevelSpec } from 'vega-lite';
+import { groupBy } from '../../../sim/collections.ts';
+import { formatSome, shorten } from '../../answer/format.ts';
+import type { Row } from '../chart.ts';
+import type { Choice, PageData, VariantData } from '../data/model.ts';
+import {
+  bandLabelLayer,
+  bandLabels,
+  bandLayer,
+  bandRows,
+  CAPTION,
+  CHART_CONFIG,
+  filterByKind,
+  hoverLayer,
+  isHoveredExpression,
+  type Layer,
+  nominalField,
+  timeParameters,
+  VARIANT_COLOUR,
+  variantColour,
+} from './layers.ts';
+
+/** In a narrower strip the values at the marked instant would cover its caption. */
+const MIN_READOUT_PX = 500;
+
+/**
+ * Small multiples: one strip for each variant, with shared axes, each named above its plot, with the fault bands shaded
+ * in all and named above the first. Rows of the data set `strips` carry `variant` and a `kind`: 'point' for what a
+ * chart draws, 'name' for the strip's caption and 'label' for a fault's name.
+ */
+export function stripsSpec(
+  page: PageData,
+  layers: readonly Layer[],
+  options: { readout: string; height?: number; extra?: Record<string, []> },
+): TopLevelSpec {
+  const names = page.variants.map(({ name }) => name);
+  const height = names.length <= 1 ? 170 : names.length <= 3 ? 104 : names.length <= 6 ? 72 : 54;
+  return {
+    config: CHART_CONFIG,
+    params: timeParameters(page),
+    datasets: { strips: [], bands: [], ...options.extra },
+    data: { name: 'strips' },
+    facet: { row: { ...nominalField('variant'), header: null, sort: names } },
+    spec: {
+      width: 600,
+      height: options.height ?? height,
+      layer: [
+        bandLayer(page),
+        ...layers,
+        hoverLayer,
+        { transform: filterByKind('name'), ...CAPTION, mark: { ...CAPTION.mark, fill: VARIANT_COLOUR } },
+        {
+          transform: [
+            { filter: `datum.kind === 'point' && ${isHoveredExpression(page)} && child_width >= ${MIN_READOUT_PX}` },
+            { calculate: options.readout, as: 'readout' },
+          ],
+          mark: { type: 'text', align: 'right', baseline: 'bottom', x: 'width', y: -4, fontSize: 11 },
+          encoding: { text: nominalField('readout') },
+        },
+        bandLabelLayer(page, true, "datum.kind === 'label'", 21),
+      ],
+    },
+  };
+}
+
+/** The data sets of {@link stripsSpec}: these rows, with captions and faults. Equal strips are drawn once. */
+export function stripData(
+  page: PageData,
+  choice: Choice,
+  rows: readonly Row[],
+  caption: (variant: VariantData) => string,
+) {
+  const { name = '', bands = [] } = page.variants[0] ?? {};
+  const length = Math.max(16, Math.floor(choice.widthPx / 6.6));
+  const rowsOf = groupBy(rows, (row) => row['variant']);
+  // `base` is the baseline's line, which only its own strip lacks, and `own` is the variant's colour.
+  const lookOf = (each: VariantData) =>
+    JSON.stringify([
+      caption({ ...each, name: '' }),
+      rowsOf.get(each.name)?.map(({ variant, base, own, ...row }) => row),
+    ]);
+  const equals = groupBy(page.variants, choice.isTable ? (each) => each.name : lookOf);
+  const strips = [...equals.values()].flatMap(([first, ...others]) => {
+    if (first === undefined) return [];
+    const same =
+      equals.size === 1
+        ? 'all others'
+        : formatSome(
+            others.map((each) => each.name),
+            4,
+          );
+    const text = `${caption(first)}${others.length === 0 ? '' : `  ·  likewise ${same}`}`;
+    const title = {
+      kind: 'name',
+      variant: first.name,
+      caption: shorten(text, length),
+      own: variantColour(first.colour),
+    };
+    return [...(rowsOf.get(first.name) ?? []), title];
+  });
+  const labels = bandLabels(bands, choice).map((row) => ({ ...row, kind: 'label', variant: name }));
+  return { strips: [...strips, ...labels], bands: bandRows(page, bands) };
+}
+
+export function stripName({ variants, baseline }: PageData, variant: VariantData, length: number): string {
+  return `${shorten(variant.name, length)}${variants.length > 1 && variant === variants[baseline] ? ', baseline' : ''}`;
+}

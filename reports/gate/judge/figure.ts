@@ -1,0 +1,166 @@
+import { meanOf } from '../../../sim/collections.ts';
+import { log2 } from '../../../sim/math.ts';
+import { formatLimits, formatSeeds } from '../../answer/format.ts';
+import { meanWithInterval } from '../../compare/statistics/paired.ts';
+import { signedRank, signedRankUp } from '../../statistics/rank-tests.ts';
+import type { MeasuredFigure } from '../measurement.ts';
+import type { Policy } from '../policy.ts';
+import type { JudgedFigure, Judgement } from '../result.ts';
+
+/** How a figure compares with its baseline: the part of a row that its values decide. */
+export type Comparison = Pick<
+  JudgedFigure,
+  | 'judgement'
+  | 'base'
+  | 'head'
+  | 'baseAtLeast'
+  | 'headAtLeast'
+  | 'worse'
+  | 'interval'
+  | 'allowed'
+  | 'chance'
+  | 'note'
+  | 'worstSeed'
+>;
+
+/** What a policy decides, beside the means. */
+type Verdict = Partial<Comparison> & Pick<Comparison, 'judgement'>;
+
+/**
+ * Judges one figure by its policy. A pure function of what was measured.
+ *
+ * @param level the significance level: see {@link bonferroniLevel}
+ */
+export function judgeFigure(
+  base: MeasuredFigure,
+  head: MeasuredFigure,
+  policy: Policy,
+  seeds: readonly number[],
+  level: number,
+): Comparison {
+  if (base.unit !== head.unit || base.better !== head.better)
+    return cannotJudge(
+      `baseline is in ${base.unit}, ${base.better} better; the run in ${head.unit}, ${head.better} better`,
+    );
+  const better = policy.better ?? base.better;
+  if (better === 'neither' && policy.kind !== 'budget' && policy.kind !== 'exact')
+    return cannotJudge("has no better and worse; say which with the policy's `better`");
+  const before = samplesOf(base);
+  const after = samplesOf(head);
+  if (after === null && policy.kind === 'budget' && (head.unit === 'ms' || head.cutShort !== undefined))
+    return cannotJudge('no sample on a seed, or only a lower bound because the run ended first; try a longer duration');
+  if (before === null || after === null)
+    return cannotJudge(`no sample on a seed of the ${before === null ? 'baseline' : 'run'}`);
+  const worse = after.map((value, i) => (better === 'higher' ? -1 : 1) * (value - (before[i] ?? value)));
+  const means = { base: meanOf(before), head: meanOf(after), worse: meanOf(worse) };
+  return { ...cannotJudge(''), ...means, ...applyPolicy(policy, { seeds, before, after, worse }, base.unit, level) };
+}
+
+/** Judges a figure whose baseline is of an older model. Only a budget holds without a baseline. */
+export function judgeAcrossModels(
+  base: MeasuredFigure,
+  head: MeasuredFigure,
+  policy: Policy,
+  seeds: readonly number[],
+): Comparison {
+  const values = {
+    base: meanOf(samplesOf(base) ?? []),
+    head: meanOf(samplesOf(head) ?? []),
+    ...(base.cutShort !== undefined && { baseAtLeast: true as const }),
+    ...(head.cutShort !== undefined && { headAtLeast: true as const }),
+  };
+  if (policy.kind !== 'budget')
+    return { ...cannotJudge('not comparable, accept again'), ...values, judgement: 'not-comparable' };
+  const { judgement, note, worstSeed } = judgeFigure(head, head, policy, seeds, MAX_FALSE_ALARM_RATE);
+  const hasMoved = judgement === 'same' && values.base !== values.head;
+  const broken = worstSeed && { worstSeed: { ...worstSeed, base: base.values[seeds.indexOf(worstSeed.seed)] ?? null } };
+  return { ...cannotJudge(note), ...values, ...broken, judgement: hasMoved ? 'different' : judgement };
+}
+
+/** Values seed by seed. `worse` holds the differences, with the sign that makes a regression positive. */
+type Samples = Readonly<Record<'seeds' | 'before' | 'after' | 'worse', readonly number[]>>;
+
+function applyPolicy(policy: Policy, samples: Samples, unit: MeasuredFigure['unit'], level: number): Verdict {
+  const { seeds, before, after, worse } = samples;
+  const unlessSame = (judgement: Judgement) => (worse.every((difference) => difference === 0) ? 'same' : judgement);
+  const bySeed = (fails: readonly boolean[], what: string, otherwise: Judgement): Verdict => {
+    const failed = seeds.filter((_, i) => fails[i]);
+    if (failed.length === 0) return { judgement: unlessSame(otherwise) };
+    return { judgement: 'regressed', note: `${what} with ${formatSeeds(failed)}` };
+  };
+  if (policy.kind === 'budget') {
+    const { max = null, min = null } = policy;
+    const beyond = after.map((value) => value > (max ?? Infinity) || value < (min ?? -Infinity));
+    const verdict = bySeed(beyond, `must be ${formatLimits(max, min, unit)}, and is not`, 'different');
+    if (verdict.judgement !== 'regressed') return verdict;
+    const excesses = after.map((value) => Math.max(value - (max ?? Infinity), (min ?? -Infinity) - value));
+    const at = excesses.indexOf(Math.max(...excesses));
+    return { ...verdict, worstSeed: { seed: seeds[at] ?? 0, base: before[at] ?? null, head: after[at] ?? null } };
+  }
+  if (policy.kind === 'ratchet' || policy.kind === 'exact') {
+    const isExact = policy.kind === 'exact';
+    const fails = worse.map((difference) => (isExact ? difference !== 0 : difference > 0));
+    return { ...bySeed(fails, isExact ? 'not as before' : 'worse', 'improved'), allowed: 0 };
+  }
+  const allowed = Math.max(policy.worseAbsolute, (Math.abs(meanOf(before) ?? 0) * policy.worsePercent) / 100);
+  if (policy.kind === 'paired') return judgePaired(samples, allowed, level);
+  const value = meanOf(worse) ?? 0;
+  return {
+    judgement: value > allowed ? 'regressed' : value < -allowed ? 'improved' : unlessSame('different'),
+    allowed,
+  };
+}
+
+/** Chance of a false alarm that a whole gate run may have. */
+const MAX_FALSE_ALARM_RATE = 0.01;
+
+/** The level for each of `count` figures at which a whole run stays below 1 % of false alarms (Bonferroni). */
+export function bonferroniLevel(count: number): number {
+  return MAX_FALSE_ALARM_RATE / Math.max(1, count);
+}
+
+/** Fewest seeds with which a paired test can ever reach a level: all differences lean one way with chance 2⁻ⁿ. */
+export function minSeedsForLevel(level: number): number {
+  return Math.ceil(-log2(level));
+}
+
+/** Why a paired test can't judge with so few seeds; undefined if it can. */
+export function describeTooFewSeeds(seeds: number, level: number): string | undefined {
+  if (seeds >= minSeedsForLevel(level)) return undefined;
+  return `${seeds} seeds are too few for a significant result; accepted: at least ${minSeedsForLevel(level)}, as the scenario's \`seeds\``;
+}
+
+function judgePaired({ seeds, worse }: Samples, allowed: number, level: number): Verdict {
+  const refusal = describeTooFewSeeds(seeds.length, level);
+  if (refusal !== undefined) return cannotJudge(refusal);
+  const { value, low, high } = meanWithInterval(worse);
+  const exceeding = (sign: 1 | -1): number => signedRankUp(worse.map((difference) => sign * difference - allowed));
+  const chance = exceeding(1);
+  const judged = (): Judgement => {
+    if (low !== null && low > allowed && chance <= level) return 'regressed';
+    if (value > allowed) return 'unclear';
+    if (high !== null && high < -allowed && exceeding(-1) <= level) return 'improved';
+    return signedRank(worse) <= level ? 'different' : 'same';
+  };
+  const interval = low === null || high === null ? null : ([low, high] as const);
+  return { judgement: judged(), interval, allowed, chance };
+}
+
+export function cannotJudge(note: string): Comparison {
+  return {
+    judgement: 'cannot-judge',
+    base: null,
+    head: null,
+    worse: null,
+    interval: null,
+    allowed: null,
+    chance: null,
+    note,
+  };
+}
+
+/** Null if any value is missing: a mean over fewer seeds is another figure. */
+function samplesOf({ values }: MeasuredFigure): readonly number[] | null {
+  const present = values.filter((value): value is number => value !== null && Number.isFinite(value));
+  return present.length < values.length || values.length === 0 ? null : present;
+}

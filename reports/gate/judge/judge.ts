@@ -1,0 +1,159 @@
+import { sum } from 'simple-statistics';
+import { formatSeeds } from '../../answer/format.ts';
+import { lengthMismatch, type MeasuredVariant, type Measurement } from '../measurement.ts';
+import type { Policies } from '../policy.ts';
+import type { JudgedFigure } from '../result.ts';
+import { changedAlgorithms, describeChanges } from '../shape.ts';
+import { acceptHint } from '../words.ts';
+import { bonferroniLevel, cannotJudge, describeTooFewSeeds, judgeAcrossModels } from './figure.ts';
+import { failIfMovesAreMissing, judgeWithBounds } from './unfinished-work.ts';
+
+const DEFAULT_HINT = acceptHint();
+/** These checks judge a race that few trials have, so any change may take their verdict away. */
+const RARELY_JUDGED = ['I8-last-copy'];
+
+export interface Case {
+  readonly baseline: Measurement | undefined;
+  readonly head: Measurement;
+  readonly policies: Policies;
+  /** The model of this run minus that of the baseline; 0 if absent. */
+  readonly modelsAhead?: number;
+  /** From {@link acceptHint}, if the command needs flags. */
+  readonly hint?: string | undefined;
+}
+
+/**
+ * Compares what was measured with the baselines, figure by figure. Knows nothing of how either was run.
+ *
+ * Anything missing, extra or without a sample is `cannot-judge`: an empty or partial comparison never passes. So is a
+ * check that no longer comes to a verdict. What a check finds violated is not judged here.
+ */
+export function judge(cases: readonly Case[]): readonly JudgedFigure[] {
+  const level = significanceLevel(cases);
+  return cases.flatMap((each) => judgeCase(each, level));
+}
+
+/** The significance level of each test, corrected for the number of paired figures. */
+export function significanceLevel(cases: readonly Case[]): number {
+  return bonferroniLevel(
+    sum(cases.map(({ head, policies }) => countPairedFigures(policies) * Object.keys(head.variants).length)),
+  );
+}
+
+function countPairedFigures(policies: Policies): number {
+  return Object.values(policies).filter(({ kind }) => kind === 'paired').length;
+}
+
+/** A scenario that has not run yet. */
+interface PlannedScenario {
+  readonly scenario: string;
+  readonly policies: Policies;
+  readonly variants: number;
+  readonly seeds: number;
+}
+
+/** A sentence for each scenario that {@link judge} would refuse for its number of seeds. */
+export function describeLackOfSeeds(suite: readonly PlannedScenario[]): string[] {
+  const level = bonferroniLevel(sum(suite.map(({ policies, variants }) => countPairedFigures(policies) * variants)));
+  return suite.flatMap(({ scenario, policies, seeds }) => {
+    const refusal = countPairedFigures(policies) > 0 ? describeTooFewSeeds(seeds, level) : undefined;
+    return refusal === undefined ? [] : `${scenario} can't be judged: ${refusal}`;
+  });
+}
+
+/** Judges one scenario at the significance level from {@link significanceLevel}. */
+export function judgeCase(given: Case, level: number): readonly JudgedFigure[] {
+  const { baseline, head } = given;
+  const refusal = whyIncomparable(given);
+  if (baseline === undefined || refusal !== undefined) return [unjudgedRow(head.scenario, '', '', refusal ?? '')];
+  const variants = [...new Set([...Object.keys(baseline.variants), ...Object.keys(head.variants)])];
+  return variants.flatMap((variant) => judgeVariant(given, variant, level));
+}
+
+function whyIncomparable({ baseline, head, policies, modelsAhead = 0, hint = DEFAULT_HINT }: Case): string | undefined {
+  if (baseline === undefined) return `no baseline; ${hint}`;
+  if (modelsAhead < 0) return `the baseline is of a newer model; upgrade evenkeel, or ${hint}`;
+  if (Object.keys(policies).length === 0) return 'the scenario has no policy; name figures in its `gate`';
+  const base = baseline.seeds.join(',');
+  const now = head.seeds.join(',');
+  if (base !== now) return `baseline has seeds ${base}, this run ${now}; ${hint}`;
+  const broken = lengthMismatch(baseline);
+  const cut = lengthMismatch(head);
+  if (broken !== undefined) return `baseline: ${broken}`;
+  if (cut !== undefined) return `this run: ${cut}`;
+  return undefined;
+}
+
+function judgeVariant(
+  { baseline, head, policies, modelsAhead = 0, hint = DEFAULT_HINT }: Case,
+  name: string,
+  level: number,
+): readonly JudgedFigure[] {
+  const { scenario, seeds } = head;
+  const base = baseline?.variants[name];
+  const now = head.variants[name];
+  if (base === undefined) return [unjudgedRow(scenario, name, '', 'not in the baseline')];
+  if (now === undefined) return [unjudgedRow(scenario, name, '', 'in the baseline, but it was not run')];
+  // A new model may also change defaults, and which checks apply.
+  const isOutdated = modelsAhead > 0;
+  if (!isOutdated && base.digest !== now.digest && changedAlgorithms(base.shape, now.shape) === undefined) {
+    const changed = base.shape && now.shape ? describeChanges(base.shape, now.shape) : '';
+    const what = changed || `its file has changed, or a default (digest ${base.digest} → ${now.digest})`;
+    return [unjudgedRow(scenario, name, '', `the scenario differs from the baseline's: ${what}; ${hint}`)];
+  }
+  const sameCourse = base.fingerprints.every((fingerprint, i) => fingerprint === now.fingerprints[i]);
+  const figures = [...new Set([...Object.keys(policies), ...Object.keys(base.figures)])];
+  return [
+    ...figures.map((figure): JudgedFigure => {
+      const before = base.figures[figure];
+      const after = now.figures[figure];
+      const policy = policies[figure];
+      if (policy === undefined)
+        return unjudgedRow(scenario, name, figure, 'in the baseline, but it has no policy any more');
+      if (before === undefined) return unjudgedRow(scenario, name, figure, 'not in the baseline');
+      if (after === undefined) return unjudgedRow(scenario, name, figure, 'the run has no such figure');
+      const { label, unit } = after;
+      const compared = isOutdated
+        ? judgeAcrossModels(before, after, policy, seeds)
+        : failIfMovesAreMissing(judgeWithBounds(before, after, policy, seeds, level), figure, base, now);
+      return { scenario, variant: name, figure, label, unit, policy: policy.kind, sameCourse, ...compared };
+    }),
+    ...(isOutdated ? [] : lostChecks(head, name, base, now)),
+  ];
+}
+
+/** Lists checks that were evaluated in the baseline and no longer are. */
+function lostChecks(
+  { scenario, seeds }: Measurement,
+  variant: string,
+  base: MeasuredVariant,
+  head: MeasuredVariant,
+): readonly JudgedFigure[] {
+  return Object.entries(base.checks).flatMap(([id, before]) => {
+    const after = head.checks[id];
+    const row = (note: string): JudgedFigure => ({ ...unjudgedRow(scenario, variant, id, note), isCheck: true });
+    if (after === undefined) return row('the run has no such check');
+    if (RARELY_JUDGED.includes(id) || !hasLostVerdict(before.map(hasVerdict), after.map(hasVerdict))) return [];
+    const lost = seeds.filter((_, i) => hasVerdict(before[i]) && !hasVerdict(after[i]));
+    return row(`judged in the baseline, not any more with ${formatSeeds(lost)}`);
+  });
+}
+
+/** Where only some seeds give a check something to judge, chance decides which. */
+function hasLostVerdict(wasJudged: readonly boolean[], isJudged: readonly boolean[]): boolean {
+  if (wasJudged.every(Boolean)) return isJudged.includes(false);
+  return wasJudged.filter(Boolean).length > wasJudged.length / 2 && !isJudged.includes(true);
+}
+
+function hasVerdict(verdict: MeasuredVariant['checks'][string][number] | undefined): boolean {
+  return verdict === 'held' || verdict === 'violated';
+}
+
+/** The row of a baseline whose scenario the suite no longer holds. */
+export function orphanedBaselineRow(scenario: string): JudgedFigure {
+  return unjudgedRow(scenario, '', '', 'has a baseline, but is not in the suite; bring it back or delete its baseline');
+}
+
+export function unjudgedRow(scenario: string, variant: string, figure: string, note: string): JudgedFigure {
+  return { scenario, variant, figure, label: figure, unit: null, policy: null, sameCourse: null, ...cannotJudge(note) };
+}

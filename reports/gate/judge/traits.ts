@@ -1,0 +1,44 @@
+import { meanOf } from '../../../sim/collections.ts';
+import { ln, log1p } from '../../../sim/math.ts';
+import { studentTails } from '../../statistics/student.ts';
+import { gradeOf, type MeasuredTrait, type TraitValues } from '../../traits/grade.ts';
+
+/** One-sided, for a change of exactly the allowance. An algorithm that has not changed is far below that. */
+const SIGNIFICANCE_LEVEL = 0.001;
+
+/** How a trait compares with its values in another version. A trait that this version did not have cannot be lost. */
+export function judgeTrait(before: TraitValues, now: MeasuredTrait): 'same' | 'improved' | 'regressed' {
+  const { scale, values } = now;
+  if (before === null) return values === null ? 'same' : 'improved';
+  if (values === null) return 'regressed';
+  const has = (side: TraitValues) => !scale.isOptional || gradeOf({ scale, values: side }) !== 'badly';
+  if (has(before) && isSignificantlyWorse(values, before, scale)) return 'regressed';
+  return has(values) && isSignificantlyWorse(before, values, scale) ? 'improved' : 'same';
+}
+
+/**
+ * Whether `worse` lies above `better` by more than the allowance, beyond chance. Seeds pair up only while both
+ * versions draw and hash alike, so the test for two samples counts as well.
+ */
+function isSignificantlyWorse(
+  worse: readonly number[],
+  better: readonly number[],
+  { unit, allowance }: MeasuredTrait['scale'],
+) {
+  const [high = [], low = []] = [worse, better].map((values) => (unit === 'ratio' ? values.map(ln) : values));
+  const differences = high.map((value, i) => value - (low[i] ?? value));
+  const excess = (meanOf(differences) ?? 0) - (unit === 'ratio' ? log1p(allowance) : allowance);
+  const seeds = differences.length;
+  const isSignificant = (variance: number, degrees: number) =>
+    studentTails(excess / Math.sqrt(variance / seeds), degrees) / 2 <= SIGNIFICANCE_LEVEL;
+  if (!(excess > 1e-9)) return false;
+  return (
+    isSignificant(varianceOf(differences), seeds - 1) ||
+    isSignificant(varianceOf(high) + varianceOf(low), 2 * seeds - 2)
+  );
+}
+
+function varianceOf(values: readonly number[]): number {
+  const mean = meanOf(values) ?? 0;
+  return values.reduce((sum, value) => sum + (value - mean) * (value - mean), 0) / (values.length - 1);
+}

@@ -1,0 +1,79 @@
+import { expect, it } from 'vitest';
+import type { Figure } from '../../../sim/record/schema.ts';
+import { type Measurement, measurementOf } from '../measurement.ts';
+import type { Policy } from '../policy.ts';
+import { describeFigure } from '../words.ts';
+import { judge } from './judge.ts';
+
+/** Twelve seeds, of which the first `cut` are lower bounds. */
+function measured(value: number, cut: number, share: number | null = 1, name = 'bytesMoved'): Measurement {
+  const trials = Array.from({ length: 12 }, (_, i) => {
+    const figure: Figure = { label: name, unit: 'bytes', better: 'lower', value: value + i };
+    const figures: Record<string, Figure> = {
+      [name]: i < cut ? { ...figure, atLeast: true } : figure,
+      bytesMovedOverLeast: { ...figure, value: share },
+    };
+    const scenario = { name: 's', digest: 'd' };
+    return { scenario, variant: { name: 'v' }, seed: i + 1, fingerprint: 'f', checks: [], figures };
+  });
+  return measurementOf(trials, [name]);
+}
+
+function judged(
+  kind: 'paired' | 'band' | 'ratchet' | 'exact',
+  baseline: Measurement,
+  head: Measurement,
+  name = 'bytesMoved',
+) {
+  const policy = { kind, worsePercent: 5, worseAbsolute: 0 } as Policy;
+  return judge([{ baseline, head, policies: { [name]: policy } }])[0];
+}
+
+it.each([
+  ['paired', 0, 50, 7, 'cannot-judge'],
+  ['paired', 0, 101, 12, 'cannot-judge'],
+  ['paired', 0, 50, 6, 'unclear'],
+  ['paired', 12, 50, 12, 'unclear'],
+  ['paired', 12, 200, 12, 'unclear'],
+  ['paired', 12, 50, 0, 'improved'],
+  ['paired', 0, 200, 12, 'regressed'],
+  ['paired', 1, 200, 0, 'regressed'],
+  ['band', 0, 50, 1, 'cannot-judge'],
+  ['band', 1, 50, 1, 'unclear'],
+  ['ratchet', 0, 50, 1, 'cannot-judge'],
+  ['ratchet', 12, 200, 0, 'unclear'],
+  ['exact', 12, 200, 12, 'regressed'],
+] as const)('%s: from 100 with %i lower bounds to %i with %i is %s', (kind, before, value, now, judgement) => {
+  expect(judged(kind, measured(100, before), measured(value, now))).toMatchObject({ judgement, interval: null });
+});
+
+it.each([
+  [0, 200, 12, 'worse by at least 95 % (106 B → ≥ 206 B;'],
+  [12, 200, 0, 'worse by at most 95 % (≥ 106 B → 206 B;'],
+  [12, 200, 12, 'the difference is unknown (≥ 106 B → ≥ 206 B;'],
+  [0, 200, 0, 'worse by 95 % (106 B → 206 B;'],
+])('from 100 with %i lower bounds to %i with %i is %s', (before, value, now, words) => {
+  const row = judged('band', measured(100, before), measured(value, now));
+  expect(row && describeFigure(row).replace(/\s/g, ' ')).toContain(words);
+});
+
+it('passes the same values against an old baseline, which marks no lower bounds', () => {
+  expect(judged('band', measured(100, 0), measured(100, 12))?.judgement).toBe('same');
+});
+
+it('takes a time within the traffic as exact', () => {
+  const name = 'underReplicatedSeconds';
+  expect(judged('band', measured(100, 0, 1, name), measured(50, 12, 1, name), name)?.judgement).toBe('improved');
+});
+
+it.each([
+  ['bytesMoved', 1.02, 0.5, 'regressed'],
+  ['timeToBalanceMs', 1.02, 0.9, 'regressed'],
+  ['bytesMoved', 1.02, null, 'regressed'],
+  ['bytesMoved', 2, 0.98, 'improved'],
+  ['timeToBalanceMs', 0.8, 0.8, 'improved'],
+  ['bytesMoved', null, null, 'improved'],
+  ['getP99Ms', 1.02, 0.5, 'improved'],
+] as const)('half the %s, with %s of the needed moves before and %s now, is %s', (name, before, now, judgement) => {
+  expect(judged('paired', measured(100, 0, before, name), measured(50, 0, now, name), name)?.judgement).toBe(judgement);
+});

@@ -1,0 +1,78 @@
+import { formatPercent, formatSeeds } from '../../answer/format.ts';
+import { movedTooLittle } from '../../compare/statistics/rebalancing.ts';
+import { signedRankUp } from '../../statistics/rank-tests.ts';
+import type { MeasuredFigure, MeasuredVariant } from '../measurement.ts';
+import type { Policy } from '../policy.ts';
+import { type Comparison, cannotJudge, judgeFigure } from './figure.ts';
+
+/**
+ * A rebalancer that stalls or gives up moves fewer bytes in less time. These rules keep that from passing as an
+ * improvement.
+ */
+
+/**
+ * {@link judgeFigure} for values that may be lower bounds. One in the run cannot show an improvement, one in the
+ * baseline no regression.
+ */
+export function judgeWithBounds(
+  base: MeasuredFigure,
+  head: MeasuredFigure,
+  policy: Policy,
+  seeds: readonly number[],
+  level: number,
+): Comparison {
+  const plain = judgeFigure(base, head, policy, seeds, level);
+  if (policy.better === 'higher' || plain.judgement === 'cannot-judge') return plain;
+  const before = base.cutShort ?? [];
+  const now = head.cutShort ?? [];
+  const compared: Comparison = {
+    ...plain,
+    ...(before.length > 0 && { baseAtLeast: true }),
+    ...(now.length > 0 && { headAtLeast: true }),
+  };
+  const changed = seeds.filter((_, i) => head.values[i] !== base.values[i]);
+  if (policy.kind === 'budget' || policy.kind === 'exact' || changed.length === 0) return compared;
+  const bounds = [...describeBounds('the baseline', before), ...describeBounds('this run', now)];
+  if (bounds.length === 0) return compared;
+  const note = bounds.join('; ');
+  const bounded = { ...compared, interval: null, chance: null, note };
+  if (judgeFigure(raiseLowerBounds(head, base, seeds), head, policy, seeds, level).judgement === 'regressed')
+    return { ...bounded, judgement: 'regressed', note: [compared.note, note].filter(Boolean).join('; ') };
+  // Old baselines mark no lower bounds, so a seed with the same value counts as unchanged.
+  const signs = changed.map((seed) => Number(now.includes(seed)) - Number(before.includes(seed)));
+  // On differences of one size, the signed-rank test is the sign test.
+  if (policy.kind === 'paired' ? signedRankUp(signs) <= level : signs.includes(1))
+    return cannotJudge(`${note}; if that is no fault, try a longer duration or accept the current figures`);
+  return now.length > 0 || compared.judgement === 'regressed' ? { ...bounded, judgement: 'unclear' } : bounded;
+}
+
+function describeBounds(side: string, seeds: readonly number[]): string[] {
+  return seeds.length === 0 ? [] : [`${side} did not finish with ${formatSeeds(seeds)}, so its value is a lower bound`];
+}
+
+/** The baseline with each lower bound raised to the run's value, which it may have reached. */
+function raiseLowerBounds(head: MeasuredFigure, base: MeasuredFigure, seeds: readonly number[]): MeasuredFigure {
+  const values = seeds.map((seed, i) => {
+    const value = base.values[i] ?? 0;
+    return base.cutShort?.includes(seed) ? Math.max(value, head.values[i] ?? 0) : value;
+  });
+  return { ...base, values };
+}
+
+const COSTS_OF_MOVING = ['bytesMoved', 'bytesMovedOverLeast', 'timeToBalanceMs'];
+
+/**
+ * A cost of moves has regressed, whatever its value, if the run moved clearly less than is needed, and less than the
+ * baseline did.
+ */
+export function failIfMovesAreMissing(
+  compared: Comparison,
+  figure: string,
+  { movedShare: before = 0 }: MeasuredVariant,
+  { movedShare: now = 0 }: MeasuredVariant,
+): Comparison {
+  if (!COSTS_OF_MOVING.includes(figure) || !movedTooLittle(now, before) || compared.judgement === 'regressed')
+    return compared;
+  const note = `this run moved only ${formatPercent(now)} of the bytes that the change of members needs, the baseline ${formatPercent(before, 3)}`;
+  return { ...compared, ...cannotJudge(note), judgement: 'regressed', base: compared.base, head: compared.head };
+}

@@ -1,0 +1,10 @@
+/**
+ * The version of the simulation's model. Raise it in a release that changes the figures of an unchanged scenario:
+ * users' baselines then read "not comparable" instead of failing their gates.
+ */
+export const MODEL_VERSION = 5;
+
+/** The model that measured a baseline. Those of the first model name none. */
+export function modelVersionOf({ model = 1 }: { readonly model?: number | undefined }): number {
+  return model;
+}

@@ -1,0 +1,45 @@
+import { junitDocument, type TestCase } from '../../export/junit-xml.ts';
+import type { GateResult, JudgedFigure, JudgedTrait } from '../result.ts';
+import { describeFigure, describeTask, describeViolation } from '../words.ts';
+import { describeTrait } from './trait-words.ts';
+
+/** JUnit XML: a suite a scenario, a case a figure. What regressed failed; what can't be judged is an error. */
+export function junitXml({ figures, violated, wallClock, traits = [] }: GateResult): string {
+  const scenarios = new Set([...violated, ...figures].map((row) => row.scenario));
+  const suites = [...scenarios].map((name) => ({
+    name,
+    cases: [
+      ...violated.filter((row) => row.scenario === name).map(violationCase),
+      ...figures.filter((row) => row.scenario === name).map(figureCase),
+    ],
+  }));
+  if (wallClock.length > 0) suites.push({ name: 'wall clock', cases: wallClock.map(taskCase) });
+  if (traits.length > 0) suites.push({ name: 'traits', cases: traits.map(traitCase) });
+  return junitDocument('evenkeel gate', suites);
+}
+
+function violationCase(violation: GateResult['violated'][number]): TestCase {
+  const { scenario, variant, id, seed, kind } = violation;
+  const failure = { message: describeViolation(violation), type: kind };
+  return { className: `${scenario}.${variant}`, name: `${id}, seed ${seed}`, failure };
+}
+
+function figureCase(row: JudgedFigure): TestCase {
+  const problem = { message: describeFigure(row), type: row.judgement };
+  return {
+    className: `${row.scenario}.${row.variant || 'all'}`,
+    name: row.label || row.figure || 'comparison',
+    failure: row.judgement === 'regressed' ? problem : undefined,
+    error: row.judgement === 'cannot-judge' ? problem : undefined,
+  };
+}
+
+function taskCase(row: GateResult['wallClock'][number]): TestCase {
+  const failure = row.judgement === 'regressed' ? { message: describeTask(row), type: row.judgement } : undefined;
+  return { className: 'wall clock', name: row.task, failure, skipped: row.judgement === 'inconclusive' };
+}
+
+function traitCase(row: JudgedTrait): TestCase {
+  const failure = row.judgement === 'regressed' ? { message: describeTrait(row), type: row.judgement } : undefined;
+  return { className: `${row.scenario}.${row.variant}.${row.family}`, name: row.trait, failure };
+}

@@ -1,0 +1,53 @@
+import {
+  bold,
+  escapeMarkdown,
+  joinParagraphs,
+  markdownList,
+  markdownTable,
+  reportLine,
+} from '../../export/markdown.ts';
+import type { GateResult } from '../result.ts';
+import {
+  describeDivergence,
+  describeViolation,
+  describeWallClock,
+  gateHeadline,
+  type Row,
+  tableRowsOf,
+} from '../words.ts';
+import { describeTrait, summariseTraits } from './trait-words.ts';
+
+const HEAD = ['', 'where', 'figure', 'baseline', 'now', 'change', 'how sure', 'allowed'];
+
+/** The result as Markdown, for a pull request or a job's summary. */
+export function gateMarkdown(result: GateResult): string {
+  const { judged, unjudged } = tableRowsOf(result);
+  const traits = summariseTraits(result);
+  return joinParagraphs([
+    `## ${escapeMarkdown(gateHeadline(result))}`,
+    markdownList(result.violated.map(describeViolation)),
+    markdownTable(HEAD, judged.map(cellsOf)),
+    markdownList(unjudged),
+    markdownList(describeWallClock(result)),
+    markdownList([...traits.shown.map((row) => `${row.judgement}: ${describeTrait(row)}`), ...traits.sentences]),
+    // Indented rows are code, whatever they hold.
+    ...result.divergences
+      .map(describeDivergence)
+      .flatMap(({ heading, rows }) => [escapeMarkdown(heading), rows.join('\n').replace(/^/gm, '    ')]),
+    markdownList(result.notes),
+    markdownList(result.reports.map(reportLine)),
+  ]);
+}
+
+function cellsOf({ judgement, where, figure, before, now, change, sure, allowed, note }: Row) {
+  return [
+    judgement === 'regressed' ? bold(judgement) : judgement,
+    where,
+    figure,
+    before,
+    now,
+    change,
+    sure,
+    [allowed, note].filter((part) => part !== '').join('; '),
+  ];
+}

@@ -1,0 +1,20 @@
+import { expect, it } from 'vitest';
+import { comparing } from '../../testdata/comparing.ts';
+import { oldAndNewFilms } from './old-and-new.ts';
+
+const ran = (mine: number[]) => comparing({ getP99Ms: { other: [1, 1, 1, 1], mine } }).records;
+const regression = { variant: 'mine', figure: 'getP99Ms' };
+const now = ran([30, 90, 11, 10]);
+
+it('shows both revisions on the median of the seeds that changed', () => {
+  const { reels = [] } = oldAndNewFilms(regression, { before: ran([10, 10, 10, 10]).toReversed(), now }, 'main') ?? {};
+  expect(reels.map(({ film, role }) => `${role} ${film.variant} ${film.seed}`)).toEqual([
+    'mine before 1',
+    'mine now 1',
+  ]);
+  expect(reels[0]?.film.command).toBe(`# in a checkout of main\n${reels[1]?.film.command}`);
+});
+
+it('has no picture without the old records', () => {
+  expect(oldAndNewFilms(regression, { before: [], now }, 'the baselines')).toBeUndefined();
+});

@@ -1,0 +1,45 @@
+import type { RunRecord } from '../../../sim/record/schema.ts';
+import { filmOf } from '../../page/motion/film.ts';
+import { measureForFigure, momentOfLargestDifference } from '../../page/motion/moments.ts';
+import type { Reel } from '../../page/motion/scene.ts';
+import { withUserNodeNames } from '../../page/node-names.ts';
+import type { JudgedFigure } from '../result.ts';
+
+/** The records of both sides. A committed baseline holds figures only, so it has none. */
+export interface Runs {
+  readonly before: readonly RunRecord[];
+  readonly now: readonly RunRecord[];
+}
+
+/** A regressed variant under both revisions, on the seed with the median change. Undefined without the old records. */
+export function oldAndNewFilms(
+  { variant, figure }: Pick<JudgedFigure, 'variant' | 'figure'>,
+  runs: Runs,
+  revision: string,
+) {
+  const own = (records: readonly RunRecord[]) => records.filter((record) => record.variant.name === variant);
+  const read = ({ figures }: RunRecord) => figures[figure]?.value ?? 0;
+  const pairs = own(runs.now)
+    .flatMap((now) => own(runs.before).flatMap((before) => (before.seed === now.seed ? { before, now } : [])))
+    .filter(({ before, now }) => read(before) !== read(now))
+    .sort((a, b) => read(a.now) - read(a.before) - (read(b.now) - read(b.before)));
+  const pair = pairs[Math.floor(pairs.length / 2)];
+  if (pair === undefined) return undefined;
+  const reel = (record: RunRecord, name: string, command: string): Reel => ({
+    film: { ...filmOf(withUserNodeNames(record), { figure }), variant: name, command },
+    role: variant,
+  });
+  // The old record's command names files of a worktree that is gone.
+  const { command } = pair.now;
+  const reels = [
+    reel(pair.before, 'before', `# in a checkout of ${revision}\n${command}`),
+    reel(pair.now, 'now', command),
+  ];
+  return {
+    reels,
+    restMs: momentOfLargestDifference(
+      reels.map(({ film }) => film),
+      measureForFigure(figure),
+    ),
+  };
+}

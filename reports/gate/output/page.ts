@@ -1,0 +1,158 @@
+import { meanOf } from '../../../sim/collections.ts';
+import { counted, formatValue, inSentence, shorten, withWholeQuantities } from '../../answer/format.ts';
+import { firstThatFits } from '../../answer/headline.ts';
+import type { Study, StudyPicture } from '../../answer/study.ts';
+import { trendSpec } from '../../charts/trend.ts';
+import { scriptedPage } from '../../page/document/scripted-page.ts';
+import { bodyWithTitle, staticPage } from '../../page/document/style.ts';
+import { axisEndLabels, dotAxis, dotPlot } from '../../page/first-screen/dots.ts';
+import { type Html, html } from '../../page/html.ts';
+import { clusterPlayerHtml } from '../../page/motion/stage.ts';
+import { studyFigure, studyTable } from '../../page/study.ts';
+import { type MatrixRow, matrixPage } from '../../traits/matrix.ts';
+import type { Measurement } from '../measurement.ts';
+import type { GateResult, JudgedFigure } from '../result.ts';
+import { describeDivergence, describeViolation, type Row, tableRowsOf } from '../words.ts';
+import { oldAndNewFilms, type Runs } from './old-and-new.ts';
+import { describeTrait, traitsWithJudgement } from './trait-words.ts';
+
+/** What a scenario measured, by the name of its line in a chart. */
+interface Sides {
+  readonly baseline: Measurement | undefined;
+  readonly now: Measurement;
+  readonly runs: Runs;
+}
+
+const MAX_IN_OPENING = 4;
+
+/**
+ * The page of a scenario that fails the gate. It compares each variant with its own past; the report that it links
+ * compares the variants with each other.
+ */
+export async function failurePage(result: GateResult, sides: Sides, reportFile: string): Promise<string> {
+  const { scenario } = sides.now;
+  const isOwn = (row: { readonly scenario: string }) => row.scenario === scenario;
+  const figures = result.figures.filter(isOwn);
+  const regressed = figures.filter(({ judgement }) => judgement === 'regressed');
+  const { judged, unjudged } = tableRowsOf({ figures });
+  const [first = '', ...others] = [
+    ...result.violated.filter(isOwn).map(describeViolation),
+    ...judged.slice(0, Math.min(1, regressed.length)).map((row) => describeRegression(row, regressed.length - 1)),
+    ...unjudged,
+  ];
+  const causes = [
+    ...result.divergences
+      .filter(isOwn)
+      .map(describeDivergence)
+      .map(({ heading, rows }) => html`<p>${heading}</p><pre class="study">${rows.join('\n')}</pre>`),
+    ...result.notes.map((text) => html`<p>${text}</p>`),
+  ];
+  const checks = new Set(result.violated.filter(isOwn).map(({ id }) => id)).size;
+  const headline = firstThatFits(first, ...shorterHeadlines(checks, judged.slice(0, regressed.length)));
+  const [worst] = regressed;
+  const motion = worst && oldAndNewFilms(worst, sides.runs, result.against);
+  const charts = await Promise.all(regressed.map((row) => studyFigure(seedBySeedChart(row, sides))));
+  const picture = motion
+    ? html`<div id="motion">${clusterPlayerHtml(motion.reels, motion.restMs)}</div>`
+    : charts.shift();
+  const seeds = regressed.slice(0, MAX_IN_OPENING).map((row) => beforeAndNowDotPlot(row, sides));
+  const hint = html`<code>gate --against REVISION</code> also plays the cluster of both sides.`;
+  const opening = html`<div class="first"><div>${seeds}<p class="key">A dot is a seed, a stroke their mean.
+${sides.runs.before.length === 0 && hint}</p></div><div class="picture">${picture}</div></div>`;
+  const title = `${scenario} fails the gate against ${result.against}`;
+  const body = html`<p class="answer">${withWholeQuantities(headline)}</p>
+${[first, ...others].filter((text) => text !== headline).map((text) => html`<p class="lede">${text}</p>`)}
+${picture && opening}
+<section>${judged.length > 0 && studyTable(changesTable(judged))}${charts}</section>
+<h2>Find the cause</h2>${causes}
+<p>The <a href="${reportFile}">report of this run</a> shows its nodes and requests. It ranks the variants against each
+other, not against the baseline.</p>`;
+  return motion ? scriptedPage(title, bodyWithTitle(title, body), motion) : staticPage(title, body);
+}
+
+/** The page of the algorithms whose traits regressed, each beside its earlier version. */
+export function traitsPage(
+  result: GateResult,
+  pairs: readonly { algorithm: string; before: MatrixRow['traits']; now: MatrixRow['traits'] }[],
+): Promise<string> {
+  const lost = traitsWithJudgement(result, 'regressed');
+  const matrices = pairs.map(({ algorithm, before, now }) => ({
+    rows: [
+      { name: `${algorithm} now`, isOwn: true, traits: now },
+      { name: 'before', isOwn: false, traits: before },
+    ],
+    selected: lost.find((row) => row.algorithm === algorithm)?.trait,
+  }));
+  const all = `${counted(lost.length, 'trait')} regressed`;
+  const headline = firstThatFits(`${all}${lost.length > 1 ? ', most of all' : ':'} "${lost[0]?.trait}"`, all);
+  const above = html`<p class="answer">${headline}</p>`;
+  const below = html`<h2>What regressed</h2><ul>${lost.map((row) => html`<li>${describeTrait(row)}</li>`)}</ul>`;
+  return matrixPage(`Traits fail the gate against ${result.against}`, above, matrices, below);
+}
+
+function shorterHeadlines(violatedChecks: number, regressions: readonly Row[]): string[] {
+  if (violatedChecks > 0) return [`The store violated ${counted(violatedChecks, 'check')}`];
+  const [row] = regressions;
+  if (row === undefined) return ['The gate cannot judge this scenario'];
+  const more = regressions.length > 1 ? ` (1 of ${regressions.length} regressions)` : '';
+  const what = `${row.variant} regressed in ${inSentence(row.figure)}`;
+  const all = `${counted(regressions.length, 'figure')} regressed`;
+  return [`${what}: from ${row.before} to ${row.now}${more}`, what + more, all];
+}
+
+function beforeAndNowDotPlot({ variant, figure, label, unit }: JudgedFigure, sides: Sides): Html {
+  const [before, now] = [sides.baseline, sides.now].map((side) => side?.variants[variant]?.figures[figure]);
+  const axis = dotAxis(
+    [before, now].flatMap((side) => side?.values ?? []),
+    unit ?? 'count',
+  );
+  const format = (value: number | null, atLeast = false) => formatValue(value, unit ?? 'count', atLeast);
+  const rows = Object.entries({ before, now }).map(([name, side]) => {
+    const values = side?.values ?? [];
+    const atLeast = Boolean(side?.cutShort?.length);
+    return html`<tr><th scope="row">${name}</th>
+<td class="dots">${dotPlot(values, axis, (value) => format(value, atLeast))}</td>
+<td class="value">${format(meanOf(values), atLeast)}</td></tr>`;
+  });
+  return html`<table class="ranking sides"><caption>${label}
+<small>${shorten(variant)}${axis.isLog && ', log scale'}</small></caption>
+<tbody>${rows}</tbody><tfoot><tr><td></td><td>${axisEndLabels(axis, format)}</td></tr></tfoot></table>`;
+}
+
+function describeRegression({ variant, figure, before, now, change, allowed, note }: Row, others: number): string {
+  const why = change === '' ? note : `${change}; allowed: ${allowed}`;
+  const more = others === 0 ? '' : ` The table has ${counted(others, 'more regression')}.`;
+  return `${variant} regressed in ${inSentence(figure)}: from ${before} to ${now}, ${why}.${more}`;
+}
+
+function changesTable(rows: readonly Row[]): Study['table'] {
+  return {
+    head: ['variant and figure', 'result', 'before', 'after', 'change [95 %]', 'allowed'],
+    rows: rows.map(({ variant, figure, judgement, before, now, change, allowed }) => [
+      `${variant}: ${figure}`,
+      judgement,
+      before,
+      now,
+      change,
+      allowed,
+    ]),
+  };
+}
+
+function seedBySeedChart({ variant, figure, label, unit, note }: JudgedFigure, sides: Sides): StudyPicture {
+  const { seeds } = sides.now;
+  const lines = ['baseline', 'now'] as const;
+  const points = lines.flatMap((line) => {
+    const { values = [], cutShort = [] } = sides[line]?.variants[variant]?.figures[figure] ?? {};
+    return seeds.flatMap((seed, i) => {
+      const value = values[i] ?? null;
+      return value === null ? [] : { step: String(seed), line, value, atLeast: cutShort.includes(seed) };
+    });
+  });
+  const trend = { over: 'seed', steps: seeds.map(String), lines, unit: unit ?? 'count', points };
+  return {
+    title: `${variant}: ${label}, seed by seed`,
+    caption: note || 'Both sides get the same traffic on a seed.',
+    spec: (widthPx) => trendSpec(trend, widthPx),
+  };
+}

@@ -1,0 +1,69 @@
+import { groupBy } from '../../../sim/collections.ts';
+import { commandLine } from '../../../sim/installation.ts';
+import { counted, formatNumber } from '../../answer/format.ts';
+import { formatTraitValue } from '../../traits/format.ts';
+import { type GateResult, isCost, type JudgedTrait } from '../result.ts';
+
+/** One fault often costs many traits, of which the first few say enough. */
+const MAX_SHOWN = 4;
+
+/** `83 %` of a trait, or `fails`. */
+function formatValueOrFailure(value: number | null, { unit }: JudgedTrait): string {
+  return value === null ? 'fails' : formatTraitValue(value, unit);
+}
+
+/** The trait with both values. */
+export function describeTraitChange(row: JudgedTrait): string {
+  const { algorithm, trait, base, head, meaning } = row;
+  const factor = isCost(row) && base && head ? `(${formatNumber(head / base, 2)} ×)` : meaning;
+  const values = `${formatValueOrFailure(base, row)} → ${formatValueOrFailure(head, row)}`;
+  return `${algorithm}: "${trait}": ${values}${head === null || factor === '' ? '' : ` ${factor}`}`;
+}
+
+/** The same with its example, as one sentence. */
+export function describeTrait(row: JudgedTrait): string {
+  return [describeTraitChange(row), row.example].filter(Boolean).join('; ');
+}
+
+export function traitsWithJudgement({ traits = [] }: Pick<GateResult, 'traits'>, judgement: JudgedTrait['judgement']) {
+  return traits.filter((row) => row.judgement === judgement);
+}
+
+/** The rows to print, for each algorithm the first few of each judgement, and sentences about the rest. */
+export function summariseTraits(result: Pick<GateResult, 'traits'>) {
+  const shown: JudgedTrait[] = [];
+  const sentences: string[] = [];
+  for (const traits of groupBy(result.traits ?? [], (row) => `${row.scenario} ${row.variant} ${row.family}`).values()) {
+    const counts: string[] = [];
+    for (const judgement of ['regressed', 'noted', 'accepted', 'improved', 'same'] as const) {
+      const rows = traitsWithJudgement({ traits }, judgement);
+      const distinct = rows.filter((row) => row.head !== null || row === rows.find(({ head }) => head === null));
+      if (judgement !== 'same')
+        for (const kind of groupBy(distinct, isCost).values()) shown.push(...kind.slice(0, MAX_SHOWN));
+      if (rows.length > 0) counts.push(`${rows.length} ${JUDGEMENT_LABELS[judgement]}`);
+    }
+    const costs = traits.filter(isCost).length;
+    const all = counted(traits.length - costs, 'trait') + (costs > 0 ? ` and ${counted(costs, 'cost')}` : '');
+    sentences.push(`${traits[0]?.algorithm} has ${all}: ${counts.join(', ')}`);
+  }
+  return { shown, sentences: [...sentences, ...adviceOnTraits(result)] };
+}
+
+const JUDGEMENT_LABELS = {
+  regressed: 'regressed',
+  noted: 'worse',
+  accepted: 'accepted',
+  improved: 'improved',
+  same: 'the same',
+};
+
+function adviceOnTraits(result: Pick<GateResult, 'traits'>): string[] {
+  if (traitsWithJudgement(result, 'noted').length > 0)
+    return ['they fail no gate until the configuration (evenkeel.config.json) has "traits": true'];
+  const regressed = traitsWithJudgement(result, 'regressed');
+  const [first] = regressed;
+  if (first === undefined) return [];
+  const naming = `name it in the configuration: "traits": { "except": ["${first.trait}"] }`;
+  const accepting = `run ${commandLine('gate', 'gate')} accept --reason '…' and commit the baseline, or `;
+  return [`if a change is intended, ${regressed.every(isCost) ? '' : accepting}${naming}`];
+}

@@ -1,0 +1,97 @@
+import seedrandom from 'seedrandom';
+import { wilsonInterval } from '../../statistics/wilson.ts';
+import { judge, judgeCase, significanceLevel } from '../judge/judge.ts';
+import type { Measurement } from '../measurement.ts';
+import { failsGate, type JudgedFigure } from '../result.ts';
+import { type Builds, drawHarmlessCase, drawRegressedCase, unchangedCase, worsenFigures } from './draw.ts';
+
+/** How often something happened, and the 95 % interval of its probability. */
+export type Rate = ReturnType<typeof rateOf>;
+
+/** A figure by its place in the suite. */
+export type FigurePlace = Pick<JudgedFigure, 'scenario' | 'variant' | 'figure' | 'label'>;
+
+/** How often a gate failed one figure. */
+export type FigureRates = ReturnType<typeof resampleErrorRates>['figures'][number];
+
+/** The relative size of the regression that the gate must detect. */
+export const REGRESSION_SIZE = 0.05;
+
+/**
+ * Draws gate runs out of builds that are equally good, and judges each twice: unchanged, for false `alarms`, and with
+ * every figure worse by {@link REGRESSION_SIZE}, for how often that is `seen`. The same arguments give the same rates.
+ *
+ * @param suite every scenario, each measured by the same builds
+ */
+export function resampleErrorRates(suite: readonly Builds[], share: number, runs: number) {
+  const random = seedrandom.alea(`harmless:${share}`);
+  const figures = new Map<string, { readonly row: JudgedFigure; alarms: number; seen: number }>();
+  const seeds = new Map<string, number>();
+  let alarms = 0;
+  for (let run = 0; run < runs; run++) {
+    const cases = suite.map((builds) => drawHarmlessCase(builds, share, random));
+    const plain = judge(cases);
+    const worse = new Set(
+      judge(cases.map((each) => worsenFigures(each, REGRESSION_SIZE)))
+        .filter(isRegressed)
+        .map(keyOf),
+    );
+    if (plain.some(failsGate)) alarms++;
+    for (const { head } of cases) seeds.set(head.scenario, head.seeds.length);
+    for (const row of plain) {
+      const counts = figures.get(keyOf(row)) ?? { row, alarms: 0, seen: 0 };
+      if (failsGate(row)) counts.alarms++;
+      if (worse.has(keyOf(row))) counts.seen++;
+      figures.set(keyOf(row), counts);
+    }
+  }
+  const rows = [...figures.values()].map(({ row: { scenario, variant, figure, label, policy }, ...counts }) => ({
+    scenario,
+    variant,
+    figure,
+    label,
+    seeds: seeds.get(scenario) ?? 0,
+    alarms: rateOf(counts.alarms, runs),
+    seen: policy === 'paired' ? rateOf(counts.seen, runs) : null,
+  }));
+  return { share, alarms: rateOf(alarms, runs), figures: rows };
+}
+
+/**
+ * How often a gate with this share of the seeds fails a figure of a scenario that was measured with a real regression
+ * in it.
+ */
+export function detectionRate(
+  changed: Measurement,
+  suite: readonly Builds[],
+  { variant, figure }: Pick<FigurePlace, 'variant' | 'figure'>,
+  share: number,
+  runs: number,
+): Rate {
+  const random = seedrandom.alea(`regression:${share}`);
+  const builds = suite.find(({ builds: [first] }) => first?.scenario === changed.scenario);
+  const asked = builds?.policies[figure];
+  if (builds === undefined || asked === undefined)
+    throw new RangeError(`found no figure ${figure} of ${changed.scenario} in the suite`);
+  const level = significanceLevel(suite.map(unchangedCase));
+  const key = keyOf({ scenario: changed.scenario, variant, figure });
+  let seen = 0;
+  for (let run = 0; run < runs; run++) {
+    const drawn = drawRegressedCase(changed, { ...builds, policies: { [figure]: asked } }, share, random);
+    if (judgeCase(drawn, level).some((row) => isRegressed(row) && keyOf(row) === key)) seen++;
+  }
+  return rateOf(seen, runs);
+}
+
+/** @param runs at least one */
+function rateOf(hits: number, runs: number) {
+  return { hits, runs, interval: wilsonInterval(hits, runs) };
+}
+
+function isRegressed({ judgement }: JudgedFigure): boolean {
+  return judgement === 'regressed';
+}
+
+function keyOf({ scenario, variant, figure }: Pick<JudgedFigure, 'scenario' | 'variant' | 'figure'>): string {
+  return `${scenario}/${variant}/${figure}`;
+}

@@ -1,0 +1,92 @@
+import { groupBy } from '../../../sim/collections.ts';
+import { formatNumber, formatPercent } from '../../answer/format.ts';
+import { markdownTable } from '../../export/markdown.ts';
+import { ruledTable } from '../../export/terminal.ts';
+import { describeWorse, scenarioAndVariant } from '../words.ts';
+import type { GatePower } from './power.ts';
+import { type FigureRates, type Rate, REGRESSION_SIZE } from './rates.ts';
+
+interface TitledTable {
+  /** What the numbers are, and how they came about. */
+  readonly title: string;
+  readonly head: readonly string[];
+  readonly rows: readonly (readonly string[])[];
+}
+
+/** Every figure at every place, for a terminal. */
+export function powerForTerminal(power: GatePower): string {
+  const sheets = [falseAlarmTable(power), detectionTable(power, pairedFigures(power)), plantedRegressionTable(power)];
+  return `${sheets.map((sheet) => `${sheet.title}\n${ruledTable(sheet.head, sheet.rows)}`).join('\n\n')}\n`;
+}
+
+/** The same in Markdown and short: each figure once, where it is seen least. */
+export function powerForReadme(power: GatePower): string {
+  const sheets = [
+    falseAlarmTable(power),
+    detectionTable(power, lowestDetectionRates(pairedFigures(power))),
+    plantedRegressionTable(power),
+  ];
+  return sheets.map((sheet) => `${sheet.title}\n\n${markdownTable(sheet.head, sheet.rows)}`).join('\n\n');
+}
+
+function falseAlarmTable({ wholeRuns, drawn }: GatePower): TitledTable {
+  return {
+    title: `Harmless changes: gate runs that raise a false alarm. ${wholeRuns.alarms} of ${wholeRuns.runs} whole runs did, of each change against each other. More runs are drawn from the same trials, on each seed two changes by chance:`,
+    head: ['', ...seedShareHeadings({ drawn })],
+    rows: [[`${drawn[0]?.alarms.runs} drawn runs`, ...drawn.map(({ alarms }) => describeRate(alarms))]],
+  };
+}
+
+function detectionTable({ drawn }: GatePower, figures: readonly FigureRates[]): TitledTable {
+  return {
+    title: `A figure that is ${formatPercent(REGRESSION_SIZE)} worse: how often that fails the gate. All are drawn runs, with the figure raised by as much:`,
+    head: ['figure', 'where', 'seeds', ...seedShareHeadings({ drawn })],
+    rows: figures.map((figure) => [
+      figure.label,
+      scenarioAndVariant(figure),
+      String(figure.seeds),
+      ...drawn.map((rates) => describeRate(rates.figures.find((each) => isSameFigure(each, figure))?.seen ?? null)),
+    ]),
+  };
+}
+
+function plantedRegressionTable({ drawn, planted: regressions }: GatePower): TitledTable {
+  return {
+    title: 'Real regressions, planted in the code: size and verdict are those of one whole run, the rest is drawn:',
+    head: ['planted', 'figure', 'worse by', 'whole run', ...seedShareHeadings({ drawn })],
+    rows: regressions.map(({ description, judged, seen: rates }) => [
+      description,
+      `${judged.label}, ${scenarioAndVariant(judged)}`,
+      describeWorse(judged),
+      judged.judgement,
+      ...rates.map(describeRate),
+    ]),
+  };
+}
+
+function seedShareHeadings({ drawn }: Pick<GatePower, 'drawn'>): readonly string[] {
+  return drawn.map(({ share }) => (share === 1 ? 'all seeds' : `${formatPercent(share)} of the seeds`));
+}
+
+function pairedFigures({ drawn }: GatePower): readonly FigureRates[] {
+  return (drawn.at(-1)?.figures ?? []).filter((figure) => figure.seen !== null);
+}
+
+function isSameFigure(one: FigureRates, other: FigureRates): boolean {
+  return one.scenario === other.scenario && one.variant === other.variant && one.figure === other.figure;
+}
+
+/** Each figure once, for the scenario and variant with the lowest detection rate. */
+function lowestDetectionRates(rates: readonly FigureRates[]): readonly FigureRates[] {
+  const hits = ({ seen }: FigureRates) => seen?.hits ?? 0;
+  const groups = [...groupBy(rates, ({ figure }) => figure).values()];
+  return groups.map((group) => group.reduce((least, each) => (hits(each) < hits(least) ? each : least)));
+}
+
+/** `99.8 % [98.6, 100]`. */
+function describeRate(rate: Rate | null): string {
+  if (rate === null) return '';
+  const { hits, runs, interval } = rate;
+  const [low, high] = interval.map((end) => formatNumber(end * 100));
+  return `${formatNumber((100 * hits) / runs)} % [${low}, ${high}]`;
+}

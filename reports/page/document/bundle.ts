@@ -1,0 +1,94 @@
+import { existsSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { createRequire } from 'node:module';
+import { dirname, join } from 'node:path';
+import { gunzipSync, gzipSync } from 'node:zlib';
+import type { Plugin } from 'esbuild';
+import { build } from '../../../sim/bundler.ts';
+import { writeWhole } from '../../../sim/files.ts';
+import { programFolder } from '../../../sim/installation.ts';
+import { sourceFolder } from '../../../sim/packed-sources.ts';
+import { policyHash } from './style.ts';
+
+/** The scripts of a report, minified. */
+export interface PageScripts {
+  readonly boot: string;
+  /** Packed in advance: compressing it for each report takes a tenth of a second. */
+  readonly application: { readonly packed: string; readonly digest: string };
+}
+
+/** A package has these among its packed sources: built, they would hold Vega, which npm installs anyway. */
+export const PAGE_SOURCES = { boot: 'reports/page/browser/boot.ts', application: 'reports/page/browser/app.ts' };
+
+let bundled: Promise<PageScripts> | null = null;
+
+const CACHE_FILE = 'page-scripts.json.gz';
+
+/** The scripts are the same for every report, so a built program keeps them. */
+export function pageScripts(): Promise<PageScripts> {
+  bundled ??= programFolder === undefined ? bundlePageScripts() : cachedScripts(join(programFolder, CACHE_FILE));
+  return bundled;
+}
+
+async function cachedScripts(file: string): Promise<PageScripts> {
+  if (existsSync(file)) return JSON.parse(gunzipSync(await readFile(file)).toString());
+  const scripts = await bundlePageScripts();
+  // A read-only installation bundles them in each process.
+  await writeWhole(file, gzipSync(JSON.stringify(scripts))).catch(() => {});
+  return scripts;
+}
+
+async function bundlePageScripts(): Promise<PageScripts> {
+  const [boot, application] = await Promise.all([bundle(PAGE_SOURCES.boot), bundle(PAGE_SOURCES.application)]);
+  return { boot, application: { packed: gzipBase64(application, 9), digest: policyHash(application) } };
+}
+
+async function bundle(entry: string): Promise<string> {
+  const result = await build({
+    entryPoints: [entry],
+    absWorkingDir: sourceFolder(),
+    bundle: true,
+    minify: true,
+    write: false,
+    format: 'iife',
+    target: 'es2022',
+    legalComments: 'none',
+    charset: 'ascii',
+    plugins: [slimVega],
+    logLevel: 'silent',
+  });
+  const [file] = result.outputFiles;
+  if (file === undefined) throw new Error(`page script ${entry}: esbuild gave no output`);
+  return file.text;
+}
+
+/**
+ * The parts of Vega that the charts use. All of it is a third larger again: maps, force layouts, word clouds, trees.
+ */
+const SLIM_VEGA = `
+import { extend } from 'vega-util';
+import { changeset, transforms } from 'vega-dataflow';
+import * as transform from 'vega-transforms';
+import * as layout from 'vega-view-transforms';
+import * as encode from 'vega-encode';
+import { View } from 'vega-view';
+import { parse } from 'vega-parser';
+extend(transforms, transform, layout, encode);
+export { View, parse, changeset };
+`;
+
+const slimVega: Plugin = {
+  name: 'slim-vega',
+  setup(plugin) {
+    plugin.onResolve({ filter: /^vega$/ }, () => ({ path: 'vega', namespace: 'slim' }));
+    plugin.onLoad({ filter: /.*/, namespace: 'slim' }, () => ({
+      contents: SLIM_VEGA,
+      resolveDir: dirname(createRequire(import.meta.url).resolve('vega')),
+    }));
+  },
+};
+
+export function gzipBase64(text: string, level = 6): string {
+  // Shorter blocks suit a payload, whose series differ: it gets smaller and is packed sooner.
+  return gzipSync(text, { level, memLevel: 6 }).toString('base64');
+}

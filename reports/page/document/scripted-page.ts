@@ -1,0 +1,46 @@
+import { escapeHtml, type Html } from '../html.ts';
+import { gzipBase64, type PageScripts, pageScripts } from './bundle.ts';
+import { pageStyle, policyHash } from './style.ts';
+
+/** An application in place of the report's, with more style. It may start workers, which inherit the page's policy. */
+type OtherApplication = PageScripts['application'] & { readonly style: string };
+
+/** A self-contained page that `browser/app.ts` brings to life with this payload. */
+export async function scriptedPage(
+  title: string,
+  body: Html,
+  payload: object,
+  other?: OtherApplication,
+): Promise<string> {
+  const scripts = { ...(await pageScripts()), ...(other && { application: other }) };
+  const style = (await pageStyle()) + (other?.style ?? '');
+  // No eval: Vega runs by its interpreter. No network and no inline styles either, whatever a record's strings hold.
+  const policy = [
+    "default-src 'none'",
+    `script-src ${policyHash(scripts.boot)} ${scripts.application.digest}`,
+    `style-src ${policyHash(style)}`,
+    ...(other ? ['worker-src blob:'] : []),
+    'img-src data:',
+    "base-uri 'none'",
+    "form-action 'none'",
+  ].join('; ');
+
+  return `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="${policy}">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="generator" content="evenkeel">
+<title>${escapeHtml(title.slice(0, 80))} · evenkeel</title>
+<style>${style}</style>
+<script>${scripts.boot}</script>
+</head>
+<body>
+${body.text}
+<script type="text/plain" id="payload">${gzipBase64(JSON.stringify(payload))}</script>
+<script type="text/plain" id="application">${scripts.application.packed}</script>
+</body>
+</html>
+`;
+}

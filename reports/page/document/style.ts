@@ -1,0 +1,46 @@
+import { createHash } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { HOME } from '../../../sim/installation.ts';
+import { type Html, html, rawHtml } from '../html.ts';
+import { topBar } from './top-bar.ts';
+
+const SHEETS = ['document/style.css', 'motion/motion.css', 'first-screen/first-screen.css', 'document/study.css'];
+
+/**
+ * The style sheet of all pages. `style.css` defines the dark colours for a chosen theme; they are repeated here for
+ * systems that prefer dark and run no scripts. Print keeps the light ones.
+ */
+export async function pageStyle(): Promise<string> {
+  const style = (await Promise.all(SHEETS.map((sheet) => readFile(join(HOME, 'reports/page', sheet), 'utf8')))).join(
+    '',
+  );
+  const dark = /:root\[data-theme="dark"\] \{([^}]*)\}/.exec(style)?.[1]?.trim() ?? '';
+  return `${style.replace(':root[data-theme="dark"] {', '@media screen { :root[data-theme="dark"] {').replace(dark, `${dark} }`)}
+@media screen and (prefers-color-scheme: dark) { :root:not([data-theme]) { ${dark} } }
+`;
+}
+
+/** The hash by which a content security policy allows an inline style or script. */
+export function policyHash(text: string): string {
+  return `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
+}
+
+/** A self-contained page in the style of the reports, which runs no script. */
+export function staticPage(title: string, body: Html): Promise<string> {
+  return staticDocument(title, bodyWithTitle(title, body));
+}
+
+export async function staticDocument(title: string, body: Html): Promise<string> {
+  const styles = await pageStyle();
+  const policy = `default-src 'none'; style-src ${policyHash(styles)}`;
+  return html`<!doctype html>
+<html lang="en"><head><meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="${rawHtml(policy)}">
+<meta name="viewport" content="width=device-width, initial-scale=1"><title>${title} · evenkeel</title><style>${rawHtml(styles)}</style></head>
+<body>${body}</body></html>
+`.text;
+}
+
+export function bodyWithTitle(title: string, body: Html): Html {
+  return html`${topBar(html``)}<main><p class="eyebrow"></p><h1>${title}</h1>${body}</main>`;
+}

@@ -1,0 +1,13 @@
+import type { Reel } from './scene.ts';
+
+/** The films of a report, in the order of its variants. */
+export interface Playlist {
+  readonly reels: readonly Reel[];
+  readonly baseline: number;
+  /** What stands beside the baseline until the reader chooses another; -1 for none. */
+  readonly rival: number;
+}
+
+export function shownPair({ reels, baseline, rival }: Playlist, chosen = baseline): Reel[] {
+  return [baseline, chosen === baseline ? rival : chosen].flatMap((variant) => reels[variant] ?? []);
+}

@@ -1,0 +1,22 @@
+import { expect, it } from 'vitest';
+import { syntheticRecord } from '../testdata/synthetic.ts';
+import { withUserNodeNames } from './node-names.ts';
+
+const record = syntheticRecord('ring-hash', 1, { buckets: 20 });
+const named = (nameOf: (id: string) => string) => ({
+  ...record,
+  nodes: record.nodes.map((node) => ({ ...node, name: nameOf(node.id) })),
+});
+
+it('leaves no id of a named node, but keeps a key that looks like one', () => {
+  const osds = named((id) => id.replace('data-', 'osd.'));
+  const { scenario, ...run } = withUserNodeNames(osds);
+  expect(JSON.stringify(run).match(/.{30}\bdata-\d/g)).toBeNull();
+  const hotspots = record.hotspots.map((spot) => ({ ...spot, subject: 'key', id: 'data-3' }) as const);
+  expect(withUserNodeNames({ ...osds, hotspots }).hotspots[0]?.id).toBe('data-3');
+});
+
+it('keeps the ids of nodes that share a name', () => {
+  const twins = named(() => 'sda');
+  expect(withUserNodeNames(twins)).toBe(twins);
+});

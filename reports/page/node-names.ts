@@ -1,0 +1,47 @@
+import type { RunRecord } from '../../sim/record/schema.ts';
+
+/** A record that calls each node as its user does: `osd.5` for `data-6`. Keys stay as they are, whatever they hold. */
+export function withUserNodeNames(record: RunRecord): RunRecord {
+  const names = new Map(record.nodes.map(({ id, name = id }) => [id, name]));
+  // Nodes that share a name need their ids.
+  if (record.nodes.every(({ name }) => name === undefined) || new Set(names.values()).size < names.size) return record;
+  const rename = (text: string) => text.replace(/(?<![\w/.-])data-\d+(?![\w/-])/g, (id) => names.get(id) ?? id);
+  const renaming =
+    <Field extends string>(...fields: Field[]) =>
+    <T extends Record<Field, string>>(item: T): T => ({
+      ...item,
+      ...Object.fromEntries(fields.map((field) => [field, rename(item[field])])),
+    });
+  const { ledger, decisions, requests } = record;
+  return {
+    ...record,
+    nodes: record.nodes.map(renaming('id')),
+    faults: record.faults.map((fault) => ({ ...fault, line: rename(fault.line), targets: fault.targets.map(rename) })),
+    phases: record.phases.map(renaming('name')),
+    epochs: record.epochs.map(renaming('why')),
+    hotspots: record.hotspots
+      .map(renaming('ended'))
+      .map((spot) => (spot.subject === 'node' ? renaming('id')(spot) : spot)),
+    heat: record.heat?.map((window) => ({ ...window, nodes: window.nodes.map(renaming('id')) })),
+    ledger: {
+      ...ledger,
+      entries: ledger.entries.map(renaming('from', 'to', 'why')),
+      flows: ledger.flows.map(renaming('from', 'to')),
+    },
+    decisions: {
+      ...decisions,
+      entries: decisions.entries.map(renaming('subject', 'chose', 'why')).map((decision) => ({
+        ...decision,
+        move: decision.move && renaming('from', 'to')(decision.move),
+        rejected: decision.rejected.map(renaming('option', 'why')),
+      })),
+    },
+    requests: requests && {
+      ...requests,
+      entries: requests.entries.map((request) => ({
+        ...request,
+        spans: request.spans.map(renaming('node', 'what')).map((span) => ({ ...span, to: span.to && rename(span.to) })),
+      })),
+    },
+  };
+}

@@ -1,0 +1,28 @@
+import type { LoggedBackends } from '../../../sim/record/schema.ts';
+import { formatMs, formatPercent } from '../../answer/format.ts';
+import { eventsOf } from '../../compare/backends/events.ts';
+import { type Html, html } from '../html.ts';
+import { studyTable } from '../study.ts';
+
+/** The backends as they were fitted to a proxy's log. */
+export function backendsSection(log: LoggedBackends | undefined): Html | null {
+  if (log === undefined) return null;
+  const { timeoutMs, retries, failTimeoutMs } = log.rules;
+  const head = ['Backend', 'Share of answers', 'Mean service time', 'Slots'];
+  const rows = log.backends.map(({ name, serviceMs, slots, hasQueued }, i) => [
+    name,
+    formatPercent(log.logged.shares[i] ?? 0, 3),
+    formatMs(serviceMs),
+    hasQueued ? String(slots) : `${slots} (a guess)`,
+  ]);
+  return html`<h2>What does the log say about your backends?</h2>
+<p class="look">Each backend is fitted as a queue before slots, which serve one request each.
+Every request counts as a get.
+${log.usual !== undefined && 'The ranking and the charts are of the worst stretch.'}</p>
+${studyTable({ head, rows })}
+<ul>${eventsOf(log).map(({ sentence }) => html`<li>${sentence}.</li>`)}
+<li>${log.proxy} is replayed with a time-out of ${formatMs(timeoutMs)}.
+A failed request ${retries ? 'goes' : 'does not go'} to another backend.
+${failTimeoutMs > 0 && `A backend that fails is left out for ${formatMs(failTimeoutMs)}.`}</li>
+<li>The fit is the scenario <code>${log.scenario}</code>.</li></ul>`;
+}

@@ -1,0 +1,108 @@
+import type { TopLevelSpec } from 'vega-lite';
+import { groupBy, meanOf } from '../../../sim/collections.ts';
+import type { KeyMap, RunRecord } from '../../../sim/record/schema.ts';
+import { formatMs, formatNumber, formatSome, shorten } from '../../answer/format.ts';
+import type { StudyPicture } from '../../answer/study.ts';
+import { HEAT_STEPS } from '../../charts/heatmap.ts';
+import { nominalField, quantitativeField } from '../../charts/parts/layers.ts';
+import { formatKey } from '../../compare/topics/hotspot/words.ts';
+import { type Html, html } from '../html.ts';
+import { studyFigure } from '../study.ts';
+
+const ROW_PX = 14;
+/** A label has one character for so many px of the picture's width, and then takes about a third of it. */
+const WIDTH_PX_PER_CHARACTER = 17;
+const MAX_MAPS = 3;
+
+/** One picture for each distinct traffic among the runs with ordered keys. */
+export async function keyMapFigures(records: readonly RunRecord[]): Promise<Html[]> {
+  const alike = groupBy(
+    records.filter(({ keyMap }) => keyMap?.rows.length),
+    ({ keyMap }) => JSON.stringify(keyMap),
+  );
+  const figures = [...alike.values()].slice(0, MAX_MAPS).flatMap((runs) => {
+    const [{ keyMap } = {}] = runs;
+    const names = formatSome(
+      runs.map(({ variant }) => shorten(variant.name, 28)),
+      4,
+    );
+    return keyMap === undefined ? [] : studyFigure(keyMapPicture(keyMap, `Which keys are hot, and when? (${names})`));
+  });
+  const more = alike.size > MAX_MAPS ? [html`<p class="muted">The other variants have theirs in the record.</p>`] : [];
+  return [...(await Promise.all(figures)), ...more];
+}
+
+/** Keys in their order against time, after the key visualizers of Bigtable and TiDB. */
+export function keyMapPicture(map: KeyMap, title: string): StudyPicture {
+  const caption =
+    'A diagonal is a tail of sequential keys, a band a hot key or range. Each row begins at its label and holds ' +
+    'about equally many keys; a hot key or range begins a new row.';
+  return { title, caption, spec: (widthPx) => keyMapSpec(map, widthPx) };
+}
+
+function keyMapSpec(map: KeyMap, widthPx: number): TopLevelSpec {
+  const { rows, durationMs } = map;
+  const { cells, mostPerS } = keyMapCells(map);
+  const x = { ...quantitativeField('x'), scale: { domain: [0, 1] }, axis: null };
+  const y = {
+    ...quantitativeField('y'),
+    scale: { domain: [0, rows.length + 4], reverse: true, nice: false },
+    axis: null,
+  };
+  const timeRow = rows.length + 0.8;
+  const legendRow = rows.length + 2;
+  const ramp = Array.from({ length: HEAT_STEPS }, (_, level) => ({
+    x: level / HEAT_STEPS,
+    x2: (level + 1) / HEAT_STEPS,
+    y: legendRow,
+    y2: legendRow + 0.7,
+    level,
+  }));
+  const scale = (row: number, textAt: (share: number) => string) =>
+    ['left', 'center', 'right'].map((align, i) => ({ x: i / 2, y: row, align, dx: 0, text: textAt(i / 2) }));
+  const beside = (row: number, text: string) => ({ x: 0, y: row, align: 'right', dx: -6, text });
+  const labels = [
+    ...rows.map(({ prefix }, row) =>
+      beside(row + 0.5, formatKey(prefix, Math.floor(widthPx / WIDTH_PX_PER_CHARACTER))),
+    ),
+    ...scale(timeRow, (share) => (share === 0 ? '0' : formatMs(share * durationMs))),
+    beside(legendRow + 0.35, 'requests/s'),
+    ...scale(legendRow + 1.5, (share) => formatNumber(share * share * mostPerS, 2)),
+  ];
+  return {
+    height: (rows.length + 4) * ROW_PX,
+    layer: [
+      {
+        data: { values: [...cells, ...ramp] },
+        mark: { type: 'rect', fill: { expr: "'var(--h' + datum.level + ')'" } },
+        encoding: { x, x2: { field: 'x2' }, y, y2: { field: 'y2' } },
+      },
+      {
+        data: { values: labels },
+        mark: { type: 'text', align: { expr: 'datum.align' }, dx: { expr: 'datum.dx' }, fill: 'var(--muted)' },
+        encoding: { x, y, text: nominalField('text') },
+      },
+    ],
+  };
+}
+
+/** The scale reaches at least so many times the mean, or even load would look hot everywhere. */
+const MIN_SCALE = 10;
+
+/** Colour follows the square root of the rate, so that a tail shows beside a much hotter key. */
+function keyMapCells({ rows, columnMs, durationMs }: KeyMap) {
+  const edgeMs = (column: number) => Math.min(durationMs, column * columnMs);
+  const rates = rows.map(({ requests }) => requests.map((count, i) => (1_000 * count) / (edgeMs(i + 1) - edgeMs(i))));
+  const mostPerS = Math.max(...rates.flat(), MIN_SCALE * (meanOf(rates.flat()) ?? 0)) || 1;
+  const cells: { x: number; x2: number; y: number; y2: number; level: number }[] = [];
+  for (const [y, row] of rates.entries()) {
+    for (const [i, rate] of row.entries()) {
+      const level = Math.min(HEAT_STEPS - 1, Math.floor(HEAT_STEPS * Math.sqrt(rate / mostPerS)));
+      const last = cells.at(-1);
+      const x2 = edgeMs(i + 1) / durationMs;
+      if (last?.y === y && last.level === level) last.x2 = x2;
+      else cells.push({ x: edgeMs(i) / durationMs, x2, y, y2: y + 1, level });
+    }
+  }
+  return { cells, mostPerS };
+}

@@ -1,0 +1,83 @@
+import { formatLimits, formatValue, NO_SAMPLE, shorten } from '../../answer/format.ts';
+import { formatCell } from '../../compare/decision/cell-text.ts';
+import { formatMiss, noSample } from '../../compare/decision/verdict.ts';
+import { metThroughout, type SloOutcome, sloKey } from '../../compare/statistics/failures.ts';
+import {
+  cellOf,
+  isBest,
+  type Scorecard,
+  type ScorecardCell,
+  type ScorecardRow,
+} from '../../compare/statistics/scorecard.ts';
+import { cellsByRank } from '../first-screen/ranking.ts';
+import { type Html, html } from '../html.ts';
+
+/** Columns that a reader takes in at a glance. */
+const MAX_OTHER_FIGURES = 3;
+
+/** Who met which objective, in the order of the deciding figure; without objectives, the other figures asked for. */
+export function objectivesTable(card: Scorecard, figure: string | null): Html | null {
+  const row = card.rows.find((each) => each.figure === figure);
+  if (row === undefined) return null;
+  return (card.slos.length > 0 ? objectiveOutcomesTable : otherFiguresTable)(row, cellsByRank(row, card), card);
+}
+
+/** Objectives × variants: met or missed, with the figure of the worst seed. */
+function objectiveOutcomesTable(shown: ScorecardRow, order: readonly ScorecardCell[], card: Scorecard): Html {
+  const columns = card.slos.filter((slo, i) => card.slos.findIndex((other) => sloKey(other) === sloKey(slo)) === i);
+  // What the ranking shows comes first.
+  columns.sort((a, b) => Number(b.figure === shown.figure) - Number(a.figure === shown.figure));
+  const shareMissed = ({ failedSeeds, metSeeds }: SloOutcome): string =>
+    `${failedSeeds.length}/${failedSeeds.length + metSeeds}`;
+  const partly = card.slos.filter(({ failedSeeds }) => failedSeeds.length > 0).map(shareMissed)[0];
+  const outcome = (column: SloOutcome, variant: string): Html => {
+    const found = card.slos.find((slo) => slo.variant === variant && sloKey(slo) === sloKey(column));
+    const judged = (found?.metSeeds ?? 0) + (found?.failedSeeds.length ?? 0);
+    if (found === undefined || judged === 0) return html`<td class="muted">${NO_SAMPLE}</td>`;
+    const missed = found.failedSeeds.length;
+    const isPartly = missed > 0 && judged > 1;
+    const open = found.unjudgedSeeds.length > 0 ? noSample(found) : '';
+    const tone = missed > 0 ? 'bad' : metThroughout(found) ? 'good' : '';
+    const text =
+      missed > 0 ? `missed ${formatMiss(found)}` : `met ${formatValue(found.worst, found.unit, found.atLeast)}`;
+    const share = isPartly && html` <small>${shareMissed(found)}</small>`;
+    return html`<td class="${tone}">${text}${share}${open && html`<br><small>${open}</small>`}</td>`;
+  };
+  const heads = columns.map((slo) => columnHeading(slo.label, formatLimits(slo.max, slo.min, slo.unit)));
+  const legend = partly && `; ${partly}: missed on ${partly.replace('/', ' of ')} seeds`;
+  return html`<div class="scroll" tabindex="0" role="region" aria-label="Objectives">
+${variantTable('Objective', heads, order, (variant) => columns.map((column) => outcome(column, variant)))}
+${card.seeds.length > 1 && html`<p class="key">Figures of the worst seed${legend}.</p>`}</div>`;
+}
+
+/** The other figures that answer the question; shown if the scenario has no objective. */
+function otherFiguresTable(shown: ScorecardRow, order: readonly ScorecardCell[], card: Scorecard): Html | null {
+  const columns = card.rows
+    .filter((row) => row.headline !== null && row.figure !== shown.figure)
+    .slice(0, MAX_OTHER_FIGURES);
+  if (columns.length === 0) return null;
+  const value = (row: ScorecardRow, variant: string) =>
+    html`<td>${formatCell(cellOf(row, variant), row)}${isBest(row, variant, card) ? ' ★' : ''}</td>`;
+  const heads = columns.map(({ label, better }) =>
+    columnHeading(label, better === 'neither' ? '' : `${better} is better`),
+  );
+  return html`<div class="scroll" tabindex="0" role="region" aria-label="Other figures">
+${variantTable('Also asked', heads, order, (variant) => columns.map((row) => value(row, variant)))}</div>`;
+}
+
+function columnHeading(label: string, hint: string): Html {
+  return html`<th>${shorten(label, 60)}<small>${hint}</small></th>`;
+}
+
+function variantTable(
+  title: string,
+  heads: Html[],
+  order: readonly ScorecardCell[],
+  cellsOf: (variant: string) => Html[],
+) {
+  const rows = order.map(
+    ({ variant }) => html`<tr><th class="text" scope="row">${shorten(variant, 28)}</th>${cellsOf(variant)}</tr>`,
+  );
+  return html`<table class="objectives"><thead><tr><th class="text">${title}</th>${heads}</tr></thead><tbody>
+${rows}</tbody></table>`;
+}

@@ -1,0 +1,147 @@
+import { groupBy } from '../../../sim/collections.ts';
+import type { RunRecord } from '../../../sim/record/schema.ts';
+import { asProse } from '../../answer/answer.ts';
+import { counted, formatMs, formatNumber, formatSome, formatValue, shorten } from '../../answer/format.ts';
+import { noticesOfRuns } from '../../answer/notices.ts';
+import { CHARTS, CHARTS_BY_SECTION } from '../../charts/all.ts';
+import type { PageData } from '../../charts/data/model.ts';
+import { thinningNotes } from '../../charts/data/thinning-notes.ts';
+import type { Trials } from '../../compare/statistics/trials.ts';
+import { standstill } from '../../compare/topics/explanations.ts';
+import type { Drawing } from '../figures/draw.ts';
+import { type Html, html } from '../html.ts';
+import { heatGridsFigure } from './heat-grids.ts';
+import { describeHotspotRule, hasHotspotOrOverload, hotspotTable, summariseHotspots } from './hotspot-table.ts';
+import { decisionTable, movesTable, phaseMatrix, phaseTable, standstillTable } from './run-tables.ts';
+
+/** `charts` is null if nothing moved. */
+export function movesSection(shown: readonly RunRecord[], page: PageData, charts: Html | null): Html | null {
+  const isIdle = shown.some((record) => standstill(record) !== null);
+  if (charts === null && !isIdle) return null;
+  const more = shown.some(({ longRun }) => longRun?.bounds.length) ? ' more' : '';
+  const total = ({ ledger, figures }: RunRecord) =>
+    `${formatNumber(ledger.entries.length + ledger.omitted, 9)} moves, ` +
+    (figures['bytesMoved']?.atLeast ? 'at least ' : '') +
+    formatValue(figures['bytesMoved']?.value ?? null, 'bytes');
+  const list = (record: RunRecord, variant: number) => movesTable(record, variant, maxListedMoves(shown));
+  const reason = (record: RunRecord) => shorten(standstill(record)?.why ?? 'no reason recorded', 200);
+  const parts = [charts ?? html`<h2>Why did nothing${more} move?</h2>`];
+  if (shown.some(({ ledger }) => ledger.entries.length > 0))
+    parts.push(
+      html`<h3>Every move, its cause, and whether it helped to even out the data</h3>
+<p class="muted">The data imbalance at a move's start and end includes other moves of that time.</p>`,
+      foldedListPerVariant(shown, total, list, page.baseline),
+    );
+  if (isIdle && charts !== null) parts.push(html`<h3>Why nothing more moved</h3>`);
+  if (isIdle) parts.push(foldedListPerVariant(shown, reason, standstillTable));
+  return html`${parts}`;
+}
+
+/** How many moves a list shows: fewer where there are many variants. */
+function maxListedMoves(shown: readonly RunRecord[]): number {
+  return Math.max(12, Math.floor(90 / shown.length));
+}
+
+export function hotspotsSection(shown: readonly RunRecord[], page: PageData): Html | null {
+  const grids = heatGridsFigure(page);
+  const first = shown.find(hasHotspotOrOverload);
+  if (first === undefined) return grids;
+  return html`${grids}<h2>What was hot, why, and whom did it hurt?</h2>
+<p class="look">${describeHotspotRule(first, page.isProxy)}</p>
+${foldedListPerVariant(shown, summariseHotspots, hotspotTable, shown.indexOf(first))}`;
+}
+
+export function phasesSection(shown: readonly RunRecord[], page: PageData): Html | null {
+  if (shown.every(({ phases, faults }) => phases.length === 0 || faults.length === 0)) return null;
+  return html`<h2>Before, during and after each fault</h2>
+<p class="look">The p99 of all operations on seed ${page.seed}.
+A variant that is slow in one phase only does not cope with that fault.</p>
+${phaseMatrix(shown, page)}
+<details><summary>All figures by phase</summary>${foldedListPerVariant(shown, () => '', phaseTable)}</details>`;
+}
+
+export function decisionsSection(shown: readonly RunRecord[]): Html | null {
+  if (shown.every((record) => record.decisions.entries.length === 0)) return null;
+  return html`<h2>What did the cluster decide, and why?</h2>
+<p class="look">Decisions of failure detector, repair and rebalancer, with the options that they rejected.</p>
+${foldedListPerVariant(
+  shown,
+  (record) => counted(record.decisions.entries.length + record.decisions.omitted, 'decision'),
+  (record, variant) => decisionTable(record, variant, maxListedMoves(shown)),
+)}`;
+}
+
+/** What the figures don't cover, and in one line each what the page leaves out because there is nothing to show. */
+export function limitationsSection(
+  shown: readonly RunRecord[],
+  page: PageData,
+  trials: Trials,
+  drawings: ReadonlyMap<string, Drawing>,
+): Html {
+  const [first] = shown;
+  // One note that nothing moved is enough.
+  const implied = drawings.has('moves') ? [] : CHARTS_BY_SECTION.moves.slice(1).map(({ id }) => id);
+  // The backends of a proxy are not data nodes, and their caches are unknown.
+  if (page.isProxy) implied.push('caches');
+  const absent = CHARTS.filter(({ id }) => !drawings.has(id) && !implied.includes(id)).map((chart) => chart.absent);
+  const calm = shown.every((record) => record.hotspots.length === 0);
+  const hot =
+    first &&
+    `No node, partition or key stayed above ${formatNumber(first.scenario.hotspot.factor)} × its fair share ` +
+      `for ${formatMs(first.scenario.hotspot.forMs)} in the runs that the charts show.`;
+  const notes = [
+    'The picture of the cluster shows the mean load and queue of each step of its clock, and the worst state.',
+    ...thinningNotes(page, trials),
+    ...noticesOfRuns(shown).map(({ text }) => asProse([text])),
+    // The moves and the redundancy of a long run have their own charts.
+    ...(page.isProxy || shown.some(({ longRun }) => longRun !== undefined) ? [] : absent),
+    ...(calm && hot && !page.isProxy ? [hot] : []),
+  ];
+  return html`<h2>Limitations</h2><ul class="notes">${notes.map((note) => html`<li>${note}</li>`)}</ul>`;
+}
+
+/** Buttons that zoom to each fault, as an alternative to dragging. */
+export function faultButtons(page: PageData): Html | null {
+  const bands = page.variants[page.baseline]?.bands ?? [];
+  if (bands.length === 0) return null;
+  return html`<div class="switches faults" role="group" aria-label="Zoom to a fault">
+<div class="switch"><span>Zoom to</span>${bands.slice(0, 8).map((band) => {
+    const around = Math.max((band.end - band.start) * 0.4, page.time.width * 6);
+    return html`<button type="button" data-act="window" data-from="${Math.max(0, band.start - around)}"
+ data-to="${Math.min(page.time.end, band.end + around)}">${shorten(band.label, 36)}</button>`;
+  })}</div></div>`;
+}
+
+/** A folded list for each variant; equal ones are merged. `open` is the index of the one that starts unfolded. */
+function foldedListPerVariant(
+  shown: readonly RunRecord[],
+  summary: (record: RunRecord) => string,
+  list: (record: RunRecord, variant: number) => Html,
+  open = -1,
+): Html {
+  const lists = shown.map((record, i) => ({ record, about: summary(record), content: list(record, i), i }));
+  const groups = groupBy(lists, ({ about, content }) => `${about} ${content.text}`);
+  return html`${Array.from(groups.values(), (group) => {
+    const names = group.map(({ record }) => shorten(record.variant.name));
+    const who = names.length === shown.length && names.length > 1 ? `all ${names.length} variants` : formatSome(names);
+    const indexes = group.map(({ i }) => i);
+    const text = [who, group[0]?.about].filter(Boolean).join(' · ');
+    return html`<details data-variants="${indexes.join(' ')}"${indexes.includes(open) && ' open'}>
+<summary>${text}</summary>${group[0]?.content}</details>`;
+  })}`;
+}
+
+/** A list of everything that happened, which the page's script fills and filters. */
+export function eventList(page: PageData): Html | null {
+  if (page.variants.every(({ events }) => events.events.length === 0)) return null;
+  return html`<h2>What happened to a node, and when?</h2>
+<p class="look">Everything under the chosen variant and in the chosen window of time. Filter by
+<code>node:NAME</code>, <code>kind:fault</code> or <code>"any words"</code>.
+Click a time to see the cluster at that instant.</p>
+<p class="plain muted">This list needs scripts; the others don’t.</p>
+<div class="filter"><input type="search" aria-label="Filter events" placeholder="node:… kind:… words"
+ spellcheck="false" autocomplete="off"><output aria-live="polite"></output></div>
+<div class="scroll events" tabindex="0" role="region" aria-label="Events">
+<table><thead><tr><th>At</th><th class="text">Kind</th><th class="text">What</th></tr></thead>
+<tbody></tbody></table></div>`;
+}
