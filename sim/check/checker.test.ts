@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ABC, crash, stage } from '../testdata/check-stage.ts';
+import { ABC, crash, stage } from './testdata/check-stage.ts';
 
 describe('Checker', () => {
   it('judges nothing of a run without events', () => {

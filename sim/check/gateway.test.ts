@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { StoreEvent } from '../store/events.ts';
-import { mapOf } from '../testdata/check-events.ts';
-import { ABC, crash, stage } from '../testdata/check-stage.ts';
+import { mapOf } from './testdata/check-events.ts';
+import { ABC, crash, stage } from './testdata/check-stage.ts';
 
 describe('I15 gateways', () => {
   it('catches a pick that is not eligible, but allows for a map that was replaced lately', () => {

@@ -94,7 +94,7 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
     group: 'Build',
     summary: 'write a scenario, a balancer, its test and a CI workflow',
     examples: ['init'],
-    load: async () => (await import('./commands/init.ts')).initCommand(),
+    load: async () => (await import('./commands/init/init.ts')).initCommand(),
   },
   traits: {
     group: 'Build',

@@ -3,7 +3,7 @@ import { LOSS, type Mutant } from './mutant.ts';
 /** Neither the node that reads a copy verifies it, nor the one that gets it. */
 export const UNVERIFIED_COPIES: Mutant['edits'] = [
   {
-    file: 'sim/store/datanode/read-operation.ts',
+    file: 'sim/store/datanode/serving/read-operation.ts',
     find: 'const body = result.bytes === undefined ? undefined : verifiedBody(result.bytes, entry);',
     replace:
       'const copy = this.#key === undefined ? result.bytes?.subarray(-entry.lengthBytes) : undefined;\n    const body = copy ?? (result.bytes === undefined ? undefined : verifiedBody(result.bytes, entry));',
@@ -49,7 +49,7 @@ export const DATA_NODE_MUTANTS: readonly Mutant[] = [
     description: 'writers with an old map are not fenced off',
     edits: [
       {
-        file: 'sim/store/datanode/epoch-fence.ts',
+        file: 'sim/store/datanode/serving/epoch-fence.ts',
         find: 'if (epoch < this.oldest(inventory)) return false;',
         replace: '',
       },
@@ -63,7 +63,7 @@ export const DATA_NODE_MUTANTS: readonly Mutant[] = [
     description: 'a node goes on acknowledging writes when its lease has run out',
     edits: [
       {
-        file: 'sim/store/datanode/lease.ts',
+        file: 'sim/store/datanode/serving/lease.ts',
         find: 'return this.#clock.nowMs() < this.#untilMs;',
         replace: 'return this.#untilMs > Number.NEGATIVE_INFINITY;',
       },
@@ -162,7 +162,7 @@ export const DATA_NODE_MUTANTS: readonly Mutant[] = [
     description: 'the scrubber never runs',
     edits: [
       {
-        file: 'sim/store/datanode/scrubber.ts',
+        file: 'sim/store/datanode/scrub/scrubber.ts',
         find: "this.#state = 'waiting';\n    this.#pace.awaitTurn(this);",
         replace: "this.#state = 'waiting';",
       },

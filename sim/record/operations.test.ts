@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { input, operation, stage } from '../testdata/recorder-stage.ts';
+import { input, operation, stage } from './testdata/recorder-stage.ts';
 
 describe('results of client operations', () => {
   it('counts operations by kind, outcome, bucket of their end and phase of their call, and cuts warm-up', () => {

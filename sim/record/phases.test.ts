@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { operation } from '../testdata/recorder-stage.ts';
 import type { OperationEvent } from './operations.ts';
 import { Phases, planPhases } from './phases.ts';
+import { operation } from './testdata/recorder-stage.ts';
 
 const names = (...args: Parameters<typeof planPhases>) =>
   planPhases(...args).map(({ name, startMs, endMs }) => `${name} ${startMs}-${endMs}`);

@@ -1,7 +1,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, it } from 'vitest';
-import { input, NODES, operation, served, stage } from '../testdata/recorder-stage.ts';
+import { input, NODES, operation, served, stage } from './testdata/recorder-stage.ts';
 
 it('needs no more memory for ten times the requests', () => {
   setFlagsFromString('--expose-gc');

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { input, map, NODES, served, stage } from '../testdata/recorder-stage.ts';
+import { input, map, NODES, served, stage } from './testdata/recorder-stage.ts';
 
 describe('Recorder', () => {
   it('makes a valid record of a run in which nothing happens', () => {

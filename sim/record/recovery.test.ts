@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { input, operation, stage } from '../testdata/recorder-stage.ts';
+import { input, operation, stage } from './testdata/recorder-stage.ts';
 
 describe('recovery', () => {
   it('times the recovery of p99 after the last fault', () => {

@@ -1,5 +1,5 @@
 import type { ScenarioInput } from '../experiment/scenario.ts';
-import type { ShapeName } from '../traffic/shapes.ts';
+import type { ShapeName } from '../traffic/models/shapes.ts';
 import { Draws } from './draws.ts';
 
 /**

@@ -3,7 +3,7 @@ import type { Work } from './cpu.ts';
 import { type Fabric, HEADER_BYTES, wireBytes } from './fabric.ts';
 import type { EventId, Kernel } from './kernel/kernel.ts';
 import type { SimulatedNode } from './node.ts';
-import { type Phase, takeStopwatch } from './stopwatch.ts';
+import { type Phase, takeStopwatch } from './queueing/stopwatch.ts';
 
 const REQUEST_ARRIVES = 0;
 const REQUEST_WORKED = 1;

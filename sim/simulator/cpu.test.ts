@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Cpu, Work } from './cpu.ts';
 import { Kernel } from './kernel/kernel.ts';
-import { PauseGate } from './pause-gate.ts';
+import { PauseGate } from './queueing/pause-gate.ts';
 
 class Job extends Work {
   onEvent(): void {

@@ -1,12 +1,12 @@
 import type { RandomStream } from '../host.ts';
-import { Fifo } from './fifo.ts';
 import type { EventHandler, Kernel } from './kernel/kernel.ts';
-import { LoadGauge, type LoadReading } from './load-gauge.ts';
 import { Overlays } from './overlays.ts';
-import type { PauseGate } from './pause-gate.ts';
-import type { ServiceSampler } from './sampler.ts';
+import { Fifo } from './queueing/fifo.ts';
+import { LoadGauge, type LoadReading } from './queueing/load-gauge.ts';
+import type { PauseGate } from './queueing/pause-gate.ts';
+import type { ServiceSampler } from './queueing/sampler.ts';
+import type { Stopwatch } from './queueing/stopwatch.ts';
 import type { SharedHost } from './shared-host.ts';
-import type { Stopwatch } from './stopwatch.ts';
 
 /** A fault's effect on CPU time. Of several the worst counts, as for disks: multiplied, they would stall the CPU. */
 export interface CpuOverlay {

@@ -1,5 +1,5 @@
 import type { Message, TraceEvent } from '../host.ts';
-import type { DamagedPlace } from './disk-damage.ts';
+import type { DamagedPlace } from './disk/disk-damage.ts';
 
 /** How a process ends: alone, or with its machine (power loss: peers get no notice). */
 export type CrashMode = 'process' | 'machine';

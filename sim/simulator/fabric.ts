@@ -3,7 +3,7 @@ import type { Kernel } from './kernel/kernel.ts';
 import { Links } from './links.ts';
 import type { Place, SimulatedNode } from './node.ts';
 import { Overlays } from './overlays.ts';
-import { Sampler } from './sampler.ts';
+import { Sampler } from './queueing/sampler.ts';
 import type { NetworkSpec } from './spec.ts';
 
 /** Charged for every message beside its body and control data: Ethernet, IP and TCP headers and a small envelope. */

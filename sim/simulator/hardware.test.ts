@@ -1,11 +1,11 @@
 import { mean, median } from 'simple-statistics';
 import { describe, expect, it } from 'vitest';
 import type { Host } from '../host.ts';
-import { instantNetwork, smallDisk, smallNode } from '../testdata/simulator.ts';
 import { Kernel } from './kernel/kernel.ts';
-import { meanOf, Sampler, withMean } from './sampler.ts';
+import { meanOf, Sampler, withMean } from './queueing/sampler.ts';
 import { SharedHost } from './shared-host.ts';
 import { type CpuSpec, type DiskSpec, type Distribution, distributionSchema, type HostSpec } from './spec.ts';
+import { instantNetwork, smallDisk, smallNode } from './testdata/simulator.ts';
 import { World } from './world.ts';
 
 const fixed = (meanMs: number): Distribution => ({ kind: 'fixed', meanMs });

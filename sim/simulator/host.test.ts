@@ -1,8 +1,8 @@
 import type { TraceEvent } from '../host.ts';
-import { CONFORMANCE_CAPACITY_BYTES, type HostHarness } from '../testdata/host-bench.ts';
-import { smallDisk, smallNetwork, smallNode } from '../testdata/simulator.ts';
 import { hostConformance } from './host.conformance.ts';
 import { Kernel } from './kernel/kernel.ts';
+import { CONFORMANCE_CAPACITY_BYTES, type HostHarness } from './testdata/host-bench.ts';
+import { smallDisk, smallNetwork, smallNode } from './testdata/simulator.ts';
 import { World } from './world.ts';
 
 hostConformance('simulated host', async () => simulatedHarness());

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Host } from '../host.ts';
-import { free } from '../testdata/pair.ts';
-import { instantNetwork, smallNode } from '../testdata/simulator.ts';
 import { HEADER_BYTES } from './fabric.ts';
 import { Kernel } from './kernel/kernel.ts';
+import { free } from './testdata/pair.ts';
+import { instantNetwork, smallNode } from './testdata/simulator.ts';
 import { World } from './world.ts';
 
 /** 100 ms on a host's link. */

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { cutOff, expectConserved, free, Gossip, pair, Recorder } from '../testdata/pair.ts';
-import { instantNetwork, smallNetwork, smallNode } from '../testdata/simulator.ts';
 import { HEADER_BYTES } from './fabric.ts';
 import { Kernel } from './kernel/kernel.ts';
 import type { NodeSpec } from './spec.ts';
+import { cutOff, expectConserved, free, Gossip, pair, Recorder } from './testdata/pair.ts';
+import { instantNetwork, smallNetwork, smallNode } from './testdata/simulator.ts';
 import { World } from './world.ts';
 
 describe('messages', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { pair } from '../testdata/pair.ts';
-import { instantNetwork } from '../testdata/simulator.ts';
+import { pair } from './testdata/pair.ts';
+import { instantNetwork } from './testdata/simulator.ts';
 
 describe('a machine that loses power', () => {
   it('is silent: open and new calls time out, and no exchange is aborted', () => {

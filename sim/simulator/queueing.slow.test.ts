@@ -1,8 +1,8 @@
 import { mean, sampleStandardDeviation } from 'simple-statistics';
 import { describe, expect, it } from 'vitest';
 import type { Host, Message, RandomStream } from '../host.ts';
-import { instantNetwork, smallNode } from '../testdata/simulator.ts';
 import { Kernel } from './kernel/kernel.ts';
+import { instantNetwork, smallNode } from './testdata/simulator.ts';
 import { World } from './world.ts';
 
 /**

@@ -2,7 +2,7 @@ import { type Cpu, Work } from './cpu.ts';
 import { type Delivery, HEADER_BYTES, type LinkOverlay } from './fabric.ts';
 import type { EventHandler, Kernel } from './kernel/kernel.ts';
 import type { SimulatedNode } from './node.ts';
-import { type Discount, Sampler, ServiceSampler } from './sampler.ts';
+import { type Discount, Sampler, ServiceSampler } from './queueing/sampler.ts';
 
 const STALL_BEGINS = 0;
 const STALL_ENDS = 1;

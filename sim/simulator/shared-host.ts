@@ -1,6 +1,5 @@
 import type { RandomStream } from '../host.ts';
-import type { DiskOperation } from './disk-operation.ts';
-import { Sampler } from './sampler.ts';
+import { Sampler } from './queueing/sampler.ts';
 import type { HostSpec } from './spec.ts';
 
 /**
@@ -34,6 +33,13 @@ const WAKE_UPS = 2;
 const SYNC_WAKE_UPS = 4;
 /** Mean length of the bursts in which overhead takes a core: about a time slice of Linux's scheduler. */
 const BURST_MS = 3;
+
+/** The fields of a disk operation that decide how long it occupies the host's disk. */
+interface DiskWork {
+  readonly kind: string;
+  readonly accessMs: number;
+  readonly transferMs: number;
+}
 
 /** The cores and the disk for which the nodes of one host compete, after each has passed its own queues. */
 export class SharedHost {
@@ -89,10 +95,7 @@ export class SharedHost {
   }
 
   /** Returns how long the operation waits for the disk and for cores. */
-  bookDisk(
-    nowMs: number,
-    { kind, accessMs, transferMs }: Pick<DiskOperation, 'kind' | 'accessMs' | 'transferMs'>,
-  ): number {
+  bookDisk(nowMs: number, { kind, accessMs, transferMs }: DiskWork): number {
     const coresMs = (kind === 'sync' ? SYNC_WAKE_UPS : WAKE_UPS) * this.#jittered((this.#cores?.freeMs ?? 0) - nowMs);
     this.#addOverhead(nowMs, kind === 'append' || kind === 'sync' ? this.#diskWriteWorkMs : this.#diskWorkMs);
     if (this.#diskSlots === undefined) return coresMs;

@@ -1,5 +1,5 @@
 import type { Cpu } from './cpu.ts';
-import type { Discount } from './sampler.ts';
+import type { Discount } from './queueing/sampler.ts';
 import type { CpuSpec } from './spec.ts';
 
 export type Warmth = Pick<CpuSpec, 'batched' | 'coolingMs'>;

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Host, TraceEvent } from '../host.ts';
-import { Gossip, pair } from '../testdata/pair.ts';
-import { instantNetwork, smallNetwork, smallNode } from '../testdata/simulator.ts';
 import { Kernel } from './kernel/kernel.ts';
 import type { NetworkSpec } from './spec.ts';
+import { Gossip, pair } from './testdata/pair.ts';
+import { instantNetwork, smallNetwork, smallNode } from './testdata/simulator.ts';
 import { World } from './world.ts';
 
 describe('the CPU of a node', () => {

@@ -1,6 +1,6 @@
 import type { Boot, Message, NodeId, RandomStream, TraceEvent } from '../host.ts';
-import type { DiskContent } from './disk-content.ts';
-import type { DiskDamage } from './disk-damage.ts';
+import type { DiskContent } from './disk/disk-content.ts';
+import type { DiskDamage } from './disk/disk-damage.ts';
 import type { CrashMode, DiskEvent, RefusalEvent, WorldEvent } from './events.ts';
 import { Fabric, type MessageCounts } from './fabric.ts';
 import type { Kernel } from './kernel/kernel.ts';

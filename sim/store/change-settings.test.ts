@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { changeSettings } from './change-settings.ts';
 import { parseMetadataConfig } from './metadata/config.ts';
 import { MetadataMachine } from './metadata/state/apply.ts';
-import { TestCluster } from './testdata/test-cluster.ts';
+import { TestCluster } from './metadata/testdata/test-cluster.ts';
 
 describe('changed settings', () => {
   it('reach a part that holds one group of them, except those that are kept', () => {

@@ -2,7 +2,7 @@ import type { Backend, Balancer, PickRequest } from '../algorithms/balancers/bal
 import { createBalancer } from '../algorithms/balancers/registry.ts';
 import { Cpu, Work } from '../simulator/cpu.ts';
 import { type EventHandler, Kernel, type RandomStream } from '../simulator/kernel/kernel.ts';
-import { PauseGate } from '../simulator/pause-gate.ts';
+import { PauseGate } from '../simulator/queueing/pause-gate.ts';
 
 /** One run of the supermarket model. */
 export interface SupermarketRun {

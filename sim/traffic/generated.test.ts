@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { drain, testStreams } from '../testdata/traffic.ts';
 import { GeneratedPlan } from './generated.ts';
 import type { TrafficRequest } from './request.ts';
 import { type GeneratedSpec, generatedSchema } from './schema.ts';
+import { drain, testStreams } from './testdata/traffic.ts';
 
 type Input = Parameters<typeof generatedSchema.parse>[0];
 

@@ -1,15 +1,15 @@
 import type { RandomStream } from '../host.ts';
-import { arrivalKinds } from './arrivals.ts';
 import type { ClosedLoop } from './closed-loop.ts';
-import { folderOf, KeySpace, type Naming, NewKeys } from './keys.ts';
 import type { LoadPlan } from './load-plan.ts';
-import { Mix } from './mix.ts';
-import { phaseKinds, type Redirect } from './phases.ts';
-import { popularityKinds } from './popularity.ts';
-import { RateCurve } from './rate-curve.ts';
+import { arrivalKinds } from './models/arrivals.ts';
+import { folderOf, KeySpace, type Naming, NewKeys } from './models/keys.ts';
+import { Mix } from './models/mix.ts';
+import { phaseKinds, type Redirect } from './models/phases.ts';
+import { popularityKinds } from './models/popularity.ts';
+import { RateCurve } from './models/rate-curve.ts';
+import { sizeKinds } from './models/sizes.ts';
 import type { Streams, TrafficRequest, TrafficSource } from './request.ts';
 import type { GeneratedSpec } from './schema.ts';
-import { sizeKinds } from './sizes.ts';
 
 /** Traffic drawn from distributions. The seed decides which keys are hot and how large each object is. */
 export class GeneratedPlan implements LoadPlan {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { drain, testStreams } from '../testdata/traffic.ts';
 import { openTraffic } from './open.ts';
 import { trafficSchema } from './schema.ts';
+import { drain, testStreams } from './testdata/traffic.ts';
 
 async function requestsOf(fields: object) {
   const spec = trafficSchema.parse({ rate: 50, keys: { count: 20 }, mix: { get: 9, put: 1 }, ...fields });

@@ -2,10 +2,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { drain, testStreams } from '../testdata/traffic.ts';
 import { openTraffic } from './open.ts';
 import type { TrafficPlan } from './plan.ts';
 import { type TrafficInput, trafficSchema } from './schema.ts';
+import { drain, testStreams } from './testdata/traffic.ts';
 
 let root = '';
 beforeAll(() => {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { drain, testStreams } from '../testdata/traffic.ts';
 import { openTraffic, trafficFiles } from './open.ts';
 import type { TrafficRequest } from './request.ts';
 import { type TrafficInput, trafficSchema } from './schema.ts';
+import { drain, testStreams } from './testdata/traffic.ts';
 
 const open = (input: TrafficInput) => openTraffic(trafficSchema.parse(input), { durationMs: 4_000, seed: 3 });
 const play = async (input: TrafficInput) =>

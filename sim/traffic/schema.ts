@@ -1,15 +1,15 @@
 import { z } from 'zod';
 import { accepted, isObject, numberField, positive, show, strict, text, wholeFromOne } from '../input/fields.ts';
 import { byteSize, duration, positiveDuration, timeUnit } from '../input/units.ts';
-import { arrivalKinds } from './arrivals.ts';
 import { type closedLoopSchema, withClosedLoop } from './closed-loop.ts';
-import { shapedMixSchema } from './mix.ts';
-import { phaseKinds } from './phases.ts';
-import { popularityKinds } from './popularity.ts';
+import { arrivalKinds } from './models/arrivals.ts';
+import { shapedMixSchema } from './models/mix.ts';
+import { phaseKinds } from './models/phases.ts';
+import { popularityKinds } from './models/popularity.ts';
+import { sizeKinds } from './models/sizes.ts';
+import { type WorkloadName, withWorkload } from './models/workloads.ts';
 import type { TraceFormat } from './readers/format.ts';
-import { sizeKinds } from './sizes.ts';
 import { traceMoment } from './trace-moment.ts';
-import { type WorkloadName, withWorkload } from './workloads.ts';
 
 const maxKeys = 1 << 30;
 const MAX_SALT = 4_096;

@@ -107,7 +107,7 @@ function coolest(
  * a share of the mean load on that key. The copies serve reads and do not count for redundancy. Another rebalancer does
  * everything else.
  *
- * Data nodes find the most-read key of each partition (`datanode/traffic-meter.ts`). A copy is one of the whole
+ * Data nodes find the most-read key of each partition (`datanode/serving/traffic-meter.ts`). A copy is one of the whole
  * partition, so choose many small ones.
  *
  * @param others - The rebalancers that `over` may name.

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { FaultRecord } from '../../record/schema.ts';
-import { verdictLine } from '../../testdata/check-events.ts';
+import { verdictLine } from '../testdata/check-events.ts';
 import { DisruptionCheck } from './disruption.ts';
 
 const MEMBERS = ['m1', 'm2', 'm3'];

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { verdictLine } from '../../testdata/check-events.ts';
+import { verdictLine } from '../testdata/check-events.ts';
 import { LeaseCheck } from './lease.ts';
 
 function stage() {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { stage } from '../../testdata/check-stage.ts';
+import { stage } from '../testdata/check-stage.ts';
 
 describe('I6 one content', () => {
   it('catches one generation for two writes', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { mapOf } from '../../testdata/check-events.ts';
-import { ABC, stage } from '../../testdata/check-stage.ts';
+import { mapOf } from '../testdata/check-events.ts';
+import { ABC, stage } from '../testdata/check-stage.ts';
 
 describe('I7 one map', () => {
   it('catches two maps of one epoch', () => {

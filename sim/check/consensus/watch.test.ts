@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { FaultRecord } from '../../record/schema.ts';
-import { verdictLine } from '../../testdata/check-events.ts';
+import { verdictLine } from '../testdata/check-events.ts';
 import { WatchCheck } from './watch.ts';
 
 const cut: FaultRecord = { kind: 'isolate', line: '', targets: ['g'], startMs: 5_000, endMs: 30_000, effects: 1 };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { FaultRecord } from '../../record/schema.ts';
-import { ABC, crash, stage } from '../../testdata/check-stage.ts';
+import { ABC, crash, stage } from '../testdata/check-stage.ts';
 
 describe('I1 durability', () => {
   it('catches an acknowledged version that is missing, unreadable, older, or other than what was written', () => {

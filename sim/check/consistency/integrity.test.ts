@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { stage } from '../../testdata/check-stage.ts';
+import { stage } from '../testdata/check-stage.ts';
 
 describe('I11 integrity', () => {
   it('catches bytes that were never written', () => {

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { isLinearizable } from '../../testdata/brute-force.ts';
-import { explain, judge, judgeByKey, type RecordedOperation } from '../../testdata/history-judge.ts';
-import { type RegisterOp, registerModel, type TextOp, textModel } from '../../testdata/recorded-histories.ts';
+import { isLinearizable } from '../testdata/brute-force.ts';
+import { explain, judge, judgeByKey, type RecordedOperation } from '../testdata/history-judge.ts';
+import { type RegisterOp, registerModel, type TextOp, textModel } from '../testdata/recorded-histories.ts';
 
 const read = (value: string): RegisterOp => ({ kind: 'read', value });
 const write = (value: string): RegisterOp => ({ kind: 'write', value });

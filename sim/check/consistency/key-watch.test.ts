@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { isLinearizable } from '../../testdata/brute-force.ts';
-import { judge } from '../../testdata/history-judge.ts';
-import { linearizableHistory, type Report } from '../../testdata/reference-register.ts';
 import { seconds } from '../../units.ts';
 import type { Violation } from '../check.ts';
+import { isLinearizable } from '../testdata/brute-force.ts';
+import { judge } from '../testdata/history-judge.ts';
+import { linearizableHistory, type Report } from '../testdata/reference-register.ts';
 import { KeyWatch, WATCH_LIMITS, type WatchLimits } from './key-watch.ts';
 import { type KeyState, type StoreOp, storeModel } from './store-model.ts';
 

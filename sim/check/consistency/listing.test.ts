@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { OperationEvent } from '../../record/operations.ts';
 import type { Listing } from '../../store/events.ts';
-import { operation, verdictLine } from '../../testdata/check-events.ts';
+import { operation, verdictLine } from '../testdata/check-events.ts';
 import { KeyModel } from './key-model.ts';
 import { ListingCheck } from './listing.ts';
 import { ResurrectionCheck } from './resurrection.ts';

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { explain, judge, judgeByKey, type Verdict } from '../../testdata/history-judge.ts';
+import { needsShared } from '../../testdata/shared-data.ts';
+import { explain, judge, judgeByKey, type Verdict } from '../testdata/history-judge.ts';
 import {
   etcdHistory,
   historyFiles,
@@ -7,8 +8,7 @@ import {
   textHistory,
   textModel,
   verdicts,
-} from '../../testdata/recorded-histories.ts';
-import { needsShared } from '../../testdata/shared-data.ts';
+} from '../testdata/recorded-histories.ts';
 
 needsShared('external/porcupine');
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { OperationEvent } from '../../record/operations.ts';
-import { operation } from '../../testdata/check-events.ts';
 import { Checker } from '../checker.ts';
+import { operation } from '../testdata/check-events.ts';
 
 function stage() {
   const checker = new Checker({ writeQuorum: 2, convergeWithinMs: 1, partitionOf: () => 0 });

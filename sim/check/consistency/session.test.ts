@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { stage } from '../../testdata/check-stage.ts';
+import { stage } from '../testdata/check-stage.ts';
 
 describe('I2 sessions', () => {
   it('catches a read that misses a write acknowledged before it was called', () => {

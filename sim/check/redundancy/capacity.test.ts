@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { operation, verdictLine } from '../../testdata/check-events.ts';
+import { operation, verdictLine } from '../testdata/check-events.ts';
 import { CapacityCheck } from './capacity.ts';
 
 describe('I10 capacity', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { ABC, crash, stage } from '../../testdata/check-stage.ts';
 import type { RunFacts } from '../checker-input.ts';
+import { ABC, crash, stage } from '../testdata/check-stage.ts';
 
 describe('I8 convergence', () => {
   const run = (script: (staged: ReturnType<typeof stage>) => void, facts: Partial<RunFacts> = {}) => {

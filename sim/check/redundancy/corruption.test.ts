@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { FaultRecord } from '../../record/schema.ts';
-import { verdictLine } from '../../testdata/check-events.ts';
+import { verdictLine } from '../testdata/check-events.ts';
 import { CorruptionCheck } from './corruption.ts';
 
 /** A bit of a's disk is turned over at 1 s; it is to be found within 20 s. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { verdictLine } from '../../testdata/check-events.ts';
+import { verdictLine } from '../testdata/check-events.ts';
 import { type Leftovers, LeftoversCheck, type LeftoversDue } from './leftovers.ts';
 
 const IDLE = { leader: 'm', repairs: 0, moves: 0, transfers: 0 };

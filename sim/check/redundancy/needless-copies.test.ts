@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { MoveCause } from '../../algorithms/cluster-map.ts';
 import type { Disruption } from '../../algorithms/placements/placement.ts';
 import type { FaultRecord } from '../../record/schema.ts';
-import { operation, verdictLine } from '../../testdata/check-events.ts';
 import { BlockLayout } from '../block-layout.ts';
+import { operation, verdictLine } from '../testdata/check-events.ts';
 import { NeedlessCopiesCheck } from './needless-copies.ts';
 import { PartitionBytes } from './partition-bytes.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { operation } from '../../testdata/check-events.ts';
 import { BlockLayout } from '../block-layout.ts';
+import { operation } from '../testdata/check-events.ts';
 import { PartitionBytes } from './partition-bytes.ts';
 
 describe('PartitionBytes', () => {

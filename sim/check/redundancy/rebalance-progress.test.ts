@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { MoveCause } from '../../algorithms/cluster-map.ts';
-import { mapOf, verdictLine } from '../../testdata/check-events.ts';
+import { mapOf, verdictLine } from '../testdata/check-events.ts';
 import { RebalanceProgressCheck } from './rebalance-progress.ts';
 
 /** Four partitions of 100 bytes, one replica each; three of them on a. */

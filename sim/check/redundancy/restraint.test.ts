@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { FaultRecord } from '../../record/schema.ts';
-import { mapOf, verdictLine } from '../../testdata/check-events.ts';
+import { mapOf, verdictLine } from '../testdata/check-events.ts';
 import { RestraintCheck } from './restraint.ts';
 
 const IDS = ['a', 'b', 'c', 'd'];

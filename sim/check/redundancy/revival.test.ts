@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { FaultRecord } from '../../record/schema.ts';
-import { verdictLine } from '../../testdata/check-events.ts';
+import { verdictLine } from '../testdata/check-events.ts';
 import { RevivalCheck } from './revival.ts';
 
 /** Node a holds `held`, has removed x, and starts again at 9 s with `found` on its disk. */

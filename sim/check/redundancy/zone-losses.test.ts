@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
-import { mapOf } from '../../testdata/check-events.ts';
+import { mapOf } from '../testdata/check-events.ts';
 import { whyNotReplaced } from './zone-losses.ts';
 
 const GUARD = { maxFraction: 0.5, wholeZone: false };

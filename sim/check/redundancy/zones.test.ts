@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { mapOf, verdictLine } from '../../testdata/check-events.ts';
+import { mapOf, verdictLine } from '../testdata/check-events.ts';
 import { ZonesCheck } from './zones.ts';
 
 /** A partition on a and b, another one whose two replicas are in the same zone. */

@@ -10,7 +10,7 @@ import { writeWhole } from '../../files.ts';
 import { commandLine } from '../../installation.ts';
 import { CALIBRATION, type CalibrationPlan, calibrate, machineText } from '../../live/fidelity/calibrate.ts';
 import { type LiveSetup, WARM_UP_MS, withDataFolder } from '../../live/fidelity/live-trial.ts';
-import { meanOf } from '../../simulator/sampler.ts';
+import { meanOf } from '../../simulator/queueing/sampler.ts';
 import { parseDuration } from '../../units.ts';
 import { interruptible } from '../interrupt.ts';
 import { claimFile } from '../output/result-files.ts';

@@ -11,7 +11,7 @@ import { openReport } from '../output/open-report.ts';
 import { claimResultFiles, type ResultFiles, withResultFiles, writeResultFiles } from '../output/result-files.ts';
 import { type PlaygroundOption, runSession, runTrials, sayNoPlayground } from '../session.ts';
 import { shardOption } from '../shard-option.ts';
-import { reportInputFiles, watch } from './watch.ts';
+import { reportInputFiles, watch } from './modes/watch.ts';
 
 interface CompareOptions extends RunOptions, PlaygroundOption, ResultFiles, Pick<BackendsOptions, 'pool' | 'save'> {
   readonly against?: string;
@@ -51,7 +51,7 @@ async function compare(reference: string, options: CompareOptions): Promise<void
   const result =
     options.against === undefined
       ? await runSession(root, session, options)
-      : await (await import('./compare-revisions.ts')).compareRevisions(root, options.against, session, options);
+      : await (await import('./modes/compare-revisions.ts')).compareRevisions(root, options.against, session, options);
   if (result !== undefined) await present(root, [result], { ...options, hasWarned: true });
 }
 

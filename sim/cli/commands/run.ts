@@ -7,8 +7,8 @@ import { verboseOption, wholeBetween, withRunOptions } from '../options.ts';
 import { comparisonText, printJson } from '../output/comparison.ts';
 import { openReport } from '../output/open-report.ts';
 import { runSession } from '../session.ts';
-import { type ReplayOptions, replay, withReplayOptions } from './replay.ts';
-import { reportInputFiles, watch } from './watch.ts';
+import { type ReplayOptions, replay, withReplayOptions } from './modes/replay.ts';
+import { reportInputFiles, watch } from './modes/watch.ts';
 
 interface Options extends ReplayOptions {
   readonly inspect?: true;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { input, served, stage } from '../../testdata/recorder-stage.ts';
+import { input, served, stage } from '../../record/testdata/recorder-stage.ts';
 import { nodeLoads } from './node-loads.ts';
 
 /** A run in which data-1 serves `requests` and is busy half the time after warm-up. */

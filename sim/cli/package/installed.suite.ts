@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
 import { HOME, version } from '../../installation.ts';
 import { shell } from '../../testdata/command-line.ts';
-import { BALANCER } from '../commands/init-files.ts';
+import { BALANCER } from '../commands/init/init-files.ts';
 
 /**
  * evenkeel as users get it, in new projects outside the checkout. The git address gives the last commit, the packed

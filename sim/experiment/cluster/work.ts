@@ -1,4 +1,4 @@
-import { meanOf } from '../../simulator/sampler.ts';
+import { meanOf } from '../../simulator/queueing/sampler.ts';
 import type { ServiceTime } from '../../simulator/spec.ts';
 import { SECOND_MS } from '../../units.ts';
 import type { Machine } from './machines.ts';

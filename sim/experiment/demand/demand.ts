@@ -1,6 +1,6 @@
 import type { Code } from '../../algorithms/codes/code.ts';
 import { Kernel } from '../../simulator/kernel/kernel.ts';
-import { meanOf } from '../../simulator/sampler.ts';
+import { meanOf } from '../../simulator/queueing/sampler.ts';
 import { gatewayConfigSchema } from '../../store/gateway/config.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
 import type { Operation, StoredObject, TrafficRequest, TrafficSource } from '../../traffic/request.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { mapOf } from '../../check/testdata/check-events.ts';
 import type { Inherited, StoreEvent } from '../../store/events.ts';
-import { mapOf } from '../../testdata/check-events.ts';
 import { LeaderReports } from './leader-reports.ts';
 
 const move = {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ClusterMap, MapNode, Membership } from '../../algorithms/cluster-map.ts';
 import { BlockLayout } from '../../check/block-layout.ts';
 import { PartitionBytes } from '../../check/redundancy/partition-bytes.ts';
-import { operation } from '../../testdata/check-events.ts';
+import { operation } from '../../check/testdata/check-events.ts';
 import { MembershipBytes } from './membership.ts';
 
 /** 12 partitions of 10 bytes, one replica each, given to `owners` in turn. */

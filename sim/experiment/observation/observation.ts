@@ -11,7 +11,7 @@ import type { DiskEvent, RefusalEvent, WorldEvent } from '../../simulator/events
 import type { FaultInjector } from '../../simulator/faults/injector.ts';
 import type { Kernel, KernelObserver } from '../../simulator/kernel/kernel.ts';
 import { clientConfigSchema } from '../../store/client/config.ts';
-import { refusedEvent } from '../../store/datanode/block-service.ts';
+import { refusedEvent } from '../../store/datanode/serving/block-service.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { ExplainingEvent } from '../../store/interventions.ts';
 import type { DataRequest } from '../../store/messages/block.ts';

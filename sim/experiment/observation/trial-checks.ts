@@ -6,7 +6,7 @@ import type { CheckerInput } from '../../check/checker-input.ts';
 import type { GatewayLimits } from '../../check/gateway.ts';
 import type { DiskFill } from '../../check/redundancy/capacity.ts';
 import type { NodeId } from '../../host.ts';
-import { meanOf } from '../../simulator/sampler.ts';
+import { meanOf } from '../../simulator/queueing/sampler.ts';
 import { clientConfigSchema } from '../../store/client/config.ts';
 import { dataNodeConfigSchema } from '../../store/datanode/config.ts';
 import { mostAttempts } from '../../store/gateway/attempt-limit.ts';

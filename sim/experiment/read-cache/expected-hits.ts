@@ -1,8 +1,8 @@
 import type { Backend } from '../../algorithms/balancers/balancer.ts';
 import { createBalancer } from '../../algorithms/balancers/registry.ts';
 import { hashKey } from '../../algorithms/hashes/hash.ts';
+import { Lru } from '../../simulator/disk/lru.ts';
 import { Kernel } from '../../simulator/kernel/kernel.ts';
-import { Lru } from '../../simulator/lru.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
 import type { TrafficRequest } from '../../traffic/request.ts';
 import { dataMachines } from '../cluster/machines.ts';

@@ -1,9 +1,9 @@
 import { blockName } from '../../algorithms/hashes/hash.ts';
 import type { NodeId, RandomStream } from '../../host.ts';
+import type { Extent, ReadCache } from '../../simulator/disk/read-cache.ts';
 import { Kernel } from '../../simulator/kernel/kernel.ts';
 import type { SimulatedNode } from '../../simulator/node.ts';
-import type { Extent, ReadCache } from '../../simulator/read-cache.ts';
-import { meanOf } from '../../simulator/sampler.ts';
+import { meanOf } from '../../simulator/queueing/sampler.ts';
 import { within } from '../../store/client/get.ts';
 import { dataNodeConfigSchema } from '../../store/datanode/config.ts';
 import type { DataNode } from '../../store/datanode/data-node.ts';

@@ -3,7 +3,7 @@ import type { ServingChange } from '../../algorithms/cluster-map.ts';
 import type { PlacementNode, PlacementTable, ReplicaSet } from '../../algorithms/placements/placement.ts';
 import type { PlannedMove, RebalanceView, Standstill } from '../../algorithms/rebalancers/rebalancer.ts';
 import type { NodeId } from '../../host.ts';
-import type { Phase } from '../../simulator/stopwatch.ts';
+import type { Phase } from '../../simulator/queueing/stopwatch.ts';
 import type { Verdict } from '../../store/metadata/moves/verdict.ts';
 import type { Salt } from '../cluster/seeded-layout.ts';
 import type { Family } from '../scenario.ts';

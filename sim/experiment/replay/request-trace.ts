@@ -1,7 +1,7 @@
 import type { Exchange, Message, NodeId } from '../../host.ts';
 import { SimulatedCall } from '../../simulator/call.ts';
 import type { Kernel } from '../../simulator/kernel/kernel.ts';
-import { ROUNDING_MS, Stopwatch, timeNext } from '../../simulator/stopwatch.ts';
+import { ROUNDING_MS, Stopwatch, timeNext } from '../../simulator/queueing/stopwatch.ts';
 import { type Activity, Causality, type Span } from '../workload/causality.ts';
 import type { Step } from './findings.ts';
 

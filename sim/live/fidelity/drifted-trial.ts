@@ -4,7 +4,7 @@ import type { ClusterSpec, FaultInput, TrialScenario } from '../../experiment/sc
 import { runTrial } from '../../experiment/trial.ts';
 import type { Trial } from '../../experiment/trial-input.ts';
 import type { RunRecord } from '../../record/schema.ts';
-import { meanOf, scaled } from '../../simulator/sampler.ts';
+import { meanOf, scaled } from '../../simulator/queueing/sampler.ts';
 import type { Distribution, HostSpec } from '../../simulator/spec.ts';
 import { driftOf, type Pace, type Reference } from './drift.ts';
 

@@ -1,5 +1,5 @@
 import type { Disk, DiskHandler, DiskRecord, RandomStream } from '../../host.ts';
-import { Sampler } from '../../simulator/sampler.ts';
+import { Sampler } from '../../simulator/queueing/sampler.ts';
 import { Servers } from '../../simulator/shared-host.ts';
 import type { DiskSpec } from '../../simulator/spec.ts';
 import type { Probe } from './probe.ts';

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Boot, NodeId, TraceEvent } from '../../host.ts';
 import { hostConformance } from '../../simulator/host.conformance.ts';
-import { CONFORMANCE_CAPACITY_BYTES, type HostHarness } from '../../testdata/host-bench.ts';
-import { limitFileSystem } from '../../testdata/small-file-system.ts';
+import { CONFORMANCE_CAPACITY_BYTES, type HostHarness } from '../../simulator/testdata/host-bench.ts';
+import { limitFileSystem } from '../testdata/small-file-system.ts';
 import type { Address } from './connection.ts';
 import { type LiveHost, startLive } from './host.ts';
 

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { WholeStore } from '../../store/testdata/whole-store.ts';
-import { numbered, startRig } from '../../testdata/s3-rig.ts';
+import { numbered, startRig } from '../testdata/s3-rig.ts';
 import type { Access } from './access.ts';
 import { startS3Endpoint } from './endpoint.ts';
 import { newId, PARTS, STAGED, UPLOADS } from './layout.ts';

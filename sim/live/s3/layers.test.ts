@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import type { Middleware } from '../../store/gateway/middleware.ts';
-import { numbered, startRig } from '../../testdata/s3-rig.ts';
+import { numbered, startRig } from '../testdata/s3-rig.ts';
 
 const TEXT = numbered(2_500);
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { startRig } from '../../testdata/s3-rig.ts';
+import { startRig } from '../testdata/s3-rig.ts';
 import { isPathStyle } from './path-style.ts';
 import { cut, S3Request } from './request.ts';
 

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { numbered, startRig } from '../../testdata/s3-rig.ts';
+import { numbered, startRig } from '../testdata/s3-rig.ts';
 
 const TEXT = numbered(2_500);
 const digest = (algorithm: string) => createHash(algorithm).update(TEXT).digest('base64');

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { input, map, stage } from '../../testdata/recorder-stage.ts';
+import { input, map, stage } from '../testdata/recorder-stage.ts';
 
 describe('redundancy', () => {
   it('follows redundancy: crash, loss, repair', () => {

@@ -1,6 +1,6 @@
 import seedrandom from 'seedrandom';
 import { expect, it } from 'vitest';
-import { input, served, stage } from '../../testdata/recorder-stage.ts';
+import { input, served, stage } from '../testdata/recorder-stage.ts';
 
 /** 400 requests a second go to random nodes, 5 per node and bucket; this share of them asks data-0 for one key. */
 function play(hotShare: number) {

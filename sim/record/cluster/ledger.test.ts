@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { map, NODES, stage } from '../../testdata/recorder-stage.ts';
+import { map, NODES, stage } from '../testdata/recorder-stage.ts';
 
 describe('moves and repairs', () => {
   it('keeps the ledger of moves, bytes by cause, and whether they helped', () => {

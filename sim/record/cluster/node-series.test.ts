@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { end, FakeGauges, input, stage } from '../../testdata/recorder-stage.ts';
 import { Recorder } from '../recorder.ts';
+import { end, FakeGauges, input, stage } from '../testdata/recorder-stage.ts';
 
 describe('the series of nodes', () => {
   it('turns gauges into rates, and shows the worst state of each bucket', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { input, served, stage } from '../../testdata/recorder-stage.ts';
+import { input, served, stage } from '../testdata/recorder-stage.ts';
 
 /**
  * Two nodes with as many requests each: one is busy for 80 % of the time, the other for 20 %. The first of 10 s is

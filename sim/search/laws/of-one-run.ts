@@ -2,7 +2,7 @@ import { sum } from 'simple-statistics';
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import { blockName, partitionOf } from '../../algorithms/hashes/hash.ts';
 import { machineOf } from '../../experiment/cluster/machines.ts';
-import { meanOf } from '../../simulator/sampler.ts';
+import { meanOf } from '../../simulator/queueing/sampler.ts';
 import {
   atLeast,
   equal,

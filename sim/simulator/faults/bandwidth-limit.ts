@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import type { SimulatedNode } from '../node.ts';
 import { defineFault } from './fault.ts';
-import { OVERRUN_MS } from './slowdown.ts';
-import { touchMessages } from './touched-messages.ts';
+import { OVERRUN_MS } from './shared/slowdown.ts';
+import { touchMessages } from './shared/touched-messages.ts';
 
 /**
  * A line that carries less than it should (a port that fell back to 1 Gbit/s, a throttled virtual machine): messages

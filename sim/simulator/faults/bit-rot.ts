@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { flippedBit } from '../disk-damage.ts';
+import { flippedBit } from '../disk/disk-damage.ts';
 import { defineFault } from './fault.ts';
 
 /** Durable bytes change by themselves; the reader learns it from a checksum or not at all. */

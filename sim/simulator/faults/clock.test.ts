@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { stage } from '../../testdata/fault-stage.ts';
+import { stage } from '../testdata/fault-stage.ts';
 
 describe('faults of clocks', () => {
   it('clock-jump: the wall clock is off, the monotonic one is not', () => {

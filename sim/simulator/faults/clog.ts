@@ -1,6 +1,6 @@
 import type { SimulatedNode } from '../node.ts';
 import { type ActiveFault, defineFault, type FaultContext } from './fault.ts';
-import { touchMessages } from './touched-messages.ts';
+import { touchMessages } from './shared/touched-messages.ts';
 
 /** Nothing is lost, but nothing arrives before the end: then all at once (FoundationDB's clogged links). */
 export const clog = defineFault({

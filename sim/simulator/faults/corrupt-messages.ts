@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { percent } from '../../units.ts';
 import { withFlippedBit } from '../flipped-message.ts';
 import { defineFault } from './fault.ts';
-import { linksText, peers, touchMessages } from './touched-messages.ts';
+import { linksText, peers, touchMessages } from './shared/touched-messages.ts';
 
 /**
  * A bit of a message's control data is flipped on the way: by a network card, a switch or bad memory, behind the

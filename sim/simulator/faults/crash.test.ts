@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { DiskScript, stage } from '../../testdata/fault-stage.ts';
+import { DiskScript, stage } from '../testdata/fault-stage.ts';
 
 describe('crash', () => {
   it('may take some permanently, as a power loss does', () => {

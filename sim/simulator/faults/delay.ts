@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { Sampler } from '../sampler.ts';
+import { Sampler } from '../queueing/sampler.ts';
 import { defineFault } from './fault.ts';
-import { linksText, peers, touchMessages } from './touched-messages.ts';
+import { linksText, peers, touchMessages } from './shared/touched-messages.ts';
 
 /** A slow or congested link. Without an end, and between two nodes only, it is a pair of nodes that is always slow. */
 export const delay = defineFault({

@@ -1,10 +1,10 @@
 import { z } from 'zod';
 import type { RandomStream } from '../../host.ts';
 import { percent } from '../../units.ts';
-import { type DiskOperation, type DiskOperationKind, type DiskOverlay, FAILED } from '../disk-operation.ts';
+import { type DiskOperation, type DiskOperationKind, type DiskOverlay, FAILED } from '../disk/disk-operation.ts';
 import { defineFault, type FaultContext } from './fault.ts';
-import { layOver } from './lay-over.ts';
-import { Supervisor } from './supervisor.ts';
+import { layOver } from './shared/lay-over.ts';
+import { Supervisor } from './shared/supervisor.ts';
 
 /**
  * Some reads fail (a weak sector, a bad cable), and a second try may succeed. A process that aborts is restarted when

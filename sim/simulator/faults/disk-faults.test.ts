@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { bytesOf, DiskScript, stage } from '../../testdata/fault-stage.ts';
+import { bytesOf, DiskScript, stage } from '../testdata/fault-stage.ts';
 import type { FaultSpec } from './fault.ts';
 
 describe('faults of disks', () => {

@@ -1,9 +1,9 @@
 import { z } from 'zod';
-import type { DiskOperation, DiskOverlay } from '../disk-operation.ts';
+import type { DiskOperation, DiskOverlay } from '../disk/disk-operation.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { defineFault } from './fault.ts';
-import { layOver } from './lay-over.ts';
-import { OVERRUN_MS } from './slowdown.ts';
+import { layOver } from './shared/lay-over.ts';
+import { OVERRUN_MS } from './shared/slowdown.ts';
 
 /**
  * A volume with a limit on operations per second, as in clouds: operations beyond it wait. Appends are free: they go to

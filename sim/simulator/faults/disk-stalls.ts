@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import type { RandomStream } from '../../host.ts';
-import type { DiskOperation, DiskOverlay } from '../disk-operation.ts';
+import type { DiskOperation, DiskOverlay } from '../disk/disk-operation.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { defineFault } from './fault.ts';
-import { layOver } from './lay-over.ts';
+import { layOver } from './shared/lay-over.ts';
 
 /**
  * A disk that is fast on average and stalls now and then: garbage collection of flash, a drive that retries a weak

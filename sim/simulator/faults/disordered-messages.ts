@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { percent } from '../../units.ts';
 import { defineFault } from './fault.ts';
-import { touchMessages } from './touched-messages.ts';
+import { touchMessages } from './shared/touched-messages.ts';
 
 const rate = z.number().gt(0).max(1).describe('share of the messages, 0 to 1');
 

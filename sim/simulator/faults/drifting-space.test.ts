@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { DiskScript, stage } from '../../testdata/fault-stage.ts';
+import { DiskScript, stage } from '../testdata/fault-stage.ts';
 
 it('drifting-space: free space varies, sometimes down to zero, and is restored at the end', () => {
   const { kernel, host, world, effects } = stage({

@@ -4,7 +4,7 @@ import type { EventHandler } from '../kernel/kernel.ts';
 import type { SimulatedNode } from '../node.ts';
 import type { World } from '../world.ts';
 import { defineFault } from './fault.ts';
-import { Supervisor } from './supervisor.ts';
+import { Supervisor } from './shared/supervisor.ts';
 
 /** How far beyond full and empty a draw goes: so the disk is really full, or free, about one time in seven. */
 const BEYOND = 0.2;

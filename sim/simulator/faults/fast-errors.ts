@@ -3,7 +3,7 @@ import type { Message, RandomStream } from '../../host.ts';
 import { percent } from '../../units.ts';
 import type { Firewall } from '../node.ts';
 import { defineFault } from './fault.ts';
-import { layOver } from './lay-over.ts';
+import { layOver } from './shared/lay-over.ts';
 
 /**
  * A node that refuses requests at once while its heartbeats look well. It seems idle, so balancers that choose the

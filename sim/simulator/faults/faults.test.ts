@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { cluster } from '../../testdata/small-cluster.ts';
+import { cluster } from '../testdata/small-cluster.ts';
 
 describe('faults take effect, say so, and end', () => {
   it('crash: the process is gone, then back in its next incarnation', () => {

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { EventHandler } from '../kernel/kernel.ts';
-import { startCut } from './cut.ts';
 import { defineFault } from './fault.ts';
+import { startCut } from './shared/cut.ts';
 
 /** Observers learn of each change of the link, but no more often than this. */
 const MIN_STEP_MS = 1;

@@ -1,5 +1,5 @@
-import { changeStopped } from './change-stopped.ts';
 import { defineFault } from './fault.ts';
+import { changeStopped } from './shared/change-stopped.ts';
 import { targetSchema, targetText } from './targets.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { defineFault } from './fault.ts';
-import { Supervisor } from './supervisor.ts';
+import { Supervisor } from './shared/supervisor.ts';
 
 /**
  * Another program on the machine fills the disk (logs, a neighbour). A process that aborts is restarted when the fault

@@ -1,6 +1,6 @@
-import type { DiskOperation, DiskOverlay } from '../disk-operation.ts';
+import type { DiskOperation, DiskOverlay } from '../disk/disk-operation.ts';
 import { defineFault } from './fault.ts';
-import { layOver } from './lay-over.ts';
+import { layOver } from './shared/lay-over.ts';
 
 /**
  * A disk that reports a sync as done while the bytes are still in a volatile cache (a drive that ignores flushes, a

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Message } from '../../host.ts';
-import { stage } from '../../testdata/fault-stage.ts';
+import { stage } from '../testdata/fault-stage.ts';
 import type { FaultSpec } from './fault.ts';
 
 describe('faults of messages', () => {

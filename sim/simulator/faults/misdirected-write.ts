@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { misdirectedSector } from '../disk-damage.ts';
+import { misdirectedSector } from '../disk/disk-damage.ts';
 import { defineFault } from './fault.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { percent } from '../../units.ts';
 import { defineFault } from './fault.ts';
-import { linksText, peers, touchMessages } from './touched-messages.ts';
+import { linksText, peers, touchMessages } from './shared/touched-messages.ts';
 
 /**
  * Messages vanish at random (a bad cable, a congested switch); between some nodes only, a gray failure that probes

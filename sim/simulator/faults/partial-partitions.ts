@@ -1,7 +1,7 @@
 import type { RandomStream } from '../../host.ts';
 import type { SimulatedNode } from '../node.ts';
-import { startCut } from './cut.ts';
 import { defineFault } from './fault.ts';
+import { startCut } from './shared/cut.ts';
 
 /** Two halves that only one node in the middle still connects (Jepsen's bridge). Other nodes are not affected. */
 export const bridge = defineFault({

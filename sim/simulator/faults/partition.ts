@@ -1,6 +1,6 @@
 import type { SimulatedNode } from '../node.ts';
-import { startCut } from './cut.ts';
 import { defineFault } from './fault.ts';
+import { startCut } from './shared/cut.ts';
 import { targetSchema, targetText } from './targets.ts';
 
 /**

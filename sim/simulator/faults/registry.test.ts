@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { cluster, registry } from '../../testdata/small-cluster.ts';
+import { cluster, registry } from '../testdata/small-cluster.ts';
 import { defineFault } from './fault.ts';
 import { FaultInjector } from './injector.ts';
 import { FaultRegistry, faultSchema, WORLD_FAULTS } from './registry.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { bytesOf, DiskScript, stage } from '../../testdata/fault-stage.ts';
+import { bytesOf, DiskScript, stage } from '../testdata/fault-stage.ts';
 
 it('short-reads: a read comes in pieces, each with an access of its own, and is whole in the end', () => {
   const { kernel, host, world, effects } = stage({

@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import type { RandomStream } from '../../host.ts';
 import { percent } from '../../units.ts';
-import type { DiskOperation, DiskOverlay } from '../disk-operation.ts';
+import type { DiskOperation, DiskOverlay } from '../disk/disk-operation.ts';
 import { defineFault } from './fault.ts';
-import { layOver } from './lay-over.ts';
+import { layOver } from './shared/lay-over.ts';
 
 /** Maximum number of pieces of a read. */
 const MAX_PIECES = 4;

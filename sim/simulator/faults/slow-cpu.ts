@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import type { CpuOverlay } from '../cpu.ts';
 import { defineFault } from './fault.ts';
-import { layOver } from './lay-over.ts';
-import { type Slowdown, slowdownUntil } from './slowdown.ts';
+import { layOver } from './shared/lay-over.ts';
+import { type Slowdown, slowdownUntil } from './shared/slowdown.ts';
 
 /**
  * All work that starts takes longer (throttling, a noisy neighbour). Of several such faults the worst counts, as for

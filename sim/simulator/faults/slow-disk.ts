@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import type { DiskOperation, DiskOverlay } from '../disk-operation.ts';
+import type { DiskOperation, DiskOverlay } from '../disk/disk-operation.ts';
 import { defineFault } from './fault.ts';
-import { layOver } from './lay-over.ts';
-import { type Slowdown, slowdownUntil } from './slowdown.ts';
+import { layOver } from './shared/lay-over.ts';
+import { type Slowdown, slowdownUntil } from './shared/slowdown.ts';
 
 /**
  * Every disk operation takes longer. Of several such faults the worst counts. Multiplied, they would make an operation

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { type DiskOperation, type DiskOverlay, FAILED } from '../disk-operation.ts';
+import { type DiskOperation, type DiskOverlay, FAILED } from '../disk/disk-operation.ts';
 import { defineFault } from './fault.ts';
-import { Supervisor } from './supervisor.ts';
+import { Supervisor } from './shared/supervisor.ts';
 
 /**
  * The next syncs fail, and what they should have made durable is lost at the next crash even if later ones succeed

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { cluster } from '../../testdata/small-cluster.ts';
+import { cluster } from '../testdata/small-cluster.ts';
 import type { FaultSpec } from './fault.ts';
 import type { FaultInjectorOptions } from './injector.ts';
 import { Targets } from './targets.ts';

@@ -1,5 +1,5 @@
-import { changeStopped } from './change-stopped.ts';
 import { defineFault } from './fault.ts';
+import { changeStopped } from './shared/change-stopped.ts';
 
 /** The machine comes back with a new, empty disk. */
 export const wipeDisk = defineFault({

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { contender, DELAYS, expectSameAsHeap, oracle, Restless } from '../../testdata/players.ts';
+import { contender, DELAYS, expectSameAsHeap, oracle, Restless } from '../testdata/players.ts';
 import { EventQueue } from './event-queue.ts';
 import { EventRecord } from './event-records.ts';
 import { HeapKernel } from './heap-kernel.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { contender, type Recorder, Restless, recorded } from '../../testdata/players.ts';
+import { contender, type Recorder, Restless, recorded } from '../testdata/players.ts';
 import { type EventHandler, Kernel } from './kernel.ts';
 
 describe('run', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { collectGarbage, recorded } from '../../testdata/players.ts';
+import { collectGarbage, recorded } from '../testdata/players.ts';
 
 describe('schedule', () => {
   it('passes op and argument and sets the time', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { DataRequest } from '../messages/block.ts';
-import { Rig } from '../testdata/data-node-rig.ts';
-import { addRequest, deleteRequest, readRequest, testBlock } from '../testdata/test-block.ts';
+import { Rig } from './testdata/data-node-rig.ts';
+import { addRequest, deleteRequest, readRequest, testBlock } from './testdata/test-block.ts';
 
 const good = testBlock('c.1.1');
 const body = { sizeBytes: 40, bytes: good.bytes };

@@ -1,12 +1,12 @@
 import type { Body, DiskResult } from '../../host.ts';
 import { type BlockRef, shardOf } from '../model.ts';
 import { BlockFetch, type FetchHandler } from './block-fetch.ts';
-import type { BlockService } from './block-service.ts';
 import type { BlockEntry } from './disk/block-index.ts';
 import { LogWrite } from './disk/log-write.ts';
 import { headerBytes } from './disk/record-format.ts';
+import type { BlockService } from './serving/block-service.ts';
+import { hasBlock, intactEntry, reportAccepted } from './serving/write-checks.ts';
 import type { Transfer } from './transfer.ts';
-import { hasBlock, intactEntry, reportAccepted } from './write-checks.ts';
 
 /** One block or shard that a transfer brings to this node. If the node already has it, it only verifies it. */
 export class BlockArrival extends LogWrite implements FetchHandler {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Rig, type RigOptions } from '../testdata/data-node-rig.ts';
-import { deleteRequest, type TestBlock, testBlock } from '../testdata/test-block.ts';
+import { Rig, type RigOptions } from './testdata/data-node-rig.ts';
+import { deleteRequest, type TestBlock, testBlock } from './testdata/test-block.ts';
 
 const blocksOf = (sizes: readonly number[]) => sizes.map((size, i) => testBlock(`c.1.${i}`, Math.min(size, 32), size));
 

@@ -1,11 +1,11 @@
 import type { InventoryBlock, NodeCommand, TransferReport } from '../messages/node.ts';
 import type { MetadataChannel, MetadataHandler } from '../metadata/channel.ts';
 import type { BlockAt } from '../metadata/state/commands.ts';
-import type { BlockService } from './block-service.ts';
 import type { MetadataAgent } from './metadata-agent.ts';
 import { PeerHealth } from './peer-health.ts';
 import { Removal, type RemovalReason } from './removal.ts';
-import type { Scrubber } from './scrubber.ts';
+import type { Scrubber } from './scrub/scrubber.ts';
+import type { BlockService } from './serving/block-service.ts';
 import { Transfer, type TransferCommand } from './transfer.ts';
 
 const INVENTORY_FIXED_BYTES = 32;

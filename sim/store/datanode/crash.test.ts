@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { crc32c } from '../../algorithms/hashes/hash.ts';
-import { Rig } from '../testdata/data-node-rig.ts';
-import { Rot } from '../testdata/disk-overlays.ts';
-import { addRequest, deleteRequest, isBlock, readRequest, type TestBlock, testBlock } from '../testdata/test-block.ts';
+import { Rig } from './testdata/data-node-rig.ts';
+import { Rot } from './testdata/disk-overlays.ts';
+import { addRequest, deleteRequest, isBlock, readRequest, type TestBlock, testBlock } from './testdata/test-block.ts';
 
 const refused = (refusal: string) => expect.objectContaining({ kind: 'block.refused', refusal });
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { crc32c } from '../../algorithms/hashes/hash.ts';
-import { Rig } from '../testdata/data-node-rig.ts';
-import { addRequest, deleteRequest, isBlock, readRequest, testBlock } from '../testdata/test-block.ts';
 import { CHUNK_BYTES } from './disk/record-format.ts';
+import { Rig } from './testdata/data-node-rig.ts';
+import { addRequest, deleteRequest, isBlock, readRequest, testBlock } from './testdata/test-block.ts';
 
 const refused = (refusal: string) => expect.objectContaining({ kind: 'block.refused', refusal });
 

@@ -2,7 +2,6 @@ import type { Boot, Host } from '../../host.ts';
 import { changeSettings } from '../change-settings.ts';
 import type { ByteRange } from '../messages/block.ts';
 import type { BlockRef } from '../model.ts';
-import { BlockService } from './block-service.ts';
 import { type BlockToLoad, loadBlocks } from './bulk-load.ts';
 import { type DataNodeConfig, READ_AT_START } from './config.ts';
 import { ClusterMark } from './disk/cluster-mark.ts';
@@ -13,7 +12,8 @@ import type { BlockLog } from './disk/log.ts';
 import { type OpenedDisk, StartUp } from './disk/start-up.ts';
 import { UpkeepPace } from './disk/upkeep-pace.ts';
 import { MetadataAgent } from './metadata-agent.ts';
-import { Scrubber } from './scrubber.ts';
+import { Scrubber } from './scrub/scrubber.ts';
+import { BlockService } from './serving/block-service.ts';
 
 /** A node's membership: `leaving` from {@link DataNode.leave} until nothing that it holds is needed any more. */
 export type Stay = 'staying' | 'leaving' | 'released';

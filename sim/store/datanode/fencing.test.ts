@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { HEARTBEAT_MS, LEASE_MS } from '../testdata/data-node-metadata.ts';
-import { Rig } from '../testdata/data-node-rig.ts';
-import { addRequest, deleteRequest, isBlock, readRequest, testBlock } from '../testdata/test-block.ts';
+import { HEARTBEAT_MS, LEASE_MS } from './testdata/data-node-metadata.ts';
+import { Rig } from './testdata/data-node-rig.ts';
+import { addRequest, deleteRequest, isBlock, readRequest, testBlock } from './testdata/test-block.ts';
 
 const refused = (refusal: string) => expect.objectContaining({ kind: 'block.refused', refusal });
 

@@ -2,9 +2,9 @@ import type { Host, TimerHandler, TimerId } from '../../host.ts';
 import type { MetadataReply } from '../messages/metadata.ts';
 import type { Heartbeat } from '../messages/node.ts';
 import type { MetadataCall, MetadataChannel, MetadataHandler } from '../metadata/channel.ts';
-import type { BlockService } from './block-service.ts';
 import type { CommandExecutor } from './command-executor.ts';
 import type { MetadataAgent } from './metadata-agent.ts';
+import type { BlockService } from './serving/block-service.ts';
 
 const FIXED_BYTES = 64;
 const BYTES_PER_ENTRY = 16;

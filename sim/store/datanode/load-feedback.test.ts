@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { DataReply } from '../messages/block.ts';
-import { Rig } from '../testdata/data-node-rig.ts';
-import { readRequest, testBlock } from '../testdata/test-block.ts';
+import { Rig } from './testdata/data-node-rig.ts';
+import { readRequest, testBlock } from './testdata/test-block.ts';
 
 const loadOf = (reply: DataReply | undefined) => (reply?.kind === 'block.data' ? reply.load : undefined);
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { blockDigest } from '../messages/block-digest.ts';
-import { HEARTBEAT_MS, LEASE_MS } from '../testdata/data-node-metadata.ts';
-import { Rig } from '../testdata/data-node-rig.ts';
-import { deleteRequest, isBlock, testBlock } from '../testdata/test-block.ts';
+import { HEARTBEAT_MS, LEASE_MS } from './testdata/data-node-metadata.ts';
+import { Rig } from './testdata/data-node-rig.ts';
+import { deleteRequest, isBlock, testBlock } from './testdata/test-block.ts';
 
 const refused = (refusal: string) => expect.objectContaining({ kind: 'block.refused', refusal });
 

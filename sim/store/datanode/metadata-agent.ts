@@ -3,13 +3,13 @@ import type { HistoryMark } from '../messages/history-mark.ts';
 import type { MetadataReply } from '../messages/metadata.ts';
 import type { NodeDescription } from '../messages/node.ts';
 import { MetadataChannel } from '../metadata/channel.ts';
-import type { BlockService } from './block-service.ts';
 import { CommandExecutor } from './command-executor.ts';
 import { Departure } from './departure.ts';
 import type { ClusterMark } from './disk/cluster-mark.ts';
 import { HeartbeatLoop } from './heartbeat.ts';
 import { type Registered, Registration } from './registration.ts';
-import type { Scrubber } from './scrubber.ts';
+import type { Scrubber } from './scrub/scrubber.ts';
+import type { BlockService } from './serving/block-service.ts';
 
 /**
  * The node's side of its membership: registers, keeps its lease alive, carries out orders, registers again when

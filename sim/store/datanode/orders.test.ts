@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeCommand } from '../messages/node.ts';
-import { HEARTBEAT_MS } from '../testdata/data-node-metadata.ts';
-import { Rig } from '../testdata/data-node-rig.ts';
-import { Rot } from '../testdata/disk-overlays.ts';
-import { isBlock, testBlock } from '../testdata/test-block.ts';
+import { HEARTBEAT_MS } from './testdata/data-node-metadata.ts';
+import { Rig } from './testdata/data-node-rig.ts';
+import { Rot } from './testdata/disk-overlays.ts';
+import { isBlock, testBlock } from './testdata/test-block.ts';
 
 const BLOCKS = Array.from({ length: 30 }, (_, n) => testBlock(`c.1.${n}.`, 40, 1_000));
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeCommand, TransferReport } from '../messages/node.ts';
-import { HEARTBEAT_MS } from '../testdata/data-node-metadata.ts';
-import { Rig } from '../testdata/data-node-rig.ts';
-import { Rot } from '../testdata/disk-overlays.ts';
-import { isBlock, type TestBlock, testBlock } from '../testdata/test-block.ts';
+import { HEARTBEAT_MS } from './testdata/data-node-metadata.ts';
+import { Rig } from './testdata/data-node-rig.ts';
+import { Rot } from './testdata/disk-overlays.ts';
+import { isBlock, type TestBlock, testBlock } from './testdata/test-block.ts';
 
 type TransferCommand = Extract<NodeCommand, { kind: 'transfer' }>;
 

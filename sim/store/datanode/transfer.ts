@@ -2,10 +2,10 @@ import type { NodeId, TimerHandler, TimerId } from '../../host.ts';
 import type { NodeCommand, TransferReport } from '../messages/node.ts';
 import { shardOf } from '../model.ts';
 import { BlockArrival, maxCopyBytes } from './block-arrival.ts';
-import type { BlockService } from './block-service.ts';
 import type { CommandExecutor } from './command-executor.ts';
 import type { PeerHealth } from './peer-health.ts';
-import { intactEntry } from './write-checks.ts';
+import type { BlockService } from './serving/block-service.ts';
+import { intactEntry } from './serving/write-checks.ts';
 
 export type TransferCommand = Extract<NodeCommand, { kind: 'transfer' }>;
 

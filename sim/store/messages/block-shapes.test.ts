@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { Rig } from '../datanode/testdata/data-node-rig.ts';
+import { addRequest, deleteRequest, readRequest, testBlock } from '../datanode/testdata/test-block.ts';
 import { changed } from '../testdata/changed.ts';
-import { Rig } from '../testdata/data-node-rig.ts';
-import { addRequest, deleteRequest, readRequest, testBlock } from '../testdata/test-block.ts';
 import type { DataRequest } from './block.ts';
 import { faultInRequest } from './block-shapes.ts';
 

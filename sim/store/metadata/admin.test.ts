@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { MetadataReply, MetadataRequest } from '../messages/metadata.ts';
-import { TestCluster } from '../testdata/test-cluster.ts';
+import { TestCluster } from './testdata/test-cluster.ts';
 
 function cluster(): TestCluster {
   const made = new TestCluster();

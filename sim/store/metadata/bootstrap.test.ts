@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { TestCluster } from '../testdata/test-cluster.ts';
+import { TestCluster } from './testdata/test-cluster.ts';
 
 const ZONES = { 'data-1': 'a', 'data-2': 'b', 'data-3': 'c' };
 

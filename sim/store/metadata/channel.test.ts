@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Exchange, Host, Message, NodeId, Service } from '../../host.ts';
 import { Kernel } from '../../simulator/kernel/kernel.ts';
+import { instantNetwork, smallNode } from '../../simulator/testdata/simulator.ts';
 import { World } from '../../simulator/world.ts';
-import { instantNetwork, smallNode } from '../../testdata/simulator.ts';
 import type { MetadataReply, MetadataRequest } from '../messages/metadata.ts';
 import { type MetadataCall, MetadataChannel, type MetadataHandler } from './channel.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { LinkOverlay } from '../../simulator/fabric.ts';
 import type { Heartbeat } from '../messages/node.ts';
-import { MEMBERS, Rig } from '../testdata/member-rig.ts';
+import { MEMBERS, Rig } from './testdata/member-rig.ts';
 
 const beat: Heartbeat = {
   kind: 'node.heartbeat',

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { MetadataRequest } from '../messages/metadata.ts';
-import { MEMBERS, Rig } from '../testdata/member-rig.ts';
+import { MEMBERS, Rig } from './testdata/member-rig.ts';
 
 describe('a member of the metadata service', () => {
   it('survives malformed requests and explains them, leading or not', () => {

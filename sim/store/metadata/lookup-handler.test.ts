@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { LinkOverlay } from '../../simulator/fabric.ts';
 import type { MetadataRequest } from '../messages/metadata.ts';
-import { MEMBERS, Rig } from '../testdata/member-rig.ts';
+import { MEMBERS, Rig } from './testdata/member-rig.ts';
 
 describe('reads', () => {
   it('are answered by every member with all that was acknowledged before', () => {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../host.ts';
 import type { MetadataRequest } from '../messages/metadata.ts';
-import { MEMBERS, Rig } from '../testdata/member-rig.ts';
 import type { MetadataConfig } from './config.ts';
+import { MEMBERS, Rig } from './testdata/member-rig.ts';
 
 describe('an operator', () => {
   const lead = (to: NodeId): MetadataRequest => ({ kind: 'admin.lead', to, epoch: 'any' });

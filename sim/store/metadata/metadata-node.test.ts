@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { cluster, zonesOf } from '../testdata/small-cluster.ts';
-import { TestCluster } from '../testdata/test-cluster.ts';
 import { metadataNode } from './metadata-node.ts';
+import { cluster, zonesOf } from './testdata/small-cluster.ts';
+import { TestCluster } from './testdata/test-cluster.ts';
 
 describe('settings', () => {
   it.each([

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { cluster, generationOf } from '../testdata/small-cluster.ts';
+import { cluster, generationOf } from './testdata/small-cluster.ts';
 
 describe('objects', () => {
   it('are found, listed, replaced and deleted', () => {

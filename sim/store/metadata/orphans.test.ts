@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../host.ts';
 import type { StoreEvent } from '../events.ts';
 import { bytesOf } from '../testdata/test-blocks.ts';
-import { TestCluster } from '../testdata/test-cluster.ts';
 import { WholeStore } from '../testdata/whole-store.ts';
+import { TestCluster } from './testdata/test-cluster.ts';
 
 const orphans = { graceMs: 20_000, mismatchMs: 3_000, everyMs: 5_000, perRound: 4, condemnedMs: 600_000 };
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import type { ServingChange } from '../../algorithms/cluster-map.ts';
 import type { PlannedMove, RebalancerDefinition, RebalanceView } from '../../algorithms/rebalancers/rebalancer.ts';
-import { TestCluster } from '../testdata/test-cluster.ts';
+import { TestCluster } from './testdata/test-cluster.ts';
 
 /** The plan of the test rebalancer, which tests set. */
 interface Wish {

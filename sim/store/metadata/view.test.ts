@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { TestCluster } from '../testdata/test-cluster.ts';
+import { TestCluster } from './testdata/test-cluster.ts';
 import type { KnownCopy } from './view.ts';
 
 const three = [

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../host.ts';
-import { Group, Violation } from '../testdata/raft-group.ts';
 import { addressOf, joiningName, supersedes } from './identity.ts';
 import { MembershipManager } from './membership-manager.ts';
+import { Group, Violation } from './testdata/raft-group.ts';
 
 const initialMembers = ['a', 'b', 'c'];
 const step = fc.tuple(fc.nat({ max: 99 }), fc.nat({ max: 1023 }), fc.nat({ max: 1023 }));

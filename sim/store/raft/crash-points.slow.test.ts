@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, expect, it } from 'vitest';
-import { type CrashSubject, type Steps, searchCrashPoints } from '../testdata/crash-points.ts';
+import { type CrashSubject, type Steps, searchCrashPoints } from '../datanode/testdata/crash-points.ts';
 import { Applier } from './applier.ts';
 import { isRaftMessage, type RaftBody } from './core/messages.ts';
 import { decodeFrame } from './log-frame.ts';

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { needsShared } from '../../testdata/shared-data.ts';
-import { parseTranscript, withoutLogLines } from '../testdata/transcript.ts';
-import { Stage } from '../testdata/transcript-player.ts';
+import { parseTranscript, withoutLogLines } from './testdata/transcript.ts';
+import { Stage } from './testdata/transcript-player.ts';
 
 const folder = needsShared('external/etcd-raft/testdata');
 

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { needsShared } from '../../testdata/shared-data.ts';
-import { type Block, parseTranscript } from '../testdata/transcript.ts';
 import { changedMembership, type Membership } from './core/entry.ts';
+import { type Block, parseTranscript } from './testdata/transcript.ts';
 
 const folder = needsShared('external/etcd-raft/confchange/testdata');
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { DiskOperation, DiskOverlay } from '../../simulator/disk-operation.ts';
-import { FAILED } from '../../simulator/disk-operation.ts';
-import { Bench } from '../testdata/bench.ts';
+import type { DiskOperation, DiskOverlay } from '../../simulator/disk/disk-operation.ts';
+import { FAILED } from '../../simulator/disk/disk-operation.ts';
+import { Bench } from './testdata/bench.ts';
 
 class Failing implements DiskOverlay {
   readonly #kind: DiskOperation['kind'];

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Bench } from '../testdata/bench.ts';
 import { raftFiles } from './log-files.ts';
+import { Bench } from './testdata/bench.ts';
 
 const TIMEOUT_MS = 60_000;
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Host } from '../../host.ts';
 import { Kernel } from '../../simulator/kernel/kernel.ts';
+import { instantNetwork, smallNode } from '../../simulator/testdata/simulator.ts';
 import { World } from '../../simulator/world.ts';
-import { instantNetwork, smallNode } from '../../testdata/simulator.ts';
 import type { Entry, HardState } from './core/entry.ts';
 import { raftFiles } from './log-files.ts';
 import { FrameWriter } from './log-frame.ts';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Bench } from '../testdata/bench.ts';
 import type { RaftMessage } from './core/messages.ts';
 import { addressOf } from './identity.ts';
+import { Bench } from './testdata/bench.ts';
 
 const TIMEOUT_MS = 60_000;
 

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import type { DiskHandler, DiskResult, Host, TimerHandler, TraceEvent } from '../../host.ts';
-import { FAILED } from '../../simulator/disk-operation.ts';
+import { FAILED } from '../../simulator/disk/disk-operation.ts';
 import { Kernel } from '../../simulator/kernel/kernel.ts';
+import { instantNetwork, smallNode } from '../../simulator/testdata/simulator.ts';
 import { World } from '../../simulator/world.ts';
-import { instantNetwork, smallNode } from '../../testdata/simulator.ts';
 import { singleFiles } from './log-files.ts';
 import type { LogObserver, ProposalHandler, StateMachine } from './replicated-log.ts';
 import { SingleNodeLog } from './single-node-log.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../host.ts';
 import type { Delivery, LinkOverlay } from '../../simulator/fabric.ts';
-import { Bench } from '../testdata/bench.ts';
 import { isSnapshotPart, type SnapshotPart } from './core/messages.ts';
 import { SnapshotAssembly } from './snapshot-shipping.ts';
+import { Bench } from './testdata/bench.ts';
 
 const partBytes = 400;
 

@@ -1,7 +1,7 @@
 import { codeOf } from '../../algorithms/codes/code.ts';
 import type { Boot, NodeId } from '../../host.ts';
 import { Kernel } from '../../simulator/kernel/kernel.ts';
-import { smallNetwork, smallNode } from '../../testdata/simulator.ts';
+import { smallNetwork, smallNode } from '../../simulator/testdata/simulator.ts';
 import { World } from '../../simulator/world.ts';
 import { StoreClient } from '../client/client.ts';
 import { clientConfigSchema } from '../client/config.ts';

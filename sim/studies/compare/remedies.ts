@@ -5,7 +5,7 @@ import type { Override } from '../../experiment/scenario-file/override.ts';
 import { settingText } from '../../experiment/scenario-file/set-path.ts';
 import { exp, ln } from '../../math.ts';
 import type { Resemblance } from '../../record/schema.ts';
-import { meanOf, withMean } from '../../simulator/sampler.ts';
+import { meanOf, withMean } from '../../simulator/queueing/sampler.ts';
 import { type ComparedTime, MAX_LATENCY_RATIO, misfit } from './resemblance-times.ts';
 
 type Remedy = Resemblance['remedies'][number];

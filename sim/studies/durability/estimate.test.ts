@@ -1,6 +1,6 @@
 import { mean } from 'simple-statistics';
 import { describe, expect, it } from 'vitest';
-import { PermutedCopysets } from '../../algorithms/placements/shared/permuted-copysets.ts';
+import { PermutedCopysets } from '../../algorithms/placements/copysets/permuted-copysets.ts';
 import { SeededStream } from '../../simulator/kernel/random-stream.ts';
 import { uniformHardware } from './designs.ts';
 import { countLosses, estimateLoss } from './estimate.ts';

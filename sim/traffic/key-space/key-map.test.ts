@@ -1,9 +1,9 @@
 import { sum } from 'simple-statistics';
 import { describe, expect, it } from 'vitest';
 import { mixPair } from '../hash.ts';
+import { ZipfPopularity } from '../models/zipf.ts';
 import type { Operation } from '../request.ts';
 import { surveyStream } from '../survey-stream.ts';
-import { ZipfPopularity } from '../zipf.ts';
 import { keyMapOf } from './key-map.ts';
 import { KeySample } from './key-sample.ts';
 

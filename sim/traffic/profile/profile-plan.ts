@@ -1,13 +1,13 @@
 import type { RandomStream } from '../../host.ts';
 import { exp, log1p } from '../../math.ts';
 import { mixPair, toUnit } from '../hash.ts';
-import { folderOf, KeySpace } from '../keys.ts';
 import type { LoadPlan } from '../load-plan.ts';
-import { Mix } from '../mix.ts';
-import { RateCurve, type RatePiece } from '../rate-curve.ts';
+import { folderOf, KeySpace } from '../models/keys.ts';
+import { Mix } from '../models/mix.ts';
+import { RateCurve, type RatePiece } from '../models/rate-curve.ts';
+import type { SizeModel } from '../models/sizes.ts';
 import type { StoredObject, Streams, TrafficRequest, TrafficSource } from '../request.ts';
 import type { ProfileSpec } from '../schema.ts';
-import type { SizeModel } from '../sizes.ts';
 import { countsOf } from './popularity-curve.ts';
 import { Quantiles } from './quantiles.ts';
 import { ReferenceProcess } from './references.ts';

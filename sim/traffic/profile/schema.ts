@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { fraction, notNegative, positive, strict, wholeFromOne, wholeFromZero } from '../../input/fields.ts';
-import { mixSchema } from '../mix.ts';
+import { mixSchema } from '../models/mix.ts';
 import { probabilities } from './quantiles.ts';
 
 const quantiles = z

@@ -1,4 +1,4 @@
-import { PACE_MS, plainTable } from './table.ts';
+import { PACE_MS, plainTable } from './shared/table.ts';
 
 /** Size of a block in the paper's traces. */
 const BLOCK_BYTES = 512;

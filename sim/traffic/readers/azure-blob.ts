@@ -1,5 +1,5 @@
 import type { TraceRecord } from './format.ts';
-import { headedTable } from './table.ts';
+import { headedTable } from './shared/table.ts';
 
 /**
  * Accesses of Azure's functions to blobs (Romero et al., SoCC'21); ms from 1970. A line that both reads and writes is

@@ -1,7 +1,7 @@
 import type { TimeUnit } from '../../input/moments.ts';
 import { notice } from '../../notices/notice.ts';
 import { BadField, type TraceFormat } from './format.ts';
-import { plainTable, words } from './table.ts';
+import { plainTable, words } from './shared/table.ts';
 
 /**
  * Accesses to the volumes of clouds and of simulators of disks. The key is the volume and the offset in bytes, as in

@@ -1,11 +1,11 @@
 import { distinctNotices, type Notice } from '../../notices/notice.ts';
-import { accessLog, type LineReader } from './access-log.ts';
-import { fieldsOf } from './fields.ts';
 import { BadField } from './format.ts';
 import type { LoggedRequest } from './logged-request.ts';
-import { isEmpty, type Tail, tailOf } from './tail.ts';
-import { Tokens } from './tokens.ts';
-import type { Unread } from './vocabulary.ts';
+import { accessLog, type LineReader } from './shared/access-log.ts';
+import { fieldsOf } from './shared/fields.ts';
+import { isEmpty, type Tail, tailOf } from './shared/tail.ts';
+import { Tokens } from './shared/tokens.ts';
+import type { Unread } from './shared/vocabulary.ts';
 
 /**
  * Common Log Format of web servers, and Combined, which adds referrer and agent. Apache's vhost formats put the site

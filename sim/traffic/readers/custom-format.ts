@@ -1,9 +1,9 @@
 import { TrafficError } from '../traffic-error.ts';
-import { accessLog } from './access-log.ts';
-import { fieldsOf } from './fields.ts';
 import { BadField, type TraceFormat } from './format.ts';
-import { isMessage } from './messages.ts';
-import { addedField } from './vocabulary.ts';
+import { accessLog } from './shared/access-log.ts';
+import { fieldsOf } from './shared/fields.ts';
+import { isMessage } from './shared/messages.ts';
+import { addedField } from './shared/vocabulary.ts';
 
 /** Variables of nginx and directives of Apache, with their names in `fields.ts`. A dash is irrelevant. */
 const VARIABLES: Readonly<Record<string, string>> = {

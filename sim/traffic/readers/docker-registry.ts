@@ -1,7 +1,7 @@
 import { daysSinceEpoch } from '../../input/calendar.ts';
 import type { RecordedOperation } from '../request.ts';
 import type { TraceFormat, TraceRecord } from './format.ts';
-import { badValue, jsonLine } from './json-line.ts';
+import { badValue, jsonLine } from './shared/json-line.ts';
 
 const methods: ReadonlyMap<unknown, RecordedOperation> = new Map([
   ['GET', 'get'],

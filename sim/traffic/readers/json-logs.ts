@@ -1,9 +1,9 @@
-import { accessLog, type LineReader } from './access-log.ts';
-import { fieldNamed } from './fields.ts';
 import { BadField, type TraceFormat } from './format.ts';
-import { isObject, jsonLine } from './json-line.ts';
-import { isMessage } from './messages.ts';
-import { UnreadFields } from './unread-fields.ts';
+import { accessLog, type LineReader } from './shared/access-log.ts';
+import { fieldNamed } from './shared/fields.ts';
+import { isObject, jsonLine } from './shared/json-line.ts';
+import { isMessage } from './shared/messages.ts';
+import { UnreadFields } from './shared/unread-fields.ts';
 
 /** A log whose lines are JSON objects. */
 interface JsonLog {

@@ -1,5 +1,5 @@
 import { BadField, type TraceFormat } from './format.ts';
-import { binaryTable, headedTable, words } from './table.ts';
+import { binaryTable, headedTable, words } from './shared/table.ts';
 
 const NEVER = 0x7fffffffffffffffn;
 

@@ -1,5 +1,5 @@
 import type { TraceRecord } from './format.ts';
-import { headedTable, type Row, words } from './table.ts';
+import { headedTable, type Row, words } from './shared/table.ts';
 
 const cacheOperations = words({ get: ['GET', 'GET_LEASE'], put: ['SET', 'SET_LEASE'], delete: ['DELETE'] });
 

@@ -1,5 +1,5 @@
 import type { TraceFormat } from './format.ts';
-import { badValue, jsonLine } from './json-line.ts';
+import { badValue, jsonLine } from './shared/json-line.ts';
 
 /**
  * Requests to a language model's key-value cache as JSON lines (Mooncake, FAST'25): each identity in

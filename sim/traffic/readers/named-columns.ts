@@ -4,14 +4,14 @@ import { noticeIf } from '../../input/notices.ts';
 import { numbersLike } from '../../input/numbers.ts';
 import type { Notice } from '../../notices/notice.ts';
 import { bytesPer, msPer, SECOND_MS, splitSize } from '../../units.ts';
-import { accessLog, type LineReader } from './access-log.ts';
-import { LogClock } from './clock.ts';
-import { fieldNamed } from './fields.ts';
 import { BadField, type NamedFields, type TraceFormat } from './format.ts';
 import type { LoggedRequest } from './logged-request.ts';
-import { type Cells, type Header, objectRows, type Placed, type Rows, tableRows } from './named-rows.ts';
-import { isObjectCall } from './request-translator.ts';
-import { type Column, meaningOf, REPEATED } from './vocabulary.ts';
+import { accessLog, type LineReader } from './shared/access-log.ts';
+import { LogClock } from './shared/clock.ts';
+import { fieldNamed } from './shared/fields.ts';
+import { type Cells, type Header, objectRows, type Placed, type Rows, tableRows } from './shared/named-rows.ts';
+import { isObjectCall } from './shared/request-translator.ts';
+import { type Column, meaningOf, REPEATED } from './shared/vocabulary.ts';
 
 /** Columns that are parsed like the fields of logs, in an order in which the later ones know better. */
 const FIELDS = (['query', 'status', 'client', 'forwarded', 'host', 'range', 'contentRange', 'cache'] as const).map(

@@ -11,17 +11,17 @@ import type { TraceFormat } from './format.ts';
 import { ibmCos } from './ibm-cos.ts';
 import { jsonLogs } from './json-logs.ts';
 import { libCacheSimCsv, oracleGeneral, vscsi1, vscsi2 } from './libcachesim.ts';
-import { cut } from './lines.ts';
 import { metaCache, tectonic } from './meta.ts';
 import { mooncake } from './mooncake.ts';
 import { jsonLines, missingColumn, table } from './named-columns.ts';
+import { cut } from './shared/lines.ts';
+import { wrappedFormat } from './shared/wrapping.ts';
 import { spacedLogs } from './spaced-logs.ts';
 import { swim } from './swim.ts';
 import { twitter } from './twitter.ts';
 import { w3cLog } from './w3c-log.ts';
 import { wikiBench, wikimedia, wikimedia2016 } from './wikimedia.ts';
 import { worldCup98 } from './world-cup-98.ts';
-import { wrappedFormat } from './wrapping.ts';
 
 export const traceFormats: readonly TraceFormat[] = [
   commonLog,

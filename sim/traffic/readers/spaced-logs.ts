@@ -1,9 +1,9 @@
-import { accessLog, bestReader, type LineReader, WITH_CACHE } from './access-log.ts';
-import { fieldsOf } from './fields.ts';
 import type { TraceFormat } from './format.ts';
-import { isMessage } from './messages.ts';
-import { Tokens } from './tokens.ts';
-import type { Unread } from './vocabulary.ts';
+import { accessLog, bestReader, type LineReader, WITH_CACHE } from './shared/access-log.ts';
+import { fieldsOf } from './shared/fields.ts';
+import { isMessage } from './shared/messages.ts';
+import { Tokens } from './shared/tokens.ts';
+import type { Unread } from './shared/vocabulary.ts';
 
 /** A log with fields that are separated by blanks. */
 interface SpacedLog {

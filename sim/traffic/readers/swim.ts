@@ -1,4 +1,4 @@
-import { plainTable } from './table.ts';
+import { plainTable } from './shared/table.ts';
 
 const job = ['job', 'time', 'gap', 'input bytes', 'shuffle bytes', 'output bytes', 'input path'];
 

@@ -1,4 +1,4 @@
-import { plainTable, words } from './table.ts';
+import { plainTable, words } from './shared/table.ts';
 
 const twitterOperations = words({
   get: ['get', 'gets'],

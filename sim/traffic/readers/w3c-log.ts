@@ -1,8 +1,8 @@
-import { accessLog, type LineReader, WITH_CACHE } from './access-log.ts';
-import { fieldsOf } from './fields.ts';
 import { BadField } from './format.ts';
 import type { LoggedRequest } from './logged-request.ts';
-import { addedField } from './vocabulary.ts';
+import { accessLog, type LineReader, WITH_CACHE } from './shared/access-log.ts';
+import { fieldsOf } from './shared/fields.ts';
+import { addedField } from './shared/vocabulary.ts';
 
 const HEADER = '#Fields: ';
 

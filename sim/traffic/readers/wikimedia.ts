@@ -1,5 +1,5 @@
 import { BadField } from './format.ts';
-import { PACE_MS, plainTable, words } from './table.ts';
+import { PACE_MS, plainTable, words } from './shared/table.ts';
 
 /**
  * Requests to Wikimedia's content delivery network in 2019, with or without a header; files of text have no type of

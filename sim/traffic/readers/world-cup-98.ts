@@ -1,6 +1,6 @@
 import type { RecordedOperation } from '../request.ts';
 import { BadField } from './format.ts';
-import { binaryTable } from './table.ts';
+import { binaryTable } from './shared/table.ts';
 
 /** By the number of the method; the others (TRACE, OPTIONS, CONNECT, unknown) are not for objects. */
 const methods: readonly RecordedOperation[] = ['get', 'head', 'put', 'put', 'delete'];

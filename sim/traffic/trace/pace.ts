@@ -1,7 +1,7 @@
 import { SECOND_MS } from '../../units.ts';
-import { msFromStart } from '../log-clock.ts';
 import type { TraceSpec } from '../schema.ts';
 import { TrafficError } from '../traffic-error.ts';
+import { msFromStart } from './log-clock.ts';
 import { scanOptionsOf } from './scan-trace.ts';
 import { busiestStretch, type Stretch, type TraceSurvey } from './survey-trace.ts';
 import { surveyTraceOnce } from './trace-cache.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { wordNotice } from '../../../reports/answer/notices.ts';
-import { drain, testStreams } from '../../testdata/traffic.ts';
 import type { TraceSpec } from '../schema.ts';
+import { drain, testStreams } from '../testdata/traffic.ts';
 import { withoutRanges } from './ranges.ts';
 import type { Trace } from './trace.ts';
 import { TracePlan } from './trace-plan.ts';

@@ -10,10 +10,10 @@ import { DxSlots } from '../dx.ts';
 import { flip } from '../flip.ts';
 import { jump } from '../jump.ts';
 import { Memento } from '../memento.ts';
+import { ProbeRing } from '../multi-probe/probe-ring.ts';
 import { power } from '../power.ts';
 import { CheapestFirst } from './cheapest-first.ts';
 import { HashRing } from './hash-ring.ts';
-import { ProbeRing } from './probe-ring.ts';
 
 const recorded = vectors(
   'supsi_java.json',

@@ -1,5 +1,5 @@
 import type { Load } from '../../../simulator/flows/fair-rates.ts';
-import { meanOf } from '../../../simulator/sampler.ts';
+import { meanOf } from '../../../simulator/queueing/sampler.ts';
 import type { DiskSpec } from '../../../simulator/spec.ts';
 import type { ClusterSpec } from '../../scenario.ts';
 import { type Disk, rackName } from '../start/disks.ts';

@@ -3,7 +3,7 @@ import { groupBy } from '../../../collections.ts';
 import { crowdingBetween } from '../../../record/cluster/crowding.ts';
 import { roundTime, roundValue } from '../../../record/round.ts';
 import type { DiskKind, LongRunRecord } from '../../../record/schema.ts';
-import { meanOf } from '../../../simulator/sampler.ts';
+import { meanOf } from '../../../simulator/queueing/sampler.ts';
 import { listed } from '../../../topology/notes.ts';
 import type { LongRun, LongRunInput } from '../long-run.ts';
 import type { Disk } from '../start/disks.ts';

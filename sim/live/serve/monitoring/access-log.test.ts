@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { Kernel } from '../../../simulator/kernel/kernel.ts';
-import { startRig } from '../../../testdata/s3-rig.ts';
 import { openTraffic } from '../../../traffic/open.ts';
 import { trafficSchema } from '../../../traffic/schema.ts';
 import { newAccess } from '../../s3/access.ts';
+import { startRig } from '../../testdata/s3-rig.ts';
 import { AccessLog } from './access-log.ts';
 
 function startLog() {

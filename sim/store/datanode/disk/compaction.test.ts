@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { bareHost, Rig } from '../../testdata/data-node-rig.ts';
-import { Rot } from '../../testdata/disk-overlays.ts';
-import { deleteRequest, isBlock, type TestBlock, testBlock } from '../../testdata/test-block.ts';
 import { dataNodeConfigSchema } from '../config.ts';
+import { bareHost, Rig } from '../testdata/data-node-rig.ts';
+import { Rot } from '../testdata/disk-overlays.ts';
+import { deleteRequest, isBlock, type TestBlock, testBlock } from '../testdata/test-block.ts';
 import { Compactor } from './compactor.ts';
 import { DiskHealth } from './disk-health.ts';
 import { BlockLog } from './log.ts';

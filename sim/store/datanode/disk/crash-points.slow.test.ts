@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { expect, it } from 'vitest';
-import { type CrashSubject, searchCrashPoints } from '../../testdata/crash-points.ts';
-import { testBlock } from '../../testdata/test-block.ts';
 import { dataNodeConfigSchema } from '../config.ts';
+import { type CrashSubject, searchCrashPoints } from '../testdata/crash-points.ts';
+import { testBlock } from '../testdata/test-block.ts';
 import { ClusterMark } from './cluster-mark.ts';
 import { Compactor } from './compactor.ts';
 import type { BlockLog } from './log.ts';

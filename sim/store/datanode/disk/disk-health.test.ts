@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { DiskOperation, DiskOverlay } from '../../../simulator/disk-operation.ts';
-import { HEARTBEAT_MS } from '../../testdata/data-node-metadata.ts';
-import { Rig } from '../../testdata/data-node-rig.ts';
-import { ReadFailure } from '../../testdata/disk-overlays.ts';
-import { isBlock, testBlock } from '../../testdata/test-block.ts';
+import type { DiskOperation, DiskOverlay } from '../../../simulator/disk/disk-operation.ts';
+import { HEARTBEAT_MS } from '../testdata/data-node-metadata.ts';
+import { Rig } from '../testdata/data-node-rig.ts';
+import { ReadFailure } from '../testdata/disk-overlays.ts';
+import { isBlock, testBlock } from '../testdata/test-block.ts';
 
 /** Fails every operation of one kind. */
 class Broken implements DiskOverlay {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { Rig } from '../../testdata/data-node-rig.ts';
-import { Rot } from '../../testdata/disk-overlays.ts';
-import { addRequest, deleteRequest, testBlock } from '../../testdata/test-block.ts';
+import { Rig } from '../testdata/data-node-rig.ts';
+import { Rot } from '../testdata/disk-overlays.ts';
+import { addRequest, deleteRequest, testBlock } from '../testdata/test-block.ts';
 import type { HeldBlock } from './held-block.ts';
 
 const shown = (rig: Rig): HeldBlock[] => [...(rig.processes.get('data-1')?.inventory() ?? [])];

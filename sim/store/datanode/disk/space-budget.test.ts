@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Clock, Disk } from '../../../host.ts';
 import type { NodeCommand } from '../../messages/node.ts';
-import { Rig } from '../../testdata/data-node-rig.ts';
-import { addRequest, deleteRequest, isBlock, type TestBlock, testBlock } from '../../testdata/test-block.ts';
 import { dataNodeConfigSchema } from '../config.ts';
+import { Rig } from '../testdata/data-node-rig.ts';
+import { addRequest, deleteRequest, isBlock, type TestBlock, testBlock } from '../testdata/test-block.ts';
 import { SpaceBudget, type SpaceConfig } from './space-budget.ts';
 
 const CONFIG: SpaceConfig = {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { bareHost } from '../../testdata/data-node-rig.ts';
+import { bareHost } from '../testdata/data-node-rig.ts';
 import { UpkeepPace } from './upkeep-pace.ts';
 
 /** Takes `steps` turns of 1,000 bytes, and notes when. */

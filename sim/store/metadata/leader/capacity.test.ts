@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { TestCluster } from '../../testdata/test-cluster.ts';
 import type { MetadataConfig } from '../config.ts';
+import { TestCluster } from '../testdata/test-cluster.ts';
 import { NodeUsage } from './node-usage.ts';
 
 const mb = 1_000_000;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { cluster, crash, decisions, status } from '../../testdata/six-nodes.ts';
 import { metadataNode } from '../metadata-node.ts';
+import { cluster, crash, decisions, status } from '../testdata/six-nodes.ts';
 
 describe('settings of health', () => {
   it.each([

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { cluster } from '../../testdata/small-cluster.ts';
+import { cluster } from '../testdata/small-cluster.ts';
 
 describe('registration', () => {
   it('refuses a second node of the same id while the first is alive', () => {

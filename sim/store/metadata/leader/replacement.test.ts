@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { cluster, crash, decisions, status } from '../../testdata/six-nodes.ts';
+import { cluster, crash, decisions, status } from '../testdata/six-nodes.ts';
 
 describe('nodes that are gone permanently', () => {
   it('are both given up when they are a third of the nodes in two zones, and everything is rebuilt', () => {

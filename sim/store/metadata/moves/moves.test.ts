@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import type { PlannedMove, RebalancerDefinition } from '../../../algorithms/rebalancers/rebalancer.ts';
-import { cluster } from '../../testdata/small-cluster.ts';
+import { cluster } from '../testdata/small-cluster.ts';
 
 describe('rebalancing', () => {
   it('fills a new node with its share, one replica of a partition at a time, and drops the old copies', () => {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import type { PlannedMove, RebalancerDefinition, RebalanceView } from '../../../algorithms/rebalancers/rebalancer.ts';
-import { TestCluster } from '../../testdata/test-cluster.ts';
 import type { MetadataConfig } from '../config.ts';
+import { TestCluster } from '../testdata/test-cluster.ts';
 
 function rebalancer(
   plan: (view: RebalanceView) => readonly PlannedMove[],

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { cluster, zonesOf } from '../../testdata/small-cluster.ts';
-import { TestCluster } from '../../testdata/test-cluster.ts';
+import { cluster, zonesOf } from '../testdata/small-cluster.ts';
+import { TestCluster } from '../testdata/test-cluster.ts';
 
 describe('repair', () => {
   it('refills an owner that missed a write, after the grace for stragglers', () => {

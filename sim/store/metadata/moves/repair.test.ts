@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { TestCluster } from '../../testdata/test-cluster.ts';
 import { type MetadataConfig, parseMetadataConfig } from '../config.ts';
 import { newNodeRecord } from '../state/node-table.ts';
 import { MetadataState } from '../state/state.ts';
+import { TestCluster } from '../testdata/test-cluster.ts';
 import { repairTasks } from './repair-queue.ts';
 import { TransferTable } from './transfer-table.ts';
 

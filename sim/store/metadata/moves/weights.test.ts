@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { TestCluster } from '../../testdata/test-cluster.ts';
+import { TestCluster } from '../testdata/test-cluster.ts';
 
 function cluster(placement: string): TestCluster {
   const made = new TestCluster({ expectedNodes: 4, placement: { name: placement } });

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { history, options } from '../../testdata/random-commands.ts';
-import { faultsInPartition, faultsInReferences } from '../../testdata/state-audit.ts';
+import { history, options } from '../testdata/random-commands.ts';
+import { faultsInPartition, faultsInReferences } from '../testdata/state-audit.ts';
 import { MetadataMachine } from './apply.ts';
 import type { Command } from './commands.ts';
 import type { Partition } from './partition.ts';

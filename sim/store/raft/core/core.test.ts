@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Group } from '../../testdata/raft-group.ts';
+import { Group } from '../testdata/raft-group.ts';
 import { RaftCore } from './core.ts';
 import type { Payload } from './entry.ts';
 import { defaultRaftSettings } from './settings.ts';

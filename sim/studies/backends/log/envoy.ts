@@ -1,5 +1,5 @@
 import type { LoggedRequest } from '../../../traffic/readers/logged-request.ts';
-import type { Tokens } from '../../../traffic/readers/tokens.ts';
+import type { Tokens } from '../../../traffic/readers/shared/tokens.ts';
 import { attemptOf, CLIENT_LEFT, isFilled, type Passage } from './proxied-request.ts';
 
 type EnvoyFields = Readonly<Record<string, string | undefined>>;

@@ -1,5 +1,5 @@
 import type { LoggedRequest } from '../../../traffic/readers/logged-request.ts';
-import type { Tokens } from '../../../traffic/readers/tokens.ts';
+import type { Tokens } from '../../../traffic/readers/shared/tokens.ts';
 import { attemptOf, CLIENT_LEFT, type Passage } from './proxied-request.ts';
 
 /** https://docs.haproxy.org/2.8/configuration.html#8.2.3, and 8.5 for the state at the end. */

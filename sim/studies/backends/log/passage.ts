@@ -1,6 +1,6 @@
 import type { NamedFields } from '../../../traffic/readers/format.ts';
 import type { LoggedRequest } from '../../../traffic/readers/logged-request.ts';
-import { Tokens } from '../../../traffic/readers/tokens.ts';
+import { Tokens } from '../../../traffic/readers/shared/tokens.ts';
 import { alb } from './alb.ts';
 import { envoy, envoyFields } from './envoy.ts';
 import { haproxy } from './haproxy.ts';

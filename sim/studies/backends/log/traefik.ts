@@ -1,5 +1,5 @@
-import { jsonLine } from '../../../traffic/readers/json-line.ts';
 import type { LoggedRequest } from '../../../traffic/readers/logged-request.ts';
+import { jsonLine } from '../../../traffic/readers/shared/json-line.ts';
 import { attemptOf, type Passage, SWITCHING_PROTOCOLS } from './proxied-request.ts';
 
 /** The request's number, its router, the backend's URL and the duration. */

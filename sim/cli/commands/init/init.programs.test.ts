@@ -1,0 +1,65 @@
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { balancerConformance, placementConformance, rebalancerConformance } from '../../../conformance.ts';
+import { families } from '../../../experiment/scenario.ts';
+import { familyOf } from '../../../studies/duel/contestants.ts';
+import { evenkeel } from '../../../testdata/command-line.ts';
+import { CHANGES, programFolder } from '../../../testdata/programs.ts';
+import { ROOT } from '../../../testdata/trials.ts';
+import { algorithmFiles, TWINS } from './init-algorithm.ts';
+
+const { folder, write, scenario, records } = programFolder();
+const SUITES = {
+  balancer: (path: string) => balancerConformance(path),
+  placement: (path: string) => placementConformance(path, { shareWithin: 0.25 }),
+  rebalancer: (path: string) => rebalancerConformance(path),
+};
+const OPTIONS = { balancer: { byWeight: true }, placement: {}, rebalancer: { holdMs: 500 } };
+
+describe.each(families)('the %s that init writes in Python and Go', (family) => {
+  const programs = (['python', 'go'] as const).map((language) => {
+    const { entry, files } = algorithmFiles(family, language);
+    for (const [name, text] of Object.entries(files)) write(name, text);
+    return join(folder, entry);
+  });
+
+  for (const path of programs) SUITES[family](path);
+
+  it('has the fingerprint of its twin in TypeScript', async () => {
+    const paths = [join(ROOT, `scenarios/examples/twins/${TWINS[family]}.ts`), ...programs];
+    const variants = paths.map((name, at) => [`twin-${at}`, { [family]: { name, options: OPTIONS[family] } }]);
+    const [shipped, twin, ...ours] = await records({
+      ...CHANGES,
+      variants: { shipped: {}, ...Object.fromEntries(variants) },
+    });
+    expect(twin?.fingerprint).not.toBe(shipped?.fingerprint);
+    expect(twin?.checks.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
+    expect(ours.map(({ fingerprint }) => fingerprint)).toEqual([twin?.fingerprint, twin?.fingerprint]);
+  });
+
+  it('shows the same moment as its twin under run --at', async () => {
+    const momentOf = async (path: string) => {
+      const file = scenario({ ...CHANGES, variants: { mine: { [family]: { name: path, options: OPTIONS[family] } } } });
+      const { stdout } = await evenkeel(
+        'run',
+        file,
+        '--seed',
+        '2',
+        '--at',
+        '1.5s',
+        '--json',
+        '--out',
+        join(folder, 'out'),
+      );
+      const { algorithm, ...call } = JSON.parse(stdout).moment[family];
+      // The module says "at once" by -Infinity, the program by leaving the field out.
+      return JSON.stringify(call, (_key, value) => value ?? undefined);
+    };
+    const twin = join(ROOT, 'scenarios/examples/twins', TWINS[family]);
+    expect(await momentOf(`${twin}.py`)).toBe(await momentOf(`${twin}.ts`));
+  });
+
+  it('tells a duel its family', async () => {
+    expect(await familyOf(folder, ['ring', ...programs])).toBe(family);
+  });
+});

@@ -1,0 +1,103 @@
+import { existsSync } from 'node:fs';
+import { chmod, readFile } from 'node:fs/promises';
+import { join, relative } from 'node:path';
+import { Command, Option } from 'commander';
+import pc from 'picocolors';
+import { type Family, families } from '../../../experiment/scenario.ts';
+import { CONFIG_FILES } from '../../../experiment/scenario-file/config.ts';
+import { UserError } from '../../../experiment/user-error.ts';
+import { writeWhole } from '../../../files.ts';
+import { commandLine, HOME, isCheckout } from '../../../installation.ts';
+import { git } from '../../gate/git.ts';
+import { algorithmFiles, LANGUAGES, type Language } from './init-algorithm.ts';
+import { CONFIG, EXAMPLES, workflow } from './init-files.ts';
+
+const SCHEMA = 'sim/scenario.schema.json';
+const IGNORED = ['node_modules/', '.evenkeel/', 'reports/out/'];
+
+export function initCommand(): Command {
+  return new Command('init')
+    .description('write a scenario, an algorithm with its test and a CI workflow; files that exist stay as they are')
+    .option('--balancer', 'write a balancer; the default')
+    .option('--placement', 'write a placement')
+    .option('--rebalancer', 'write a rebalancer')
+    .addOption(new Option('--language <name>', 'of the algorithm').choices(LANGUAGES).default('typescript'))
+    .action(async (options: Partial<Record<Family, true>> & { language: Language }) => {
+      const chosen = families.filter((family) => options[family]);
+      process.stdout.write(await init(process.cwd(), chosen.length === 0 ? ['balancer'] : chosen, options.language));
+      const address = await localAddress(process.cwd());
+      if (address === undefined) return;
+      process.stderr.write(
+        `${pc.yellow('warning')} The workflow cannot install ${address}, which is on this machine only.\n` +
+          'Install evenkeel from a git+https address, or from a file of `npm pack` that you commit.\n',
+      );
+    });
+}
+
+/** Returns a summary and the next commands. */
+async function init(root: string, chosen: readonly Family[], language: Language): Promise<string> {
+  if (isCheckout(root))
+    throw new UserError("init: found evenkeel's own checkout; accepted: a project that has evenkeel installed");
+  const schema = relative(join(root, 'scenarios'), join(HOME, SCHEMA)).replaceAll('\\', '/');
+  const files = {
+    ...Object.fromEntries(chosen.flatMap((family) => exampleFiles(family, language, schema))),
+    [CONFIG_FILES.find((file) => existsSync(join(root, file))) ?? 'evenkeel.config.json']: CONFIG,
+    '.github/workflows/evenkeel.yml': workflow(await mainBranch(root)),
+  };
+  const done: string[] = [];
+  for (const [file, text] of Object.entries(files)) {
+    const exists = existsSync(join(root, file));
+    if (!exists) await writeWhole(join(root, file), text);
+    if (!exists && text.startsWith('#!')) await chmod(join(root, file), 0o755);
+    done.push(`${exists ? 'kept ' : 'wrote'} ${file}`);
+  }
+  const ignored = await ignore(join(root, '.gitignore'));
+  if (ignored.length > 0) done.push(`added ${ignored.join(', ')} to .gitignore`);
+  for (const family of chosen) {
+    const file = `scenarios/${EXAMPLES[family].name}.yaml`;
+    const path = `./${algorithmFiles(family, language).entry}`;
+    if (!(await readFile(join(root, file), 'utf8')).split(/[\s,'"}]/).includes(path))
+      done.push(`${file} does not run ${path} yet: add the variant { ${family}: ${path} }`);
+  }
+  return `${done.join('\n')}
+
+See what your algorithm does well and badly, compare it with known ones, test it, and give the gate a baseline:
+  ${chosen.map((family) => commandLine(`traits scenarios/${algorithmFiles(family, language).entry} --open`)).join('\n  ')}
+  ${chosen.map((family) => commandLine(`compare scenarios/${EXAMPLES[family].name}.yaml --open`)).join('\n  ')}
+  npx --no-install vitest run scenarios
+  ${commandLine("gate accept --reason 'The first version'")}
+`;
+}
+
+function exampleFiles(family: Family, language: Language, schema: string): [file: string, text: string][] {
+  const { name, scenario } = EXAMPLES[family];
+  const { entry, files } = algorithmFiles(family, language);
+  const text = scenario.replace(`my-${family}.ts`, entry);
+  return [
+    [`scenarios/${name}.yaml`, `# yaml-language-server: $schema=${schema}\n${text}`],
+    ...Object.entries(files).map(([file, source]): [string, string] => [`scenarios/${file}`, source]),
+  ];
+}
+
+/** The branch that pull requests go to. The current one comes last, since `init` often runs on a feature branch. */
+async function mainBranch(root: string): Promise<string> {
+  const ask = (...words: string[]) => git(root, ...words).catch(() => '');
+  const remote = (await ask('symbolic-ref', '--short', 'refs/remotes/origin/HEAD')).replace('origin/', '');
+  const [usual] = (await ask('branch', '--list', '--format=%(refname:short)', 'main', 'master', 'trunk')).split('\n');
+  return remote || usual || (await ask('branch', '--show-current')) || 'main';
+}
+
+/** The address of the dependency on evenkeel, if only this machine can reach it. */
+async function localAddress(root: string): Promise<string | undefined> {
+  const manifest = await readFile(join(root, 'package.json'), 'utf8').catch(() => '');
+  return /"evenkeel"\s*:\s*"((?:git\+file:|file:(?:\.\.|~)?\/)[^"]*)"/.exec(manifest)?.[1];
+}
+
+/** Returns the added lines. */
+async function ignore(file: string): Promise<readonly string[]> {
+  const text = existsSync(file) ? await readFile(file, 'utf8') : '';
+  const bare = (line: string) => line.trim().replace(/^\/|\/$/g, '');
+  const missing = IGNORED.filter((line) => !text.split('\n').map(bare).includes(bare(line)));
+  if (missing.length > 0) await writeWhole(file, `${text.replace(/[^\n]$/, '$&\n')}${missing.join('\n')}\n`);
+  return missing;
+}

@@ -1,0 +1,141 @@
+import { join, resolve } from 'node:path';
+import { resolveVariant } from '../../../experiment/load.ts';
+import { reproductionCommand } from '../../../experiment/runner/command.ts';
+import { StagedFolder } from '../../../experiment/runner/staged-folder.ts';
+import { UserError } from '../../../experiment/user-error.ts';
+import { readComparison } from '../../../record/comparison-file.ts';
+import { RecordError } from '../../../record/read.ts';
+import type { Comparison, RunRecord } from '../../../record/schema.ts';
+import { recordFileName, writeRecord } from '../../../record/write.ts';
+import type { PlannedSession } from '../../../studies/compare/plan.ts';
+import { type SessionResult, writeReports } from '../../../studies/compare/run.ts';
+import { runBase } from '../../gate/base-revision.ts';
+import { findFirstDivergence } from '../../gate/first-divergence.ts';
+import { shareCache, type Worktree, withWorktree } from '../../gate/worktree.ts';
+import type { RunOptions } from '../../options.ts';
+import { runTrials } from '../../session.ts';
+
+/**
+ * Runs one variant of a scenario with the working tree and with another revision, and writes one report with both as
+ * its variants.
+ *
+ * @returns undefined if it was interrupted
+ * @throws UserError if there is no such revision, it can't run the scenario, or more than one variant was asked for
+ */
+export async function compareRevisions(
+  root: string,
+  revision: string,
+  planned: PlannedSession,
+  options: RunOptions,
+): Promise<SessionResult | undefined> {
+  const variant = variantOf(planned, options);
+  const session = { ...planned, variants: [variant] };
+  const { reference, loaded } = session;
+  const claim = () => StagedFolder.claim(resolve(root, options.out), `${loaded.scenario.name}-revisions`);
+  (await claim()).drop();
+  return withWorktree(root, revision, async (tree) => {
+    if (options.cache !== false) await shareCache(root, tree, options.cache);
+    const here = await runTrials(root, session, { ...options, out: join(tree.root, 'reports/out/here') });
+    if (!here.complete) return undefined;
+    if (options.quiet !== true && options.json !== true)
+      process.stderr.write(`${loaded.scenario.name} by the code of ${tree.commit}\n`);
+    const there = await baseRecords(root, tree, session, options);
+    const diverged = here.records.find(
+      (own) => there.find(({ seed }) => seed === own.seed)?.fingerprint !== own.fingerprint,
+    );
+    const divergence = diverged && (await findFirstDivergence(root, tree, { loaded, variant, seed: diverged.seed }));
+    const { comparison, records } = asVariants({
+      revision,
+      here,
+      there,
+      revisions: { variant, base: tree.commit, parting: divergence ? { seed: diverged.seed, ...divergence } : null },
+      command: (some) =>
+        `${reproductionCommand('compare', reference, loaded.overrides, [variant], some)} --against ${tree.commit}`,
+    });
+    const staged = await claim();
+    for (const record of records) {
+      const file = recordFileName(record.variant.name, record.seed, comparison.variants);
+      await writeRecord(join(staged.path, file), record);
+    }
+    const result = { folder: await staged.publish(comparison), comparison, records, complete: true };
+    return { ...result, report: await writeReports(root, result, options) };
+  });
+}
+
+/**
+ * The requested variant, or the scenario's baseline. Several variants at two revisions would be two comparisons in one.
+ */
+function variantOf({ loaded, variants }: PlannedSession, options: RunOptions): string {
+  const { baseline, name } = loaded.scenario;
+  const [first = ''] = variants;
+  if (options.variants !== undefined && variants.length > 1)
+    throw new UserError(`--variants: found ${variants.join(', ')}; accepted with --against: one`);
+  const variant = options.variants === undefined ? (baseline ?? first) : first;
+  if (resolveVariant(loaded, variant).defect !== undefined)
+    throw new UserError(
+      `--against: found the variant ${variant} of ${name}, which is broken on purpose; accepted: others, by --variants`,
+    );
+  return variant;
+}
+
+async function baseRecords(
+  root: string,
+  tree: Worktree,
+  session: PlannedSession,
+  { jobs }: RunOptions,
+): Promise<readonly RunRecord[]> {
+  const folder = await runBase(root, tree, session, jobs, session.variants[0]);
+  try {
+    return (await readComparison(folder)).records;
+  } catch (error) {
+    if (!(error instanceof RecordError)) throw error;
+    const [first = ''] = error.message.replaceAll(`${folder}/`, '').split('\n');
+    throw new UserError(
+      `--against: ${tree.commit} writes another record format than the working tree, so one page can't show both; accepted: a later revision (${first})`,
+    );
+  }
+}
+
+/** The working tree's name in a comparison with another revision. */
+const HERE = 'here';
+
+/** One variant, run on the same seeds by the working tree and by another revision. */
+export interface TwoRevisions {
+  /** The other revision as the user named it, such as `main`. */
+  readonly revision: string;
+  readonly here: { readonly comparison: Comparison; readonly records: readonly RunRecord[] };
+  readonly there: readonly RunRecord[];
+  readonly revisions: NonNullable<Comparison['revisions']>;
+  /** The command line that runs both again on these seeds. */
+  readonly command: (seeds: readonly number[]) => string;
+}
+
+/** Makes one comparison of two revisions: each is a variant, the other one the baseline. */
+export function asVariants({ revision, here, there, revisions, command }: TwoRevisions) {
+  const baseline = revision === HERE ? revisions.base : revision;
+  const records = here.records.flatMap((own) => {
+    const other = there.find(({ seed }) => seed === own.seed);
+    if (other === undefined) throw new Error(`${revisions.base} left no record of seed ${own.seed}`);
+    // The other revision ran without the scenario's expectations and incident.
+    const scenario = { ...other.scenario, incident: own.scenario.incident };
+    const variant = { ...other.variant, name: baseline, expected: own.variant.expected };
+    return [
+      { ...other, scenario, variant, command: command([own.seed]) },
+      { ...own, variant: { ...own.variant, name: HERE }, command: command([own.seed]) },
+    ];
+  });
+  const comparison = {
+    ...here.comparison,
+    command: command(here.comparison.seeds),
+    variants: [baseline, HERE],
+    baseline,
+    trials: records.map(({ variant: { name }, seed, fingerprint }) => ({
+      variant: name,
+      seed,
+      file: recordFileName(name, seed, [baseline, HERE]),
+      fingerprint,
+    })),
+    revisions,
+  };
+  return { comparison, records };
+}

@@ -1,0 +1,60 @@
+import { type Command, Option } from 'commander';
+import { type Family, families } from '../../../experiment/scenario.ts';
+import type { PlannedSession } from '../../../studies/compare/plan.ts';
+import { explain, familyOf, subjectOf } from '../../../studies/explain/explain.ts';
+import { testSaver } from '../../../studies/explain/saved-test.ts';
+import { momentText } from '../../../studies/explain/words/moment.ts';
+import { requestText } from '../../../studies/explain/words/request.ts';
+import { parseDuration } from '../../../units.ts';
+import { setExitCode } from '../../failure.ts';
+import { interruptible } from '../../interrupt.ts';
+import { numberBetween, type RunOptions } from '../../options.ts';
+import { progressOf } from '../../output/progress.ts';
+
+/** `run --at` and `run --request`: one trial is played again and explained. No record or report is written. */
+
+export interface ReplayOptions extends RunOptions {
+  readonly at?: number;
+  readonly algorithm?: Family;
+  readonly saveTest?: string;
+  readonly request?: 'slowest';
+}
+
+const parseMoment = numberBetween(
+  (text) => (text === '0' ? 0 : parseDuration(text)),
+  0,
+  Number.MAX_VALUE,
+  'a time of the report with its unit, such as 12s, 850ms or 3h',
+);
+
+export function withReplayOptions(command: Command): Command {
+  return command
+    .addOption(
+      new Option('--at <time>', "replay to this time of the report, and show an algorithm's last input and answer")
+        .argParser(parseMoment)
+        .conflicts(['request', 'open']),
+    )
+    .addOption(new Option('--algorithm <family>', 'with --at: which one; by default your own').choices(families))
+    .addOption(new Option('--save-test <file>', 'with --at: write that input as a vitest test').conflicts('watch'))
+    .addOption(
+      new Option('--request <which>', 'replay, and follow this request').choices(['slowest']).conflicts('open'),
+    );
+}
+
+export async function replay(root: string, session: PlannedSession, options: ReplayOptions): Promise<void> {
+  const subject = subjectOf(session);
+  const { variant, seed } = subject;
+  const { at: atMs, algorithm: family = familyOf(variant), saveTest, json = false } = options;
+  const save = saveTest === undefined ? undefined : testSaver(root, saveTest, subject, family);
+  const asked = atMs === undefined ? { request: 'slowest' as const } : { atMs, family };
+  const progress = progressOf(variant.scenario.name, json || options.quiet === true);
+  const findings = await interruptible((stop) => explain(root, subject, { ...asked, toEnd: json }, progress, stop));
+  const whole = { scenario: variant.scenario.name, variant: variant.name, seed, ...findings };
+  const text = () =>
+    'moment' in findings ? momentText(subject, findings.moment) : requestText(subject, findings.request);
+  process.stdout.write(`${json ? JSON.stringify(whole, null, 2) : text()}\n`);
+  if (!('moment' in findings)) return;
+  setExitCode({ hasFailedAlgorithm: Boolean(findings.moment.end?.failure) });
+  await save?.(findings.moment);
+  if (save && !json) process.stdout.write(`test    ${saveTest}\n`);
+}

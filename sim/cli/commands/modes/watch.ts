@@ -1,0 +1,101 @@
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { statSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import { build } from 'esbuild';
+import { inputFiles } from '../../../experiment/import-module.ts';
+import { isModule, placeOf } from '../../../experiment/scenario-file/find.ts';
+import { nodeArguments } from '../../../installation.ts';
+import { interruptedCode, interruptible } from '../../interrupt.ts';
+
+/** Files are polled, which also sees editors that save by renaming, and network file systems. */
+const POLL_MS = 200;
+
+/**
+ * Runs this command line again whenever one of its files changes, until Ctrl-C. Each run is a new process, since Node
+ * never loads a module twice. The trial cache keeps it from repeating trials that the change does not touch.
+ */
+export function watch(root: string): Promise<void> {
+  return interruptible(async (interrupt) => {
+    const files = new WatchedFiles();
+    let words = process.argv.slice(2).filter((word) => word !== '--watch');
+    while (!interrupt.aborted) {
+      const run = spawn(process.execPath, [...nodeArguments('sim/cli/main.ts'), ...words], {
+        stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
+        env: { ...process.env, EVENKEEL_WATCHED: '1' },
+      });
+      const added: Promise<void>[] = [];
+      run.on('message', (file) => added.push(files.add(resolve(root, String(file)))));
+      process.exitCode = await exitCodeOf(run, interrupt);
+      await Promise.all(added);
+      // No edit can fix a scenario that was not found.
+      if (added.length === 0) return;
+      if (interrupt.aborted) break;
+      if (process.exitCode === 0) words = words.filter((word) => word !== '--open');
+      process.stderr.write('Waiting for changes; Ctrl-C ends it.\n');
+      const changed = await files.nextChange(interrupt);
+      if (changed.length > 0)
+        process.stderr.write(`\n${changed.map((file) => placeOf(root, file)).join(', ')} changed\n`);
+    }
+    process.exitCode = interruptedCode();
+  });
+}
+
+/**
+ * In a run that {@link watch} started: reports the files that options name, and every file that the scenario is made
+ * of.
+ */
+export function reportInputFiles(named: readonly (string | undefined)[]): void {
+  if (process.env['EVENKEEL_WATCHED'] === undefined) return;
+  inputFiles.subscribe((file) => process.send?.(String(file)));
+  for (const file of named) if (file !== undefined) inputFiles.publish(file);
+}
+
+async function exitCodeOf(run: ChildProcess, interrupt: AbortSignal): Promise<number> {
+  const stop = () => run.kill();
+  interrupt.addEventListener('abort', stop);
+  await once(run, 'close');
+  interrupt.removeEventListener('abort', stop);
+  return run.exitCode ?? interruptedCode();
+}
+
+class WatchedFiles {
+  readonly #stamps = new Map<string, string>();
+
+  /** Adds a file, and what it imports outside packages. */
+  async add(file: string): Promise<void> {
+    this.#remember(file);
+    if (!isModule(file)) return;
+    // Files are noted as they are loaded, so that one with a syntax error is watched too.
+    await build({
+      entryPoints: [file],
+      bundle: true,
+      packages: 'external',
+      platform: 'node',
+      write: false,
+      logLevel: 'silent',
+      plugins: [{ name: 'watch', setup: (each) => each.onLoad({ filter: /./ }, ({ path }) => this.#remember(path)) }],
+    }).catch(() => {});
+  }
+
+  /** Waits until files have changed, and gives them; none after an interrupt. */
+  async nextChange(interrupt: AbortSignal): Promise<readonly string[]> {
+    while (!interrupt.aborted) {
+      await setTimeout(POLL_MS);
+      const changed = [...this.#stamps].filter(([file, stamp]) => stampOf(file) !== stamp).map(([file]) => file);
+      for (const file of changed) this.#stamps.set(file, stampOf(file));
+      if (changed.length > 0) return changed;
+    }
+    return [];
+  }
+
+  #remember(file: string): undefined {
+    if (!this.#stamps.has(file)) this.#stamps.set(file, stampOf(file));
+  }
+}
+
+function stampOf(file: string): string {
+  const found = statSync(file, { throwIfNoEntry: false });
+  return `${found?.mtimeMs} ${found?.size}`;
+}

@@ -1,0 +1,87 @@
+import type { DiskError, DiskHandler, DiskResult } from '../../host.ts';
+import type { EventHandler } from '../kernel/kernel.ts';
+import { takeStopwatch } from '../queueing/stopwatch.ts';
+import type { DiskService } from './disk-service.ts';
+import type { Cut, SimulatedFile } from './simulated-file.ts';
+
+export type DiskOperationKind = 'append' | 'read' | 'sync' | 'truncate' | 'list' | 'remove';
+
+/** A fault's effect on disk operations. */
+export interface DiskOverlay {
+  /** Looks at an operation as it goes into service: may change its times, its result or, for a read, the bytes. */
+  apply(operation: DiskOperation): void;
+}
+
+/** The result of operations that succeed and return nothing. */
+export const OK: DiskResult = Object.freeze({ ok: true });
+/** The results of operations that fail. */
+export const FAILED: { readonly [error in DiskError]: DiskResult } = {
+  'no-space': Object.freeze({ ok: false, error: 'no-space' }),
+  'io-error': Object.freeze({ ok: false, error: 'io-error' }),
+  'not-found': Object.freeze({ ok: false, error: 'not-found' }),
+  'out-of-range': Object.freeze({ ok: false, error: 'out-of-range' }),
+};
+
+/** Events of an operation: its service is over; a read has finished seeking. */
+export const SERVED = 0;
+export const ACCESSED = 2;
+/** Its result is ready without the disk: it was cached, or has waited for a process that was stopped. */
+export const HANDED_OVER = 1;
+
+/** One operation on its way through a disk. */
+export class DiskOperation implements EventHandler {
+  readonly kind: DiskOperationKind;
+  readonly fileName: string;
+  readonly file: SimulatedFile | undefined;
+  /** Before the transfer; operations overlap in it. */
+  accessMs: number;
+  /** On the disk's one channel; operations take turns. */
+  transferMs: number;
+  /** How many times longer it takes than on a healthy disk. */
+  slowdown = 1;
+  result: DiskResult;
+  /** For a sync: the prefix that it makes durable. */
+  syncedBytes = 0;
+  /** For a truncation: what it cut off. */
+  cut: Cut | undefined;
+  readonly stopwatch = takeStopwatch();
+  readonly #server: DiskService;
+  readonly #round: number;
+  readonly #handler: DiskHandler;
+  readonly #tag: number;
+
+  constructor(
+    server: DiskService,
+    kind: DiskOperationKind,
+    fileName: string,
+    file: SimulatedFile | undefined,
+    accessMs: number,
+    transferMs: number,
+    result: DiskResult,
+    handler: DiskHandler,
+    tag: number,
+  ) {
+    this.#server = server;
+    this.#round = server.round;
+    this.kind = kind;
+    this.fileName = fileName;
+    this.file = file;
+    this.accessMs = accessMs;
+    this.transferMs = transferMs;
+    this.result = result;
+    this.#handler = handler;
+    this.#tag = tag;
+  }
+
+  onEvent(op: number): void {
+    if (this.#round !== this.#server.round) return;
+    if (op === ACCESSED) {
+      this.#server.accessed(this);
+      return;
+    }
+    if (op === SERVED) this.#server.served(this);
+    // The disk continues while the process is stopped; the process gets the result later.
+    if (this.#server.gate.closed) this.#server.gate.defer(this, HANDED_OVER);
+    else this.#handler.onDisk(this.#tag, this.result);
+  }
+}

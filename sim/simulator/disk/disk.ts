@@ -1,0 +1,223 @@
+import type { DiskHandler, DiskRecord, DiskResult, FileInfo, RandomStream } from '../../host.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import type { Overlays } from '../overlays.ts';
+import type { LoadGauge } from '../queueing/load-gauge.ts';
+import type { PauseGate } from '../queueing/pause-gate.ts';
+import { Sampler } from '../queueing/sampler.ts';
+import type { SharedHost } from '../shared-host.ts';
+import type { DiskSpec, Distribution } from '../spec.ts';
+import { DiskContent } from './disk-content.ts';
+import type { DamagedPlace, DiskDamage } from './disk-damage.ts';
+import { DiskOperation, type DiskOperationKind, type DiskOverlay, FAILED, OK } from './disk-operation.ts';
+import { DiskService } from './disk-service.ts';
+import { type Extent, ReadCache } from './read-cache.ts';
+import type { SimulatedFile } from './simulated-file.ts';
+
+/**
+ * The disk of a node, which outlives the processes that use it: `Disk` of host.ts. The content changes at once, so that
+ * a read sees all that was issued before it; the time passes after ({@link DiskService}), and only then is a change
+ * durable ({@link DiskContent}).
+ *
+ * By default an append has no access time (a log on a write-back cache).
+ */
+export class SimulatedDisk {
+  readonly capacityBytes: number;
+  /** Space that something else on the machine takes: the process sees it as used. */
+  foreignBytes: number;
+  readonly cache: ReadCache | undefined;
+  readonly #cacheSurvivesRestart: boolean;
+  readonly #seek: AccessTime;
+  readonly #append: AccessTime;
+  readonly #sync: AccessTime;
+  readonly #stream: RandomStream;
+  readonly #msPerByte: number;
+  readonly #content = new DiskContent();
+  readonly #service: DiskService;
+
+  constructor(kernel: Kernel, gate: PauseGate, spec: DiskSpec, stream: RandomStream, host?: SharedHost) {
+    this.#seek = accessTime(spec.seekMs);
+    this.#append = accessTime(spec.appendMs ?? 0);
+    this.#sync = accessTime(spec.syncMs);
+    this.#stream = stream;
+    this.#msPerByte = 1000 / spec.bandwidthBytesPerS;
+    this.capacityBytes = spec.capacityBytes;
+    this.foreignBytes = spec.foreignBytes ?? 0;
+    this.#service = new DiskService(kernel, gate, spec, this.#content, host);
+    this.cache = spec.cacheBytes ? new ReadCache(spec.cacheBytes, this.#content) : undefined;
+    this.#cacheSurvivesRestart = spec.cacheSurvivesRestart ?? false;
+  }
+
+  get usedBytes(): number {
+    return this.#content.usedBytes;
+  }
+
+  get gauge(): LoadGauge {
+    return this.#service.gauge;
+  }
+
+  get overlays(): Overlays<DiskOverlay> {
+    return this.#service.overlays;
+  }
+
+  append(
+    name: string,
+    bytes: Uint8Array,
+    chargedBytes: number,
+    handler: DiskHandler,
+    tag: number,
+    records?: readonly DiskRecord[],
+  ): number {
+    requireSize('chargedBytes', chargedBytes);
+    const before = this.#content.file(name);
+    const offset = before?.lengthBytes ?? 0;
+    if (this.usedBytes + this.foreignBytes + chargedBytes > this.capacityBytes) {
+      this.#submit('append', name, before, 0, 0, FAILED['no-space'], handler, tag);
+      return offset;
+    }
+    const file = this.#content.append(name, bytes, chargedBytes, records);
+    this.cache?.admit({ file: name, offset, lengthBytes: bytes.length, chargedBytes });
+    this.#submit('append', name, file, this.#append, chargedBytes * this.#msPerByte, OK, handler, tag);
+    return offset;
+  }
+
+  read(
+    name: string,
+    offset: number,
+    lengthBytes: number,
+    chargedBytes: number,
+    handler: DiskHandler,
+    tag: number,
+    chargedFromBytes?: number,
+  ): void {
+    requireSize('offset', offset);
+    requireSize('lengthBytes', lengthBytes);
+    requireSize('chargedBytes', chargedBytes);
+    const file = this.#content.file(name);
+    const inside = file !== undefined && offset + lengthBytes <= file.lengthBytes;
+    const result: DiskResult = inside
+      ? { ok: true, bytes: file.read(offset, lengthBytes) }
+      : FAILED[file === undefined ? 'not-found' : 'out-of-range'];
+    const transferMs = inside ? chargedBytes * this.#msPerByte : 0;
+    if (this.cache === undefined || !result.ok) {
+      this.#submit('read', name, file, this.#seek, transferMs, result, handler, tag);
+      return;
+    }
+    const extent = { file: name, offset, lengthBytes, chargedBytes, chargedFromBytes };
+    if (this.cache.serves(extent)) {
+      const hit = { ...result, isCached: true };
+      this.#service.bypass(new DiskOperation(this.#service, 'read', name, file, 0, 0, hit, handler, tag));
+    } else this.#submit('read', name, file, this.#seek, transferMs, result, filling(this.cache, extent, handler), tag);
+  }
+
+  sync(name: string, handler: DiskHandler, tag: number): void {
+    const file = this.#content.file(name);
+    const result = file === undefined ? FAILED['not-found'] : OK;
+    const operation = this.#submit('sync', name, file, this.#sync, 0, result, handler, tag);
+    if (file !== undefined) this.#content.sync(operation, file);
+  }
+
+  truncate(name: string, lengthBytes: number, handler: DiskHandler, tag: number): void {
+    requireSize('lengthBytes', lengthBytes);
+    const file = this.#content.file(name);
+    const inside = file !== undefined && lengthBytes <= file.lengthBytes;
+    const result = inside ? OK : FAILED[file === undefined ? 'not-found' : 'out-of-range'];
+    const operation = this.#submit('truncate', name, file, this.#seek, 0, result, handler, tag);
+    if (inside) this.#content.truncate(operation, file, lengthBytes);
+  }
+
+  list(handler: DiskHandler, tag: number): void {
+    this.#submit('list', '', undefined, this.#seek, 0, { ok: true, files: this.files() }, handler, tag);
+  }
+
+  remove(name: string, handler: DiskHandler, tag: number): void {
+    const file = this.#content.file(name);
+    const operation = this.#submit('remove', name, file, this.#seek, 0, OK, handler, tag);
+    this.cache?.forget(name);
+    if (file !== undefined) this.#content.remove(operation, file);
+  }
+
+  /** All files by name, ascending: for checks. */
+  files(): FileInfo[] {
+    return this.#content.list();
+  }
+
+  /** Damages durable data in the files that `wanted` accepts. The store is not notified; a checksum may show it. */
+  damage(damage: DiskDamage, random: RandomStream, wanted: (file: string) => boolean): readonly DamagedPlace[] {
+    return damage(
+      this.#content.namedFiles().filter(({ name }) => wanted(name)),
+      random,
+    );
+  }
+
+  /** A copy of what is durable now. */
+  image(): DiskContent {
+    const copy = new DiskContent();
+    copy.copyFrom(this.#content);
+    return copy;
+  }
+
+  /** Replaces the content. Call it after {@link crash}. */
+  restore(image: DiskContent): void {
+    this.cache?.lru.clear();
+    this.#content.copyFrom(image);
+  }
+
+  /**
+   * Loses all that it holds, as if replaced by a new one; returns how many files that were. Call it after {@link
+   * crash}.
+   */
+  wipe(): number {
+    this.cache?.lru.clear();
+    return this.#content.wipe();
+  }
+
+  /** Ends all operations, and loses or tears what was not synced. */
+  crash(isMachineUp = false): void {
+    if (!(isMachineUp && this.#cacheSurvivesRestart)) this.cache?.lru.clear();
+    this.#service.crash();
+    this.#content.crash(this.#stream);
+  }
+
+  /** Time up to now in which its channel transferred, in ms: starts at 0 and only grows. */
+  get channelBusyMs(): number {
+    return this.#service.channelBusyMs;
+  }
+
+  #submit(
+    kind: DiskOperationKind,
+    name: string,
+    file: SimulatedFile | undefined,
+    access: AccessTime,
+    transferMs: number,
+    result: DiskResult,
+    handler: DiskHandler,
+    tag: number,
+  ): DiskOperation {
+    const accessMs = typeof access === 'number' ? access : access.sample(this.#stream);
+    const operation = new DiskOperation(this.#service, kind, name, file, accessMs, transferMs, result, handler, tag);
+    this.#service.submit(operation);
+    return operation;
+  }
+}
+
+/** A read enters the cache when it has succeeded. */
+function filling(cache: ReadCache, extent: Extent, handler: DiskHandler): DiskHandler {
+  return {
+    onDisk(tag, result) {
+      if (result.ok) cache.admit(extent);
+      handler.onDisk(tag, result);
+    },
+  };
+}
+
+type AccessTime = number | Sampler;
+
+function accessTime(time: number | Distribution): AccessTime {
+  return typeof time === 'number' ? time : new Sampler(time);
+}
+
+function requireSize(what: string, value: number): void {
+  if (!(value >= 0 && value < Number.POSITIVE_INFINITY)) {
+    throw new RangeError(`${what} must be a finite number of at least 0, found ${value}`);
+  }
+}

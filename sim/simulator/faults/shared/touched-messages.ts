@@ -1,0 +1,69 @@
+import type { Delivery, LinkOverlay } from '../../fabric.ts';
+import type { SimulatedNode } from '../../node.ts';
+import type { ActiveFault, FaultContext } from '../fault.ts';
+import { type TargetSelector, targetSchema, targetText } from '../targets.ts';
+import { layOver } from './lay-over.ts';
+
+/** The field of faults that strike either all messages of their targets, or only those to and from some peers. */
+export const peers = targetSchema
+  .optional()
+  .describe('only messages between the targets and these nodes; by default all');
+
+/** The targets as a reader sees them, with the peers if any are named. */
+export function linksText(target: string, other: TargetSelector | undefined): string {
+  return other === undefined ? target : `${target} with ${targetText(other)}`;
+}
+
+/**
+ * Does something to the messages between machines that come from or go to the targets; with peers, only to those
+ * exchanged with them. `touch` says whether it did, and `dropsAll` that it lets none pass.
+ */
+export function touchMessages(
+  { world, targets, group, params }: FaultContext<object>,
+  touch: (delivery: Delivery) => boolean,
+  dropsAll = false,
+): ActiveFault {
+  const hasPeers = 'other' in params && params.other !== undefined;
+  return layOver(
+    [world.fabric],
+    ({ overlays }) => overlays,
+    () => new Touch(new Set(targets), hasPeers ? new Set(group('other')) : undefined, touch, dropsAll),
+  );
+}
+
+class Touch implements LinkOverlay {
+  touched = 0;
+  readonly #nodes: ReadonlySet<SimulatedNode>;
+  /** Undefined: all nodes. */
+  readonly #peers: ReadonlySet<SimulatedNode> | undefined;
+  readonly #touch: (delivery: Delivery) => boolean;
+  readonly #dropsAll: boolean;
+
+  constructor(
+    nodes: ReadonlySet<SimulatedNode>,
+    peers: ReadonlySet<SimulatedNode> | undefined,
+    touch: (delivery: Delivery) => boolean,
+    dropsAll: boolean,
+  ) {
+    this.#nodes = nodes;
+    this.#peers = peers;
+    this.#touch = touch;
+    this.#dropsAll = dropsAll;
+  }
+
+  apply(delivery: Delivery): void {
+    if (this.#covers(delivery.from, delivery.to) && this.#touch(delivery)) this.touched++;
+  }
+
+  separates(from: SimulatedNode, to: SimulatedNode): boolean {
+    return this.#dropsAll && this.#covers(from, to);
+  }
+
+  #covers(from: SimulatedNode, to: SimulatedNode): boolean {
+    return from.place.machine !== to.place.machine && (this.#joins(from, to) || this.#joins(to, from));
+  }
+
+  #joins(node: SimulatedNode, peer: SimulatedNode): boolean {
+    return this.#nodes.has(node) && (this.#peers === undefined || this.#peers.has(peer));
+  }
+}

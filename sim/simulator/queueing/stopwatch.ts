@@ -1,0 +1,65 @@
+import type { NodeId } from '../../host.ts';
+
+/** What a call or a disk operation is doing. In `handler` the server's code has it. */
+export type Phase =
+  | 'link-queue'
+  | 'network'
+  | 'lost'
+  | 'paused'
+  | 'cpu-queue'
+  | 'cpu'
+  | 'handler'
+  | 'disk-queue'
+  | 'disk'
+  | 'faulty-disk';
+
+/** Shorter laps are errors of rounding. */
+export const ROUNDING_MS = 1e-7;
+
+export interface Lap {
+  readonly phase: Phase;
+  readonly fromMs: number;
+  readonly node: NodeId;
+}
+
+/** Splits the time of one call or disk operation into waits and services. Each lap lasts until the next begins. */
+export class Stopwatch {
+  readonly laps: Lap[] = [];
+  /** Where the next laps are spent. */
+  node: NodeId;
+  /** When the caller of a call stopped waiting. */
+  closedMs = Infinity;
+
+  constructor(node: NodeId) {
+    this.node = node;
+  }
+
+  /** A lap may be entered ahead of its time. One that begins earlier, such as by a crash, then replaces it. */
+  lap(phase: Phase, fromMs: number, node = this.node): void {
+    while ((this.laps.at(-1)?.fromMs ?? -Infinity) >= fromMs) this.laps.pop();
+    this.laps.push({ phase, fromMs, node });
+    this.node = node;
+  }
+
+  /** The present phase goes on after another. */
+  interrupt(by: Phase, fromMs: number, untilMs: number): void {
+    if (untilMs - fromMs < ROUNDING_MS) return;
+    const phase = this.laps.at(-1)?.phase ?? by;
+    this.lap(by, fromMs);
+    this.lap(phase, untilMs);
+  }
+}
+
+/** The ports have no parameter for it, since the store must not know that it is timed. */
+let next: Stopwatch | undefined;
+
+/** Times the call or disk operation that starts next. */
+export function timeNext(stopwatch: Stopwatch | undefined): void {
+  next = stopwatch;
+}
+
+export function takeStopwatch(): Stopwatch | undefined {
+  const taken = next;
+  next = undefined;
+  return taken;
+}

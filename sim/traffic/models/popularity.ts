@@ -1,0 +1,123 @@
+import { z } from 'zod';
+import type { RandomStream } from '../../host.ts';
+import { fraction, notNegative, numberField, strict } from '../../input/fields.ts';
+import { mix32 } from '../hash.ts';
+import { kindsFor } from './kinds.ts';
+import { ZipfPopularity } from './zipf.ts';
+
+/** Which object a request is for. May be stateful: each source needs an instance of its own. */
+export interface Popularity {
+  /**
+   * A rank of popularity in [0, count), 0 the hottest. The key space maps ranks to keys.
+   *
+   * @param newest - The key that was added last, or `count - 1` before the first is added; only `latest` uses it.
+   */
+  rank(stream: RandomStream, newest: number): number;
+  /** A short label: `Zipf 0.99`. */
+  describe(): string;
+}
+
+/**
+ * The key of rank r (from 1) gets requests in proportion to r^-exponent; 0 is uniform, web and cache traffic is near 1.
+ */
+const zipfSchema = strict({
+  kind: z.literal('zipf'),
+  exponent: notNegative.describe('skew: the key of rank r is read in proportion to 1 / r^exponent'),
+});
+
+/** All keys are equally popular. */
+const uniformSchema = strict({ kind: z.literal('uniform') });
+
+/**
+ * A few keys get most requests, evenly; the others get the rest, evenly. The defaults are those of YCSB's `hotspot`.
+ */
+const hotSetSchema = strict({
+  kind: z.literal('hot-set'),
+  keys: numberField('a number above 0, at most 1', (value) => value > 0 && value <= 1)
+    .default(0.2)
+    .describe('share of the keys that are hot; at least one is'),
+  share: fraction.default(0.8).describe('share of the requests that are for hot keys'),
+});
+
+/**
+ * The newest key is the hottest, then the one before it, and so on by Zipf, as in YCSB's `latest`: news, time lines.
+ * Needs inserts in the mix.
+ */
+const latestSchema = strict({
+  kind: z.literal('latest'),
+  exponent: notNegative.default(0.99).describe('skew: the key of rank r is read in proportion to 1 / r^exponent'),
+});
+
+/** Every key in turn, over and over, as a backup or an index run reads them: the worst case for a cache. */
+const scanSchema = strict({ kind: z.literal('scan') });
+
+/**
+ * YCSB's `zipfian`: Zipf over ten thousand million items, which are hashed onto the keys. So the hottest key gets
+ * 3.8 % of the requests at 0.99, whatever the number of keys; plain `zipf` gives the hottest of 1,000 keys 13 %.
+ */
+const scrambledZipfSchema = strict({
+  kind: z.literal('scrambled-zipf'),
+  exponent: notNegative.default(0.99).describe('skew: the key of rank r is read in proportion to 1 / r^exponent'),
+});
+
+/** YCSB's number of items, however many records there are (`ScrambledZipfianGenerator.ITEM_COUNT`). */
+const YCSB_ITEMS = 10_000_000_000;
+
+/** Which objects are popular. Built with the number of keys. */
+export const popularityKinds = kindsFor<number, Popularity>()(
+  { schema: zipfSchema, build: ({ exponent }, count) => new ZipfPopularity(count, exponent) },
+  {
+    schema: uniformSchema,
+    build: (_, count) => ({ rank: (stream) => stream.below(count), describe: () => 'uniform' }),
+  },
+  {
+    schema: hotSetSchema,
+    build(spec, count) {
+      const hot = Math.max(1, Math.round(count * spec.keys));
+      const share = hot === count ? 1 : spec.share;
+      return {
+        rank: (stream) => (stream.next() < share ? stream.below(hot) : hot + stream.below(count - hot)),
+        describe: () => `${Math.round(share * 100)} % for ${hot} of them`,
+      };
+    },
+  },
+  {
+    schema: latestSchema,
+    // Only as many of the newest keys are read as there are keys at the start.
+    build({ exponent }, count) {
+      const age = new ZipfPopularity(count, exponent);
+      return {
+        rank: (stream, newest) => newest - age.rank(stream),
+        describe: () => `the latest first, ${age.describe()}`,
+      };
+    },
+  },
+  {
+    schema: scanSchema,
+    build(_, count) {
+      let next = 0;
+      return {
+        rank() {
+          const rank = next;
+          next = (rank + 1) % count;
+          return rank;
+        },
+        describe: () => 'one after the other',
+      };
+    },
+  },
+  {
+    schema: scrambledZipfSchema,
+    build({ exponent }, count) {
+      const items = new ZipfPopularity(YCSB_ITEMS, exponent);
+      return {
+        // The first items need no hash: the key space already scatters ranks over keys.
+        rank(stream) {
+          const item = items.rank(stream);
+          return item < count ? item : mix32(item) % count;
+        },
+        describe: () => `${items.describe()}, scrambled`,
+      };
+    },
+  },
+);

@@ -1,0 +1,171 @@
+import { rowsOf } from '../../../input/quoted-rows.ts';
+import { plainTitle, tableShapeOf } from '../../../input/table.ts';
+import type { NamedFields } from '../format.ts';
+import { isObject, jsonLine } from './json-line.ts';
+import { isMessage } from './messages.ts';
+import { COLUMNS, type Column, isIrrelevant, type Meaning, meaningOf, REPEATED } from './vocabulary.ts';
+
+/** The cells of a row by the position of their titles. */
+export type Cells = readonly (string | undefined)[];
+
+export interface Placed extends Meaning {
+  readonly title: string;
+  readonly at: number;
+}
+
+/** Lines whose fields have names: the rows of a table, or JSON objects. */
+export interface Rows {
+  readonly header: Header;
+  /** Rows before the first request; 0 for JSON. */
+  readonly head: number;
+  readonly separator: string;
+  /** The first rows. */
+  readonly samples: readonly Cells[];
+  /** Undefined if the line is no row. */
+  read(line: string): Cells | undefined;
+  isMessage(line: string): boolean;
+}
+
+/** A log may use its data as names, without end. */
+const MAX_TITLES = 2_000;
+const MAX_DEPTH = 5;
+
+/** The titles of a log, and the one that is read for each column. JSON lines may bring new titles at any time. */
+export class Header {
+  readonly titles: string[] = [];
+  readonly columns: Partial<Record<Column, Placed>> = {};
+  /** All titles of each column, the best first: a cell may be empty, or lack its unit. */
+  readonly rivals: Partial<Record<Column, Placed[]>> = {};
+  readonly #positions = new Map<string, number>();
+
+  add(title: string): number {
+    const at = this.titles.push(title) - 1;
+    this.#positions.set(title, at);
+    const meaning = meaningOf(title);
+    if (meaning === undefined) return at;
+    const { column, rank } = meaning;
+    const placed = { ...meaning, title, at };
+    const rivals = this.rivals[column] ?? [];
+    this.rivals[column] = rivals.toSpliced(rivals.filter((each) => each.rank <= rank).length, 0, placed);
+    this.columns[column] ??= placed;
+    return at;
+  }
+
+  /** Gives each column its best title that is not rare. It keeps that title, so that all rows are read alike. */
+  settle(samples: readonly Cells[]): void {
+    const count = ({ at }: Placed) => samples.filter((cells) => cells[at] !== undefined).length;
+    for (const rivals of Object.values(this.rivals)) {
+      const most = Math.max(...rivals.map(count));
+      const best = rivals.find((each) => 2 * count(each) >= most);
+      if (best !== undefined) this.columns[best.column] = best;
+    }
+  }
+
+  positionOf(title: string): number {
+    return this.#positions.get(title) ?? (this.titles.length < MAX_TITLES ? this.add(title) : MAX_TITLES);
+  }
+
+  has(...titles: readonly string[]): boolean {
+    return titles.some((wanted) => this.titles.some((title) => plainTitle(title) === plainTitle(wanted)));
+  }
+
+  named(cells: Cells = []): NamedFields {
+    return cells.flatMap((text, at) => (text === undefined ? [] : [[this.titles[at] ?? '', text] as const]));
+  }
+
+  /** Titles without a meaning, and those that another title or one of the `unused` columns keeps from being read. */
+  unread(unused: readonly Column[]): readonly string[] {
+    // In a table of one's own, `pool` or `version` may mean anything.
+    const isOfServer = this.columns.status !== undefined;
+    return this.titles.filter((title, at) => {
+      const column = meaningOf(title)?.column;
+      if (column === undefined || unused.includes(column)) return title !== '' && !(isOfServer && isIrrelevant(title));
+      return this.columns[column]?.at !== at && column !== 'duration' && !REPEATED.includes(column);
+    });
+  }
+}
+
+/** The header is searched by plain names, among which a time with its unit must count. */
+const HEADER_NAMES = {
+  ...COLUMNS,
+  time: [...COLUMNS.time, ...['s', 'ms', 'us', 'ns'].flatMap((unit) => [`time_${unit}`, `timestamp_${unit}`])],
+};
+
+/** JSON, or the header of a W3C log. */
+const OTHER_FORMAT = /^(?:\{|#Fields: .*cs-uri-stem)/;
+
+export function tableRows(lines: readonly string[]): Rows | undefined {
+  const shape = OTHER_FORMAT.test(lines[0] ?? '') ? undefined : tableShapeOf(lines, HEADER_NAMES);
+  if (shape === undefined) return undefined;
+  const { head, separator, cells: read } = shape;
+  const header = new Header();
+  const rows = rowsOf(lines, separator);
+  for (const title of read((rows[head - 1] ?? '').replace(/^[#\s]+/, '')) ?? []) header.add(title);
+  const samples = samplesOf(rows.slice(head), read);
+  header.settle(samples);
+  return { header, head, separator, samples, read, isMessage: () => false };
+}
+
+export function objectRows(lines: readonly string[]): Rows {
+  const header = new Header();
+  const read = (line: string) => {
+    const object = jsonLine(line);
+    if (isNotice(object)) return undefined;
+    const cells: string[] = [];
+    eachField(object, (title, value) => {
+      cells[header.positionOf(title)] = String(value ?? '').trim();
+    });
+    return cells;
+  };
+  const samples = samplesOf(
+    lines.filter((line) => line.startsWith('{')),
+    read,
+  );
+  header.settle(samples);
+  return {
+    header,
+    head: 0,
+    separator: ',',
+    samples,
+    read,
+    isMessage: (line) => !line.startsWith('{') && isMessage(line),
+  };
+}
+
+/** A malformed line is refused when its turn comes. */
+function samplesOf(lines: readonly string[], read: Rows['read']): readonly Cells[] {
+  return lines.flatMap((line) => {
+    try {
+      const cells = read(line);
+      return cells === undefined ? [] : [cells];
+    } catch {
+      return [];
+    }
+  });
+}
+
+type JsonObject = Readonly<Record<string, unknown>>;
+
+/** A nested field is called `outer.inner`. Of a list only the first item counts, as in that of a header's values. */
+function eachField(object: JsonObject, visit: (title: string, value: unknown) => void, outer = '', depth = 0): void {
+  for (const name in object) {
+    const value: unknown = Array.isArray(object[name]) ? object[name][0] : object[name];
+    if (!isObject(value)) visit(outer + name, value);
+    else if (depth < MAX_DEPTH) eachField(value, visit, `${outer}${name}.`, depth + 1);
+    else visit(outer + name, '');
+  }
+}
+
+const OF_REQUESTS = new Map<string, boolean>();
+
+/** A message of a server that writes all its output as JSON. */
+function isNotice(object: JsonObject): boolean {
+  if (!('level' in object || 'severity' in object)) return false;
+  let isRequest = false;
+  eachField(object, (title) => {
+    const known = OF_REQUESTS.get(title) ?? /^(key|url|request|method|operation)$/.test(meaningOf(title)?.column ?? '');
+    if (OF_REQUESTS.size < MAX_TITLES) OF_REQUESTS.set(title, known);
+    isRequest ||= known;
+  });
+  return !isRequest;
+}

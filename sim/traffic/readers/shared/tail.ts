@@ -1,0 +1,116 @@
+import { noticeIf } from '../../../input/notices.ts';
+import { isUsual } from '../../../input/usual.ts';
+import type { Notice } from '../../../notices/notice.ts';
+import { type Field, fieldNamed } from './fields.ts';
+import { addedField, type Unread } from './vocabulary.ts';
+
+/** Fields that a server is configured to append to its lines. */
+export interface Tail {
+  readonly fields: readonly (Field | undefined)[];
+  /** Assumptions about them. */
+  readonly notices: readonly Notice[];
+  readonly unread: readonly Unread[];
+  /** Positions of the fields that have had no value yet, so that their form is open. */
+  readonly empty: readonly number[];
+}
+
+/**
+ * Forms by which a field is recognised: nginx's `0.012`, Traefik's `12ms`, `rt=0.012`; the addresses that a request
+ * came through; a number.
+ */
+const LOOKS: readonly (readonly [field: string, look: RegExp])[] = [
+  // nginx's $msec looks like a duration.
+  ['-', /^\d{10}\.\d{3}$/],
+  [
+    'longest',
+    /^(?:(?:rt|request_time|response_time|duration|latency|elapsed|took)=)?"?\d+(?:\.\d{3}|(?:\.\d+)?[mµun]?s)"?$/,
+  ],
+  ['forwarded', /^(?:\d+\.\d+\.\d+\.\d+|[\da-f]*:[\da-f]*:[\da-f:.]*)(?:,|$)/i],
+  ['cache', /^(?:HIT|MISS|BYPASS|EXPIRED|STALE|UPDATING|REVALIDATED|PASS|(?:TCP|UDP|NONE)\w*:.*)$/i],
+  ['range', /^bytes=\d*-/],
+  ['contentRange', /^bytes \d+-\d+\//],
+  ['count', /^\d+$/],
+];
+const NAMED = /^([a-z][\w.-]*)=/i;
+const IRRELEVANT = [
+  // A backend's address, and times and statuses after a retry.
+  /^(?:\S*:\d+|unix:\S+|(?:\d+\.\d{3}|[1-5]\d\d(?=[,"])|[-,: ])*)[,"]?$/,
+  // The id of a request, its protocol, nginx's `$pipe`.
+  /^(?:[\da-f-]{32,36}|(?:TLS|ECDHE|HTTP\/)\S*|https?|[.p])$/,
+];
+
+/**
+ * Recognises the fields at the end of lines by their form.
+ *
+ * @param rows of some lines, the bytes that were sent and what follows them: referrer and agent, as a rule, and further
+ * fields
+ */
+export function tailOf(rows: readonly (readonly string[])[]): Tail {
+  const [sent = [], ...columns] = (rows[0] ?? []).map((_, at) => rows.map((row) => row[at] ?? ''));
+  const looks = columns.map((texts) => {
+    const present = texts.filter((text) => !isEmpty(text));
+    return LOOKS.find(([, look]) => isUsual(present, (text) => look.test(text)));
+  });
+  const names = looks.map((look) => look?.[0] ?? '-');
+  const [first = -1, second = -1, third = -1] = names.flatMap((name, at) => (name === 'count' ? [at] : []));
+  if (names.includes('longest')) {
+    // ingress-nginx writes the length of the request before its duration, and much after it.
+    if (names[first + 1] === 'longest' && names.length > 8) names[first] = 'received';
+  } else if (
+    second >= 0 &&
+    third < 0 &&
+    isUsual(columns[second] ?? [], (text, row) => Number(text) >= Number(sent[row]) || sent[row] === '-')
+  ) {
+    // Apache's combinedio: all bytes of the request and of the answer, %I %O.
+    names[first] = 'received';
+    names[second] = 'repeated';
+  } else if (first >= 0 && second < 0 && isUsual(columns[first] ?? [], (text) => text !== '0')) {
+    names[first] = 'microseconds';
+  }
+  // All fields of ingress-nginx and Traefik are known.
+  const isKnown =
+    (names[first] === 'received' && names.length > 8) || (first === 2 && /\dms$/.test(columns[5]?.[0] ?? ''));
+  const unread: Unread[] = [];
+  const fields = columns.map((texts, at) => {
+    const name = names[at] ?? '-';
+    if (name === 'repeated') return undefined;
+    if (name !== '-' && name !== 'count') return ifLike(looks[at]?.[1], fieldNamed(name));
+    const title = NAMED.exec(texts[0] ?? '')?.[1];
+    const added = title === 'msec' ? '-' : title && addedField(title);
+    if (title && added) return added === '-' ? undefined : afterName(title, fieldNamed(added));
+    const isOfCombined = at < 2 && columns.length > 1 && name === '-';
+    const isStatus = names.includes('longest') && texts.every((text) => /^([1-5]0\d|-)$/.test(text));
+    const sample =
+      isKnown || isOfCombined || isStatus
+        ? undefined
+        : texts.find((text) => !IRRELEVANT.some((form) => form.test(text)));
+    if (title) unread.push(title);
+    else if (sample) unread.push({ sample });
+    return undefined;
+  });
+  const empty = columns.flatMap((texts, at) => (at > 1 && texts.every(isEmpty) ? at : []));
+  return { fields, notices: noticeIf(names.includes('microseconds'), 'duration-assumed', {}), unread, empty };
+}
+
+export function isEmpty(text: string): boolean {
+  return text === '-' || text === '';
+}
+
+/** An odd line may have something else in the field's place. */
+function ifLike(look: RegExp | undefined, field: Field): Field {
+  return {
+    ...field,
+    take: (request, text, from, to) => !look?.test(text.slice(from, to)) || field.take(request, text, from, to),
+  };
+}
+
+/** The field as `name=value` or `name="value"`. */
+function afterName(name: string, field: Field): Field {
+  return {
+    ...field,
+    take(request, text, from, to) {
+      const value = text.slice(from + name.length + 1, to).replaceAll('"', '');
+      return !text.startsWith(name, from) || field.take(request, value, 0, value.length);
+    },
+  };
+}

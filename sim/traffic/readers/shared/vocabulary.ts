@@ -1,0 +1,174 @@
+import { naming, noticeIf } from '../../../input/notices.ts';
+import { type Aliases, plainTitle } from '../../../input/table.ts';
+import type { Notice } from '../../../notices/notice.ts';
+import { bytesPer, msPer } from '../../../units.ts';
+
+/** What the names of fields mean, in any log that has names. A field is read, known to be irrelevant, or named. */
+
+/** If a log has several names for one column, the first in this list counts. */
+export const COLUMNS = {
+  time: names(
+    'msec time_iso8601 timestamp time ts datetime time_local start_time event_time time_micros EdgeStartTimestamp',
+    'EdgeEndTimestamp TimeGenerated RequestDateTime time_of_day',
+  ),
+  date: names('date day'),
+  key: names('key object object_id object_key object_name obj obj_id cs_object blob'),
+  url: names(
+    'request_uri url uri path request_url request_path cs_uri cs_uri_stem ClientRequestURI ClientRequestPath',
+    'x-envoy-origin-path x-envoy-original-path url.original url.full url.path http_url http.target uri_path',
+  ),
+  request: names('request request_line http_request'),
+  /** Beside a URL these are something else, such as the source file that wrote the line. */
+  name: names('file filename id name'),
+  query: names('query query_string args cs_uri_query url.query request_query'),
+  bucket: names('bucket bucket_name cs_bucket'),
+  method: names('method verb request_method http_method cs_method ClientRequestMethod request_verb'),
+  operation: names('operation op operation_name event_name'),
+  objectSize: names('object_size obj_size file_size'),
+  size: names('size bytes content_length length'),
+  sent: names(
+    'body_bytes_sent bytes_sent response_size sc_bytes EdgeResponseBodyBytes EdgeResponseBytes response_body_size',
+    'response_body_bytes response_bytes sent_bytes bytes_out bytesTransferredOut response_length',
+  ),
+  received: names(
+    'request_body_size request_body_bytes bytes_received request_length request_size cs_bytes ClientRequestBytes',
+    'request_bytes received_bytes bytes_in bytesTransferredIn',
+  ),
+  status: names(
+    'status_code http_status http_status_code status response_code sc_status EdgeResponseStatus response_status',
+    'http_code elb_status_code',
+  ),
+  client: names(
+    'client client_ip remote_addr remote_ip c_ip ip remote_address source_ip source_ip_address caller_ip_address',
+    'client_address downstream_remote_address downstream_direct_remote_address client_id user user_id',
+  ),
+  forwarded: names(
+    'x_forwarded_for http_x_forwarded_for forwarded_for xff x_real_ip http_x_real_ip true_client_ip',
+    'http_true_client_ip cf_connecting_ip http_cf_connecting_ip proxy_protocol_addr',
+  ),
+  host: names('http_host request_host vhost authority ClientRequestHost url.domain host server_name cs_host'),
+  duration: names(
+    'request_time duration latency response_time took time_taken total_time elapsed elapsed_time rt',
+    'EdgeTimeToFirstByte',
+  ),
+  range: names('range http_range download_range'),
+  contentRange: names('content_range sent_http_content_range'),
+  offset: names('offset sc_range_start range_start'),
+  cache: names(
+    'upstream_cache_status cache_status cache cache_hit cache_result x_cache CacheCacheStatus x_edge_result_type cs',
+  ),
+} satisfies Aliases<string>;
+
+export type Column = keyof typeof COLUMNS;
+
+function names(...texts: readonly string[]): readonly string[] {
+  return texts.join(' ').split(' ');
+}
+
+export interface Meaning {
+  readonly column: Column;
+  /** Of several titles for one column, the lowest counts. */
+  readonly rank: number;
+  /** The ms or bytes in the unit that the title names. */
+  readonly unit?: number;
+}
+
+const MEANINGS = new Map(
+  (Object.keys(COLUMNS) as Column[]).flatMap((column) =>
+    COLUMNS[column].map((name, rank): [string, Meaning] => [plainTitle(name), { column, rank }]),
+  ),
+);
+
+/** Objects in which servers and log shippers nest the fields of a request. */
+const WRAPPERS = new Set(
+  names(
+    'http httprequest request req response res headers properties jsonpayload source fields attributes event',
+    'requestparameters additionaleventdata nginx access',
+  ),
+);
+/** Any title at the top counts before a nested one. */
+const NESTED_RANK = 100;
+const SIZES: readonly Column[] = ['objectSize', 'size', 'sent', 'received', 'offset'];
+
+/** Of `size`, `Size (KiB)`, `durationMs` or `httpRequest.status`. */
+export function meaningOf(title: string): Meaning | undefined {
+  const own = MEANINGS.get(plainTitle(title));
+  const [, stem = '', word = ''] = /^(.*?)(?:[ _]in)?[^\p{L}]+(\p{L}+)\W*$/u.exec(spaced(title)) ?? [];
+  const measured = own ?? MEANINGS.get(plainTitle(stem));
+  if (measured !== undefined) {
+    const isTime = measured.column === 'time' || measured.column === 'duration';
+    const unit = isTime ? msPer(word) : SIZES.includes(measured.column) ? bytesPer(word, 1000) : Number.NaN;
+    if (unit > 0) return { ...measured, unit };
+    if (own !== undefined || /^utc$/i.test(word)) return measured;
+  }
+  const [outer = '', ...inner] = title.split('.');
+  const nested = inner.length > 0 && WRAPPERS.has(plainTitle(outer)) ? meaningOf(inner.join('.')) : undefined;
+  return nested && { ...nested, rank: nested.rank + NESTED_RANK };
+}
+
+/** `durationMs` is `duration Ms`, and `sizeKiB` is `size KiB`. */
+function spaced(title: string): string {
+  return title.replace(/(?<=[a-z]{2})(?=[A-Z])/g, ' ');
+}
+
+/** None of these changes which object is asked for, when, or how much of it. */
+const IRRELEVANT = new RegExp(
+  [
+    // Who asks, and how they connect.
+    'agent|refer|cookie|authent|authoriz|identity|signature|accesskey|cipher|country|^geo|^(ssl|tls)|ssl$',
+    '^(remoteuser|csusername|username|requester|bucketowner|cip(type|region)|ua|scheme|pipe|isargs|connection.*)$',
+    '(proto|protocol|version|contenttype|etag)$|^(c|s|client|remote|server)?port$',
+    // Identifiers of the request, and the program that logged it.
+    '(request|req|trace|span|correlation|ray|insert|event|trans|host)id$|^(id|pid|level|severity|logger|stream|msg)$',
+    '^(hostname|sip|ssitename|scomputername|serverip|serveraddr|xedgelocation|xhostheader)$|^kubernetes',
+    // The way behind a proxy, which `compare backends` reads.
+    '^(upstream|proxy|downstreamlocal|grpc)|^(u(addr|status|s|[chr]?t)|backend|pool|sticky|routename)$',
+    '^(responseflags|requestedservername|xenvoyupstreamservicetime)$',
+    // Details of a status, a duration or a range that is read.
+    '^(statustext|responsecodedetails|scsubstatus|scwin32status|xedge.+resulttype|fle(status|encryptedfields))$',
+    '^(timetofirstbyte|turnaroundtime|scrangeend|csoperation)$',
+  ].join('|'),
+);
+
+export function isIrrelevant(title: string): boolean {
+  return plainTitle(title) === '' || IRRELEVANT.test(plainTitle(title));
+}
+
+/** A second title for one of these says the same as the first. */
+export const REPEATED: readonly Column[] = [
+  'time',
+  'date',
+  'url',
+  'client',
+  'forwarded',
+  'host',
+  'sent',
+  'received',
+  'cache',
+];
+
+/** The name in `fields.ts` of a field that any format may add; a dash if it is irrelevant; undefined if unknown. */
+export function addedField(title: string): string | undefined {
+  const { column = '' } = meaningOf(title) ?? {};
+  if (['cache', 'range', 'contentRange', 'forwarded', 'host'].includes(column)) return column;
+  return isIrrelevant(title) ? '-' : undefined;
+}
+
+const WEIGHT = /sampl|count$|^(n|hits|requests|weight)$/i;
+/** These come first in a long list. */
+const TELLING = /byte|size|len|range|time|duration|latency|cache|status|error|result|action|type/i;
+
+/** A field that is neither read nor known to be irrelevant: its title, or else one of its values. */
+export type Unread = string | { readonly sample: string };
+
+export function unreadNotices(fields: readonly Unread[]): readonly Notice[] {
+  const titles = fields.filter((field) => typeof field === 'string');
+  const samples = [...new Set(fields.flatMap((field) => (typeof field === 'string' ? [] : field.sample)))];
+  const weights = titles.filter((title) => WEIGHT.test(title) && !/account$/i.test(title));
+  const others = titles.filter((title) => !weights.includes(title));
+  const names = [...new Set([...others.filter((title) => TELLING.test(title)), ...others])];
+  return [
+    ...naming('weights-unread', weights, {}),
+    ...noticeIf(names.length + samples.length > 0, 'fields-unread', { names, samples }),
+  ];
+}
