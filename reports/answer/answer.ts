@@ -1,6 +1,6 @@
 import type { Notice } from '../../sim/notices/notice.ts';
 import { firstThatFits } from './headline.ts';
-import { rankNotices, sentencesOf, type WordedNotice } from './notices.ts';
+import { noticeSentences, rankNotices, type WordedNotice } from './notices.ts';
 
 export const MAX_NOTES = 3;
 
@@ -34,7 +34,7 @@ export interface ShapedAnswer {
 export function shapeAnswer(findings: Findings, isTold: (notice: WordedNotice) => boolean = () => false): ShapedAnswer {
   const notices = rankNotices(findings.notices);
   const voiding = notices.find(({ severity }) => severity === 'voids');
-  const { headline, why } = voiding === undefined ? findings : inPlaceOfAnswer(voiding);
+  const { headline, why } = voiding === undefined ? findings : noticeAsAnswer(voiding);
   // A notice may serve as the reason, too.
   const others = notices.filter((notice) => notice !== voiding && !why.includes(notice.text));
   const pressing = others.filter((notice) => notice.severity !== 'detail' && !isTold(notice));
@@ -51,8 +51,8 @@ export function shapeAnswer(findings: Findings, isTold: (notice: WordedNotice) =
   };
 }
 
-function inPlaceOfAnswer(notice: Notice): Pick<Findings, 'headline' | 'why'> {
-  const sentences = sentencesOf(notice);
+function noticeAsAnswer(notice: Notice): Pick<Findings, 'headline' | 'why'> {
+  const sentences = noticeSentences(notice);
   const headline = firstThatFits(...sentences.slice(0, 1), 'No answer');
   return { headline, why: sentences.filter((_, i) => i > 0 || headline !== sentences[0]) };
 }

@@ -23,11 +23,11 @@ import { STORE_WORDING } from './wording/store.ts';
 import type { Wording } from './wording/wording.ts';
 
 /** What readers assumed or dropped. */
-const OF_INPUT = { ...INPUT_WORDING, text: ({ text }: { readonly text: string }) => text, ...IMPORT_WORDING };
+const ALL_INPUT_WORDING = { ...INPUT_WORDING, text: ({ text }: { readonly text: string }) => text, ...IMPORT_WORDING };
 
 /** Among notices of one severity, the kind that stands first here ranks highest. */
 const WORDING: Wording<NoticeFacts> = {
-  ...OF_INPUT,
+  ...ALL_INPUT_WORDING,
   ...BACKENDS_WORDING,
   ...CLUSTER_WORDING,
   ...STORE_WORDING,
@@ -46,7 +46,7 @@ const KINDS: readonly string[] = Object.keys(WORDING);
 export type WordedNotice = Notice & { readonly text: string };
 
 /** The sentences of a notice, without full stops. */
-export function sentencesOf<Kind extends NoticeKind>({ kind, facts }: Notice<Kind>): readonly string[] {
+export function noticeSentences<Kind extends NoticeKind>({ kind, facts }: Notice<Kind>): readonly string[] {
   // A later release may have stored it.
   if (!KINDS.includes(kind)) return [`${kind}: ${JSON.stringify(facts)}`];
   const words: string | readonly string[] = WORDING[kind](facts);
@@ -55,7 +55,7 @@ export function sentencesOf<Kind extends NoticeKind>({ kind, facts }: Notice<Kin
 
 /** A notice in words, without a final full stop. It may begin in lower case, to follow the path of a setting. */
 export function wordNotice(notice: Notice): string {
-  return sentencesOf(notice).join('. ');
+  return noticeSentences(notice).join('. ');
 }
 
 /** Each notice once, with its words, the most important first. */
@@ -76,8 +76,8 @@ function asNote(notice: Notice): string {
   return /^[a-z]+,? /.test(text) && !beginsWith(notice.facts) ? capitalised(text) : text;
 }
 
-export function isOfInput({ kind }: Notice): boolean {
-  return Object.hasOwn(OF_INPUT, kind);
+export function isInputNotice({ kind }: Notice): boolean {
+  return Object.hasOwn(ALL_INPUT_WORDING, kind);
 }
 
 /** The notices of runs, with the texts that earlier releases stored in their place. */

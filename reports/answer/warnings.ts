@@ -1,7 +1,7 @@
 import { type Notice, notice } from '../../sim/notices/notice.ts';
 import type { Comparison } from '../../sim/record/schema.ts';
 import { MAX_NOTES } from './answer.ts';
-import { isOfInput, wordNotice } from './notices.ts';
+import { isInputNotice, wordNotice } from './notices.ts';
 
 type Stored = Comparison['warnings'];
 
@@ -18,6 +18,6 @@ export function noticeOfWarning({ path, message, notice: stored }: Stored[number
 /** The warnings to give before a run. What readers assumed or dropped waits for the notes of the answer, if it fits. */
 export function earlyWarnings(warnings: Stored): Stored {
   const urgent = warnings.filter((warning) => noticeOfWarning(warning).severity !== 'detail');
-  const waiting = urgent.filter((warning) => isOfInput(noticeOfWarning(warning)));
+  const waiting = urgent.filter((warning) => isInputNotice(noticeOfWarning(warning)));
   return waiting.length > MAX_NOTES ? urgent : urgent.filter((warning) => !waiting.includes(warning));
 }

@@ -3,10 +3,10 @@ import { expect, it } from 'vitest';
 import { mapValues } from '../../sim/collections.ts';
 import { comparisonJunit } from '../export/junit.ts';
 import { comparing, cutShort, type Values } from '../testdata/comparing.ts';
-import { answerOf } from './decision/answer.ts';
-import { answeringRow } from './decision/deciding-figure.ts';
+import { answerComparison } from './decision/answer.ts';
+import { findDecidingRow } from './decision/deciding-figure.ts';
 import { placeOf } from './decision/standings.ts';
-import { verdict } from './decision/verdict.ts';
+import { describeVerdict } from './decision/verdict.ts';
 import { describeUndecided, nextRound, type Round, seedsOfFirstRound } from './race.ts';
 import { scorecard } from './statistics/scorecard.ts';
 
@@ -28,7 +28,7 @@ function raceOf({ comparison, records }: ReturnType<typeof comparing>) {
       records.filter(({ variant, seed }) => seed <= (ran[variant.name] ?? 0)),
     );
     const next = nextRound(card);
-    if (next === undefined) return { ran, card, ...answerOf(card) };
+    if (next === undefined) return { ran, card, ...answerComparison(card) };
     round = next;
   }
 }
@@ -49,7 +49,7 @@ it('spends further seeds on the close pair only, and prints no difference that d
   const { ran, best, card } = race({ a: around(20, 'a'), b: around(20, 'b'), far: around(80) });
   expect(ran).toEqual({ a: 10, b: 10, far: 4 });
   expect([...best].sort()).toEqual(['a', 'b']);
-  expect(verdict(card)).toContain('Stopped after 4 of 10 seeds, with means over those only: far');
+  expect(describeVerdict(card)).toContain('Stopped after 4 of 10 seeds, with means over those only: far');
   expect(card.rows[0]?.cells[2]).toMatchObject({ difference: null, judgement: 'worse' });
 });
 
@@ -74,7 +74,7 @@ it('lets a stopped variant meet no objective that a better one missed on a later
 it('runs a variant on that wins another figure, and names it', () => {
   const getP99Ms = { a: around(20, 'a'), b: around(20, 'b'), far: around(80) };
   const { card } = raceIn({ getP99Ms, putP99Ms: { a: times(1), b: times(1, 0.01), far: times(0.5, 0.005) } });
-  expect(verdict(card)).toContainEqual(expect.stringMatching(/^far beats a on put p99 by 50 %/));
+  expect(describeVerdict(card)).toContainEqual(expect.stringMatching(/^far beats a on put p99 by 50 %/));
 });
 
 it('stops a variant that beats the leader in another figure, if a third wins that figure', () => {
@@ -113,8 +113,8 @@ it.each([{}, { own: ['a'] }])('stops if no variant finishes, and lets no latency
     Object.assign(record.figures['timeToBalanceMs'] ?? {}, { atLeast: true });
   }
   const { ran, sentence, card } = raceOf({ comparison, records });
-  expect(verdict(card).join('\n')).not.toMatch(/time to balance.*place 1/);
-  const row = answeringRow(card);
+  expect(describeVerdict(card).join('\n')).not.toMatch(/time to balance.*place 1/);
+  const row = findDecidingRow(card);
   expect(row?.cells.map((cell) => placeOf(cell, row))).toEqual([null, null, null]);
   expect(ran).toEqual({ a: 4, b: 4, c: 4 });
   expect(sentence).toMatch(/time to balance.* ≥.17.ms.* under every variant.*a longer duration may decide$/);
@@ -142,7 +142,7 @@ it('takes the mean over fewer seeds for no difference in a figure that is the sa
   const getP99Ms = { a: around(20, 'a'), b: around(20, 'b'), far: around(80) };
   const putP99Ms = { a: times(1), b: times(1), far: times(1) };
   const { ran, card } = raceIn({ getP99Ms, putP99Ms }, { answeredBy: ['putP99Ms', 'getP99Ms'] });
-  expect([ran['far'], answeringRow(card)?.figure]).toEqual([4, 'getP99Ms']);
+  expect([ran['far'], findDecidingRow(card)?.figure]).toEqual([4, 'getP99Ms']);
 });
 
 it('says which question the limit of seeds left open, and nothing if it was decided or the seeds were given', () => {
@@ -176,7 +176,7 @@ it('spends no further seeds on a variant that did less than is needed', () => {
     four,
     records.filter(({ seed }) => seed <= 4),
   );
-  expect(answeringRow(card)?.tooLittle).toEqual(['b']);
+  expect(findDecidingRow(card)?.tooLittle).toEqual(['b']);
   expect(nextRound(card)).toBeUndefined();
 });
 

@@ -1,17 +1,17 @@
 import { formatSome, inSentence, shorten } from '../answer/format.ts';
-import { FEW } from './decision/decide.ts';
-import { answeringRow, differInAsked, noneFinished } from './decision/deciding-figure.ts';
-import { asksForRank, rivalsOf } from './decision/standings.ts';
-import { LOOKS } from './statistics/certainty.ts';
-import { chanceOfSparing, FITNESS_ERROR } from './statistics/fitness.ts';
+import { MAX_NAMED_VARIANTS } from './decision/decide.ts';
+import { differInGoalFigure, findDecidingRow, hasNoVariantFinished } from './decision/deciding-figure.ts';
+import { asksForBaselineRank, groupRivals } from './decision/standings.ts';
+import { chanceOfNeverFailing, FITNESS_ALPHA } from './statistics/fitness.ts';
 import {
   cellOf,
   MAX_SIDE_BY_SIDE,
-  rank,
+  rankCells,
   type Scorecard,
   type ScorecardCell,
   type ScorecardRow,
 } from './statistics/scorecard.ts';
+import { LOOKS } from './statistics/significance.ts';
 
 /**
  * `seeds: 'auto'`: seeds are added until the answer is decided, and variants that can't win stop early, as in racing
@@ -32,7 +32,7 @@ const MIN_SEEDS = 4;
  * A difference whose whole 95 % interval is within this share is not worth more seeds. The 90 % interval of the usual
  * test of equivalence would err once in ten over the three looks.
  */
-const NEGLIGIBLE = 0.05;
+const MAX_NEGLIGIBLE_DIFFERENCE = 0.05;
 
 /** The seeds of the first round. Among many variants, one seed already shows some to be hopeless. */
 export function seedsOfFirstRound(variants: number): number {
@@ -45,7 +45,7 @@ export function nextRound(card: Scorecard): Round | undefined {
     const stopped = stoppedAfterOneSeed(card);
     return { variants: card.variants.filter((variant) => !stopped.includes(variant)), seeds: LOOKS[0].seeds };
   }
-  const row = answeringRow(card);
+  const row = findDecidingRow(card);
   if (row === undefined) return undefined;
   const seeds = card.seeds.length;
   const { rival, running, open } = stateOfRace(row, card);
@@ -66,10 +66,10 @@ function stoppedAfterOneSeed(card: Scorecard): readonly string[] {
   const hopeless = new Set(
     card.rows.flatMap((row) => {
       const fitCells = row.cells.filter((cell) => isFit(cell, card));
-      return rank(row.cells, row.better).filter((variant) => {
+      return rankCells(row.cells, row.better).filter((variant) => {
         const cell = cellOf(row, variant);
         const hasMissed = unfit.some((each) => each.variant === variant && each.missed.includes(row.figure));
-        return cell && hasMissed && fitCells.every((other) => isFarBehind(cell, other, row, HOPELESS));
+        return cell && hasMissed && fitCells.every((other) => isFarBehind(cell, other, row, MIN_HOPELESS_RATIO));
       });
     }),
   );
@@ -79,7 +79,7 @@ function stoppedAfterOneSeed(card: Scorecard): readonly string[] {
     // One of those that run on may well meet the objective on the second seed.
     const failedOn = [unfit.length, Math.max(0, hopeless.size - stopped - 1)];
     const absentOn = [0, stopped].map((all) => ({ all, spared: 0 }));
-    if (chanceOfSparing(rivals, fit.length, failedOn, absentOn) <= FITNESS_ERROR)
+    if (chanceOfNeverFailing(rivals, fit.length, failedOn, absentOn) <= FITNESS_ALPHA)
       return [...hopeless].slice(0, stopped);
   }
   return [];
@@ -87,7 +87,7 @@ function stoppedAfterOneSeed(card: Scorecard): readonly string[] {
 
 /** A sentence if the race has ended only because it reached its limit of seeds. */
 export function describeUndecided(card: Scorecard): string[] {
-  const row = answeringRow(card);
+  const row = findDecidingRow(card);
   // Older comparisons do not record an interruption, which shows in a race that could go on.
   if (row === undefined || !card.isSequential || card.interrupted !== null || nextRound(card) !== undefined) return [];
   const { rival, open } = stateOfRace(row, card);
@@ -96,8 +96,8 @@ export function describeUndecided(card: Scorecard): string[] {
   const undecided = open.filter((cell) => cell.samples > 0 && differs(cell)).map(({ variant }) => variant);
   if (rival === undefined || rival.samples === 0 || undecided.length === 0) return [];
   // A ranking names the same rivals wherever it counts them.
-  const { close } = rivalsOf(row, card);
-  const others = (asksForRank(card) && close.length > 0 ? close : undecided).map((variant) => shorten(variant));
+  const { close } = groupRivals(row, card);
+  const others = (asksForBaselineRank(card) && close.length > 0 ? close : undecided).map((variant) => shorten(variant));
   return [
     `The limit of ${card.seeds.length} seeds was reached before ${shorten(rival.variant)} differed significantly from ${formatSome(others)} in ${inSentence(row.label)}`,
   ];
@@ -105,11 +105,11 @@ export function describeUndecided(card: Scorecard): string[] {
 
 /** The variant that all others are measured against, those that still run, and those of them that are not settled. */
 function stateOfRace(row: ScorecardRow, card: Scorecard) {
-  const rival = cellOf(row, asksForRank(card) ? card.baseline : row.leaders[0]);
+  const rival = cellOf(row, asksForBaselineRank(card) ? card.baseline : row.leaders[0]);
   if (rival === undefined) return { rival, running: row.cells, open: row.cells };
   const { yardsticks } = card.fitness;
   const kept = [card.baseline, ...yardsticks];
-  const running = row.cells.filter((cell) => kept.includes(cell.variant) || !isOut(cell, rival, row, card));
+  const running = row.cells.filter((cell) => kept.includes(cell.variant) || !shouldStopEarly(cell, rival, row, card));
   const open = running.filter((cell) => !yardsticks.includes(cell.variant) && !isSettled(cell, rival, row, card));
   return { rival, running, open };
 }
@@ -118,8 +118,8 @@ function stateOfRace(row: ScorecardRow, card: Scorecard) {
  * Seeds differ in how hard they are, so a close loser's mean over fewer seeds could look better than its rival's. It
  * therefore runs on. In a ranking, where there are many, it only catches up if that happens.
  */
-function isOut(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow, card: Scorecard): boolean {
-  const looksWorse = asksForRank(card) ? hasWorseMean(cell, rival, row) : isFarBehind(cell, rival, row);
+function shouldStopEarly(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow, card: Scorecard): boolean {
+  const looksWorse = asksForBaselineRank(card) ? hasWorseMean(cell, rival, row) : isFarBehind(cell, rival, row);
   const hasLost = (looksWorse && beats(rival, cell, row)) || bothTrailLeader(cell, rival, row, card);
   const staysIn =
     isFit(cell, card) && (!isFit(rival, card) || skippedHardSeed(cell, card) || winsOtherFigure(cell, rival, card));
@@ -137,7 +137,7 @@ function isFarBehind(cell: ScorecardCell, other: ScorecardCell, { better }: Scor
 }
 
 /** A ranking tests only differences to the baseline, so the gap to the leader must be plain without a test. */
-const HOPELESS = 2;
+const MIN_HOPELESS_RATIO = 2;
 
 /**
  * Which of two similar and hopeless variants is worse is not worth seeds, unless the baseline is a custom algorithm.
@@ -146,7 +146,7 @@ function bothTrailLeader(cell: ScorecardCell, rival: ScorecardCell, row: Scoreca
   const leader = cellOf(row, row.leaders[0]);
   if (card.asksForOwn || leader === undefined || leader.atLeast || cell.samples < MIN_SEEDS) return false;
   const overlap = !isFarBehind(cell, rival, row) && !isFarBehind(rival, cell, row);
-  return overlap && [cell, rival].every((each) => isFarBehind(each, leader, row, HOPELESS));
+  return overlap && [cell, rival].every((each) => isFarBehind(each, leader, row, MIN_HOPELESS_RATIO));
 }
 
 /**
@@ -162,7 +162,7 @@ function winsOtherFigure({ variant }: ScorecardCell, rival: ScorecardCell, card:
   return card.rows.some(
     ({ headline, apart, leaders, cells, better: direction }) =>
       headline !== null &&
-      rank(cells, direction).find((name) => card.fitness.fit.includes(name)) === variant &&
+      rankCells(cells, direction).find((name) => card.fitness.fit.includes(name)) === variant &&
       apart.some(({ better, worse }) => better === variant && (worse === rival.variant || worse === leaders[0])),
   );
 }
@@ -176,12 +176,12 @@ function isSettled(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow,
   if (row.tooLittle.includes(cell.variant) || row.tooLittle.includes(rival.variant)) return true;
   // A lower bound never wins.
   if (cell.atLeast && rival.atLeast) return true;
-  if (!asksForRank(card)) {
+  if (!asksForBaselineRank(card)) {
     // No variant can be recommended any more, whichever figure decides.
-    if (card.rows.some((asked) => noneFinished(asked, card))) return true;
+    if (card.rows.some((asked) => hasNoVariantFinished(asked, card))) return true;
     // The answer then names all that did their job.
     const { isBeyondChance, fit } = card.fitness;
-    return isBeyondChance && fit.length <= FEW && isGoodEnough(cell, rival, row, card);
+    return isBeyondChance && fit.length <= MAX_NAMED_VARIANTS && isGoodEnough(cell, rival, row, card);
   }
   const { low = null, high = null } = cell.difference?.relative ?? {};
   return (
@@ -189,7 +189,7 @@ function isSettled(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow,
     !cell.difference?.atLeast &&
     low !== null &&
     high !== null &&
-    Math.max(-low, high) <= NEGLIGIBLE
+    Math.max(-low, high) <= MAX_NEGLIGIBLE_DIFFERENCE
   );
 }
 
@@ -197,7 +197,7 @@ function isSettled(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow,
  * Only an objective says how much of an asked figure is enough: a variant that takes twice as long has also finished.
  */
 function isGoodEnough(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow, card: Scorecard): boolean {
-  return card.slos.some(({ figure }) => figure === row.figure) || !differInAsked([cell, rival], row, card);
+  return card.slos.some(({ figure }) => figure === row.figure) || !differInGoalFigure([cell, rival], row, card);
 }
 
 function isDisqualified(cell: ScorecardCell, card: Scorecard): boolean {

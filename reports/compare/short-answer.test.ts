@@ -3,9 +3,9 @@ import { notice, textNotices } from '../../sim/notices/notice.ts';
 import { wordWarnings } from '../answer/warnings.ts';
 import { comparing, cutShort, type Values } from '../testdata/comparing.ts';
 import { decide } from './decision/decide.ts';
-import { openingOf } from './decision/headline.ts';
+import { summariseDecision } from './decision/headline.ts';
 import { shortAnswer } from './short-answer.ts';
-import { judge } from './statement.ts';
+import { judgeComparison } from './statement.ts';
 import type { Lead } from './topics/lead.ts';
 
 const around = (ms: number) => [1, 1.02, 0.97, 1.03, 0.98].map((factor, i) => ms * factor + (i - 2) / 10);
@@ -13,7 +13,7 @@ const always = (value: number) => [value, value, value, value, value];
 const clear = comparing({ getP99Ms: { random: around(800), least: around(20) } });
 
 function answerTo(input: typeof clear, leads: readonly Lead[] = []) {
-  const judged = judge(input);
+  const judged = judgeComparison(input);
   const own = judged.leads.filter(({ kind }) => kind === 'provisos');
   const answer = shortAnswer({ ...judged, leads: [...own, ...leads] });
   expect(answer.headline.length).toBeLessThanOrEqual(100);
@@ -68,8 +68,8 @@ describe('the headline', () => {
     const reading = { variant: 'least', value: 1 };
     const doubts = (['fails-more', 'worst-seed'] as const).map((kind) => ({ kind, ours: reading, theirs: reading }));
     const headline = (input: typeof clear, caveats: typeof doubts) => {
-      const { card } = judge(input);
-      return openingOf({ ...decide(card), caveats }, card).headline;
+      const { card } = judgeComparison(input);
+      return summariseDecision({ ...decide(card), caveats }, card).headline;
     };
     const long = comparing({ getP99Ms: { random: around(800), ['l'.repeat(300)]: around(20) } });
     expect(headline(clear, doubts.slice(0, 1))).toBe('least leads with get p99 20 ms, but more requests fail');

@@ -2,12 +2,12 @@ import type { Notice } from '../../sim/notices/notice.ts';
 import { type ShapedAnswer, shapeAnswer } from '../answer/answer.ts';
 import { counted, formatList } from '../answer/format.ts';
 import { firstThatFits } from '../answer/headline.ts';
-import { type Opening, openingOf } from './decision/headline.ts';
+import { type Opening, summariseDecision } from './decision/headline.ts';
 import { describeUndecided } from './race.ts';
-import { type Judged, statementOf } from './statement.ts';
+import { type Judged, stateDecision } from './statement.ts';
 import type { Scorecard } from './statistics/scorecard.ts';
+import { commonNotices } from './topics/common-notices.ts';
 import type { Lead } from './topics/lead.ts';
-import { limitsOf } from './topics/limits.ts';
 
 const MAX_WHY = 2;
 
@@ -23,16 +23,16 @@ export interface ShortAnswer extends ShapedAnswer {
  */
 export function shortAnswer({ leads, ...compared }: Judged, isTold?: (notice: Notice) => boolean): ShortAnswer {
   const { card } = compared;
-  const { answer } = statementOf(card, leads);
+  const { answer } = stateDecision(card, leads);
   const topics = leads.filter(({ isAside }) => !isAside);
   const leader = topics.find(({ decision }) => decision !== undefined) ?? topics.find(({ isAlarm }) => !isAlarm);
-  const usual = leader === undefined ? openingOf(answer, card) : openingOfLead(leader);
+  const usual = leader === undefined ? summariseDecision(answer, card) : openingOfLead(leader);
   const urgent = topics.find(({ isAlarm }) => isAlarm);
-  const alarm = alarmOf(card) ?? (urgent && openingOfLead(urgent));
+  const alarm = findAlarm(card) ?? (urgent && openingOfLead(urgent));
   const first = alarm === undefined ? usual : { ...alarm, why: [...alarm.why, usual.headline].slice(0, MAX_WHY) };
   const asides = leads.filter((lead) => lead !== leader && lead !== urgent).flatMap(({ why = [] }) => why);
   const why = [...first.why, ...asides].slice(0, Math.max(MAX_WHY, first.why.length + 1));
-  const notices = [...leads.flatMap((lead) => lead.notices ?? []), ...limitsOf(compared)];
+  const notices = [...leads.flatMap((lead) => lead.notices ?? []), ...commonNotices(compared)];
   const shaped = shapeAnswer({ headline: first.headline, why, notices }, isTold);
   const shown = [shaped.headline, ...shaped.why, ...shaped.notices.map(({ text }) => text)];
   const more = [
@@ -44,7 +44,7 @@ export function shortAnswer({ leads, ...compared }: Judged, isTold?: (notice: No
 }
 
 /** What undermines every figure takes the place of the answer. */
-function alarmOf({ checks, interrupted, broken }: Scorecard): Opening | undefined {
+function findAlarm({ checks, interrupted, broken }: Scorecard): Opening | undefined {
   const violated = new Set(checks.filter(({ violatedSeeds }) => violatedSeeds.length > 0).map(({ id }) => id));
   if (violated.size > 0) {
     const found = `The store violated ${counted(violated.size, 'check')}`;

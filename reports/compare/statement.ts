@@ -1,24 +1,24 @@
-import { backendsLead } from './backends/lead.ts';
-import { type Answer, answerOf, describeInterruption } from './decision/answer.ts';
+import { summariseBackends } from './backends/lead.ts';
+import { type Answer, answerComparison, describeInterruption } from './decision/answer.ts';
 import { type Scorecard, scorecard } from './statistics/scorecard.ts';
-import { borrowedLead } from './topics/borrowed.ts';
-import { causesLead } from './topics/causes/lead.ts';
-import { hotspotLead } from './topics/hotspot/lead.ts';
+import { summariseDemoParts } from './topics/borrowed.ts';
+import { summariseCauses } from './topics/causes/lead.ts';
+import { summariseHotspot } from './topics/hotspot/lead.ts';
 import type { Compared, Lead } from './topics/lead.ts';
-import { longRunLead, standInLead } from './topics/long-run/lead.ts';
-import { provisoLeads } from './topics/proviso-lead.ts';
-import { sweepLead } from './topics/sweep.ts';
+import { summariseLongRun, summariseStandInData } from './topics/long-run/lead.ts';
+import { summariseProvisos } from './topics/proviso-lead.ts';
+import { summariseSweep } from './topics/sweep.ts';
 
 /** Each gives undefined for a comparison that is not of its kind. The most important comes first. */
 const LEADS: readonly ((compared: Compared) => Lead | Lead[] | undefined)[] = [
-  ({ comparison, card, records }) => backendsLead(comparison, card, records),
-  sweepLead,
-  longRunLead,
-  borrowedLead,
-  causesLead,
-  hotspotLead,
-  standInLead,
-  provisoLeads,
+  ({ comparison, card, records }) => summariseBackends(comparison, card, records),
+  summariseSweep,
+  summariseLongRun,
+  summariseDemoParts,
+  summariseCauses,
+  summariseHotspot,
+  summariseStandInData,
+  summariseProvisos,
 ];
 
 /** The topics of a comparison, and its decision. */
@@ -27,16 +27,16 @@ export interface Statement {
   readonly answer: Answer;
 }
 
-export function leadsOf(compared: Compared): readonly Lead[] {
+export function summariseTopics(compared: Compared): readonly Lead[] {
   return LEADS.flatMap((lead) => lead(compared) ?? []);
 }
 
 export type Judged = Compared & Pick<Statement, 'leads'>;
 
 /** The leads of a comparison, and its evidence without the variants that they withhold. Every output starts here. */
-export function judge({ comparison, records }: Omit<Compared, 'card'>): Judged {
+export function judgeComparison({ comparison, records }: Omit<Compared, 'card'>): Judged {
   const all = { comparison, records, card: scorecard(comparison, records) };
-  const leads = leadsOf(all);
+  const leads = summariseTopics(all);
   const withheld = leads.flatMap((lead) => lead.withheld ?? []);
   if (withheld.length === 0) return { ...all, leads };
   const shown = records.filter(({ variant }) => !withheld.includes(variant.name));
@@ -44,9 +44,9 @@ export function judge({ comparison, records }: Omit<Compared, 'card'>): Judged {
   return { comparison, records: shown, card, leads };
 }
 
-export function statementOf(card: Scorecard, leads: readonly Lead[]): Statement {
+export function stateDecision(card: Scorecard, leads: readonly Lead[]): Statement {
   const deciding = leads.find(({ decision }) => decision !== undefined);
-  if (deciding?.decision === undefined) return { leads, answer: answerOf(card) };
+  if (deciding?.decision === undefined) return { leads, answer: answerComparison(card) };
   const sentence = [...describeInterruption(card), deciding.sentences[0]].join('. ');
   return { leads, answer: { sentence, ...deciding.decision } };
 }

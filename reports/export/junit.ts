@@ -1,9 +1,9 @@
 import { formatSeeds, formatValue } from '../answer/format.ts';
 import { describeInterruption } from '../compare/decision/answer.ts';
-import { formatMiss } from '../compare/decision/verdict.ts';
+import { formatWorstMiss } from '../compare/decision/verdict.ts';
 import { describeUndecided } from '../compare/race.ts';
-import { statementOf } from '../compare/statement.ts';
-import { describeUnmet } from '../compare/statistics/expectations.ts';
+import { stateDecision } from '../compare/statement.ts';
+import { describeUnmetExpectation } from '../compare/statistics/expectations.ts';
 import type { Scorecard } from '../compare/statistics/scorecard.ts';
 import type { Lead } from '../compare/topics/lead.ts';
 import { junitDocument, type TestCase } from './junit-xml.ts';
@@ -14,7 +14,7 @@ export function comparisonJunit(judged: readonly { card: Scorecard; leads?: read
     'evenkeel compare',
     judged.map(({ card, leads = [] }) => ({
       name: card.scenario,
-      cases: [...casesOf(card, statementOf(card, leads).answer.sentence)],
+      cases: [...casesOf(card, stateDecision(card, leads).answer.sentence)],
     })),
   );
 }
@@ -28,7 +28,10 @@ function* casesOf(card: Scorecard, answer: string): Generator<TestCase> {
   for (const { variant, failure } of card.broken)
     yield { ...caseOf(variant, 'runs'), error: { message: failure, type: 'failed' } };
   for (const unmet of card.expectations.unmet)
-    yield { ...caseOf(unmet.variant, 'expectation'), failure: { message: describeUnmet(unmet), type: 'expectation' } };
+    yield {
+      ...caseOf(unmet.variant, 'expectation'),
+      failure: { message: describeUnmetExpectation(unmet), type: 'expectation' },
+    };
   for (const { variant, id, kind, held, violatedSeeds, expectedSeeds, detail, witness } of card.checks) {
     const test = caseOf(variant, id);
     if (violatedSeeds.length === 0) yield { ...test, skipped: held + expectedSeeds.length === 0 };
@@ -47,7 +50,10 @@ function* casesOf(card: Scorecard, answer: string): Generator<TestCase> {
     else
       yield {
         ...test,
-        failure: { message: `missed on ${formatSeeds(failedSeeds)}: at worst ${formatMiss(slo)}`, type: 'objective' },
+        failure: {
+          message: `missed on ${formatSeeds(failedSeeds)}: at worst ${formatWorstMiss(slo)}`,
+          type: 'objective',
+        },
       };
   }
 }

@@ -1,12 +1,15 @@
 import { expect, it } from 'vitest';
-import { judge } from '../compare/statement.ts';
+import { judgeComparison } from '../compare/statement.ts';
 import { comparing } from '../testdata/comparing.ts';
 import { comparisonMarkdown, escapeMarkdown } from './markdown.ts';
 
 it('names a variant whose custom code failed, above the answer', () => {
   const { comparison, records } = comparing({ getP99Ms: { a: [10, 11, 12], b: [100, 111, 119] } });
   const failures = [{ variant: 'mine', seed: 2, failure: 'it threw' }];
-  const markdown = comparisonMarkdown(judge({ comparison: { ...comparison, failures }, records }), 'report.html');
+  const markdown = comparisonMarkdown(
+    judgeComparison({ comparison: { ...comparison, failures }, records }),
+    'report.html',
+  );
   expect(markdown).toMatch(
     /\*\*mine failed in custom code.*\n\nUse a.*- mine failed on seed 2 and is left out: it threw/s,
   );
@@ -14,7 +17,9 @@ it('names a variant whose custom code failed, above the answer', () => {
 
 it('marks a mean over only some seeds', () => {
   const { comparison, records } = comparing({ getP99Ms: { a: [10, null, null], b: [100, 111, 119] } });
-  expect(comparisonMarkdown(judge({ comparison, records }), 'report.html')).toContain('| a | 10 ms (1 of 3 seeds) |');
+  expect(comparisonMarkdown(judgeComparison({ comparison, records }), 'report.html')).toContain(
+    '| a | 10 ms (1 of 3 seeds) |',
+  );
 });
 
 it.each([

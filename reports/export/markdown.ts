@@ -1,7 +1,7 @@
 import { asProse } from '../answer/answer.ts';
 import { formatCell } from '../compare/decision/cell-text.ts';
-import { remarkOn } from '../compare/decision/standings.ts';
-import { brokenVariants, failures } from '../compare/decision/verdict.ts';
+import { remarkOnVariant } from '../compare/decision/standings.ts';
+import { describeBrokenVariants, describeFailures } from '../compare/decision/verdict.ts';
 import { shortAnswer } from '../compare/short-answer.ts';
 import type { Judged } from '../compare/statement.ts';
 
@@ -13,7 +13,7 @@ export function comparisonMarkdown(judged: Judged, report: string): string {
   const hasRemarks = card.dropped.length > 0;
   const rows = card.variants.map((variant) => [
     variant,
-    ...(hasRemarks ? [remarkOn(variant, card)] : []),
+    ...(hasRemarks ? [remarkOnVariant(variant, card)] : []),
     ...figures.flatMap((row) =>
       row.cells.filter((cell) => cell.variant === variant).map((cell) => formatCell(cell, row)),
     ),
@@ -25,7 +25,12 @@ export function comparisonMarkdown(judged: Judged, report: string): string {
     ...leads.map((lead) => (lead.table === undefined ? '' : markdownTable(lead.table.head, lead.table.rows))),
     card.load === null ? '' : escapeMarkdown(`This holds ${card.load.holds} (${card.load.replayed}).`),
     markdownTable(['variant', ...(hasRemarks ? ['remark'] : []), ...figures.map(({ label }) => label)], rows),
-    markdownList([...brokenVariants(card), ...failures(card), ...notes.map(({ text }) => text), reportLine(report)]),
+    markdownList([
+      ...describeBrokenVariants(card),
+      ...describeFailures(card),
+      ...notes.map(({ text }) => text),
+      reportLine(report),
+    ]),
   ]);
 }
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { requireReplaceable, writeWhole } from '../../sim/files.ts';
 import { type LongRunRecord, NODE_STATES, type RunRecord } from '../../sim/record/schema.ts';
-import { labelIn } from '../compare/statistics/evenness.ts';
+import { figureLabel } from '../compare/statistics/evenness.ts';
 import { csvOf } from './csv.ts';
 
 export type Cell = string | number | null;
@@ -35,7 +35,7 @@ export const TABLES: readonly ExportTable[] = [
     rows: (record) =>
       Object.entries(record.figures).map(([name, { unit, better, value, atLeast, why }]) => [
         name,
-        labelIn(record, name),
+        figureLabel(record, name),
         unit,
         better,
         value,

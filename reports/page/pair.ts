@@ -1,6 +1,6 @@
 import type { Decision } from '../compare/decision/decide.ts';
-import { TIE_WITHIN } from '../compare/statistics/margins.ts';
-import { cellOf, ranked, type Scorecard } from '../compare/statistics/scorecard.ts';
+import { TIE_MARGIN } from '../compare/statistics/margins.ts';
+import { cellOf, rankVariants, type Scorecard } from '../compare/statistics/scorecard.ts';
 
 /** The variant to show beside the baseline: the winner, else the best that differs. None if all ran as it did. */
 export function chooseRival(
@@ -8,9 +8,9 @@ export function chooseRival(
   decision: Decision,
 ): string | undefined {
   const row = rows.find(({ figure }) => figure === decision.figure);
-  const order = row === undefined ? [] : ranked(row, fitness.contenders);
+  const order = row === undefined ? [] : rankVariants(row, fitness.contenders);
   const meanOf = (variant: string) => (row && cellOf(row, variant)?.mean) ?? 0;
-  const unlike = order.filter((variant) => Math.abs(meanOf(variant) / meanOf(baseline) - 1) > TIE_WITHIN);
+  const unlike = order.filter((variant) => Math.abs(meanOf(variant) / meanOf(baseline) - 1) > TIE_MARGIN);
   const twins = alike.find((group) => group.includes(baseline)) ?? [baseline];
   return [...decision.best, ...decision.leaders, decision.against ?? baseline, ...unlike, ...order, ...variants].find(
     (variant) => variants.includes(variant) && !twins.includes(variant),

@@ -1,11 +1,11 @@
 import type { Comparison, RunRecord } from '../../sim/record/schema.ts';
 import { drawnRecords, pageData } from '../charts/data/page-data.ts';
 import { medianSeed } from '../compare/decision/median-seed.ts';
-import { standings, withColumns } from '../compare/decision/standings.ts';
+import { rankManyVariants, withColumns } from '../compare/decision/standings.ts';
 import { shortAnswer } from '../compare/short-answer.ts';
-import { judge, statementOf } from '../compare/statement.ts';
-import { arrangeTrials, onlyOf } from '../compare/statistics/trials.ts';
-import { leadingRun } from '../compare/topics/long-run/lead.ts';
+import { judgeComparison, stateDecision } from '../compare/statement.ts';
+import { arrangeTrials, restrictToVariants } from '../compare/statistics/trials.ts';
+import { featuredLongRun } from '../compare/topics/long-run/lead.ts';
 import { BLUE, coloursOf } from './colours.ts';
 import { filmOf } from './motion/film.ts';
 import { measureForFigure, momentOfLargestDifference } from './motion/moments.ts';
@@ -26,17 +26,17 @@ export type PageParts = ReturnType<typeof choosePageParts>;
 
 /** Decides what a page shows: which variants, seed and moment, and under which names. */
 export function choosePageParts(input: ReportInput) {
-  const judged = judge(input);
+  const judged = judgeComparison(input);
   const { comparison, records, leads, card: whole } = judged;
-  const statement = statementOf(whole, leads);
+  const statement = stateDecision(whole, leads);
   const { answer } = statement;
   const isProxy = comparison.backends !== undefined;
   const card = isProxy ? asProxyCard(whole) : whole;
   const all = arrangeTrials(comparison, (isProxy ? records.map(asProxyRecord) : records).map(withUserNodeNames));
-  const ranks = standings(card, answer.best);
+  const ranks = rankManyVariants(card, answer.best);
   const drawn = ranks === null ? card : withColumns(card, ranks.closer);
-  const trials = onlyOf(all, drawn.variants);
-  const worstSeed = leadingRun(records, card)?.seed;
+  const trials = restrictToVariants(all, drawn.variants);
+  const worstSeed = featuredLongRun(records, card)?.seed;
   const shown = drawnRecords(trials, worstSeed ?? medianSeed(trials, drawn));
   const baseline = trials.variants.indexOf(trials.baseline);
   const record = shown[baseline];

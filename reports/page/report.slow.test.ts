@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { CHARTS } from '../charts/all.ts';
-import { answerOf } from '../compare/decision/answer.ts';
+import { answerComparison } from '../compare/decision/answer.ts';
 import { scorecard } from '../compare/statistics/scorecard.ts';
 import { CHROMIUM, HAS_CHROMIUM, launch, open } from '../testdata/chromium.ts';
 import { syntheticComparison } from '../testdata/synthetic.ts';
@@ -213,7 +213,7 @@ describe.skipIf(!HAS_CHROMIUM)(
       });
       const text: string = await page.evaluate('document.body.innerText');
       expect(text.replaceAll('\u00a0', ' ')).toContain(
-        answerOf(scorecard(typical.comparison, typical.records)).sentence,
+        answerComparison(scorecard(typical.comparison, typical.records)).sentence,
       );
       expect(text).not.toMatch(/NaN|undefined|\[object/);
       expect(await page.locator('.plot svg:visible').count()).toBe(CHARTS.length);

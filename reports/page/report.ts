@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { resetSVGDefIds } from 'vega';
 import { writeOwn } from '../../sim/files.ts';
 import { CHARTS } from '../charts/all.ts';
-import { brokenVariants, failures } from '../compare/decision/verdict.ts';
+import { describeBrokenVariants, describeFailures } from '../compare/decision/verdict.ts';
 import { scriptedPage } from './document/scripted-page.ts';
 import { type Drawing, drawChart } from './figures/draw.ts';
 import { PATTERNS } from './figures/figure.ts';
@@ -40,7 +40,7 @@ export async function renderReport(input: ReportInput): Promise<string> {
     scenario: comparison.scenario,
     question: records[0]?.scenario.question ?? '',
     verdict: short.headline,
-    failures: brokenVariants(card).length + failures(card).length,
+    failures: describeBrokenVariants(card).length + describeFailures(card).length,
     variants: card.variants.length,
     seeds: card.seeds.length,
     hasDropped: card.dropped.length > 0,

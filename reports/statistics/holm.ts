@@ -6,7 +6,7 @@
  * @param probabilities of the single tests, in any order
  * @returns the corrected ones, in the same order
  */
-export function holm(probabilities: readonly number[]): readonly number[] {
+export function holmCorrection(probabilities: readonly number[]): readonly number[] {
   const order = probabilities.map((_, i) => i).sort((a, b) => (probabilities[a] ?? 1) - (probabilities[b] ?? 1));
   const corrected = new Array<number>(probabilities.length).fill(1);
   let least = 0;

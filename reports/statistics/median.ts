@@ -1,7 +1,7 @@
 import { medianSorted } from 'simple-statistics';
 
 /** Chance that a median lies outside of its interval. */
-const OUTSIDE = 0.05;
+const ALPHA = 0.05;
 
 /**
  * The median with its distribution-free 95 % interval, between two order statistics that the binomial distribution
@@ -16,7 +16,7 @@ export function medianWithInterval(values: readonly number[]): { value: number; 
   let chance = 2 ** -sorted.length;
   let cut = 0;
   // `chance` is that of exactly `cut` values below the median.
-  while (outside + chance <= OUTSIDE / 2) {
+  while (outside + chance <= ALPHA / 2) {
     outside += chance;
     chance *= (sorted.length - cut) / (cut + 1);
     cut += 1;

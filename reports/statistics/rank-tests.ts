@@ -1,7 +1,7 @@
 import { errorFunction } from 'simple-statistics';
 
 /** Up to this many differences the distribution is computed exactly; beyond it the normal approximation is as good. */
-const EXACT_UP_TO = 100;
+const MAX_EXACT_SAMPLES = 100;
 
 /**
  * Wilcoxon's signed-rank test (Biometrics Bulletin 1, 1945): the one-sided p-value for a positive shift.
@@ -11,18 +11,18 @@ const EXACT_UP_TO = 100;
  * @param differences of pairs, in any unit
  * @returns one-sided probability; 1 where no difference is left
  */
-export function signedRankUp(differences: readonly number[]): number {
+export function oneSidedSignedRankTest(differences: readonly number[]): number {
   const moved = differences.filter((difference) => difference !== 0);
   if (moved.length === 0) return 1;
   const ranks = doubledRanks(moved.map(Math.abs));
   const up = ranks.reduce((sum, rank, i) => ((moved[i] ?? 0) > 0 ? sum + rank : sum), 0);
-  return moved.length <= EXACT_UP_TO ? exactTail(ranks, up) : approximateTail(ranks, up);
+  return moved.length <= MAX_EXACT_SAMPLES ? exactTail(ranks, up) : approximateTail(ranks, up);
 }
 
 /** The same test against any difference, up or down. */
-export function signedRank(differences: readonly number[]): number {
-  const up = signedRankUp(differences);
-  const down = signedRankUp(differences.map((difference) => -difference));
+export function signedRankTest(differences: readonly number[]): number {
+  const up = oneSidedSignedRankTest(differences);
+  const down = oneSidedSignedRankTest(differences.map((difference) => -difference));
   return Math.min(1, 2 * Math.min(up, down));
 }
 
@@ -69,7 +69,7 @@ function approximateTail(ranks: readonly number[], sum: number): number {
  *
  * @returns 1 where a side is empty or all values are equal
  */
-export function mannWhitney(first: readonly number[], second: readonly number[]): number {
+export function mannWhitneyTest(first: readonly number[], second: readonly number[]): number {
   const n = first.length;
   const m = second.length;
   if (n === 0 || m === 0) return 1;

@@ -13,7 +13,7 @@ const T_975 = [
  * Half-width factor of a 95 % confidence interval for the mean of `degrees + 1` values.
  * Beyond 30 degrees the Cornish–Fisher expansion around the normal quantile is exact to three decimals.
  */
-export function t975(degrees: number): number {
+export function studentQuantile975(degrees: number): number {
   if (!Number.isInteger(degrees) || degrees < 1)
     throw new RangeError(`degrees of freedom: found ${degrees}, must be a whole number from 1`);
   const z = 1.959964;
@@ -27,7 +27,7 @@ export function t975(degrees: number): number {
  * The two-sided p-value of Student's t (Abramowitz & Stegun, Handbook of Mathematical
  * Functions, 26.7.3 and 26.7.4, exact for whole degrees of freedom).
  */
-export function studentTails(t: number, degrees: number): number {
+export function studentPValue(t: number, degrees: number): number {
   const angle = atan(Math.abs(t) / Math.sqrt(degrees));
   const cosine = cos(angle);
   const isOdd = degrees % 2 === 1;

@@ -1,28 +1,28 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { holm } from './holm.ts';
+import { holmCorrection } from './holm.ts';
 import { medianWithInterval } from './median.ts';
-import { mannWhitney, signedRank, signedRankUp } from './rank-tests.ts';
+import { mannWhitneyTest, oneSidedSignedRankTest, signedRankTest } from './rank-tests.ts';
 
 describe("Wilcoxon's signed-rank test", () => {
   it("gives the published probability for Darwin's maize", () => {
     // Heights of 15 pairs of crossed and self-fertilised plants, differences in eighths of an inch.
     const differences = [49, -67, 8, 16, 6, 23, 28, 41, 14, 29, 56, 24, 75, 60, -48];
-    expect(signedRank(differences)).toBeCloseTo(0.04126, 5);
+    expect(signedRankTest(differences)).toBeCloseTo(0.04126, 5);
   });
 
   it('is the share of all choices of signs that lean up as much, ties included', () => {
     const few = fc.array(fc.integer({ min: -4, max: 4 }), { minLength: 1, maxLength: 9 });
     fc.assert(
       fc.property(few, (differences) => {
-        expect(signedRankUp(differences)).toBeCloseTo(enumerated(differences), 9);
+        expect(oneSidedSignedRankTest(differences)).toBeCloseTo(enumerated(differences), 9);
       }),
     );
   });
 
   it('goes over into the normal approximation without a step', () => {
     const lean = (count: number): number[] => Array.from({ length: count }, (_, i) => (i % 5 < 2 ? -1 : 1) * (i + 1));
-    expect(signedRankUp(lean(105))).toBeCloseTo(signedRankUp(lean(100)), 2);
+    expect(oneSidedSignedRankTest(lean(105))).toBeCloseTo(oneSidedSignedRankTest(lean(100)), 2);
   });
 });
 
@@ -31,20 +31,22 @@ describe('the test of Mann and Whitney', () => {
     // Hollander and Wolfe (1973), p. 69: permeability of membranes at term and before; exactly 0.2544.
     const term = [0.8, 0.83, 1.89, 1.04, 1.45, 1.38, 1.91, 1.64, 0.73, 1.46];
     const before = [1.15, 0.88, 0.9, 0.74, 1.21];
-    expect(mannWhitney(term, before)).toBeCloseTo(0.2446, 3);
-    expect(mannWhitney(before, term)).toBeCloseTo(mannWhitney(term, before), 12);
+    expect(mannWhitneyTest(term, before)).toBeCloseTo(0.2446, 3);
+    expect(mannWhitneyTest(before, term)).toBeCloseTo(mannWhitneyTest(term, before), 12);
   });
 
   it('sees no difference where there is none to see', () => {
-    expect(mannWhitney([], [1])).toBe(1);
-    expect(mannWhitney([2, 2, 2], [2, 2])).toBe(1);
+    expect(mannWhitneyTest([], [1])).toBe(1);
+    expect(mannWhitneyTest([2, 2, 2], [2, 2])).toBe(1);
   });
 });
 
 describe("Holm's correction", () => {
   it('gives what R gives', () => {
-    expect(holm([0.03, 0.01, 0.04, 0.02]).map((p) => Math.round(p * 1e9) / 1e9)).toEqual([0.06, 0.04, 0.06, 0.06]);
-    expect(holm([0.9, 0.8])).toEqual([1, 1]);
+    expect(holmCorrection([0.03, 0.01, 0.04, 0.02]).map((p) => Math.round(p * 1e9) / 1e9)).toEqual([
+      0.06, 0.04, 0.06, 0.06,
+    ]);
+    expect(holmCorrection([0.9, 0.8])).toEqual([1, 1]);
   });
 });
 

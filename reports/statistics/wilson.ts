@@ -1,5 +1,5 @@
 /** Two-sided 95 % quantile of the standard normal distribution. */
-const Z = 1.959964;
+const Z_95 = 1.959964;
 
 /**
  * 95 % interval for a probability of which `hits` out of `trials` independent trials are known (E. B. Wilson, "Probable
@@ -12,9 +12,9 @@ export function wilsonInterval(hits: number, trials: number): [low: number, high
   if (!(trials >= 1 && hits >= 0 && hits <= trials))
     throw new RangeError(`hits of trials: found ${hits} of ${trials}, must be 0 to all of at least one`);
   const share = hits / trials;
-  const weight = 1 + (Z * Z) / trials;
-  const centre = (share + (Z * Z) / (2 * trials)) / weight;
-  const half = (Z * Math.sqrt((share * (1 - share)) / trials + (Z * Z) / (4 * trials * trials))) / weight;
+  const weight = 1 + (Z_95 * Z_95) / trials;
+  const centre = (share + (Z_95 * Z_95) / (2 * trials)) / weight;
+  const half = (Z_95 * Math.sqrt((share * (1 - share)) / trials + (Z_95 * Z_95) / (4 * trials * trials))) / weight;
   // Rounding must not move an end away from 0 or 1.
   return [hits === 0 ? 0 : centre - half, hits === trials ? 1 : centre + half];
 }

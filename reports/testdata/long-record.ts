@@ -1,5 +1,5 @@
 import { longRun } from '../../sim/experiment/long-run/testdata/runs.ts';
-import type { LongRecord } from '../compare/statistics/long-run-case.ts';
+import type { LongRecord } from '../compare/statistics/long-runs.ts';
 import { syntheticRecord } from './synthetic.ts';
 
 /** A real long run in a made-up window. */

@@ -1,5 +1,5 @@
 import pc from 'picocolors';
-import { unmetBy } from '../../reports/compare/statistics/expectations.ts';
+import { unmetExpectations } from '../../reports/compare/statistics/expectations.ts';
 import { BaselineError } from '../../reports/gate/baseline.ts';
 import type { GateResult } from '../../reports/gate/result.ts';
 import { PartFailure } from '../experiment/custom/part-failure.ts';
@@ -78,7 +78,7 @@ export function outcomeOf({ comparison, records }: Pick<SessionTrials, 'comparis
   const judged = comparison.shard === undefined ? records : [];
   return {
     violated: judged.flatMap(({ checks }) => checks.filter(isViolated)),
-    hasUnmetExpectation: judged.some((record) => unmetBy(record).length > 0),
+    hasUnmetExpectation: judged.some((record) => unmetExpectations(record).length > 0),
     hasFailedAlgorithm: comparison.failures.length > 0,
     isInterrupted: comparison.interrupted !== undefined,
   };

@@ -35,10 +35,10 @@ const LEFT_OUT: Readonly<Record<BackendsFacts['left-out-of-replay']['what'], str
 };
 
 /** Behind HAProxy, least-conn halved the refusals at 0.76, and saved a twentieth of them behind nginx at 0.87. */
-const MIN_FULL = 0.85;
+const MIN_FULL_SHARE = 0.85;
 
 export const BACKENDS_WORDING: Wording<BackendsFacts> = {
-  'sign-voids': (facts) => diagnosisOf(facts),
+  'sign-voids': (facts) => describeDiagnosis(facts),
   'replay-mismatch': ({ policy, stretch, cause, mismatches }) => {
     const what = stretch === 'whole' ? 'your log' : `the ${stretch} stretch of your log`;
     return [
@@ -92,7 +92,7 @@ export const BACKENDS_WORDING: Wording<BackendsFacts> = {
 };
 
 /** A sign as the answer: a headline, then its evidence and what to do. */
-export function diagnosisOf(facts: SignFacts): [string, ...string[]] {
+export function describeDiagnosis(facts: SignFacts): [string, ...string[]] {
   const { headlines, evidence, found, remedy } = describeSign(facts);
   return [firstThatFits(...headlines, found), ...(evidence ? [evidence] : []), capitalised(remedy)];
 }
@@ -116,9 +116,9 @@ export function describeSign({ sign, proxy, adaptive, isStretch }: SignFacts): S
   });
   switch (sign.kind) {
     case 'failing-backend': {
-      const what = describeFailing(sign) + (isStretch ? ', as far as its stretch shows' : '');
+      const what = describeFailingBackend(sign) + (isStretch ? ', as far as its stretch shows' : '');
       const name = shorten(sign.backend, 40);
-      const brief = `${failureOf(sign, true)} ${shareOfAll(sign.share)}${sign.during ? ' for a time' : ''}`;
+      const brief = `${describeFailureMode(sign, true)} ${formatRequestShare(sign.share)}${sign.during ? ' for a time' : ''}`;
       return {
         headlines: [`${name} ${sign.during ? 'was' : 'is'} failing: it ${brief}`, `${name} is failing`],
         evidence: `It ${what}`,
@@ -139,7 +139,7 @@ export function describeSign({ sign, proxy, adaptive, isStretch }: SignFacts): S
             : 'raise max_fails on the server lines, or take that route’s status out of proxy_next_upstream',
       };
     case 'shedding': {
-      const isFull = sign.othersFill >= MIN_FULL;
+      const isFull = sign.othersFill >= MIN_FULL_SHARE;
       const refused = `${formatPercent(sign.share)} of the requests with ${sign.status}`;
       return {
         ...explained(
@@ -218,7 +218,7 @@ export function describeSign({ sign, proxy, adaptive, isStretch }: SignFacts): S
 
 type Failing = SignOf<'failing-backend'>;
 
-function failureOf({ status, fast, during }: Failing, isBrief = false): string {
+function describeFailureMode({ status, fast, during }: Failing, isBrief = false): string {
   const isPast = during !== null;
   if (status < 400 && fast === undefined) return isPast ? 'broke off' : 'breaks off';
   const what = fast?.others.status === status ? `with ${formatBytes(fast.bytes)}` : status;
@@ -226,13 +226,13 @@ function failureOf({ status, fast, during }: Failing, isBrief = false): string {
   return `${isPast ? 'answered' : 'answers'} ${what}${when} to`;
 }
 
-function shareOfAll(share: number): string {
+function formatRequestShare(share: number): string {
   return `${share > 0.995 ? 'all' : `${formatPercent(share)} of`} its requests`;
 }
 
-function describeFailing(sign: Failing): string {
+function describeFailingBackend(sign: Failing): string {
   const { share, othersShare, during, fast } = sign;
-  const own = `${failureOf(sign)} ${shareOfAll(share)}${during ? ` ${formatPeriod(during)}` : ''}`;
+  const own = `${describeFailureMode(sign)} ${formatRequestShare(share)}${during ? ` ${formatPeriod(during)}` : ''}`;
   if (fast === undefined) return `${own} (the others: ${formatPercent(othersShare)})`;
   const { status, bytes, tookMs } = fast.others;
   return `${own}, where the others answer ${status}${bytes > 0 ? ` with ${formatBytes(bytes)}` : ''} in ${formatMs(tookMs)}`;

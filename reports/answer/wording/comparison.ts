@@ -75,11 +75,11 @@ export const COMPARISON_WORDING: Wording<ComparisonFacts> = {
       : '') +
     '. Peak to mean of busy time is measured alike for all',
   'chance-favours': ({ low, high }) =>
-    `${BY_CHANCE} ${under(low)} but ${under(high)}, so this figure may favour ${shorten(low.variant)}`,
+    `${BY_CHANCE} ${formatChanceLevel(low)} but ${formatChanceLevel(high)}, so this figure may favour ${shorten(low.variant)}`,
   'chance-is-high': ({ level, variant }) =>
     variant === null
       ? `${BY_CHANCE} about ${formatNumber(level, 2)} at this duration and rate`
-      : `${BY_CHANCE} ${under({ level, variant })}`,
+      : `${BY_CHANCE} ${formatChanceLevel({ level, variant })}`,
   'evenness-over-whole-run': () =>
     'The evenness of requests is measured over the whole run, since time buckets have too few requests per node',
   'objective-open': ({ label, variants }) =>
@@ -97,6 +97,6 @@ export const COMPARISON_WORDING: Wording<ComparisonFacts> = {
     `Stopped after ${seeds} of ${allSeeds} seeds, with means over those only: ${formatNames(variants)}`,
 };
 
-function under({ level, variant }: ChanceLevel): string {
+function formatChanceLevel({ level, variant }: ChanceLevel): string {
   return `${formatNumber(level)} under ${shorten(variant)}`;
 }

@@ -3,7 +3,7 @@ import { formatList } from '../format.ts';
 import type { Wording } from './wording.ts';
 
 /** Fits after a verb. */
-export function circumstances(ingredients: readonly string[]): string {
+export function describeIngredients(ingredients: readonly string[]): string {
   return ingredients.length === 0 ? 'on a healthy cluster under even traffic' : `with ${formatList(ingredients)}`;
 }
 
@@ -20,7 +20,7 @@ export function describeObjection(objection: Objection, subject: string, opponen
 
 export const DUEL_WORDING: Wording<DuelFacts> = {
   'duel-unconfirmed': ({ subject, opponent, ingredients, objection }) =>
-    `${subject} did worst ${circumstances(ingredients)}, but on fresh seeds ` +
+    `${subject} did worst ${describeIngredients(ingredients)}, but on fresh seeds ` +
     describeObjection(objection, subject, opponent),
   'duel-search': ({ cases, trials }) =>
     `The search tried ${cases} cases in ${trials} trials, so worse ones may exist. --cases searches longer, and ` +

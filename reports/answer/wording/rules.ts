@@ -10,7 +10,7 @@ export const RULE_WORDING: Wording<RuleFacts> = {
     '. Give the size of a disk: --capacity 4TB in what-if, or cluster.import.capacity',
   'large-node': ({ bytes }) =>
     `A node of ${formatBytes(bytes)} copies at the rate of one hard disk; give its own by --backfill-rate`,
-  'store-rule': (facts) => `${ruleText(facts)} (${facts.source ?? 'assumed'})`,
+  'store-rule': (facts) => `${describeStoreRule(facts)} (${facts.source ?? 'assumed'})`,
 };
 
 const BEYOND_GUARD = {
@@ -19,7 +19,7 @@ const BEYOND_GUARD = {
   'late-operator': 'Such a repair is taken to wait a day for an operator',
 };
 
-function ruleText(facts: RuleFacts['store-rule']): string {
+function describeStoreRule(facts: RuleFacts['store-rule']): string {
   const store = facts.system || 'The store';
   switch (facts.rule) {
     case 'limit':

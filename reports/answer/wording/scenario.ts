@@ -10,19 +10,19 @@ export const SCENARIO_WORDING: Wording<ScenarioFacts> = {
     `the run lasts ${durationMs} ms: a plain number is milliseconds; write '${durationMs}s' for seconds`,
   'no-blocks': () => 'no request reads or writes a block: data nodes have nothing to do',
   idle: ({ busyShare, rate }) =>
-    `data nodes are busy for ${roughly(busyShare)} of the busiest second: no request queues, so all balancers ` +
+    `data nodes are busy for ${formatRoughPercent(busyShare)} of the busiest second: no request queues, so all balancers ` +
     `perform alike; 50 % takes about ${Math.round(0.5 / busyShare)} times as many requests${rateOption(rate)}`,
   overload: (facts) =>
-    `data nodes would have to be busy for ${roughly(facts.busyShare)} of the time, however evenly it is spread: ` +
-    `under every variant queues grow until requests time out; ${relief(facts)}`,
+    `data nodes would have to be busy for ${formatRoughPercent(facts.busyShare)} of the time, however evenly it is spread: ` +
+    `under every variant queues grow until requests time out; ${suggestLessLoad(facts)}`,
   'no-reserve': (facts) =>
-    `data nodes are busy for ${roughly(facts.busyShare)} of the time, however evenly it is spread: ` +
-    `when one fails, the others can't take over its share; ${relief(facts)}`,
+    `data nodes are busy for ${formatRoughPercent(facts.busyShare)} of the time, however evenly it is spread: ` +
+    `when one fails, the others can't take over its share; ${suggestLessLoad(facts)}`,
   'slowed-down': ({ recordedPerS, busyShare, nodes }) =>
     `at its recorded pace, ${Math.round(recordedPerS)} requests/s, the trace would keep data nodes busy for ` +
-    `${roughly(busyShare)} of the time; it takes more nodes${nodesOption(nodes)}`,
+    `${formatRoughPercent(busyShare)} of the time; it takes more nodes${nodesOption(nodes)}`,
   overfull: ({ storedShare, nodes }) =>
-    `the objects of the trace take ${roughly(storedShare)} of the disks, with their redundancy; ` +
+    `the objects of the trace take ${formatRoughPercent(storedShare)} of the disks, with their redundancy; ` +
     `it takes larger ones (cluster.data.disk.capacity), or more nodes${nodesOption(nodes)}`,
   'trace-ends-early': ({ playedMs, durationMs, loops }) =>
     `the trace is over after ${Number((playedMs / 1_000).toPrecision(3))} s of ${durationMs / 1_000} s, and the ` +
@@ -106,11 +106,11 @@ export function describeExposure({ code, width, parityShards, level }: Exposure)
   return `${code} does not survive the loss of a ${level}: a stripe would have to span ${needed}`;
 }
 
-function roughly(share: number): string {
+function formatRoughPercent(share: number): string {
   return percent(share, { digits: 2 });
 }
 
-function relief({ rate, nodes }: Resizing): string {
+function suggestLessLoad({ rate, nodes }: Resizing): string {
   return `ask for less${rateOption(rate)}, or add nodes${nodesOption(nodes)}`;
 }
 

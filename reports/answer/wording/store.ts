@@ -36,10 +36,13 @@ export const STORE_WORDING: Wording<StoreFacts> = {
     const them = nodes.length + moreNodes === 1 ? 'it' : 'them';
     const until = span?.toMs == null ? ' on' : ` to ${formatMs(span.toMs)}`;
     const when = span === null ? '' : ` from ${formatMs(span.fromMs)}${until}`;
-    return [told(under, `${did(named(nodes, moreNodes))}, and reads avoided ${them}${when}`), `${GATEWAY}.${setting}`];
+    return [
+      withVariantsAndSeed(under, `${did(formatNodeNames(nodes, moreNodes))}, and reads avoided ${them}${when}`),
+      `${GATEWAY}.${setting}`,
+    ];
   },
   'replicas-kept-apart': ({ level, domain, weightShare, replicaShare, ...under }) => [
-    told(
+    withVariantsAndSeed(
       { ...under, seed: null },
       `the store keeps replicas apart, which overrides the weights: ${level} ${shorten(domain)} has ` +
         `${formatPercent(weightShare)} of the weight and gets ${formatPercent(replicaShare)} of the data`,
@@ -47,19 +50,28 @@ export const STORE_WORDING: Wording<StoreFacts> = {
     `To let weight decide, give all nodes the same ${level} (cluster.${level === 'zone' ? 'zones' : 'data.overrides'})`,
   ],
   'all-left-out': ({ fromMs, ...under }) => [
-    told(under, `passive health left out every replica, first at ${formatMs(fromMs)}, and reads then failed at once`),
+    withVariantsAndSeed(
+      under,
+      `passive health left out every replica, first at ${formatMs(fromMs)}, and reads then failed at once`,
+    ),
     `${GATEWAY}.passiveHealth.maxFails=0 turns that off`,
   ],
   'errors-ignored': ({ errors, nodes, moreNodes, ...under }) => [
-    told(under, `passiveHealth ignored ${counted(errors, 'error answer')} of ${named(nodes, moreNodes)}`),
+    withVariantsAndSeed(
+      under,
+      `passiveHealth ignored ${counted(errors, 'error answer')} of ${formatNodeNames(nodes, moreNodes)}`,
+    ),
     `To count them, set ${GATEWAY}.passiveHealth.countErrors=true; whenAllOut=fail adds nginx's 502 while all are down`,
   ],
   'tried-anyway': ({ reads, ...under }) => [
-    told(under, `${counted(reads, 'read')} went to a replica that passiveHealth had left out, since no other remained`),
+    withVariantsAndSeed(
+      under,
+      `${counted(reads, 'read')} went to a replica that passiveHealth had left out, since no other remained`,
+    ),
     `nginx answers 502 instead; for that, set ${GATEWAY}.passiveHealth.whenAllOut=fail`,
   ],
   'retries-denied': ({ role, retries, lost, ...under }) => [
-    told(
+    withVariantsAndSeed(
       under,
       `the retry budget of ${role}s denied ${formatNumber(retries, 12)} retries, ` +
         `and ${counted(lost, 'request')} were lost`,
@@ -68,11 +80,11 @@ export const STORE_WORDING: Wording<StoreFacts> = {
   ],
 };
 
-function named(nodes: readonly string[], more: number): string {
+function formatNodeNames(nodes: readonly string[], more: number): string {
   return formatList([...nodes.map((name) => shorten(name, 24)), ...(more > 0 ? [`${more} more`] : [])]);
 }
 
-function told({ variants, seed }: Under, finding: string): string {
+function withVariantsAndSeed({ variants, seed }: Under, finding: string): string {
   const names = formatSome(
     variants.map((name) => shorten(name)),
     4,

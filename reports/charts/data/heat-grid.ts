@@ -1,6 +1,6 @@
 import type { RunRecord } from '../../../sim/record/schema.ts';
 import { shorten } from '../../answer/format.ts';
-import { busyNodes, busyShareOf } from '../../compare/topics/hotspot/hot-key.ts';
+import { meanUtilisation, nodesByUtilisation } from '../../compare/topics/hotspot/hot-key.ts';
 import { naturalOrder } from './names.ts';
 
 const MAX_ROWS = 24;
@@ -23,7 +23,7 @@ export function heatGrids(records: readonly RunRecord[]) {
       const node = nodes.find((each) => each.id === id);
       const cells = heat.map((window) => {
         const { requests = 0, partitions = [], keys = [] } = window.nodes.find((each) => each.id === id) ?? {};
-        const busy = node === undefined ? null : busyShareOf(node, record, window);
+        const busy = node === undefined ? null : meanUtilisation(node, record, window);
         const named = keys.map((count) => ({ ...count, key: shorten(count.key, 64) }));
         return { busy: busy && Number(busy.toPrecision(2)), requests, partitions, keys: named };
       });
@@ -36,7 +36,7 @@ export function heatGrids(records: readonly RunRecord[]) {
 /** Ids and names of the busiest node of each variant, then of the second busiest, and so on. */
 function busiestNodesOfAllVariants(records: readonly RunRecord[], count: number) {
   const ranked = records
-    .flatMap((record) => [...busyNodes(record, { startMs: 0, endMs: record.scenario.durationMs }).entries()])
+    .flatMap((record) => [...nodesByUtilisation(record, { startMs: 0, endMs: record.scenario.durationMs }).entries()])
     .sort(([a], [b]) => a - b);
   return [...new Map(ranked.map(([, { id, name }]) => [id, name]))]
     .slice(0, count)

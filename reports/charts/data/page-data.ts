@@ -1,7 +1,7 @@
 import { mapValues, meanOf, recordOf } from '../../../sim/collections.ts';
 import type { RunRecord } from '../../../sim/record/schema.ts';
 import { medianSeed, sharedSeeds } from '../../compare/decision/median-seed.ts';
-import { rebalancing } from '../../compare/statistics/rebalancing.ts';
+import { summariseRebalancing } from '../../compare/statistics/rebalancing.ts';
 import type { Scorecard } from '../../compare/statistics/scorecard.ts';
 import type { Trials } from '../../compare/statistics/trials.ts';
 import {
@@ -105,7 +105,7 @@ export function pageData(trials: Trials, card: Scorecard, options: PageOptions =
       },
       moved: mapValues(record.ledger.movedBytes, (bytes) => sumPerBin(bytes, bins)),
       transfers: transfersOf(record, senders, receivers),
-      rebalancing: rebalancing(record),
+      rebalancing: summariseRebalancing(record),
       heat: Object.fromEntries(roles.map((role) => [role, heatRows(record, role, cells, time.msPerUnit)])),
       cacheHits: cacheHits(record, MAX_CACHE_POINTS / shown.length, time.msPerUnit),
       hotNodes: record.hotspots

@@ -1,12 +1,12 @@
 import type { Forecast, LoggedBackends } from '../../../sim/record/schema.ts';
 import { capitalised, formatList, formatMs, formatNumber, formatPercent, shorten } from '../../answer/format.ts';
 import { firstThatFits } from '../../answer/headline.ts';
-import { sentencesOf } from '../../answer/notices.ts';
-import { describeSign, diagnosisOf } from '../../answer/wording/backends.ts';
-import { TIE_WITHIN } from '../statistics/margins.ts';
+import { noticeSentences } from '../../answer/notices.ts';
+import { describeDiagnosis, describeSign } from '../../answer/wording/backends.ts';
+import { TIE_MARGIN } from '../statistics/margins.ts';
 import type { Advice, Replay } from './advice.ts';
 import { mismatchNotice, signFacts } from './notices.ts';
-import { boundsGain, isHash } from './voiding.ts';
+import { isHashPolicy, makesForecastOptimistic } from './voiding.ts';
 
 type Replays = readonly [Replay, ...Replay[]];
 
@@ -25,7 +25,7 @@ export function describeAdvice(advice: Advice, log: LoggedBackends, replays: Rep
     case 'diagnosis': {
       const facts = signFacts(advice.sign, log);
       const { found, remedy } = describeSign(facts);
-      const [headline, ...why] = diagnosisOf(facts);
+      const [headline, ...why] = describeDiagnosis(facts);
       const hasZone = advice.sign.kind === 'several-balancers' && log.proxy === 'nginx';
       const toTry = advice.sign.kind === 'cache' ? ['hash'] : hasZone ? ['least-conn'] : [];
       const settings = toTry.filter((name) => name in log.directives).map((name) => describeSetting(name, log));
@@ -36,13 +36,13 @@ export function describeAdvice(advice: Advice, log: LoggedBackends, replays: Rep
       };
     }
     case 'mismatch': {
-      const [headline = '', ...why] = sentencesOf(mismatchNotice(advice, policy));
+      const [headline = '', ...why] = noticeSentences(mismatchNotice(advice, policy));
       return { headline, sentence: headline, why };
     }
     case 'keep': {
       const now = `p50 of ${formatMs(log.logged.getP50Ms)} or p99 of ${formatMs(log.logged.getP99Ms)}`;
-      const which = isHash(policy) ? 'that was played' : 'in the table';
-      const sentence = `Keep ${policy}: no policy ${which} lowers your ${now} by ${formatPercent(TIE_WITHIN)}`;
+      const which = isHashPolicy(policy) ? 'that was played' : 'in the table';
+      const sentence = `Keep ${policy}: no policy ${which} lowers your ${now} by ${formatPercent(TIE_MARGIN)}`;
       const headline = firstThatFits(sentence, `Keep ${current}: no policy that was played is clearly faster`);
       return { headline, sentence, why: [] };
     }
@@ -67,7 +67,7 @@ function describeGain(advice: Extract<Advice, { to: Forecast }>, log: LoggedBack
   const [change, elsewhere] = replays
     .toSorted((a, b) => Number(b.name === stretch) - Number(a.name === stretch))
     .map((replay) => describeChange(to.policy, replay));
-  const takes = `${log.signs.some(boundsGain) ? 'at best ' : ''}it takes`;
+  const takes = `${log.signs.some(makesForecastOptimistic) ? 'at best ' : ''}it takes`;
   const name = shorten(to.policy);
   const said = (headline: string, gain: string, why: readonly string[] = []) => {
     const sentence = `${headline}: ${gain}`;
@@ -82,11 +82,14 @@ function describeGain(advice: Extract<Advice, { to: Forecast }>, log: LoggedBack
   const why = [describeSetting(to.policy, log), ...(elsewhere === undefined ? [] : [`It takes ${elsewhere}`])];
   if (kind === 'unsure') return said(`${name} may win by chance, so run more --seeds`, `${takes} ${change}`, why);
   const sentence = `Use ${to.policy}: ${takes} ${change}`;
-  const brief = sureGains(advice, replays).map((gain) => `Use ${name}: ${takes} ${gain}`);
+  const brief = describeSignificantGains(advice, replays).map((gain) => `Use ${name}: ${takes} ${gain}`);
   return { headline: firstThatFits(sentence, ...brief, `Use ${name}`), sentence, why };
 }
 
-function sureGains({ to, stretch, figures }: Extract<Advice, { to: Forecast }>, replays: Replays): string[] {
+function describeSignificantGains(
+  { to, stretch, figures }: Extract<Advice, { to: Forecast }>,
+  replays: Replays,
+): string[] {
   const { logged } = replays.find(({ name }) => name === stretch) ?? replays[0];
   const gains = {
     getP99Ms: `p99 from ${formatMs(logged.getP99Ms)} to ${formatMs(to.getP99Ms)}`,
@@ -109,7 +112,7 @@ function describeChange(policy: string, { name, logged, current, forecasts }: Re
     `p99 from ${formatMs(logged.getP99Ms)} to ${formatMs(to.getP99Ms)}`,
     `p50 from ${formatMs(logged.getP50Ms)} to ${formatMs(to.getP50Ms)}`,
   ];
-  const isFaster = to.getP99Ms < (1 - TIE_WITHIN) * logged.getP99Ms;
+  const isFaster = to.getP99Ms < (1 - TIE_MARGIN) * logged.getP99Ms;
   return formatList(isFaster ? [...ofTimes, ...ofErrors] : [...ofErrors, ...ofTimes]) + where;
 }
 

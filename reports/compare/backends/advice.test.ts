@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import type { Forecast, LoggedBackends, Sign } from '../../../sim/record/schema.ts';
-import { statementOf } from '../statement.ts';
+import { stateDecision } from '../statement.ts';
 import type { Scorecard } from '../statistics/scorecard.ts';
 import type { Advice } from './advice.ts';
-import { leadOf } from './lead.ts';
-import { isVoid } from './voiding.ts';
+import { summariseForecasts } from './lead.ts';
+import { isForecastVoid } from './voiding.ts';
 
 const logged = { getP50Ms: 100, getP99Ms: 1_000, errors: 50, shares: [0.5, 0.5] };
 const stretch = { scenario: '', clockMs: 0, durationMs: 60_000, requests: 10_000, logged, backends: [], allSlow: [] };
@@ -49,7 +49,7 @@ function forecastsOf(replay: Partial<Forecast>, others: readonly Partial<Forecas
 }
 
 function advise({ replay = {}, others = [FAST], ...log }: Case) {
-  const lead = leadOf({ ...LOG, ...log }, replay.policy ?? 'now', forecastsOf(replay, others));
+  const lead = summariseForecasts({ ...LOG, ...log }, replay.policy ?? 'now', forecastsOf(replay, others));
   if (lead === undefined) throw new Error('no lead');
   return lead;
 }
@@ -96,7 +96,7 @@ it.each(Object.entries(CASES).flatMap(([kind, cases]) => cases.map((each) => [ki
   (kind, each) => {
     const lead = advise(each);
     // The scorecard has no say beyond an interruption.
-    const { answer } = statementOf({ interrupted: null } as Scorecard, [lead]);
+    const { answer } = stateDecision({ interrupted: null } as Scorecard, [lead]);
     const { sentences } = lead;
     const best = { change: ['other'], keep: ['now'] }[kind] ?? [];
     expect(lead).toMatchObject({ best, facts: { advice: { kind } } });
@@ -136,7 +136,7 @@ it('no backend is called sound where the fit does not hold', () => {
 it('caches and costly routes void the forecast of a hash only', () => {
   const findings: Case[] = [{ signs: [CACHE] }, { suspects: [{ kind: 'routes', route: '/a', factor: 9 }] }];
   for (const each of findings)
-    expect(['hash', 'least-conn'].filter((policy) => isVoid(policy, { ...LOG, ...each }))).toEqual(['hash']);
+    expect(['hash', 'least-conn'].filter((policy) => isForecastVoid(policy, { ...LOG, ...each }))).toEqual(['hash']);
 });
 
 it("the proxy's own policy wins a tie, and only a tie", () => {

@@ -1,20 +1,22 @@
 import type { LoggedBackends, LoggedStretch } from '../../../sim/record/schema.ts';
 import { formatMs, formatNumber, formatPercent, shorten } from '../../answer/format.ts';
 import { formatPeriod } from '../../answer/wording/backends.ts';
-import { isRefusing } from './voiding.ts';
+import { failsWithoutErrors } from './voiding.ts';
 
 type Period = LoggedStretch['allSlow'][number];
 
 /** Slow spells, outages and absences: those of the worst stretch first, each in order of time. */
-export function eventsOf(log: LoggedBackends) {
+export function backendEvents(log: LoggedBackends) {
   // Beside a backend that refuses at once, all others would be called slow.
-  if (log.signs.some(isRefusing)) return [];
+  if (log.signs.some(failsWithoutErrors)) return [];
   // Shed load and backends that were marked down would be called outages.
   if (log.signs.some(({ kind }) => kind === 'shedding' || kind === 'all-marked-down')) return [];
-  return log.usual === undefined ? eventsIn(log, true) : [...eventsIn(log, false), ...eventsIn(log.usual, false)];
+  return log.usual === undefined
+    ? eventsInStretch(log, true)
+    : [...eventsInStretch(log, false), ...eventsInStretch(log.usual, false)];
 }
 
-function eventsIn({ backends, allSlow, clockMs, durationMs }: LoggedStretch, isWhole: boolean) {
+function eventsInStretch({ backends, allSlow, clockMs, durationMs }: LoggedStretch, isWhole: boolean) {
   const when = ({ fromMs, untilMs }: Period) => {
     const period = formatPeriod({ fromMs, untilMs }, clockMs);
     const meetsEdge = fromMs < 0.01 * durationMs || untilMs > 0.99 * durationMs;

@@ -1,7 +1,7 @@
 import { meanOf } from '../../../sim/collections.ts';
 import type { Mismatch } from '../../../sim/notices/backends.ts';
 import type { Forecast, LoggedStretch, RunRecord } from '../../../sim/record/schema.ts';
-import { failsMore, TIE_WITHIN } from '../statistics/margins.ts';
+import { failsMoreRequests, TIE_MARGIN } from '../statistics/margins.ts';
 import type { Scorecard } from '../statistics/scorecard.ts';
 
 type Latency = (typeof LATENCIES)[number];
@@ -13,7 +13,7 @@ const MAX_MISMATCH = { getP50Ms: 1.15, getP99Ms: 1.3, share: 0.02, errors: 0.005
 /** Logs round to a ms. */
 const MIN_DIFFERENCE_MS = 1.5;
 
-export function forecastsOf(
+export function forecastPolicies(
   log: LoggedStretch,
   card: Pick<Scorecard, 'variants' | 'seeds' | 'rows' | 'baseline'>,
   records: readonly RunRecord[],
@@ -22,7 +22,7 @@ export function forecastsOf(
     const runs = records.filter(({ variant, seed }) => variant.name === policy && card.seeds.includes(seed));
     const mean = (of: (run: RunRecord) => number | null | undefined) =>
       meanOf(runs.map((run) => of(run) ?? null)) ?? Number.NaN;
-    const served = log.backends.map(({ node }) => mean((run) => answersOf(run, node)));
+    const served = log.backends.map(({ node }) => mean((run) => countAnswers(run, node)));
     const total = served.reduce((sum, requests) => sum + requests, 0);
     return {
       policy,
@@ -40,23 +40,24 @@ export function forecastsOf(
 }
 
 /** A node's counts end with the traffic, when an overloaded one still has a queue to serve. */
-function answersOf({ nodes }: RunRecord, node: string): number {
+function countAnswers({ nodes }: RunRecord, node: string): number {
   const { total, series } = nodes.find(({ id }) => id === node) ?? {};
   const errors = series?.errors.reduce((sum, count) => sum + count, 0) ?? 0;
   return (total?.requests ?? 0) - errors + (series?.queueMean.at(-1) ?? 0);
 }
 
 /** The figures in which one policy beats another by more than real runs differ. */
-export function gainsOf(one: Forecast, over: Forecast, requests: number): readonly string[] {
+export function improvedFigures(one: Forecast, over: Forecast, requests: number): readonly string[] {
   const failsLess =
-    one.errors < (1 - TIE_WITHIN) * over.errors && failsMore(1 - over.errors / requests, 1 - one.errors / requests);
+    one.errors < (1 - TIE_MARGIN) * over.errors &&
+    failsMoreRequests(1 - over.errors / requests, 1 - one.errors / requests);
   return [
-    ...LATENCIES.filter((figure) => exceeds(over[figure], one[figure], 1 / (1 - TIE_WITHIN))),
+    ...LATENCIES.filter((figure) => isSlowerBy(over[figure], one[figure], 1 / (1 - TIE_MARGIN))),
     ...(failsLess ? ['availability'] : []),
   ];
 }
 
-export function mismatchesOf({ logged, requests, backends }: LoggedStretch, replay: Forecast): Mismatch[] {
+export function compareReplayWithLog({ logged, requests, backends }: LoggedStretch, replay: Forecast): Mismatch[] {
   const pair = <Figure extends Latency | 'errors'>(figure: Figure) => ({
     figure,
     logged: logged[figure],
@@ -65,7 +66,7 @@ export function mismatchesOf({ logged, requests, backends }: LoggedStretch, repl
   const gap = (each: Mismatch) => Math.abs(each.logged - each.replayed);
   const isOff = (figure: Latency) => {
     const both = [logged[figure], replay[figure]];
-    return Number.isNaN(replay[figure]) || exceeds(Math.max(...both), Math.min(...both), MAX_MISMATCH[figure]);
+    return Number.isNaN(replay[figure]) || isSlowerBy(Math.max(...both), Math.min(...both), MAX_MISMATCH[figure]);
   };
   const shares = logged.shares
     .map(
@@ -84,6 +85,6 @@ export function mismatchesOf({ logged, requests, backends }: LoggedStretch, repl
   ];
 }
 
-function exceeds(ms: number, otherMs: number, ratio: number): boolean {
+function isSlowerBy(ms: number, otherMs: number, ratio: number): boolean {
   return ms > ratio * otherMs && ms - otherMs > MIN_DIFFERENCE_MS;
 }

@@ -1,21 +1,21 @@
 import type { Comparison, Forecast, LoggedBackends, LoggedStretch, RunRecord } from '../../../sim/record/schema.ts';
 import { formatMs, formatNumber, formatPercent, shorten } from '../../answer/format.ts';
 import type { Scorecard } from '../statistics/scorecard.ts';
-import { adviceOf, decisionOf, isShown, type Replay } from './advice.ts';
+import { adviceAsDecision, decideAdvice, isPolicyShown, type Replay } from './advice.ts';
 import { describeAdvice } from './advice-words.ts';
-import { forecastsOf } from './forecasts.ts';
+import { forecastPolicies } from './forecasts.ts';
 import { describeLog } from './log-words.ts';
-import { noticesOf } from './notices.ts';
+import { backendNotices } from './notices.ts';
 
 const MAX_ROWS = 8;
 
 /** The answer of `compare backends`. */
-export function backendsLead({ backends: log, own }: Comparison, card: Scorecard, records: readonly RunRecord[]) {
-  return log && leadOf(log, card.baseline, forecastsOf(log, card, records), own);
+export function summariseBackends({ backends: log, own }: Comparison, card: Scorecard, records: readonly RunRecord[]) {
+  return log && summariseForecasts(log, card.baseline, forecastPolicies(log, card, records), own);
 }
 
 /** @param own - Custom balancers, which always get a row. */
-export function leadOf(
+export function summariseForecasts(
   log: LoggedBackends,
   policy: string,
   forecasts: readonly Forecast[],
@@ -29,12 +29,12 @@ export function leadOf(
     first,
     ...(log.usual === undefined ? [] : replayOf('usual', log.usual, log.usual.forecasts)),
   ] as const;
-  const advice = adviceOf(log, replays);
-  const decision = decisionOf(advice, policy);
-  const shows = (each: Forecast) => isShown(each.policy, advice, policy);
+  const advice = decideAdvice(log, replays);
+  const decision = adviceAsDecision(advice, policy);
+  const shows = (each: Forecast) => isPolicyShown(each.policy, advice, policy);
   const rows = replays.flatMap((replay) => {
     const row = (name: string, figures: LoggedStretch['logged']) =>
-      rowOf(replay.name === 'whole' ? name : `${replay.name}: ${name}`, figures, replay);
+      policyRow(replay.name === 'whole' ? name : `${replay.name}: ${name}`, figures, replay);
     const others = replay.forecasts
       .filter((each) => each !== replay.current && shows(each))
       .sort((a, b) => a.getP99Ms - b.getP99Ms)
@@ -54,7 +54,7 @@ export function leadOf(
     kind: 'backends',
     headline,
     why: [...why, ...ofLog].slice(0, 2),
-    notices: noticesOf(log, advice, policy),
+    notices: backendNotices(log, advice, policy),
     decision,
     best: decision.best,
     withheld: forecasts.filter((each) => !shows(each)).map((each) => each.policy),
@@ -72,7 +72,7 @@ export function leadOf(
   };
 }
 
-function rowOf(name: string, { getP50Ms, getP99Ms, errors, shares }: LoggedStretch['logged'], log: LoggedStretch) {
+function policyRow(name: string, { getP50Ms, getP99Ms, errors, shares }: LoggedStretch['logged'], log: LoggedStretch) {
   const most = Math.max(...shares);
   const busiest = `${shorten(log.backends[shares.indexOf(most)]?.name ?? '', 24)}, ${formatPercent(most)}`;
   const isEven = most - Math.min(...shares) < 0.05 * most;

@@ -2,15 +2,16 @@ import type { LoggedBackends } from '../../../sim/record/schema.ts';
 import { formatMs, formatNumber } from '../../answer/format.ts';
 import { formatPeriod } from '../../answer/wording/backends.ts';
 import { type Advice, hasForecast, type Replay } from './advice.ts';
-import { eventsOf } from './events.ts';
-import { mismatchesOf } from './forecasts.ts';
+import { backendEvents } from './events.ts';
+import { compareReplayWithLog } from './forecasts.ts';
 
 /** The page lists the others. */
 const MAX_EVENTS = 3;
 
 /** What happened in the log, the longest event first, and what was replayed. */
 export function describeLog(log: LoggedBackends, replays: readonly Replay[], advice: Advice): readonly string[] {
-  const matches = hasForecast(advice) && replays.every((replay) => mismatchesOf(replay, replay.current).length === 0);
+  const matches =
+    hasForecast(advice) && replays.every((replay) => compareReplayWithLog(replay, replay.current).length === 0);
   return [...describeBackends(log, advice), ...describeReplays(log, replays, matches)];
 }
 
@@ -27,7 +28,7 @@ function describeReplays({ whole, ...log }: LoggedBackends, replays: readonly Re
 
 function describeBackends(log: LoggedBackends, { kind }: Advice): readonly string[] {
   const { backends, signs, whole } = log;
-  const events = eventsOf(log).sort((a, b) => b.lengthMs - a.lengthMs);
+  const events = backendEvents(log).sort((a, b) => b.lengthMs - a.lengthMs);
   if (events.length === 0 && signs.length === 0 && kind !== 'mismatch')
     return [`None of the ${backends.length} backends was slow or down${whole === undefined ? '' : ' in them'}`];
   const more = events.length - MAX_EVENTS;

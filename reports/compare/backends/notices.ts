@@ -2,10 +2,10 @@ import type { SignFacts } from '../../../sim/notices/backends.ts';
 import { type Notice, notice, textNotices } from '../../../sim/notices/notice.ts';
 import type { LoggedBackends, Sign } from '../../../sim/record/schema.ts';
 import { type Advice, hasForecast } from './advice.ts';
-import { isRefusing, voidsAll } from './voiding.ts';
+import { failsWithoutErrors, voidsAllForecasts } from './voiding.ts';
 
 /** What voids the forecast, further signs, what the figures assume, and what the log lacks. */
-export function noticesOf(log: LoggedBackends, advice: Advice, policy: string): readonly Notice[] {
+export function backendNotices(log: LoggedBackends, advice: Advice, policy: string): readonly Notice[] {
   const { signs, suspects, unseen } = log;
   const diagnosed = advice.kind === 'diagnosis' ? advice.sign : undefined;
   const beside = (sign: Sign) => {
@@ -14,13 +14,13 @@ export function noticesOf(log: LoggedBackends, advice: Advice, policy: string): 
   };
   const amongErrors = suspects.filter((each) => 'count' in each && !('cause' in advice && advice.cause === each));
   return [
-    diagnosed !== undefined && voidsAll(diagnosed) && notice('sign-voids', 'voids', signFacts(diagnosed, log)),
+    diagnosed !== undefined && voidsAllForecasts(diagnosed) && notice('sign-voids', 'voids', signFacts(diagnosed, log)),
     advice.kind === 'mismatch' && mismatchNotice(advice, policy),
     ...signs.filter((sign) => sign !== diagnosed).map(beside),
-    signs.some(isRefusing) && notice('bad-answers-counted', 'decisive', {}),
+    signs.some(failsWithoutErrors) && notice('bad-answers-counted', 'decisive', {}),
     diagnosed !== undefined && !hasForecast(advice) && notice('replay-lacks-sign', 'decisive', {}),
     ...amongErrors.map((suspect) => notice('replay-suspect', diagnosed ? 'detail' : 'decisive', { suspect })),
-    ...(hasForecast(advice) ? assumptionsOf(log) : []),
+    ...(hasForecast(advice) ? assumptionNotices(log) : []),
     unseen.length > 0 &&
       notice('signs-unseen', log.hasWholeSeconds && hasForecast(advice) ? 'decisive' : 'detail', { unseen }),
     ...log.notices,
@@ -37,7 +37,7 @@ export function mismatchNotice({ stretch, cause, mismatches }: Extract<Advice, {
   return notice('replay-mismatch', 'voids', { policy, stretch, cause, mismatches });
 }
 
-function assumptionsOf({ backends, allSlow, suspects, signs }: LoggedBackends): (Notice | false)[] {
+function assumptionNotices({ backends, allSlow, suspects, signs }: LoggedBackends): (Notice | false)[] {
   const hasCache = signs.some(({ kind }) => kind === 'cache');
   const weights = backends.map(({ weight }) => weight);
   const names = backends.filter(({ slow, hasQueued }) => slow.length > 0 && !hasQueued).map(({ name }) => name);

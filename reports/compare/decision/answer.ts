@@ -1,7 +1,7 @@
 import { formatSeeds } from '../../answer/format.ts';
 import type { Scorecard } from '../statistics/scorecard.ts';
 import { type Decision, decide } from './decide.ts';
-import { phrase } from './phrase.ts';
+import { describeDecision } from './phrase.ts';
 
 /** A decision and its words. */
 export interface Answer extends Decision {
@@ -9,9 +9,9 @@ export interface Answer extends Decision {
 }
 
 /** Which variant to use, in one sentence. */
-export function answerOf(card: Scorecard): Answer {
+export function answerComparison(card: Scorecard): Answer {
   const decision = decide(card);
-  return { sentence: [...describeInterruption(card), phrase(decision, card)].join('. '), ...decision };
+  return { sentence: [...describeInterruption(card), describeDecision(decision, card)].join('. '), ...decision };
 }
 
 /** A sentence if the comparison was interrupted. */

@@ -1,78 +1,86 @@
-import { failsMore } from '../statistics/margins.ts';
+import { failsMoreRequests } from '../statistics/margins.ts';
 import { movedTooLittle } from '../statistics/rebalancing.ts';
-import { cellOf, ranked, type Scorecard, type ScorecardRow, worstOf } from '../statistics/scorecard.ts';
-import { favouredByChance } from './chance.ts';
-import { noneFinished, unlimitedAvailability } from './deciding-figure.ts';
-import { type Cost, costsOf } from './price.ts';
+import { cellOf, rankVariants, type Scorecard, type ScorecardRow, worstSeedValue } from '../statistics/scorecard.ts';
+import { availabilityRowWithoutObjective, hasNoVariantFinished } from './deciding-figure.ts';
+import { type Cost, findSwitchingCosts } from './price.ts';
+import { findWinnerFavouredByChance } from './random-imbalance.ts';
 
 /** A variant's value of the figure that a caveat is about. */
-interface Reading {
+interface VariantValue {
   readonly variant: string;
   readonly value: number;
 }
 
-type AboutOthers = 'also-fit' | 'fast-by-failing' | 'not-significant' | 'unfit';
+type VariantListKind = 'also-fit' | 'fast-by-failing' | 'not-significant' | 'unfit';
 
 /** What a reader must know before acting on a decision. */
 export type Caveat =
   | {
       readonly kind: 'worst-seed' | 'fails-more' | 'favoured-by-chance';
-      readonly ours: Reading;
-      readonly theirs: Reading;
+      readonly ours: VariantValue;
+      readonly theirs: VariantValue;
     }
   | { readonly kind: 'price'; readonly variant: string; readonly instead: string; readonly costs: readonly Cost[] }
-  | { readonly kind: 'moved-too-little'; readonly shares: readonly Reading[] }
-  | { readonly kind: AboutOthers; readonly variants: readonly string[] }
+  | { readonly kind: 'moved-too-little'; readonly shares: readonly VariantValue[] }
+  | { readonly kind: VariantListKind; readonly variants: readonly string[] }
   | { readonly kind: 'run-too-short' };
 
-export function about(kind: AboutOthers, variants: readonly string[]): Caveat[] {
+export function caveatNaming(kind: VariantListKind, variants: readonly string[]): Caveat[] {
   return variants.length === 0 ? [] : [{ kind, variants }];
 }
 
 /** A winner whose worst seed is so many times worse than the loser's may be a gamble. */
-const FAR_WORSE = 2;
+const MIN_WORST_SEED_RATIO = 2;
 
-export function worstSeed(row: ScorecardRow, winner: string, loser: string): Caveat[] {
+export function worstSeedCaveats(row: ScorecardRow, winner: string, loser: string): Caveat[] {
   const [ours, theirs] = [winner, loser].map((variant) => {
     const cell = cellOf(row, variant);
-    return { variant, value: (cell && worstOf(cell, row)) ?? 0 };
+    return { variant, value: (cell && worstSeedValue(cell, row)) ?? 0 };
   });
   if (!ours || !theirs || cellOf(row, loser)?.atLeast || ours.value <= 0 || theirs.value <= 0) return [];
   const ratio = row.better === 'lower' ? ours.value / theirs.value : theirs.value / ours.value;
-  return ratio < FAR_WORSE ? [] : [{ kind: 'worst-seed', ours, theirs }];
+  return ratio < MIN_WORST_SEED_RATIO ? [] : [{ kind: 'worst-seed', ours, theirs }];
 }
 
 /** A recommended variant answers fewer requests than another. */
-export function lowerAvailability(row: ScorecardRow, best: readonly string[], card: Scorecard): Caveat[] {
-  const availability = unlimitedAvailability(card);
+export function availabilityCaveats(row: ScorecardRow, best: readonly string[], card: Scorecard): Caveat[] {
+  const availability = availabilityRowWithoutObjective(card);
   if (availability === undefined || availability === row) return [];
-  const ours = cellOf(availability, ranked(availability, best).at(-1));
+  const ours = cellOf(availability, rankVariants(availability, best).at(-1));
   const rivals = card.variants.filter((variant) => !card.fitness.yardsticks.includes(variant));
-  const theirs = cellOf(availability, ranked(availability, rivals)[0]);
-  if (ours?.rankedBy == null || theirs?.rankedBy == null || !failsMore(ours.rankedBy, theirs.rankedBy)) return [];
+  const theirs = cellOf(availability, rankVariants(availability, rivals)[0]);
+  if (ours?.rankedBy == null || theirs?.rankedBy == null || !failsMoreRequests(ours.rankedBy, theirs.rankedBy))
+    return [];
   const reading = ({ variant, mean }: typeof ours) => ({ variant, value: mean ?? 0 });
   return [{ kind: 'fails-more', ours: reading(ours), theirs: reading(theirs) }];
 }
 
-/** What the first recommended variant that has a price costs. {@link lowerAvailability} tells of failed requests. */
-export function price(row: ScorecardRow, best: readonly string[], instead: string, card: Scorecard): Caveat[] {
-  const isTold = lowerAvailability(row, best, card).length > 0;
+/** What the first recommended variant that has a price costs. {@link availabilityCaveats} tells of failed requests. */
+export function priceCaveats(row: ScorecardRow, best: readonly string[], instead: string, card: Scorecard): Caveat[] {
+  const isTold = availabilityCaveats(row, best, card).length > 0;
   const priced = best.flatMap((variant): Caveat[] => {
-    const costs = costsOf(variant, instead, row, card).filter(({ figure }) => !(isTold && figure === 'availability'));
+    const costs = findSwitchingCosts(variant, instead, row, card).filter(
+      ({ figure }) => !(isTold && figure === 'availability'),
+    );
     return costs.length === 0 ? [] : [{ kind: 'price', variant, instead, costs }];
   });
   return priced.slice(0, 1);
 }
 
-export function unequalChance(row: ScorecardRow, best: readonly string[], loser: string, card: Scorecard): Caveat[] {
-  const found = favouredByChance(row.figure, best, loser, card);
+export function randomImbalanceCaveats(
+  row: ScorecardRow,
+  best: readonly string[],
+  loser: string,
+  card: Scorecard,
+): Caveat[] {
+  const found = findWinnerFavouredByChance(row.figure, best, loser, card);
   if (found === undefined) return [];
   const reading = ({ variant, level }: typeof found.ours) => ({ variant, value: level });
   return [{ kind: 'favoured-by-chance', ours: reading(found.ours), theirs: reading(found.theirs) }];
 }
 
 /** One of these variants may be fast or cheap only because it stopped early. */
-export function unfinishedMoves(variants: readonly string[], { rows }: Scorecard): Caveat[] {
+export function unfinishedMoveCaveats(variants: readonly string[], { rows }: Scorecard): Caveat[] {
   const cells = rows.find(({ figure }) => figure === 'bytesMovedOverLeast')?.cells ?? [];
   const most = Math.max(...cells.map(({ mean }) => mean ?? 0));
   const shares = cells.flatMap(({ variant, mean: value }) =>
@@ -82,7 +90,7 @@ export function unfinishedMoves(variants: readonly string[], { rows }: Scorecard
 }
 
 /** A longer run cannot help if every variant has already missed an objective. */
-export function shortRun(card: Scorecard): Caveat[] {
+export function shortRunCaveats(card: Scorecard): Caveat[] {
   const mayHelp = card.fitness.unfit.some(({ missed }) => missed.length === 0);
-  return mayHelp && card.rows.some((row) => noneFinished(row, card)) ? [{ kind: 'run-too-short' }] : [];
+  return mayHelp && card.rows.some((row) => hasNoVariantFinished(row, card)) ? [{ kind: 'run-too-short' }] : [];
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { comparing } from '../../testdata/comparing.ts';
 import { scorecard } from '../statistics/scorecard.ts';
-import { worseThroughout } from './cell-text.ts';
+import { describeConsistentLoss } from './cell-text.ts';
 import { decide } from './decide.ts';
 
 it.each([
@@ -11,7 +11,7 @@ it.each([
 ])('counts the seeds of a collapse, and claims nothing by it: %j', (b, expected) => {
   const { comparison, records } = comparing({ availability: { a: [1, 1, 1, 1, 1, 1], b } });
   const card = scorecard(comparison, records);
-  expect(card.rows.flatMap((row) => row.cells.map((cell) => worseThroughout(cell, row)))).toEqual([
+  expect(card.rows.flatMap((row) => row.cells.map((cell) => describeConsistentLoss(cell, row)))).toEqual([
     undefined,
     expected,
   ]);

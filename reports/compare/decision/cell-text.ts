@@ -1,6 +1,6 @@
 import type { Figure } from '../../../sim/record/schema.ts';
 import { formatNumber, formatValue } from '../../answer/format.ts';
-import { SHARE_WITHIN, TIE_WITHIN } from '../statistics/margins.ts';
+import { FRACTION_TIE_MARGIN, TIE_MARGIN } from '../statistics/margins.ts';
 import type { Estimate, PairedDifference } from '../statistics/paired.ts';
 import type { ScorecardCell, ScorecardRow } from '../statistics/scorecard.ts';
 
@@ -15,17 +15,17 @@ export function formatCell(cell: ScorecardCell | undefined, { unit }: ScorecardR
 }
 
 /** `41 % [37, 45]`, as a size without sign, or the absolute difference where a ratio makes no sense. */
-export function describeSize(difference: PairedDifference, unit: Figure['unit']): string {
+export function formatEffectSize(difference: PairedDifference, unit: Figure['unit']): string {
   const { relative, absolute, atLeast } = difference;
   const describe = (estimate: Estimate, print: (value: number) => string, suffix: string): string => {
     const size = `${atLeast ? 'at least ' : ''}${print(Math.abs(estimate.value))}${suffix}`;
-    const [low, high] = magnitudes(estimate);
+    const [low, high] = unsignedInterval(estimate);
     return low === null || high === null || atLeast ? size : `${size} [${print(low)}, ${print(high)}]`;
   };
   if (relative !== null)
     return describe(
       relative,
-      (value) => formatNumber(value * 100, Math.abs(value) >= 1 ? 3 : digitsOfChange(value)),
+      (value) => formatNumber(value * 100, Math.abs(value) >= 1 ? 3 : significantDigitsFor(value)),
       ' %',
     );
   if (unit === 'fraction') return describe(absolute, (value) => formatNumber(value * 100, 2), ' points');
@@ -33,13 +33,13 @@ export function describeSize(difference: PairedDifference, unit: Figure['unit'])
 }
 
 /** Two, or as many as keep a fall of 99.7 % from reading as a fall to nothing. */
-function digitsOfChange(share: number): number {
+function significantDigitsFor(share: number): number {
   const rest = 1 - Math.abs(share);
   return rest > 0 && rest < 0.01 ? Math.min(8, -Math.floor(Math.log10(rest))) : 2;
 }
 
 /** Ends of an interval as sizes: the sign that the value has becomes plus, the smaller end stands first. */
-function magnitudes({ value, low, high }: Estimate): [number | null, number | null] {
+function unsignedInterval({ value, low, high }: Estimate): [number | null, number | null] {
   if (low === null || high === null) return [null, null];
   return value < 0 ? [-high, -low] : [low, high];
 }
@@ -60,7 +60,7 @@ export function formatDifference(
     if (relative)
       return formatNumber(
         Math.abs(value) < 0.01 ? Math.round(value * 10_000) / 100 : value * 100,
-        digitsOfChange(value),
+        significantDigitsFor(value),
       );
     return row.unit === 'fraction' ? formatNumber(value * 100, 2) : formatValue(value, row.unit);
   };
@@ -80,10 +80,10 @@ export const MIN_COUNTED_SEEDS = 3;
  * `worse on 6 of 6 seeds`, for a large loss to the baseline whose size scatters too much to be significant. It is a
  * count and no claim, so it spends nothing of the error rate.
  */
-export function worseThroughout(cell: ScorecardCell, { unit }: ScorecardRow): string | undefined {
+export function describeConsistentLoss(cell: ScorecardCell, { unit }: ScorecardRow): string | undefined {
   const { difference, judgement, losses, atLeast } = cell;
   if (judgement !== 'unsure' || atLeast || losses < MIN_COUNTED_SEEDS || losses !== difference?.pairs) return undefined;
   const { baseMean, headMean } = difference;
-  const margin = unit === 'fraction' ? SHARE_WITHIN : TIE_WITHIN * Math.abs(baseMean);
+  const margin = unit === 'fraction' ? FRACTION_TIE_MARGIN : TIE_MARGIN * Math.abs(baseMean);
   return Math.abs(headMean - baseMean) > margin ? `worse on ${losses} of ${losses} seeds` : undefined;
 }

@@ -3,14 +3,14 @@ import { describe, expect, it } from 'vitest';
 import type { RunRecord } from '../../../sim/record/schema.ts';
 import { comparing, cutShort, type Values } from '../../testdata/comparing.ts';
 import { syntheticComparison } from '../../testdata/synthetic.ts';
-import { chanceOfSparing } from '../statistics/fitness.ts';
+import { chanceOfNeverFailing } from '../statistics/fitness.ts';
 import { scorecard } from '../statistics/scorecard.ts';
-import { answerOf } from './answer.ts';
-import { verdict } from './verdict.ts';
+import { answerComparison } from './answer.ts';
+import { describeVerdict } from './verdict.ts';
 
 const answer = (...made: Parameters<typeof comparing>) => {
   const { comparison, records } = comparing(...made);
-  return answerOf(scorecard(comparison, records));
+  return answerComparison(scorecard(comparison, records));
 };
 
 describe('the answer', () => {
@@ -43,7 +43,7 @@ describe('the answer', () => {
     const [check] = syntheticComparison({ seeds: 1, buckets: 2, broken: true }).records.flatMap(({ checks }) => checks);
     if (check === undefined) throw new Error('no check');
     const broken = records.map((record) => ({ ...record, checks: [{ ...check, verdict: 'violated' as const }] }));
-    expect(answerOf(scorecard(comparison, broken)).sentence).toMatch(
+    expect(answerComparison(scorecard(comparison, broken)).sentence).toMatch(
       /^No variant did what was asked; nearest comes p2c: /,
     );
   });
@@ -101,7 +101,7 @@ describe('the answer', () => {
         variant: { ...record.variant, settings: { [path]: '1' } },
         ledger: { ...record.ledger, movedBytes: { repair: [1, 1] } },
       }));
-      return answerOf(scorecard(comparison, repaired)).best;
+      return answerComparison(scorecard(comparison, repaired)).best;
     };
     expect([best('cluster.settings.metadata.transfers.perNode'), best('balancer')]).toEqual([['fast'], ['slow']]);
   });
@@ -113,7 +113,7 @@ describe('the answer', () => {
     });
     const best = (movedBytes: RunRecord['ledger']['movedBytes']) => {
       const moved = records.map((record) => ({ ...record, ledger: { ...record.ledger, movedBytes } }));
-      return answerOf(scorecard(comparison, moved)).best;
+      return answerComparison(scorecard(comparison, moved)).best;
     };
     expect([best({ repair: [1, 1] }), best({ repair: [1, 1], join: [1, 1] })]).toEqual([['fast'], ['slow']]);
   });
@@ -155,8 +155,8 @@ describe('the answer', () => {
       { slo: [{ figure: 'getP99Ms', max: 100 }] },
     );
     const card = scorecard(comparison, records);
-    expect(answerOf(card)).toMatchObject({ best: ['fast'], claims: [{ better: 'fast', worse: 'slow' }] });
-    expect(verdict(card)).toEqual(['Get, p99: fast 22 ms; slow (900 ms) missed an objective']);
+    expect(answerComparison(card)).toMatchObject({ best: ['fast'], claims: [{ better: 'fast', worse: 'slow' }] });
+    expect(describeVerdict(card)).toEqual(['Get, p99: fast 22 ms; slow (900 ms) missed an objective']);
   });
 
   it('judges rebalancers after a join by balance, even if the scenario names no figures', () => {
@@ -170,7 +170,7 @@ describe('the answer', () => {
       ...record,
       variant: { ...record.variant, settings: { 'cluster.rebalancer': record.variant.name } },
     }));
-    expect(answerOf(scorecard(comparison, rebalancers)).best).toEqual(['moving']);
+    expect(answerComparison(scorecard(comparison, rebalancers)).best).toEqual(['moving']);
   });
 
   it('does not recommend a variant that is hardly better than a beaten one', () => {
@@ -205,7 +205,7 @@ describe('the answer', () => {
       variant: { ...variant, settings: { 'cluster.rebalancer': variant.name } },
       ledger: { ...ledger, movedBytes: variant.name === 'idle' ? {} : { [cause]: [1, 0] } },
     }));
-    expect(answerOf(scorecard(comparison, rebalancers)).figure).toBe(figure);
+    expect(answerComparison(scorecard(comparison, rebalancers)).figure).toBe(figure);
   });
 
   it('does not count one missed objective as a difference, however badly others miss it', () => {
@@ -233,7 +233,7 @@ describe('the answer', () => {
     const getP99Ms = { a: [20, 21, 22], b: [21, 20, 23], slow: [900, 800, 950] };
     const peakToMean = { a: [1.5, 1.6, 1.5], b: [1.6, 1.5, 1.6], slow: [1.1, 1.1, 1.1] };
     const { comparison, records } = comparing({ getP99Ms, peakToMean }, { slo: [{ figure: 'getP99Ms', max: 100 }] });
-    expect(verdict(scorecard(comparison, records)).filter((text) => text.includes('slow'))).toEqual([
+    expect(describeVerdict(scorecard(comparison, records)).filter((text) => text.includes('slow'))).toEqual([
       expect.stringMatching(/peak to mean.*; slow \(1\.1\) missed an objective$/),
     ]);
   });
@@ -265,7 +265,10 @@ describe('the answer', () => {
       },
       { answeredBy: ['availability', 'getP99Ms'] },
     );
-    expect(answerOf(scorecard(comparison, records))).toMatchObject({ kind: 'undecided', figure: 'availability' });
+    expect(answerComparison(scorecard(comparison, records))).toMatchObject({
+      kind: 'undecided',
+      figure: 'availability',
+    });
   });
 
   it('judges by busy time if even request counts hide uneven work', () => {
@@ -288,7 +291,7 @@ describe('the answer', () => {
       const cut = structuredClone(records);
       for (const { variant, figures } of cut)
         for (const figure of Object.values(figures)) if (variants.includes(variant.name)) figure.atLeast = true;
-      return verdict(scorecard(comparison, cut)).join();
+      return describeVerdict(scorecard(comparison, cut)).join();
     };
     expect(unfinished('a')).toMatch(/5.1 ms against ≥\s40 ms/);
     expect(unfinished('a', 'b')).toBe('Time to balance: the end of the run cut it short under every variant');
@@ -328,12 +331,14 @@ describe('the answer', () => {
   it('says of variants with equal fingerprints that they are the same', () => {
     const { comparison, records } = comparing({ getP99Ms: { a: [5], b: [5] } });
     const alike = records.map((record) => ({ ...record, fingerprint: `seed ${record.seed}` }));
-    expect(answerOf(scorecard(comparison, alike)).sentence).toMatch(/^a and b are the same, event by event/);
+    expect(answerComparison(scorecard(comparison, alike)).sentence).toMatch(/^a and b are the same, event by event/);
 
     const some = comparing({ getP99Ms: { a: [5, 6, 7, 5, 6], b: [5, 6, 7, 5, 6], c: [50, 61, 69, 52, 60] } });
     const group = ({ variant, seed }: RunRecord) => `${variant.name === 'c' ? 'c' : 'a and b'} ${seed}`;
     const partly = some.records.map((record) => ({ ...record, fingerprint: group(record) }));
-    expect(answerOf(scorecard(some.comparison, partly)).sentence).toMatch(/^Use a or b, the same event by event: /);
+    expect(answerComparison(scorecard(some.comparison, partly)).sentence).toMatch(
+      /^Use a or b, the same event by event: /,
+    );
   });
 });
 
@@ -382,9 +387,9 @@ describe('A/A comparisons', () => {
   });
 
   it('computes the chance that some equal variants never fail', () => {
-    expect(chanceOfSparing(2, 1, [1, 1, 1, 1, 1, 1])).toBeCloseTo(2 / 64, 12);
-    expect(chanceOfSparing(6, 2, [4, 4])).toBeCloseTo(15 / 225, 12);
-    expect(chanceOfSparing(3, 3, [0, 0])).toBe(1);
+    expect(chanceOfNeverFailing(2, 1, [1, 1, 1, 1, 1, 1])).toBeCloseTo(2 / 64, 12);
+    expect(chanceOfNeverFailing(6, 2, [4, 4])).toBeCloseTo(15 / 225, 12);
+    expect(chanceOfNeverFailing(3, 3, [0, 0])).toBe(1);
   });
 });
 
@@ -410,7 +415,7 @@ describe('the answer for a custom algorithm among several', () => {
     expect(answer({ getP99Ms: { ...getP99Ms, least }, availability }, { own }).best).toEqual(['mine']);
     expect(answer({ getP99Ms: { ...getP99Ms, least: [30, null, null, null] } }, { own }).best).toEqual(['mine']);
     const { comparison, records } = comparing({ getP99Ms: { ...getP99Ms, least } }, { own });
-    expect(answerOf(scorecard(comparison, cutShort(records, 'least'))).best).toEqual(['mine']);
+    expect(answerComparison(scorecard(comparison, cutShort(records, 'least'))).best).toEqual(['mine']);
   });
 
   it('names the variants that missed an objective, the custom one first', () => {

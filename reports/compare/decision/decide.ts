@@ -1,16 +1,16 @@
-import { cellOf, ranked, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
+import { cellOf, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
 import {
-  about,
+  availabilityCaveats,
   type Caveat,
-  lowerAvailability,
-  price,
-  shortRun,
-  unequalChance,
-  unfinishedMoves,
-  worstSeed,
+  caveatNaming,
+  priceCaveats,
+  randomImbalanceCaveats,
+  shortRunCaveats,
+  unfinishedMoveCaveats,
+  worstSeedCaveats,
 } from './caveats.ts';
-import { answeringRow, directedHeadlines, failingMore } from './deciding-figure.ts';
-import { asksForRank } from './standings.ts';
+import { findDecidingRow, rankableHeadlineRows, variantsFastByFailing } from './deciding-figure.ts';
+import { asksForBaselineRank } from './standings.ts';
 
 /** A claim that one variant is significantly better than another in a figure. */
 export interface Claim {
@@ -47,83 +47,93 @@ export interface Decision {
 }
 
 /** Up to this many variants are named one by one. */
-export const FEW = 3;
+export const MAX_NAMED_VARIANTS = 3;
 
 export function decide(card: Scorecard): Decision {
-  const row = answeringRow(card);
+  const row = findDecidingRow(card);
   const open = { figure: row?.figure ?? null, best: [], leaders: [], against: null, claims: [], caveats: [] };
   if (row === undefined) return { ...open, kind: 'no-figure' };
   if (card.variants.length === 1) return { ...open, kind: 'one-variant' };
   if (card.alike[0]?.length === card.variants.length) return { ...open, kind: 'identical' };
   if (card.seeds.length === 1) return { ...open, kind: 'one-seed' };
-  const found = asksForRank(card) ? rankBaseline(row, card) : findWinners(row, card);
-  return { ...open, ...found, caveats: [...found.caveats, ...shortRun(card)] };
+  const found = asksForBaselineRank(card) ? rankBaseline(row, card) : findWinners(row, card);
+  return { ...open, ...found, caveats: [...found.caveats, ...shortRunCaveats(card)] };
 }
 
 /** The variants between which a reader decides. A doubt about any other is a detail. */
-export function variantsAtStake(card: Scorecard): readonly string[] {
+export function shortlistedVariants(card: Scorecard): readonly string[] {
   const { kind, figure, leaders, against } = decide(card);
   const row = card.rows.find((each) => each.figure === figure);
   if (row === undefined) return card.variants;
-  const order = ranked(row, card.variants);
+  const order = rankVariants(row, card.variants);
   // A variant with a better mean may have lost only by that doubt.
-  const ahead = leaders.length === 0 ? order.slice(0, FEW) : order.slice(0, order.indexOf(leaders[0] ?? ''));
-  const isFew = kind !== 'winner' && card.variants.length <= FEW;
+  const ahead =
+    leaders.length === 0 ? order.slice(0, MAX_NAMED_VARIANTS) : order.slice(0, order.indexOf(leaders[0] ?? ''));
+  const isFew = kind !== 'winner' && card.variants.length <= MAX_NAMED_VARIANTS;
   return isFew ? card.variants : [card.baseline, ...leaders, ...ahead, ...(against === null ? [] : [against])];
 }
 
-type Finding = Partial<Decision> & Pick<Decision, 'kind' | 'caveats'>;
+type PartialDecision = Partial<Decision> & Pick<Decision, 'kind' | 'caveats'>;
 
 /** Whether some variants did their job and others did not, beyond chance. */
-export function isSplit({ fitness: { isBeyondChance, fit, unfit } }: Scorecard): boolean {
+export function hasSignificantFitnessSplit({ fitness: { isBeyondChance, fit, unfit } }: Scorecard): boolean {
   return isBeyondChance && fit.length > 0 && unfit.length > 0;
 }
 
-function findWinners(row: ScorecardRow, card: Scorecard): Finding {
+function findWinners(row: ScorecardRow, card: Scorecard): PartialDecision {
   const { fit, contenders, yardsticks } = card.fitness;
   const unfit = card.fitness.unfit.map(({ variant }) => variant);
-  const failing = failingMore(row, card);
-  const candidates = ranked(row, contenders).filter((variant) => !failing.includes(variant));
+  const failing = variantsFastByFailing(row, card);
+  const candidates = rankVariants(row, contenders).filter((variant) => !failing.includes(variant));
   const [first = ''] = candidates;
   const isBeaten = (variant: string) => row.apart.some(({ better, worse }) => better === first && worse === variant);
-  const leaders = nearerToFirst(row, candidates, candidates.find(isBeaten));
-  const bySplit = isSplit(card) ? splitClaims(row, leaders, card) : [];
+  const leaders = variantsNearLeader(row, candidates, candidates.find(isBeaten));
+  const bySplit = hasSignificantFitnessSplit(card) ? claimsAgainstUnfit(row, leaders, card) : [];
   const isWorse = (variant: string) => isBeaten(variant) || bySplit.some(({ worse }) => worse === variant);
   const outdone = card.variants.filter((variant) => ![...leaders, ...yardsticks].includes(variant) && isWorse(variant));
-  const [against = null] = ranked(row, outdone.includes(card.baseline) ? [card.baseline] : outdone);
+  const [against = null] = rankVariants(row, outdone.includes(card.baseline) ? [card.baseline] : outdone);
   const direct = against !== null && isBeaten(against) ? [{ figure: row.figure, better: first, worse: against }] : [];
-  const claims = distinct([...verdictClaims(card), ...direct, ...bySplit]);
-  if (leaders.length === 0 || (!isSplit(card) && outdone.length === 0))
-    return { kind: 'undecided', claims, caveats: fit.length === 0 ? [] : about('unfit', unfit) };
+  const claims = distinctClaims([...verdictClaims(card), ...direct, ...bySplit]);
+  if (leaders.length === 0 || (!hasSignificantFitnessSplit(card) && outdone.length === 0))
+    return { kind: 'undecided', claims, caveats: fit.length === 0 ? [] : caveatNaming('unfit', unfit) };
   const passedOver = contenders.filter((variant) => failing.includes(variant) && !isBeaten(variant));
   const unbeaten = candidates.filter((variant) => !leaders.includes(variant) && !isBeaten(variant));
   const caveats = [
-    ...(against === null ? [] : [...worstSeed(row, first, against), ...unequalChance(row, leaders, against, card)]),
-    ...lowerAvailability(row, leaders, card),
-    ...unfinishedMoves(leaders, card),
-    ...(against === null ? [] : price(row, leaders, against, card)),
-    ...about('also-fit', isSplit(card) && fit.length <= FEW ? candidates.filter(isBeaten) : []),
-    ...about('fast-by-failing', passedOver),
-    ...about('not-significant', unbeaten),
-    ...about('unfit', isSplit(card) ? unfit.filter((variant) => !isWorse(variant)) : []),
+    ...(against === null
+      ? []
+      : [...worstSeedCaveats(row, first, against), ...randomImbalanceCaveats(row, leaders, against, card)]),
+    ...availabilityCaveats(row, leaders, card),
+    ...unfinishedMoveCaveats(leaders, card),
+    ...(against === null ? [] : priceCaveats(row, leaders, against, card)),
+    ...caveatNaming(
+      'also-fit',
+      hasSignificantFitnessSplit(card) && fit.length <= MAX_NAMED_VARIANTS ? candidates.filter(isBeaten) : [],
+    ),
+    ...caveatNaming('fast-by-failing', passedOver),
+    ...caveatNaming('not-significant', unbeaten),
+    ...caveatNaming('unfit', hasSignificantFitnessSplit(card) ? unfit.filter((variant) => !isWorse(variant)) : []),
   ];
   const found = { leaders, against, claims, caveats };
   return fit.length === 0 ? { ...found, kind: 'nearest' } : { ...found, kind: 'winner', best: leaders };
 }
 
 /** A variant whose mean is nearer to a beaten one than to the first is unbeaten only because its seeds scatter more. */
-function nearerToFirst(row: ScorecardRow, order: readonly string[], beaten: string | undefined): readonly string[] {
+function variantsNearLeader(
+  row: ScorecardRow,
+  order: readonly string[],
+  beaten: string | undefined,
+): readonly string[] {
   const gap = (one?: string, other?: string) =>
     Math.abs((cellOf(row, one)?.rankedBy ?? 0) - (cellOf(row, other)?.rankedBy ?? 0));
   return beaten === undefined ? order : order.filter((variant) => gap(variant, order[0]) <= gap(variant, beaten));
 }
 
-function distinct(claims: readonly Claim[]): readonly Claim[] {
+function distinctClaims(claims: readonly Claim[]): readonly Claim[] {
   return [...new Map(claims.map((claim) => [JSON.stringify(claim), claim])).values()];
 }
 
 /** A variant that fails only on some seeds may still equal the best, unless it is beaten. */
-function splitClaims(row: ScorecardRow, best: readonly string[], { fitness, rows }: Scorecard): Claim[] {
+function claimsAgainstUnfit(row: ScorecardRow, best: readonly string[], { fitness, rows }: Scorecard): Claim[] {
   const isApart = ({ figure, better, worse }: Claim) =>
     rows.find((each) => each.figure === figure)?.apart.some((pair) => pair.better === better && pair.worse === worse);
   return fitness.unfit.flatMap(({ variant: worse, missed, failedShare }) =>
@@ -135,17 +145,17 @@ function splitClaims(row: ScorecardRow, best: readonly string[], { fitness, rows
 
 /** The claims in the verdict's sentences: a variant beats all others, or at least the baseline. */
 function verdictClaims(card: Scorecard): Claim[] {
-  return directedHeadlines(card).flatMap(({ figure, apart, best, leaders }) =>
+  return rankableHeadlineRows(card).flatMap(({ figure, apart, best, leaders }) =>
     apart
       .filter(({ better, worse }) => better === best || (better === leaders[0] && worse === card.baseline))
       .map((pair) => ({ figure, ...pair })),
   );
 }
 
-function rankBaseline(row: ScorecardRow, card: Scorecard): Finding {
+function rankBaseline(row: ScorecardRow, card: Scorecard): PartialDecision {
   const { baseline, fitness, dropped } = card;
-  const failing = failingMore(row, card);
-  const beatBaseline = ranked(row, fitness.fit).filter((variant) =>
+  const failing = variantsFastByFailing(row, card);
+  const beatBaseline = rankVariants(row, fitness.fit).filter((variant) =>
     row.apart.some((pair) => pair.better === variant && pair.worse === baseline),
   );
   const best = recommendedInRanking(beatBaseline, failing, row, card);
@@ -156,13 +166,13 @@ function rankBaseline(row: ScorecardRow, card: Scorecard): Finding {
     kind: 'ranking',
     best,
     leaders: best,
-    claims: directedHeadlines(card).flatMap(({ figure, apart }) => apart.map((pair) => ({ figure, ...pair }))),
+    claims: rankableHeadlineRows(card).flatMap(({ figure, apart }) => apart.map((pair) => ({ figure, ...pair }))),
     caveats: [
-      ...about('unfit', unfit),
-      ...about('fast-by-failing', passedOver),
-      ...lowerAvailability(row, best, card),
-      ...unfinishedMoves([baseline, ...best], card),
-      ...price(row, best, baseline, card),
+      ...caveatNaming('unfit', unfit),
+      ...caveatNaming('fast-by-failing', passedOver),
+      ...availabilityCaveats(row, best, card),
+      ...unfinishedMoveCaveats([baseline, ...best], card),
+      ...priceCaveats(row, best, baseline, card),
     ],
   };
 }
@@ -176,17 +186,17 @@ function recommendedInRanking(
 ): readonly string[] {
   const { baseline, fitness } = card;
   const isSound = (variant: string) => !failing.includes(variant);
-  if (beatBaseline.some(isSound)) return beatBaseline.filter(isSound).slice(0, FEW);
-  if (!isSound(baseline)) return ranked(row, fitness.fit).filter(isSound).slice(0, 1);
+  if (beatBaseline.some(isSound)) return beatBaseline.filter(isSound).slice(0, MAX_NAMED_VARIANTS);
+  if (!isSound(baseline)) return rankVariants(row, fitness.fit).filter(isSound).slice(0, 1);
   const isAhead = fitness.fit.includes(baseline) && row.apart.some((pair) => pair.better === baseline);
-  return isAhead ? [...closeRivals(row, card).slice(0, FEW - 1), baseline] : [];
+  return isAhead ? [...closeRivals(row, card).slice(0, MAX_NAMED_VARIANTS - 1), baseline] : [];
 }
 
 /** Unbeaten variants with a better mean than the baseline, over an exact sample on every seed. */
 function closeRivals(row: ScorecardRow, card: Scorecard): readonly string[] {
-  const order = ranked(row, card.fitness.fit);
+  const order = rankVariants(row, card.fitness.fit);
   const own = cellOf(row, card.baseline);
-  const failing = failingMore(row, card);
+  const failing = variantsFastByFailing(row, card);
   return order.slice(0, order.indexOf(card.baseline)).filter((variant) => {
     const cell = cellOf(row, variant);
     const isExact = cell?.samples === card.seeds.length && !cell.atLeast;

@@ -1,8 +1,8 @@
 import { formatValue } from '../../answer/format.ts';
-import { ERROR } from '../statistics/certainty.ts';
-import { SHARE_WITHIN, TIE_WITHIN } from '../statistics/margins.ts';
+import { FRACTION_TIE_MARGIN, TIE_MARGIN } from '../statistics/margins.ts';
 import type { PairedDifference } from '../statistics/paired.ts';
-import { cellOf, rank, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
+import { cellOf, rankCells, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
+import { ALPHA } from '../statistics/significance.ts';
 
 export type Margin = NonNullable<ScorecardRow['lead']>;
 
@@ -22,7 +22,7 @@ export type Standing =
 
 type Groups = Readonly<Record<'front' | 'scattered' | 'beaten', readonly string[]>>;
 
-export function standingIn(row: ScorecardRow, card: Scorecard): Standing {
+export function judgeStanding(row: ScorecardRow, card: Scorecard): Standing {
   const { cells, leaders, lead, best } = row;
   const first = cellOf(row, leaders[0]);
   if (cells.every(({ samples }) => samples === 0)) return { kind: 'no-sample' };
@@ -33,18 +33,18 @@ export function standingIn(row: ScorecardRow, card: Scorecard): Standing {
   if (lead === null) return { kind: 'no-rival', leader: first.variant };
   if (lead.difference.pairs < 2) return { kind: 'one-seed', lead };
   if (best === card.baseline) return { kind: 'baseline-best', lead };
-  const close = { lead, isTie: isTie(lead, row), isDoubtful: lead.difference.probability <= ERROR };
+  const close = { lead, isTie: isTie(lead, row), isDoubtful: lead.difference.probability <= ALPHA };
   if (first.judgement === 'better' && first.difference !== null)
     return { kind: 'beats-baseline', toBaseline: first.difference, ...close };
   if (best !== null) return { kind: 'best', lead };
   if (leaders.length === 1) return { kind: 'partly-sampled', lead };
-  const equal = equalityIn(row, lead);
+  const equal = findEqualStanding(row, lead);
   if (equal !== undefined) return equal;
   if (leaders.length === cells.length) return { kind: 'none-apart', ...close };
-  return { kind: 'some-lead', ...close, ...groupsIn(row, card) };
+  return { kind: 'some-lead', ...close, ...groupLeaders(row, card) };
 }
 
-function equalityIn(row: ScorecardRow, { variant: leader, difference }: Margin): Standing | undefined {
+function findEqualStanding(row: ScorecardRow, { variant: leader, difference }: Margin): Standing | undefined {
   const { cells, leaders, unit } = row;
   if (cells.every(({ mean }) => mean === cells[0]?.mean)) return { kind: 'all-equal', leader };
   if (cells.every(({ rankedBy }) => rankedBy === cells[0]?.rankedBy)) return { kind: 'equal-by-seed' };
@@ -55,13 +55,13 @@ function equalityIn(row: ScorecardRow, { variant: leader, difference }: Margin):
   return areEqual ? { kind: 'leaders-equal', leader, variants } : undefined;
 }
 
-function groupsIn({ cells, leaders, better }: ScorecardRow, { seeds, fitness }: Scorecard): Groups {
+function groupLeaders({ cells, leaders, better }: ScorecardRow, { seeds, fitness }: Scorecard): Groups {
   // The tie is between the leaders only. The recommended variant may be one of the others.
   const beaten = cells.flatMap(({ variant, samples }) =>
     samples === seeds.length && fitness.fit.includes(variant) && !leaders.includes(variant) ? variant : [],
   );
   // A variant with a worse mean than a beaten one is unbeaten only because its difference varies more.
-  const order = rank(cells, better);
+  const order = rankCells(cells, better);
   const scattered = leaders
     .slice(1)
     .filter((each) => beaten.some((other) => order.indexOf(other) < order.indexOf(each)));
@@ -73,7 +73,7 @@ function isTie({ difference }: Margin, { unit, leaders, cells }: ScorecardRow): 
   const { absolute, relative, baseMean } = difference;
   const share = unit === 'fraction';
   const { low, high } = share || relative === null ? absolute : relative;
-  const margin = share ? SHARE_WITHIN : TIE_WITHIN * (relative === null ? Math.abs(baseMean) : 1);
+  const margin = share ? FRACTION_TIE_MARGIN : TIE_MARGIN * (relative === null ? Math.abs(baseMean) : 1);
   const means = cells.flatMap(({ variant, mean }) => (mean !== null && leaders.includes(variant) ? [mean] : []));
   const spread = Math.max(...means) - Math.min(...means);
   return (
@@ -81,6 +81,6 @@ function isTie({ difference }: Margin, { unit, leaders, cells }: ScorecardRow): 
     low !== null &&
     high !== null &&
     Math.max(-low, high) <= margin &&
-    spread <= (share ? SHARE_WITHIN : TIE_WITHIN * Math.abs(baseMean))
+    spread <= (share ? FRACTION_TIE_MARGIN : TIE_MARGIN * Math.abs(baseMean))
   );
 }

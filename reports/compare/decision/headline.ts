@@ -1,22 +1,28 @@
 import type { Findings } from '../../answer/answer.ts';
 import { capitalised, counted, formatList, formatValue, inSentence, ordinal, shorten } from '../../answer/format.ts';
 import { firstThatFits } from '../../answer/headline.ts';
-import { metThroughout, type SloOutcome } from '../statistics/failures.ts';
-import { SHARE_WITHIN, TIE_WITHIN } from '../statistics/margins.ts';
-import { cellOf, ranked, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
+import { isMetOnEverySeed, type SloOutcome } from '../statistics/failures.ts';
+import { FRACTION_TIE_MARGIN, TIE_MARGIN } from '../statistics/margins.ts';
+import { cellOf, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
 import type { Caveat } from './caveats.ts';
 import { formatMean } from './cell-text.ts';
-import { type Decision, FEW, isSplit } from './decide.ts';
-import { directedHeadlines } from './deciding-figure.ts';
-import { frontOf } from './front.ts';
-import { clause, job, lacksOnlyRoom, namesOf, range } from './phrase.ts';
+import { type Decision, hasSignificantFitnessSplit, MAX_NAMED_VARIANTS } from './decide.ts';
+import { rankableHeadlineRows } from './deciding-figure.ts';
+import { findLeadersByMean } from './leaders-by-mean.ts';
+import {
+  describeCaveat,
+  describeObjectives,
+  describeRange,
+  failOnlyForDiskSpace,
+  formatVariantNames,
+} from './phrase.ts';
 import { describeChangeBriefly } from './price.ts';
-import { fewOrCount, placeOf, rivalsOf } from './standings.ts';
+import { formatNamesOrCount, groupRivals, placeOf } from './standings.ts';
 
 export type Opening = Pick<Findings, 'headline' | 'why'>;
 
 /** What a headline must keep of a caveat. The winner stands without the others. */
-const DOUBTS: Readonly<Partial<Record<Caveat['kind'], string>>> = {
+const CAVEATS_IN_HEADLINE: Readonly<Partial<Record<Caveat['kind'], string>>> = {
   'worst-seed': 'its worst seed is far worse',
   'fails-more': 'more requests fail',
   'favoured-by-chance': 'chance favours it',
@@ -26,55 +32,64 @@ const DOUBTS: Readonly<Partial<Record<Caveat['kind'], string>>> = {
 };
 
 /** A decision as headline and reason. Figures and names give way before a doubt does. */
-export function openingOf(decision: Decision, card: Scorecard): Opening {
+export function summariseDecision(decision: Decision, card: Scorecard): Opening {
   const row = card.rows.find(({ figure }) => figure === decision.figure);
   if (row === undefined) return { headline: 'No run gave a figure to compare', why: [] };
-  const order = ranked(row, card.variants);
+  const order = rankVariants(row, card.variants);
   const withRange = (claim: string) =>
-    firstThatFits(`${claim}: ${range(row, card.variants)}`, `${claim}: ${span(row, order)}`, claim);
-  const noneFit = `No variant ${job(1, card)}`;
+    firstThatFits(`${claim}: ${describeRange(row, card.variants)}`, `${claim}: ${formatMeanSpan(row, order)}`, claim);
+  const noneFit = `No variant ${describeObjectives(1, card)}`;
   switch (decision.kind) {
     case 'no-figure':
     case 'one-variant':
-      return { headline: ofOneVariant(card), why: [] };
+      return { headline: oneVariantHeadline(card), why: [] };
     case 'identical':
       return { headline: withRange('All variants ran alike'), why: ['What differs between them changed no decision'] };
     case 'one-seed':
-      return { headline: ofOneSeed(row, card), why: ['One seed names no winner: compare on several (--seeds 5)'] };
+      return {
+        headline: oneSeedHeadline(row, card),
+        why: ['One seed names no winner: compare on several (--seeds 5)'],
+      };
     case 'undecided':
       return {
-        headline: card.fitness.fit.length === 0 ? withRange(noneFit) : ofUndecided(row, card),
-        why: whyUndecided(decision, row, card),
+        headline: card.fitness.fit.length === 0 ? withRange(noneFit) : undecidedHeadline(row, card),
+        why: explainUndecided(decision, row, card),
       };
     case 'nearest': {
-      const names = namesOf(decision.leaders, 'and');
-      const nearest = lacksOnlyRoom(card) ? `Given room, ${names} would lead` : `The nearest: ${names}`;
+      const names = formatVariantNames(decision.leaders, 'and');
+      const nearest = failOnlyForDiskSpace(card) ? `Given room, ${names} would lead` : `The nearest: ${names}`;
       const why = [
-        `${nearest}, with ${margin(decision.leaders, decision.against, row)}`,
-        ...clauses(decision, row, card),
+        `${nearest}, with ${describeMargin(decision.leaders, decision.against, row)}`,
+        ...describeCaveats(decision, row, card),
       ];
       return { headline: withRange(noneFit), why: [why.join('; ')] };
     }
     case 'ranking':
       return card.asksForOwn || decision.best.length === 0
-        ? ofRanking(decision, row, card)
-        : ofWinner({ ...decision, against: decision.best.includes(card.baseline) ? null : card.baseline }, row, card);
+        ? summariseRanking(decision, row, card)
+        : summariseWinner(
+            { ...decision, against: decision.best.includes(card.baseline) ? null : card.baseline },
+            row,
+            card,
+          );
     case 'winner':
-      return ofWinner(decision, row, card);
+      return summariseWinner(decision, row, card);
   }
 }
 
-function ofOneVariant(card: Scorecard): string {
-  const missed = card.slos.filter(({ failedSeeds }) => failedSeeds.length > 0).map((slo) => describeMiss(slo, card));
-  const figures = directedHeadlines(card).flatMap(({ label, unit, cells: [cell] }) =>
+function oneVariantHeadline(card: Scorecard): string {
+  const missed = card.slos
+    .filter(({ failedSeeds }) => failedSeeds.length > 0)
+    .map((slo) => describeMissedObjective(slo, card));
+  const figures = rankableHeadlineRows(card).flatMap(({ label, unit, cells: [cell] }) =>
     cell?.mean == null ? [] : `${inSentence(label)} is ${formatMean(cell, unit)}`,
   );
-  const leading = (all: readonly string[]) => [FEW, 2, 1].map((count) => all.slice(0, count));
+  const leading = (all: readonly string[]) => [MAX_NAMED_VARIANTS, 2, 1].map((count) => all.slice(0, count));
   if (missed.length > 0)
     return firstThatFits(...leading(missed).map((some) => capitalised(some.join('; '))), 'An objective is missed');
   if (figures.length === 0) return 'No run gave a figure to compare';
   // Without a sample on some seed an objective is neither met nor missed.
-  const isMet = card.slos.length > 0 && card.slos.every(metThroughout);
+  const isMet = card.slos.length > 0 && card.slos.every(isMetOnEverySeed);
   const [unfit] = card.fitness.unfit;
   const claim =
     unfit && (isMet || card.slos.length === 0) ? `the run ${unfit.why}: ` : isMet ? 'every objective is met: ' : '';
@@ -82,7 +97,7 @@ function ofOneVariant(card: Scorecard): string {
 }
 
 /** `availability is 96.1 %, below your 99.9 %`. */
-export function describeMiss(
+export function describeMissedObjective(
   { figure, label, unit, variant, max, min, worst, failedSeeds }: SloOutcome,
   card: Scorecard,
 ) {
@@ -95,73 +110,81 @@ export function describeMiss(
   return `${inSentence(label)} is ${formatMean(cell, unit)}, ${miss}`;
 }
 
-function ofOneSeed(row: ScorecardRow, card: Scorecard): string {
-  const all = [range(row, card.variants), span(row, ranked(row, card.variants))].map((text) => `On one seed, ${text}`);
-  const front = frontOf(row, card);
+function oneSeedHeadline(row: ScorecardRow, card: Scorecard): string {
+  const all = [describeRange(row, card.variants), formatMeanSpan(row, rankVariants(row, card.variants))].map(
+    (text) => `On one seed, ${text}`,
+  );
+  const front = findLeadersByMean(row, card);
   if (front === undefined) return firstThatFits(...all);
   const { leaders, against } = front;
-  const lead = `On one seed, ${namesOf(leaders, 'and')} ${leaders.length === 1 ? 'leads' : 'lead'}`;
-  return firstThatFits(`${lead}: ${margin(leaders, against, row)}`, `${lead}: ${span(row, leaders)}`, ...all);
+  const lead = `On one seed, ${formatVariantNames(leaders, 'and')} ${leaders.length === 1 ? 'leads' : 'lead'}`;
+  return firstThatFits(
+    `${lead}: ${describeMargin(leaders, against, row)}`,
+    `${lead}: ${formatMeanSpan(row, leaders)}`,
+    ...all,
+  );
 }
 
-function ofUndecided(row: ScorecardRow, card: Scorecard): string {
+function undecidedHeadline(row: ScorecardRow, card: Scorecard): string {
   const claim = `No clear winner over ${card.seeds.length} seeds`;
-  const named = `${claim}: ${range(row, card.variants)}`;
-  const unnamed = [`${claim}: ${span(row, ranked(row, card.variants))}`, claim];
-  const front = frontOf(row, card);
-  if (front === undefined || isTie(row)) return firstThatFits(named, ...unnamed);
+  const named = `${claim}: ${describeRange(row, card.variants)}`;
+  const unnamed = [`${claim}: ${formatMeanSpan(row, rankVariants(row, card.variants))}`, claim];
+  const front = findLeadersByMean(row, card);
+  if (front === undefined || areMeansTied(row)) return firstThatFits(named, ...unnamed);
   const { leaders, against, isWide } = front;
-  const lead = `${claim}; ${namesOf(leaders, 'and')} ${leaders.length === 1 ? 'leads' : 'lead'}`;
+  const lead = `${claim}; ${formatVariantNames(leaders, 'and')} ${leaders.length === 1 ? 'leads' : 'lead'}`;
   const [ours, theirs] = [leaders[0], against].map((variant) => formatMean(cellOf(row, variant), row.unit));
   // The reason names the figure of a wide lead.
   const wide = [
-    `${lead}: ${margin(leaders, against, row)}`,
+    `${lead}: ${describeMargin(leaders, against, row)}`,
     `${lead} with ${ours} against ${theirs} for ${shorten(against)}`,
   ];
   return firstThatFits(
     ...(isWide ? wide : []),
     named,
-    `${lead}: ${span(row, leaders)}`,
+    `${lead}: ${formatMeanSpan(row, leaders)}`,
     `${lead} in ${inSentence(row.label)}`,
     lead,
     ...unnamed,
   );
 }
 
-function isTie({ cells, unit }: ScorecardRow): boolean {
+function areMeansTied({ cells, unit }: ScorecardRow): boolean {
   const means = cells.flatMap(({ mean }) => mean ?? []);
   const least = Math.min(...means);
-  return Math.max(...means) - least <= (unit === 'fraction' ? SHARE_WITHIN : TIE_WITHIN * least);
+  return Math.max(...means) - least <= (unit === 'fraction' ? FRACTION_TIE_MARGIN : TIE_MARGIN * least);
 }
 
-function whyUndecided(decision: Decision, row: ScorecardRow, card: Scorecard): string[] {
+function explainUndecided(decision: Decision, row: ScorecardRow, card: Scorecard): string[] {
   // The table marks missed objectives.
   const isMarked = card.fitness.unfit.every(({ missed }) => missed.length > 0);
   const caveats = decision.caveats.filter(({ kind }) => kind !== 'unfit' || !isMarked);
-  const said = clauses({ ...decision, caveats }, row, card);
+  const said = describeCaveats({ ...decision, caveats }, row, card);
   const canDecide = card.fitness.fit.length > 0 && !row.cells.every(({ atLeast }) => atLeast);
-  const hope = frontOf(row, card)?.isWide
+  const hope = findLeadersByMean(row, card)?.isWide
     ? `the gap in ${inSentence(row.label)} is wide on every seed, so more seeds should settle it`
     : 'more seeds may decide';
   if (canDecide)
-    said.push(isTie(row) ? 'the means hardly differ' : `${hope} (--seeds ${Math.max(10, 2 * card.seeds.length)})`);
-  return sentenceOf(said, card);
+    said.push(
+      areMeansTied(row) ? 'the means hardly differ' : `${hope} (--seeds ${Math.max(10, 2 * card.seeds.length)})`,
+    );
+  return joinClauses(said, card);
 }
 
-function ofWinner(decision: Decision, row: ScorecardRow, card: Scorecard): Opening {
+function summariseWinner(decision: Decision, row: ScorecardRow, card: Scorecard): Opening {
   const { best, against, caveats } = decision;
-  const areOnlyFit = isSplit(card) && best.length === card.fitness.fit.length;
+  const areOnlyFit = hasSignificantFitnessSplit(card) && best.length === card.fitness.fit.length;
   const told = caveats.filter(({ kind }) => kind !== 'unfit' || (!areOnlyFit && decision.kind === 'winner'));
-  const said = clauses({ ...decision, caveats: told }, row, card);
-  if (areOnlyFit) said.unshift(`only ${best.length === 1 ? 'it' : 'they'} ${job(best.length, card)}`);
-  const why = sentenceOf(said.length > 0 ? said : [`the lead is significant over ${card.seeds.length} seeds`], card);
+  const said = describeCaveats({ ...decision, caveats: told }, row, card);
+  if (areOnlyFit) said.unshift(`only ${best.length === 1 ? 'it' : 'they'} ${describeObjectives(best.length, card)}`);
+  const why = joinClauses(said.length > 0 ? said : [`the lead is significant over ${card.seeds.length} seeds`], card);
   const names = best.map((name) => shorten(name));
   const many = counted(best.length, 'variant');
-  const doubts = caveats.flatMap(({ kind }) => DOUBTS[kind] ?? []);
+  const doubts = caveats.flatMap(({ kind }) => CAVEATS_IN_HEADLINE[kind] ?? []);
   if (doubts.length > 0) {
     const verb = best.length === 1 ? 'leads' : 'lead';
     const leads = `${formatList(names)} ${verb}`;
-    const wordings = [`${leads} with ${span(row, best)}`, leads, `${many} ${verb}`];
+    const wordings = [`${leads} with ${formatMeanSpan(row, best)}`, leads, `${many} ${verb}`];
     const last = `${many} ${verb}, but with ${counted(doubts.length, 'caveat')}`;
     return { headline: firstThatFits(...wordings.map((text) => `${text}, but ${formatList(doubts)}`), last), why };
   }
@@ -170,71 +193,73 @@ function ofWinner(decision: Decision, row: ScorecardRow, card: Scorecard): Openi
   const wordings = [`Use ${formatList(names, 'or')}`, `Use one of ${many}`].flatMap((use) =>
     // The price of one of several is not that of all.
     (best.length === 1 ? prices : prices.slice(-1)).flatMap((but) =>
-      [`${use}: ${margin(best, against, row)}`, `${use}: ${span(row, best)}`, use].map((text) => text + but),
+      [`${use}: ${describeMargin(best, against, row)}`, `${use}: ${formatMeanSpan(row, best)}`, use].map(
+        (text) => text + but,
+      ),
     ),
   );
   return { headline: firstThatFits(...wordings), why };
 }
 
-function ofRanking(decision: Decision, row: ScorecardRow, card: Scorecard): Opening {
+function summariseRanking(decision: Decision, row: ScorecardRow, card: Scorecard): Opening {
   const { baseline, fitness } = card;
   const name = shorten(baseline, 28);
   const own = cellOf(row, baseline);
   const place = own === undefined ? null : placeOf(own, row);
   const caveats = decision.caveats.filter(({ kind }) => kind !== 'unfit');
-  const said = clauses({ ...decision, caveats }, row, card);
+  const said = describeCaveats({ ...decision, caveats }, row, card);
   if (place === null)
     return {
       headline: firstThatFits(`${name} has no known place in ${inSentence(row.label)}`),
-      why: sentenceOf(said, card),
+      why: joinClauses(said, card),
     };
   const failsMore = caveats.some((each) => each.kind === 'fast-by-failing' && each.variants.includes(baseline));
   const flaw = fitness.unfit.find(({ variant }) => variant === baseline)?.why ?? (failsMore && 'fails more requests');
-  const but = flaw ? `, but ${flaw}` : caveats.some(({ kind }) => DOUBTS[kind]) ? ', with caveats' : '';
+  const but = flaw ? `, but ${flaw}` : caveats.some(({ kind }) => CAVEATS_IN_HEADLINE[kind]) ? ', with caveats' : '';
   const sampled = row.cells.filter(({ mean }) => mean !== null);
   const isShared = sampled.some((cell) => cell !== own && placeOf(cell, row) === place);
   const stands = `${name} is ${isShared ? 'joint ' : ''}${ordinal(place)} of ${sampled.length}`;
-  const { better, worse, close, out, why } = rivalsOf(row, card);
+  const { better, worse, close, out, why } = groupRivals(row, card);
   const withMeans = better
-    .slice(0, FEW)
+    .slice(0, MAX_NAMED_VARIANTS)
     .map((rival) => `${shorten(rival)} (${formatMean(cellOf(row, rival), row.unit)})`);
   const ahead =
-    better.length > FEW
+    better.length > MAX_NAMED_VARIANTS
       ? `${better.length} are significantly better, above all ${withMeans[0]}`
       : `Only ${formatList(withMeans)} ${better.length === 1 ? 'is' : 'are'} significantly better`;
   const others = [
-    worse.length > 0 && `it beats ${fewOrCount(worse)}`,
-    close.length > 0 && `the difference to ${fewOrCount(close)} may be chance`,
-    out.length > 0 && `${fewOrCount(out)} ${why} and stopped early`,
+    worse.length > 0 && `it beats ${formatNamesOrCount(worse)}`,
+    close.length > 0 && `the difference to ${formatNamesOrCount(close)} may be chance`,
+    out.length > 0 && `${formatNamesOrCount(out)} ${why} and stopped early`,
   ].filter((text) => text !== false);
   return {
     headline: firstThatFits(
       `${stands} in ${inSentence(row.label)}, with ${formatMean(own, row.unit)}${but}`,
       stands + but,
     ),
-    why: [better.length === 0 ? 'No rival is significantly better' : ahead, ...sentenceOf([...others, ...said], card)],
+    why: [better.length === 0 ? 'No rival is significantly better' : ahead, ...joinClauses([...others, ...said], card)],
   };
 }
 
-function clauses(decision: Decision, row: ScorecardRow, card: Scorecard): string[] {
-  return decision.caveats.flatMap((caveat) => clause(caveat, decision, row, card));
+function describeCaveats(decision: Decision, row: ScorecardRow, card: Scorecard): string[] {
+  return decision.caveats.flatMap((caveat) => describeCaveat(caveat, decision, row, card));
 }
 
 /** Clauses as one sentence, or none. */
-function sentenceOf(said: readonly string[], card: Scorecard): string[] {
+function joinClauses(said: readonly string[], card: Scorecard): string[] {
   const [first = ''] = said;
   const text = said.join('; ');
   // The name of a variant keeps its case.
   return said.length === 0 ? [] : [card.variants.includes(first.split(/[ ,]/)[0] ?? '') ? text : capitalised(text)];
 }
 
-function margin(best: readonly string[], against: string | null, row: ScorecardRow): string {
-  if (against === null) return span(row, best);
-  return `${span(row, best)} against ${formatMean(cellOf(row, against), row.unit)} for ${shorten(against)}`;
+function describeMargin(best: readonly string[], against: string | null, row: ScorecardRow): string {
+  if (against === null) return formatMeanSpan(row, best);
+  return `${formatMeanSpan(row, best)} against ${formatMean(cellOf(row, against), row.unit)} for ${shorten(against)}`;
 }
 
 /** `get p99 21 ms to 24 ms`, of variants in their order. */
-function span(row: ScorecardRow, variants: readonly string[]): string {
+function formatMeanSpan(row: ScorecardRow, variants: readonly string[]): string {
   const ends = new Set([variants[0], variants.at(-1)].map((variant) => formatMean(cellOf(row, variant), row.unit)));
   return `${inSentence(row.label)} ${[...ends].join(' to ')}`;
 }

@@ -1,14 +1,14 @@
 import { median } from 'simple-statistics';
 import type { Scorecard } from '../statistics/scorecard.ts';
 import type { Trials } from '../statistics/trials.ts';
-import { answeringRow } from './deciding-figure.ts';
+import { findDecidingRow } from './deciding-figure.ts';
 
 /**
  * The one seed that charts and the hotspot show, so that all variants saw the same traffic and faults: that on which
  * they stand closest to their own medians in the figure of the answer.
  */
 export function medianSeed(trials: Trials, card: Scorecard): number {
-  const key = answeringRow(card)?.figure ?? card.rows[0]?.figure ?? '';
+  const key = findDecidingRow(card)?.figure ?? card.rows[0]?.figure ?? '';
   const candidates = sharedSeeds(trials);
   const distance = (seed: number): number =>
     trials.variants.reduce((sum, variant) => {

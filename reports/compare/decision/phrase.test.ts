@@ -4,7 +4,7 @@ import { comparing } from '../../testdata/comparing.ts';
 import { scorecard } from '../statistics/scorecard.ts';
 import type { Caveat } from './caveats.ts';
 import { decide } from './decide.ts';
-import { phrase } from './phrase.ts';
+import { describeDecision } from './phrase.ts';
 
 const getP99Ms = { slow: [800, 900, 1000], edgy: [90, 99, 111], fast: [20, 22, 24] };
 const { comparison, records } = comparing({ getP99Ms }, { slo: [{ figure: 'getP99Ms', max: 100 }] });
@@ -16,7 +16,7 @@ it.each([
   ['one-seed', 'One seed names no winner: get p99 from 22 ms (fast) to 900 ms (slow)'],
   ['undecided', 'No clear winner over 3 seeds: get p99 from 22 ms (fast) to 900 ms (slow)'],
 ] as const)('words the decision %s', (kind, sentence) => {
-  expect(phrase({ ...decide(card), kind }, card)).toBe(sentence);
+  expect(describeDecision({ ...decide(card), kind }, card)).toBe(sentence);
 });
 
 it.each([
@@ -26,7 +26,7 @@ it.each([
 ])('gives the figures of all leaders %j', (leaders, figures) => {
   const { comparison, records } = comparing({ getP99Ms: { a: [20, 22], b: [22, 20], c: [19, 25], d: [22, 24] } });
   const tied = scorecard(comparison, records);
-  expect(phrase({ ...decide(tied), kind: 'winner', leaders }, tied)).toContain(figures);
+  expect(describeDecision({ ...decide(tied), kind: 'winner', leaders }, tied)).toContain(figures);
 });
 
 const pair = (ours: number, theirs: number) => ({
@@ -48,7 +48,7 @@ it.each<[Caveat, string]>([
     'slow missed an objective (all seeds); edgy missed an objective, which may be chance',
   ],
 ])('words the caveat $kind', (caveat, clause) => {
-  expect(phrase({ ...decide(card), caveats: [caveat] }, card)).toBe(`${WINNER}; ${clause}`);
+  expect(describeDecision({ ...decide(card), caveats: [caveat] }, card)).toBe(`${WINNER}; ${clause}`);
 });
 
 it('lets no line end between a number and its unit', () => {

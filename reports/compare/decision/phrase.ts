@@ -11,60 +11,60 @@ import {
   shorten,
 } from '../../answer/format.ts';
 import { wordNotice } from '../../answer/notices.ts';
-import { metThroughout, sloKey } from '../statistics/failures.ts';
+import { isMetOnEverySeed, sloKey } from '../statistics/failures.ts';
 import { OVERFILLED } from '../statistics/fitness.ts';
-import { cellOf, ranked, type Scorecard, type ScorecardRow, worstOf } from '../statistics/scorecard.ts';
+import { cellOf, rankVariants, type Scorecard, type ScorecardRow, worstSeedValue } from '../statistics/scorecard.ts';
 import type { Caveat } from './caveats.ts';
 import { formatMean } from './cell-text.ts';
-import { hasUnequalObjective } from './chance.ts';
-import { type Decision, FEW, isSplit } from './decide.ts';
-import { directedHeadlines } from './deciding-figure.ts';
+import { type Decision, hasSignificantFitnessSplit, MAX_NAMED_VARIANTS } from './decide.ts';
+import { rankableHeadlineRows } from './deciding-figure.ts';
 import { describeChange } from './price.ts';
-import { standingOfBaseline } from './standings.ts';
+import { hasUnequalObjective } from './random-imbalance.ts';
+import { describeBaselineRanks } from './standings.ts';
 
 /** A decision in words: the conclusion, then a clause for each caveat. */
-export function phrase(decision: Decision, card: Scorecard): string {
+export function describeDecision(decision: Decision, card: Scorecard): string {
   const row = card.rows.find(({ figure }) => figure === decision.figure);
   if (row === undefined) return 'No run gave a figure to compare';
-  const clauses = decision.caveats.flatMap((caveat) => clause(caveat, decision, row, card));
-  return [conclusion(decision, row, card), ...clauses].join('; ');
+  const clauses = decision.caveats.flatMap((caveat) => describeCaveat(caveat, decision, row, card));
+  return [describeConclusion(decision, row, card), ...clauses].join('; ');
 }
 
-function conclusion(decision: Decision, row: ScorecardRow, card: Scorecard): string {
+function describeConclusion(decision: Decision, row: ScorecardRow, card: Scorecard): string {
   const { kind, leaders } = decision;
   const { variants, fitness, seeds } = card;
   const isOne = leaders.length === 1;
   switch (kind) {
     case 'no-figure':
     case 'one-variant':
-      return alone(directedHeadlines(card), card);
+      return describeSingleVariant(rankableHeadlineRows(card), card);
     case 'identical':
       return wordNotice(notice('identical', 'decisive', { variants }));
     case 'one-seed':
-      return `One seed names no winner: ${range(row, variants)}`;
+      return `One seed names no winner: ${describeRange(row, variants)}`;
     case 'ranking':
-      return standingOfBaseline(card, [row])[0] ?? '';
+      return describeBaselineRanks(card, [row])[0] ?? '';
     case 'undecided': {
-      const noneFit = fitness.fit.length === 0 ? `; no variant ${job(1, card)}` : '';
-      return `No clear winner over ${seeds.length} seeds: ${range(row, variants)}${noneFit}`;
+      const noneFit = fitness.fit.length === 0 ? `; no variant ${describeObjectives(1, card)}` : '';
+      return `No clear winner over ${seeds.length} seeds: ${describeRange(row, variants)}${noneFit}`;
     }
     case 'nearest': {
-      const nearest = lacksOnlyRoom(card)
-        ? `given room, ${namesOf(leaders, 'and')} would lead`
-        : `nearest ${isOne ? 'comes' : 'come'} ${namesOf(leaders, 'and')}`;
-      return `No variant ${job(1, card)}; ${nearest}: ${margin(decision, row)}`;
+      const nearest = failOnlyForDiskSpace(card)
+        ? `given room, ${formatVariantNames(leaders, 'and')} would lead`
+        : `nearest ${isOne ? 'comes' : 'come'} ${formatVariantNames(leaders, 'and')}`;
+      return `No variant ${describeObjectives(1, card)}; ${nearest}: ${describeMargin(decision, row)}`;
     }
     case 'winner': {
       const areSame = !isOne && card.alike.some((group) => leaders.every((variant) => group.includes(variant)));
-      const areOnlyFit = isSplit(card) && leaders.length === fitness.fit.length;
-      const reason = areOnlyFit ? `only ${isOne ? 'it' : 'they'} ${job(leaders.length, card)}; ` : '';
-      const names = `${namesOf(leaders, 'or')}${areSame ? ', the same event by event' : ''}`;
-      return `Use ${names}: ${reason}${margin(decision, row)}`;
+      const areOnlyFit = hasSignificantFitnessSplit(card) && leaders.length === fitness.fit.length;
+      const reason = areOnlyFit ? `only ${isOne ? 'it' : 'they'} ${describeObjectives(leaders.length, card)}; ` : '';
+      const names = `${formatVariantNames(leaders, 'or')}${areSame ? ', the same event by event' : ''}`;
+      return `Use ${names}: ${reason}${describeMargin(decision, row)}`;
     }
   }
 }
 
-export function clause(
+export function describeCaveat(
   caveat: Caveat,
   { kind, best }: Decision,
   row: ScorecardRow,
@@ -98,16 +98,16 @@ export function clause(
       return `the price${whose}: ${formatList(caveat.costs.map(describeChange))}`;
     }
     case 'also-fit':
-      return `${namesOf(caveat.variants, 'and')} also ${job(caveat.variants.length, card)}`;
+      return `${formatVariantNames(caveat.variants, 'and')} also ${describeObjectives(caveat.variants.length, card)}`;
     case 'fast-by-failing': {
-      const instead = kind === 'ranking' && best.length > 0 ? `, so use ${namesOf(best, 'or')}` : '';
-      return `more requests fail under ${namesOf(caveat.variants, 'and')}${instead}`;
+      const instead = kind === 'ranking' && best.length > 0 ? `, so use ${formatVariantNames(best, 'or')}` : '';
+      return `more requests fail under ${formatVariantNames(caveat.variants, 'and')}${instead}`;
     }
     case 'not-significant':
-      return `no significant difference to ${namesOf(caveat.variants, 'and')}`;
+      return `no significant difference to ${formatVariantNames(caveat.variants, 'and')}`;
     case 'unfit': {
       const unfit = card.fitness.unfit.filter(({ variant }) => caveat.variants.includes(variant));
-      return kind === 'ranking' ? unfitInRanking(unfit, card) : unfitByName(unfit);
+      return kind === 'ranking' ? describeUnfitInRanking(unfit, card) : describeUnfitByName(unfit);
     }
     case 'run-too-short':
       return 'none finished, so a longer duration may decide';
@@ -117,17 +117,17 @@ export function clause(
 type Unfit = Scorecard['fitness']['unfit'];
 
 /** The baseline by name; many others by their number. */
-function unfitInRanking(unfit: Unfit, { baseline, variants }: Scorecard): string[] {
+function describeUnfitInRanking(unfit: Unfit, { baseline, variants }: Scorecard): string[] {
   const own = unfit.filter(({ variant }) => variant === baseline);
   const others = unfit.filter(({ variant }) => variant !== baseline);
   const howOf = ({ why, failedShare }: Unfit[number]) => `${why}${failedShare < 1 ? ' on some seeds' : ''}`;
   return [...groupBy(own, howOf), ...groupBy(others, howOf)].map(([how, those]) => {
     const names = those.map(({ variant }) => variant);
-    return `${names.length > FEW ? `${names.length} of all ${variants.length}` : namesOf(names, 'and')} ${how}`;
+    return `${names.length > MAX_NAMED_VARIANTS ? `${names.length} of all ${variants.length}` : formatVariantNames(names, 'and')} ${how}`;
   });
 }
 
-function unfitByName(unfit: Unfit): string[] {
+function describeUnfitByName(unfit: Unfit): string[] {
   const howOf = ({ why, failedShare }: Unfit[number]) =>
     `${why}${failedShare === 1 ? ' (all seeds)' : ', which may be chance'}`;
   const surestFirst = unfit.toSorted((a, b) => b.failedShare - a.failedShare);
@@ -137,37 +137,41 @@ function unfitByName(unfit: Unfit): string[] {
 }
 
 /** `get p99 22 ms (worst seed 23 ms) against 672 ms for random`. */
-function margin({ leaders, against }: Decision, row: ScorecardRow): string {
+function describeMargin({ leaders, against }: Decision, row: ScorecardRow): string {
   const cells = leaders.flatMap((name) => cellOf(row, name) ?? []);
-  const means = summarise(
+  const means = formatValuesOrRange(
     cells,
     ({ mean }) => mean,
     (cell) => formatMean(cell, row.unit),
   );
   const loser =
     against === null ? '' : ` against ${formatMean(cellOf(row, against), row.unit)} for ${shorten(against)}`;
-  return `${inSentence(row.label)} ${means} (${worstSeeds(leaders, row)})${loser}`;
+  return `${inSentence(row.label)} ${means} (${formatWorstSeeds(leaders, row)})${loser}`;
 }
 
-function worstSeeds(leaders: readonly string[], row: ScorecardRow): string {
+function formatWorstSeeds(leaders: readonly string[], row: ScorecardRow): string {
   const cells = leaders.flatMap((name) => cellOf(row, name) ?? []);
-  const worst = summarise(
+  const worst = formatValuesOrRange(
     cells,
-    (cell) => worstOf(cell, row),
-    (cell) => formatValue(worstOf(cell, row), row.unit, cell.atLeast),
+    (cell) => worstSeedValue(cell, row),
+    (cell) => formatValue(worstSeedValue(cell, row), row.unit, cell.atLeast),
   );
   return `worst seed${cells.length === 1 ? '' : 's'} ${worst}`;
 }
 
 /** One value if all read the same, each of a few, and the range of many. */
-function summarise<T>(items: readonly T[], sizeOf: (item: T) => number | null, format: (item: T) => string): string {
+function formatValuesOrRange<T>(
+  items: readonly T[],
+  sizeOf: (item: T) => number | null,
+  format: (item: T) => string,
+): string {
   const rising = items.toSorted((a, b) => (sizeOf(a) ?? 0) - (sizeOf(b) ?? 0)).map(format);
   if (new Set(rising).size === 1) return rising[0] ?? '';
-  return items.length > FEW ? `${rising[0]} to ${rising.at(-1)}` : formatList(items.map(format));
+  return items.length > MAX_NAMED_VARIANTS ? `${rising[0]} to ${rising.at(-1)}` : formatList(items.map(format));
 }
 
-export function range(row: ScorecardRow, variants: readonly string[]): string {
-  const order = ranked(row, variants);
+export function describeRange(row: ScorecardRow, variants: readonly string[]): string {
+  const order = rankVariants(row, variants);
   const first = cellOf(row, order[0]);
   const last = cellOf(row, order.at(-1));
   const what = inSentence(row.label);
@@ -177,35 +181,35 @@ export function range(row: ScorecardRow, variants: readonly string[]): string {
     const under =
       unsampled.length === 0
         ? 'every variant'
-        : `${namesOf(order, 'and')}; no sample under ${namesOf(unsampled, 'and')}`;
+        : `${formatVariantNames(order, 'and')}; no sample under ${formatVariantNames(unsampled, 'and')}`;
     return `${what} is ${formatMean(first, row.unit)} under ${under}`;
   }
   const [from, to] = [first, last].map((cell) => `${formatMean(cell, row.unit)} (${shorten(cell.variant)})`);
   return `${what} from ${from} to ${to}`;
 }
 
-function alone(rows: readonly ScorecardRow[], card: Scorecard): string {
+function describeSingleVariant(rows: readonly ScorecardRow[], card: Scorecard): string {
   const [name = ''] = card.variants;
   const figures = rows.flatMap((row) =>
     row.cells[0]?.mean == null ? [] : [`${inSentence(row.label)} ${formatMean(row.cells[0], row.unit)}`],
   );
   const isMissed = card.slos.some(({ failedSeeds }) => failedSeeds.length > 0);
-  const isMet = card.slos.length > 0 && card.slos.every(metThroughout);
+  const isMet = card.slos.length > 0 && card.slos.every(isMetOnEverySeed);
   // Without a sample on some seed an objective is neither.
   const objectives = isMissed ? ', and misses an objective' : isMet ? ', within every objective' : '';
-  return `${shorten(name)}: ${formatList(figures.slice(0, FEW))}${objectives}`;
+  return `${shorten(name)}: ${formatList(figures.slice(0, MAX_NAMED_VARIANTS))}${objectives}`;
 }
 
-export function lacksOnlyRoom({ fitness: { unfit } }: Scorecard): boolean {
+export function failOnlyForDiskSpace({ fitness: { unfit } }: Scorecard): boolean {
   return unfit.length > 0 && unfit.every(({ why, missed }) => why === OVERFILLED && missed.length === 0);
 }
 
 /** `meet both objectives`, or what else the others failed to do. */
-export function job(subjects: number, card: Scorecard): string {
+export function describeObjectives(subjects: number, card: Scorecard): string {
   const { slos, fitness } = card;
   const objectives = new Set(slos.map(sloKey)).size;
   const load = fitness.yardsticks.length > 0 ? ' under the load in question' : '';
-  if (lacksOnlyRoom(card)) return `${subjects === 1 ? 'fits' : 'fit'} on every seed${load}`;
+  if (failOnlyForDiskSpace(card)) return `${subjects === 1 ? 'fits' : 'fit'} on every seed${load}`;
   // A variant that met every objective but violated a check must not be said to miss an objective.
   if (!fitness.unfit.every(({ missed }) => missed.length > 0)) return `did what was asked${load}`;
   const what =
@@ -214,8 +218,11 @@ export function job(subjects: number, card: Scorecard): string {
   return `${verb} ${hasUnequalObjective(card) ? 'every objective that is compared' : what}${load}`;
 }
 
-export function namesOf(variants: readonly string[], word: 'and' | 'or'): string {
+export function formatVariantNames(variants: readonly string[], word: 'and' | 'or'): string {
   const names = variants.map((name) => shorten(name));
-  const shown = names.length > 2 * FEW ? [...names.slice(0, 2 * FEW - 1), `${names.length - 2 * FEW + 1} more`] : names;
+  const shown =
+    names.length > 2 * MAX_NAMED_VARIANTS
+      ? [...names.slice(0, 2 * MAX_NAMED_VARIANTS - 1), `${names.length - 2 * MAX_NAMED_VARIANTS + 1} more`]
+      : names;
   return formatList(shown, word);
 }

@@ -1,8 +1,8 @@
 import { formatPercent, formatValue, inSentence } from '../../answer/format.ts';
-import { SHARE_WITHIN, TIE_WITHIN } from '../statistics/margins.ts';
+import { FRACTION_TIE_MARGIN, TIE_MARGIN } from '../statistics/margins.ts';
 import { cellOf, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
 import { MIN_COUNTED_SEEDS } from './cell-text.ts';
-import { directedHeadlines } from './deciding-figure.ts';
+import { rankableHeadlineRows } from './deciding-figure.ts';
 
 /** A main figure that gets clearly worse if one variant is used instead of another. The values are means. */
 export interface Cost extends Pick<ScorecardRow, 'figure' | 'label' | 'unit'> {
@@ -12,13 +12,13 @@ export interface Cost extends Pick<ScorecardRow, 'figure' | 'label' | 'unit'> {
 }
 
 /** Clearly: by more than a tie, and significantly or on every seed. That is a warning, so it spends no error rate. */
-export function costsOf(variant: string, instead: string, deciding: ScorecardRow, card: Scorecard): Cost[] {
-  return directedHeadlines(card).flatMap((row) => {
+export function findSwitchingCosts(variant: string, instead: string, deciding: ScorecardRow, card: Scorecard): Cost[] {
+  return rankableHeadlineRows(card).flatMap((row) => {
     const { figure, label, unit } = row;
     const [ours, theirs] = [variant, instead].map((name) => cellOf(row, name));
     if (row === deciding || ours?.mean == null || theirs?.mean == null || theirs.atLeast) return [];
     const sign = row.better === 'lower' ? 1 : -1;
-    const margin = unit === 'fraction' ? SHARE_WITHIN : TIE_WITHIN * Math.abs(theirs.mean);
+    const margin = unit === 'fraction' ? FRACTION_TIE_MARGIN : TIE_MARGIN * Math.abs(theirs.mean);
     const losses = ours.bySeed.flatMap((value, i) => {
       const other = theirs.bySeed[i];
       return value === null || other == null ? [] : sign * (value - other);

@@ -3,8 +3,8 @@ import type { Figure } from '../../../sim/record/schema.ts';
 import { comparing, cutShort } from '../../testdata/comparing.ts';
 import { syntheticComparison } from '../../testdata/synthetic.ts';
 import { scorecard } from '../statistics/scorecard.ts';
-import { placeOf, remarkOn, standings } from './standings.ts';
-import { verdict } from './verdict.ts';
+import { placeOf, rankManyVariants, remarkOnVariant } from './standings.ts';
+import { describeVerdict } from './verdict.ts';
 
 const p99 = { label: 'Get, p99', unit: 'ms', better: 'lower' } as const;
 const evenness = { label: 'Load, peak to mean', unit: 'ratio', better: 'lower' } as const;
@@ -32,11 +32,11 @@ const amidst = (variant: number, seed: number) => {
 describe('standings', () => {
   it('are not needed for a few', () => {
     const { comparison, records } = syntheticComparison({ seeds: 2, buckets: 4 });
-    expect(standings(scorecard(comparison, records))).toBeNull();
+    expect(rankManyVariants(scorecard(comparison, records))).toBeNull();
   });
 
   it('rank many, and choose whom to look at: the baseline, its neighbours, the first and the last', () => {
-    const ranks = standings(fourteen(4, amidst));
+    const ranks = rankManyVariants(fourteen(4, amidst));
     expect(ranks?.order).toEqual([
       'v1',
       'v2',
@@ -57,7 +57,15 @@ describe('standings', () => {
   });
 
   it('also show the variants that the answer recommends', () => {
-    expect(standings(fourteen(4, amidst), ['v2', 'v3'])?.closer).toEqual(['mine', 'v1', 'v2', 'v3', 'v6', 'v7', 'v13']);
+    expect(rankManyVariants(fourteen(4, amidst), ['v2', 'v3'])?.closer).toEqual([
+      'mine',
+      'v1',
+      'v2',
+      'v3',
+      'v6',
+      'v7',
+      'v13',
+    ]);
   });
 
   it('place a variant that stopped early by the seeds that it shares with the others', () => {
@@ -72,7 +80,7 @@ describe('standings', () => {
     const [row] = card.rows;
     expect(row?.cells.map(({ mean }) => mean)).toEqual([20.5, 41, 10.5, 15.75, 454.75]);
     expect(row?.cells.map((cell) => placeOf(cell, row))).toEqual([1, 4, 1, 3, 5]);
-    expect(card.variants.map((name) => remarkOn(name, card))).toEqual([
+    expect(card.variants.map((name) => remarkOnVariant(name, card))).toEqual([
       '',
       '',
       '2 seeds',
@@ -84,13 +92,15 @@ describe('standings', () => {
   it('let no variant lead that missed an objective', () => {
     const getP99Ms = { mine: [60, 61, 62, 63], good: [50, 51, 52, 53], risky: [1, 1, 1, 101] };
     const { comparison, records } = comparing({ getP99Ms }, { own: ['mine'], slo: [{ figure: 'getP99Ms', max: 100 }] });
-    expect(verdict(scorecard(comparison, records))[0]).toMatch(/place 3 of 3.*of those that did their job, good leads/);
+    expect(describeVerdict(scorecard(comparison, records))[0]).toMatch(
+      /place 3 of 3.*of those that did their job, good leads/,
+    );
   });
 
   it('let no variant lead with a lower bound', () => {
     const getP99Ms = { mine: [60, 61, 62, 63], good: [50, 51, 52, 53], open: [1, 2, 1, 2] };
     const { comparison, records } = comparing({ getP99Ms }, { own: ['mine'] });
-    expect(verdict(scorecard(comparison, cutShort(records, 'open')))[0]).toMatch(/can be compared, good leads/);
+    expect(describeVerdict(scorecard(comparison, cutShort(records, 'open')))[0]).toMatch(/can be compared, good leads/);
   });
 
   it('rank by the first figure that separates most of them', () => {
@@ -98,15 +108,15 @@ describe('standings', () => {
       getP99Ms: { ...p99, value: 20 + (variant % 2) * (seed - 2.5) },
       loadPeakToMean: { ...evenness, value: 3 - variant / 10 + seed / 100 },
     }));
-    expect(standings(card)?.figures.map(({ figure }) => figure)).toEqual(['loadPeakToMean', 'getP99Ms']);
-    expect(standings(card)?.order[0]).toBe('v13');
+    expect(rankManyVariants(card)?.figures.map(({ figure }) => figure)).toEqual(['loadPeakToMean', 'getP99Ms']);
+    expect(rankManyVariants(card)?.order[0]).toBe('v13');
   });
 
   it('say where the baseline stands, and how surely', () => {
-    expect(verdict(fourteen(4, amidst))).toEqual([
+    expect(describeVerdict(fourteen(4, amidst))).toEqual([
       'On get p99, mine takes place 7 of 14, 65 ms: better than 4 others; no significant difference to 9 others; v1 leads with 10 ms',
     ]);
-    expect(verdict(fourteen(1, amidst))).toEqual([
+    expect(describeVerdict(fourteen(1, amidst))).toEqual([
       'On get p99, mine takes place 8 of 14, 65 ms; v1 leads with 2 ms',
       'One seed gives no interval: all of this may be chance',
     ]);
@@ -116,7 +126,7 @@ describe('standings', () => {
     const variants = ['mine', 'random', 'prequal', 'c3'];
     const { comparison, records } = syntheticComparison({ variants, seeds: 4, dataNodes: 3, buckets: 4, calm: true });
     const sentences = (own: string[]) =>
-      verdict(
+      describeVerdict(
         scorecard(
           { ...comparison, own },
           records.map((record) => {
@@ -135,7 +145,9 @@ describe('standings', () => {
   it('report a shared place, and a missing sample', () => {
     const equal = (value: number | null) =>
       fourteen(2, (variant) => ({ getP99Ms: { ...p99, value: variant === 0 ? value : 5 } }));
-    expect(verdict(equal(5)).slice(0, 1)).toEqual(['On get p99, mine shares place 1 of 14 with 13 others, 5 ms']);
-    expect(verdict(equal(null)).slice(0, 1)).toEqual(['mine has no sample on get p99']);
+    expect(describeVerdict(equal(5)).slice(0, 1)).toEqual([
+      'On get p99, mine shares place 1 of 14 with 13 others, 5 ms',
+    ]);
+    expect(describeVerdict(equal(null)).slice(0, 1)).toEqual(['mine has no sample on get p99']);
   });
 });

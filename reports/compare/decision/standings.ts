@@ -20,18 +20,18 @@ export interface Standings {
 }
 
 /** Ranks the variants of a comparison; null where they are few enough to be read side by side. */
-export function standings(card: Scorecard, recommended: readonly string[] = []): Standings | null {
+export function rankManyVariants(card: Scorecard, recommended: readonly string[] = []): Standings | null {
   if (card.variants.length <= MAX_SIDE_BY_SIDE) return null;
   const headlines = card.rows.filter((row) => row.headline !== null);
-  const first = rankingRow(headlines);
+  const first = pickRankingRow(headlines);
   if (first === undefined) return null;
   const figures = [first, ...headlines.filter((row) => row !== first)];
-  const order = ranked(first);
+  const order = variantsByPlace(first);
   const at = order.indexOf(card.baseline);
   const closer = [
     card.baseline,
     ...recommended,
-    ...figures.map((row) => ranked(row)[0]),
+    ...figures.map((row) => variantsByPlace(row)[0]),
     ...order.slice(Math.max(0, at - 1), at + 2),
     order.at(-1),
   ];
@@ -52,14 +52,14 @@ export function withColumns(card: Scorecard, variants: readonly string[]): Score
 }
 
 /** The baseline's rank in each of these figures, with its significant differences. */
-export function standingOfBaseline(card: Scorecard, figures: readonly ScorecardRow[]): string[] {
+export function describeBaselineRanks(card: Scorecard, figures: readonly ScorecardRow[]): string[] {
   const { seeds } = card;
-  const sentences = figures.map((row) => placeIn(row, card));
+  const sentences = figures.map((row) => describeBaselineRank(row, card));
   return seeds.length === 1 ? [...sentences, 'One seed gives no interval: all of this may be chance'] : sentences;
 }
 
 /** The baseline's rivals, by how they compare with it, the best first. Each is in one group. */
-export function rivalsOf(row: ScorecardRow, { baseline, dropped, fitness }: Scorecard) {
+export function groupRivals(row: ScorecardRow, { baseline, dropped, fitness }: Scorecard) {
   // Few seeds rarely make a difference significant, so say what is known of these variants.
   const stopped = dropped.flatMap((variant) => {
     const isOpen = cellOf(row, variant)?.judgement === 'unsure';
@@ -68,7 +68,7 @@ export function rivalsOf(row: ScorecardRow, { baseline, dropped, fitness }: Scor
   });
   const out = stopped.map(({ variant }) => variant);
   const judged = (judgement: ScorecardCell['judgement']) =>
-    ranked(row).filter((variant) => {
+    variantsByPlace(row).filter((variant) => {
       const cell = cellOf(row, variant);
       return variant !== baseline && !out.includes(variant) && cell?.mean !== null && cell?.judgement === judgement;
     });
@@ -76,7 +76,7 @@ export function rivalsOf(row: ScorecardRow, { baseline, dropped, fitness }: Scor
   return { better: judged('better'), worse: judged('worse'), close: judged('unsure'), out, why };
 }
 
-function placeIn(row: ScorecardRow, card: Scorecard): string {
+function describeBaselineRank(row: ScorecardRow, card: Scorecard): string {
   const { baseline, seeds, fitness } = card;
   const what = inSentence(row.label);
   const name = shorten(baseline);
@@ -89,14 +89,14 @@ function placeIn(row: ScorecardRow, card: Scorecard): string {
   const equals = sampled.filter(({ rankedBy }) => rankedBy === own.rankedBy).length - 1;
   const place = `place ${placeOf(own, row)} of ${sampled.length}`;
   const stands = `On ${what}, ${name} ${equals > 0 ? `shares ${place} with ${counted(equals, 'other')}` : `takes ${place}`}, ${show(own)}`;
-  const { better, worse, close, out, why } = rivalsOf(row, card);
+  const { better, worse, close, out, why } = groupRivals(row, card);
   const against = (what: string, those: readonly string[]) =>
-    those.length === 0 ? [] : `${what} ${fewOrCount(those)}`;
+    those.length === 0 ? [] : `${what} ${formatNamesOrCount(those)}`;
   const sure = [
     against('better than', worse),
     against('worse than', better),
     against('no significant difference to', close),
-    out.length === 0 ? [] : `${fewOrCount(out)} ${why} and stopped early`,
+    out.length === 0 ? [] : `${formatNamesOrCount(out)} ${why} and stopped early`,
   ].flat();
   const judged = seeds.length > 1 && equals < sampled.length - 1 ? `: ${sure.join('; ')}` : '';
   return `${stands}${judged}${describeLeader(row, own, fitness)}`;
@@ -104,7 +104,7 @@ function placeIn(row: ScorecardRow, card: Scorecard): string {
 
 /** The first variant that did its job and whose every sample is known, if it is ahead of `own`. */
 function describeLeader(row: ScorecardRow, own: ScorecardCell, { fit, contenders }: Scorecard['fitness']): string {
-  const leader = ranked(row)
+  const leader = variantsByPlace(row)
     .map((variant) => cellOf(row, variant))
     .find((cell) => cell && cell.samples === cell.trials && !cell.atLeast && contenders.includes(cell.variant));
   const place = leader === undefined ? null : placeOf(leader, row);
@@ -117,12 +117,12 @@ function describeLeader(row: ScorecardRow, own: ScorecardCell, { fit, contenders
   return `; ${among}${shorten(leader.variant)} leads with ${formatValue(leader.mean, row.unit)}${over}`;
 }
 
-export function fewOrCount(names: readonly string[]): string {
+export function formatNamesOrCount(names: readonly string[]): string {
   return names.length <= 3 ? formatNames(names) : `${names.length} others`;
 }
 
 /** What a reader of the ranking must know of a variant: `missed an objective, 2 seeds`. */
-export function remarkOn(variant: string, { fitness, dropped, rows }: Scorecard): string {
+export function remarkOnVariant(variant: string, { fitness, dropped, rows }: Scorecard): string {
   const why = fitness.unfit.find((unfit) => unfit.variant === variant)?.why;
   const seeds = rows[0] && dropped.includes(variant) ? cellOf(rows[0], variant)?.trials : undefined;
   return [why, seeds === undefined ? '' : counted(seeds, 'seed')].filter(Boolean).join(', ');
@@ -135,7 +135,7 @@ export function placeOf({ rankedBy: own }: ScorecardCell, { cells, better }: Sco
   return 1 + others.filter((other) => (better === 'lower' ? other < own : other > own)).length;
 }
 
-function ranked(row: ScorecardRow): readonly string[] {
+function variantsByPlace(row: ScorecardRow): readonly string[] {
   const place = (cell: ScorecardCell) => placeOf(cell, row) ?? row.cells.length + 1;
   return [...row.cells].sort((a, b) => place(a) - place(b)).map(({ variant }) => variant);
 }
@@ -144,7 +144,7 @@ function ranked(row: ScorecardRow): readonly string[] {
  * The first figure that separates at least half as many variants as any other does: by significant differences, or by
  * values if there are none.
  */
-function rankingRow(rows: readonly ScorecardRow[]): ScorecardRow | undefined {
+function pickRankingRow(rows: readonly ScorecardRow[]): ScorecardRow | undefined {
   const sure = ({ cells }: ScorecardRow) => cells.filter(({ judgement }) => judgement !== 'unsure').length;
   const values = ({ cells, unit }: ScorecardRow) => new Set(cells.map(({ mean }) => formatValue(mean, unit))).size;
   const separated = rows.some((row) => sure(row) > 0) ? sure : values;
@@ -153,6 +153,6 @@ function rankingRow(rows: readonly ScorecardRow[]): ScorecardRow | undefined {
 }
 
 /** Whether the question is how the baseline ranks among the others, rather than which variant is best. */
-export function asksForRank(card: Scorecard): boolean {
-  return (card.asksForOwn && card.variants.length > 2) || standings(card) !== null;
+export function asksForBaselineRank(card: Scorecard): boolean {
+  return (card.asksForOwn && card.variants.length > 2) || rankManyVariants(card) !== null;
 }

@@ -3,9 +3,9 @@ import type { Comparison, RunRecord } from '../../../sim/record/schema.ts';
 import { cutShort } from '../../testdata/comparing.ts';
 import { syntheticComparison } from '../../testdata/synthetic.ts';
 import { isBest, scorecard } from '../statistics/scorecard.ts';
-import { answerOf } from './answer.ts';
+import { answerComparison } from './answer.ts';
 import { formatDifference } from './cell-text.ts';
-import { failures, verdict } from './verdict.ts';
+import { describeFailures, describeVerdict } from './verdict.ts';
 
 /** A comparison in which get p99 is all there is, with the given values by variant and seed. */
 function comparing(
@@ -34,14 +34,14 @@ function comparing(
 
 const sentences = (p99: Record<string, (number | null)[]>): string[] => {
   const { comparison, records } = comparing(p99);
-  return verdict(scorecard(comparison, records));
+  return describeVerdict(scorecard(comparison, records));
 };
 
 describe('verdict', () => {
   it('does not round a large fall to 100 %', () => {
     const { comparison, records } = comparing({ slow: [9_000, 11_000, 9_500, 10_500], fast: [30, 31, 29, 30] });
     const card = scorecard(comparison, records);
-    expect(verdict(card)[0]).toContain('by 99.7 % [99.7, 99.7]');
+    expect(describeVerdict(card)[0]).toContain('by 99.7 % [99.7, 99.7]');
     const [row] = card.rows;
     expect(row?.cells[1] && formatDifference(row.cells[1], row)).toBe('−99.7 % [−99.7, −99.7]');
   });
@@ -61,7 +61,7 @@ describe('verdict', () => {
     });
     const card = scorecard(comparison, moved);
     expect(card.rows[0]).toMatchObject({ best: null, apart: [], tooLittle: ['ring'] });
-    expect(verdict(card)).toEqual([
+    expect(describeVerdict(card)).toEqual([
       'Bytes moved, over the least needed: rendezvous 1.05; ring did less than is needed',
     ]);
   });
@@ -76,7 +76,7 @@ describe('verdict', () => {
       return { ...record, checks: [violated], variant: { ...record.variant, expected } };
     });
     const card = scorecard(comparison, changed);
-    expect(verdict(card)).toEqual(['p2c violates I6 on seeds 1, 2, 3 and 4, as expected: two contents']);
+    expect(describeVerdict(card)).toEqual(['p2c violates I6 on seeds 1, 2, 3 and 4, as expected: two contents']);
     expect(card.rows[0]?.best).toBeNull();
   });
 
@@ -91,7 +91,7 @@ describe('verdict', () => {
       comparison,
       records.map((record) => ({ ...record, fingerprint: `${group(record)} ${record.seed}` })),
     );
-    const said = verdict(card);
+    const said = describeVerdict(card);
     expect(said[0]).toMatch(/^p2c beats ring on get p99 by 40 % /);
     expect(said[1]).toBe('p2c and least are the same, event by event: what differs between them changed no decision');
     expect(said.join()).not.toMatch(/\btie/);
@@ -158,7 +158,7 @@ describe('verdict', () => {
   it('says that a lone variant is within its objective only where every seed has a sample', () => {
     const lone = (values: (number | null)[]): string => {
       const { comparison, records } = comparing({ p2c: values }, { max: 15 });
-      return verdict(scorecard(comparison, records)).join();
+      return describeVerdict(scorecard(comparison, records)).join();
     };
     expect(lone([12, 14])).toMatch(/, within its objective$/);
     expect(lone([12, 14, null])).toBe('Get, p99 is 13 ms, from 12 ms to 14 ms over 2 of 3 seeds');
@@ -192,7 +192,7 @@ describe('verdict where samples are missing', () => {
     const { comparison, records } = comparing(values);
     const card = scorecard(comparison, records);
     expect(card.rows[0]).toMatchObject({ best: null, leaders: ['ring'], partial: ['p2c'] });
-    expect(verdict(card)).toEqual([
+    expect(describeVerdict(card)).toEqual([
       'No clear winner on get p99: over the 3 seeds with a sample of both, ring 21 ms, p2c 5.47 ms; p2c has no sample on 2 of 5 seeds',
     ]);
   });
@@ -226,7 +226,7 @@ describe('verdict where samples are missing', () => {
 describe('failures', () => {
   it('lists missed objectives with the worst value, and who met them', () => {
     const { comparison, records } = comparing({ ring: [20, 9], p2c: [5, 6] }, { max: 10 });
-    expect(failures(scorecard(comparison, records))).toEqual([
+    expect(describeFailures(scorecard(comparison, records))).toEqual([
       'The objective get p99 at most 10 ms is missed by ring (20 ms at worst, on 1 of 2 seeds); met by p2c',
     ]);
   });
@@ -236,7 +236,7 @@ describe('failures', () => {
       { ring: [20, 9, null], p2c: [5, null, null], least: [5, 6, 7] },
       { max: 10 },
     );
-    expect(failures(scorecard(comparison, records))).toEqual([
+    expect(describeFailures(scorecard(comparison, records))).toEqual([
       'The objective get p99 at most 10 ms is missed by ring (20 ms at worst, on 1 of 2 seeds, no sample on 1 of 3 seeds); met by least; not judged throughout for p2c (no sample on 2 of 3 seeds)',
     ]);
   });
@@ -249,7 +249,7 @@ describe('failures', () => {
       buckets: 4,
       broken: true,
     });
-    expect(failures(scorecard(comparison, records))[0]).toMatch(
+    expect(describeFailures(scorecard(comparison, records))[0]).toMatch(
       /^I1 is violated under p2c on seeds 1 and 2.*\. The rule: no acknowledged write is missing/,
     );
   });
@@ -281,7 +281,7 @@ it('gives the value of a variant that is no part of a tie', () => {
     b: [20.2, 20, 20.3, 20, 20.1],
     c: [30, 30.1, 29.9, 30, 30],
   });
-  expect(verdict(scorecard(comparison, records))[0]).toMatch(/is a tie: a and b lead.*; c has 30.ms$/);
+  expect(describeVerdict(scorecard(comparison, records))[0]).toMatch(/is a tie: a and b lead.*; c has 30.ms$/);
 });
 
 describe('moves for a change of members', () => {
@@ -319,7 +319,7 @@ describe('moves for a change of members', () => {
   it('let no variant win that moved nothing', () => {
     const card = joining({ slow: [30, 100], gentle: [20, 100], idle: [10, 0] });
     expect(card.fitness.unfit).toMatchObject([{ variant: 'idle', why: 'moved nothing' }]);
-    expect(answerOf(card).best).toEqual(['gentle']);
+    expect(answerComparison(card).best).toEqual(['gentle']);
   });
 
   it('let no lower bound beat another value, and name the variant that did not finish', () => {
@@ -329,28 +329,30 @@ describe('moves for a change of members', () => {
     expect(bytes([])?.best).toBe('cut');
     expect(bytes(['done'])?.best).toBe('cut');
     expect(bytes(['cut'])).toMatchObject({ best: null, cells: [{}, { difference: null, judgement: 'unsure' }] });
-    expect(verdict(joining(variants, ['cut']))).toContainEqual(
+    expect(describeVerdict(joining(variants, ['cut']))).toContainEqual(
       expect.stringContaining('outlasted the traffic under cut,'),
     );
   });
 
   it('are said to be missing from the latencies if none arrived during the traffic', () => {
-    const said = (bytes: number) => verdict(joining({ a: [20, 100], b: [30, 100] }, ['a', 'b'], bytes)).join();
+    const said = (bytes: number) => describeVerdict(joining({ a: [20, 100], b: [30, 100] }, ['a', 'b'], bytes)).join();
     expect(said(0)).toContain('The traffic ended before any repair or move');
     expect(said(1)).toContain('outlasted the traffic under a and b');
-    expect(verdict(joining({ a: [20, 100] }, ['a'], 0)).join()).toContain('The traffic ended before');
+    expect(describeVerdict(joining({ a: [20, 100] }, ['a'], 0)).join()).toContain('The traffic ended before');
   });
 
   it('warn of a winner that moved clearly less than is needed, and than a rival', () => {
     const said = (ours: number, theirs: number) =>
-      answerOf(joining({ other: [30, theirs], quick: [20, ours] })).sentence;
+      answerComparison(joining({ other: [30, theirs], quick: [20, ours] })).sentence;
     expect(said(68, 102)).toMatch(/^Use quick.*; but quick moved only 68 % of the bytes/);
     expect(said(98, 150) + said(68, 68)).not.toContain('moved only');
   });
 
   it('warn of such a winner in a ranking too', () => {
     const card = joining({ own: [30, 102], other: [40, 102], quick: [20, 68] });
-    expect(answerOf({ ...card, asksForOwn: true }).sentence).toMatch(/quick leads.*; but quick moved only 68 %/);
+    expect(answerComparison({ ...card, asksForOwn: true }).sentence).toMatch(
+      /quick leads.*; but quick moved only 68 %/,
+    );
   });
 
   it('count a variant as idle only if another one made a real start', () => {
@@ -358,7 +360,7 @@ describe('moves for a change of members', () => {
   });
 
   it('let a lower bound lose, but not win or tie', () => {
-    const said = (cut: number) => verdict(joining({ done: [20, 120], cut: [20, cut] }, ['cut'])).join('\n');
+    const said = (cut: number) => describeVerdict(joining({ done: [20, 120], cut: [20, cut] }, ['cut'])).join('\n');
     expect(said(200)).toContain('done, the baseline, is best on bytes copied');
     expect(said(120)).toContain('No winner is named on bytes copied: the end of the run cut it short under cut');
   });
@@ -368,14 +370,16 @@ describe('moves for a change of members', () => {
     for (const { figures, variant } of records)
       if (variant.name === 'a') Object.assign(figures['getP99Ms'] ?? {}, { atLeast: true });
     expect(scorecard(comparison, records).fitness.unfit).toMatchObject([{ variant: 'a', why: 'did not finish' }]);
-    expect(verdict(scorecard(comparison, records)).at(-1)).toMatch(/was decided under a; try a longer duration$/);
+    expect(describeVerdict(scorecard(comparison, records)).at(-1)).toMatch(
+      /was decided under a; try a longer duration$/,
+    );
   });
 
   it('give a missed objective as a lower bound where it is one', () => {
     const { comparison, records } = comparing({ a: [60, 61, 62, 63], b: [90, 92, 91, 94] }, { max: 50 });
     for (const { figures } of records) Object.assign(figures['getP99Ms'] ?? {}, { atLeast: true });
     const card = scorecard(comparison, records);
-    expect(failures(card)[0]).toMatch(/a \(≥\s63\sms at worst/);
+    expect(describeFailures(card)[0]).toMatch(/a \(≥\s63\sms at worst/);
   });
 });
 
@@ -405,14 +409,15 @@ describe('a difference to a lower bound', () => {
   it('is no reason to warn of the worst seed of the variant that finished', () => {
     const { comparison, records } = comparing({ base: Array(10).fill(1), head: Array(10).fill(9) });
     const asked = records.map((record) => ({ ...record, scenario: { ...record.scenario, answeredBy: ['getP99Ms'] } }));
-    const answerWith = (...bounds: string[]) => answerOf(scorecard(comparison, cutShort(asked, ...bounds))).sentence;
+    const answerWith = (...bounds: string[]) =>
+      answerComparison(scorecard(comparison, cutShort(asked, ...bounds))).sentence;
     expect(answerWith('base')).toMatch(/^Use head.* for base$/);
     expect(answerWith('base', 'head')).toMatch(/^No clear winner.*; no variant did what was asked; none finished/);
   });
 
   it('has no interval in the verdict', () => {
-    expect(verdict(cardOf(slow, fast, 'base'))[0]).toContain('by at least 50 %, 4 of 4 seeds');
-    expect(verdict(cardOf(fast, slow, 'head'))[0]).toContain('by at least 50 %, 4 of 4 seeds');
+    expect(describeVerdict(cardOf(slow, fast, 'base'))[0]).toContain('by at least 50 %, 4 of 4 seeds');
+    expect(describeVerdict(cardOf(fast, slow, 'head'))[0]).toContain('by at least 50 %, 4 of 4 seeds');
   });
 });
 
@@ -422,7 +427,7 @@ it('does not say that a variant leads which is unbeaten only because its seeds s
     peak: [13, 14, 15, 14],
     p2c: [50, 53, 56, 53],
   });
-  expect(verdict(scorecard(comparison, records))[0]).toBe(
+  expect(describeVerdict(scorecard(comparison, records))[0]).toBe(
     'No clear winner on get p99: peak leads with 14 ms; the difference to ring (534 ms) varies too much to be significant over 4 seeds; p2c has 53 ms',
   );
 });
@@ -430,10 +435,12 @@ it('does not say that a variant leads which is unbeaten only because its seeds s
 it('names the value below the minimum as the worst, if no seed exceeds the maximum', () => {
   const limits = { min: 10, max: 50 };
   const { comparison, records } = comparing({ a: [5, 50], b: [20, 30] }, limits);
-  expect(failures(scorecard(comparison, records))[0]).toContain('a (5 ms at worst');
+  expect(describeFailures(scorecard(comparison, records))[0]).toContain('a (5 ms at worst');
 });
 
 it('does not round the worst value of a missed objective to its limit', () => {
   const { comparison, records } = comparing({ a: [40, 50.04], b: [40, 60] }, { max: 50 });
-  expect(failures(scorecard(comparison, records))[0]).toMatch(/a \(just over 50 ms at worst.* b \(60 ms at worst/);
+  expect(describeFailures(scorecard(comparison, records))[0]).toMatch(
+    /a \(just over 50 ms at worst.* b \(60 ms at worst/,
+  );
 });

@@ -10,35 +10,35 @@ import {
   shorten,
 } from '../../answer/format.ts';
 import { wordNotice } from '../../answer/notices.ts';
-import { describeUnmet } from '../statistics/expectations.ts';
-import { metThroughout, type SloOutcome, sloKey } from '../statistics/failures.ts';
+import { describeUnmetExpectation } from '../statistics/expectations.ts';
+import { isMetOnEverySeed, type SloOutcome, sloKey } from '../statistics/failures.ts';
 import { cellOf, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
-import { formatMean, worseThroughout } from './cell-text.ts';
-import { standingIn } from './figure-standing.ts';
-import { phraseStanding } from './figure-standing-words.ts';
-import { areAllIdentical, expectedViolations, qualifications } from './qualifications.ts';
-import { asksForRank, standingOfBaseline, standings } from './standings.ts';
+import { describeConsistentLoss, formatMean } from './cell-text.ts';
+import { judgeStanding } from './figure-standing.ts';
+import { describeStanding } from './figure-standing-words.ts';
+import { areAllIdentical, comparisonNotices, expectedViolationNotices } from './notices.ts';
+import { asksForBaselineRank, describeBaselineRanks, rankManyVariants } from './standings.ts';
 
 /**
  * What the comparison shows, in sentences, most important first. A variant is said to beat another only where that is
  * significant over all that is said here. A tie needs a narrow interval. One seed names no winner, and a variant that
  * did not do its job never wins.
  */
-export function verdict(card: Scorecard): string[] {
+export function describeVerdict(card: Scorecard): string[] {
   return [
-    ...expectedViolations(card).map(wordNotice),
-    ...figureByFigure(card),
-    ...qualifications(card).map(wordNotice),
+    ...expectedViolationNotices(card).map(wordNotice),
+    ...describeHeadlineFigures(card),
+    ...comparisonNotices(card).map(wordNotice),
   ];
 }
 
 /** Who leads in each headline figure, and how surely. */
-export function figureByFigure(card: Scorecard): string[] {
+export function describeHeadlineFigures(card: Scorecard): string[] {
   const { shown } = card.expectations;
   const rows = card.rows.filter((row) => row.headline !== null);
-  if (card.variants.length === 1) return rows.map((row) => alone(row, card));
+  if (card.variants.length === 1) return rows.map((row) => describeSingleVariantFigure(row, card));
   if (areAllIdentical(card)) return [];
-  if (asksForRank(card)) return standingOfBaseline(card, standings(card)?.figures ?? rows);
+  if (asksForBaselineRank(card)) return describeBaselineRanks(card, rankManyVariants(card)?.figures ?? rows);
   // A single sound variant among deliberately broken ones has no rival.
   const sound = rows.filter(({ lead }) => shown.length === 0 || lead !== null);
   // Figures with a winner come before ties.
@@ -46,7 +46,7 @@ export function figureByFigure(card: Scorecard): string[] {
     row.best !== null ||
     row.cells.some(({ variant, judgement }) => variant === row.leaders[0] && judgement === 'better');
   const ordered = [...sound.filter(decided), ...sound.filter((row) => !decided(row))];
-  return ordered.map((row) => sentence(row, card));
+  return ordered.map((row) => describeFigure(row, card));
 }
 
 /** An unmet expectation, a metastable run, a violated check or a missed objective. */
@@ -57,7 +57,7 @@ export interface Failure {
 }
 
 /** Describes the variants whose custom code failed. */
-export function brokenVariants({ broken }: Scorecard): string[] {
+export function describeBrokenVariants({ broken }: Scorecard): string[] {
   return broken.map(
     ({ variant, seed, failure }) =>
       `${shorten(variant)} failed on seed ${seed} and is left out: ${shorten(failure, 400)}`,
@@ -65,22 +65,22 @@ export function brokenVariants({ broken }: Scorecard): string[] {
 }
 
 /** Unmet expectations, then runs that stayed down and violated checks: what went wrong whatever the objectives. */
-export function malfunctions(card: Scorecard): Failure[] {
+export function listMalfunctions(card: Scorecard): Failure[] {
   return [
-    ...plain(card.expectations.unmet.map(describeUnmet)),
-    ...plain(describeMetastable(card, false)),
-    ...violations(card, 'correctness'),
-    ...violations(card, 'liveness'),
+    ...failuresWithoutWitness(card.expectations.unmet.map(describeUnmetExpectation)),
+    ...failuresWithoutWitness(describeMetastable(card, false)),
+    ...listViolations(card, 'correctness'),
+    ...listViolations(card, 'liveness'),
   ];
 }
 
-function plain(sentences: readonly string[]): Failure[] {
+function failuresWithoutWitness(sentences: readonly string[]): Failure[] {
   return sentences.map((sentence) => ({ sentence, witness: '' }));
 }
 
-/** {@link malfunctions} and missed objectives, each over all variants. Empty where all is well. */
-export function failures(card: Scorecard): string[] {
-  return [...malfunctions(card).map(({ sentence }) => sentence), ...missedObjectives(card)];
+/** {@link listMalfunctions} and missed objectives, each over all variants. Empty where all is well. */
+export function describeFailures(card: Scorecard): string[] {
+  return [...listMalfunctions(card).map(({ sentence }) => sentence), ...describeMissedObjectives(card)];
 }
 
 /** Describes the metastable variants: either the expected or the unexpected ones. */
@@ -98,7 +98,7 @@ export function describeMetastable({ states, rows }: Scorecard, asExpected: bool
   });
 }
 
-function violations(card: Scorecard, kind: 'correctness' | 'liveness'): Failure[] {
+function listViolations(card: Scorecard, kind: 'correctness' | 'liveness'): Failure[] {
   const violated = card.checks.filter((check) => check.kind === kind && check.violatedSeeds.length > 0);
   return [...groupBy(violated, ({ id }) => id)].map(([id, under]) => {
     const detail = under.find((check) => check.detail !== '')?.detail;
@@ -108,7 +108,7 @@ function violations(card: Scorecard, kind: 'correctness' | 'liveness'): Failure[
   });
 }
 
-export function missedObjectives(card: Scorecard): string[] {
+export function describeMissedObjectives(card: Scorecard): string[] {
   const missed = card.slos.filter((slo) => slo.failedSeeds.length > 0);
   return [...new Set(missed.map(sloKey))].flatMap((key) => {
     const same = card.slos.filter((slo) => sloKey(slo) === key);
@@ -118,12 +118,12 @@ export function missedObjectives(card: Scorecard): string[] {
       .filter((slo) => slo.failedSeeds.length > 0)
       .map(
         (slo) =>
-          `${shorten(slo.variant)} (${formatMiss(slo)} at worst, on ${slo.failedSeeds.length} of ${slo.failedSeeds.length + slo.metSeeds} seeds${slo.unjudgedSeeds.length > 0 ? `, ${noSample(slo)}` : ''})`,
+          `${shorten(slo.variant)} (${formatWorstMiss(slo)} at worst, on ${slo.failedSeeds.length} of ${slo.failedSeeds.length + slo.metSeeds} seeds${slo.unjudgedSeeds.length > 0 ? `, ${describeUnjudgedSeeds(slo)}` : ''})`,
       );
-    const met = same.filter(metThroughout).map((slo) => shorten(slo.variant));
+    const met = same.filter(isMetOnEverySeed).map((slo) => shorten(slo.variant));
     const open = same
       .filter((slo) => slo.failedSeeds.length === 0 && slo.unjudgedSeeds.length > 0)
-      .map((slo) => `${shorten(slo.variant)} (${noSample(slo)})`);
+      .map((slo) => `${shorten(slo.variant)} (${describeUnjudgedSeeds(slo)})`);
     return [
       `The objective ${inSentence(first.label)} ${formatLimits(first.max, first.min, first.unit)} is missed by ${formatSome(by)}${met.length > 0 ? `; met by ${formatSome(met)}` : ''}${open.length > 0 ? `; not judged throughout for ${formatSome(open)}` : ''}`,
     ];
@@ -131,39 +131,39 @@ export function missedObjectives(card: Scorecard): string[] {
 }
 
 /** The worst value of a missed objective. Rounding must not make it look like the limit. */
-export function formatMiss({ worst, max, min, unit, atLeast }: SloOutcome): string {
+export function formatWorstMiss({ worst, max, min, unit, atLeast }: SloOutcome): string {
   const text = formatValue(worst, unit, atLeast);
   if (text === formatValue(max, unit)) return `just over ${text}`;
   return text === formatValue(min, unit) ? `just under ${text}` : text;
 }
 
 /** `no sample on 2 of 3 seeds`. */
-export function noSample(slo: SloOutcome): string {
+export function describeUnjudgedSeeds(slo: SloOutcome): string {
   const all = slo.metSeeds + slo.failedSeeds.length + slo.unjudgedSeeds.length;
   return `no sample on ${slo.unjudgedSeeds.length} of ${all} seeds`;
 }
 
-function sentence(row: ScorecardRow, card: Scorecard): string {
+function describeFigure(row: ScorecardRow, card: Scorecard): string {
   return [
-    phraseStanding(standingIn(row, card), row, card),
-    collapses(row, card),
-    passedOver(row, card),
-    withoutSample(row, card),
+    describeStanding(judgeStanding(row, card), row, card),
+    describeConsistentLosses(row, card),
+    describePassedOver(row, card),
+    describeMissingSamples(row, card),
   ]
     .filter(Boolean)
     .join('; ');
 }
 
-function collapses(row: ScorecardRow, { baseline }: Scorecard): string {
+function describeConsistentLosses(row: ScorecardRow, { baseline }: Scorecard): string {
   const worse = row.cells.flatMap((cell) => {
-    const count = worseThroughout(cell, row);
+    const count = describeConsistentLoss(cell, row);
     return count === undefined ? [] : `${shorten(cell.variant)} (${formatMean(cell, row.unit)}) is ${count}`;
   });
   return worse.length === 0 ? '' : `against ${shorten(baseline)}, ${formatSome(worse)}`;
 }
 
 /** Variants that are ahead of the runner-up, but that did not do their job or stopped early. */
-function passedOver(row: ScorecardRow, { fitness, dropped }: Scorecard): string {
+function describePassedOver(row: ScorecardRow, { fitness, dropped }: Scorecard): string {
   const second = cellOf(row, row.lead?.over)?.rankedBy;
   if (second == null) return '';
   const unfit = fitness.unfit.filter(({ variant }) => !fitness.contenders.includes(variant));
@@ -178,7 +178,7 @@ function passedOver(row: ScorecardRow, { fitness, dropped }: Scorecard): string 
 }
 
 /** `p2c has no sample on 2 of 5 seeds`: nothing where every variant has one wherever another has. */
-function withoutSample(row: ScorecardRow, card: Scorecard): string {
+function describeMissingSamples(row: ScorecardRow, card: Scorecard): string {
   if (row.cells.every(({ samples }) => samples === 0)) return '';
   return formatList(
     row.cells
@@ -190,7 +190,7 @@ function withoutSample(row: ScorecardRow, card: Scorecard): string {
   );
 }
 
-function alone(row: ScorecardRow, card: Scorecard): string {
+function describeSingleVariantFigure(row: ScorecardRow, card: Scorecard): string {
   const [cell] = row.cells;
   if (cell === undefined || cell.mean === null) return `${row.label}: no sample`;
   const range =
@@ -200,6 +200,6 @@ function alone(row: ScorecardRow, card: Scorecard): string {
         ? ` on one of ${card.seeds.length} seeds`
         : ' on one seed';
   const slos = card.slos.filter((slo) => slo.figure === row.figure);
-  const within = slos.length > 0 && slos.every(metThroughout);
+  const within = slos.length > 0 && slos.every(isMetOnEverySeed);
   return `${row.label} is ${formatMean(cell, row.unit)}${range}${within ? ', within its objective' : ''}`;
 }

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { comparing, type Values } from '../../testdata/comparing.ts';
-import { answerOf } from '../decision/answer.ts';
-import { verdict } from '../decision/verdict.ts';
-import { labelIn } from './evenness.ts';
-import { predictionsOf } from './expectations.ts';
+import { answerComparison } from '../decision/answer.ts';
+import { describeVerdict } from '../decision/verdict.ts';
+import { figureLabel } from './evenness.ts';
+import { judgePredictions } from './expectations.ts';
 import { headlineFigures } from './main-figures.ts';
 import { scorecard } from './scorecard.ts';
 import { arrangeTrials } from './trials.ts';
@@ -20,9 +20,9 @@ function judged(worstPeakToMean: Values, scenario = {}) {
   );
   const card = scorecard(comparison, records);
   return {
-    ...answerOf(card),
-    note: verdict(card).find((sentence) => sentence.includes('evenness')),
-    predictions: predictionsOf(arrangeTrials(comparison, records)).length,
+    ...answerComparison(card),
+    note: describeVerdict(card).find((sentence) => sentence.includes('evenness')),
+    predictions: judgePredictions(arrangeTrials(comparison, records)).length,
   };
 }
 
@@ -61,7 +61,7 @@ it('answers by busy time instead, and labels a value over the whole run', () => 
   const worstPeakToMean = { twelve: BUCKETS, thirteen: WHOLE_RUN };
   const { records } = comparing({ peakToMean, worstPeakToMean, cov: peakToMean, busyPeakToMean: peakToMean });
   expect(headlineFigures(records)).toEqual(['busyPeakToMean']);
-  expect(records.filter(({ seed }) => seed === 1).map((record) => labelIn(record, 'cov'))).toEqual([
+  expect(records.filter(({ seed }) => seed === 1).map((record) => figureLabel(record, 'cov'))).toEqual([
     'cov',
     'cov, over the whole run',
   ]);
@@ -78,7 +78,7 @@ it.each([
     { peakToMean, randomPeakToMean, getP99Ms: peakToMean },
     { answeredBy: [asked] },
   );
-  const sentences = verdict(scorecard(comparison, records));
+  const sentences = describeVerdict(scorecard(comparison, records));
   expect(sentences.flatMap((sentence) => /^Chance alone.* imbalance of (.*)/.exec(sentence)?.[1] ?? [])).toEqual(said);
 });
 
@@ -89,7 +89,7 @@ it.each([
 ])('warns in the answer only if chance favours the winner: %d against 2', (level, warns) => {
   const randomPeakToMean = { twelve: tenSeeds(2, 2), thirteen: tenSeeds(level, level) };
   const { comparison, records } = comparing({ peakToMean, randomPeakToMean }, { answeredBy: ['peakToMean'] });
-  const { best, sentence } = answerOf(scorecard(comparison, records));
+  const { best, sentence } = answerComparison(scorecard(comparison, records));
   expect([best, sentence.includes('but chance alone')]).toEqual([['thirteen'], warns]);
 });
 
@@ -100,7 +100,7 @@ it('answers by busy time if the asked evenness was not measured alike', () => {
     { peakToMean, worstPeakToMean, busyPeakToMean },
     { answeredBy: ['peakToMean'] },
   );
-  expect([headlineFigures(records), answerOf(scorecard(comparison, records)).best]).toEqual([
+  expect([headlineFigures(records), answerComparison(scorecard(comparison, records)).best]).toEqual([
     ['busyPeakToMean'],
     ['twelve'],
   ]);
@@ -109,7 +109,7 @@ it('answers by busy time if the asked evenness was not measured alike', () => {
 it('says if the most even variant fails more requests', () => {
   const availability = { twelve: tenSeeds(1, 1), thirteen: tenSeeds(0.9, 1) };
   const { comparison, records } = comparing({ peakToMean, availability }, { answeredBy: ['peakToMean'] });
-  expect(answerOf(scorecard(comparison, records)).sentence).toMatch(
+  expect(answerComparison(scorecard(comparison, records)).sentence).toMatch(
     /^Use thirteen.*fails more requests: availability 95.%/,
   );
 });

@@ -15,34 +15,40 @@ export interface WholeRunEvenness {
 }
 
 export function wholeRunEvenness(trials: Trials): WholeRunEvenness {
-  const variants = trials.variants.filter((variant) => trials.ran(variant).some(isOverWholeRun));
-  return { variants, isLeftOut: !isComparable(trials.ran(), 'peakToMean') };
+  const variants = trials.variants.filter((variant) => trials.ran(variant).some(isEvennessOverWholeRun));
+  return { variants, isLeftOut: !isMeasuredAlike(trials.ran(), 'peakToMean') };
 }
 
 /** Whether these runs measured a figure in the same way. */
-export function isComparable(records: readonly RunRecord[], figure: string): boolean {
-  return !(EVENNESS_FIGURES.includes(figure) && records.some(isOverWholeRun) && records.some(isOverBuckets));
+export function isMeasuredAlike(records: readonly RunRecord[], figure: string): boolean {
+  return !(
+    EVENNESS_FIGURES.includes(figure) &&
+    records.some(isEvennessOverWholeRun) &&
+    records.some(isEvennessOverBuckets)
+  );
 }
 
 /** The label of a figure that stands without the verdict. */
-export function labelIn(record: RunRecord, figure: string): string {
+export function figureLabel(record: RunRecord, figure: string): string {
   const { label = figure, value } = record.figures[figure] ?? {};
-  return value != null && EVENNESS_FIGURES.includes(figure) && isOverWholeRun(record)
+  return value != null && EVENNESS_FIGURES.includes(figure) && isEvennessOverWholeRun(record)
     ? `${label}, over the whole run`
     : label;
 }
 
 /** Reads a figure from a record; null if it cannot be compared with that of the other trials. */
-export function comparableValues(trials: Trials, figure: string): (record: RunRecord | null) => number | null {
-  const needsBuckets = !isComparable(trials.ran(), figure);
+export function comparableValueReader(trials: Trials, figure: string): (record: RunRecord | null) => number | null {
+  const needsBuckets = !isMeasuredAlike(trials.ran(), figure);
   return (record) =>
-    record === null || (needsBuckets && isOverWholeRun(record)) ? null : (record.figures[figure]?.value ?? null);
+    record === null || (needsBuckets && isEvennessOverWholeRun(record))
+      ? null
+      : (record.figures[figure]?.value ?? null);
 }
 
-function isOverWholeRun({ figures }: RunRecord): boolean {
+function isEvennessOverWholeRun({ figures }: RunRecord): boolean {
   return figures['peakToMean']?.value != null && figures['worstPeakToMean']?.value === null;
 }
 
-function isOverBuckets({ figures }: RunRecord): boolean {
+function isEvennessOverBuckets({ figures }: RunRecord): boolean {
   return figures['worstPeakToMean']?.value != null;
 }

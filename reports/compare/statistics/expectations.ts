@@ -1,10 +1,10 @@
 import { type CheckResult, canKeepMaximum, type Figure, type RunRecord } from '../../../sim/record/schema.ts';
 import { formatLimits, formatList, formatValue, inSentence, shorten } from '../../answer/format.ts';
-import { comparableValues } from './evenness.ts';
+import { comparableValueReader } from './evenness.ts';
 import type { Trials } from './trials.ts';
 
 /** An expectation that failed on one seed. */
-export interface Unmet {
+export interface UnmetExpectation {
   readonly variant: string;
   readonly seed: number;
   /** "run state: found stable, expected metastable". */
@@ -25,26 +25,29 @@ export interface Expectations {
   /** The number of variants with expectations. */
   readonly variants: number;
   /** All that was expected, of single variants and of how they compare, and on how many seeds it came true. */
-  readonly outcomes: readonly Outcome[];
-  readonly unmet: readonly Unmet[];
+  readonly outcomes: readonly ExpectationOutcome[];
+  readonly unmet: readonly UnmetExpectation[];
   /** Variants with an expected violation. They can't win. */
   readonly shown: readonly ExpectedViolation[];
 }
 
-export function expectationsOf(trials: Trials): Expectations {
+export function judgeExpectations(trials: Trials): Expectations {
   const judged = trials.ran().filter(({ variant }) => variant.expected !== undefined);
   return {
     variants: new Set(judged.map(({ variant }) => variant.name)).size,
-    outcomes: [...predictionsOf(trials), ...trials.variants.flatMap((variant) => outcomeOf(trials.ran(variant)))],
+    outcomes: [
+      ...judgePredictions(trials),
+      ...trials.variants.flatMap((variant) => judgeVariantExpectation(trials.ran(variant))),
+    ],
     unmet: judged.flatMap((record) =>
-      unmetBy(record).map((what) => ({ variant: record.variant.name, seed: record.seed, what })),
+      unmetExpectations(record).map((what) => ({ variant: record.variant.name, seed: record.seed, what })),
     ),
     shown: trials.variants.flatMap((variant) => expectedViolations(variant, trials.ran(variant))),
   };
 }
 
 /** Describes one variant's expectation: `round-robin: get p99 at least 250 ms`. */
-function outcomeOf(records: readonly RunRecord[]): Outcome[] {
+function judgeVariantExpectation(records: readonly RunRecord[]): ExpectationOutcome[] {
   const [first] = records;
   const { expected } = first?.variant ?? {};
   if (first === undefined || expected === undefined) return [];
@@ -57,13 +60,13 @@ function outcomeOf(records: readonly RunRecord[]): Outcome[] {
       return `${inSentence(about?.label ?? figure)} ${formatLimits(max, min, about?.unit ?? 'count')}`;
     }),
   ];
-  const trueOn = records.filter((record) => unmetBy(record).length === 0).length;
+  const trueOn = records.filter((record) => unmetExpectations(record).length === 0).length;
   return [{ expected: `${shorten(first.variant.name)}: ${formatList(parts)}`, trueOn, seeds: records.length }];
 }
 
 function expectedViolations(variant: string, records: readonly RunRecord[]): readonly ExpectedViolation[] {
   const found = records.flatMap((record) => {
-    const check = expectedViolation(record);
+    const check = findExpectedViolation(record);
     return check === undefined ? [] : [{ seed: record.seed, check }];
   });
   const [first] = found;
@@ -72,24 +75,24 @@ function expectedViolations(variant: string, records: readonly RunRecord[]): rea
   return [{ variant, check: id, seeds: found.map(({ seed }) => seed), detail }];
 }
 
-function expectedViolation({ variant, checks }: RunRecord): CheckResult | undefined {
+function findExpectedViolation({ variant, checks }: RunRecord): CheckResult | undefined {
   const [wanted] = variant.expected?.violates ?? [];
   return checks.find(({ id, verdict }) => id === wanted && verdict === 'violated');
 }
 
 /** "blind-retries, seed 3: run state: found stable, expected metastable". */
-export function describeUnmet({ variant, seed, what }: Unmet): string {
+export function describeUnmetExpectation({ variant, seed, what }: UnmetExpectation): string {
   return `${shorten(variant)}, seed ${seed}: ${what}`;
 }
 
 /** What did not come true in one run. */
-export function unmetBy(record: RunRecord): readonly string[] {
+export function unmetExpectations(record: RunRecord): readonly string[] {
   const { figures, runState } = record;
   const { expected } = record.variant;
   if (expected === undefined) return [];
   const unmet = expected.figures.flatMap(({ figure, max, min }) => {
     const found = figures[figure];
-    if (found !== undefined && isWithin(figure, found, max, min)) return [];
+    if (found !== undefined && isWithinLimits(figure, found, max, min)) return [];
     const unit = found?.unit ?? 'count';
     const value = formatValue(found?.value ?? null, unit, found?.atLeast);
     return [
@@ -99,13 +102,13 @@ export function unmetBy(record: RunRecord): readonly string[] {
   if (expected.runState !== undefined && runState !== expected.runState)
     unmet.unshift(`run state: found ${runState ?? 'none'}, expected ${expected.runState}`);
   const [check] = expected.violates;
-  if (check !== undefined && expectedViolation(record) === undefined)
+  if (check !== undefined && findExpectedViolation(record) === undefined)
     unmet.unshift(`found no violation of ${check}, expected one`);
   return unmet;
 }
 
 /** A figure that the end of the run cut short is only a lower bound, so it can't meet a maximum. */
-function isWithin(
+function isWithinLimits(
   name: string,
   figure: Figure,
   max = Number.POSITIVE_INFINITY,
@@ -117,7 +120,7 @@ function isWithin(
 }
 
 /** What the scenario expected, and whether it came true. */
-export interface Outcome {
+export interface ExpectationOutcome {
   readonly expected: string;
   /** Seeds on which it came true, of those that have a sample. */
   readonly trueOn: number;
@@ -127,17 +130,17 @@ export interface Outcome {
 type Prediction = NonNullable<RunRecord['scenario']['predictions']>[number];
 
 /** Judges each prediction whose variants ran, together with at least one other. */
-export function predictionsOf(trials: Trials): readonly Outcome[] {
+export function judgePredictions(trials: Trials): readonly ExpectationOutcome[] {
   const [first] = trials.ran();
   return (first?.scenario.predictions ?? []).flatMap((prediction) => judgePrediction(prediction, trials) ?? []);
 }
 
-function judgePrediction({ figure, best, worst }: Prediction, trials: Trials): Outcome | null {
+function judgePrediction({ figure, best, worst }: Prediction, trials: Trials): ExpectationOutcome | null {
   const named = trials.variants.filter((variant) => (best ?? worst ?? []).includes(variant));
   const others = trials.variants.filter((variant) => !named.includes(variant));
   const about = trials.ran().find((record) => record.figures[figure])?.figures[figure];
   if (about === undefined || about.better === 'neither') return null;
-  const valueIn = comparableValues(trials, figure);
+  const valueIn = comparableValueReader(trials, figure);
   const judged = trials.seeds.flatMap((seed) => {
     // A variant that stopped early might have refuted the prediction on this seed.
     if (trials.dropped.some((variant) => trials.at(variant, seed) === null)) return [];
@@ -145,7 +148,7 @@ function judgePrediction({ figure, best, worst }: Prediction, trials: Trials): O
       variants.flatMap((variant) => valueIn(trials.at(variant, seed)) ?? []);
     const [ahead, behind] =
       best === undefined ? [valuesOf(others), valuesOf(named)] : [valuesOf(named), valuesOf(others)];
-    return ahead.length === 0 || behind.length === 0 ? [] : [isAhead(ahead, behind, about.better)];
+    return ahead.length === 0 || behind.length === 0 ? [] : [areAllAhead(ahead, behind, about.better)];
   });
   if (judged.length === 0) return null;
   const names = formatList(named.map((variant) => shorten(variant)));
@@ -156,6 +159,6 @@ function judgePrediction({ figure, best, worst }: Prediction, trials: Trials): O
   };
 }
 
-function isAhead(ahead: readonly number[], behind: readonly number[], better: Figure['better']): boolean {
+function areAllAhead(ahead: readonly number[], behind: readonly number[], better: Figure['better']): boolean {
   return better === 'lower' ? Math.max(...ahead) < Math.min(...behind) : Math.min(...ahead) > Math.max(...behind);
 }

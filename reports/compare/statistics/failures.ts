@@ -14,7 +14,7 @@ export function sloKey({ figure, max, min }: SloOutcome): string {
 }
 
 /** Met on every seed of the comparison: one that gave no sample may have failed as well. */
-export function metThroughout(slo: SloOutcome): boolean {
+export function isMetOnEverySeed(slo: SloOutcome): boolean {
   return slo.metSeeds > 0 && slo.failedSeeds.length === 0 && slo.unjudgedSeeds.length === 0;
 }
 

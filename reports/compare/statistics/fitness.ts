@@ -1,13 +1,13 @@
 import { isViolated } from '../../../sim/record/schema.ts';
-import { isComparable } from './evenness.ts';
+import { isMeasuredAlike } from './evenness.ts';
 import type { SloOutcome } from './failures.ts';
-import { fullestOf, isOverfull } from './long-run-case.ts';
-import { askedFigures } from './main-figures.ts';
-import { onlyOf, type Trials } from './trials.ts';
-import { yardsticksOf } from './yardsticks.ts';
+import { highestDiskFill, isOverfull } from './long-runs.ts';
+import { goalFigures } from './main-figures.ts';
+import { restrictToVariants, type Trials } from './trials.ts';
+import { findYardstickVariants } from './yardsticks.ts';
 
 /** The part of a verdict's error rate that is spent on the claim that only some variants did their job. */
-export const FITNESS_ERROR = 0.01;
+export const FITNESS_ALPHA = 0.01;
 
 export const OVERFILLED = 'left a disk too full';
 
@@ -40,14 +40,14 @@ export interface Fitness {
 }
 
 /** Sorts variants by whether they did their job. One that did not can't win any figure. */
-export function fitnessOf(all: Trials, slos: readonly SloOutcome[]): Fitness {
-  const yardsticks = yardsticksOf(all);
+export function judgeFitness(all: Trials, slos: readonly SloOutcome[]): Fitness {
+  const yardsticks = findYardstickVariants(all);
   const rivals = all.variants.filter((variant) => !yardsticks.includes(variant));
-  const trials = onlyOf(all, rivals);
-  const asked = askedFigures(trials.ran()).filter((figure) => isComparable(trials.ran(), figure));
+  const trials = restrictToVariants(all, rivals);
+  const asked = goalFigures(trials.ran()).filter((figure) => isMeasuredAlike(trials.ran(), figure));
   const failures = trials.variants.map((variant) => {
     const records = trials.of(variant);
-    const own = slos.filter((slo) => slo.variant === variant && isComparable(trials.ran(), slo.figure));
+    const own = slos.filter((slo) => slo.variant === variant && isMeasuredAlike(trials.ran(), slo.figure));
     const reasons = records.map((record, i) => {
       if (record === null) return '';
       const seed = trials.seeds[i] ?? 0;
@@ -60,10 +60,10 @@ export function fitnessOf(all: Trials, slos: readonly SloOutcome[]): Fitness {
       if ((record.figures['lostPartitions']?.value ?? 0) > 0) return 'lost data';
       if (movedNothing(trials, variant, i)) return 'moved nothing';
       const open = [...unjudged, ...asked].find(
-        (figure) => isCutShort(figure) || isMissing(trials, figure, variant, i),
+        (figure) => isCutShort(figure) || lacksSample(trials, figure, variant, i),
       );
       if (open !== undefined) return 'did not finish';
-      return leftTooFull(trials, variant, i) ? OVERFILLED : '';
+      return leftDiskTooFull(trials, variant, i) ? OVERFILLED : '';
     });
     const missed = own.filter(({ failedSeeds }) => failedSeeds.length > 0).map(({ figure }) => figure);
     return { variant, missed, reasons, failedShare: reasons.filter(Boolean).length / records.filter(Boolean).length };
@@ -83,12 +83,12 @@ export function fitnessOf(all: Trials, slos: readonly SloOutcome[]): Fitness {
     unfit: failures
       .filter((each) => !isFit(each))
       .map(({ reasons, ...each }) => ({ ...each, why: reasons.find((reason) => reason !== '') ?? '' })),
-    isBeyondChance: chanceOfSparing(trials.variants.length, fit.length, failedOn, absentOn) <= FITNESS_ERROR,
+    isBeyondChance: chanceOfNeverFailing(trials.variants.length, fit.length, failedOn, absentOn) <= FITNESS_ALPHA,
   };
 }
 
 /** A variant that moved this share of the least needed shows that the change of members could be carried out. */
-const BEGUN = 0.1;
+const MIN_MOVED_SHARE = 0.1;
 
 /**
  * Unless the scenario names other figures, a change of members is part of the job: doing nothing would win by latency
@@ -97,23 +97,24 @@ const BEGUN = 0.1;
 function movedNothing(trials: Trials, variant: string, seed: number): boolean {
   const record = trials.of(variant)[seed];
   if (record?.ledger.leastBytes == null || record.scenario.answeredBy !== undefined) return false;
-  const hasBegun = (name: string) => (trials.of(name)[seed]?.figures['bytesMovedOverLeast']?.value ?? 0) >= BEGUN;
+  const hasBegun = (name: string) =>
+    (trials.of(name)[seed]?.figures['bytesMovedOverLeast']?.value ?? 0) >= MIN_MOVED_SHARE;
   // A lower bound of 0 may leave out moves that came after the traffic.
   const hasMoved = record.figures['bytesMoved']?.value !== 0 || record.ledger.flows.length > 0;
   return !hasMoved && trials.variants.some(hasBegun);
 }
 
 /** Where the moves of one variant do not fit, another must not win by leaving a disk as full without any. */
-function leftTooFull(trials: Trials, variant: string, seed: number): boolean {
+function leftDiskTooFull(trials: Trials, variant: string, seed: number): boolean {
   const runsOf = (names: readonly string[]) => names.flatMap((name) => trials.of(name)[seed]?.longRun ?? []);
   return (
-    runsOf([variant]).some((run) => fullestOf(run) > run.assumed.capacity.noBackfill) &&
+    runsOf([variant]).some((run) => highestDiskFill(run) > run.assumed.capacity.noBackfill) &&
     runsOf(trials.variants).some(isOverfull)
   );
 }
 
 /** A figure that only others have: nothing moved, so nothing ended. */
-function isMissing(trials: Trials, figure: string, variant: string, seed: number): boolean {
+function lacksSample(trials: Trials, figure: string, variant: string, seed: number): boolean {
   const sampleOf = (name: string) => trials.of(name)[seed]?.figures[figure]?.value ?? null;
   return sampleOf(variant) === null && trials.variants.some((name) => sampleOf(name) !== null);
 }
@@ -126,24 +127,24 @@ function isMissing(trials: Trials, figure: string, variant: string, seed: number
  * @param failedOn - Number of variants that failed, by seed.
  * @param absentOn - Number of variants that did not run, by seed.
  */
-export function chanceOfSparing(
+export function chanceOfNeverFailing(
   variants: number,
   spared: number,
   failedOn: readonly number[],
   absentOn: readonly { readonly all: number; readonly spared: number }[] = [],
 ): number {
   if (spared === 0 || spared === variants) return 1;
-  let chance = choices(variants, spared);
+  let chance = binomialCoefficient(variants, spared);
   for (const [i, failed] of failedOn.entries()) {
     const ran = variants - (absentOn[i]?.all ?? 0);
     const others = ran - spared + (absentOn[i]?.spared ?? 0);
-    chance = (chance * choices(others, failed)) / choices(ran, failed);
+    chance = (chance * binomialCoefficient(others, failed)) / binomialCoefficient(ran, failed);
   }
   return Math.min(1, chance);
 }
 
 /** Ways to choose `k` of `n`. */
-function choices(n: number, k: number): number {
+function binomialCoefficient(n: number, k: number): number {
   let ways = k > n ? 0 : 1;
   for (let i = 0; i < k; i++) ways = (ways * (n - i)) / (i + 1);
   return ways;

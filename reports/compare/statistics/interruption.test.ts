@@ -3,8 +3,8 @@ import type { RunRecord } from '../../../sim/record/schema.ts';
 import { comparisonJunit } from '../../export/junit.ts';
 import { comparing } from '../../testdata/comparing.ts';
 import { syntheticRecord } from '../../testdata/synthetic.ts';
-import { answerOf } from '../decision/answer.ts';
-import { failures, verdict } from '../decision/verdict.ts';
+import { answerComparison } from '../decision/answer.ts';
+import { describeFailures, describeVerdict } from '../decision/verdict.ts';
 import { scorecard } from './scorecard.ts';
 
 /** Seed 4 is hard, and only `fast` has finished it. */
@@ -20,12 +20,12 @@ function interrupted(onSeed4: Partial<RunRecord> = {}, slo: RunRecord['scenario'
 describe('an interrupted comparison', () => {
   it('says so first, and takes all means over the same seeds', () => {
     const card = interrupted();
-    expect(answerOf(card)).toMatchObject({
+    expect(answerComparison(card)).toMatchObject({
       sentence:
         'Interrupted after 7 of 12 trials, so the means cover only seeds 1, 2 and 3. Use fast: get p99 11 ms (worst seed 12 ms) against 110 ms for slow',
       best: ['fast'],
     });
-    expect(verdict(card).join()).not.toMatch(/no sample|Stopped/);
+    expect(describeVerdict(card).join()).not.toMatch(/no sample|Stopped/);
   });
 
   it('is an error in JUnit', () => {
@@ -35,15 +35,15 @@ describe('an interrupted comparison', () => {
   it('recommends no variant that violated a check on a seed that is left out', () => {
     const checks = syntheticRecord('fast', 4).checks.slice(0, 1);
     const card = interrupted({ checks: checks.map((check) => ({ ...check, verdict: 'violated' })) });
-    expect(answerOf(card).best).toEqual([]);
-    expect(verdict(card)[0]).toContain('fast (11 ms) violated a check');
-    expect(failures(card)).toEqual([expect.stringContaining('is violated under fast on seed 4')]);
+    expect(answerComparison(card).best).toEqual([]);
+    expect(describeVerdict(card)[0]).toContain('fast (11 ms) violated a check');
+    expect(describeFailures(card)).toEqual([expect.stringContaining('is violated under fast on seed 4')]);
   });
 
   it('counts an objective that is missed on a seed that is left out', () => {
     const card = interrupted({}, [{ figure: 'getP99Ms', max: 500 }]);
-    expect(answerOf(card).best).toEqual([]);
-    expect(failures(card)).toEqual([
+    expect(answerComparison(card).best).toEqual([]);
+    expect(describeFailures(card)).toEqual([
       expect.stringMatching(/by fast \(900 ms at worst, on 1 of 4 seeds\); met by slow$/),
     ]);
   });

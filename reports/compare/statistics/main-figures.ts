@@ -1,19 +1,19 @@
 import type { RunRecord } from '../../../sim/record/schema.ts';
-import { isComparable } from './evenness.ts';
-import { hasSeveralSteps } from './rebalancing.ts';
+import { isMeasuredAlike } from './evenness.ts';
+import { movesInSeveralSteps } from './rebalancing.ts';
 
 /**
  * What a storage engineer asks first, in this order: tail latency, failures, balance, cost of moving, redundancy,
  * throughput.
  */
-function askedFirst(records: readonly RunRecord[]): readonly RegExp[] {
+function figurePatternsByPriority(records: readonly RunRecord[]): readonly RegExp[] {
   const costAndRedundancy = [/moved|churn|move/i, /redundan|under|repair/i];
   // A repair is judged by its result first: the slowest one copies the least.
   return [
     /p99\b|p99(?!\d)/i,
     /fail|error|unknown|availab/i,
     /peak|imbalance|hotspot/i,
-    ...(onlyRepairs(records) ? costAndRedundancy.toReversed() : costAndRedundancy),
+    ...(areAllMovesRepairs(records) ? costAndRedundancy.toReversed() : costAndRedundancy),
     /goodput|throughput/i,
   ];
 }
@@ -23,13 +23,13 @@ function askedFirst(records: readonly RunRecord[]): readonly RegExp[] {
  * compares how data is moved, the job is to balance or to repair; otherwise the variant that moves least would win by
  * its latency.
  */
-export function askedFigures(records: readonly RunRecord[]): readonly string[] {
+export function goalFigures(records: readonly RunRecord[]): readonly string[] {
   const named = records[0]?.scenario.answeredBy;
   if (named !== undefined) return named;
   if (comparesFamily(records, 'placement')) return EVENNESS_AND_COST;
-  if (records.some(({ longRun }) => longRun !== undefined)) return askedOfLongRuns(records);
+  if (records.some(({ longRun }) => longRun !== undefined)) return goalFiguresOfLongRuns(records);
   if (!comparesMoves(records)) return [];
-  if (onlyRepairs(records) && records.some(hasRepaired)) return ['timeToFullRedundancyMs'];
+  if (areAllMovesRepairs(records) && records.some(hasPacedRepair)) return ['timeToFullRedundancyMs'];
   if (records.some(({ figures }) => figures['bytesMovedOverLeast']?.value != null))
     return [...(comparesFamily(records, 'rebalancer') ? EVENNESS_AND_COST : ['ownedPeakToMean']), 'timeToBalanceMs'];
   return evensOutData(records) ? EVENNESS_AND_COST : [];
@@ -37,7 +37,7 @@ export function askedFigures(records: readonly RunRecord[]): readonly string[] {
 
 const EVENNESS_AND_COST = ['ownedPeakToMean', 'bytesMoved'];
 
-function askedOfLongRuns(records: readonly RunRecord[]): readonly string[] {
+function goalFiguresOfLongRuns(records: readonly RunRecord[]): readonly string[] {
   const hasFaults = records.some(({ longRun }) => longRun?.events.length);
   const isRepair = records.some((record) => figureIn(record, 'timeToFullRedundancyMs') > 0);
   const time = hasFaults ? [isRepair ? 'timeToFullRedundancyMs' : 'timeToBalanceMs'] : [];
@@ -58,12 +58,12 @@ function comparesMoves(records: readonly RunRecord[]): boolean {
   return paths.some((path) => /rebalancer|metadata\.(transfers|settleMs)/.test(path));
 }
 
-function onlyRepairs(records: readonly RunRecord[]): boolean {
+function areAllMovesRepairs(records: readonly RunRecord[]): boolean {
   return records.every(({ ledger }) => Object.keys(ledger.movedBytes).every((cause) => cause === 'repair'));
 }
 
 /** Whether repairs at a pace that the variant sets brought redundancy back. */
-function hasRepaired({ variant, ledger, figures }: RunRecord): boolean {
+function hasPacedRepair({ variant, ledger, figures }: RunRecord): boolean {
   const setsPace = Object.keys(variant.settings).some((path) => path.includes('metadata.transfers'));
   return setsPace && ledger.movedBytes['repair'] !== undefined && figures['timeToFullRedundancyMs']?.atLeast !== true;
 }
@@ -80,7 +80,7 @@ function hidesUnevenWork(record: RunRecord): boolean {
 }
 
 /** Busy time is measured alike under all variants, but older records lack it. */
-function standIn(records: readonly RunRecord[], figure: string): string {
+function substituteEvennessFigure(records: readonly RunRecord[], figure: string): string {
   return records.every(({ figures }) => figures['busyPeakToMean']) ? 'busyPeakToMean' : figure;
 }
 
@@ -99,11 +99,13 @@ export function headlineFigures(records: readonly RunRecord[], limit = 4): strin
   if (first === undefined) return [];
   const { answeredBy } = first.scenario;
   if (answeredBy !== undefined) {
-    const named = answeredBy.flatMap((figure) => (isComparable(records, figure) ? figure : standIn(records, figure)));
+    const named = answeredBy.flatMap((figure) =>
+      isMeasuredAlike(records, figure) ? figure : substituteEvennessFigure(records, figure),
+    );
     return [...new Set(named)].filter((figure) => records.some((record) => record.figures[figure]));
   }
   const directed = Object.entries(first.figures).filter(
-    ([key, figure]) => figure.better !== 'neither' && isComparable(records, key),
+    ([key, figure]) => figure.better !== 'neither' && isMeasuredAlike(records, key),
   );
   // Between several variants, a figure that none of them moved (no failures anywhere) says nothing about a difference.
   const values = (key: string): Set<number | null> =>
@@ -112,7 +114,7 @@ export function headlineFigures(records: readonly RunRecord[], limit = 4): strin
   const informative = new Set(
     directed.map(([key]) => key).filter((key) => values(key).size > 1 || (isAlone && !values(key).has(null))),
   );
-  const asked = askedFigures(records);
+  const asked = goalFigures(records);
   const expected = records.flatMap(({ variant }) => variant.expected?.figures ?? []);
   // Placements and rebalancers are not ranked by latency. Its objectives still decide which of them may win.
   if (expected.length === 0 && asked.includes('bytesMoved') && first.figures['ownedPeakToMean'])
@@ -122,7 +124,7 @@ export function headlineFigures(records: readonly RunRecord[], limit = 4): strin
   );
   // Equal lower bounds say that no variant finished.
   for (const key of asked) if (informative.has(key) || first.figures[key]?.atLeast) chosen.add(key);
-  for (const pattern of askedFirst(records)) {
+  for (const pattern of figurePatternsByPriority(records)) {
     const match = directed.find(([key]) => informative.has(key) && pattern.test(key));
     if (match?.[0] === 'peakToMean' && records.some(hidesUnevenWork)) chosen.add('busyPeakToMean');
     if (match) chosen.add(match[0]);
@@ -133,10 +135,10 @@ export function headlineFigures(records: readonly RunRecord[], limit = 4): strin
 }
 
 /** Adds the figures without which one of these could be misread. */
-export function withCompanions(figures: readonly string[], records: readonly RunRecord[]): string[] {
+export function withCompanionFigures(figures: readonly string[], records: readonly RunRecord[]): string[] {
   const all = new Set(figures);
   const hasOutage = (record: RunRecord) => (record.figures['worstAvailability']?.value ?? 1) < 1;
-  if (all.has('timeToBalanceMs') && records.some(hasSeveralSteps)) all.add('balanceLongestStepMs');
+  if (all.has('timeToBalanceMs') && records.some(movesInSeveralSteps)) all.add('balanceLongestStepMs');
   if (all.has('availability') && records.some(hasOutage)) all.add('worstAvailability');
   return [...all];
 }

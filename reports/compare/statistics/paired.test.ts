@@ -2,24 +2,24 @@ import fc from 'fast-check';
 import seedrandom from 'seedrandom';
 import { mean, sampleStandardDeviation } from 'simple-statistics';
 import { describe, expect, it } from 'vitest';
-import { studentTails, t975 } from '../../statistics/student.ts';
-import { differenceIn, meanWithInterval, pairedDifference } from './paired.ts';
+import { studentPValue, studentQuantile975 } from '../../statistics/student.ts';
+import { figureDifference, meanWithInterval, pairedDifference } from './paired.ts';
 
 const values = fc.array(fc.double({ min: 0.1, max: 1000, noNaN: true }), { minLength: 2, maxLength: 30 });
 
 describe('Student quantile', () => {
   it('matches published values and meets the normal quantile', () => {
-    expect(t975(1)).toBeCloseTo(12.706, 3);
-    expect(t975(9)).toBeCloseTo(2.262, 3);
-    expect(t975(40)).toBeCloseTo(2.021, 3);
-    expect(t975(120)).toBeCloseTo(1.98, 2);
-    expect(() => t975(0)).toThrow('degrees of freedom');
+    expect(studentQuantile975(1)).toBeCloseTo(12.706, 3);
+    expect(studentQuantile975(9)).toBeCloseTo(2.262, 3);
+    expect(studentQuantile975(40)).toBeCloseTo(2.021, 3);
+    expect(studentQuantile975(120)).toBeCloseTo(1.98, 2);
+    expect(() => studentQuantile975(0)).toThrow('degrees of freedom');
   });
 
   it.each([1, 2, 3, 4, 9, 24, 120])('leaves 5 %% in the tails at %i degrees of freedom', (degrees) => {
-    expect(studentTails(t975(degrees), degrees)).toBeCloseTo(0.05, 4);
-    expect(studentTails(-t975(degrees), degrees)).toBeCloseTo(0.05, 4);
-    expect(studentTails(0, degrees)).toBe(1);
+    expect(studentPValue(studentQuantile975(degrees), degrees)).toBeCloseTo(0.05, 4);
+    expect(studentPValue(-studentQuantile975(degrees), degrees)).toBeCloseTo(0.05, 4);
+    expect(studentPValue(0, degrees)).toBe(1);
   });
 });
 
@@ -126,7 +126,10 @@ describe('paired difference', () => {
 it('a difference in storage overhead is certain on few seeds, unlike a measured one', () => {
   const copies = [3, 3];
   const coded = [1.5, 1.5];
-  expect(differenceIn('storageOverhead', copies, coded)).toMatchObject({ probability: 0, relative: { high: -0.5 } });
-  expect(differenceIn('storageOverhead', copies, copies)?.probability).toBe(1);
-  expect(differenceIn('getP99Ms', copies, coded)?.probability).toBe(1);
+  expect(figureDifference('storageOverhead', copies, coded)).toMatchObject({
+    probability: 0,
+    relative: { high: -0.5 },
+  });
+  expect(figureDifference('storageOverhead', copies, copies)?.probability).toBe(1);
+  expect(figureDifference('getP99Ms', copies, coded)?.probability).toBe(1);
 });

@@ -1,11 +1,11 @@
 import { meanOf } from '../../../sim/collections.ts';
 import { expm1, ln } from '../../../sim/math.ts';
-import { studentTails, t975 } from '../../statistics/student.ts';
+import { studentPValue, studentQuantile975 } from '../../statistics/student.ts';
 
 /**
  * Equal differences count as certain from this many on: below it, the sign test (two-sided, 2 · 2⁻ⁿ) doesn't reach 5 %.
  */
-const CONSTANT_FROM = 6;
+const MIN_SIGN_TEST_SAMPLES = 6;
 
 /** A mean with its 95 % interval; the ends are null where there are too few pairs to say. */
 export interface Estimate {
@@ -67,7 +67,7 @@ export function pairedDifference(
   const headMean = pairs.reduce((sum, [, after]) => sum + after, 0) / pairs.length;
   const positive = pairs.every(([before, after]) => before > 0 && after > 0);
   const logRatios = pairs.map(([before, after]) => ln(after / before));
-  const ratio = positive ? spanning(ln(headMean / baseMean), logRatios) : null;
+  const ratio = positive ? intervalCoveringBoth(ln(headMean / baseMean), logRatios) : null;
   return {
     pairs: pairs.length,
     baseMean,
@@ -81,7 +81,7 @@ export function pairedDifference(
     lower: differences.filter((d) => d < 0).length,
     higher: differences.filter((d) => d > 0).length,
     equal: differences.filter((d) => d === 0).length,
-    probability: ratio?.probability ?? probabilityOf(differences),
+    probability: ratio?.probability ?? twoSidedPValue(differences),
   };
 }
 
@@ -89,7 +89,10 @@ export function pairedDifference(
 const EXACT_FIGURES: readonly string[] = ['storageOverhead'];
 
 /** The {@link pairedDifference} of a figure, without uncertainty if the figure is exact. */
-export function differenceIn(figure: string, ...values: Parameters<typeof pairedDifference>): PairedDifference | null {
+export function figureDifference(
+  figure: string,
+  ...values: Parameters<typeof pairedDifference>
+): PairedDifference | null {
   const difference = pairedDifference(...values);
   if (difference === null || difference.equal > 0 || !EXACT_FIGURES.includes(figure)) return difference;
   const exactly = ({ value }: Estimate): Estimate => ({ value, low: value, high: value });
@@ -98,7 +101,7 @@ export function differenceIn(figure: string, ...values: Parameters<typeof paired
 }
 
 /** What is known of a difference if either side may be only a lower bound; null if not even its sign is. */
-export function withBounds(
+export function withLowerBounds(
   difference: PairedDifference | null,
   isBaseBound: boolean,
   isHeadBound: boolean,
@@ -109,7 +112,7 @@ export function withBounds(
 }
 
 /** Whether the difference is the same on every seed, and on enough seeds for the sign test. */
-export function isConstant({ relative, absolute }: PairedDifference): boolean {
+export function isConstantDifference({ relative, absolute }: PairedDifference): boolean {
   const { value, low, high } = relative ?? absolute;
   return low !== null && high !== null && high - low <= 1e-12 * Math.abs(value);
 }
@@ -118,7 +121,7 @@ export function isConstant({ relative, absolute }: PairedDifference): boolean {
  * The mean that a variant with values on only some seeds would have over all. Seeds differ in how hard they are, so its
  * mean is scaled as that of the median other variant is: a ratio estimator.
  */
-export function meanOverAllSeeds(
+export function estimateMeanOverAllSeeds(
   values: readonly (number | null)[],
   others: readonly (readonly (number | null)[])[],
 ): number | null {
@@ -138,16 +141,16 @@ export function meanOverAllSeeds(
  */
 export function meanWithInterval(values: readonly number[]): Estimate {
   const n = values.length;
-  const { value, error } = meanWithError(values);
+  const { value, error } = meanWithStandardError(values);
   if (n < 2) return { value, low: null, high: null };
   // Two equal integers show no spread, yet are no proof that there is none.
-  if (error === 0 && value !== 0 && n < CONSTANT_FROM) return { value, low: null, high: null };
-  const half = t975(n - 1) * error;
+  if (error === 0 && value !== 0 && n < MIN_SIGN_TEST_SAMPLES) return { value, low: null, high: null };
+  const half = studentQuantile975(n - 1) * error;
   return { value, low: value - half, high: value + half };
 }
 
 /** An interval that covers both `shift` and the mean of `values`, and the p-value of the one nearer to 0. */
-function spanning(shift: number, values: readonly number[]) {
+function intervalCoveringBoth(shift: number, values: readonly number[]) {
   const { value, low, high } = meanWithInterval(values);
   const beside = shift - value;
   const isOneWay = Math.sign(shift) === Math.sign(value);
@@ -155,22 +158,22 @@ function spanning(shift: number, values: readonly number[]) {
   return {
     low: low === null ? null : low + Math.min(0, beside),
     high: high === null ? null : high + Math.max(0, beside),
-    probability: isOneWay ? probabilityOf(values, nearer) : 1,
+    probability: isOneWay ? twoSidedPValue(values, nearer) : 1,
   };
 }
 
 /** The two-sided p-value of a one-sample t test; of a sign test if the values are constant. */
-function probabilityOf(values: readonly number[], distance = Math.abs(meanWithError(values).value)): number {
+function twoSidedPValue(values: readonly number[], distance = Math.abs(meanWithStandardError(values).value)): number {
   const n = values.length;
   if (n < 2 || distance === 0) return 1;
-  const { error } = meanWithError(values);
-  if (error > 0) return studentTails(distance / error, n - 1);
+  const { error } = meanWithStandardError(values);
+  if (error > 0) return studentPValue(distance / error, n - 1);
   let signs = 2;
   for (let i = 0; i < n; i++) signs /= 2;
-  return n < CONSTANT_FROM ? 1 : signs;
+  return n < MIN_SIGN_TEST_SAMPLES ? 1 : signs;
 }
 
-function meanWithError(values: readonly number[]): { readonly value: number; readonly error: number } {
+function meanWithStandardError(values: readonly number[]): { readonly value: number; readonly error: number } {
   const n = values.length;
   const value = values.reduce((sum, v) => sum + v, 0) / n;
   const variance = values.reduce((sum, v) => sum + (v - value) * (v - value), 0) / Math.max(1, n - 1);

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { syntheticRecord } from '../../testdata/synthetic.ts';
-import { leavesWorkUndone, rebalancing } from './rebalancing.ts';
+import { leavesWorkUndone, summariseRebalancing } from './rebalancing.ts';
 
 it('reports cost and benefit from the first moved byte to the last', () => {
   const record = syntheticRecord('p2c', 1, { buckets: 10, durationMs: 10_000, calm: true });
   const [all] = record.operations;
   if (all === undefined) throw new Error('no operations');
-  const summary = rebalancing({
+  const summary = summariseRebalancing({
     ...record,
     scenario: { ...record.scenario, warmupMs: 1_000 },
     operations: [{ ...all, series: { ...all.series, p99Ms: [99, 10, 12, 40, 60, 50, null, 11, 11, 11] } }],
@@ -39,13 +39,13 @@ it('reports cost and benefit from the first moved byte to the last', () => {
 });
 
 it('reports no change where nothing moved', () => {
-  const summary = rebalancing(syntheticRecord('p2c', 1, { buckets: 10, calm: true }));
+  const summary = summariseRebalancing(syntheticRecord('p2c', 1, { buckets: 10, calm: true }));
   expect(summary).toMatchObject({ stored: null, requests: null, p99Ms: { moving: null } });
 });
 
 it('leaves bytes that wait to be freed out of the evenness after the moves', () => {
   const record = syntheticRecord('p2c', 1, { buckets: 3, calm: true });
-  const { stored } = rebalancing({
+  const { stored } = summariseRebalancing({
     ...record,
     ledger: { ...record.ledger, movedBytes: { join: [0, 50, 0] } },
     imbalance: { ...record.imbalance, storedPeakToMean: [1.9, 1.8, 1.72] },

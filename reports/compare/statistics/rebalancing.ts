@@ -9,10 +9,10 @@ export interface Change {
 }
 
 /** The cost and benefit of the moves in one run. */
-export type Rebalancing = ReturnType<typeof rebalancing>;
+export type Rebalancing = ReturnType<typeof summariseRebalancing>;
 
 /** Latencies and loads leave out warm-up. */
-export function rebalancing(record: RunRecord) {
+export function summariseRebalancing(record: RunRecord) {
   const { ledger, imbalance, buckets, scenario } = record;
   const arrived = Array.from({ length: buckets.count }, (_, i) =>
     Object.values(ledger.movedBytes).reduce((sum, series) => sum + (series[i] ?? 0), 0),
@@ -42,15 +42,16 @@ export function rebalancing(record: RunRecord) {
     /** The median over time of the p99: while bytes arrived, and while none did. */
     p99Ms: { moving: where((i) => (arrived[i] ?? 0) > 0), still: where((i) => arrived[i] === 0) },
     /** Peak to mean before the first byte arrived, and at the end of the run. */
-    stored: first < 0 ? null : change(storedUntil(first), ownedAtEnd),
+    stored: first < 0 ? null : beforeAndAfter(storedUntil(first), ownedAtEnd),
     /** Null in records of older releases. */
     timeToBalance: record.figures['timeToBalanceMs'] ?? null,
     waitingMs: record.figures['balanceWaitingMs']?.value ?? null,
-    requests: first < 0 ? null : change(requestImbalance(warm, first), requestImbalance(last + 1, buckets.count)),
+    requests:
+      first < 0 ? null : beforeAndAfter(requestImbalance(warm, first), requestImbalance(last + 1, buckets.count)),
   };
 }
 
-function change(before: number | null | undefined, after: number | null | undefined): Change | null {
+function beforeAndAfter(before: number | null | undefined, after: number | null | undefined): Change | null {
   return typeof before === 'number' && typeof after === 'number' ? { before, after } : null;
 }
 
@@ -60,11 +61,11 @@ function median(values: readonly (number | null)[]): number | null {
 }
 
 /** Whole partitions move, so a finished rebalancing may fall a little short of an even share. */
-const NEARLY_ALL = 0.95;
+const MIN_COMPLETE_SHARE = 0.95;
 
 /** Whether one value of `bytesMovedOverLeast` is clearly below both 1 and another. */
 export function movedTooLittle(share: number, other: number): boolean {
-  return share < NEARLY_ALL * Math.min(1, other);
+  return share < MIN_COMPLETE_SHARE * Math.min(1, other);
 }
 
 /** Whether `bytesMovedOverLeast` is below 1 on all seeds, or clearly so on average. One seed's layout may be luck. */
@@ -74,12 +75,12 @@ export function leavesWorkUndone(shares: readonly (number | null)[]): boolean {
 }
 
 /** Whether the cluster came to rest between the moves for different faults. */
-export function hasSeveralSteps({ figures }: RunRecord): boolean {
+export function movesInSeveralSteps({ figures }: RunRecord): boolean {
   return (figures['balanceLongestStepMs']?.value ?? Infinity) < (figures['timeToBalanceMs']?.value ?? 0);
 }
 
 /** A write near the end often leaves one replica to be repaired, which says nothing. */
-const LATE_SHARE = 0.1;
+const MAX_LATE_SHARE = 0.1;
 
 /**
  * Whether repair or rebalancing outlasted the traffic: it never ended, a join or drain ended later, or many of its
@@ -91,7 +92,7 @@ export function isStillMigrating({ faults, figures, ledger, scenario, longRun, w
   const { value, atLeast } = figures['bytesMoved'] ?? {};
   return (
     atLeast === true ||
-    (faults.length > 0 && bytesMovedInTraffic(ledger) < (1 - LATE_SHARE) * (value ?? 0)) ||
+    (faults.length > 0 && bytesMovedInTraffic(ledger) < (1 - MAX_LATE_SHARE) * (value ?? 0)) ||
     ledger.entries.some(
       ({ cause, endMs }) => (cause === 'join' || cause === 'drain') && (endMs === null || endMs > scenario.durationMs),
     )

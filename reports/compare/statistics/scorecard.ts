@@ -1,18 +1,24 @@
 import { groupBy, meanOf } from '../../../sim/collections.ts';
 import type { Comparison, Figure, RunRecord } from '../../../sim/record/schema.ts';
-import { type AreApart, apartBeyondChance, ERROR, type Measured } from './certainty.ts';
-import { comparableValues, type WholeRunEvenness, wholeRunEvenness } from './evenness.ts';
-import { type Expectations, expectationsOf } from './expectations.ts';
+import { comparableValueReader, type WholeRunEvenness, wholeRunEvenness } from './evenness.ts';
+import { type Expectations, judgeExpectations } from './expectations.ts';
 import { type CheckOutcome, checkOutcomes, type SloOutcome, sloOutcomes } from './failures.ts';
-import { FITNESS_ERROR, type Fitness, fitnessOf } from './fitness.ts';
+import { FITNESS_ALPHA, type Fitness, judgeFitness } from './fitness.ts';
 import { describeLoad } from './load.ts';
-import { overLongestRun } from './long-run-case.ts';
-import { headlineFigures, withCompanions } from './main-figures.ts';
-import { differenceIn, meanOverAllSeeds, meanWithInterval, type PairedDifference, withBounds } from './paired.ts';
+import { availabilityOverLongestRun } from './long-runs.ts';
+import { headlineFigures, withCompanionFigures } from './main-figures.ts';
+import {
+  estimateMeanOverAllSeeds,
+  figureDifference,
+  meanWithInterval,
+  type PairedDifference,
+  withLowerBounds,
+} from './paired.ts';
 import { endsBeforeMoves, isStillMigrating, leavesWorkUndone } from './rebalancing.ts';
 import { describeFirstDivergence } from './revisions.ts';
 import { type StateOutcome, stateOutcomes } from './run-states.ts';
-import { arrangeTrials, finishedTrials, onlyOf, type Trials } from './trials.ts';
+import { ALPHA, type FigureSamples, type IsSignificant, testDifferences } from './significance.ts';
+import { arrangeTrials, finishedTrials, restrictToVariants, type Trials } from './trials.ts';
 
 /** Up to so many variants are read side by side. More are ranked, and only some of them are drawn. */
 export const MAX_SIDE_BY_SIDE = 12;
@@ -130,10 +136,10 @@ export function scorecard(comparison: Comparison, records: readonly RunRecord[])
   const { interrupted } = comparison;
   const trials = arrangeTrials(comparison, records);
   const finished = finishedTrials(comparison, records);
-  const judged = onlyOf(finished, trials.variants);
-  const expectations = expectationsOf(judged);
+  const judged = restrictToVariants(finished, trials.variants);
+  const expectations = judgeExpectations(judged);
   const slos = sloOutcomes(judged);
-  const fitness = fitnessOf(judged, slos);
+  const fitness = judgeFitness(judged, slos);
   const isSweep = comparison.sweep !== undefined;
   const asksForOwn = comparison.own.includes(trials.baseline) && !isSweep;
   // The best value of a sweep may be any, however many there are.
@@ -142,10 +148,10 @@ export function scorecard(comparison: Comparison, records: readonly RunRecord[])
   const alike = identicalGroups(trials);
   const eligible = fitness.contenders
     .filter((variant) => fitness.fit.length > 0 || !isExpectedToFail(variant))
-    .filter((variant) => !isCopy(variant, alike, trials.baseline));
+    .filter((variant) => !isRepresentedByTwin(variant, alike, trials.baseline));
   const sizes = trials.ran().map(({ nodes }) => nodes.filter(({ role }) => role === 'data').length);
   const dataNodes = [...new Set(sizes)].sort((a, b) => a - b);
-  const error = slos.length + fitness.unfit.length > 0 ? ERROR - FITNESS_ERROR : ERROR;
+  const error = slos.length + fitness.unfit.length > 0 ? ALPHA - FITNESS_ALPHA : ALPHA;
   return {
     scenario: comparison.scenario,
     baseline: trials.baseline,
@@ -160,7 +166,7 @@ export function scorecard(comparison: Comparison, records: readonly RunRecord[])
     endsBeforeMoves: trials.ran().every(endsBeforeMoves),
     dataNodes,
     wholeRunEvenness: wholeRunEvenness(trials),
-    rows: compareFigures(trials, eligible, pairsOf(trials, isRanked), error, fitness),
+    rows: compareFigures(trials, eligible, pairsToTest(trials, isRanked), error, fitness),
     fitness,
     alike,
     checks: checkOutcomes(finished),
@@ -189,24 +195,24 @@ function compareFigures(
   fitness: Fitness,
 ): ScorecardRow[] {
   const records = trials.ran();
-  const headlines = withCompanions(headlineFigures(records), records);
+  const headlines = withCompanionFigures(headlineFigures(records), records);
   const keys = new Set([...headlines, ...records.flatMap((record) => Object.keys(record.figures))]);
-  const figures = [...keys].flatMap((key): (Measured & { readonly about: Figure })[] => {
+  const figures = [...keys].flatMap((key): (FigureSamples & { readonly about: Figure })[] => {
     const about = records.find((record) => record.figures[key])?.figures[key];
-    const comparable = comparableValues(trials, key);
+    const comparable = comparableValueReader(trials, key);
     const valueIn = (record: RunRecord | null) =>
-      (record && overLongestRun(record, key, records)) ?? comparable(record);
+      (record && availabilityOverLongestRun(record, key, records)) ?? comparable(record);
     const values = new Map(trials.variants.map((variant) => [variant, trials.of(variant).map(valueIn)]));
     const valuesOf = (variant: string) => values.get(variant) ?? [];
     return about === undefined ? [] : [{ figure: key, about, valuesOf }];
   });
   return [true, false].flatMap((isHeadline) => {
     const family = figures.filter(({ figure }) => headlines.includes(figure) === isHeadline);
-    const tests = shareError(pairs, fitness, trials.baseline).map((group) =>
-      apartBeyondChance(family, group.pairs, group.share * (isHeadline ? error : ERROR), trials.isSequential),
+    const tests = divideAlpha(pairs, fitness, trials.baseline).map((group) =>
+      testDifferences(family, group.pairs, group.share * (isHeadline ? error : ALPHA), trials.isSequential),
     );
     return family.map((each) => {
-      const areApart: AreApart = (figure, one, other) =>
+      const areApart: IsSignificant = (figure, one, other) =>
         tests.some((apart) => apart(figure, one, other)) || differByObjective(fitness, each, one, other);
       return compareFigure(trials, eligible, each, headlines.indexOf(each.figure), pairs, areApart);
     });
@@ -214,19 +220,19 @@ function compareFigures(
 }
 
 /** The contenders are the baseline and the variants that did their job. */
-const CONTENDERS_SHARE = 3 / 4;
+const CONTENDERS_ALPHA_SHARE = 3 / 4;
 
 /**
  * Divides the allowed error among the pairs, so that many failing variants do not hide a difference between contenders.
  */
-function shareError(pairs: Pairs, { isBeyondChance, fit }: Fitness, baseline: string) {
+function divideAlpha(pairs: Pairs, { isBeyondChance, fit }: Fitness, baseline: string) {
   const contend = (pair: Pairs[number]) => pair.every((variant) => variant === baseline || fit.includes(variant));
   const contenders = pairs.filter(contend);
-  if (!isBeyondChance || contenders.length === 0 || contenders.length >= CONTENDERS_SHARE * pairs.length)
+  if (!isBeyondChance || contenders.length === 0 || contenders.length >= CONTENDERS_ALPHA_SHARE * pairs.length)
     return [{ pairs, share: 1 }];
   return [
-    { pairs: contenders, share: CONTENDERS_SHARE },
-    { pairs: pairs.filter((pair) => !contend(pair)), share: 1 - CONTENDERS_SHARE },
+    { pairs: contenders, share: CONTENDERS_ALPHA_SHARE },
+    { pairs: pairs.filter((pair) => !contend(pair)), share: 1 - CONTENDERS_ALPHA_SHARE },
   ];
 }
 
@@ -240,7 +246,7 @@ const MIN_FAILED_SHARE = 2 / 3;
  */
 function differByObjective(
   { isBeyondChance, fit, unfit }: Fitness,
-  { figure, valuesOf }: Measured,
+  { figure, valuesOf }: FigureSamples,
   one: string,
   other: string,
 ): boolean {
@@ -252,14 +258,14 @@ function differByObjective(
       ({ variant, missed, failedShare }) =>
         pair.includes(variant) && missed.includes(figure) && failedShare > MIN_FAILED_SHARE,
     ) &&
-    (differenceIn(figure, valuesOf(one), valuesOf(other))?.probability ?? 1) <= ERROR
+    (figureDifference(figure, valuesOf(one), valuesOf(other))?.probability ?? 1) <= ALPHA
   );
 }
 
 type Pairs = readonly (readonly [one: string, other: string])[];
 
 /** All pairs of variants; where the question is how one of them does, or there are many, its pairs with each other. */
-function pairsOf({ variants, baseline }: Trials, isRanked: boolean): Pairs {
+function pairsToTest({ variants, baseline }: Trials, isRanked: boolean): Pairs {
   if (isRanked) return variants.filter((variant) => variant !== baseline).map((variant) => [baseline, variant]);
   return variants.flatMap((one, i) => variants.slice(i + 1).map((other) => [one, other] as const));
 }
@@ -267,18 +273,18 @@ function pairsOf({ variants, baseline }: Trials, isRanked: boolean): Pairs {
 function compareFigure(
   trials: Trials,
   eligible: readonly string[],
-  { figure: key, about: figure, valuesOf }: Measured & { readonly about: Figure },
+  { figure: key, about: figure, valuesOf }: FigureSamples & { readonly about: Figure },
   headline: number,
   pairs: Pairs,
-  areApart: AreApart,
+  areApart: IsSignificant,
 ): ScorecardRow {
   const didLess = (variant: string) => key === 'bytesMovedOverLeast' && leavesWorkUndone(valuesOf(variant));
   const isBound = (variant: string) => trials.of(variant).some((record) => record?.figures[key]?.atLeast === true);
   const isKnown = (one: string, other: string) =>
-    !isCutShort(trials, key, one, other) && !isCutShort(trials, key, other, one);
+    !isLowerOnlyAsBound(trials, key, one, other) && !isLowerOnlyAsBound(trials, key, other, one);
   const judgeAgainst = (base: string, head: string): Judgement => {
     if (didLess(base) || didLess(head) || !areApart(key, base, head)) return 'unsure';
-    const judgement = judge(differenceIn(key, valuesOf(base), valuesOf(head)), figure.better);
+    const judgement = judgeDifference(figureDifference(key, valuesOf(base), valuesOf(head)), figure.better);
     // A lower bound can lose, but not win.
     return isBound(judgement === 'better' ? head : base) ? 'unsure' : judgement;
   };
@@ -287,7 +293,7 @@ function compareFigure(
     const samples = valuesOf(variant).filter((value) => value !== null);
     const { low, high } = meanWithInterval(samples);
     const difference =
-      variant === trials.baseline ? null : differenceIn(key, valuesOf(trials.baseline), valuesOf(variant));
+      variant === trials.baseline ? null : figureDifference(key, valuesOf(trials.baseline), valuesOf(variant));
     const { lower = 0, higher = 0 } = difference ?? {};
     return {
       variant,
@@ -297,7 +303,9 @@ function compareFigure(
       why: trials.ran(variant).find(({ figures }) => figures[key]?.why)?.figures[key]?.why,
       bySeed: valuesOf(variant),
       mean: meanOf(samples),
-      rankedBy: trials.dropped.includes(variant) ? meanOverAllSeeds(valuesOf(variant), complete) : meanOf(samples),
+      rankedBy: trials.dropped.includes(variant)
+        ? estimateMeanOverAllSeeds(valuesOf(variant), complete)
+        : meanOf(samples),
       interval: low === null || high === null ? null : { low, high },
       least: samples.length === 0 ? null : Math.min(...samples),
       most: samples.length === 0 ? null : Math.max(...samples),
@@ -305,7 +313,7 @@ function compareFigure(
       difference:
         trials.dropped.includes(variant) || !isKnown(trials.baseline, variant)
           ? null
-          : withBounds(difference, isBound(trials.baseline), isBound(variant)),
+          : withLowerBounds(difference, isBound(trials.baseline), isBound(variant)),
       judgement: variant === trials.baseline ? 'unsure' : judgeAgainst(trials.baseline, variant),
       wins: { lower, higher, neither: 0 }[figure.better],
       losses: { lower: higher, higher: lower, neither: 0 }[figure.better],
@@ -317,17 +325,17 @@ function compareFigure(
     if (judgement === 'better') return [{ better: other, worse: one }];
     return judgement === 'worse' ? [{ better: one, worse: other }] : [];
   });
-  const partial = partlySampled(eligible, valuesOf);
+  const partial = partlySampledVariants(eligible, valuesOf);
   const ranked =
     figure.better === 'neither'
       ? []
-      : rank(
+      : rankCells(
           cells.filter(({ variant }) => eligible.includes(variant) && !partial.includes(variant) && !didLess(variant)),
           figure.better,
         );
   const [first] = ranked;
   const against = (other: string): PairedDifference | null =>
-    first === undefined ? null : differenceIn(key, valuesOf(other), valuesOf(first));
+    first === undefined ? null : figureDifference(key, valuesOf(other), valuesOf(first));
   const beaten = (other: string): boolean => apart.some(({ better, worse }) => better === first && worse === other);
   const leaders = first === undefined ? [] : [first, ...ranked.slice(1).filter((other) => !beaten(other))];
   const rivals = [...ranked.slice(1), ...partial].filter((other) => against(other) !== null);
@@ -351,12 +359,12 @@ function compareFigure(
     lead:
       first === undefined || second === undefined || lead === null
         ? null
-        : { variant: first, over: second, difference: withBounds(lead, isBound(second), isBound(first)) ?? lead },
+        : { variant: first, over: second, difference: withLowerBounds(lead, isBound(second), isBound(first)) ?? lead },
   };
 }
 
 /** Whether on some seed one variant has the lower value only as a lower bound. */
-function isCutShort({ seeds, at }: Trials, figure: string, one: string, other: string): boolean {
+function isLowerOnlyAsBound({ seeds, at }: Trials, figure: string, one: string, other: string): boolean {
   return seeds.some((seed) => {
     const ours = at(one, seed)?.figures[figure];
     const theirs = at(other, seed)?.figures[figure];
@@ -370,7 +378,7 @@ function identicalGroups({ variants, of }: Trials): (readonly string[])[] {
 }
 
 /** Whether a variant with identical runs represents this one: the baseline, or else the first of the group. */
-function isCopy(variant: string, alike: Scorecard['alike'], baseline: string): boolean {
+function isRepresentedByTwin(variant: string, alike: Scorecard['alike'], baseline: string): boolean {
   const group = alike.find((variants) => variants.includes(variant)) ?? [variant];
   return variant !== (group.includes(baseline) ? baseline : group[0]);
 }
@@ -381,7 +389,7 @@ export function isBest({ best }: ScorecardRow, variant: string, { alike }: Pick<
 }
 
 /** Variants without a value on a seed on which another has one. */
-function partlySampled(variants: readonly string[], valuesOf: Measured['valuesOf']): readonly string[] {
+function partlySampledVariants(variants: readonly string[], valuesOf: FigureSamples['valuesOf']): readonly string[] {
   const all = variants.map((variant) => ({ variant, values: valuesOf(variant) }));
   return all
     .filter(({ values }) => values.some((value, i) => value === null && all.some((other) => other.values[i] !== null)))
@@ -389,14 +397,14 @@ function partlySampled(variants: readonly string[], valuesOf: Measured['valuesOf
 }
 
 /** The variants that have a sample, the best first. */
-export function rank(cells: readonly ScorecardCell[], better: Figure['better']): string[] {
+export function rankCells(cells: readonly ScorecardCell[], better: Figure['better']): string[] {
   return cells
     .flatMap(({ variant, rankedBy }) => (rankedBy === null ? [] : [{ variant, rankedBy }]))
     .sort((a, b) => (better === 'lower' ? a.rankedBy - b.rankedBy : b.rankedBy - a.rankedBy))
     .map(({ variant }) => variant);
 }
 
-function judge(difference: PairedDifference | null, better: Figure['better']): Judgement {
+function judgeDifference(difference: PairedDifference | null, better: Figure['better']): Judgement {
   if (difference === null) return 'unsure';
   if (better === 'neither') return 'different';
   const value = (difference.relative ?? difference.absolute).value;
@@ -415,16 +423,16 @@ export function cellOf({ cells }: ScorecardRow, name: string | undefined): Score
   return cells.find(({ variant }) => variant === name);
 }
 
-export function meanIn({ rows }: Scorecard, figure: string, variant: string): number | null {
+export function meanOfFigure({ rows }: Scorecard, figure: string, variant: string): number | null {
   const row = rows.find((each) => each.figure === figure);
   return (row && cellOf(row, variant)?.mean) ?? null;
 }
 
 /** These variants, the best in this figure first. */
-export function ranked({ cells, better }: ScorecardRow, variants: readonly string[]): readonly string[] {
-  return rank(cells, better).filter((variant) => variants.includes(variant));
+export function rankVariants({ cells, better }: ScorecardRow, variants: readonly string[]): readonly string[] {
+  return rankCells(cells, better).filter((variant) => variants.includes(variant));
 }
 
-export function worstOf({ least, most }: ScorecardCell, { better }: ScorecardRow): number | null {
+export function worstSeedValue({ least, most }: ScorecardCell, { better }: ScorecardRow): number | null {
   return better === 'lower' ? most : least;
 }

@@ -71,6 +71,6 @@ export function finishedTrials({ interrupted, ...comparison }: Comparison, recor
   return arrangeTrials({ ...comparison, seeds, sequential: true }, records);
 }
 
-export function onlyOf(trials: Trials, variants: readonly string[]): Trials {
+export function restrictToVariants(trials: Trials, variants: readonly string[]): Trials {
   return { ...trials, variants: trials.variants.filter((variant) => variants.includes(variant)) };
 }

@@ -3,7 +3,7 @@ import { wordNotice } from '../../answer/notices.ts';
 import type { Compared, Lead } from './lead.ts';
 
 /** Says what is not the user's when a shipped scenario plays their log. */
-export function borrowedLead({ comparison, records }: Compared): Lead | undefined {
+export function summariseDemoParts({ comparison, records }: Compared): Lead | undefined {
   const parts = comparison.replay?.borrowed ?? [];
   if (parts.length === 0) return undefined;
   const isOfBalancers = records.every(({ variant }) => 'cluster.balancer' in variant.settings);

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { Decision } from '../../../sim/record/schema.ts';
 import { syntheticRecord } from '../../testdata/synthetic.ts';
 import { isStillMigrating } from '../statistics/rebalancing.ts';
-import { standstill } from './explanations.ts';
+import { lastIdleDecision } from './explanations.ts';
 
 const rest = {
   atMs: 9_000,
@@ -16,7 +16,7 @@ const move = { atMs: 5_000, by: 'rebalance', subject: 'partition 7', chose: 'a â
 const other = { atMs: 9_500, by: 'metadata', subject: 'term 2', chose: 'm', why: 'elected leader', rejected: [] };
 
 function endedWith(entries: Decision[], omitted = 0): Decision | null {
-  return standstill({ ...syntheticRecord('p2c', 1), decisions: { entries, omitted } });
+  return lastIdleDecision({ ...syntheticRecord('p2c', 1), decisions: { entries, omitted } });
 }
 
 it('finds why a rebalancer came to rest, whatever others decided afterwards', () => {

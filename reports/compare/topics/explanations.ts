@@ -6,7 +6,7 @@ import { noticesOfRuns } from '../../answer/notices.ts';
  * The rebalancer's last decision, if that was to move nothing or to hold all moves back. Null if it was still moving
  * data, or if the record omits its last decisions.
  */
-export function standstill({ decisions }: RunRecord): Decision | null {
+export function lastIdleDecision({ decisions }: RunRecord): Decision | null {
   if (decisions.omitted > 0) return null;
   const last = decisions.entries.findLast(({ by }) => by === 'rebalance');
   return last?.subject === 'balance' ? last : null;
@@ -18,7 +18,7 @@ export function comparesRebalancers(records: readonly RunRecord[]): boolean {
 }
 
 /** Policies that were chosen and did nothing, by their own rule. */
-export function switchedOff(records: readonly RunRecord[]): Notice[] {
+export function switchedOffNotices(records: readonly RunRecord[]): Notice[] {
   return distinctNotices(
     records.flatMap(({ variant, switchedOff: found = [] }) =>
       found.map(({ policy, why }) => notice('switched-off', 'decisive', { variant: variant.name, policy, why })),

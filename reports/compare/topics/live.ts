@@ -5,7 +5,7 @@ import { type Estimate, meanWithInterval, pairedDifference } from '../statistics
 
 /** Simulated figures beside live ones, in words for terminal and page. */
 
-interface Kind {
+interface FigureFormat {
   readonly show: (value: number) => string;
   readonly isRelative?: true;
   /** The error is printed in this unit, after multiplying by `scale`. */
@@ -15,7 +15,7 @@ interface Kind {
   readonly target?: number;
 }
 
-const KINDS: Readonly<Record<LiveFigure['kind'], Kind>> = {
+const FORMATS: Readonly<Record<LiveFigure['kind'], FigureFormat>> = {
   count: { show: formatNumber, isRelative: true, unit: '%', scale: 100 },
   fraction: { show: (share) => formatValue(share, 'fraction'), unit: 'pt', scale: 100 },
   median: { show: formatMs, isRelative: true, unit: '%', scale: 100, target: 10 },
@@ -44,7 +44,7 @@ export function liveSummary({ trials, unjudged, machine, warmUpMs }: LiveCompari
   const isJudged = unjudged.length === 0;
   const tables = variants.map((variant) => {
     const figures = trials.flatMap((trial) => (trial.variant === variant ? trial.figures : []));
-    return { variant, rows: rowsOf(figures, isJudged) };
+    return { variant, rows: liveRows(figures, isJudged) };
   });
   const judged = tables.flatMap(({ rows }) => rows).filter(({ isWithin }) => isWithin !== null);
   const rounds = trials.length / variants.length;
@@ -53,18 +53,18 @@ export function liveSummary({ trials, unjudged, machine, warmUpMs }: LiveCompari
       ? `The simulation is within its target for ${judged.filter(({ isWithin }) => isWithin).length} of ${judged.length} figures measured on real processes`
       : `The simulation is not judged against the real processes: ${unjudged.join('; ')}`,
     /** Whether simulation and live runs rank the variants alike. */
-    order: isJudged ? orderOf(trials, variants) : null,
+    order: isJudged ? describeOrderAgreement(trials, variants) : null,
     tables,
     notes: [
       `${rounds === 1 ? 'One round' : `Means of ${rounds} rounds`} on ${machine}, after ${formatMs(warmUpMs)} of warm-up`,
       'The error is simulated minus live, with its 95 % interval over the rounds. A verdict is “uncertain” unless the whole interval supports it',
-      ...driftNote(trials),
+      ...describeSpeedDrift(trials),
       'No check of correctness ran on the real processes',
     ],
   };
 }
 
-function driftNote(trials: LiveComparison['trials']): string[] {
+function describeSpeedDrift(trials: LiveComparison['trials']): string[] {
   const drifts = trials.flatMap(({ drift }) => drift ?? []);
   if (drifts.length === 0) return [];
   const range = new Set([Math.min(...drifts), Math.max(...drifts)].map((drift) => drift.toFixed(2)));
@@ -74,27 +74,27 @@ function driftNote(trials: LiveComparison['trials']): string[] {
 }
 
 /** One row a figure; of the nodes' loads only the one with the largest error. */
-function rowsOf(figures: readonly LiveFigure[], isJudged: boolean): LiveRow[] {
+function liveRows(figures: readonly LiveFigure[], isJudged: boolean): LiveRow[] {
   const distinct = [...new Map(figures.map((figure) => [figure.id, figure])).values()];
   const roundsOf = ({ id }: LiveFigure) => figures.filter((figure) => figure.id === id);
-  const distance = (figure: LiveFigure) => Math.abs(differenceOf(roundsOf(figure))?.absolute.value ?? 0);
+  const distance = (figure: LiveFigure) => Math.abs(simulationError(roundsOf(figure))?.absolute.value ?? 0);
   const [worst] = distinct.filter(({ kind }) => kind === 'load').sort((a, b) => distance(b) - distance(a));
   return distinct
     .filter((figure) => figure.kind !== 'load' || figure === worst)
     .map((figure) => ({
       label: figure === worst ? `${figure.label} (largest error)` : figure.label,
-      ...cellsOf(roundsOf(figure), KINDS[figure.kind], isJudged),
+      ...liveCells(roundsOf(figure), FORMATS[figure.kind], isJudged),
     }));
 }
 
-function differenceOf(rounds: readonly LiveFigure[]) {
+function simulationError(rounds: readonly LiveFigure[]) {
   return pairedDifference(
     rounds.map(({ live }) => live),
     rounds.map(({ simulated }) => simulated),
   );
 }
 
-function cellsOf(rounds: readonly LiveFigure[], kind: Kind, isJudged: boolean): Omit<LiveRow, 'label'> {
+function liveCells(rounds: readonly LiveFigure[], kind: FigureFormat, isJudged: boolean): Omit<LiveRow, 'label'> {
   const { show, isRelative, unit, scale, target } = kind;
   const mean = (world: 'simulated' | 'live') => {
     const values = rounds.flatMap((round) => round[world] ?? []);
@@ -108,7 +108,7 @@ function cellsOf(rounds: readonly LiveFigure[], kind: Kind, isJudged: boolean): 
     isWithin: null,
     verdict: '',
   };
-  const difference = differenceOf(rounds);
+  const difference = simulationError(rounds);
   const unpaired = rounds.length - (difference?.pairs ?? 0);
   // A repair that ends in one world only is a disagreement, which the other rounds must not hide.
   if (unpaired > 0)
@@ -127,11 +127,15 @@ function cellsOf(rounds: readonly LiveFigure[], kind: Kind, isJudged: boolean): 
     ...cells,
     error: `${signed(error.value)} ${unit}`,
     interval: error.low === null || error.high === null ? '' : `[${signed(error.low)}, ${signed(error.high)}]`,
-    ...(isJudged && target !== undefined ? judge(error, target / scale, `${target} ${unit}`) : {}),
+    ...(isJudged && target !== undefined ? judgeError(error, target / scale, `${target} ${unit}`) : {}),
   };
 }
 
-function judge({ value, low, high }: Estimate, limit: number, target: string): Pick<LiveRow, 'isWithin' | 'verdict'> {
+function judgeError(
+  { value, low, high }: Estimate,
+  limit: number,
+  target: string,
+): Pick<LiveRow, 'isWithin' | 'verdict'> {
   const isWithin = Math.abs(value) <= limit;
   const isSure =
     low !== null && high !== null && (isWithin ? Math.max(-low, high) <= limit : Math.max(low, -high) > limit);
@@ -139,7 +143,7 @@ function judge({ value, low, high }: Estimate, limit: number, target: string): P
 }
 
 /** Ranks by the first figure of latency that every trial has in both worlds. */
-function orderOf(trials: LiveComparison['trials'], variants: readonly string[]): string | null {
+function describeOrderAgreement(trials: LiveComparison['trials'], variants: readonly string[]): string | null {
   const found = ['getP99Ms', 'putP99Ms', 'getP50Ms', 'putP50Ms']
     .map((wanted) =>
       trials.flatMap(({ variant, seed, figures }) =>

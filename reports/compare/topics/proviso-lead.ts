@@ -2,27 +2,27 @@ import { notice } from '../../../sim/notices/notice.ts';
 import { counted, formatList } from '../../answer/format.ts';
 import { firstThatFits } from '../../answer/headline.ts';
 import { wordNotice } from '../../answer/notices.ts';
-import { variantsAtStake } from '../decision/decide.ts';
+import { shortlistedVariants } from '../decision/decide.ts';
 import type { Scorecard } from '../statistics/scorecard.ts';
 import type { Compared, Lead } from './lead.ts';
-import { leadingRun } from './long-run/lead.ts';
-import { type Proviso, provisosOf } from './provisos.ts';
+import { featuredLongRun } from './long-run/lead.ts';
+import { findProvisos, type Proviso } from './provisos.ts';
 
 /** These explain a figure, but change no decision. */
-const MINOR: readonly Proviso['kind'][] = ['steps', 'other-length'];
+const MINOR_KINDS: readonly Proviso['kind'][] = ['steps', 'other-length'];
 
 /** Says where the figures do not mean what they seem to: in place of the answer if it would mislead, else in a note. */
-export function provisoLeads({ records, card, comparison }: Compared): Lead[] {
+export function summariseProvisos({ records, card, comparison }: Compared): Lead[] {
   // The store only stands in for a proxy's backends.
   if (comparison.backends !== undefined) return [];
-  const described = leadingRun(records, card)?.variant.name;
+  const described = featuredLongRun(records, card)?.variant.name;
   const isTold = ({ kind, variants }: Proviso) =>
     ['stuck', 'steps', 'without-fault'].includes(kind) && variants.every((variant) => variant === described);
-  const all = provisosOf(records, card).filter((proviso) => !isTold(proviso));
-  const atStake = variantsAtStake(card);
+  const all = findProvisos(records, card).filter((proviso) => !isTold(proviso));
+  const atStake = shortlistedVariants(card);
   const noticeOf = ({ isUrgent, ...proviso }: Proviso) => {
     const matters =
-      isUrgent || (!MINOR.includes(proviso.kind) && proviso.variants.some((each) => atStake.includes(each)));
+      isUrgent || (!MINOR_KINDS.includes(proviso.kind) && proviso.variants.some((each) => atStake.includes(each)));
     const facts = { ...proviso, allVariants: card.variants.length, allSeeds: card.seeds.length };
     return notice('proviso', matters ? 'decisive' : 'detail', facts);
   };
@@ -32,7 +32,7 @@ export function provisoLeads({ records, card, comparison }: Compared): Lead[] {
     const sentences = notices.map(wordNotice);
     const [first] = provisos;
     if (first === undefined) return [];
-    const urgent = isUrgent && { headline: headlineOf(first, card), why: sentences.slice(0, 1), isAlarm: true };
+    const urgent = isUrgent && { headline: provisoHeadline(first, card), why: sentences.slice(0, 1), isAlarm: true };
     return { kind: 'provisos', ...urgent, sentences, notices, isAside: !isUrgent, facts: { provisos } };
   });
 }
@@ -42,7 +42,7 @@ const HEADLINES: Partial<Record<Proviso['kind'], string>> = {
   refused: 'Metadata refused an order of the scenario',
 };
 
-function headlineOf({ kind, variants }: Proviso, card: Scorecard): string {
+function provisoHeadline({ kind, variants }: Proviso, card: Scorecard): string {
   const found = HEADLINES[kind] ?? 'An assumption behind these figures fails';
   if (variants.length === card.variants.length) return found;
   return firstThatFits(

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { RunRecord } from '../../../sim/record/schema.ts';
 import { comparing } from '../../testdata/comparing.ts';
 import { scorecard } from '../statistics/scorecard.ts';
-import { provisosOf } from './provisos.ts';
+import { findProvisos } from './provisos.ts';
 
 /** The provisos if the baseline's crash strikes data-1, and that of its rival this node. */
 function kindsWith(target: string, settings: RunRecord['variant']['settings']) {
@@ -13,7 +13,7 @@ function kindsWith(target: string, settings: RunRecord['variant']['settings']) {
       ? { ...record, variant: { ...record.variant, settings: {} }, faults: [crash('data-1')] }
       : { ...record, variant: { ...record.variant, settings }, faults: [crash(target)] },
   );
-  return provisosOf(records, scorecard(comparison, records)).map(({ kind }) => kind);
+  return findProvisos(records, scorecard(comparison, records)).map(({ kind }) => kind);
 }
 
 it.each([
@@ -34,5 +34,5 @@ it.each([
     const { name } = record.variant;
     return { ...record, workLeft: { kind: 'stuck', cause: name === 'a' ? 'no-majority' : cause, why: `of ${name}` } };
   });
-  expect(provisosOf(records, scorecard(comparison, records)).map(({ variants }) => variants)).toEqual(groups);
+  expect(findProvisos(records, scorecard(comparison, records)).map(({ variants }) => variants)).toEqual(groups);
 });

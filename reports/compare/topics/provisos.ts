@@ -1,9 +1,9 @@
 import { groupBy } from '../../../sim/collections.ts';
 import type { Finding } from '../../../sim/notices/comparison.ts';
 import { isRefusedDeparture, type RunRecord } from '../../../sim/record/schema.ts';
-import { answeringRow } from '../decision/deciding-figure.ts';
-import { longestRunMs } from '../statistics/long-run-case.ts';
-import { hasSeveralSteps } from '../statistics/rebalancing.ts';
+import { findDecidingRow } from '../decision/deciding-figure.ts';
+import { longestRunMs } from '../statistics/long-runs.ts';
+import { movesInSeveralSteps } from '../statistics/rebalancing.ts';
 import type { Scorecard } from '../statistics/scorecard.ts';
 
 /** A finding in one run, and all variants that have one of its kind. */
@@ -18,28 +18,30 @@ export type Proviso = Finding & {
 };
 
 /** Findings of one kind and one `cause` make one proviso. */
-type Caused = Finding & { readonly cause?: string | undefined };
+type FindingWithCause = Finding & { readonly cause?: string | undefined };
 
 /** Smaller shares of the moved bytes change no conclusion. */
 const MIN_SHARE = 0.1;
-const OF_MOVES = /^(bytesMoved|timeToBalance|balance|timeToFullRedundancy|repairBytes|underReplicated)/;
+const MOVE_FIGURES = /^(bytesMoved|timeToBalance|balance|timeToFullRedundancy|repairBytes|underReplicated)/;
 
-export function provisosOf(records: readonly RunRecord[], card: Scorecard): Proviso[] {
+export function findProvisos(records: readonly RunRecord[], card: Scorecard): Proviso[] {
   const shown = card.rows.filter(({ headline }) => headline !== null).map(({ figure }) => figure);
-  const asked = shown.filter((figure) => card.fitness.asked.includes(figure) || figure === answeringRow(card)?.figure);
+  const asked = shown.filter(
+    (figure) => card.fitness.asked.includes(figure) || figure === findDecidingRow(card)?.figure,
+  );
   const ran = card.variants.flatMap((name) => records.filter(({ variant }) => variant.name === name));
   const found = ran.flatMap((record) => {
     const rival = ran.find(({ seed, variant }) => seed === record.seed && variant.name === card.baseline) ?? record;
-    const findings: Caused[][] = [
-      ofCluster(record),
-      ofMoves(record, shown),
-      ofFigures(record, asked),
-      ofPair(record, rival),
-      shown.includes('availability') ? ofLength(record, ran) : [],
+    const findings: FindingWithCause[][] = [
+      clusterFindings(record),
+      moveFindings(record, shown),
+      inexactFigureFindings(record, asked),
+      unequalFaultFindings(record, rival),
+      shown.includes('availability') ? runLengthFindings(record, ran) : [],
     ];
     return findings.flat().map((finding) => ({ ...finding, variant: record.variant.name, seed: record.seed }));
   });
-  const asksForMoves = card.fitness.asked.some((figure) => OF_MOVES.test(figure));
+  const asksForMoves = card.fitness.asked.some((figure) => MOVE_FIGURES.test(figure));
   const isAnyRefused = ran.some(({ faults }) => faults.some(isRefusedDeparture));
   return [...groupBy(found, ({ kind, cause }) => `${kind} ${cause}`).values()].flatMap((group): Proviso | [] => {
     if (group[0] === undefined) return [];
@@ -52,8 +54,8 @@ export function provisosOf(records: readonly RunRecord[], card: Scorecard): Prov
   });
 }
 
-function ofCluster({ workLeft, faults, crowding = [] }: RunRecord): Caused[] {
-  const found: Caused[] =
+function clusterFindings({ workLeft, faults, crowding = [] }: RunRecord): FindingWithCause[] {
+  const found: FindingWithCause[] =
     workLeft?.kind === 'stuck' ? [{ kind: 'stuck', cause: workLeft.cause, why: workLeft.why }] : [];
   for (const fault of faults) {
     // A departure that is refused for good is the reason why work is stuck.
@@ -67,10 +69,10 @@ function ofCluster({ workLeft, faults, crowding = [] }: RunRecord): Caused[] {
   return [...found, ...distinct.map((each) => ({ kind: 'crowded', cause: each.level, ...each }) as const)];
 }
 
-function ofMoves(record: RunRecord, shown: readonly string[]): Finding[] {
+function moveFindings(record: RunRecord, shown: readonly string[]): Finding[] {
   const read = (name: string) => record.figures[name]?.value ?? 0;
   const found: Finding[] = [];
-  if (shown.includes('timeToBalanceMs') && hasSeveralSteps(record)) {
+  if (shown.includes('timeToBalanceMs') && movesInSeveralSteps(record)) {
     const totalMs = read('timeToBalanceMs');
     const longestMs = read('balanceLongestStepMs');
     found.push({ kind: 'steps', totalMs, longestMs, copyingMs: read('balanceCopyingMs') });
@@ -83,7 +85,7 @@ function ofMoves(record: RunRecord, shown: readonly string[]): Finding[] {
   return found;
 }
 
-function ofFigures({ figures, workLeft }: RunRecord, shown: readonly string[]): Caused[] {
+function inexactFigureFindings({ figures, workLeft }: RunRecord, shown: readonly string[]): FindingWithCause[] {
   const told = workLeft?.kind === 'stuck' ? workLeft.why : undefined;
   const inexact = shown
     .flatMap((name) => (figures[name] ? { ...figures[name], name } : []))
@@ -99,7 +101,7 @@ function ofFigures({ figures, workLeft }: RunRecord, shown: readonly string[]): 
   );
 }
 
-function ofPair(record: RunRecord, other: RunRecord): Finding[] {
+function unequalFaultFindings(record: RunRecord, other: RunRecord): Finding[] {
   const found: Finding[] = [];
   const rival = other.variant.name;
   const { hottestFrom, settings } = record.variant;
@@ -109,8 +111,8 @@ function ofPair(record: RunRecord, other: RunRecord): Finding[] {
   if (hottestFrom !== undefined && changes(/^cluster\.(placement|partitions|data\.count|code|replication)|^traffic/))
     found.push({ kind: 'scouted', scout: hottestFrom });
   const isOwnScript = changes(/^faults|^cluster\.stored/);
-  const ours = strikesOf(record);
-  const theirs = strikesOf(other);
+  const ours = faultsWithTargets(record);
+  const theirs = faultsWithTargets(other);
   const written = Object.values({ ...other.variant.settings, ...settings }).join();
   for (const [i, strike] of ours.entries()) {
     if (theirs.some(({ id }) => id === strike.id)) continue;
@@ -123,7 +125,7 @@ function ofPair(record: RunRecord, other: RunRecord): Finding[] {
   return found;
 }
 
-function ofLength({ seed, longRun, figures }: RunRecord, records: readonly RunRecord[]): Finding[] {
+function runLengthFindings({ seed, longRun, figures }: RunRecord, records: readonly RunRecord[]): Finding[] {
   if (longRun?.servedMs === undefined || figures['availability']?.value === 1) return [];
   const ms = longRun.servedMs;
   const longestMs = longestRunMs(seed, records);
@@ -131,7 +133,7 @@ function ofLength({ seed, longRun, figures }: RunRecord, records: readonly RunRe
 }
 
 /** The long runs of older records do not say which nodes were struck, and so have none. */
-function strikesOf({ faults, longRun }: RunRecord) {
+function faultsWithTargets({ faults, longRun }: RunRecord) {
   return (
     longRun?.events.flatMap(({ what, fault }) =>
       // A variant names the disks of an imported cluster in the user's terms, so none is known to be drawn.

@@ -12,7 +12,7 @@ export interface RefusalFinding {
 }
 
 /** The variant with the most comes first. */
-export function refusalsIn(records: readonly RunRecord[]): RefusalFinding[] {
+export function findRefusedMoves(records: readonly RunRecord[]): RefusalFinding[] {
   const found = records
     .flatMap((record) => {
       const { refusals = [] } = record;

@@ -4,7 +4,7 @@ import { firstScreen } from '../../page/first-screen/opening.ts';
 import { choosePageParts } from '../../page/parts.ts';
 import { resemblanceSection } from '../../page/sections/resemblance.ts';
 import { syntheticComparison } from '../../testdata/synthetic.ts';
-import { resemblance } from './resemblance.ts';
+import { describeResemblance } from './resemblance.ts';
 
 const time = (op: string, quantile: number, loggedMs: number, simulatedMs: number): Resemblance['times'][number] => ({
   op,
@@ -33,20 +33,22 @@ const APART: Resemblance = {
 };
 
 it('sets the times of the log beside the simulated ones, and says whether they are those of one cluster', () => {
-  expect(resemblance({ resemblance: ALIKE })).toEqual([
+  expect(describeResemblance({ resemblance: ALIKE })).toEqual([
     'Logged in the 60 s compared: get 17 ms, p99 29 ms; put 5 ms, p99 9 ms. ' +
       'Simulated with p2c at the log’s own pace: get 10 ms, p99 16 ms; put 4 ms, p99 8 ms',
     'Log and simulation are less than 2 × apart in gets and puts: the simulated cluster resembles yours',
   ]);
-  expect(resemblance({})).toEqual([]);
+  expect(describeResemblance({})).toEqual([]);
 });
 
 it('says what would bring them together, or that no single setting does', () => {
-  const [, sentence] = resemblance({ resemblance: APART });
+  const [, sentence] = describeResemblance({ resemblance: APART });
   expect(sentence).toBe(
     'Log and simulation are more than 2 × apart in get p99: what is best here may not be best in your cluster. --set cluster.data.disk.seek=13ms brings them together: get 17.1 ms, p99 28.9 ms',
   );
-  expect(resemblance({ resemblance: { ...APART, remedies: [] } })[1]).toMatch(/in your cluster\. No single setting/);
+  expect(describeResemblance({ resemblance: { ...APART, remedies: [] } })[1]).toMatch(
+    /in your cluster\. No single setting/,
+  );
 });
 
 it('stands on the page with the verdict, and with names as text', () => {

@@ -3,19 +3,19 @@ import type { Comparison, Resemblance } from '../../../sim/record/schema.ts';
 import { formatList, formatMs, quantileName } from '../../answer/format.ts';
 
 /** Two sentences: the logged and simulated latencies, and what follows from them. Empty if the log has no latencies. */
-export function resemblance({ resemblance: found }: Pick<Comparison, 'resemblance'>): readonly string[] {
+export function describeResemblance({ resemblance: found }: Pick<Comparison, 'resemblance'>): readonly string[] {
   if (found === undefined) return [];
   const logged = found.times.map(({ loggedMs }) => loggedMs);
   const simulated = found.times.map(({ simulatedMs }) => simulatedMs);
   return [
-    `Logged in the ${formatMs(found.playedMs)} compared: ${timesIn(found, logged)}. ` +
-      `Simulated with ${found.variant} at the log’s own pace: ${timesIn(found, simulated)}`,
-    [consequence(found), ...remedy(found)].join('. '),
+    `Logged in the ${formatMs(found.playedMs)} compared: ${formatLatencies(found, logged)}. ` +
+      `Simulated with ${found.variant} at the log’s own pace: ${formatLatencies(found, simulated)}`,
+    [describeConsequence(found), ...describeRemedy(found)].join('. '),
   ];
 }
 
 /** A notice if the simulated latencies are far from the logged ones. */
-export function unlikeLog({ resemblance: found }: Pick<Comparison, 'resemblance'>): Notice[] {
+export function logMismatchNotices({ resemblance: found }: Pick<Comparison, 'resemblance'>): Notice[] {
   const far = found?.times.filter(({ apart }) => apart !== 'no') ?? [];
   if (found === undefined || far.length === 0) return [];
   const times = far.map(({ op, quantile, loggedMs, simulatedMs }) => ({ op, quantile, loggedMs, simulatedMs }));
@@ -23,18 +23,18 @@ export function unlikeLog({ resemblance: found }: Pick<Comparison, 'resemblance'
   return [notice('unlike-log', 'decisive', { isSure: far.some(({ apart }) => apart === 'surely'), times, options })];
 }
 
-function remedy({ times, remedies }: Resemblance): readonly string[] {
+function describeRemedy({ times, remedies }: Resemblance): readonly string[] {
   const [best] = remedies;
   if (best === undefined)
     return times.some(({ apart }) => apart === 'surely')
       ? ['No single setting of disks or network was found that brings them together']
       : [];
   const options = remedies.map(({ option }) => option).join(' or ');
-  return [`${options} brings them together: ${timesIn({ times }, best.simulatedMs)}`];
+  return [`${options} brings them together: ${formatLatencies({ times }, best.simulatedMs)}`];
 }
 
 /** What the times mean for the ranking. */
-export function consequence({ factor, times }: Resemblance): string {
+export function describeConsequence({ factor, times }: Resemblance): string {
   const far = times.filter(({ apart }) => apart !== 'no');
   if (far.length === 0)
     return `Log and simulation are less than ${factor} × apart in ${formatList([...new Set(times.map(({ op }) => `${op}s`))])}: the simulated cluster resembles yours`;
@@ -44,7 +44,7 @@ export function consequence({ factor, times }: Resemblance): string {
 }
 
 /** `get 17 ms, p99 29 ms; put 4 ms, p99 9 ms`. */
-function timesIn({ times }: Pick<Resemblance, 'times'>, ms: readonly number[]): string {
+function formatLatencies({ times }: Pick<Resemblance, 'times'>, ms: readonly number[]): string {
   return times
     .map(({ op, quantile }, i) => {
       const name = quantile === 0.5 ? op : quantileName(quantile);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { comparing, cutShort } from '../../testdata/comparing.ts';
 import { scorecard } from '../statistics/scorecard.ts';
-import { sweepLead } from './sweep.ts';
+import { summariseSweep } from './sweep.ts';
 
 const NOISE = [0, 2, 1, 3, 0, 1];
 const around = (name: string, ...means: number[]) =>
@@ -15,7 +15,7 @@ function lead(maxP99: number, { times = [800, 400, 200], unfinished = '', own = 
   );
   const comparison = { ...made.comparison, sweep: { path: 'v', setting: 'v', values: [], lines: [] } };
   const records = cutShort(made.records, unfinished);
-  return sweepLead({ comparison, records, card: scorecard(comparison, records) });
+  return summariseSweep({ comparison, records, card: scorecard(comparison, records) });
 }
 
 it.each([
@@ -41,7 +41,7 @@ it.each([1, 6])('puts none of two equal values ahead, on %i seeds', (seeds) => {
   const figures = { timeToBalanceMs: { a: times(800), b: times(200), c: times(200) } };
   const { records, ...made } = comparing(figures, { answeredBy: ['timeToBalanceMs'] });
   const comparison = { ...made.comparison, sweep: { path: 'v', setting: 'v', values: [], lines: [] } };
-  const found = sweepLead({ comparison, records, card: scorecard(comparison, records) });
+  const found = summariseSweep({ comparison, records, card: scorecard(comparison, records) });
   expect(found?.headline).toMatch(/winner; 2 values tie: time to balance 20\d ms$/);
   expect(found?.sentences).toEqual([expect.stringContaining('b and c tie in')]);
 });

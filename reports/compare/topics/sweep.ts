@@ -2,10 +2,10 @@ import type { Comparison } from '../../../sim/record/schema.ts';
 import { capitalised, formatList, formatSome, formatValue, inSentence, shorten } from '../../answer/format.ts';
 import { firstThatFits } from '../../answer/headline.ts';
 import type { Decision } from '../decision/decide.ts';
-import { answeringRow, directedHeadlines, failingMore } from '../decision/deciding-figure.ts';
-import { describeMiss } from '../decision/headline.ts';
-import { costsOf, describeChange } from '../decision/price.ts';
-import { cellOf, ranked, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
+import { findDecidingRow, rankableHeadlineRows, variantsFastByFailing } from '../decision/deciding-figure.ts';
+import { describeMissedObjective } from '../decision/headline.ts';
+import { describeChange, findSwitchingCosts } from '../decision/price.ts';
+import { cellOf, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
 import type { Compared, Lead } from './lead.ts';
 import { changingWinners, describeWinners } from './sweep-winners.ts';
 
@@ -23,18 +23,18 @@ type Axis = Comparison['sweep'];
 const MAX_COLUMNS = 3;
 const MAX_NAMED = 5;
 
-export function sweepLead({ card, comparison: { sweep } }: Compared): Lead | undefined {
-  const row = decidingRow(card);
+export function summariseSweep({ card, comparison: { sweep } }: Compared): Lead | undefined {
+  const row = decidingRowOfSweep(card);
   if (!card.isSweep || row === undefined || card.variants.length === 1) return undefined;
   const decision = decideSweep(row, card);
   const whole = asDecision(decision, row, card);
   const winners = sweep ? describeWinners(changingWinners(sweep, row, card.fitness.fit), sweep.setting) : [];
   return {
     kind: 'sweep',
-    headline: headlineOf(decision, row, card, sweep),
-    why: winners.length > 0 ? winners : whyOf(decision, row, card, sweep),
-    sentences: [...phraseSweep(decision, row, card, sweep), ...winners, ...describeUnfit(card, sweep)],
-    table: tableOf(card, sweep),
+    headline: sweepHeadline(decision, row, card, sweep),
+    why: winners.length > 0 ? winners : explainSweepChoice(decision, row, card, sweep),
+    sentences: [...describeSweep(decision, row, card, sweep), ...winners, ...describeUnfit(card, sweep)],
+    table: sweepTable(card, sweep),
     best: whole.best,
     decision: whole,
     facts: decision,
@@ -43,31 +43,33 @@ export function sweepLead({ card, comparison: { sweep } }: Compared): Lead | und
 
 /** The values in front, for other parts of the answer to describe; none without a sweep. */
 export function sweepLeaders(card: Scorecard): readonly string[] {
-  const row = card.isSweep ? decidingRow(card) : undefined;
+  const row = card.isSweep ? decidingRowOfSweep(card) : undefined;
   return row === undefined ? [] : decideSweep(row, card).leaders;
 }
 
 /** The deciding figure, those with an objective, and the other headlines. */
-export function leadingRows(card: Scorecard): readonly ScorecardRow[] {
+export function sweepTableRows(card: Scorecard): readonly ScorecardRow[] {
   const limited = card.rows.filter(({ figure }) => card.slos.some((slo) => slo.figure === figure));
-  return [...new Set([decidingRow(card) ?? [], limited.filter(varies), directedHeadlines(card)].flat())];
+  return [
+    ...new Set([decidingRowOfSweep(card) ?? [], limited.filter(variesByVariant), rankableHeadlineRows(card)].flat()),
+  ];
 }
 
-export function varies({ cells }: ScorecardRow): boolean {
+export function variesByVariant({ cells }: ScorecardRow): boolean {
   return new Set(cells.map(({ mean }) => mean)).size > 1;
 }
 
 /** Objectives only limit the choice. Within them, the first figure that the scenario asks for decides. */
-function decidingRow(card: Scorecard): ScorecardRow | undefined {
-  const rows = directedHeadlines(card);
+function decidingRowOfSweep(card: Scorecard): ScorecardRow | undefined {
+  const rows = rankableHeadlineRows(card);
   const asked = card.fitness.asked.flatMap((name) => rows.filter(({ figure }) => figure === name));
-  return asked.find(varies) ?? answeringRow(card);
+  return asked.find(variesByVariant) ?? findDecidingRow(card);
 }
 
 function decideSweep(row: ScorecardRow, card: Scorecard): SweepDecision {
   const { fit, unfit, isBeyondChance } = card.fitness;
-  const failing = failingMore(row, card);
-  const candidates = ranked(row, fit).filter((variant) => !failing.includes(variant));
+  const failing = variantsFastByFailing(row, card);
+  const candidates = rankVariants(row, fit).filter((variant) => !failing.includes(variant));
   const [first] = candidates;
   if (first === undefined) return { kind: 'none-fits', figure: row.figure, leaders: [] };
   const beats = ({ apart }: ScorecardRow, other: string) =>
@@ -89,75 +91,75 @@ function asDecision({ kind, figure, leaders }: SweepDecision, { apart }: Scoreca
   return { kind: best.length > 0 ? 'winner' : open, figure, best, leaders, against, claims, caveats: [] };
 }
 
-function phraseSweep({ kind, leaders }: SweepDecision, row: ScorecardRow, card: Scorecard, sweep: Axis): string[] {
+function describeSweep({ kind, leaders }: SweepDecision, row: ScorecardRow, card: Scorecard, sweep: Axis): string[] {
   const [first = '', ...close] = leaders;
   const allMiss = card.slos.length > 0 && card.fitness.unfit.every(({ missed }) => missed.length > 0);
   if (kind === 'none-fits') return [allMiss ? 'No value meets the objectives' : 'No value did its job'];
-  const values = leadingRows(card)
+  const values = sweepTableRows(card)
     .slice(0, 2)
-    .map((each) => `${inSentence(each.label)} ${meanText(each, first)}`);
-  const found = `${amongWhich(card)}: ${values.join(', ')}`;
-  const tied = tiedOf(leaders, row);
-  const share = `${namesOf(sweep, tied)} tie in ${inSentence(row.label)}${amongWhich(card)}: ${meanText(row, first)}`;
+    .map((each) => `${inSentence(each.label)} ${formatVariantMean(each, first)}`);
+  const found = `${describeEligibility(card)}: ${values.join(', ')}`;
+  const tied = tiedLeaders(leaders, row);
+  const share = `${formatSweptNames(sweep, tied)} tie in ${inSentence(row.label)}${describeEligibility(card)}: ${formatVariantMean(row, first)}`;
   if (card.seeds.length === 1 && tied.length > 1) return [`On one seed, ${share}`];
-  if (card.seeds.length === 1) return [`On one seed, ${sweptName(sweep, first)} is best${found}`];
-  const ahead = tied.length > 1 ? share : `${sweptName(sweep, first)} has the best mean${found}`;
+  if (card.seeds.length === 1) return [`On one seed, ${formatSweptName(sweep, first)} is best${found}`];
+  const ahead = tied.length > 1 ? share : `${formatSweptName(sweep, first)} has the best mean${found}`;
   if (kind === 'unsure') return [`No clear winner over ${card.seeds.length} seeds; ${ahead}`];
-  if (close.length === 0) return [`${sweptName(sweep, first)} is best${found}`];
+  if (close.length === 0) return [`${formatSweptName(sweep, first)} is best${found}`];
   const near = leaders.filter((variant) => !tied.includes(variant));
-  const separates = `separates ${tied.length > 1 ? 'them' : 'it'} from ${namesOf(sweep, near)}`;
+  const separates = `separates ${tied.length > 1 ? 'them' : 'it'} from ${formatSweptNames(sweep, near)}`;
   return near.length > 0 ? [ahead, `No significant difference in ${inSentence(row.label)} ${separates}`] : [ahead];
 }
 
 /** The first leader, and those with the same mean. Only their order in the sweep puts one of them first. */
-function tiedOf(leaders: readonly string[], row: ScorecardRow): readonly string[] {
+function tiedLeaders(leaders: readonly string[], row: ScorecardRow): readonly string[] {
   return leaders.filter((variant) => cellOf(row, variant)?.mean === cellOf(row, leaders[0] ?? '')?.mean);
 }
 
-function headlineOf(decision: SweepDecision, row: ScorecardRow, card: Scorecard, sweep: Axis): string {
+function sweepHeadline(decision: SweepDecision, row: ScorecardRow, card: Scorecard, sweep: Axis): string {
   const [first, ...close] = decision.leaders;
-  if (first === undefined) return firstThatFits(...phraseSweep(decision, row, card, sweep));
-  const name = sweptName(sweep, first);
-  const within = amongWhich(card);
+  if (first === undefined) return firstThatFits(...describeSweep(decision, row, card, sweep));
+  const name = formatSweptName(sweep, first);
+  const within = describeEligibility(card);
   if (card.seeds.length === 1 || decision.kind === 'unsure' || close.length > 0) {
-    const { length } = tiedOf(decision.leaders, row);
+    const { length } = tiedLeaders(decision.leaders, row);
     const leads = `${length > 1 ? `${length} values tie` : `${name} leads`}${within}`;
     const doubt = card.seeds.length === 1 ? 'One seed names no winner' : 'No clear winner';
     const found = `${doubt}; ${leads}`;
     return firstThatFits(
-      `${found}: ${inSentence(row.label)} ${meanText(row, first)}`,
-      `${found} (${meanText(row, first)})`,
+      `${found}: ${inSentence(row.label)} ${formatVariantMean(row, first)}`,
+      `${found} (${formatVariantMean(row, first)})`,
       found,
       doubt,
     );
   }
   const best = `${name} is best${within}`;
-  return firstThatFits(`${best}: ${inSentence(row.label)} ${meanText(row, first)}`, best);
+  return firstThatFits(`${best}: ${inSentence(row.label)} ${formatVariantMean(row, first)}`, best);
 }
 
 /** Why a value with a better mean is not chosen; or else what the best one costs, and which are as good. */
-function whyOf(
+function explainSweepChoice(
   { leaders: [first, ...close] }: SweepDecision,
   row: ScorecardRow,
   card: Scorecard,
   sweep: Axis,
 ): string[] {
-  const order = ranked(row, card.variants);
+  const order = rankVariants(row, card.variants);
   const passedOver = first === undefined ? order[0] : order[order.indexOf(first) - 1];
   const unfit = card.fitness.unfit.find(({ variant }) => variant === passedOver);
   const miss = card.slos.find(({ variant, failedSeeds }) => variant === passedOver && failedSeeds.length > 0);
-  const flaw = miss ? describeMiss(miss, card) : `it ${unfit?.why}`;
-  const costs = first === undefined ? [] : costsOf(first, card.baseline, row, card);
-  const price = `the price against ${sweptName(sweep, card.baseline)}: ${formatList(costs.map(describeChange))}`;
+  const flaw = miss ? describeMissedObjective(miss, card) : `it ${unfit?.why}`;
+  const costs = first === undefined ? [] : findSwitchingCosts(first, card.baseline, row, card);
+  const price = `the price against ${formatSweptName(sweep, card.baseline)}: ${formatList(costs.map(describeChange))}`;
   const said = [
-    unfit && `with ${sweptName(sweep, unfit.variant)}, ${flaw}`,
+    unfit && `with ${formatSweptName(sweep, unfit.variant)}, ${flaw}`,
     !unfit && costs.length > 0 && price,
-    close.length > 0 && card.seeds.length > 1 && `no significant difference to ${namesOf(sweep, close)}`,
+    close.length > 0 && card.seeds.length > 1 && `no significant difference to ${formatSweptNames(sweep, close)}`,
   ].filter(Boolean);
   return said.length === 0 ? [] : [capitalised(said.join('; '))];
 }
 
-function amongWhich({ slos, fitness }: Scorecard): string {
+function describeEligibility({ slos, fitness }: Scorecard): string {
   if (fitness.unfit.some(({ missed }) => missed.length === 0)) return ' of those that did their job';
   return slos.length > 0 ? ' within the objectives' : '';
 }
@@ -167,37 +169,38 @@ function describeUnfit({ fitness }: Scorecard, sweep: Axis): string[] {
   const others = fitness.unfit.filter((each) => each.missed.length === 0);
   return [...new Set(others.map(({ why }) => why))].map(
     (why) =>
-      `${namesOf(
+      `${formatSweptNames(
         sweep,
         others.filter((each) => each.why === why).map(({ variant }) => variant),
       )} ${why}`,
   );
 }
 
-function tableOf(card: Scorecard, sweep: Axis): NonNullable<Lead['table']> {
-  const columns = leadingRows(card).slice(0, MAX_COLUMNS);
+function sweepTable(card: Scorecard, sweep: Axis): NonNullable<Lead['table']> {
+  const columns = sweepTableRows(card).slice(0, MAX_COLUMNS);
   return {
     head: ['variant', ...columns.map(({ label }) => label)],
     rows: card.variants.map((variant) => {
       const { missed = [] } = card.fitness.unfit.find((each) => each.variant === variant) ?? {};
-      const cell = (row: ScorecardRow) => `${meanText(row, variant)}${missed.includes(row.figure) ? ' ✗' : ''}`;
-      return [sweptName(sweep, variant), ...columns.map(cell)];
+      const cell = (row: ScorecardRow) =>
+        `${formatVariantMean(row, variant)}${missed.includes(row.figure) ? ' ✗' : ''}`;
+      return [formatSweptName(sweep, variant), ...columns.map(cell)];
     }),
   };
 }
 
-function meanText(row: ScorecardRow, variant: string): string {
+function formatVariantMean(row: ScorecardRow, variant: string): string {
   const { mean = null, atLeast } = cellOf(row, variant) ?? {};
   return formatValue(mean, row.unit, atLeast);
 }
 
-function namesOf(sweep: Axis, variants: readonly string[]): string {
-  const names = variants.map((variant) => sweptName(sweep, variant));
+function formatSweptNames(sweep: Axis, variants: readonly string[]): string {
+  const names = variants.map((variant) => formatSweptName(sweep, variant));
   return formatSome(names, MAX_NAMED);
 }
 
 /** A variant's name stays what `--variants` and baselines call it. A bare number in it is followed by its meaning. */
-function sweptName(sweep: Axis, variant: string): string {
+function formatSweptName(sweep: Axis, variant: string): string {
   const at = sweep?.values.findIndex((value) => /\d$/.test(value) && variant.endsWith(`=${value}`)) ?? -1;
   const label = sweep?.labels?.[at];
   return shorten(variant) + (label === undefined || label === sweep?.values[at] ? '' : ` (${label})`);

@@ -2,7 +2,7 @@ import { meanOf } from '../../../sim/collections.ts';
 import { log2 } from '../../../sim/math.ts';
 import { formatLimits, formatSeeds } from '../../answer/format.ts';
 import { meanWithInterval } from '../../compare/statistics/paired.ts';
-import { signedRank, signedRankUp } from '../../statistics/rank-tests.ts';
+import { oneSidedSignedRankTest, signedRankTest } from '../../statistics/rank-tests.ts';
 import type { MeasuredFigure } from '../measurement.ts';
 import type { Policy } from '../policy.ts';
 import type { JudgedFigure, Judgement } from '../result.ts';
@@ -134,13 +134,14 @@ function judgePaired({ seeds, worse }: Samples, allowed: number, level: number):
   const refusal = describeTooFewSeeds(seeds.length, level);
   if (refusal !== undefined) return cannotJudge(refusal);
   const { value, low, high } = meanWithInterval(worse);
-  const exceeding = (sign: 1 | -1): number => signedRankUp(worse.map((difference) => sign * difference - allowed));
+  const exceeding = (sign: 1 | -1): number =>
+    oneSidedSignedRankTest(worse.map((difference) => sign * difference - allowed));
   const chance = exceeding(1);
   const judged = (): Judgement => {
     if (low !== null && low > allowed && chance <= level) return 'regressed';
     if (value > allowed) return 'unclear';
     if (high !== null && high < -allowed && exceeding(-1) <= level) return 'improved';
-    return signedRank(worse) <= level ? 'different' : 'same';
+    return signedRankTest(worse) <= level ? 'different' : 'same';
   };
   const interval = low === null || high === null ? null : ([low, high] as const);
   return { judgement: judged(), interval, allowed, chance };

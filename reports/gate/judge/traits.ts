@@ -1,6 +1,6 @@
 import { meanOf } from '../../../sim/collections.ts';
 import { ln, log1p } from '../../../sim/math.ts';
-import { studentTails } from '../../statistics/student.ts';
+import { studentPValue } from '../../statistics/student.ts';
 import { gradeOf, type MeasuredTrait, type TraitValues } from '../../traits/grade.ts';
 
 /** One-sided, for a change of exactly the allowance. An algorithm that has not changed is far below that. */
@@ -30,7 +30,7 @@ function isSignificantlyWorse(
   const excess = (meanOf(differences) ?? 0) - (unit === 'ratio' ? log1p(allowance) : allowance);
   const seeds = differences.length;
   const isSignificant = (variance: number, degrees: number) =>
-    studentTails(excess / Math.sqrt(variance / seeds), degrees) / 2 <= SIGNIFICANCE_LEVEL;
+    studentPValue(excess / Math.sqrt(variance / seeds), degrees) / 2 <= SIGNIFICANCE_LEVEL;
   if (!(excess > 1e-9)) return false;
   return (
     isSignificant(varianceOf(differences), seeds - 1) ||

@@ -1,6 +1,6 @@
 import { formatPercent, formatSeeds } from '../../answer/format.ts';
 import { movedTooLittle } from '../../compare/statistics/rebalancing.ts';
-import { signedRankUp } from '../../statistics/rank-tests.ts';
+import { oneSidedSignedRankTest } from '../../statistics/rank-tests.ts';
 import type { MeasuredFigure, MeasuredVariant } from '../measurement.ts';
 import type { Policy } from '../policy.ts';
 import { type Comparison, cannotJudge, judgeFigure } from './figure.ts';
@@ -41,7 +41,7 @@ export function judgeWithBounds(
   // Old baselines mark no lower bounds, so a seed with the same value counts as unchanged.
   const signs = changed.map((seed) => Number(now.includes(seed)) - Number(before.includes(seed)));
   // On differences of one size, the signed-rank test is the sign test.
-  if (policy.kind === 'paired' ? signedRankUp(signs) <= level : signs.includes(1))
+  if (policy.kind === 'paired' ? oneSidedSignedRankTest(signs) <= level : signs.includes(1))
     return cannotJudge(`${note}; if that is no fault, try a longer duration or accept the current figures`);
   return now.length > 0 || compared.judgement === 'regressed' ? { ...bounded, judgement: 'unclear' } : bounded;
 }

@@ -1,6 +1,6 @@
-import { holm } from '../../statistics/holm.ts';
+import { holmCorrection } from '../../statistics/holm.ts';
 import { medianWithInterval } from '../../statistics/median.ts';
-import { mannWhitney } from '../../statistics/rank-tests.ts';
+import { mannWhitneyTest } from '../../statistics/rank-tests.ts';
 import type { JudgedTask } from '../result.ts';
 
 /** Wall-clock times of one task on both sides, taken in turns so that a slow spell of the machine hits both. */
@@ -23,7 +23,7 @@ const SIGNIFICANCE_LEVEL = 0.01;
  * a result may be `inconclusive`.
  */
 export function judgeWallClock(timings: readonly Timing[], minEffect = MIN_EFFECT): readonly JudgedTask[] {
-  const chances = holm(timings.map(({ base, head }) => mannWhitney(base, head)));
+  const chances = holmCorrection(timings.map(({ base, head }) => mannWhitneyTest(base, head)));
   return timings.map((timing, i) => judgeTask(timing, chances[i] ?? 1, minEffect));
 }
 

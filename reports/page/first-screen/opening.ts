@@ -1,6 +1,6 @@
 import { asProse } from '../../answer/answer.ts';
 import { counted, formatList, formatMs, withWholeQuantities } from '../../answer/format.ts';
-import { brokenVariants, describeMetastable, malfunctions } from '../../compare/decision/verdict.ts';
+import { describeBrokenVariants, describeMetastable, listMalfunctions } from '../../compare/decision/verdict.ts';
 import type { Scorecard } from '../../compare/statistics/scorecard.ts';
 import { liveSummary } from '../../compare/topics/live.ts';
 import { type Html, html } from '../html.ts';
@@ -70,7 +70,10 @@ ${more.map((sentence) => html`<p>${sentenceHtml(sentence)}</p>`)}</details>`,
 }
 
 function failureBox(card: Scorecard): Html | null {
-  const failed = [...brokenVariants(card).map((sentence) => ({ sentence, witness: '' })), ...malfunctions(card)];
+  const failed = [
+    ...describeBrokenVariants(card).map((sentence) => ({ sentence, witness: '' })),
+    ...listMalfunctions(card),
+  ];
   if (failed.length === 0) return null;
   const items = failed.map(
     ({ sentence, witness }) =>

@@ -1,9 +1,15 @@
 import type { LongRunRecord } from '../../../sim/record/schema.ts';
 import { counted, formatPercent, shorten } from '../../answer/format.ts';
 import { disksFullestFirst, longRunSpec } from '../../charts/long-run.ts';
-import { type LongRecord, longRecords } from '../../compare/statistics/long-run-case.ts';
-import { leadingRun } from '../../compare/topics/long-run/lead.ts';
-import { fill, outcome, speed, warnings, whyStuck } from '../../compare/topics/long-run/sentences.ts';
+import { type LongRecord, longRunRecords } from '../../compare/statistics/long-runs.ts';
+import { featuredLongRun } from '../../compare/topics/long-run/lead.ts';
+import {
+  describeBottlenecks,
+  describeDiskFill,
+  describeObstacle,
+  describeOutcome,
+  describePlacementWarnings,
+} from '../../compare/topics/long-run/sentences.ts';
 import { diskFillPicture } from '../first-screen/fills.ts';
 import { type Html, html } from '../html.ts';
 import { chooseRival, roleLabel } from '../pair.ts';
@@ -15,9 +21,9 @@ export async function longRunParts(parts: PageParts) {
   const { records, card, colourOf } = parts;
   const { variants } = parts.drawn;
   const { answer } = parts.statement;
-  const lead = leadingRun(records, card);
+  const lead = featuredLongRun(records, card);
   if (lead === undefined) return null;
-  const shown = longRecords(records).filter(
+  const shown = longRunRecords(records).filter(
     (record) => record === lead || (record.seed === lead.seed && variants.includes(record.variant.name)),
   );
   const drawn = ({ variant: { name }, longRun }: LongRecord) => {
@@ -73,8 +79,14 @@ function diskTable({ longRun }: LongRecord): Html {
 
 function variantSummary(record: LongRecord): Html {
   const run = record.longRun;
-  const stuck = run.obstacle === undefined ? [] : [whyStuck(run.obstacle, run)];
-  const sentences = [outcome(record), ...stuck, ...speed(run), ...fill(run), ...warnings(record)];
+  const stuck = run.obstacle === undefined ? [] : [describeObstacle(run.obstacle, run)];
+  const sentences = [
+    describeOutcome(record),
+    ...stuck,
+    ...describeBottlenecks(run),
+    ...describeDiskFill(run),
+    ...describePlacementWarnings(record),
+  ];
   return html`<li><b>${shorten(record.variant.name)}.</b> ${sentences.join('. ')}.</li>`;
 }
 

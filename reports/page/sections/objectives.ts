@@ -1,7 +1,7 @@
 import { formatLimits, formatValue, NO_SAMPLE, shorten } from '../../answer/format.ts';
 import { formatCell } from '../../compare/decision/cell-text.ts';
-import { formatMiss, noSample } from '../../compare/decision/verdict.ts';
-import { metThroughout, type SloOutcome, sloKey } from '../../compare/statistics/failures.ts';
+import { describeUnjudgedSeeds, formatWorstMiss } from '../../compare/decision/verdict.ts';
+import { isMetOnEverySeed, type SloOutcome, sloKey } from '../../compare/statistics/failures.ts';
 import {
   cellOf,
   isBest,
@@ -36,10 +36,10 @@ function objectiveOutcomesTable(shown: ScorecardRow, order: readonly ScorecardCe
     if (found === undefined || judged === 0) return html`<td class="muted">${NO_SAMPLE}</td>`;
     const missed = found.failedSeeds.length;
     const isPartly = missed > 0 && judged > 1;
-    const open = found.unjudgedSeeds.length > 0 ? noSample(found) : '';
-    const tone = missed > 0 ? 'bad' : metThroughout(found) ? 'good' : '';
+    const open = found.unjudgedSeeds.length > 0 ? describeUnjudgedSeeds(found) : '';
+    const tone = missed > 0 ? 'bad' : isMetOnEverySeed(found) ? 'good' : '';
     const text =
-      missed > 0 ? `missed ${formatMiss(found)}` : `met ${formatValue(found.worst, found.unit, found.atLeast)}`;
+      missed > 0 ? `missed ${formatWorstMiss(found)}` : `met ${formatValue(found.worst, found.unit, found.atLeast)}`;
     const share = isPartly && html` <small>${shareMissed(found)}</small>`;
     return html`<td class="${tone}">${text}${share}${open && html`<br><small>${open}</small>`}</td>`;
   };

@@ -7,7 +7,7 @@ import { CHARTS, CHARTS_BY_SECTION } from '../../charts/all.ts';
 import type { PageData } from '../../charts/data/model.ts';
 import { thinningNotes } from '../../charts/data/thinning-notes.ts';
 import type { Trials } from '../../compare/statistics/trials.ts';
-import { standstill } from '../../compare/topics/explanations.ts';
+import { lastIdleDecision } from '../../compare/topics/explanations.ts';
 import type { Drawing } from '../figures/draw.ts';
 import { type Html, html } from '../html.ts';
 import { heatGridsFigure } from './heat-grids.ts';
@@ -16,7 +16,7 @@ import { decisionTable, movesTable, phaseMatrix, phaseTable, standstillTable } f
 
 /** `charts` is null if nothing moved. */
 export function movesSection(shown: readonly RunRecord[], page: PageData, charts: Html | null): Html | null {
-  const isIdle = shown.some((record) => standstill(record) !== null);
+  const isIdle = shown.some((record) => lastIdleDecision(record) !== null);
   if (charts === null && !isIdle) return null;
   const more = shown.some(({ longRun }) => longRun?.bounds.length) ? ' more' : '';
   const total = ({ ledger, figures }: RunRecord) =>
@@ -24,7 +24,7 @@ export function movesSection(shown: readonly RunRecord[], page: PageData, charts
     (figures['bytesMoved']?.atLeast ? 'at least ' : '') +
     formatValue(figures['bytesMoved']?.value ?? null, 'bytes');
   const list = (record: RunRecord, variant: number) => movesTable(record, variant, maxListedMoves(shown));
-  const reason = (record: RunRecord) => shorten(standstill(record)?.why ?? 'no reason recorded', 200);
+  const reason = (record: RunRecord) => shorten(lastIdleDecision(record)?.why ?? 'no reason recorded', 200);
   const parts = [charts ?? html`<h2>Why did nothing${more} move?</h2>`];
   if (shown.some(({ ledger }) => ledger.entries.length > 0))
     parts.push(

@@ -1,7 +1,7 @@
 import { type Decision, type LedgerEntry, OPERATOR, type RunRecord } from '../../../sim/record/schema.ts';
 import { formatBytes, formatMs, formatNumber, formatPercent, NO_SAMPLE, shorten } from '../../answer/format.ts';
 import type { PageData } from '../../charts/data/model.ts';
-import { standstill } from '../../compare/topics/explanations.ts';
+import { lastIdleDecision } from '../../compare/topics/explanations.ts';
 import { type Html, html } from '../html.ts';
 
 /** What a list shows at most; the page says how many more there are. */
@@ -25,7 +25,7 @@ ${shown.map(
 
 /** For each node, the rule that kept the rebalancer from moving more. */
 export function standstillTable(record: RunRecord): Html {
-  const rest = standstill(record);
+  const rest = lastIdleDecision(record);
   if (rest === null) return html`<p class="muted">The rebalancer was still at work, or the record does not say.</p>`;
   const reason = html`<p>At ${formatMs(rest.atMs)} it chose to ${rest.chose}: ${shorten(rest.why, 600)}.</p>`;
   if (rest.rejected.length === 0) return reason;

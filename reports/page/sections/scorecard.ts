@@ -1,9 +1,9 @@
 import { groupBy } from '../../../sim/collections.ts';
 import { counted, formatList, formatNumber, formatValue, inSentence, shorten } from '../../answer/format.ts';
 import { formatDifference, formatMean } from '../../compare/decision/cell-text.ts';
-import { answeringRow } from '../../compare/decision/deciding-figure.ts';
+import { findDecidingRow } from '../../compare/decision/deciding-figure.ts';
 import { withColumns } from '../../compare/decision/standings.ts';
-import { verdict } from '../../compare/decision/verdict.ts';
+import { describeVerdict } from '../../compare/decision/verdict.ts';
 import { describeUndecided } from '../../compare/race.ts';
 import { describeStates } from '../../compare/statistics/run-states.ts';
 import {
@@ -26,14 +26,14 @@ export function scorecardSection(
   chart: Html | null,
 ): Html {
   const card = withColumns(whole, columns);
-  const answering = answeringRow(whole)?.figure;
+  const answering = findDecidingRow(whole)?.figure;
   const informative = whole.rows.filter(isInformative).map(({ figure }) => figure);
   const rows = card.rows
     .filter(({ figure }) => informative.includes(figure))
     .sort((a, b) => Number(b.figure === answering) - Number(a.figure === answering));
   const folded = rows.slice(OPEN_FIGURES);
   return html`<h2>Scorecard</h2><p class="look">${answer}.</p>
-${card.variants.length === 1 ? null : html`<ul class="verdict" aria-label="Verdict">${[...verdict(whole), ...describeUndecided(whole)].map((text) => html`<li>${text}.</li>`)}</ul>`}
+${card.variants.length === 1 ? null : html`<ul class="verdict" aria-label="Verdict">${[...describeVerdict(whole), ...describeUndecided(whole)].map((text) => html`<li>${text}.</li>`)}</ul>`}
 ${figureTable('Scorecard', html`${stateRow(card)}${rows.slice(0, OPEN_FIGURES).map((row) => figureRow(row, card))}`, card)}
 ${
   folded.length === 0

@@ -1,6 +1,6 @@
 import { shorten } from '../../answer/format.ts';
-import { formatDifference, formatMean, worseThroughout } from '../../compare/decision/cell-text.ts';
-import { placeOf, remarkOn, type Standings } from '../../compare/decision/standings.ts';
+import { describeConsistentLoss, formatDifference, formatMean } from '../../compare/decision/cell-text.ts';
+import { placeOf, remarkOnVariant, type Standings } from '../../compare/decision/standings.ts';
 import { cellOf, type Scorecard, type ScorecardRow } from '../../compare/statistics/scorecard.ts';
 import { type Html, html } from '../html.ts';
 
@@ -21,7 +21,7 @@ ${order.map((variant) => html`<tr class="${variant === card.baseline ? 'baseline
 }
 
 function variantRemark(variant: string, card: Scorecard): Html | null {
-  const text = remarkOn(variant, card);
+  const text = remarkOnVariant(variant, card);
   return text === '' ? null : html`<small>${text}</small>`;
 }
 
@@ -33,7 +33,7 @@ function standingCell(row: ScorecardRow, variant: string): Html {
   const rank = place === null ? null : html`<span class="place">${place}. </span>`;
   const delta = isPartial
     ? `a sample on ${cell.samples} of ${cell.trials} seeds`
-    : (worseThroughout(cell, row) ?? formatDifference(cell, row));
+    : (describeConsistentLoss(cell, row) ?? formatDifference(cell, row));
   const value = html`<span class="value">${rank}${formatMean(cell, row.unit)}</span>`;
   return html`<td class="${cell.judgement}">${value}<span class="delta">${delta}</span></td>`;
 }

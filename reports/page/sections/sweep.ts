@@ -2,7 +2,7 @@ import type { Comparison } from '../../../sim/record/schema.ts';
 import { variantColour } from '../../charts/parts/layers.ts';
 import { type Trend, trendSpec } from '../../charts/trend.ts';
 import { cellOf, type ScorecardRow } from '../../compare/statistics/scorecard.ts';
-import { leadingRows, varies } from '../../compare/topics/sweep.ts';
+import { sweepTableRows, variesByVariant } from '../../compare/topics/sweep.ts';
 import { drawAtWidth } from '../figures/draw.ts';
 import { html, rawHtml } from '../html.ts';
 import type { PageParts } from '../parts.ts';
@@ -22,11 +22,11 @@ export async function sweepParts(parts: PageParts) {
   };
   const grid = async (rows: readonly ScorecardRow[]) =>
     html`<div class="study curves">${await Promise.all(rows.map(picture))}</div>`;
-  const leading = leadingRows(card)
+  const leading = sweepTableRows(card)
     .filter(({ cells }) => cells.some(({ mean }) => mean !== null))
-    .filter((row, i) => i === 0 || varies(row))
+    .filter((row, i) => i === 0 || variesByVariant(row))
     .slice(0, MAX_LEADING);
-  const others = card.rows.filter((row) => !leading.includes(row) && varies(row));
+  const others = card.rows.filter((row) => !leading.includes(row) && variesByVariant(row));
   const curves = html`<div id="sweep">${await grid(leading)}
 <p class="look">Means over the seeds, with their 95 % band. A dashed line is an objective, which every seed must meet.
 A triangle is a lower bound.</p></div>`;

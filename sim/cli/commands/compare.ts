@@ -1,5 +1,5 @@
 import { Command, Option } from 'commander';
-import { judge } from '../../../reports/compare/statement.ts';
+import { judgeComparison } from '../../../reports/compare/statement.ts';
 import { comparisonMarkdown } from '../../../reports/export/markdown.ts';
 import { placeOf } from '../../experiment/scenario-file/find.ts';
 import { asksForBackends, type BackendsOptions, planBackends } from '../../studies/backends/plan.ts';
@@ -63,9 +63,10 @@ export async function present(
 ): Promise<void> {
   if (options.json === true) printJson(root, results);
   else for (const result of results) process.stdout.write(comparisonText(root, result, options));
-  const markdownOf = (result: SessionResult) => comparisonMarkdown(judge(result), placeOf(root, result.report));
+  const markdownOf = (result: SessionResult) =>
+    comparisonMarkdown(judgeComparison(result), placeOf(root, result.report));
   await writeResultFiles(root, options, {
-    junit: async () => (await import('../../../reports/export/junit.ts')).comparisonJunit(results.map(judge)),
+    junit: async () => (await import('../../../reports/export/junit.ts')).comparisonJunit(results.map(judgeComparison)),
     markdown: () => results.map(markdownOf).join('\n'),
   });
   if (options.open) for (const { report } of results) await openReport(report);

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { unmetBy } from '../../../reports/compare/statistics/expectations.ts';
+import { unmetExpectations } from '../../../reports/compare/statistics/expectations.ts';
 import { type Measurement, measurementOf } from '../../../reports/gate/measurement.ts';
 import { MODEL_VERSION } from '../../../reports/gate/model-version.ts';
 import type { Violation } from '../../../reports/gate/result.ts';
@@ -132,7 +132,12 @@ function nameOf({ loaded }: PlannedSession): string {
 /** Violated checks and unmet expectations. */
 function violationsOf(record: RunRecord): readonly Violation[] {
   const { scenario, variant, seed, command, checks } = record;
-  const unmet = unmetBy(record).map((detail) => ({ ...EXPECTED, verdict: 'violated' as const, evaluated: 1, detail }));
+  const unmet = unmetExpectations(record).map((detail) => ({
+    ...EXPECTED,
+    verdict: 'violated' as const,
+    evaluated: 1,
+    detail,
+  }));
   return [...checks.filter(isViolated), ...unmet].map((check) => ({
     ...check,
     scenario: scenario.name,

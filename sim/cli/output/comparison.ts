@@ -3,18 +3,18 @@ import { counted, formatMs } from '../../../reports/answer/format.ts';
 import { wordNotice } from '../../../reports/answer/notices.ts';
 import { earlyWarnings } from '../../../reports/answer/warnings.ts';
 import {
-  brokenVariants,
-  figureByFigure,
-  malfunctions,
-  missedObjectives,
+  describeBrokenVariants,
+  describeHeadlineFigures,
+  describeMissedObjectives,
+  listMalfunctions,
 } from '../../../reports/compare/decision/verdict.ts';
 import { describeUndecided } from '../../../reports/compare/race.ts';
 import { shortAnswer } from '../../../reports/compare/short-answer.ts';
-import { judge, statementOf } from '../../../reports/compare/statement.ts';
+import { judgeComparison, stateDecision } from '../../../reports/compare/statement.ts';
 import type { Scorecard } from '../../../reports/compare/statistics/scorecard.ts';
-import { comparesRebalancers, standstill } from '../../../reports/compare/topics/explanations.ts';
-import { refusalCommand, refusalNotice, refusalsIn } from '../../../reports/compare/topics/refusals.ts';
-import { resemblance } from '../../../reports/compare/topics/resemblance.ts';
+import { comparesRebalancers, lastIdleDecision } from '../../../reports/compare/topics/explanations.ts';
+import { findRefusedMoves, refusalCommand, refusalNotice } from '../../../reports/compare/topics/refusals.ts';
+import { describeResemblance } from '../../../reports/compare/topics/resemblance.ts';
 import { bullet, fittedTable, wrapped } from '../../../reports/export/terminal.ts';
 import { placeOf } from '../../experiment/scenario-file/find.ts';
 import { OPERATOR } from '../../record/schema.ts';
@@ -36,14 +36,14 @@ export interface TextOptions {
  */
 export function comparisonText(root: string, session: SessionResult, options: TextOptions = {}): string {
   const { verbose = false, hasWarned = false, withTable = true } = options;
-  const judged = judge(session);
+  const judged = judgeComparison(session);
   const { card, leads, records, comparison } = judged;
   const result = { ...session, records };
   const warned = hasWarned ? earlyWarnings(comparison.warnings).map(({ notice }) => notice?.facts) : [];
   const answer = shortAnswer(judged, ({ facts }) => warned.includes(facts));
   const table = leads.find((lead) => lead.table !== undefined)?.table;
-  const featured = verbose ? undefined : [...statementOf(card, leads).answer.best, ...comparison.own];
-  const ofAuthor = refusalsIn(records).filter(({ record }) => comparison.own.includes(record.variant.name));
+  const featured = verbose ? undefined : [...stateDecision(card, leads).answer.best, ...comparison.own];
+  const ofAuthor = findRefusedMoves(records).filter(({ record }) => comparison.own.includes(record.variant.name));
   const evidence = {
     table:
       table === undefined
@@ -54,9 +54,9 @@ export function comparisonText(root: string, session: SessionResult, options: Te
     always: [
       card.load === null ? '' : pc.dim(wrapped(`This holds ${card.load.holds} (${card.load.replayed})`)),
       card.parting === null ? '' : bullet(card.parting),
-      ...(hasWarned ? [] : brokenVariants(card)).map((sentence) => bullet(sentence, pc.red('!'))),
+      ...(hasWarned ? [] : describeBrokenVariants(card)).map((sentence) => bullet(sentence, pc.red('!'))),
       // A witness holds a command, which must stay on one line to be copied.
-      ...malfunctions(card).flatMap(({ sentence, witness }) => [
+      ...listMalfunctions(card).flatMap(({ sentence, witness }) => [
         bullet(sentence, pc.red('!')),
         witness && `  ${witness}`,
       ]),
@@ -80,9 +80,9 @@ function details(result: SessionResult, card: Scorecard, more: readonly string[]
   const isLongRun = result.records.some(({ longRun }) => longRun !== undefined);
   const sentences = [
     ...more,
-    ...resemblance(result.comparison),
-    ...missedObjectives(card),
-    ...(card.seeds.length > 1 ? figureByFigure(card) : []),
+    ...describeResemblance(result.comparison),
+    ...describeMissedObjectives(card),
+    ...(card.seeds.length > 1 ? describeHeadlineFigures(card) : []),
   ];
   return [
     ...sentences.map((sentence) => bullet(sentence)),
@@ -120,14 +120,14 @@ export function printJson(root: string, results: readonly SessionResult[]): void
 
 /** What `--json` prints of one scenario, and what programs get. */
 export function plainResult(root: string, result: SessionResult) {
-  const judged = judge(result);
+  const judged = judgeComparison(result);
   const { card, leads } = judged;
   const { headline, why, notices } = shortAnswer(judged);
   return {
     headline,
     why,
     notices,
-    answer: statementOf(card, leads).answer,
+    answer: stateDecision(card, leads).answer,
     leads,
     undecided: describeUndecided(card)[0] ?? null,
     comparison: result.comparison,
@@ -153,7 +153,7 @@ function answersIn(result: SessionResult) {
 function standstillsIn(result: SessionResult): string[] {
   if (!comparesRebalancers(result.records)) return [];
   return firstSeed(result).flatMap((record) => {
-    const rest = standstill(record);
+    const rest = lastIdleDecision(record);
     const asked = record.decisions.entries.some(({ by, subject }) => by === OPERATOR && subject === 'plan');
     if (rest === null || asked) return [];
     const when = `${record.variant.name}, seed ${record.seed}, ${formatMs(rest.atMs)}`;

@@ -1,6 +1,6 @@
 import pc from 'picocolors';
 import { counted, formatValue } from '../../../reports/answer/format.ts';
-import { circumstances } from '../../../reports/answer/wording/duel.ts';
+import { describeIngredients } from '../../../reports/answer/wording/duel.ts';
 import type { DuelProgress } from '../../studies/duel/match.ts';
 import { canRedraw, clearLive, showLive } from './live-block.ts';
 import { progressLines } from './progress.ts';
@@ -30,7 +30,7 @@ function linesOf(state: DuelProgress): string[] {
   const { figure, worst } = state;
   const cases = worst.flatMap(({ subject, ingredients, means, seeds }) => [
     `  ${subject}: ${means.map((mean) => formatValue(mean, figure.unit)).join(' against ')} on ${counted(seeds, 'seed')}`,
-    pc.dim(`    ${circumstances(ingredients)}`),
+    pc.dim(`    ${describeIngredients(ingredients)}`),
   ]);
   const title = cases.length === 0 ? [] : [pc.yellow(`Provisional, the worst case so far (${figure.label}):`)];
   return [`duel: ${describeStage(state)}`, ...title, ...cases];

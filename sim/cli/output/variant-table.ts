@@ -1,9 +1,9 @@
 import pc from 'picocolors';
 import { counted, formatList, shorten } from '../../../reports/answer/format.ts';
-import { formatCell, formatDifference, worseThroughout } from '../../../reports/compare/decision/cell-text.ts';
-import { answeringRow } from '../../../reports/compare/decision/deciding-figure.ts';
-import { describeObjective } from '../../../reports/compare/decision/qualifications.ts';
-import { standings } from '../../../reports/compare/decision/standings.ts';
+import { describeConsistentLoss, formatCell, formatDifference } from '../../../reports/compare/decision/cell-text.ts';
+import { findDecidingRow } from '../../../reports/compare/decision/deciding-figure.ts';
+import { describeObjective } from '../../../reports/compare/decision/notices.ts';
+import { rankManyVariants } from '../../../reports/compare/decision/standings.ts';
 import { describeStates } from '../../../reports/compare/statistics/run-states.ts';
 import { cellOf, type Scorecard, type ScorecardRow } from '../../../reports/compare/statistics/scorecard.ts';
 import type { Lead } from '../../../reports/compare/topics/lead.ts';
@@ -25,12 +25,12 @@ const COLOURS = { better: pc.green, worse: pc.red, different: pc.yellow, unsure:
  * @param featured - If given, a long table has only its leaders, the baseline and these variants.
  */
 export function variantTable(card: Scorecard, featured?: readonly string[]): string {
-  const order = standings(card)?.order;
+  const order = rankManyVariants(card)?.order;
   const isShown = (variant: string, i: number) =>
     i < LEADERS || [card.baseline, ...(featured ?? order ?? [])].includes(variant);
   const shown = order?.filter(isShown) ?? card.variants;
-  const figures = standings(card)?.figures ?? card.rows.filter(({ headline }) => headline !== null);
-  const deciding = answeringRow(card);
+  const figures = rankManyVariants(card)?.figures ?? card.rows.filter(({ headline }) => headline !== null);
+  const deciding = findDecidingRow(card);
   const layouts = [
     ...DETAILS.map((detail) => layout(card, shown, figures, detail)),
     ...figures.map((_, dropped) => {
@@ -68,7 +68,7 @@ export function withLegend(
 
 function layout(card: Scorecard, listed: readonly string[], figures: readonly ScorecardRow[], detail: Detail) {
   const { scenario, baseline, variants, states, dropped } = card;
-  const deciding = answeringRow(card);
+  const deciding = findDecidingRow(card);
   const name = (variant: string) =>
     `${shorten(variant, MAX_NAME_LENGTH)}${variant === baseline && variants.length > 1 ? ' (baseline)' : ''}`;
   const seeds = (variant: string) => String(card.rows[0] && cellOf(card.rows[0], variant)?.trials);
@@ -101,7 +101,7 @@ function cellText(variant: string, row: ScorecardRow, detail: Detail, { slos }: 
     (slo) => slo.variant === variant && slo.figure === row.figure && slo.failedSeeds.length > 0,
   );
   const mean = `${formatCell(cell, row)}${isMissed ? ' ✗' : ''}`;
-  const count = worseThroughout(cell, row);
+  const count = describeConsistentLoss(cell, row);
   if (count !== undefined) return `${mean}  ${count}`;
   const isEqual = cell.difference !== null && cell.difference.equal === cell.difference.pairs;
   // A difference to 0 or to a lower bound says no more than the two means.

@@ -2,7 +2,7 @@ import { sumSimple } from 'simple-statistics';
 import { describe, expect, it } from 'vitest';
 import { scorecard } from '../../../reports/compare/statistics/scorecard.ts';
 import { findHarms } from '../../../reports/compare/topics/causes/harm.ts';
-import { causesLead } from '../../../reports/compare/topics/causes/lead.ts';
+import { summariseCauses } from '../../../reports/compare/topics/causes/lead.ts';
 import { syntheticComparison } from '../../../reports/testdata/synthetic.ts';
 import { recordSchema } from '../../record/schema.ts';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
@@ -29,7 +29,7 @@ async function explain(changes: Partial<ScenarioInput>) {
   const record = await runTrial(trialOf(variantOf(scenario, 'only'), 1));
   const { comparison } = syntheticComparison({ variants: ['only'], seeds: 1, dataNodes: 3, buckets: 2, calm: true });
   const card = scorecard({ ...comparison, scenario: scenario.name }, [record]);
-  const lead = causesLead({ comparison, records: [record], card });
+  const lead = summariseCauses({ comparison, records: [record], card });
   const notices = lead?.notices ?? [];
   const [harm] = findHarms([record], card);
   const [all] = record.operations;

@@ -1,4 +1,4 @@
-import { judge, statementOf } from '../../../reports/compare/statement.ts';
+import { judgeComparison, stateDecision } from '../../../reports/compare/statement.ts';
 import { resolveVariant } from '../../experiment/load.ts';
 import type { RunTrials } from '../../experiment/runner/trial-runner.ts';
 import { runTrial } from '../../experiment/trial.ts';
@@ -32,8 +32,8 @@ export function statementOn(records: readonly RunRecord[], baseline: string, swe
       file: 'a.json',
     })),
   });
-  const { card, leads } = judge({ comparison, records });
-  const statement = statementOf(card, leads);
+  const { card, leads } = judgeComparison({ comparison, records });
+  const statement = stateDecision(card, leads);
   const topicsFirst = leads.toSorted((a, b) => Number(a.isAside === true) - Number(b.isAside === true));
   return { ...statement, sentences: [...topicsFirst.flatMap(({ sentences }) => sentences), statement.answer.sentence] };
 }

@@ -43,7 +43,7 @@ const changing = (owner: object, method: string, change: (result: never) => unkn
   },
 });
 const alwaysDone = returning(workLeft, 'workLeftIn', undefined);
-const alwaysWins = changing(lead, 'statementOf', ({ answer }: lead.Statement) => ({
+const alwaysWins = changing(lead, 'stateDecision', ({ answer }: lead.Statement) => ({
   answer: { ...answer, kind: 'winner', best: [] },
 }));
 const inFirstRack = changing(components, 'layOut', (nodes: components.ClusterNode[]) =>

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { fullestOf, longRecords } from '../../../reports/compare/statistics/long-run-case.ts';
+import { highestDiskFill, longRunRecords } from '../../../reports/compare/statistics/long-runs.ts';
 import { loadScenario } from '../../experiment/load.ts';
 import { longRun } from '../../experiment/long-run/testdata/runs.ts';
 import { overrides } from '../../experiment/scenario-file/override.ts';
@@ -50,7 +50,7 @@ describe('the commands agree on small-24', { timeout: 300_000 }, () => {
     for (const answer of [exact, listed]) expect(answer).toMatchObject({ fits: false, limitPercent: 90 });
     expect(said).toMatch(/All data counts as 3 copies, .*code 2\+2/);
     expect(said).toMatch(/^With host05 \(4 disks\) lost, the data (does|may) not fit.* own placement.* what-if/);
-    const fullest = 100 * Math.max(...longRecords(records).map((record) => fullestOf(record.longRun)));
+    const fullest = 100 * Math.max(...longRunRecords(records).map((record) => highestDiskFill(record.longRun)));
     expect(listed.fullest.percent).toBeCloseTo(fullest, 1);
     expect(said).toContain(`would reach ${Number(fullest.toFixed(1))} %`);
   });

@@ -1,6 +1,6 @@
 import { join, resolve } from 'node:path';
-import { forecastsOf } from '../../../reports/compare/backends/forecasts.ts';
-import { isVoid } from '../../../reports/compare/backends/voiding.ts';
+import { forecastPolicies } from '../../../reports/compare/backends/forecasts.ts';
+import { isForecastVoid } from '../../../reports/compare/backends/voiding.ts';
 import { scorecard } from '../../../reports/compare/statistics/scorecard.ts';
 import { scenarioNames } from '../../experiment/scenario-file/find.ts';
 import { UserError } from '../../experiment/user-error.ts';
@@ -88,7 +88,9 @@ export async function planBackends(
   if (!complete) return undefined;
   const stretch = stretchOf(usual.log, other.fit, other.file);
   // A policy that served nothing has no figures to store.
-  const forecasts = forecastsOf(stretch, scorecard(comparison, records), records).filter((each) => each.getP99Ms >= 0);
+  const forecasts = forecastPolicies(stretch, scorecard(comparison, records), records).filter(
+    (each) => each.getP99Ms >= 0,
+  );
   return { ...session, backends: { ...backends, whole: log.whole, usual: { ...stretch, forecasts } } };
 }
 
@@ -102,7 +104,7 @@ async function planStretch(
   const fit = fitBackends(log, current, turns);
   const all = variantsOf(root, log.proxy, fit, options);
   // An unknown name stays, to be refused.
-  const isPlayed = (name: string) => name === current || !(name in all && isVoid(name, findings));
+  const isPlayed = (name: string) => name === current || !(name in all && isForecastVoid(name, findings));
   const variants = Object.fromEntries(Object.entries(all).filter(([name]) => isPlayed(name)));
   const scenario = { ...scenarioOf(fit), variants };
   const arrivals = arrivalsOf(log, fit);

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { forecastsOf } from '../../../reports/compare/backends/forecasts.ts';
+import { forecastPolicies } from '../../../reports/compare/backends/forecasts.ts';
 import { resolveVariant } from '../../experiment/load.ts';
 import { runTrial } from '../../experiment/trial.ts';
 import { needsShared } from '../../testdata/shared-data.ts';
@@ -38,7 +38,7 @@ describe.each(['equal', 'slow', 'slow-roomy', 'stop', 'zipf'])('real proxies, ca
 
     for (const [policy, run] of Object.entries(runs)) {
       const record = await runTrial({ root: '.', variant: resolveVariant(loaded, policy), seed: 1, command: '' });
-      const [{ getP50Ms = 0, getP99Ms = 0, errors = 0, shares = [] } = {}] = forecastsOf(
+      const [{ getP50Ms = 0, getP99Ms = 0, errors = 0, shares = [] } = {}] = forecastPolicies(
         backends,
         { variants: [policy], seeds: [1], rows: [], baseline: policy },
         [record],

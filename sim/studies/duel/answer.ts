@@ -1,11 +1,11 @@
 import { counted, formatValue, inSentence, NO_SAMPLE, shorten } from '../../../reports/answer/format.ts';
 import { firstThatFits, MAX_HEADLINE } from '../../../reports/answer/headline.ts';
 import type { KeyFigure, Study } from '../../../reports/answer/study.ts';
-import { circumstances } from '../../../reports/answer/wording/duel.ts';
-import { describeSize } from '../../../reports/compare/decision/cell-text.ts';
-import { ERROR } from '../../../reports/compare/statistics/certainty.ts';
-import { failsMore } from '../../../reports/compare/statistics/margins.ts';
+import { describeIngredients } from '../../../reports/answer/wording/duel.ts';
+import { formatEffectSize } from '../../../reports/compare/decision/cell-text.ts';
+import { failsMoreRequests } from '../../../reports/compare/statistics/margins.ts';
 import type { PairedDifference } from '../../../reports/compare/statistics/paired.ts';
+import { ALPHA } from '../../../reports/compare/statistics/significance.ts';
 import { BLACK, BLUE } from '../../../reports/page/colours.ts';
 import type { Objection } from '../../notices/duel.ts';
 import { type Notice, notice } from '../../notices/notice.ts';
@@ -87,7 +87,7 @@ function answerOf({ worst, figure, cases, violation }: DuelFigures): Pick<Study,
   const values = ({ subject, opponent }: WorstCase) =>
     `${formatMean(subject, figure)} against ${formatMean(opponent, figure)}`;
   const loses = (each: WorstCase) =>
-    `${each.subject.variant} loses ${circumstances(each.ingredients)}: ${label} ${values(each)}`;
+    `${each.subject.variant} loses ${describeIngredients(each.ingredients)}: ${label} ${values(each)}`;
   if (violation !== null)
     return {
       headline: `A check was violated under ${shorten(violation.variant)}`,
@@ -119,7 +119,7 @@ function answerOf({ worst, figure, cases, violation }: DuelFigures): Pick<Study,
       `At its worst, ${loser} loses: ${label} ${values(first)}`,
       `At its worst, ${loser} loses: ${values(first)}`,
     ),
-    why: [`That is ${circumstances(first.ingredients)}`, reverse],
+    why: [`That is ${describeIngredients(first.ingredients)}`, reverse],
   };
 }
 
@@ -130,22 +130,24 @@ function formatMean({ mean, atLeast }: Standing, { unit }: Compared): string {
 function keyFigureOf({ subject, opponent, ingredients, confirmed }: WorstCase, figure: Compared): KeyFigure {
   const label = `${shorten(subject.variant)} at its worst`;
   if (!confirmed) return { label, value: 'no loss', note: 'was confirmed on fresh seeds' };
-  const note = `against ${formatMean(opponent, figure)}, ${circumstances(ingredients)}`;
+  const note = `against ${formatMean(opponent, figure)}, ${describeIngredients(ingredients)}`;
   return { label, value: formatMean(subject, figure), note };
 }
 
 function differenceText(difference: PairedDifference | null, unit: Figure['unit']): string {
   if (difference === null) return NO_SAMPLE;
-  if (difference.probability > ERROR) return 'not significant';
-  return `${describeSize(difference, unit)} ${difference.absolute.value > 0 ? 'higher' : 'lower'}`;
+  if (difference.probability > ALPHA) return 'not significant';
+  return `${formatEffectSize(difference, unit)} ${difference.absolute.value > 0 ? 'higher' : 'lower'}`;
 }
 
 function describeCase({ subject, opponent, ingredients, drawn }: WorstCase): string {
   const shrunk = drawn > ingredients.length ? ` (shrunk from ${drawn} ingredients)` : '';
   const answered = [subject, opponent].map(({ availability }) => formatValue(availability, 'fraction'));
-  const availability = failsMore(subject.availability, opponent.availability) ? 'It also fails more: its' : 'Its';
+  const availability = failsMoreRequests(subject.availability, opponent.availability)
+    ? 'It also fails more: its'
+    : 'Its';
   return (
-    `${subject.variant} did worst ${circumstances(ingredients)}${shrunk}. ` +
+    `${subject.variant} did worst ${describeIngredients(ingredients)}${shrunk}. ` +
     `${availability} availability is ${answered.join(' against ')}`
   );
 }

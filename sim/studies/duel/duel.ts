@@ -1,4 +1,4 @@
-import { failsMore } from '../../../reports/compare/statistics/margins.ts';
+import { failsMoreRequests } from '../../../reports/compare/statistics/margins.ts';
 import { firstSeeds } from '../../experiment/runner/batch-plan.ts';
 import type { Family } from '../../experiment/scenario.ts';
 import { ln } from '../../math.ts';
@@ -131,7 +131,7 @@ function gapOf(play: Play, side: 0 | 1): Gap {
 export function gapIn([one, other]: Pair<Outcome>, side: 0 | 1): number {
   const [loser, winner] = side === 0 ? [one, other] : [other, one];
   const { value, atLeast, unit, better } = winner.figure;
-  const isFit = winner.violated.length === 0 && !failsMore(winner.availability, loser.availability);
+  const isFit = winner.violated.length === 0 && !failsMoreRequests(winner.availability, loser.availability);
   if (!isFit || atLeast || value === null || loser.figure.value === null) return -Infinity;
   const gap = ln((loser.figure.value + NEGLIGIBLE[unit]) / (value + NEGLIGIBLE[unit]));
   return better === 'lower' ? gap : -gap;

@@ -1,6 +1,6 @@
 import { join, resolve } from 'node:path';
 import { stringify } from 'yaml';
-import { circumstances } from '../../../reports/answer/wording/duel.ts';
+import { describeIngredients } from '../../../reports/answer/wording/duel.ts';
 import { isPath } from '../../experiment/custom/load-parts.ts';
 import { quoted } from '../../experiment/runner/command.ts';
 import type { Family, ScenarioInput } from '../../experiment/scenario.ts';
@@ -176,7 +176,7 @@ async function saveFinding(match: Match, side: 0 | 1, { ingredients, drawn, outc
   const file = await save(match, {
     ...scenarioOf(match.family, ingredients),
     name: worstCaseOf(match.pair[side]),
-    question: `Does ${subject.variant} lose to ${opponent.variant} ${circumstances(texts)}?`,
+    question: `Does ${subject.variant} lose to ${opponent.variant} ${describeIngredients(texts)}?`,
     hypothesis: reason === null ? 'It does: a duel confirmed it.' : `A duel did not confirm it: ${reason}.`,
     baseline: opponent.variant,
     answeredBy: [match.figure.name],

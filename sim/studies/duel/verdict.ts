@@ -1,7 +1,11 @@
 import { describeObjection } from '../../../reports/answer/wording/duel.ts';
-import { ERROR } from '../../../reports/compare/statistics/certainty.ts';
-import { failsMore } from '../../../reports/compare/statistics/margins.ts';
-import { type PairedDifference, pairedDifference, withBounds } from '../../../reports/compare/statistics/paired.ts';
+import { failsMoreRequests } from '../../../reports/compare/statistics/margins.ts';
+import {
+  type PairedDifference,
+  pairedDifference,
+  withLowerBounds,
+} from '../../../reports/compare/statistics/paired.ts';
+import { ALPHA } from '../../../reports/compare/statistics/significance.ts';
 import { meanOf } from '../../collections.ts';
 import type { Objection } from '../../notices/duel.ts';
 import type { Figure } from '../../record/schema.ts';
@@ -41,17 +45,17 @@ export function standingOf(variant: string, trials: readonly Trial[]) {
 
 /**
  * Applies the test of `compare`. Only one direction counts, which halves its error, so both findings of a duel together
- * keep {@link ERROR}.
+ * keep {@link ALPHA}.
  */
 export function judge(subject: Standing, opponent: Standing, better: Figure['better']): Judged {
   const difference = pairedDifference(opponent.values, subject.values);
   const findObjection = (): Objection | null => {
     if (difference === null || difference.pairs < subject.values.length) return 'no-samples';
-    if (difference.probability > ERROR) return 'not-significant';
+    if (difference.probability > ALPHA) return 'not-significant';
     if ((difference.relative ?? difference.absolute).value < 0 === (better === 'lower')) return 'ahead';
     if (opponent.atLeast) return 'unfinished';
     if (opponent.violated.length > 0) return 'violated';
-    return failsMore(opponent.availability, subject.availability) ? 'fails-more' : null;
+    return failsMoreRequests(opponent.availability, subject.availability) ? 'fails-more' : null;
   };
   const objection = findObjection();
   return {
@@ -60,7 +64,7 @@ export function judge(subject: Standing, opponent: Standing, better: Figure['bet
     reason: objection && describeObjection(objection, subject.variant, opponent.variant),
     subject,
     opponent,
-    difference: withBounds(difference, opponent.atLeast, subject.atLeast),
+    difference: withLowerBounds(difference, opponent.atLeast, subject.atLeast),
   };
 }
 

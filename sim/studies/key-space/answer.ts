@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import { formatMs, formatNumber, formatPercent } from '../../../reports/answer/format.ts';
 import { firstThatFits } from '../../../reports/answer/headline.ts';
 import type { Study } from '../../../reports/answer/study.ts';
-import { describePattern, formatKey, keysOf } from '../../../reports/compare/topics/hotspot/words.ts';
+import { describePattern, formatKey, formatPatternKeys } from '../../../reports/compare/topics/hotspot/words.ts';
 import { keyMapPicture } from '../../../reports/page/sections/key-map.ts';
 import { quoted } from '../../experiment/runner/command.ts';
 import { commandLine } from '../../installation.ts';
@@ -45,7 +45,7 @@ export function keySpaceStudy(mapped: Mapped, remedies: readonly string[], comma
       : []),
     ...(leading.length === 0 && !isFew ? ['That holds for the whole log; brief ones would show in the picture'] : []),
   ];
-  const rows = patterns.map((each) => [keysOf(each), KINDS[each.kind].label, formatPercent(each.share)]);
+  const rows = patterns.map((each) => [formatPatternKeys(each), KINDS[each.kind].label, formatPercent(each.share)]);
   const sampled = sampledShare < 1 ? `; shares are estimated from one in ${1 / sampledShare}` : '';
   return {
     question: `Which keys of ${formatKey(basename(origin.path))} are hot?`,

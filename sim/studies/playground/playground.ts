@@ -1,5 +1,5 @@
 import { join, resolve } from 'node:path';
-import { judge, statementOf } from '../../../reports/compare/statement.ts';
+import { judgeComparison, stateDecision } from '../../../reports/compare/statement.ts';
 import { chooseRival } from '../../../reports/page/pair.ts';
 import { PLAYGROUND } from '../../../reports/page/playground-link.ts';
 import { removeOwn, writeOwn } from '../../files.ts';
@@ -22,8 +22,8 @@ export async function writePlayground(
   if (comparison.backends !== undefined) return { kind: 'log' };
   const [seed] = comparison.seeds;
   if (records.length === 0 || seed === undefined) return { kind: 'no-trial' };
-  const { card, leads } = judge(trials);
-  const { answer } = statementOf(card, leads);
+  const { card, leads } = judgeComparison(trials);
+  const { answer } = stateDecision(card, leads);
   const variants = [...new Set([card.baseline, chooseRival(card, answer) ?? card.baseline, ...card.variants])];
   const plan = await planPlayground({ root, folder, loaded, variants, seed, figure: answer.figure });
   if ('kind' in plan) return plan;

@@ -13,14 +13,14 @@ export function describeHarm({ variant, figure, limitMs, causes }: Harm, namesVa
   const parts = causes.map((cause, i) => {
     const share = cause.share === 1 ? 'all' : cause.share > 0.99 ? 'nearly all' : formatPercent(cause.share);
     return i === 0
-      ? `${share}${cause.share > 0.99 ? '' : ' of the'} ${harmed} ${describe(cause)}`
-      : `${share} ${whatHappened(cause)}`;
+      ? `${share}${cause.share > 0.99 ? '' : ' of the'} ${harmed} ${describeHarmCause(cause)}`
+      : `${share} ${describeSymptom(cause)}`;
   });
   const sentence = `${namesVariant ? `Under ${shorten(variant)}, ` : ''}${parts.join('; ')}`;
   return sentence.charAt(0).toUpperCase() + sentence.slice(1);
 }
 
-function describe(cause: Cause): string {
+function describeHarmCause(cause: Cause): string {
   const { span, circumstance, seed } = cause;
   const when =
     span === null
@@ -29,10 +29,10 @@ function describe(cause: Cause): string {
         ? ' throughout the run'
         : ` between ${formatMs(span.fromMs)} and ${formatMs(span.toMs)}`;
   const why = circumstance === null ? '' : describeCircumstance(circumstance, cause);
-  return `${whatHappened(cause)}${when}${why}${seed === null ? '' : ` (seed ${seed})`}`;
+  return `${describeSymptom(cause)}${when}${why}${seed === null ? '' : ` (seed ${seed})`}`;
 }
 
-function whatHappened({ role, how, nodes }: Cause): string {
+function describeSymptom({ role, how, nodes }: Cause): string {
   const where = nodes.length === 0 ? ROLES[role] : formatList(nodes.map((name) => shorten(name, 24)));
   if (role === 'none') return how === 'slow' ? 'lost their time in many short steps' : 'failed at no single node';
   switch (how) {

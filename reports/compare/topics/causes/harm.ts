@@ -41,15 +41,15 @@ export interface Harm {
   readonly causes: readonly Cause[];
 }
 
-const OF_LOST = /(^|\.)(availability|failed|unknown|goodputPerS)$/;
+const LOST_REQUEST_FIGURES = /(^|\.)(availability|failed|unknown|goodputPerS)$/;
 /** A long run's record holds only the requests of the window in which most is moving. */
-const OF_CALM_WINDOWS = ['getP99BeforeMs', 'getP99AfterMs'];
+const CALM_WINDOW_FIGURES = ['getP99BeforeMs', 'getP99AfterMs'];
 /** Lost requests explain a goodput only if they are at least this part of what it lacks. */
 const MIN_GOODPUT_SHARE = 0.5;
-const MOST = 2 / 3;
+const MIN_DOMINANT_SHARE = 2 / 3;
 const MAX_NAMED = 3;
 /** A span that holds nine in ten requests is this long if they are spread evenly. */
-const THROUGHOUT = 0.75;
+const MIN_WHOLE_RUN_SHARE = 0.75;
 /** Requests that a fault harms may have been sent just before it, and its effects may begin a little after its end. */
 const BEFORE_FAULT_MS = 1_000;
 const AFTER_FAULT_MS = 5_000;
@@ -59,19 +59,19 @@ export function findHarms(records: readonly RunRecord[], card: Scorecard): Harm[
   const ran = (name: string) => records.filter(({ variant }) => variant.name === name);
   const missed = card.slos.flatMap(({ variant, figure, failedSeeds, max, min }) => {
     const failed = ran(variant).filter(({ seed }) => failedSeeds.includes(seed));
-    if (isLatency(figure)) return harmOf(failed, figure, max) ?? [];
-    if (!countsLost(figure)) return [];
-    const lost = figure.replace(OF_LOST, '$1availability');
+    if (isLatency(figure)) return explainHarm(failed, figure, max) ?? [];
+    if (!isHurtByLostRequests(figure)) return [];
+    const lost = figure.replace(LOST_REQUEST_FIGURES, '$1availability');
     const explained = figure.endsWith('goodputPerS')
-      ? failed.filter((each) => explainsGoodput(each, figure, lost, min))
+      ? failed.filter((each) => lossesExplainGoodput(each, figure, lost, min))
       : failed;
-    return harmOf(explained, lost, null) ?? [];
+    return explainHarm(explained, lost, null) ?? [];
   });
   const distinct = [...groupBy(missed, ({ variant, figure }) => `${variant}\n${figure}`).values()].flatMap((same) =>
     same.slice(0, 1),
   );
-  const isJudged = card.slos.some(({ figure }) => countsLost(figure));
-  const lost = (isJudged ? [] : card.variants).flatMap((name) => harmOf(ran(name), 'availability', null) ?? []);
+  const isJudged = card.slos.some(({ figure }) => isHurtByLostRequests(figure));
+  const lost = (isJudged ? [] : card.variants).flatMap((name) => explainHarm(ran(name), 'availability', null) ?? []);
   const isOfBaseline = ({ variant }: Harm) => Number(variant === card.baseline);
   return [distinct, lost.map((harm) => ({ ...harm, isMissedObjective: false }))].flatMap((harms) =>
     harms.sort((a, b) => isOfBaseline(b) - isOfBaseline(a)),
@@ -79,76 +79,76 @@ export function findHarms(records: readonly RunRecord[], card: Scorecard): Harm[
 }
 
 /** Whether lost requests make this figure worse. */
-export function countsLost(figure: string): boolean {
-  return OF_LOST.test(figure);
+export function isHurtByLostRequests(figure: string): boolean {
+  return LOST_REQUEST_FIGURES.test(figure);
 }
 
-function explainsGoodput(record: RunRecord, figure: string, lost: string, min: number | null): boolean {
+function lossesExplainGoodput(record: RunRecord, figure: string, lost: string, min: number | null): boolean {
   const goodput = record.figures[figure]?.value ?? 0;
   const offered = goodput / (record.figures[lost]?.value ?? 1);
   return goodput === 0 || offered - goodput >= MIN_GOODPUT_SHARE * ((min ?? 0) - goodput);
 }
 
-function harmOf(records: readonly RunRecord[], figure: string, limitMs: number | null): Harm | undefined {
+function explainHarm(records: readonly RunRecord[], figure: string, limitMs: number | null): Harm | undefined {
   // A long run takes its availability from the outages of partitions, and not from the requests of its window.
   const found = records
-    .filter(({ longRun }) => longRun === undefined || (limitMs !== null && !OF_CALM_WINDOWS.includes(figure)))
+    .filter(({ longRun }) => longRun === undefined || (limitMs !== null && !CALM_WINDOW_FIGURES.includes(figure)))
     .flatMap((record) =>
       (record.harmed ?? []).filter((each) => each.figure === figure).map((each) => ({ record, ...each })),
     );
   const all = sum(found.map(({ requests }) => requests));
   const ofSeeds = found.flatMap(({ record, causes }) => causes.map((cause) => ({ record, cause })));
   const [first, second] = [...groupBy(ofSeeds, ({ cause }) => cause.role + cause.how).values()]
-    .flatMap((same) => causeOf(same, all) ?? [])
+    .flatMap((same) => mergeCauseOverSeeds(same, all) ?? [])
     .sort((a, b) => b.share - a.share);
   const variant = found[0]?.record.variant.name;
   if (first === undefined || variant === undefined) return undefined;
-  const causes = first.share >= MOST || second === undefined ? [first] : [first, second];
+  const causes = first.share >= MIN_DOMINANT_SHARE || second === undefined ? [first] : [first, second];
   return { variant, figure, limitMs, isMissedObjective: true, causes };
 }
 
-interface Seen {
+interface CauseInRun {
   readonly record: RunRecord;
   readonly cause: HarmCause;
 }
 
-function causeOf(seen: readonly Seen[], all: number): Cause | undefined {
+function mergeCauseOverSeeds(seen: readonly CauseInRun[], all: number): Cause | undefined {
   const [worst] = seen.toSorted((a, b) => b.cause.requests - a.cause.requests);
   if (worst === undefined) return undefined;
   const { record, cause } = worst;
   const { durationMs, warmupMs } = record.scenario;
-  const ids = standingOut(worst);
+  const ids = mostAffectedNodes(worst);
   const toMs = Math.min(durationMs, cause.toMs);
-  const isThroughout = toMs - cause.fromMs >= THROUGHOUT * (durationMs - warmupMs);
-  const isAlike = seen.every((other) => String(standingOut(other).toSorted()) === String(ids.toSorted()));
+  const isThroughout = toMs - cause.fromMs >= MIN_WHOLE_RUN_SHARE * (durationMs - warmupMs);
+  const isAlike = seen.every((other) => String(mostAffectedNodes(other).toSorted()) === String(ids.toSorted()));
   return {
     role: cause.role,
     how: cause.how,
     share: sum(seen.map((each) => each.cause.requests)) / all,
-    nodes: namesIn(record, ids),
+    nodes: nodeNames(record, ids),
     span: record.longRun ? null : isThroughout ? 'throughout' : { fromMs: cause.fromMs, toMs },
-    circumstance: circumstanceOf(worst, ids),
+    circumstance: findCircumstance(worst, ids),
     seed: isAlike || ids.length === 0 ? null : record.seed,
   };
 }
 
 /** The fewest nodes that have most of a cause's requests, if they are far fewer than an even spread would need. */
-function standingOut({ record, cause }: Seen): string[] {
+function mostAffectedNodes({ record, cause }: CauseInRun): string[] {
   const peers = record.nodes.filter(({ role }) => role === cause.role).length;
   for (let count = 1; count <= Math.min(MAX_NAMED, cause.nodes.length); count++) {
     const share = sum(cause.nodes.slice(0, count).map((node) => node.count)) / cause.requests;
     const isNextAlike = 2 * (cause.nodes[count]?.count ?? 0) > (cause.nodes[count - 1]?.count ?? 0);
-    if (share >= MOST && !isNextAlike && (count < peers || peers === 1))
+    if (share >= MIN_DOMINANT_SHARE && !isNextAlike && (count < peers || peers === 1))
       return cause.nodes.slice(0, count).map(({ id }) => id);
   }
   return [];
 }
 
-export function namesIn({ nodes }: RunRecord, ids: readonly string[]): string[] {
+export function nodeNames({ nodes }: RunRecord, ids: readonly string[]): string[] {
   return ids.map((id) => nodes.find((node) => node.id === id)?.name ?? id);
 }
 
-function circumstanceOf({ record, cause }: Seen, ids: readonly string[]): Circumstance | null {
+function findCircumstance({ record, cause }: CauseInRun, ids: readonly string[]): Circumstance | null {
   const { fromMs, toMs } = cause;
   const peers = record.nodes.filter(({ role }) => role === cause.role).map(({ id }) => id);
   const coversHalf = (span: { readonly startMs: number; readonly endMs: number | null }) =>
@@ -166,7 +166,7 @@ function circumstanceOf({ record, cause }: Seen, ids: readonly string[]): Circum
   const ofFault = (fault: FaultRecord): Circumstance => {
     const isOfServers = cause.role === 'client' && fault.targets.some((id) => !peers.includes(id));
     if (isOfServers) return { kind: 'clients-among-servers', fault: fault.kind };
-    return { kind: 'fault', fault: fault.kind, targets: namesIn(record, fault.targets), isAfter: !coversHalf(fault) };
+    return { kind: 'fault', fault: fault.kind, targets: nodeNames(record, fault.targets), isAfter: !coversHalf(fault) };
   };
   const own = faults.filter(strikesThem);
   const direct = own.find(coversHalf) ?? own.find(beginsWith);

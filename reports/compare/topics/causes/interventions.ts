@@ -3,7 +3,7 @@ import { type Notice, notice, type Severity } from '../../../../sim/notices/noti
 import type { Under } from '../../../../sim/notices/store.ts';
 import type { InterventionRecord, RunRecord } from '../../../../sim/record/schema.ts';
 import type { Scorecard } from '../../statistics/scorecard.ts';
-import { namesIn } from './harm.ts';
+import { nodeNames } from './harm.ts';
 
 /** Fewer interventions than this explain nothing. */
 const MIN_COUNT = 10;
@@ -14,9 +14,9 @@ const MIN_SHARE_OF_LOST = 0.25;
 /** Replicas per weight of a failure domain: worth a mention, and enough to change a decision. */
 const SPREAD_RATIO = { detail: 1.5, decisive: 2 };
 /** An intervention that lasts until so shortly before the end has not ended. */
-const END_MS = 1_000;
+const END_MARGIN_MS = 1_000;
 
-interface Found {
+interface Intervention {
   readonly key: string;
   readonly record: RunRecord;
   word(under: Under): Notice;
@@ -31,11 +31,11 @@ export function interventionNotices(
   const order = [...new Set([...card.variants.filter((name) => atStake.includes(name)), ...card.variants])];
   const ran = order.flatMap((name) => records.filter(({ variant }) => variant.name === name));
   const found = ran.flatMap((record) => [
-    ...(record.interventions ?? []).flatMap((each): Found[] => {
-      const word = ofIntervention(each, record);
+    ...(record.interventions ?? []).flatMap((each): Intervention[] => {
+      const word = interventionNoticeBuilder(each, record);
       return word === undefined ? [] : [{ key: each.kind, record, word }];
     }),
-    ...ofSpread(record),
+    ...findForcedSpread(record),
   ]);
   return [...groupBy(found, ({ key }) => key).values()].flatMap((same) => {
     const [first] = same;
@@ -49,7 +49,7 @@ export function interventionNotices(
   });
 }
 
-function ofIntervention(found: InterventionRecord, record: RunRecord): Found['word'] | undefined {
+function interventionNoticeBuilder(found: InterventionRecord, record: RunRecord): Intervention['word'] | undefined {
   const { kind, count, firstMs, lastMs, nodeCount, isConfigured } = found;
   const totals = (op: string) => record.operations.find((each) => each.op === op);
   const reads = totals('get')?.requests ?? 0;
@@ -58,7 +58,7 @@ function ofIntervention(found: InterventionRecord, record: RunRecord): Found['wo
   const areLostToErrors =
     lost >= MIN_COUNT && record.harmed?.find(({ figure }) => figure === 'availability')?.causes[0]?.how === 'error';
   const named = found.nodes.filter((node) => 2 * node.count >= (found.nodes[0]?.count ?? 0)).map(({ id }) => id);
-  const nodes = namesIn(record, named);
+  const nodes = nodeNames(record, named);
   const moreNodes = named.length < found.nodes.length ? 0 : nodeCount - named.length;
   // Whoever sets passive health expects it to act, and a single error would mark a server down in nginx.
   if (count < (isConfigured && kind === 'error-ignored' ? 1 : MIN_COUNT)) return undefined;
@@ -67,7 +67,7 @@ function ofIntervention(found: InterventionRecord, record: RunRecord): Found['wo
       if (!isConfigured && count < MIN_SHARE_OF_READS * reads) return undefined;
       const severity = isConfigured || areLostToErrors ? 'decisive' : 'detail';
       const all = {
-        nodes: namesIn(
+        nodes: nodeNames(
           record,
           found.nodes.map(({ id }) => id),
         ),
@@ -94,7 +94,7 @@ function ofIntervention(found: InterventionRecord, record: RunRecord): Found['wo
     default: {
       if ((found.nodes[0]?.count ?? 0) < MIN_AVOIDED_SHARE * readsPerNode(record, reads)) return undefined;
       const severity: Severity = kind === 'suspect' || kind === 'gray' ? 'decisive' : 'detail';
-      const hasEnded = lastMs < record.scenario.durationMs - END_MS;
+      const hasEnded = lastMs < record.scenario.durationMs - END_MARGIN_MS;
       const span = record.longRun ? null : { fromMs: firstMs, toMs: hasEnded ? lastMs : null };
       return (under) => notice('reads-avoided', severity, { ...under, reason: kind, nodes, moreNodes, span });
     }
@@ -107,7 +107,7 @@ function readsPerNode({ scenario, nodes }: RunRecord, reads: number): number {
   return (reads * holders) / nodes.filter(({ role }) => role === 'data').length;
 }
 
-function ofSpread(record: RunRecord): Found[] {
+function findForcedSpread(record: RunRecord): Intervention[] {
   const spread = record.forcedSpread;
   const ratio = spread === undefined ? 0 : spread.replicaShare / spread.weightShare;
   if (spread === undefined || ratio < SPREAD_RATIO.detail) return [];

@@ -1,8 +1,8 @@
 import { rankNotices } from '../../../answer/notices.ts';
-import { decide, variantsAtStake } from '../../decision/decide.ts';
-import { frontOf } from '../../decision/front.ts';
+import { decide, shortlistedVariants } from '../../decision/decide.ts';
+import { findLeadersByMean } from '../../decision/leaders-by-mean.ts';
 import type { Compared, Lead } from '../lead.ts';
-import { countsLost, findHarms, type Harm } from './harm.ts';
+import { findHarms, type Harm, isHurtByLostRequests } from './harm.ts';
 import { describeHarm } from './harm-words.ts';
 import { interventionNotices } from './interventions.ts';
 
@@ -10,21 +10,22 @@ const MAX_HARMS = 6;
 const MAX_WHY = 2;
 
 /** Why requests were lost or slow, and where the store's own logic decided the outcome. */
-export function causesLead({ comparison, records, card }: Compared): Lead | undefined {
+export function summariseCauses({ comparison, records, card }: Compared): Lead | undefined {
   // The store only stands in for a proxy's backends.
   if (comparison.backends !== undefined) return undefined;
-  const atStake = variantsAtStake(card);
+  const atStake = shortlistedVariants(card);
   const isAtStake = ({ variant }: Harm) => atStake.includes(variant);
   const harms = findHarms(records, card)
     .sort((a, b) => Number(isAtStake(b)) - Number(isAtStake(a)))
     .slice(0, MAX_HARMS);
   const { kind, figure } = decide(card);
   const row = card.rows.find((each) => each.figure === figure);
-  const front = row && (kind === 'undecided' || kind === 'one-seed') ? frontOf(row, card) : undefined;
+  const front = row && (kind === 'undecided' || kind === 'one-seed') ? findLeadersByMean(row, card) : undefined;
   const notices = interventionNotices(records, card, atStake);
   if (harms.length + notices.length === 0) return undefined;
   const describe = (harm: Harm) => describeHarm(harm, card.variants.length > 1);
-  const isAsked = (harm: Harm) => harm.isMissedObjective || kind === 'one-variant' || countsLost(figure ?? '');
+  const isAsked = (harm: Harm) =>
+    harm.isMissedObjective || kind === 'one-variant' || isHurtByLostRequests(figure ?? '');
   const asked = harms.filter((harm) => isAtStake(harm) && isAsked(harm));
   const ofFirst = asked.filter(({ variant }) => variant === asked[0]?.variant);
   // Where nothing sets the variants apart, an intervention may be the reason.

@@ -26,24 +26,24 @@ const MIN_REQUESTS = 100;
 const MIN_SHARE_OF_NODE = 1 / 3;
 const MIN_NODE_LOAD = 1.4;
 /** A replica with less than this share of the busiest one's requests for a key only takes its writes. */
-const MIN_SERVING = 0.2;
+const MIN_SERVING_SHARE = 0.2;
 
 /** Undefined if no key stands out, or if the record is older than `heat`. */
-export function hotKeyOf(record: RunRecord): HotKey | undefined {
+export function findHotKey(record: RunRecord): HotKey | undefined {
   const measured = (record.heat ?? []).filter(({ startMs }) => startMs >= record.scenario.warmupMs);
-  const [key] = totals(countsIn(measured), (count) => count.key)[0] ?? [];
+  const [key] = sumRequestsBy(keyCountsIn(measured), (count) => count.key)[0] ?? [];
   if (key === undefined) return undefined;
-  const windows = aroundPeak(measured, key);
+  const windows = windowsAroundPeak(measured, key);
   const span = { startMs: windows[0]?.startMs ?? 0, endMs: windows.at(-1)?.endMs ?? 0 };
-  const counts = countsIn(windows, key);
-  const requests = requestsOf(counts);
+  const counts = keyCountsIn(windows, key);
+  const requests = sumRequests(counts);
   const cells = windows.flatMap(({ nodes }) => nodes);
-  const byNode = totals(counts, ({ id }) => id);
-  const serving = new Map(byNode.filter(([, own]) => own >= MIN_SERVING * (byNode[0]?.[1] ?? 0)));
-  const running = busyNodes(record, span);
-  const heatsNode = totals(cells, ({ id }) => id).some(
+  const byNode = sumRequestsBy(counts, ({ id }) => id);
+  const serving = new Map(byNode.filter(([, own]) => own >= MIN_SERVING_SHARE * (byNode[0]?.[1] ?? 0)));
+  const running = nodesByUtilisation(record, span);
+  const heatsNode = sumRequestsBy(cells, ({ id }) => id).some(
     ([id, all]) =>
-      all * running.length >= MIN_NODE_LOAD * requestsOf(cells) && (serving.get(id) ?? 0) >= MIN_SHARE_OF_NODE * all,
+      all * running.length >= MIN_NODE_LOAD * sumRequests(cells) && (serving.get(id) ?? 0) >= MIN_SHARE_OF_NODE * all,
   );
   const isHotspot = record.hotspots.some(
     ({ subject, id, endMs }) => subject === 'key' && id === key && (endMs ?? span.endMs) > span.startMs,
@@ -52,41 +52,45 @@ export function hotKeyOf(record: RunRecord): HotKey | undefined {
   if (requests < MIN_REQUESTS || nodes.length === 0 || !(heatsNode || isHotspot)) return undefined;
   return {
     key,
-    partition: totals(counts, ({ partition }) => partition)[0]?.[0] ?? 0,
+    partition: sumRequestsBy(counts, ({ partition }) => partition)[0]?.[0] ?? 0,
     ...span,
     requestsPerS: (1_000 * requests) / (span.endMs - span.startMs),
-    share: requests / requestsOf(cells),
+    share: requests / sumRequests(cells),
     nodes,
     othersBusyShare: meanOf(running.filter(({ id }) => !serving.has(id)).map(({ busyShare }) => busyShare)),
   };
 }
 
 /** The data nodes that ran in this span, the busiest first. */
-export function busyNodes(record: RunRecord, span: Span) {
+export function nodesByUtilisation(record: RunRecord, span: Span) {
   return record.nodes
     .flatMap((node) => {
-      const busyShare = node.role === 'data' ? busyShareOf(node, record, span) : null;
+      const busyShare = node.role === 'data' ? meanUtilisation(node, record, span) : null;
       return busyShare === null ? [] : { id: node.id, name: node.name ?? node.id, busyShare };
     })
     .sort((a, b) => b.busyShare - a.busyShare);
 }
 
-const RUNNING = [NODE_STATES.indexOf('up'), NODE_STATES.indexOf('draining')];
+const RUNNING_STATES = [NODE_STATES.indexOf('up'), NODE_STATES.indexOf('draining')];
 
 /** Mean utilisation while the node ran; null if it did not. */
-export function busyShareOf({ series }: NodeRecord, { buckets }: RunRecord, { startMs, endMs }: Span): number | null {
+export function meanUtilisation(
+  { series }: NodeRecord,
+  { buckets }: RunRecord,
+  { startMs, endMs }: Span,
+): number | null {
   const isWithin = (i: number) => i * buckets.widthMs >= startMs && i * buckets.widthMs < endMs;
-  return meanOf(series.utilisation.filter((_, i) => isWithin(i) && RUNNING.includes(series.state[i] ?? 0)));
+  return meanOf(series.utilisation.filter((_, i) => isWithin(i) && RUNNING_STATES.includes(series.state[i] ?? 0)));
 }
 
 /** From the first to the last window in which the key has at least half of its highest rate. */
-function aroundPeak(windows: readonly HeatWindow[], key: string): readonly HeatWindow[] {
-  const rates = windows.map((window) => requestsOf(countsIn([window], key)) / (window.endMs - window.startMs));
+function windowsAroundPeak(windows: readonly HeatWindow[], key: string): readonly HeatWindow[] {
+  const rates = windows.map((window) => sumRequests(keyCountsIn([window], key)) / (window.endMs - window.startMs));
   const isHigh = (rate: number) => 2 * rate >= Math.max(...rates);
   return windows.slice(rates.findIndex(isHigh), rates.findLastIndex(isHigh) + 1);
 }
 
-function countsIn(windows: readonly HeatWindow[], only?: string) {
+function keyCountsIn(windows: readonly HeatWindow[], only?: string) {
   return windows
     .flatMap(({ nodes }) => nodes.flatMap(({ id, keys }) => keys.map((count) => ({ id, ...count }))))
     .filter(({ key }) => only === undefined || key === only);
@@ -96,13 +100,13 @@ interface Counted {
   readonly requests: number;
 }
 
-function requestsOf(counts: readonly Counted[]): number {
+function sumRequests(counts: readonly Counted[]): number {
   return sum(counts.map(({ requests }) => requests));
 }
 
 /** Requests by group, the most first. */
-function totals<T extends Counted, Group>(counts: readonly T[], groupOf: (count: T) => Group) {
-  return Array.from(groupBy(counts, groupOf), ([group, own]) => [group, requestsOf(own)] as const).sort(
+function sumRequestsBy<T extends Counted, Group>(counts: readonly T[], groupOf: (count: T) => Group) {
+  return Array.from(groupBy(counts, groupOf), ([group, own]) => [group, sumRequests(own)] as const).sort(
     (a, b) => b[1] - a[1],
   );
 }

@@ -3,7 +3,7 @@ import type { Hotspot, RunRecord } from '../../../../sim/record/schema.ts';
 import { comparing } from '../../../testdata/comparing.ts';
 import { scorecard } from '../../statistics/scorecard.ts';
 import { findHotspot } from './hotspot.ts';
-import { hotspotLead } from './lead.ts';
+import { summariseHotspot } from './lead.ts';
 
 const SETTINGS: Record<string, Record<string, string>> = {
   salted: { 'traffic.salt': '8' },
@@ -62,12 +62,12 @@ it.each([
   [0.8, 'near its limit'],
 ])('opens with a cluster that is %d busy: %s', (busyShare, words) => {
   const overloads = [{ startMs: 0, endMs: 3_000, busyShare, tenant: 'scans', harm: { requests: 9, share: 1 } }];
-  expect(hotspotLead(compared({ overloads }))?.headline).toContain(`is ${words}, mostly by the tenant scans`);
+  expect(summariseHotspot(compared({ overloads }))?.headline).toContain(`is ${words}, mostly by the tenant scans`);
 });
 
 it('names the time that a share of busy time is of', () => {
   const hotspots = [{ ...hot('n1', 0.5, 'a', 'b'), startMs: 100, endMs: 300 }];
-  expect(hotspotLead(compared({ hotspots }))?.sentences[0]).toContain('100 % busy from 100 ms to 300 ms');
+  expect(summariseHotspot(compared({ hotspots }))?.sentences[0]).toContain('100 % busy from 100 ms to 300 ms');
 });
 
 it('says nothing of a hotspot that hurts nobody', () => {
@@ -76,7 +76,7 @@ it('says nothing of a hotspot that hurts nobody', () => {
 
 it('has a short headline, in which the keys give way', () => {
   const headline = (key: string, remedy: string) =>
-    hotspotLead(compared({ hotspots: [hot('n1', 0.5, `${key}1`, `${key}8`)] }, remedy))?.headline;
+    summariseHotspot(compared({ hotspots: [hot('n1', 0.5, `${key}1`, `${key}8`)] }, remedy))?.headline;
   expect(headline('a', 'salted')).toMatch(/^1 node is hot from .*a1.*a8$/);
   expect(headline('k'.repeat(300), 's'.repeat(300))).toMatch(/^1 node is hot$/);
 });
@@ -95,6 +95,8 @@ it('gives no all-clear for a range that may be hotter than in the log', () => {
     requestsPerS: 1,
     busyShare: 0.4,
   };
-  expect(hotspotLead(made)?.headline).toMatch(/^No node is hot under plain/);
-  expect(hotspotLead({ ...made, comparison: { ...made.comparison, replay } })?.headline).toContain('may be hotter');
+  expect(summariseHotspot(made)?.headline).toMatch(/^No node is hot under plain/);
+  expect(summariseHotspot({ ...made, comparison: { ...made.comparison, replay } })?.headline).toContain(
+    'may be hotter',
+  );
 });

@@ -13,14 +13,15 @@ export interface HotNodes {
   readonly harmedRequests: number;
 }
 
-export function hotNodesOf({ hotspots, nodes, scenario }: RunRecord): HotNodes | null {
+export function findHotNodes({ hotspots, nodes, scenario }: RunRecord): HotNodes | null {
   const measured = hotspots.filter(
     ({ subject, endMs }) => subject === 'node' && (endMs ?? Infinity) > scenario.warmupMs,
   );
   const [{ cause, busy, startMs = 0, endMs } = {}] = measured;
   if (cause === undefined || busy === undefined) return null;
   const alike = measured.filter(
-    (spot) => spot.cause?.kind === cause.kind && spot.cause.tenant === cause.tenant && overlap(spot.cause, cause),
+    (spot) =>
+      spot.cause?.kind === cause.kind && spot.cause.tenant === cause.tenant && keyRangesOverlap(spot.cause, cause),
   );
   return {
     cause,
@@ -33,7 +34,9 @@ export function hotNodesOf({ hotspots, nodes, scenario }: RunRecord): HotNodes |
 }
 
 /** The longest overload in the first of these runs that has one. */
-export function overloadOf(runs: readonly RunRecord[]): (Overload & { readonly variants: readonly string[] }) | null {
+export function findLongestOverload(
+  runs: readonly RunRecord[],
+): (Overload & { readonly variants: readonly string[] }) | null {
   const measured = ({ overloads = [], scenario }: RunRecord) =>
     overloads.filter(({ endMs }) => endMs > scenario.warmupMs);
   const overloaded = runs.filter((run) => measured(run).length > 0);
@@ -44,13 +47,13 @@ export function overloadOf(runs: readonly RunRecord[]): (Overload & { readonly v
   return longest === undefined ? null : { ...longest, variants: overloaded.map(({ variant }) => variant.name) };
 }
 
-export function isBehind(pattern: KeyPattern, cause: HotspotCause): boolean {
-  return cause.kind === (pattern.kind === 'key' ? 'key' : 'range') && overlap(pattern, cause);
+export function patternExplainsCause(pattern: KeyPattern, cause: HotspotCause): boolean {
+  return cause.kind === (pattern.kind === 'key' ? 'key' : 'range') && keyRangesOverlap(pattern, cause);
 }
 
 type Keys = Pick<HotspotCause, 'firstKey' | 'lastKey'>;
 
-function overlap(
+function keyRangesOverlap(
   { firstKey = '', lastKey = firstKey }: Keys,
   { firstKey: from = '', lastKey: to = from }: Keys,
 ): boolean {

@@ -6,7 +6,7 @@ import { comparing } from '../../../testdata/comparing.ts';
 import { decide } from '../../decision/decide.ts';
 import { scorecard } from '../../statistics/scorecard.ts';
 import { findHotspot } from './hotspot.ts';
-import { hotspotLead } from './lead.ts';
+import { summariseHotspot } from './lead.ts';
 
 interface Played {
   readonly settings?: Record<string, string>;
@@ -45,7 +45,7 @@ function compared(variants: Record<string, Played>) {
 const HOT: Played = { p99Ms: 90, hot: [600, 600] };
 
 it('names key, nodes, cost and remedy, and takes less traffic for no remedy', () => {
-  const lead = hotspotLead(
+  const lead = summariseHotspot(
     compared({
       today: { p99Ms: 20, hot: [300, 300], settings: { 'traffic.hottestKeyFactor': '1' } },
       doubled: HOT,
@@ -121,7 +121,7 @@ it('says what is in a cell of the heatmap', () => {
 });
 
 it('opens with the key, and then with the remedy by the means of the table', () => {
-  expect(hotspotLead(compared({ none: HOT, cache: at(30, { a: 'b' }) }))).toMatchObject({
+  expect(summariseHotspot(compared({ none: HOT, cache: at(30, { a: 'b' }) }))).toMatchObject({
     headline: 'One key, logo.png, draws 50 % of the requests and heats 1 node',
     why: [expect.stringMatching(/^Use cache: get p99 falls from 90 ms to 30 ms/)],
   });
@@ -133,10 +133,10 @@ it('takes a gain within a tie for no remedy', () => {
 
 it('leaves the headline to the decision if the nodes of the key are idle, or a ranking is asked for', () => {
   const idle = { ...HOT, hot: [250, 250] } as const;
-  expect(hotspotLead(compared({ none: idle, other: { ...idle, p99Ms: 30 } }))).toMatchObject({
+  expect(summariseHotspot(compared({ none: idle, other: { ...idle, p99Ms: 30 } }))).toMatchObject({
     isAside: true,
     why: [],
   });
   const { card, ...ranking } = compared({ mine: HOT, a: at(30), b: at(40) });
-  expect(hotspotLead({ ...ranking, card: { ...card, asksForOwn: true } })?.isAside).toBe(true);
+  expect(summariseHotspot({ ...ranking, card: { ...card, asksForOwn: true } })?.isAside).toBe(true);
 });

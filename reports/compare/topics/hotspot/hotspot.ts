@@ -1,18 +1,18 @@
 import { groupBy } from '../../../../sim/collections.ts';
 import { isLatency, type KeyPattern, type RunRecord } from '../../../../sim/record/schema.ts';
-import { answeringRow, directedHeadlines } from '../../decision/deciding-figure.ts';
+import { findDecidingRow, rankableHeadlineRows } from '../../decision/deciding-figure.ts';
 import { medianSeed } from '../../decision/median-seed.ts';
-import { asksForRank } from '../../decision/standings.ts';
-import { meanIn, type Scorecard } from '../../statistics/scorecard.ts';
+import { asksForBaselineRank } from '../../decision/standings.ts';
+import { meanOfFigure, type Scorecard } from '../../statistics/scorecard.ts';
 import { arrangeTrials } from '../../statistics/trials.ts';
-import { differences } from '../../statistics/yardsticks.ts';
+import { differingSettings } from '../../statistics/yardsticks.ts';
 import type { Compared } from '../lead.ts';
-import { busyNodes, type HotKey, hotKeyOf, type Span } from './hot-key.ts';
-import { type HotNodes, hotNodesOf, isBehind, overloadOf } from './hot-nodes.ts';
-import { isOfTraffic, isSalt, judgeRemedies, type Remedies } from './remedies.ts';
+import { findHotKey, type HotKey, nodesByUtilisation, type Span } from './hot-key.ts';
+import { findHotNodes, findLongestOverload, type HotNodes, patternExplainsCause } from './hot-nodes.ts';
+import { isSaltSetting, isTrafficSetting, judgeRemedies, type Remedies } from './remedies.ts';
 
 /** A variant's means over the seeds. Its busiest node is that of the time in which the key was hot, on one seed. */
-export type HotspotRun = ReturnType<typeof runOf>;
+export type HotspotRun = ReturnType<typeof measureVariant>;
 
 /** What is hot, on the seed of the page's charts, and what helps, over all seeds. */
 export interface HotspotFinding {
@@ -31,7 +31,7 @@ export interface HotspotFinding {
   readonly mayBeHotter: boolean;
   readonly isSaltUntried: boolean;
   /** The longest overload under that variant, or else under the first that has one. */
-  readonly overload: ReturnType<typeof overloadOf>;
+  readonly overload: ReturnType<typeof findLongestOverload>;
   /** The operation whose p99 the runs give: gets, unless there are too few. */
   readonly operation: 'get' | 'put';
   readonly untreated: HotspotRun;
@@ -60,11 +60,11 @@ export function findHotspot({ comparison, records, card }: Compared): HotspotFin
   // A long run has only a window of the full store, and logged backends are a model.
   if (baseline === null || baseline.longRun !== undefined || comparison.backends !== undefined) return undefined;
   const runs = [...new Set([baseline, ...trials.variants.flatMap((variant) => trials.at(variant, seed) ?? [])])];
-  const sameCluster = runs.filter((run) => differences(run, baseline).every(isOfTraffic));
-  const { record, hotKey } = hottestKeyOf(sameCluster) ?? { record: baseline, hotKey: null };
+  const sameCluster = runs.filter((run) => differingSettings(run, baseline).every(isTrafficSetting));
+  const { record, hotKey } = findHottestKey(sameCluster) ?? { record: baseline, hotKey: null };
   const variant = record.variant.name;
-  const hot = hotNodesOf(record);
-  const overload = overloadOf([...new Set([record, ...runs])]);
+  const hot = findHotNodes(record);
+  const overload = findLongestOverload([...new Set([record, ...runs])]);
   const hurts =
     (hot?.busy.isSaturated === true && hot.harmedRequests > 0) ||
     overload?.variants[0] === variant ||
@@ -72,22 +72,25 @@ export function findHotspot({ comparison, records, card }: Compared): HotspotFin
   const isFound = hurts || hotKey !== null || record.keyMap !== undefined;
   if (!isFound && overload === null) return undefined;
 
-  const row = [answeringRow(card), directedHeadlines(card)[0]].find((each) => each && isSymptom(each.figure));
+  const row = [findDecidingRow(card), rankableHeadlineRows(card)[0]].find(
+    (each) => each && isHotspotSymptom(each.figure),
+  );
   // A hot key on idle nodes spoils the balance, but no latency.
   const explains =
     row !== undefined && (hurts || record.keyMap !== undefined || (isFound && IMBALANCES.includes(row.figure)));
-  const isAsked = explains && record.faults.length === 0 && comparison.sweep === undefined && !asksForRank(card);
+  const isAsked =
+    explains && record.faults.length === 0 && comparison.sweep === undefined && !asksForBaselineRank(card);
   const remedies = isAsked ? judgeRemedies(row, record, runs, card) : null;
   const best = remedies?.tried.find(({ effect }) => effect !== 'none');
   const operation = record.figures['getP99Ms']?.value == null ? 'put' : 'get';
   const { warmupMs, durationMs } = record.scenario;
   const span = hotKey ?? hot?.span ?? { startMs: warmupMs, endMs: durationMs };
   const [otherTraffic = null, remedy = null] = [
-    hotKey === null ? undefined : sameCluster.find((run) => differences(run, record).length > 0),
+    hotKey === null ? undefined : sameCluster.find((run) => differingSettings(run, record).length > 0),
     runs.find((run) => run.variant.name === best?.variant),
-  ].map((run) => run && runOf(run, record, span, operation, card));
+  ].map((run) => run && measureVariant(run, record, span, operation, card));
   const patterns = record.keyMap?.patterns ?? [];
-  const pattern = patterns.find((each) => hot === null || isBehind(each, hot.cause)) ?? null;
+  const pattern = patterns.find((each) => hot === null || patternExplainsCause(each, hot.cause)) ?? null;
   const byKind = groupBy(patterns, ({ kind }) => kind);
   return {
     seed,
@@ -99,10 +102,12 @@ export function findHotspot({ comparison, records, card }: Compared): HotspotFin
     otherPatterns: [...byKind].flatMap(([kind, all]) => (kind === pattern?.kind ? [] : all.slice(0, 1))),
     mayBeHotter: comparison.replay !== undefined && (byKind.has('prefix') || byKind.has('range')),
     isSaltUntried:
-      hot !== null && pattern?.kind === 'tail' && !runs.some((run) => Object.keys(run.variant.settings).some(isSalt)),
+      hot !== null &&
+      pattern?.kind === 'tail' &&
+      !runs.some((run) => Object.keys(run.variant.settings).some(isSaltSetting)),
     overload,
     operation,
-    untreated: runOf(record, record, span, operation, card),
+    untreated: measureVariant(record, record, span, operation, card),
     otherTraffic,
     hurts,
     isAsked,
@@ -113,27 +118,33 @@ export function findHotspot({ comparison, records, card }: Compared): HotspotFin
 }
 
 /** Whether a hotspot makes this figure worse, which may be that of one load. */
-function isSymptom(figure: string): boolean {
+function isHotspotSymptom(figure: string): boolean {
   return isLatency(figure) || SYMPTOMS.includes(figure.slice(figure.lastIndexOf('.') + 1));
 }
 
-function hottestKeyOf(runs: readonly RunRecord[]) {
+function findHottestKey(runs: readonly RunRecord[]) {
   const found = runs.flatMap((record) => {
-    const hotKey = hotKeyOf(record);
+    const hotKey = findHotKey(record);
     return hotKey === undefined ? [] : { record, hotKey };
   });
   return found.sort((a, b) => b.hotKey.requestsPerS - a.hotKey.requestsPerS)[0];
 }
 
-function runOf(record: RunRecord, untreated: RunRecord, span: Span, operation: 'get' | 'put', card: Scorecard) {
+function measureVariant(
+  record: RunRecord,
+  untreated: RunRecord,
+  span: Span,
+  operation: 'get' | 'put',
+  card: Scorecard,
+) {
   const { name, settings } = record.variant;
-  const changed = differences(record, untreated);
+  const changed = differingSettings(record, untreated);
   return {
     variant: name,
     settings: Object.fromEntries(Object.entries(settings).filter(([path]) => changed.includes(path))),
-    busiestShare: busyNodes(record, span)[0]?.busyShare ?? 0,
-    p99Ms: meanIn(card, `${operation}P99Ms`, name),
-    failedShare: 1 - (meanIn(card, 'availability', name) ?? 1),
-    bytesMoved: meanIn(card, 'bytesMoved', name) ?? 0,
+    busiestShare: nodesByUtilisation(record, span)[0]?.busyShare ?? 0,
+    p99Ms: meanOfFigure(card, `${operation}P99Ms`, name),
+    failedShare: 1 - (meanOfFigure(card, 'availability', name) ?? 1),
+    bytesMoved: meanOfFigure(card, 'bytesMoved', name) ?? 0,
   };
 }

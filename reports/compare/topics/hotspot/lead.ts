@@ -12,20 +12,27 @@ import {
 } from '../../../answer/format.ts';
 import { firstThatFits } from '../../../answer/headline.ts';
 import { wordNotice } from '../../../answer/notices.ts';
-import { decide, variantsAtStake } from '../../decision/decide.ts';
+import { decide, shortlistedVariants } from '../../decision/decide.ts';
 import { describeChange } from '../../decision/price.ts';
 import type { Scorecard } from '../../statistics/scorecard.ts';
 import type { Compared, Lead } from '../lead.ts';
 import type { Span } from './hot-key.ts';
 import { findHotspot, type HotspotFinding, type HotspotRun } from './hotspot.ts';
 import type { Remedies, Remedy } from './remedies.ts';
-import { ALL_SATURATED, describeCause, describeOverload, describePattern, formatKey, keysOf } from './words.ts';
+import {
+  describeCause,
+  describeOverload,
+  describePattern,
+  formatKey,
+  formatPatternKeys,
+  MIN_OVERLOAD_SHARE,
+} from './words.ts';
 
-const MAX_PRICED = 3;
-const SATURATED = 0.85;
+const MAX_REMEDIES = 3;
+const MIN_SATURATED_SHARE = 0.85;
 
 /** What is hot and why, or that all nodes are; then which remedy helps at what price, and which does not. */
-export function hotspotLead(compared: Compared): Lead | undefined {
+export function summariseHotspot(compared: Compared): Lead | undefined {
   const facts = findHotspot(compared);
   if (facts === undefined) return undefined;
   const { hotKey, overload, remedies, isAsked } = facts;
@@ -33,7 +40,7 @@ export function hotspotLead(compared: Compared): Lead | undefined {
   const named = [card.variants.length > 1 && shorten(facts.variant), card.seeds.length > 1 && `seed ${facts.seed}`];
   const run = named.some(Boolean) ? ` (${named.filter(Boolean).join(', ')})` : '';
   const notices = overloadNotices(facts, card);
-  const where = [...notices.map(wordNotice), ...describeWhere(facts).map((text) => text + run)];
+  const where = [...notices.map(wordNotice), ...describeHotspotLocation(facts).map((text) => text + run)];
   const cures = remedies === null ? [] : describeRemedies(remedies);
   const harm = isAsked && (hotKey !== null || cures.length === 0) ? [describeHarm(facts)] : [];
   const advice = [
@@ -41,11 +48,11 @@ export function hotspotLead(compared: Compared): Lead | undefined {
     ...(facts.mayBeHotter ? ['The hot range may be hotter in your store, which also has keys that the log lacks'] : []),
   ];
   const patterns = [facts.pattern ?? [], facts.otherPatterns].flat().map(describePattern);
-  const atStake = variantsAtStake(card);
+  const atStake = shortlistedVariants(card);
   const explains = facts.hurts || overload?.variants.some((variant) => atStake.includes(variant));
   return {
     kind: hotKey !== null ? 'hotspot' : overload === null ? 'hot-nodes' : 'overload',
-    headline: headlineOf(facts),
+    headline: hotspotHeadline(facts),
     why: isAsked ? [...[...cures, ...harm].slice(0, 1), ...advice.slice(0, 1)] : explains ? where.slice(0, 1) : [],
     sentences: [...where, ...patterns, ...harm, ...cures, ...advice],
     notices,
@@ -54,9 +61,9 @@ export function hotspotLead(compared: Compared): Lead | undefined {
   };
 }
 
-function headlineOf({ overload, hotKey, isSteady, hot, pattern, variant, mayBeHotter }: HotspotFinding): string {
+function hotspotHeadline({ overload, hotKey, isSteady, hot, pattern, variant, mayBeHotter }: HotspotFinding): string {
   const heats = (count: number, busyShare: number, ending: string) =>
-    `${busyShare >= SATURATED ? 'saturate' : 'heat'}${ending} ${counted(count, 'node')}`;
+    `${busyShare >= MIN_SATURATED_SHARE ? 'saturate' : 'heat'}${ending} ${counted(count, 'node')}`;
   if (overload?.variants.includes(variant)) {
     const state = `The cluster is ${describeOverload(overload)}`;
     const by = overload.tenant === undefined ? '' : `, mostly by the tenant ${shorten(overload.tenant)}`;
@@ -76,10 +83,10 @@ function headlineOf({ overload, hotKey, isSteady, hot, pattern, variant, mayBeHo
   const share = `${formatPercent(pattern.share)} of the requests`;
   if (pattern.kind === 'tail') {
     const found = `are ${share} and ${heats(length, hot.busy.share, '')}`;
-    return firstThatFits(`Sequential writes (${keysOf(pattern)}) ${found}`, `Sequential writes ${found}`);
+    return firstThatFits(`Sequential writes (${formatPatternKeys(pattern)}) ${found}`, `Sequential writes ${found}`);
   }
   const found = `draws ${share} and ${heats(length, hot.busy.share, 's')}`;
-  return firstThatFits(`The ${pattern.kind} ${keysOf(pattern)} ${found}`, `One ${pattern.kind} ${found}`);
+  return firstThatFits(`The ${pattern.kind} ${formatPatternKeys(pattern)} ${found}`, `One ${pattern.kind} ${found}`);
 }
 
 /** An overload that only the recommended variant has is part of its price. */
@@ -90,7 +97,7 @@ function overloadNotices({ overload, variant, seed }: HotspotFinding, card: Scor
   const facts = {
     variants: card.variants.length > 1 ? variants : [],
     busyShare,
-    isSaturated: busyShare >= ALL_SATURATED,
+    isSaturated: busyShare >= MIN_OVERLOAD_SHARE,
     startMs,
     endMs,
     tenant,
@@ -100,7 +107,7 @@ function overloadNotices({ overload, variant, seed }: HotspotFinding, card: Scor
   return [notice('overloaded', isPrice ? 'decisive' : 'detail', facts)];
 }
 
-function describeWhere({ hotKey, hot, pattern, overload }: HotspotFinding): string[] {
+function describeHotspotLocation({ hotKey, hot, pattern, overload }: HotspotFinding): string[] {
   const found: string[] = [];
   if (hotKey !== null) {
     const { key, share, partition, nodes, othersBusyShare } = hotKey;
@@ -111,7 +118,7 @@ function describeWhere({ hotKey, hot, pattern, overload }: HotspotFinding): stri
     const busy = new Set([nodes.at(-1), nodes[0]].map((node) => formatPercent(node?.busyShare ?? 0)));
     const others = othersBusyShare === null ? '' : `; the other nodes average ${formatPercent(othersBusyShare)}`;
     found.push(
-      `The key ${formatKey(key)} draws ${formatPercent(share)} of the data nodes' requests ${during(hotKey)}; its ` +
+      `The key ${formatKey(key)} draws ${formatPercent(share)} of the data nodes' requests ${formatSpan(hotKey)}; its ` +
         `partition, ${partition}, is served by ${names}, ${[...busy].join(' to ')} busy${others}`,
     );
   }
@@ -124,13 +131,13 @@ function describeWhere({ hotKey, hot, pattern, overload }: HotspotFinding): stri
     4,
   );
   const [verb, worst, them] = names.length === 1 ? ['is', '', 'it'] : ['are', 'the first is ', 'them'];
-  const load = `${worst}${formatPercent(busy.share)} busy ${during(span)}, its peers ${formatPercent(busy.peersShare)}`;
+  const load = `${worst}${formatPercent(busy.share)} busy ${formatSpan(span)}, its peers ${formatPercent(busy.peersShare)}`;
   const harm =
     harmShare > 0 ? `${formatPercent(harmShare)} of the slow or failed requests` : 'no slow or failed request';
   return [...found, `${nodes} ${verb} hot from ${describeCause(cause)}: ${load}, and ${harm} passed ${them}`];
 }
 
-function during({ startMs, endMs }: Span): string {
+function formatSpan({ startMs, endMs }: Span): string {
   return `from ${formatMs(startMs)} to ${formatMs(endMs)}`;
 }
 
@@ -142,7 +149,7 @@ function describeHarm({ operation, untreated, otherTraffic: other }: HotspotFind
 }
 
 function describeRemedies({ label, unit, untreated, tried }: Remedies): string[] {
-  const helping = tried.filter(({ effect }) => effect !== 'none').slice(0, MAX_PRICED);
+  const helping = tried.filter(({ effect }) => effect !== 'none').slice(0, MAX_REMEDIES);
   const priced = helping.map((remedy, i) => {
     const name = shorten(remedy.variant);
     const sure = i === 0 && remedy.flaw === null ? `Use ${name}` : `${name} helps`;

@@ -1,9 +1,9 @@
 import type { RunRecord } from '../../../../sim/record/schema.ts';
-import { failingMore } from '../../decision/deciding-figure.ts';
-import { type Cost, costsOf } from '../../decision/price.ts';
-import { failsMore, SHARE_WITHIN, TIE_WITHIN } from '../../statistics/margins.ts';
-import { cellOf, meanIn, ranked, type Scorecard, type ScorecardRow } from '../../statistics/scorecard.ts';
-import { differences } from '../../statistics/yardsticks.ts';
+import { variantsFastByFailing } from '../../decision/deciding-figure.ts';
+import { type Cost, findSwitchingCosts } from '../../decision/price.ts';
+import { FRACTION_TIE_MARGIN, failsMoreRequests, TIE_MARGIN } from '../../statistics/margins.ts';
+import { cellOf, meanOfFigure, rankVariants, type Scorecard, type ScorecardRow } from '../../statistics/scorecard.ts';
+import { differingSettings } from '../../statistics/yardsticks.ts';
 
 /** What a variant does about a hotspot, and what it costs beyond the baseline. All values are means over the seeds. */
 export interface Remedy {
@@ -38,40 +38,40 @@ export function judgeRemedies(
   const { figure, label, unit } = row;
   const untreated = cellOf(row, baseline.variant.name)?.mean;
   if (untreated == null) return null;
-  const margin = unit === 'fraction' ? SHARE_WITHIN : untreated * TIE_WITHIN;
-  const failing = failingMore(row, card);
-  const tried = ranked(row, card.variants).flatMap((variant): Remedy[] => {
+  const margin = unit === 'fraction' ? FRACTION_TIE_MARGIN : untreated * TIE_MARGIN;
+  const failing = variantsFastByFailing(row, card);
+  const tried = rankVariants(row, card.variants).flatMap((variant): Remedy[] => {
     const run = runs.find((each) => each.variant.name === variant);
     const value = cellOf(row, variant)?.mean;
     if (run === undefined || run === baseline || value == null) return [];
-    if (differences(run, baseline).some((path) => isOfTraffic(path) && !isSalt(path))) return [];
+    if (differingSettings(run, baseline).some((path) => isTrafficSetting(path) && !isSaltSetting(path))) return [];
     const gain = (value - untreated) * (row.better === 'lower' ? -1 : 1);
     const isSure = row.apart.some(({ better, worse }) => better === variant && worse === baseline.variant.name);
     const effect = gain <= margin ? 'none' : isSure ? 'helps' : 'may-help';
     const unfit = card.fitness.unfit.find((each) => each.variant === variant);
     const flaw = unfit?.why ?? (failing.includes(variant) ? 'fails more requests' : null);
-    return [{ variant, value, effect, flaw, ...priceOf(run, baseline, row, card) }];
+    return [{ variant, value, effect, flaw, ...priceOfRemedy(run, baseline, row, card) }];
   });
   tried.sort((a, b) => Number(a.flaw !== null) - Number(b.flaw !== null));
   return { figure, label, unit, untreated, tried };
 }
 
-function priceOf(run: RunRecord, baseline: RunRecord, deciding: ScorecardRow, card: Scorecard) {
+function priceOfRemedy(run: RunRecord, baseline: RunRecord, deciding: ScorecardRow, card: Scorecard) {
   const { rows } = card;
-  const moved = ({ variant }: RunRecord) => meanIn(card, 'bytesMoved', variant.name) ?? 0;
+  const moved = ({ variant }: RunRecord) => meanOfFigure(card, 'bytesMoved', variant.name) ?? 0;
   const ofLoads = rows.filter(({ figure }) => figure.endsWith('.availability'));
   const failing = (ofLoads.length > 0 ? ofLoads : rows.filter(({ figure }) => figure === 'availability'))
     .map((row) => ({
       load: row.figure.replace(/\.?availability$/, ''),
       share: 1 - (cellOf(row, run.variant.name)?.mean ?? 1),
     }))
-    .filter(({ share }) => failsMore(1 - share, 1));
-  const salts = differences(run, baseline)
-    .filter(isSalt)
+    .filter(({ share }) => failsMoreRequests(1 - share, 1));
+  const salts = differingSettings(run, baseline)
+    .filter(isSaltSetting)
     .map((path) => Number(run.variant.settings[path] ?? 1));
   return {
     bytesMoved: Math.max(0, moved(run) - moved(baseline)),
-    costs: costsOf(run.variant.name, baseline.variant.name, deciding, card).filter(
+    costs: findSwitchingCosts(run.variant.name, baseline.variant.name, deciding, card).filter(
       ({ figure }) => figure !== 'bytesMoved' && !figure.endsWith('availability'),
     ),
     salt: Math.max(1, ...salts),
@@ -80,10 +80,10 @@ function priceOf(run: RunRecord, baseline: RunRecord, deciding: ScorecardRow, ca
   };
 }
 
-export function isOfTraffic(path: string): boolean {
+export function isTrafficSetting(path: string): boolean {
   return path.split('.')[0] === 'traffic';
 }
 
-export function isSalt(path: string): boolean {
+export function isSaltSetting(path: string): boolean {
   return /^traffic\.(.*\.)?salt$/.test(path);
 }

@@ -12,13 +12,13 @@ function formatKeyRange({ firstKey, lastKey }: Pick<KeyPattern, 'firstKey' | 'la
   return `${formatKey(firstKey)} to ${formatKey(lastKey)}`;
 }
 
-export function keysOf(pattern: KeyPattern): string {
+export function formatPatternKeys(pattern: KeyPattern): string {
   return pattern.kind === 'range' || pattern.prefix === '' ? formatKeyRange(pattern) : formatKey(pattern.prefix);
 }
 
 export function describePattern(pattern: KeyPattern): string {
   const { kind, prefix, keyShare } = pattern;
-  const keys = keysOf(pattern);
+  const keys = formatPatternKeys(pattern);
   const share = `${formatPercent(pattern.share)} of the requests`;
   if (kind === 'tail') return `Sequential writes ${prefix === '' ? 'from' : 'under'} ${keys} are ${share}`;
   if (kind === 'key') return `The key ${keys} draws ${share}`;
@@ -43,8 +43,8 @@ export function describeCause({ kind, firstKey = '', lastKey = '', tenant }: Hot
 }
 
 /** Below this mean, nodes saturate in turn and not all at once. */
-export const ALL_SATURATED = 0.9;
+export const MIN_OVERLOAD_SHARE = 0.9;
 
 export function describeOverload({ busyShare, hasColdCaches }: Overload): string {
-  return `${busyShare >= ALL_SATURATED ? 'overloaded' : 'near its limit'}${hasColdCaches ? ' from cold caches' : ''}`;
+  return `${busyShare >= MIN_OVERLOAD_SHARE ? 'overloaded' : 'near its limit'}${hasColdCaches ? ' from cold caches' : ''}`;
 }

@@ -1,7 +1,7 @@
 import { capitalised, counted, formatBytes, formatPercent, formatValue, shorten } from '../../../answer/format.ts';
 import { firstThatFits } from '../../../answer/headline.ts';
-import { fullestOf, isOverfull, type LongRecord } from '../../statistics/long-run-case.ts';
-import { causes } from './sentences.ts';
+import { highestDiskFill, isOverfull, type LongRecord } from '../../statistics/long-runs.ts';
+import { describeEvents } from './sentences.ts';
 
 /**
  * What happens under one variant, in one line. Times are means; harm goes by the worst seed.
@@ -10,9 +10,9 @@ import { causes } from './sentences.ts';
  * @param whose - Whether to name the variant.
  */
 export function longRunHeadline(record: LongRecord, seeds: readonly LongRecord[], whose = false) {
-  const harm = harmOf(record, seeds);
-  const findings = harm ?? [courseOf(record)];
-  const cause = `${causes(record.longRun)}, `;
+  const harm = harmHeadlines(record, seeds);
+  const findings = harm ?? [describeRecovery(record)];
+  const cause = `${describeEvents(record.longRun)}, `;
   const endings = whose ? [` (${shorten(record.variant.name)})`, ' (one variant)'] : [''];
   const wordings = endings.flatMap((which) =>
     [cause, ''].flatMap((opening) => findings.map((finding) => capitalised(opening + finding + which))),
@@ -20,7 +20,7 @@ export function longRunHeadline(record: LongRecord, seeds: readonly LongRecord[]
   return { headline: firstThatFits(...wordings), isHarm: harm !== undefined };
 }
 
-function harmOf({ longRun, figures, scenario }: LongRecord, seeds: readonly LongRecord[]) {
+function harmHeadlines({ longRun, figures, scenario }: LongRecord, seeds: readonly LongRecord[]) {
   const { obstacle, leftBytes, assumed } = longRun;
   const lost = figures['lostPartitions']?.value ?? 0;
   const told = (claim: string, ...details: string[]) => [...details.map((detail) => `${claim}: ${detail}`), claim];
@@ -42,12 +42,12 @@ function harmOf({ longRun, figures, scenario }: LongRecord, seeds: readonly Long
     return leftBytes > 0 ? told(claim, `${formatBytes(leftBytes)} are left to move`) : [claim];
   }
   if (!seeds.some((each) => isOverfull(each.longRun))) return undefined;
-  const reach = `${fullestDisk(seeds)} would reach ${formatPercent(fullestShare(seeds), 3)}`;
+  const reach = `${fullestDiskName(seeds)} would reach ${formatPercent(highestFillOverSeeds(seeds), 3)}`;
   const limit = formatPercent(assumed.capacity.noBackfill);
   return told(misfit, `${reach}, and ${assumed.listing?.system || 'your store'} stops at ${limit}`, reach);
 }
 
-function courseOf({ figures, longRun: { outages } }: LongRecord): string {
+function describeRecovery({ figures, longRun: { outages } }: LongRecord): string {
   const time = (name: string) => {
     const { value = null, atLeast } = figures[name] ?? {};
     return value ? formatValue(value, name.endsWith('Seconds') ? 's' : 'ms', atLeast) : undefined;
@@ -61,13 +61,13 @@ function courseOf({ figures, longRun: { outages } }: LongRecord): string {
   return balance ? `the moves take ${balance}` : 'nothing needs repair';
 }
 
-export function fullestShare(seeds: readonly LongRecord[]): number {
-  return Math.max(...seeds.map(({ longRun }) => fullestOf(longRun)));
+export function highestFillOverSeeds(seeds: readonly LongRecord[]): number {
+  return Math.max(...seeds.map(({ longRun }) => highestDiskFill(longRun)));
 }
 
 /** During outages a disk may have been fuller than any is at the end. */
-export function fullestDisk(seeds: readonly LongRecord[]): string {
-  const share = fullestShare(seeds);
+export function fullestDiskName(seeds: readonly LongRecord[]): string {
+  const share = highestFillOverSeeds(seeds);
   const disk = seeds.flatMap(({ longRun }) => longRun.disks).find(({ after }) => after === share);
   return disk === undefined ? 'a disk' : shorten(disk.name, 24);
 }

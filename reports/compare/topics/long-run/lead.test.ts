@@ -2,13 +2,20 @@ import { describe, expect, it } from 'vitest';
 import { wordNotice } from '../../../answer/notices.ts';
 import { comparing } from '../../../testdata/comparing.ts';
 import { longRecord } from '../../../testdata/long-record.ts';
-import { answerOf } from '../../decision/answer.ts';
-import { describedRun } from '../../statistics/long-run-case.ts';
+import { answerComparison } from '../../decision/answer.ts';
+import { pickWorstRun } from '../../statistics/long-runs.ts';
 import { scorecard } from '../../statistics/scorecard.ts';
-import { refusalNotice, refusalsIn } from '../refusals.ts';
+import { findRefusedMoves, refusalNotice } from '../refusals.ts';
 import { longRunHeadline } from './headline.ts';
-import { leadingRun, longRunLead } from './lead.ts';
-import { assumptions, fill, outcome, saturation, speed, whyStuck } from './sentences.ts';
+import { featuredLongRun, summariseLongRun } from './lead.ts';
+import {
+  describeAssumptions,
+  describeBottlenecks,
+  describeDiskFill,
+  describeObstacle,
+  describeOutcome,
+  describeSaturation,
+} from './sentences.ts';
 
 const healed = await longRecord('heal-a-terabyte.yaml', 'a', 1);
 const stuck = await longRecord('drain-does-not-fit.yaml', 'a', 2);
@@ -16,10 +23,12 @@ const idle = await longRecord('full-beside-empty.yaml', 'b', 1);
 
 describe('the answer of a long run', () => {
   it('gives bytes, time, bound, fill and assumptions by the names of the user', () => {
-    expect(outcome(healed)).toContain('1.2 TB move and redundancy is back after 2.49 h');
-    expect(speed(healed.longRun)[0]).toContain('transfers.perNode (4 at once on osd.0, 33.6 MB/s each)');
-    expect(fill(healed.longRun)[0]).toMatch(/^It fits .* osd.0 on store1, ends at 30 %.* 0 of 8 disks end over 90 %/);
-    expect(assumptions(healed.longRun)).toContain('9.6 TB on the disks, as 3 replicas of 50 GB');
+    expect(describeOutcome(healed)).toContain('1.2 TB move and redundancy is back after 2.49 h');
+    expect(describeBottlenecks(healed.longRun)[0]).toContain('transfers.perNode (4 at once on osd.0, 33.6 MB/s each)');
+    expect(describeDiskFill(healed.longRun)[0]).toMatch(
+      /^It fits .* osd.0 on store1, ends at 30 %.* 0 of 8 disks end over 90 %/,
+    );
+    expect(describeAssumptions(healed.longRun)).toContain('9.6 TB on the disks, as 3 replicas of 50 GB');
   });
 
   it('has a headline of the worst seed', () => {
@@ -55,13 +64,13 @@ describe('the answer of a long run', () => {
       variant: { ...record.variant, name: 'a' },
     }));
     const card = scorecard(comparison, records);
-    const lead = longRunLead({ comparison, records, card });
+    const lead = summariseLongRun({ comparison, records, card });
     expect(lead).toMatchObject({
       headline: expect.stringMatching(/back after 3 h$/),
       notices: [{ severity: 'decisive' }],
     });
     expect(lead?.why?.[0]).toContain('osd.2 gets 40 % full on the worst of 2 seeds');
-    expect(leadingRun(records, card)?.seed).toBe(2);
+    expect(featuredLongRun(records, card)?.seed).toBe(2);
   });
 
   it('recommends no variant that does not fit, nor one that is as full without a move', () => {
@@ -73,7 +82,7 @@ describe('the answer of a long run', () => {
     });
     const answer = (a: typeof healed.longRun, b = a) => {
       const long = records.map((record) => ({ ...record, longRun: record.variant.name === 'a' ? a : b }));
-      return answerOf(scorecard(comparison, long));
+      return answerComparison(scorecard(comparison, long));
     };
     expect(answer(ending(0.85)).best).toEqual(['a']);
     expect(answer(ending(0.95)).sentence).toMatch(/^No variant fits on every seed; given room, a would lead: /);
@@ -83,7 +92,7 @@ describe('the answer of a long run', () => {
 
   it('does not blame the rebalancer for a plan that was kept', () => {
     const refused = { ...healed, refusals: [{ rule: 'a rule', count: 1, firstAtMs: 0 }] };
-    expect(refusalsIn([refused]).map((found) => wordNotice(refusalNotice(found, 'detail')))).toEqual([
+    expect(findRefusedMoves([refused]).map((found) => wordNotice(refusalNotice(found, 'detail')))).toEqual([
       expect.stringContaining('out of date'),
     ]);
   });
@@ -92,20 +101,27 @@ describe('the answer of a long run', () => {
     expect(healed.longRun.repairedBytes).toBe(healed.figures['bytesMoved']?.value);
     expect(stuck.longRun.repairedBytes).toBe(0);
     const mixed = { ...healed, longRun: { ...healed.longRun, repairedBytes: 9e11 } };
-    expect(outcome(mixed)).toContain('1.2 TB move (900 GB for repair) and');
+    expect(describeOutcome(mixed)).toContain('1.2 TB move (900 GB for repair) and');
   });
 
   it('names the limit where it does not fit', () => {
     const { obstacle } = stuck.longRun;
-    expect(outcome(stuck)).toBe('With host store4 (2 disks) drained, it does not fit: 2.4 TB moved, 4 TB left');
-    expect(obstacle && whyStuck(obstacle, stuck.longRun)).toContain('107 % full; the limit is Ceph’s backfill-full');
-    expect(fill(stuck.longRun)[0]).not.toContain('fits');
+    expect(describeOutcome(stuck)).toBe('With host store4 (2 disks) drained, it does not fit: 2.4 TB moved, 4 TB left');
+    expect(obstacle && describeObstacle(obstacle, stuck.longRun)).toContain(
+      '107 % full; the limit is Ceph’s backfill-full',
+    );
+    expect(describeDiskFill(stuck.longRun)[0]).not.toContain('fits');
   });
 
   it('judges the fit by the disks that gain data, and says what was left off target', () => {
     const assumed = { ...healed.longRun.assumed, listing: undefined };
     const fillAfter = (before: number, after: number, offTarget = 0) =>
-      fill({ ...healed.longRun, assumed, offTarget, disks: [{ id: 'a', name: 'a', host: 'a', before, after }] })[0];
+      describeDiskFill({
+        ...healed.longRun,
+        assumed,
+        offTarget,
+        disks: [{ id: 'a', name: 'a', host: 'a', before, after }],
+      })[0];
     expect(fillAfter(0.8, 0.93)).toContain('It fits within capacity.repair (97 %): ');
     expect(fillAfter(0.94, 0.93)).toContain('What moves fits within capacity.noBackfill (90 %): ');
     expect(fillAfter(0, 0.89, 7)).toContain('(90 %), but with 7 replicas left off');
@@ -114,13 +130,13 @@ describe('the answer of a long run', () => {
   it('judges an imported cluster by its own limit, on the fullest seed and not the slowest', () => {
     const disks = [{ id: 'a', name: 'a', host: 'a', before: 0.8, after: 0.93 }];
     const full = { ...healed, seed: 2, longRun: { ...healed.longRun, endMs: 1, disks } };
-    expect(describedRun([healed, full], ['a'])?.seed).toBe(2);
-    expect(outcome(full)).toContain('it does not fit; given room, 1.2 TB move');
+    expect(pickWorstRun([healed, full], ['a'])?.seed).toBe(2);
+    expect(describeOutcome(full)).toContain('it does not fit; given room, 1.2 TB move');
   });
 
   it('does not give the bytes of three faults the time of one', async () => {
     const faults = ['1d', '2d', '3d'].map((at) => ({ kind: 'wipe-disk', target: 'osd.0', at, duration: '1s' }));
-    expect(outcome(await longRecord('heal-a-terabyte.yaml', 'a', 1, { faults }))).toMatch(
+    expect(describeOutcome(await longRecord('heal-a-terabyte.yaml', 'a', 1, { faults }))).toMatch(
       /^With 6 events, .* 3.6 TB move in 2.1 days \(7.4\d h of it copying; .* 2.4\d h\) .* after at most 2.4\d h/,
     );
   });
@@ -132,11 +148,15 @@ describe('the answer of a long run', () => {
     }));
     const p99 = (value: number) => ({ label: 'p99', unit: 'ms', better: 'lower', value }) as const;
     const at = (ms: number) =>
-      saturation({ ...healed, nodes, figures: { ...healed.figures, getP99BeforeMs: p99(10), getP99Ms: p99(ms) } });
+      describeSaturation({
+        ...healed,
+        nodes,
+        figures: { ...healed.figures, getP99BeforeMs: p99(10), getP99Ms: p99(ms) },
+      });
     expect([at(20), at(1_000)]).toEqual([[], [expect.stringContaining('saturate osd.0, so')]]);
   });
 
   it('describes the worst seed of the first variant that does anything', () => {
-    expect(describedRun([idle, healed, stuck], ['b', 'a']) === stuck).toBe(true);
+    expect(pickWorstRun([idle, healed, stuck], ['b', 'a']) === stuck).toBe(true);
   });
 });

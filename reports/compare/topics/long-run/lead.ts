@@ -4,27 +4,33 @@ import type { RunRecord } from '../../../../sim/record/schema.ts';
 import { formatBytes, formatMs, formatPercent, shorten } from '../../../answer/format.ts';
 import { wordNotice } from '../../../answer/notices.ts';
 import { decide } from '../../decision/decide.ts';
-import { describedRun, fullestOf, isOverfull, type LongRecord, longRecords } from '../../statistics/long-run-case.ts';
+import {
+  highestDiskFill,
+  isOverfull,
+  type LongRecord,
+  longRunRecords,
+  pickWorstRun,
+} from '../../statistics/long-runs.ts';
 import type { Scorecard } from '../../statistics/scorecard.ts';
 import { cellOf } from '../../statistics/scorecard.ts';
 import type { Compared, Lead } from '../lead.ts';
 import { sweepLeaders } from '../sweep.ts';
-import { fullestDisk, fullestShare, longRunHeadline } from './headline.ts';
-import { closestCall } from './outages.ts';
+import { fullestDiskName, highestFillOverSeeds, longRunHeadline } from './headline.ts';
+import { describeClosestCall } from './outages.ts';
 import {
-  assumptions,
-  availability,
-  fill,
-  latency,
-  outcome,
-  saturation,
-  speed,
-  warnings,
-  whyStuck,
+  describeAssumptions,
+  describeAvailability,
+  describeBottlenecks,
+  describeClientLatency,
+  describeDiskFill,
+  describeObstacle,
+  describeOutcome,
+  describePlacementWarnings,
+  describeSaturation,
 } from './sentences.ts';
 
-export function leadingRun(records: readonly RunRecord[], card: Scorecard): LongRecord | undefined {
-  return describedRun(longRecords(records), [
+export function featuredLongRun(records: readonly RunRecord[], card: Scorecard): LongRecord | undefined {
+  return pickWorstRun(longRunRecords(records), [
     ...sweepLeaders(card),
     card.baseline,
     ...decide(card).best,
@@ -33,38 +39,41 @@ export function leadingRun(records: readonly RunRecord[], card: Scorecard): Long
 }
 
 /** The answer of a comparison on a cluster's real bytes. */
-export function longRunLead({ records, card }: Compared): Lead | undefined {
-  const worst = leadingRun(records, card);
+export function summariseLongRun({ records, card }: Compared): Lead | undefined {
+  const worst = featuredLongRun(records, card);
   if (worst === undefined) return undefined;
   const { variant, seed } = worst;
-  const seeds = longRecords(records).filter((other) => other.variant.name === variant.name);
-  const record = withMeans(worst, seeds, card);
+  const seeds = longRunRecords(records).filter((other) => other.variant.name === variant.name);
+  const record = withMeanFigures(worst, seeds, card);
   const { longRun } = record;
   const { obstacle, assumed, outages } = longRun;
   const { course, disks, moves, ...facts } = worst.longRun;
   const isCompared = card.variants.length > 1;
   const ofWorst = (sentence: string) =>
     seeds.length > 1 ? `${sentence} (the worst of ${seeds.length} seeds)` : sentence;
-  const misfits = longRecords(records).filter(
+  const misfits = longRunRecords(records).filter(
     (other) => other.longRun.obstacle?.kind === 'space' || isOverfull(other.longRun),
   );
   const others = [...new Set(misfits.map((other) => other.variant.name))];
   const fits = !others.includes(variant.name);
   const isAlike = new Set(misfits.map((other) => other.variant.name)).size === card.variants.length;
   const { headline, isHarm } = longRunHeadline(record, seeds, isCompared && !isAlike);
-  const felt = record.figures['getP99Ms']?.value == null ? [] : [latency(record, longRecords(records))];
-  const clients = [...availability(record), ...felt];
-  const cost = obstacle === undefined ? describeCost(record, seeds, fits) : whyStuck(obstacle, longRun);
+  const felt =
+    record.figures['getP99Ms']?.value == null ? [] : [describeClientLatency(record, longRunRecords(records))];
+  const clients = [...describeAvailability(record), ...felt];
+  const cost = obstacle === undefined ? describeCost(record, seeds, fits) : describeObstacle(obstacle, longRun);
   const isAside = isCompared && (!isHarm || card.isSweep || decide(card).best.length > 0);
-  const under = (sentence: string) => `Under ${shorten(variant.name)}, ${lowered(sentence)}`;
+  const under = (sentence: string) => `Under ${shorten(variant.name)}, ${uncapitalised(sentence)}`;
   // After a lasting change, the latency that matters is that of the variant which the answer recommends.
   const [recommended] = decide(card).best;
-  const best = longRecords(records).find((each) => each.variant.name === recommended);
+  const best = longRunRecords(records).find((each) => each.variant.name === recommended);
   const ofBest = best?.longRun.hasChanged && best.figures['getP99AfterMs']?.value != null && clients[0] === felt[0];
   const clientsOf = (first: string) =>
-    ofBest ? `Under ${shorten(best.variant.name)}, ${lowered(latency(best, longRecords(records)))}` : under(first);
+    ofBest
+      ? `Under ${shorten(best.variant.name)}, ${uncapitalised(describeClientLatency(best, longRunRecords(records)))}`
+      : under(first);
   const aside = isHarm || clients[0] === undefined ? headline : clientsOf(clients[0]);
-  const fullest = seeds.reduce((a, b) => (fullestOf(b.longRun) > fullestOf(a.longRun) ? b : a), worst);
+  const fullest = seeds.reduce((a, b) => (highestDiskFill(b.longRun) > highestDiskFill(a.longRun) ? b : a), worst);
   return {
     kind: 'long-run',
     headline,
@@ -77,22 +86,22 @@ export function longRunLead({ records, card }: Compared): Lead | undefined {
       ...(fits && others.length > 0 ? [notice('misfit', 'decisive', { variants: others })] : []),
     ],
     sentences: [
-      isCompared ? under(outcome(record)) : outcome(record),
-      ...closestCall(record).map(ofWorst),
-      ...(obstacle === undefined ? speed(longRun) : [whyStuck(obstacle, longRun)]),
-      ...fill((obstacle === undefined ? fullest : worst).longRun).map(ofWorst),
-      ...availability(record),
-      latency(record, longRecords(records)),
-      ...saturation(record),
-      ...warnings(record),
-      assumptions(longRun),
+      isCompared ? under(describeOutcome(record)) : describeOutcome(record),
+      ...describeClosestCall(record).map(ofWorst),
+      ...(obstacle === undefined ? describeBottlenecks(longRun) : [describeObstacle(obstacle, longRun)]),
+      ...describeDiskFill((obstacle === undefined ? fullest : worst).longRun).map(ofWorst),
+      ...describeAvailability(record),
+      describeClientLatency(record, longRunRecords(records)),
+      ...describeSaturation(record),
+      ...describePlacementWarnings(record),
+      describeAssumptions(longRun),
     ],
     facts: { variant: variant.name, seed, ...facts },
   };
 }
 
 /** A run with the figures of the table. What was lost or left undone stays that of the run. */
-function withMeans(record: LongRecord, seeds: readonly LongRecord[], card: Scorecard): LongRecord {
+function withMeanFigures(record: LongRecord, seeds: readonly LongRecord[], card: Scorecard): LongRecord {
   const isStuck = record.longRun.obstacle !== undefined;
   const figures = Object.entries(record.figures).map(([name, figure]) => {
     const row = card.rows.find((each) => each.figure === name);
@@ -110,21 +119,21 @@ function describeCost({ figures, longRun }: LongRecord, seeds: readonly LongReco
   const moved = bytes ? `${formatBytes(bytes)} move` : 'No data moves';
   const worst = seeds.length > 1 ? ` on the worst of ${seeds.length} seeds` : '';
   if (fits) {
-    const reach = `${fullestDisk(seeds)} gets ${formatPercent(fullestShare(seeds), 3)} full${worst}`;
-    return fill(longRun).length === 0 ? moved : `${moved}, and ${reach}`;
+    const reach = `${fullestDiskName(seeds)} gets ${formatPercent(highestFillOverSeeds(seeds), 3)} full${worst}`;
+    return describeDiskFill(longRun).length === 0 ? moved : `${moved}, and ${reach}`;
   }
   const ms = longRun.outages ? null : figures['timeToFullRedundancyMs']?.value || figures['timeToBalanceMs']?.value;
   const verb = figures['timeToFullRedundancyMs']?.value ? 'the repair takes' : 'that takes';
   const room = seeds.length > 1 ? `That is the worst of ${seeds.length} seeds; with` : 'With';
-  return `${room} enough room, ${lowered(moved)}${ms ? ` and ${verb} ${formatMs(ms)}` : ''}`;
+  return `${room} enough room, ${uncapitalised(moved)}${ms ? ` and ${verb} ${formatMs(ms)}` : ''}`;
 }
 
-function lowered(sentence: string): string {
+function uncapitalised(sentence: string): string {
   return sentence.replace(/^./, (first) => first.toLowerCase());
 }
 
 /** Says that an answer about moves is not about the imported cluster's bytes. */
-export function standInLead({ records }: Compared): Lead | undefined {
+export function summariseStandInData({ records }: Compared): Lead | undefined {
   const standIn = records.find((record) => record.standIn !== undefined)?.standIn;
   if (standIn === undefined) return undefined;
   const { simulatedBytes, realBytes, why, isAside = false, hasOutages = false } = standIn;

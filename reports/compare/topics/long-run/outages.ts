@@ -1,11 +1,11 @@
 import type { LongRunRecord } from '../../../../sim/record/schema.ts';
 import { counted, formatBytes, formatMs, formatNumber, shorten } from '../../../answer/format.ts';
-import type { LongRecord } from '../../statistics/long-run-case.ts';
+import type { LongRecord } from '../../statistics/long-runs.ts';
 
 type Outages = NonNullable<LongRunRecord['outages']>;
 
 /** What a failure log cost in all. */
-export function outageTotals({ figures, longRun: { repairedBytes = 0 } }: LongRecord): string[] {
+export function describeOutageTotals({ figures, longRun: { repairedBytes = 0 } }: LongRecord): string[] {
   const time = (name: string) => {
     const { value = 0, atLeast } = figures[name] ?? {};
     return `${atLeast ? 'at least ' : ''}${formatMs(1_000 * Number(value))}`;
@@ -18,7 +18,7 @@ export function outageTotals({ figures, longRun: { repairedBytes = 0 } }: LongRe
   ];
 }
 
-export function closestCall({ longRun: { outages, assumed, events }, scenario }: LongRecord): string[] {
+export function describeClosestCall({ longRun: { outages, assumed, events }, scenario }: LongRecord): string[] {
   if (outages?.closestCall === undefined) return [];
   const { atMs, forMs, shardsLeft, partitions, down } = outages.closestCall;
   const [k = 1, m] = assumed.code.split('+').map(Number);
@@ -31,7 +31,7 @@ export function closestCall({ longRun: { outages, assumed, events }, scenario }:
   return [`The closest call is ${when}${cause}: ${some} are down to ${left}, for up to ${formatMs(forMs)}`];
 }
 
-export function outageAssumptions({ replaceAfterMs }: Outages): string {
+export function describeOutageAssumptions({ replaceAfterMs }: Outages): string {
   return (
     `repair begins after ${formatMs(replaceAfterMs)} down (replaceAfterMs); ` +
     'a machine that returns has its data, and gets back what was rebuilt elsewhere'

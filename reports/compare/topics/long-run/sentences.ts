@@ -11,9 +11,9 @@ import {
   formatValue,
   shorten,
 } from '../../../answer/format.ts';
-import { fullestOf, isOverfull, type LongRecord } from '../../statistics/long-run-case.ts';
-import { hasSeveralSteps } from '../../statistics/rebalancing.ts';
-import { outageAssumptions, outageTotals } from './outages.ts';
+import { highestDiskFill, isOverfull, type LongRecord } from '../../statistics/long-runs.ts';
+import { movesInSeveralSteps } from '../../statistics/rebalancing.ts';
+import { describeOutageAssumptions, describeOutageTotals } from './outages.ts';
 
 /** A bound is named if it held for this share of the time. */
 const MIN_BOUND_SHARE = 0.2;
@@ -30,7 +30,7 @@ const MIN_SATURATED_SHARE = 0.97;
 const MIN_EXPLAINED_RISE = 5;
 
 /** What happened, how much moved, and how long that took or why it stopped. */
-export function outcome(record: LongRecord): string {
+export function describeOutcome(record: LongRecord): string {
   const { longRun, figures, scenario } = record;
   const { events, obstacle, leftBytes, repairedBytes = 0, outages } = longRun;
   const read = (name: string) => figures[name]?.value ?? 0;
@@ -45,7 +45,7 @@ export function outcome(record: LongRecord): string {
   else if (obstacle !== undefined) {
     const left = leftBytes > 0 ? `${formatBytes(leftBytes)} left` : 'work left';
     parts.push(`${obstacle.kind === 'space' ? 'it does not fit' : 'it does not finish'}: ${moved} moved, ${left}`);
-  } else if (outages) parts.push(...outageTotals(record));
+  } else if (outages) parts.push(...describeOutageTotals(record));
   else {
     const isRepair = repairMs > 0 && !figures['timeToFullRedundancyMs']?.atLeast;
     // With rests between the faults, the time to repair is that of the longest outage.
@@ -55,7 +55,7 @@ export function outcome(record: LongRecord): string {
     const steps = `${formatMs(read('balanceCopyingMs'))} of it copying; the longest step takes ${formatMs(longestMs)}`;
     // Older records have only the time of the longest step.
     const one = hasRests && longRun.servedMs === undefined ? ` in steps of up to ${formatMs(longestMs)}` : took;
-    const span = hasSeveralSteps(record) ? ` in ${formatMs(balanceMs)} (${steps})` : one;
+    const span = movesInSeveralSteps(record) ? ` in ${formatMs(balanceMs)} (${steps})` : one;
     // Moves have slots of their own, so all bytes over the bandwidth of repairs would not give the time.
     const isMixed = repairedBytes > 0 && repairedBytes < (1 - MIN_MOVES_SHARE) * bytes;
     const part = isMixed ? ` (${formatBytes(repairedBytes)} for repair)` : '';
@@ -64,12 +64,12 @@ export function outcome(record: LongRecord): string {
     else if (repairMs > 0 && lost === 0) parts.push('some data stays out of reach on nodes that are down');
   }
   const apart = unchargedBytes > 0 ? `; apart from that, ${formatBytes(unchargedBytes)} move to level the disks` : '';
-  if (obstacle !== undefined || !isOverfull(longRun)) return `${causes(longRun)}, ${formatList(parts)}${apart}`;
+  if (obstacle !== undefined || !isOverfull(longRun)) return `${describeEvents(longRun)}, ${formatList(parts)}${apart}`;
   const worst = formatList([...parts.splice(0, lost > 0 ? 1 : 0), 'it does not fit']);
-  return `${causes(longRun)}, ${worst}; given room, ${formatList(parts)}${apart}`;
+  return `${describeEvents(longRun)}, ${worst}; given room, ${formatList(parts)}${apart}`;
 }
 
-export function causes({ events, outages }: LongRunRecord): string {
+export function describeEvents({ events, outages }: LongRunRecord): string {
   const spanMs = (events.at(-1)?.atMs ?? 0) - (events[0]?.atMs ?? 0);
   if (outages && spanMs > 0) return `With ${counted(outages.count, 'outage')} in ${formatMs(spanMs)}`;
   const named = events.map(({ what }) => shorten(what, 60));
@@ -77,7 +77,7 @@ export function causes({ events, outages }: LongRunRecord): string {
   return named.length === 0 ? 'Without a fault' : `With ${formatList(named)}`;
 }
 
-export function whyStuck(obstacle: Obstacle, { assumed }: LongRunRecord): string {
+export function describeObstacle(obstacle: Obstacle, { assumed }: LongRunRecord): string {
   const { transfers, listing, capacity } = assumed;
   switch (obstacle.kind) {
     case 'space': {
@@ -104,29 +104,32 @@ export function whyStuck(obstacle: Obstacle, { assumed }: LongRunRecord): string
   }
 }
 
-export function speed(run: LongRunRecord): string[] {
+export function describeBottlenecks(run: LongRunRecord): string[] {
   // A failure log has no one duration to explain.
   if (run.outages) return [];
   const totalMs = sum(run.bounds.map(({ ms }) => ms));
   const named = run.bounds
     .filter(({ ms }, i) => i === 0 || ms >= MIN_BOUND_SHARE * totalMs)
     .slice(0, 2)
-    .map((bound, i) => `${limit(bound, run)} for ${formatPercent(bound.ms / totalMs)}${i === 0 ? ' of the time' : ''}`);
+    .map(
+      (bound, i) =>
+        `${describeBound(bound, run)} for ${formatPercent(bound.ms / totalMs)}${i === 0 ? ' of the time' : ''}`,
+    );
   return named.length === 0 ? [] : [`The speed is bound by ${named.join(', and by ')}`];
 }
 
-function limit(
+function describeBound(
   { by, where, places }: Bound,
   { assumed: { transfers, backfillRate = 0 }, throttled }: LongRunRecord,
 ): string {
   const place = (one: string, many: string) =>
     places > 1 ? `${many} (most of all ${shorten(where)})` : `${one} ${shorten(where)}`;
-  const rate = perSecond(transfers.bytesPerSecond);
+  const rate = formatByteRate(transfers.bytesPerSecond);
   const disk = `${places > 1 ? 'disks such as ' : ''}${shorten(where)}`;
   const { bytesPerSecond = 0, unthrottledEndMs = 0 } = throttled ?? {};
   switch (by) {
     case 'backfillRate':
-      return `the backfill rate (${perSecond(backfillRate)} on ${disk})`;
+      return `the backfill rate (${formatByteRate(backfillRate)} on ${disk})`;
     case 'repairs':
     case 'moves':
       return `transfers.${by} (${transfers[by]} at once, ${rate} each)`;
@@ -137,7 +140,7 @@ function limit(
     case 'latency':
       return (
         `transfers.clientP99LimitMs (${formatMs(transfers.clientP99LimitMs)}, which slows each transfer to about ` +
-        `${perSecond(bytesPerSecond)}; without it the run ends at ${formatMs(unthrottledEndMs)})`
+        `${formatByteRate(bytesPerSecond)}; without it the run ends at ${formatMs(unthrottledEndMs)})`
       );
     case 'disk':
       return place('the disk', 'the disks');
@@ -150,16 +153,17 @@ function limit(
   }
 }
 
-export function fill(run: LongRunRecord): string[] {
+export function describeDiskFill(run: LongRunRecord): string[] {
   const { disks } = run;
   const serving = disks.flatMap(({ after, ...disk }) => (after === null ? [] : { ...disk, after }));
   const [fullest] = serving.toSorted((a, b) => b.after - a.after);
   if (fullest === undefined || run.assumed.listing?.isRoomAssumed) return [];
   const { id, name, host, before, after } = fullest;
   const over = (moment: 'before' | 'after') => disks.filter((disk) => (disk[moment] ?? 0) > NEARLY_FULL).length;
-  const verdict = whetherItFits(run, after);
+  const verdict = describeFit(run, after);
   const label = host === id || host === name ? shorten(name) : `${shorten(name)} on ${shorten(host)}`;
-  const peak = fullestOf(run) > after ? `; during the outages a disk reaches ${formatPercent(fullestOf(run), 3)}` : '';
+  const peak =
+    highestDiskFill(run) > after ? `; during the outages a disk reaches ${formatPercent(highestDiskFill(run), 3)}` : '';
   return [
     `${verdict ? `${verdict}: the` : 'The'} fullest disk, ${label}, ends at ${formatPercent(after, 3)} ` +
       `(${formatPercent(before ?? 0, 3)} before); ${over('after')} of ${counted(serving.length, 'disk')} ` +
@@ -167,7 +171,7 @@ export function fill(run: LongRunRecord): string[] {
   ];
 }
 
-function whetherItFits(run: LongRunRecord, fullest: number) {
+function describeFit(run: LongRunRecord, fullest: number) {
   const { disks, obstacle, bounds, offTarget } = run;
   const { capacity, listing } = run.assumed;
   if (obstacle !== undefined || bounds.length === 0) return undefined;
@@ -185,7 +189,7 @@ function whetherItFits(run: LongRunRecord, fullest: number) {
 }
 
 /** Nothing if no request fails. */
-export function availability({ figures, longRun: { servedMs, availabilityAfter } }: LongRecord): string[] {
+export function describeAvailability({ figures, longRun: { servedMs, availabilityAfter } }: LongRecord): string[] {
   const whole = figures['availability']?.value;
   const worst = figures['worstAvailability']?.value;
   if (servedMs === undefined || whole == null || worst == null || worst === 1) return [];
@@ -196,7 +200,7 @@ export function availability({ figures, longRun: { servedMs, availabilityAfter }
 }
 
 /** Get p99 in each window that was played, as the mean over the seeds of the record's variant. */
-export function latency({ longRun, variant }: LongRecord, all: readonly LongRecord[]): string {
+export function describeClientLatency({ longRun, variant }: LongRecord, all: readonly LongRecord[]): string {
   const meanOf = (name: string, of: string) => {
     const values = all.filter((each) => each.variant.name === of).map(({ figures }) => figures[name]?.value);
     return values.every((value) => value != null) ? mean(values) : Number.NaN;
@@ -219,7 +223,7 @@ export function latency({ longRun, variant }: LongRecord, all: readonly LongReco
 }
 
 /** Why a light load can have a p99 of a second: gets queue behind the transfers' large blocks. */
-export function saturation({ figures, longRun, nodes }: LongRecord): string[] {
+export function describeSaturation({ figures, longRun, nodes }: LongRecord): string[] {
   const before = figures['getP99BeforeMs']?.value;
   const during = figures['getP99Ms']?.value;
   if (before == null || during == null || during < MIN_EXPLAINED_RISE * before) return [];
@@ -233,7 +237,7 @@ export function saturation({ figures, longRun, nodes }: LongRecord): string[] {
 }
 
 /** What would otherwise go unnoticed. */
-export function warnings({ longRun, crowding }: LongRecord): string[] {
+export function describePlacementWarnings({ longRun, crowding }: LongRecord): string[] {
   const { unmatched } = longRun.assumed;
   // Only older records lack `crowding`, which the provisos tell.
   const crowded = crowding === undefined ? longRun.crowded : 0;
@@ -247,33 +251,33 @@ export function warnings({ longRun, crowding }: LongRecord): string[] {
   ].filter((sentence) => sentence !== false);
 }
 
-export function assumptions({ assumed, outages }: LongRunRecord): string {
+export function describeAssumptions({ assumed, outages }: LongRunRecord): string {
   const { storedBytes, code, replicaBytes, linkBytesPerS, uplinkBytesPerS } = assumed;
   const form = code.includes('+') ? `${code} shards` : counted(Number(code), 'replica');
-  const uplinks = uplinkBytesPerS === undefined ? '' : `, rack uplinks of ${perSecond(uplinkBytesPerS)}`;
+  const uplinks = uplinkBytesPerS === undefined ? '' : `, rack uplinks of ${formatByteRate(uplinkBytesPerS)}`;
   const own = assumed.listing ? '; evenkeel’s throttles (--backfill-rate sets yours)' : '';
-  const pace = assumed.backfillRate ? `; a disk copies ${perSecond(assumed.backfillRate)} (--backfill-rate)` : own;
+  const pace = assumed.backfillRate ? `; a disk copies ${formatByteRate(assumed.backfillRate)} (--backfill-rate)` : own;
   return (
     `Assumed: ${formatBytes(storedBytes)} on the disks, as ${form} of ${formatBytes(replicaBytes)} a partition; ` +
-    `${disksOf(assumed)}, host links of ${perSecond(linkBytesPerS)}${uplinks}${pace}` +
-    (outages ? `; ${outageAssumptions(outages)}` : '')
+    `${describeDisks(assumed)}, host links of ${formatByteRate(linkBytesPerS)}${uplinks}${pace}` +
+    (outages ? `; ${describeOutageAssumptions(outages)}` : '')
   );
 }
 
-function disksOf({ diskBytesPerS, diskKinds = [] }: LongRunRecord['assumed']): string {
+function describeDisks({ diskBytesPerS, diskKinds = [] }: LongRunRecord['assumed']): string {
   const hasCache = diskKinds.some(({ cacheBytes }) => cacheBytes !== undefined);
-  if (diskKinds.length < 2 && !hasCache) return `disks of ${perSecond(diskBytesPerS)}`;
+  if (diskKinds.length < 2 && !hasCache) return `disks of ${formatByteRate(diskBytesPerS)}`;
   const kinds = diskKinds.map(({ count, bytesPerS, seekMs, queueDepth, cacheBytes }) => {
     const traits = [
       `${formatMs(seekMs)} a seek`,
       ...(queueDepth > 1 ? [`${queueDepth} at once`] : []),
       ...(cacheBytes === undefined ? [] : [`${formatBytes(cacheBytes)} of cache`]),
     ];
-    return `${counted(count, 'disk')} of ${perSecond(bytesPerS)} (${traits.join(', ')})`;
+    return `${counted(count, 'disk')} of ${formatByteRate(bytesPerS)} (${traits.join(', ')})`;
   });
   return `${formatSome(kinds, MAX_DISK_KINDS)}${hasCache ? ', with warm caches that only the traffic’s objects fill' : ''}`;
 }
 
-function perSecond(bytes: number): string {
+function formatByteRate(bytes: number): string {
   return `${formatBytes(bytes)}/s`;
 }

@@ -1,4 +1,4 @@
-import { isHash } from '../../../../reports/compare/backends/voiding.ts';
+import { isHashPolicy } from '../../../../reports/compare/backends/voiding.ts';
 import { groupBy } from '../../../collections.ts';
 import type { LoggedBackends, Sign, Suspect } from '../../../record/schema.ts';
 import { isAnswered, type Visit, visitsByBackend } from '../fit/visits.ts';
@@ -32,7 +32,7 @@ const MIN_QUEUED = 0.05;
 export function diagnose(whole: ProxyLog, policy: string): Diagnosis {
   const { requests, clockMs } = whole;
   const picks = picksIn(whole);
-  const isByUrl = isHash(policy) || picks.kind === 'by-url';
+  const isByUrl = isHashPolicy(policy) || picks.kind === 'by-url';
   const bypasses = bypassesOf(requests, policy === 'client-hash' ? { kind: 'by-client', share: 1 } : picks);
   const backends = byBackend(requests);
   const isPinned = isByUrl || bypasses.some(({ kind }) => kind === 'sticky');
@@ -109,7 +109,7 @@ function bypassesOf(requests: readonly ProxiedRequest[], picks: Picks): readonly
 /** A replay of the wrong policy may match by luck, so the picks are held against the policy, too. */
 function contradiction(policy: string, picks: Picks | undefined): readonly Suspect[] {
   const other = (seen: string): Suspect[] => [{ kind: 'other-policy', policy: seen }];
-  if (picks?.kind === 'by-url' && !isHash(policy)) return other('hash');
+  if (picks?.kind === 'by-url' && !isHashPolicy(policy)) return other('hash');
   if (policy === 'round-robin' && picks?.kind === 'least-open') return other('least-conn');
   if (policy === 'round-robin' && picks?.kind === 'irregular') return [{ kind: 'no-rotation' }];
   if (picks?.kind !== 'rotation') return [];

@@ -1,15 +1,15 @@
 import { wordNotice } from '../../../../reports/answer/notices.ts';
 import { formatCell } from '../../../../reports/compare/decision/cell-text.ts';
 import {
-  expectedViolations,
-  missedInBrief,
-  qualifications,
-} from '../../../../reports/compare/decision/qualifications.ts';
-import { malfunctions } from '../../../../reports/compare/decision/verdict.ts';
+  comparisonNotices,
+  expectedViolationNotices,
+  missedObjectiveNotices,
+} from '../../../../reports/compare/decision/notices.ts';
+import { listMalfunctions } from '../../../../reports/compare/decision/verdict.ts';
 import { cellOf, type ScorecardRow, scorecard } from '../../../../reports/compare/statistics/scorecard.ts';
-import { closedLoopWarning, switchedOff } from '../../../../reports/compare/topics/explanations.ts';
-import { standInLead } from '../../../../reports/compare/topics/long-run/lead.ts';
-import { provisoLeads } from '../../../../reports/compare/topics/proviso-lead.ts';
+import { closedLoopWarning, switchedOffNotices } from '../../../../reports/compare/topics/explanations.ts';
+import { summariseStandInData } from '../../../../reports/compare/topics/long-run/lead.ts';
+import { summariseProvisos } from '../../../../reports/compare/topics/proviso-lead.ts';
 import { type Comparison, RECORD_VERSION, type RunRecord } from '../../../record/schema.ts';
 import { formatMs } from '../../../units.ts';
 import type { AddedFault } from './kit.ts';
@@ -37,11 +37,16 @@ export function outcomeOf(records: readonly RunRecord[], added: readonly AddedFa
         ? []
         : `Data still moves after the picture ends: set Duration to ${neededMs / 1_000} s to see it`,
       added.some(({ at }) => at < warmupMs) ? early : [],
-      [standInLead(compared) ?? [], provisoLeads(compared)].flat().flatMap(({ sentences }) => sentences),
+      [summariseStandInData(compared) ?? [], summariseProvisos(compared)].flat().flatMap(({ sentences }) => sentences),
       added.some(({ at }) => at > endMs - LATE_MS) ? late : [],
-      malfunctions(card).map(({ sentence }) => sentence),
+      listMalfunctions(card).map(({ sentence }) => sentence),
       closedLoopWarning(records) ?? [],
-      [expectedViolations(card), switchedOff(records), qualifications(card), missedInBrief(card)]
+      [
+        expectedViolationNotices(card),
+        switchedOffNotices(records),
+        comparisonNotices(card),
+        missedObjectiveNotices(card),
+      ]
         .flat()
         .map(wordNotice),
     ].flat(),

@@ -1,6 +1,6 @@
 import { mean } from 'simple-statistics';
 import { formatPercent } from '../../../../reports/answer/format.ts';
-import { whyStuck } from '../../../../reports/compare/topics/long-run/sentences.ts';
+import { describeObstacle } from '../../../../reports/compare/topics/long-run/sentences.ts';
 import { usualSpeed } from '../../../experiment/cluster/imported-system.ts';
 import { LongRun } from '../../../experiment/long-run/long-run.ts';
 import { longRunInput } from '../../../experiment/long-run/long-trial.ts';
@@ -151,7 +151,7 @@ function startFor(start: Start, { balance, reweight }: Question): Start {
 }
 
 function whyOf(obstacle: Obstacle, summary: LongRunRecord, limit: number, { balance }: Question): string {
-  if (obstacle.kind !== 'space') return whyStuck(obstacle, summary);
+  if (obstacle.kind !== 'space') return describeObstacle(obstacle, summary);
   const { neededFill } = obstacle;
   const advice = neededFill < limit && !balance ? ': try --balance' : '';
   const mean = formatPercent(neededFill, 3);

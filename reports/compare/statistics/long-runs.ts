@@ -2,26 +2,26 @@ import type { LongRunRecord, RunRecord } from '../../../sim/record/schema.ts';
 
 export type LongRecord = RunRecord & { readonly longRun: LongRunRecord };
 
-export function longRecords(records: readonly RunRecord[]): readonly LongRecord[] {
+export function longRunRecords(records: readonly RunRecord[]): readonly LongRecord[] {
   return records.filter((record): record is LongRecord => record.longRun !== undefined);
 }
 
 /** The fill of the fullest disk at the end; under a failure log also while machines were away. */
-export function fullestOf({ disks, outages }: LongRunRecord): number {
+export function highestDiskFill({ disks, outages }: LongRunRecord): number {
   return disks.reduce((most, { after }) => Math.max(most, after ?? 0), outages?.peakFill ?? 0);
 }
 
 /** Whether data moved and a disk passed the limit of the user's own system, at which that would have stopped. */
 export function isOverfull(run: LongRunRecord): boolean {
   const { listing, capacity } = run.assumed;
-  return listing?.limitName !== undefined && run.bounds.length > 0 && fullestOf(run) > capacity.noBackfill;
+  return listing?.limitName !== undefined && run.bounds.length > 0 && highestDiskFill(run) > capacity.noBackfill;
 }
 
 /**
  * The one run that the answer describes, since the disks that a fault strikes and fills differ by seed: the worst seed
  * of the first of these variants in which anything happens. Without other harm that is the fullest, as in what-if.
  */
-export function describedRun(records: readonly LongRecord[], variants: readonly string[]): LongRecord | undefined {
+export function pickWorstRun(records: readonly LongRecord[], variants: readonly string[]): LongRecord | undefined {
   const isStuck = ({ longRun }: LongRecord) => Number(longRun.obstacle !== undefined);
   const lost = ({ figures }: LongRecord) => figures['lostPartitions']?.value ?? 0;
   const left = ({ longRun }: LongRecord) => longRun.outages?.closestCall?.shardsLeft ?? 0;
@@ -33,7 +33,7 @@ export function describedRun(records: readonly LongRecord[], variants: readonly 
       isStuck(b) - isStuck(a) ||
       left(a) - left(b) ||
       Number(isOverfull(b.longRun)) - Number(isOverfull(a.longRun)) ||
-      fullestOf(b.longRun) - fullestOf(a.longRun) ||
+      highestDiskFill(b.longRun) - highestDiskFill(a.longRun) ||
       exposed(b) - exposed(a) ||
       b.longRun.endMs - a.longRun.endMs ||
       a.seed - b.seed,
@@ -46,7 +46,11 @@ export function describedRun(records: readonly LongRecord[], variants: readonly 
  * An availability over the longest run of its seed; undefined for other figures. Over its own time, the slower of two
  * repairs would dilute an equal outage more, and win.
  */
-export function overLongestRun(record: RunRecord, figure: string, records: readonly RunRecord[]): number | undefined {
+export function availabilityOverLongestRun(
+  record: RunRecord,
+  figure: string,
+  records: readonly RunRecord[],
+): number | undefined {
   const { servedMs, availabilityAfter } = record.longRun ?? {};
   const own = record.figures[figure]?.value;
   const after = availabilityAfter?.[figure];

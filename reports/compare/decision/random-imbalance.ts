@@ -1,7 +1,7 @@
 import { type Notice, notice } from '../../../sim/notices/notice.ts';
 import { EVENNESS_FIGURES } from '../statistics/evenness.ts';
 import type { Scorecard } from '../statistics/scorecard.ts';
-import { meanIn } from '../statistics/scorecard.ts';
+import { meanOfFigure } from '../statistics/scorecard.ts';
 
 /** Whether an objective is easier to meet for some variants than for others. Such an objective chooses no winner. */
 export function hasUnequalObjective({ wholeRunEvenness, slos }: Scorecard): boolean {
@@ -10,47 +10,47 @@ export function hasUnequalObjective({ wholeRunEvenness, slos }: Scorecard): bool
 
 /** What a reader must know of how the evenness of requests was measured. */
 export function evennessNotices(card: Scorecard): Notice[] {
-  return [...wholeRunNotices(card), ...chanceNotices(card)];
+  return [...wholeRunNotices(card), ...randomImbalanceNotices(card)];
 }
 
 /** A peak to mean that a reader would take for a hot node. */
-const HIGH_BY_CHANCE = 1.5;
+const HIGH_IMBALANCE = 1.5;
 
 /** Beyond this factor between variants, chance favours one of them. */
-const UNEQUAL_CHANCE = 1.1;
+const MAX_RANDOM_IMBALANCE_RATIO = 1.1;
 
 /**
  * The peak to mean of pure chance under each variant, the lowest first. With few requests per node, one node is always
  * far ahead.
  */
-function chanceLevels({ rows }: Scorecard) {
+function randomImbalances({ rows }: Scorecard) {
   return (rows.find(({ figure }) => figure === 'randomPeakToMean')?.cells ?? [])
     .flatMap(({ variant, rankedBy: level }) => (level === null ? [] : { variant, level }))
     .sort((a, b) => a.level - b.level);
 }
 
-function chanceNotices(card: Scorecard): Notice[] {
-  const levels = chanceLevels(card);
+function randomImbalanceNotices(card: Scorecard): Notice[] {
+  const levels = randomImbalances(card);
   const low = levels[0];
   const high = levels.at(-1);
   const isShown = card.rows.some(({ figure, headline }) => figure === 'peakToMean' && headline !== null);
   if (!isShown || low === undefined || high === undefined) return [];
-  if (high.level > UNEQUAL_CHANCE * low.level) return [notice('chance-favours', 'decisive', { low, high })];
-  if (high.level < HIGH_BY_CHANCE) return [];
+  if (high.level > MAX_RANDOM_IMBALANCE_RATIO * low.level) return [notice('chance-favours', 'decisive', { low, high })];
+  if (high.level < HIGH_IMBALANCE) return [];
   const variant = card.wholeRunEvenness.isLeftOut ? high.variant : null;
   // Chance does not explain an imbalance far above its own.
   const mayExplain = card.variants.some(
-    (name) => (meanIn(card, 'peakToMean', name) ?? 0) < HIGH_BY_CHANCE * high.level,
+    (name) => (meanOfFigure(card, 'peakToMean', name) ?? 0) < HIGH_IMBALANCE * high.level,
   );
   return [notice('chance-is-high', mayExplain ? 'decisive' : 'detail', { level: high.level, variant })];
 }
 
 /** The winner, if any, that may look more even than the loser only because it has more requests per node. */
-export function favouredByChance(figure: string, best: readonly string[], loser: string, card: Scorecard) {
-  const levels = EVENNESS_FIGURES.includes(figure) ? chanceLevels(card) : [];
+export function findWinnerFavouredByChance(figure: string, best: readonly string[], loser: string, card: Scorecard) {
+  const levels = EVENNESS_FIGURES.includes(figure) ? randomImbalances(card) : [];
   const ours = levels.find(({ variant }) => best.includes(variant));
   const theirs = levels.find(({ variant }) => variant === loser);
-  return ours && theirs && theirs.level > UNEQUAL_CHANCE * ours.level ? { ours, theirs } : undefined;
+  return ours && theirs && theirs.level > MAX_RANDOM_IMBALANCE_RATIO * ours.level ? { ours, theirs } : undefined;
 }
 
 function wholeRunNotices(card: Scorecard): Notice[] {

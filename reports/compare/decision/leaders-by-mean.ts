@@ -1,20 +1,20 @@
-import { cellOf, ranked, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
-import { failingMore } from './deciding-figure.ts';
+import { cellOf, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
+import { variantsFastByFailing } from './deciding-figure.ts';
 
 /** A lead is wide if the leaders' worst seed beats the best seed of the other by this factor. */
-const WIDE = 2;
+const MIN_WIDE_LEAD_RATIO = 2;
 
 /** Where no variant wins: those with the best mean that did their job, and the one to measure them against. */
-export function frontOf(row: ScorecardRow, card: Scorecard) {
-  const failing = failingMore(row, card);
-  const order = ranked(row, card.fitness.fit).filter((variant) => !failing.includes(variant));
+export function findLeadersByMean(row: ScorecardRow, card: Scorecard) {
+  const failing = variantsFastByFailing(row, card);
+  const order = rankVariants(row, card.fitness.fit).filter((variant) => !failing.includes(variant));
   const leaders = order.filter((variant) => cellOf(row, variant)?.mean === cellOf(row, order[0])?.mean);
-  const others = ranked(row, card.variants).filter((variant) => !leaders.includes(variant));
+  const others = rankVariants(row, card.variants).filter((variant) => !leaders.includes(variant));
   const against = others.includes(card.baseline) ? card.baseline : others[0];
   const ahead = cellOf(row, leaders[0]);
   const behind = cellOf(row, against);
   if (against === undefined || ahead === undefined || behind === undefined) return undefined;
   const [low, high] = row.better === 'lower' ? [ahead, behind] : [behind, ahead];
   const isKnown = !low.atLeast && [low, high].every(({ samples, trials }) => samples === trials);
-  return { leaders, against, isWide: isKnown && WIDE * (low.most ?? Infinity) < (high.least ?? 0) };
+  return { leaders, against, isWide: isKnown && MIN_WIDE_LEAD_RATIO * (low.most ?? Infinity) < (high.least ?? 0) };
 }

@@ -3,19 +3,19 @@ import { type Notice, notice } from '../../../sim/notices/notice.ts';
 import { formatLimits, inSentence } from '../../answer/format.ts';
 import type { SloOutcome } from '../statistics/failures.ts';
 import type { Scorecard } from '../statistics/scorecard.ts';
-import { evennessNotices } from './chance.ts';
+import { evennessNotices } from './random-imbalance.ts';
 
 /** What limits the figures of a comparison, whichever variant wins. */
-export function qualifications(card: Scorecard): Notice[] {
-  if (card.variants.length === 1) return [...unfinished(card), ...evennessNotices(card)];
+export function comparisonNotices(card: Scorecard): Notice[] {
+  if (card.variants.length === 1) return [...unfinishedMoveNotices(card), ...evennessNotices(card)];
   // The answer says so already.
-  if (areAllIdentical(card)) return unfinished(card);
+  if (areAllIdentical(card)) return unfinishedMoveNotices(card);
   return [
     ...card.alike.map((variants) => notice('identical', 'decisive', { variants })),
-    ...unfinished(card),
+    ...unfinishedMoveNotices(card),
     ...evennessNotices(card),
-    ...openObjectives(card),
-    ...stoppedEarly(card),
+    ...undecidedObjectiveNotices(card),
+    ...earlyStopNotices(card),
   ];
 }
 
@@ -23,14 +23,14 @@ export function areAllIdentical({ alike, variants }: Scorecard): boolean {
   return alike.some(({ length }) => length === variants.length);
 }
 
-export function expectedViolations({ expectations }: Scorecard): Notice[] {
+export function expectedViolationNotices({ expectations }: Scorecard): Notice[] {
   return expectations.shown.map(({ variant, check, seeds, detail }) =>
     notice('expected-violation', 'decisive', { variant, check, seeds, detail }),
   );
 }
 
 /** A table marks those of the main figures itself. */
-export function missedInBrief({ slos, rows }: Scorecard): Notice[] {
+export function missedObjectiveNotices({ slos, rows }: Scorecard): Notice[] {
   const missed = slos.filter(({ failedSeeds }) => failedSeeds.length > 0);
   return Array.from(groupBy(missed, describeObjective), ([objective, by]) => {
     const isMarked = rows.some(({ figure, headline }) => headline !== null && figure === by[0]?.figure);
@@ -44,7 +44,7 @@ export function describeObjective({ label, max, min, unit }: SloOutcome): string
 }
 
 /** The slowest mover would otherwise seem the gentlest. */
-function unfinished({ stillMigrating: variants, endsBeforeMoves }: Scorecard): Notice[] {
+function unfinishedMoveNotices({ stillMigrating: variants, endsBeforeMoves }: Scorecard): Notice[] {
   if (variants.length === 0) return [];
   return [
     endsBeforeMoves
@@ -54,7 +54,7 @@ function unfinished({ stillMigrating: variants, endsBeforeMoves }: Scorecard): N
 }
 
 /** Objectives that a lower bound neither meets nor misses. */
-function openObjectives({ slos }: Scorecard): Notice[] {
+function undecidedObjectiveNotices({ slos }: Scorecard): Notice[] {
   const open = slos.filter(
     ({ atLeast, unjudgedSeeds, failedSeeds }) => atLeast && unjudgedSeeds.length > 0 && failedSeeds.length === 0,
   );
@@ -64,7 +64,7 @@ function openObjectives({ slos }: Scorecard): Notice[] {
   );
 }
 
-function stoppedEarly({ dropped, rows, seeds: all }: Scorecard): Notice[] {
+function earlyStopNotices({ dropped, rows, seeds: all }: Scorecard): Notice[] {
   const cells = rows[0]?.cells.filter(({ variant }) => dropped.includes(variant)) ?? [];
   return Array.from(
     groupBy(cells, ({ trials }) => trials),
