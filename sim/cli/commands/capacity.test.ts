@@ -6,7 +6,7 @@ import { shapeAnswer } from '../../../reports/answer/answer.ts';
 import { resolveVariant } from '../../experiment/load.ts';
 import { isLongRun } from '../../experiment/real-size.ts';
 import { overrides, parseOverride } from '../../experiment/scenario-file/override.ts';
-import { capacityOf, monthsUntil, type Probe } from '../../studies/capacity/estimate.ts';
+import { capacityOf, monthsUntilFull, type Probe } from '../../studies/capacity/estimate.ts';
 import { peakRateOf, planCapacity } from '../../studies/capacity/plan.ts';
 import { parseObjectives } from '../../studies/compare/objectives.ts';
 import { evenkeel } from '../../testdata/command-line.ts';
@@ -21,7 +21,7 @@ it('reads objectives and growth as people write them', () => {
     { figure: 'availability', limit: 0.999 },
   ]);
   expect(monthlyGrowth('5 %/month')).toBeCloseTo(0.05, 12);
-  expect(monthsUntil(400, { fromRate: 100, perMonth: monthlyGrowth('100% a year') })).toBeCloseTo(24, 9);
+  expect(monthsUntilFull(400, { fromRate: 100, perMonth: monthlyGrowth('100% a year') })).toBeCloseTo(24, 9);
 });
 
 const probe = (level: number, value: number): Probe => {
@@ -48,8 +48,8 @@ it('keeps a limit between its two rates if a time never ended', () => {
 it('names the data nodes of each variant', async () => {
   const variants = ['random', 'round-robin'];
   const set = ['variants.random.set={"cluster.data.count":18}'].map(parseOverride);
-  const { given } = await planCapacity(process.cwd(), 'web-day', { variants, set, cache: false, out: '' });
-  expect(variants.map(given)).toEqual([18, 12]);
+  const { fixedQuantity } = await planCapacity(process.cwd(), 'web-day', { variants, set, cache: false, out: '' });
+  expect(variants.map(fixedQuantity)).toEqual([18, 12]);
 });
 
 const SHORT = { variants: ['random'], set: ['duration=8s'].map(parseOverride), cache: false, out: '' } as const;

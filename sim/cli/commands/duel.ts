@@ -3,7 +3,7 @@ import { families } from '../../experiment/scenario.ts';
 import { duelStudy } from '../../studies/duel/answer.ts';
 import { DEFAULT_CASES } from '../../studies/duel/cases.ts';
 import type { Pair } from '../../studies/duel/duel.ts';
-import { type MatchOptions, playMatch, USUAL_FIGURE } from '../../studies/duel/match.ts';
+import { DEFAULT_FIGURES, type MatchOptions, playMatch } from '../../studies/duel/match.ts';
 import { setExitCode } from '../failure.ts';
 import { interruptible } from '../interrupt.ts';
 import { jobsOption, parseWhole, wholeBetween } from '../options.ts';
@@ -14,7 +14,7 @@ type DuelOptions = StudyOptions & Omit<MatchOptions, 'interrupt' | 'onProgress'>
 
 /** `evenkeel duel`: the traffic and faults under which each of two algorithms does worst against the other. */
 export function duelCommand(): Command {
-  const usual = families.map((family) => `${USUAL_FIGURE[family]} for ${family}s`).join(', ');
+  const usual = families.map((family) => `${DEFAULT_FIGURES[family]} for ${family}s`).join(', ');
   const command = new Command('duel')
     .description('search for the traffic and faults under which A does worst against B, and the reverse')
     .argument('<a>', 'a shipped algorithm, the path of your own, or {"name":…,"options":…}')

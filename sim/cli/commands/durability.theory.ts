@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { SeededStream } from '../../simulator/kernel/random-stream.ts';
 import { uniformHardware } from '../../studies/durability/designs.ts';
 import { poissonInterval } from '../../studies/durability/statistics.ts';
-import { Years } from '../../studies/durability/years.ts';
+import { YearSimulator } from '../../studies/durability/years.ts';
 import { evenkeel } from '../../testdata/command-line.ts';
 
 it('the loss that the model finds is a loss in the real store, and none with one more replica', async () => {
@@ -38,12 +38,15 @@ it('random replication loses data in 99.99 % of the outages of 50 among 5,000 no
     unit: 'host',
     severities: [{ perYear: 1e-12, size: 50, among: 5_000 }],
   } as const;
-  const years = new Years({ nodes: uniformHardware(5_000, 1, 1).nodes, sets, repairMs: 1, hazards: [outage] }, random);
+  const years = new YearSimulator(
+    { nodes: uniformHardware(5_000, 1, 1).nodes, sets, repairMs: 1, hazards: [outage] },
+    random,
+  );
   const firstLost = Array.from({ length: outages }, () => {
     let layer = 0;
     while (
       layer < layers &&
-      years.losses(
+      years.simulateYear(
         years.sources.map((source) => source.draw(0, random)),
         1,
       ) === 0

@@ -3,9 +3,9 @@ import { ACCEPTED_CODES, type Code, parseCode } from '../../algorithms/codes/cod
 import { CLUSTER_FILES } from '../../experiment/schema/cluster-import.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { byteSize } from '../../input/units.ts';
-import type { Effort } from '../../studies/durability/durability.ts';
+import type { Sampling } from '../../studies/durability/durability.ts';
 import type { DomainOutage } from '../../studies/durability/hazards.ts';
-import { DESTROYS } from '../../studies/durability/log-fit.ts';
+import { DEFAULT_DESTROY_RULES } from '../../studies/durability/log-fit.ts';
 import { DAY_MS, LEVELS, YEAR_MS } from '../../studies/durability/model.ts';
 import { MAX_PARITY_SHARDS } from '../../studies/durability/pools.ts';
 import { type DurabilityOptions, MAX_PARTITIONS } from '../../studies/durability/question.ts';
@@ -14,10 +14,10 @@ import { parseDuration } from '../../units.ts';
 import { numberBetween, parseCount, parseNames, parseRates, parseWhole, refuse, wholeBetween } from '../options.ts';
 import { presentStudy, repeatCommand, type StudyOptions, stageLines, withStudyOptions } from '../output/study.ts';
 
-type Options = DurabilityOptions & Effort & StudyOptions;
+type Options = DurabilityOptions & Sampling & StudyOptions;
 
 /** Options that mean nothing without another one. */
-const NEEDS: readonly (readonly [keyof Options, keyof Options])[] = [
+const OPTION_PREREQUISITES: readonly (readonly [keyof Options, keyof Options])[] = [
   ...(['destroys', 'share', 'machines', 'period', 'only', 'each'] as const).map(
     (option) => [option, 'failures'] as const,
   ),
@@ -32,7 +32,7 @@ const MAX_OUTAGES = 6;
 const MIB = 1024 * 1024;
 
 export function durabilityCommand(): Command {
-  const size = numberBetween(bytesOf, MIB / 16, Number.MAX_SAFE_INTEGER, 'a size from 64kb, such as 20mb or 8tb');
+  const size = numberBetween(parseBytes, MIB / 16, Number.MAX_SAFE_INTEGER, 'a size from 64kb, such as 20mb or 8tb');
   const command = new Command('durability')
     .description(
       'estimate the probability to lose data within a year. The first value of each list is ' +
@@ -66,11 +66,11 @@ export function durabilityCommand(): Command {
     .option(
       '--afr <percent>',
       "annual failure rate of a node (default: Backblaze's 1.69%, or the log's); 0% takes the log's, even from few failures",
-      numberBetween(shareOf, 0, 10, 'a percentage up to 1000%, such as 2%'),
+      numberBetween(parsePercent, 0, 10, 'a percentage up to 1000%, such as 2%'),
     )
     .addOption(
       new Option('--age <list>', "ages of the drives in years, such as 2,0,5: rates follow Backblaze's survival curve")
-        .argParser(listOf(numberBetween(yearsOf, 0, 10, 'years from 0 to 10, such as 3')))
+        .argParser(listOf(numberBetween(parseYears, 0, 10, 'years from 0 to 10, such as 3')))
         .conflicts('afr'),
     )
     .addOption(new Option('--survival <file>', 'fit the survival curve to this table of drive models').conflicts('afr'))
@@ -83,19 +83,19 @@ export function durabilityCommand(): Command {
     .option('--failures <file>', 'fit the failure rate and bursts to this log of outages')
     .option(
       '--destroys <list>',
-      `outages that destroy data: all, no-end, a minimum duration, words in the cause (default: ${DESTROYS.join()})`,
-      listOf(parseRule),
+      `outages that destroy data: all, no-end, a minimum duration, words in the cause (default: ${DEFAULT_DESTROY_RULES.join()})`,
+      listOf(parseDestroyRule),
     )
     .option(
       '--share <percent>',
       'the chance that such an outage destroys data (default: 100%)',
-      numberBetween(shareOf, 1e-6, 1, 'a percentage above 0, such as 1%'),
+      numberBetween(parsePercent, 1e-6, 1, 'a percentage above 0, such as 1%'),
     )
     .option('--machines <n>', 'number of machines that the log covers, including those that never failed', parseCount)
     .option(
       '--period <time>',
       'time that the log covers, such as 90d or 1y (default: first to last outage)',
-      numberBetween(periodOf, DAY_MS, 100 * YEAR_MS, 'a time from 1d, such as 90d or 1y'),
+      numberBetween(parsePeriodMs, DAY_MS, 100 * YEAR_MS, 'a time from 1d, such as 90d or 1y'),
     )
     .option('--only <prefix>', 'only logged machines with this name prefix')
     .addOption(
@@ -106,12 +106,12 @@ export function durabilityCommand(): Command {
     )
     .option('--years <n>', 'years to simulate for each estimate', wholeBetween(200, 1_000_000), 2_000)
     .option('--seed <n>', 'seed of the simulation', parseWhole, 1);
-  return withStudyOptions(command).action(answer);
+  return withStudyOptions(command).action(runDurability);
 }
 
-async function answer(options: Options, command: Command): Promise<void> {
+async function runDurability(options: Options, command: Command): Promise<void> {
   const flag = (name: string) => command.options.find((option) => option.attributeName() === name)?.long;
-  for (const [option, needed] of NEEDS)
+  for (const [option, needed] of OPTION_PREREQUISITES)
     if (options[option] !== undefined && options[needed] === undefined)
       throw new UserError(`${flag(option)}: found no ${flag(needed)}; accepted: both together`);
   const root = process.cwd();
@@ -132,20 +132,20 @@ function listOf<T>(parse: (text: string) => T) {
   return (text: string): readonly T[] => [...new Set(parseNames(text).map(parse))];
 }
 
-function yearsOf(text: string): number {
+function parseYears(text: string): number {
   return Number(/^([\d.]+) ?(y|years?)?$/.exec(text)?.[1]);
 }
 
-function periodOf(text: string): number {
+function parsePeriodMs(text: string): number {
   return parseDuration(text) ?? Number(/^([\d.]+) ?(y|years?)$/.exec(text)?.[1]) * YEAR_MS;
 }
 
-function bytesOf(text: string): number | undefined {
+function parseBytes(text: string): number | undefined {
   return byteSize.safeParse(text.replace(/\/s$/, '')).data;
 }
 
 /** The sign is required: 0.5 could mean a half, or half a percent. */
-function shareOf(text: string): number {
+function parsePercent(text: string): number {
   return Number(/^(\d*\.?\d{1,9}) ?%$/.exec(text)?.[1]) / 100;
 }
 
@@ -155,7 +155,7 @@ function parsePartitions(text: string): number {
 }
 
 /** A mistyped duration must not pass for a word that no cause contains. */
-function parseRule(text: string): string {
+function parseDestroyRule(text: string): string {
   return /^[\d<>]/.test(text) && parseDuration(text) === undefined
     ? refuse(text, 'all, no-end, a time such as 24h or 7d, or a word')
     : text;
@@ -168,7 +168,7 @@ function parseOutages(text: string): readonly DomainOutage[] {
     const [domain, rate, destroyed = '', ...rest] = item.split(':');
     const scope = LEVELS.slice(1).find((level) => level === domain);
     const perYear = Number(rate);
-    const share = shareOf(destroyed);
+    const share = parsePercent(destroyed);
     if (scope && perYear >= 1e-9 && perYear <= 365 && share > 0 && share <= 1 && rest.length === 0)
       return { scope, perYear, share };
     return refuse(

@@ -1,7 +1,7 @@
 import { Command, Option } from 'commander';
 import { UserError } from '../../experiment/user-error.ts';
 import { type PlannedSession, planSession } from '../../studies/compare/plan.ts';
-import { subjectOf } from '../../studies/explain/explain.ts';
+import { chooseTrial } from '../../studies/explain/explain.ts';
 import { dieOnSignals } from '../interrupt.ts';
 import { verboseOption, wholeBetween, withRunOptions } from '../options.ts';
 import { comparisonText, printJson } from '../output/comparison.ts';
@@ -64,5 +64,5 @@ async function run(references: readonly string[], given: Options): Promise<void>
 
 /** A debugger attaches to one trial. */
 function inspected(session: PlannedSession, inspectPort: number): PlannedSession {
-  return { ...session, variants: [subjectOf(session).variant.name], inspectPort };
+  return { ...session, variants: [chooseTrial(session).variant.name], inspectPort };
 }

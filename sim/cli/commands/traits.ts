@@ -3,8 +3,8 @@ import { Command, Option } from 'commander';
 import { listNames } from '../../experiment/scenario-file/algorithm-list.ts';
 import { claimFolder, STUDY_FILES } from '../../files.ts';
 import { traitResult, traitsPage, traitsStudy } from '../../studies/traits/answer.ts';
-import { candidatesOf, type Lists } from '../../studies/traits/candidates.ts';
-import { examine } from '../../studies/traits/study.ts';
+import { type AlgorithmLists, candidatesOf } from '../../studies/traits/candidates.ts';
+import { examineAlgorithms } from '../../studies/traits/study.ts';
 import { interruptible } from '../interrupt.ts';
 import { progressLines } from '../output/progress.ts';
 import { presentStudy, repeatCommand, type StudyOptions, withStudyOptions } from '../output/study.ts';
@@ -18,18 +18,23 @@ export function traitsCommand(): Command {
     const about = `the ${list} to show beside it, in place of four usual ones: all, names or paths, comma-separated`;
     command.addOption(new Option(`--${list} <list>`, about).conflicts(listNames.filter((other) => other !== list)));
   }
-  return withStudyOptions(command).action((words: string[], options: StudyOptions & Lists) =>
+  return withStudyOptions(command).action((words: string[], options: StudyOptions & AlgorithmLists) =>
     runTraits(process.cwd(), words, options, repeatCommand(command)),
   );
 }
 
-async function runTraits(root: string, words: readonly string[], options: StudyOptions & Lists, command: string) {
+async function runTraits(
+  root: string,
+  words: readonly string[],
+  options: StudyOptions & AlgorithmLists,
+  command: string,
+) {
   const { family, candidates } = await candidatesOf(root, words, options);
   const own = candidates.find(({ isOwn }) => isOwn);
   const name = own?.name.replace(/\W+/g, '-').slice(0, 80) ?? `${family}s`;
   await claimFolder(resolve(root, options.out, name), STUDY_FILES);
   const onProgress = progressLines('traits', options);
-  const figures = await interruptible((interrupt) => examine(family, candidates, { interrupt, onProgress }));
+  const figures = await interruptible((interrupt) => examineAlgorithms(family, candidates, { interrupt, onProgress }));
   const study = traitsStudy(figures, command);
   await presentStudy(root, name, study, traitResult(figures), options, () => traitsPage(figures, study));
 }

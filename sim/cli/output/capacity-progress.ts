@@ -2,7 +2,7 @@ import pc from 'picocolors';
 import { counted, formatNumber, shorten } from '../../../reports/answer/format.ts';
 import { UNITS } from '../../studies/capacity/answer.ts';
 import type { Sought } from '../../studies/capacity/estimate.ts';
-import type { Range } from '../../studies/capacity/load-limit.ts';
+import type { LimitRange } from '../../studies/capacity/load-limit.ts';
 import type { SearchState } from '../../studies/capacity/search.ts';
 import { canRedraw, clearLive, showLive } from './live-block.ts';
 import { progressLines } from './progress.ts';
@@ -43,7 +43,7 @@ function linesOf(state: SearchState, sought: Sought): readonly string[] {
 }
 
 function bestFirst({ ranges }: SearchState, sought: Sought): SearchState['ranges'] {
-  const merit = ({ met, missed }: Range) => (sought === 'rate' ? (met ?? missed ?? 0) : -(met ?? missed ?? 1e9));
+  const merit = ({ met, missed }: LimitRange) => (sought === 'rate' ? (met ?? missed ?? 0) : -(met ?? missed ?? 1e9));
   return ranges.toSorted((a, b) => merit(b) - merit(a));
 }
 
@@ -53,7 +53,7 @@ function describeStage({ stage }: SearchState, sought: Sought): string {
     : `confirming ${formatNumber(stage.level)} ${UNITS[sought]} with ${stage.variant} in full trials`;
 }
 
-function describeRange({ met, missed }: Range, sought: Sought): string {
+function describeRange({ met, missed }: LimitRange, sought: Sought): string {
   const unit = UNITS[sought];
   if (met === null)
     return missed === null ? '…' : `${sought === 'rate' ? 'below' : 'more than'} ${formatNumber(missed)} ${unit}`;

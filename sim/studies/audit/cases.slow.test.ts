@@ -7,7 +7,7 @@ import { firstSeeds, plannedTrials } from '../../experiment/runner/batch-plan.ts
 import { resolvedDigest } from '../../experiment/runner/resolved-digest.ts';
 import { parseOverride } from '../../experiment/scenario-file/override.ts';
 import { canKeepMaximum, type Figure, isViolated, type RunRecord } from '../../record/schema.ts';
-import { runAll, statementOn } from './in-process.ts';
+import { runTrialsInProcess, statementForRecords } from './in-process.ts';
 
 const root = join(import.meta.dirname, 'testdata');
 const HOUR_MS = 3_600_000;
@@ -20,11 +20,11 @@ async function subjectOf(name: string, settings: object = {}) {
 }
 
 async function compared(name: string, settings?: object) {
-  const records = await runAll(await subjectOf(name, settings));
+  const records = await runTrialsInProcess(await subjectOf(name, settings));
   const all = (figure: string) => records.map(({ figures }) => figures[figure] as Figure);
   const values = (figure: string) => all(figure).map(({ value }) => value as number);
   const violated = records.flatMap(({ checks }) => checks.filter(isViolated));
-  return { records, all, values, violated, ...statementOn(records, records[0]?.variant.name ?? '') };
+  return { records, all, values, violated, ...statementForRecords(records, records[0]?.variant.name ?? '') };
 }
 
 const struck = ({ faults }: RunRecord) => faults.flatMap(({ targets }) => targets);

@@ -5,7 +5,7 @@ import { runTrial } from '../../experiment/trial.ts';
 import { comparisonSchema, RECORD_VERSION, type RunRecord, type SweepAxis } from '../../record/schema.ts';
 
 /** Runs trials one after the other in this thread, and leaves no files. */
-export const runAll: RunTrials = async ({ root, loaded, variants, seeds }) => {
+export const runTrialsInProcess: RunTrials = async ({ root, loaded, variants, seeds }) => {
   const records: RunRecord[] = [];
   for (const name of variants)
     for (const seed of seeds)
@@ -14,7 +14,7 @@ export const runAll: RunTrials = async ({ root, loaded, variants, seeds }) => {
 };
 
 /** What `compare` would say of these records. */
-export function statementOn(records: readonly RunRecord[], baseline: string, sweep?: SweepAxis) {
+export function statementForRecords(records: readonly RunRecord[], baseline: string, sweep?: SweepAxis) {
   const comparison = comparisonSchema.parse({
     version: RECORD_VERSION,
     scenario: records[0]?.scenario.name,

@@ -14,7 +14,7 @@ import { planCapacity } from '../capacity/plan.ts';
 import { searchCapacity } from '../capacity/search.ts';
 import { assessDurability } from '../durability/durability.ts';
 import { questionOf } from '../durability/question.ts';
-import { runAll, statementOn } from './in-process.ts';
+import { runTrialsInProcess, statementForRecords } from './in-process.ts';
 
 /** Fewer seeds seldom name a winner. */
 const SEEDS = 8;
@@ -28,11 +28,11 @@ export const LAWS_OF_ANSWERS: readonly Law[] = [
     share: 0.015,
     async judge(subject) {
       const variants = { drawn: {}, idle: { rebalancer: 'none', balancer: 'primary-first' } };
-      const { records } = await compare(subject, { variants });
+      const { records } = await runComparison(subject, { variants });
       const name = (variant: string) => (variant === 'drawn' ? 'z' : 'a');
       const renamed = records.map((each) => ({ ...each, variant: { ...each.variant, name: name(each.variant.name) } }));
-      const first = statementOn(records, 'drawn').answer;
-      const second = statementOn(renamed.toReversed(), 'z').answer;
+      const first = statementForRecords(records, 'drawn').answer;
+      const second = statementForRecords(renamed.toReversed(), 'z').answer;
       const head = measurementOf(records, ['availability', 'bytesMoved']);
       const band = { kind: 'band', worsePercent: 1, worseAbsolute: 0 } as const;
       const gated = judgeGate([{ baseline: head, head, policies: { availability: band, bytesMoved: band } }]);
@@ -51,13 +51,13 @@ export const LAWS_OF_ANSWERS: readonly Law[] = [
     async judge(subject) {
       const path = 'cluster.settings.metadata.transfers.perNode';
       const value = 1;
-      const { records, axis } = await compare(subject, { sweep: { [path]: [4, value] } });
+      const { records, axis } = await runComparison(subject, { sweep: { [path]: [4, value] } });
       const point = records.find(
         ({ seed, variant }) => seed === subject.record.seed && variant.name.endsWith(`=${value}`),
       );
       const alone = await subject.twin({ [path]: value });
       return [
-        ...inconsistencies(statementOn(records, records[0]?.variant.name ?? '', axis).answer, records),
+        ...inconsistencies(statementForRecords(records, records[0]?.variant.name ?? '', axis).answer, records),
         ...(point === undefined ? ['the sweep lacks a value'] : sameFigures({ record: point }, alone)),
       ];
     },
@@ -83,7 +83,7 @@ export const LAWS_OF_ANSWERS: readonly Law[] = [
             const slo = [{ figure: 'getP99Ms', limit: 10 * seekMs }];
             const options = { set: [], cache: false as const, out: root, seeds: [seed], slo, lose: `rack:${rack}` };
             const plan = await planCapacity(root, './a.json', options);
-            const { curves } = await searchCapacity(root, plan, runAll, options, () => {});
+            const { curves } = await searchCapacity(root, plan, runTrialsInProcess, options, () => {});
             return Math.max(0, ...curves.map(({ isMet, level }) => (isMet ? level : 0)));
           };
           const first = await rateWithout('r1');
@@ -121,12 +121,12 @@ export const LAWS_OF_ANSWERS: readonly Law[] = [
   },
 ];
 
-function compare({ input, draws, record }: Subject, change: object) {
+function runComparison({ input, draws, record }: Subject, change: object) {
   const answeredBy = [draws.pick(['bytesMoved', 'timeToBalanceMs', 'peakToMean'])];
   return withFiles({ 'a.json': JSON.stringify({ ...input, answeredBy, ...change }) }, async (root) => {
     const loaded = await loadScenario(root, './a.json', []);
     const seeds = firstSeeds(SEEDS).map((seed) => record.seed + seed - 1);
-    const records = await runAll({
+    const records = await runTrialsInProcess({
       root,
       reference: '',
       loaded,

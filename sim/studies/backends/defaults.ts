@@ -23,25 +23,25 @@ interface Defaults {
   readonly source: string;
 }
 
-const roundRobin = (source: string, versions = '') => ({ policy: 'round-robin', versions, source });
+const roundRobinDefault = (source: string, versions = '') => ({ policy: 'round-robin', versions, source });
 
-export const DEFAULTS: Readonly<Record<ProxyName, Defaults>> = {
+export const PROXY_DEFAULTS: Readonly<Record<ProxyName, Defaults>> = {
   nginx: {
-    policies: [roundRobin('ngx_http_upstream_module')],
+    policies: [roundRobinDefault('ngx_http_upstream_module')],
     timeoutMs: 60_000,
     tries: null,
     failTimeoutMs: 10_000,
     source: 'nginx 1.31: proxy_read_timeout, proxy_next_upstream, max_fails and fail_timeout',
   },
   'ingress-nginx': {
-    policies: [roundRobin('load-balance in its ConfigMap')],
+    policies: [roundRobinDefault('load-balance in its ConfigMap')],
     timeoutMs: 60_000,
     tries: 3,
     source: 'ingress-nginx 1.15: proxy-read-timeout and proxy-next-upstream-tries',
   },
   HAProxy: {
     policies: [
-      roundRobin('CHANGELOG of 3.3-dev8', 'before 3.3'),
+      roundRobinDefault('CHANGELOG of 3.3-dev8', 'before 3.3'),
       { policy: 'random-two', versions: 'from 3.3', source: 'balance in configuration.txt' },
     ],
     timeoutMs: 50_000,
@@ -50,7 +50,7 @@ export const DEFAULTS: Readonly<Record<ProxyName, Defaults>> = {
     source: 'HAProxy 3.4: timeout server and retry-on; that it does not redispatch is assumed',
   },
   Envoy: {
-    policies: [roundRobin('lb_policy in cluster.proto')],
+    policies: [roundRobinDefault('lb_policy in cluster.proto')],
     timeoutMs: 15_000,
     tries: 1,
     source: 'API v3: timeout and retry_policy in route_components.proto',
@@ -58,7 +58,7 @@ export const DEFAULTS: Readonly<Record<ProxyName, Defaults>> = {
   Istio: {
     policies: [
       { policy: 'random-two', versions: 'from 1.14', source: 'LEAST_REQUEST in its change notes' },
-      roundRobin('change notes of 1.14', 'before 1.14'),
+      roundRobinDefault('change notes of 1.14', 'before 1.14'),
     ],
     timeoutMs: 60_000,
     isTimeoutAssumed: true,
@@ -66,14 +66,14 @@ export const DEFAULTS: Readonly<Record<ProxyName, Defaults>> = {
     source: 'Istio 1.32: route.go and retry.go; from 1.24 it does not retry a 503',
   },
   Traefik: {
-    policies: [roundRobin('strategy wrr in its reference of services')],
+    policies: [roundRobinDefault('strategy wrr in its reference of services')],
     timeoutMs: 60_000,
     isTimeoutAssumed: true,
     tries: 1,
     source: 'Traefik 3.7: responseHeaderTimeout; that it does not retry is assumed',
   },
   ALB: {
-    policies: [roundRobin('load_balancing.algorithm.type in its user guide')],
+    policies: [roundRobinDefault('load_balancing.algorithm.type in its user guide')],
     timeoutMs: 60_000,
     tries: 1,
     source: 'user guide of 2023: idle timeout; that it does not retry is assumed',
@@ -82,7 +82,7 @@ export const DEFAULTS: Readonly<Record<ProxyName, Defaults>> = {
 
 /** Where the default has changed between versions, the order of the picks shows which one wrote the log. */
 export function defaultPolicy(proxy: ProxyName, takesTurns: boolean | undefined): { policy: string; notice: Notice } {
-  const { policies } = DEFAULTS[proxy];
+  const { policies } = PROXY_DEFAULTS[proxy];
   const chosen = policies.find(({ policy }) => (policy === 'round-robin') === takesTurns) ?? policies[0];
   // A rotation proves round robin. Other picks fit many policies.
   const severity = chosen.policy === 'round-robin' ? 'detail' : 'decisive';
@@ -90,6 +90,6 @@ export function defaultPolicy(proxy: ProxyName, takesTurns: boolean | undefined)
 }
 
 export function defaultsNotice(proxy: ProxyName): Notice {
-  const { timeoutMs, isTimeoutAssumed = false, tries, source } = DEFAULTS[proxy];
+  const { timeoutMs, isTimeoutAssumed = false, tries, source } = PROXY_DEFAULTS[proxy];
   return notice('proxy-defaults', 'detail', { proxy, timeoutMs, isTimeoutAssumed, tries, source });
 }

@@ -6,12 +6,12 @@ import { Document, isScalar, visit } from 'yaml';
 import { UserError } from '../../experiment/user-error.ts';
 import { writeWhole } from '../../files.ts';
 
-const HEAD = `# Each data node is a backend: queueDepth is its slots, and seek its service time.
+const FILE_HEADER = `# Each data node is a backend: queueDepth is its slots, and seek its service time.
 # For one backend fewer, add the fault { kind: disable, target: data-1, at: 0 }.
 # For one more, copy an override, and raise both count and replication.
 `;
-const SEAL = '# --save replaces this file while the rest has the digest ';
-const ARRIVAL = /^\{"time_ms":[\d.]+,"op":"get","key":".*","size":1\}\r?\n/;
+const DIGEST_PREFIX = '# --save replaces this file while the rest has the digest ';
+const ARRIVAL_LINE = /^\{"time_ms":[\d.]+,"op":"get","key":".*","size":1\}\r?\n/;
 
 export function digestOf(text: string): string {
   return createHash('sha256').update(text).digest('hex').slice(0, 8);
@@ -31,7 +31,7 @@ export async function writeFit(path: string, scenario: object, arrivals: string)
   });
   await writeWhole(trace, arrivals);
   const body = `\n${document.toString({ lineWidth: 0 })}`;
-  await writeWhole(path, `${HEAD}${SEAL}${digestOf(body)}\n${body}`);
+  await writeWhole(path, `${FILE_HEADER}${DIGEST_PREFIX}${digestOf(body)}\n${body}`);
 }
 
 /** @throws UserError if saving a fit there would destroy someone's work */
@@ -51,13 +51,13 @@ export async function checkSavePath(root: string, path: string): Promise<void> {
     throw new UserError(`--save: found ${file}, which it did not write, or which was edited; accepted: a new name`);
   };
   await check(path, (text) => isUneditedFit(text.replaceAll('\r\n', '\n')));
-  await check(arrivalsPath(path), (text) => ARRIVAL.test(text));
+  await check(arrivalsPath(path), (text) => ARRIVAL_LINE.test(text));
 }
 
 /** Earlier releases wrote no digest. */
 function isUneditedFit(text: string): boolean {
-  const [seal, ...body] = text.slice(HEAD.length).split('\n');
-  return text.startsWith(HEAD) && (seal === '' || seal === SEAL + digestOf(body.join('\n')));
+  const [seal, ...body] = text.slice(FILE_HEADER.length).split('\n');
+  return text.startsWith(FILE_HEADER) && (seal === '' || seal === DIGEST_PREFIX + digestOf(body.join('\n')));
 }
 
 function arrivalsPath(path: string): string {

@@ -12,10 +12,10 @@ import { fitBackends } from './fit/fit.ts';
 import { isAnswered } from './fit/visits.ts';
 import { checkSavePath, digestOf, writeFit } from './fit-file.ts';
 import { type LogOptions, type ProxyLog, readProxyLog } from './log/read-log.ts';
-import { arrivalsOf, scenarioOf } from './scenario.ts';
-import { type Diagnosis, diagnose, type Findings, findingsOf, takesTurns } from './signs/diagnose.ts';
-import { stretchOf, summaryOf } from './summary.ts';
-import { currentCalled, variantCalled, variantsOf } from './variants.ts';
+import { formatArrivals, scenarioOf } from './scenario.ts';
+import { type Diagnosis, diagnose, type Findings, looksLikeRoundRobin, mergeFindings } from './signs/diagnose.ts';
+import { summarizeStretch, summaryOf } from './summary.ts';
+import { resolveCurrentPolicy, resolveVariantName, variantsOf } from './variants.ts';
 
 export interface BackendsOptions extends SessionOptions, LogOptions {
   /** The file for the fitted scenario. */
@@ -27,7 +27,7 @@ const MIN_ANSWERS = 300;
 const MAX_BACKENDS = 200;
 const MAX_HOURS = 26;
 /** With these, the replay would no longer be that of the log. They apply to the saved scenario. */
-const OTHER_OPTIONS = [
+const UNSUPPORTED_OPTIONS = [
   'cluster',
   'failures',
   'machine',
@@ -62,22 +62,23 @@ export async function planBackends(
   options: BackendsOptions,
   run: (session: PlannedSession, out: string) => Promise<SessionTrials>,
 ): Promise<PlannedSession | undefined> {
-  const trace = checkedOptions(options);
+  const trace = checkOptionsAndGetLogPath(options);
   if (options.save !== undefined) await checkSavePath(root, options.save);
   const { usual: usualLog, ...log } = await readProxyLog(root, trace, options);
-  checkSize(trace, log);
-  const assumed = options.current === undefined ? defaultPolicy(log.proxy, takesTurns(usualLog ?? log)) : undefined;
-  const current = assumed?.policy ?? currentCalled(options.current ?? '', log.proxy);
+  checkLogSize(trace, log);
+  const assumed =
+    options.current === undefined ? defaultPolicy(log.proxy, looksLikeRoundRobin(usualLog ?? log)) : undefined;
+  const current = assumed?.policy ?? resolveCurrentPolicy(options.current ?? '', log.proxy);
   const diagnosisOf = (stretch: ProxyLog) => {
-    checkSize(trace, stretch);
+    checkLogSize(trace, stretch);
     const diagnosis = diagnose(stretch, current);
     // Too little may remain without long polls and quick 4xx answers.
-    checkSize(trace, diagnosis.log);
+    checkLogSize(trace, diagnosis.log);
     return diagnosis;
   };
   const worst = diagnosisOf(log);
   const usual = usualLog && diagnosisOf(usualLog);
-  const findings = findingsOf(worst, usual);
+  const findings = mergeFindings(worst, usual);
   const { session, fit, file } = await planStretch(root, worst, findings, { ...options, current });
   const backends = summaryOf(worst.log, fit, file, findings, assumed ? [assumed.notice] : []);
   if (usual === undefined) return { ...session, backends };
@@ -86,7 +87,7 @@ export async function planBackends(
   const other = await planStretch(root, usual, findings, { ...shared, current });
   const { comparison, records, complete } = await run(other.session, join(options.out, 'fits', 'usual'));
   if (!complete) return undefined;
-  const stretch = stretchOf(usual.log, other.fit, other.file);
+  const stretch = summarizeStretch(usual.log, other.fit, other.file);
   // A policy that served nothing has no figures to store.
   const forecasts = forecastPolicies(stretch, scorecard(comparison, records), records).filter(
     (each) => each.getP99Ms >= 0,
@@ -107,7 +108,7 @@ async function planStretch(
   const isPlayed = (name: string) => name === current || !(name in all && isForecastVoid(name, findings));
   const variants = Object.fromEntries(Object.entries(all).filter(([name]) => isPlayed(name)));
   const scenario = { ...scenarioOf(fit), variants };
-  const arrivals = arrivalsOf(log, fit);
+  const arrivals = formatArrivals(log, fit);
   // Named by its content, so that the commands in an earlier report still repeat its trials.
   const file = join(out, 'fits', `${digestOf(JSON.stringify(scenario) + arrivals)}.yaml`);
   await writeFit(resolve(root, file), scenario, arrivals);
@@ -118,7 +119,7 @@ async function planStretch(
     out,
     ...(seeds && { seeds }),
     ...(shard && { shard }),
-    ...(named && { variants: [...new Set([current, ...named.map(variantCalled)])].filter(isPlayed) }),
+    ...(named && { variants: [...new Set([current, ...named.map(resolveVariantName)])].filter(isPlayed) }),
   });
   if (save !== undefined) await writeFit(resolve(root, save), scenario, arrivals);
   // Warnings and replay speak of the scenario's data nodes and files, which the user did not write.
@@ -126,11 +127,11 @@ async function planStretch(
 }
 
 /** Gives the path of the log. */
-function checkedOptions({ trace, ...others }: BackendsOptions): string {
+function checkOptionsAndGetLogPath({ trace, ...others }: BackendsOptions): string {
   if (trace === undefined)
     throw new UserError('compare backends: --trace is missing; accepted: the access log of a proxy');
   const [stray] =
-    Object.entries(others).find(([name, value]) => OTHER_OPTIONS.includes(name) && String(value) !== '') ?? [];
+    Object.entries(others).find(([name, value]) => UNSUPPORTED_OPTIONS.includes(name) && String(value) !== '') ?? [];
   if (stray === undefined) return trace;
   const flag = `--${stray.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
   throw new UserError(
@@ -138,7 +139,7 @@ function checkedOptions({ trace, ...others }: BackendsOptions): string {
   );
 }
 
-function checkSize(path: string, { requests, whole }: ProxyLog): void {
+function checkLogSize(path: string, { requests, whole }: ProxyLog): void {
   const refuse = (found: string, accepted: string) => new UserError(`${path}: found ${found}; accepted: ${accepted}`);
   const attempts = requests.flatMap((request) => request.attempts);
   const { size } = new Set(attempts.map(({ backend }) => backend));

@@ -107,7 +107,7 @@ export const PROXIES: Readonly<Record<ProxyName, KnownProxy>> = {
 };
 
 /** How to choose each policy. Where the log shows nginx's workers on their own, the zone is one of the lines. */
-export function settingsOf(proxy: ProxyName, hasWorkers: boolean) {
+export function policyDirectives(proxy: ProxyName, hasWorkers: boolean) {
   const { section, policies } = PROXIES[proxy];
   const settings = mapValues(policies, ({ lines, proviso }) =>
     hasWorkers && proviso === NEEDS_ZONE
@@ -132,7 +132,7 @@ const SPELLINGS: Readonly<Record<string, RegExp>> = {
 };
 
 /** The policy that a proxy spells so: `least-conn` for `least_conn;` and for `balance leastconn`. */
-export function policyCalled(text: string, proxy?: ProxyName): string | undefined {
+export function parsePolicyName(text: string, proxy?: ProxyName): string | undefined {
   const plain = text.toLowerCase().replace(/^\s*(?:balance |lb_policy:|strategy:)|[\s_;()$-]/g, '');
   // HAProxy draws two unless it is given a number.
   if (proxy === 'HAProxy' && plain === 'random') return 'random-two';

@@ -14,7 +14,7 @@ const MAX_SLOTS = 4_096;
 const NEVER = 1e9;
 const NO_TIME = { kind: 'fixed', meanMs: 0.001 } as const;
 
-export function nodeOf(position: number): string {
+export function backendNodeId(position: number): string {
   return `data-${position + 1}`;
 }
 
@@ -27,7 +27,7 @@ export function scenarioOf({ backends, rules, durationMs }: Fit): Omit<ScenarioI
       queueDepth: Math.min(slots, MAX_SLOTS),
       seek: { kind: 'quantiles', ms: service.percentiles },
     } as const;
-    return [nodeOf(i), { name, weight, disk }] as const;
+    return [backendNodeId(i), { name, weight, disk }] as const;
   });
   return {
     name: 'backends',
@@ -61,7 +61,7 @@ export function scenarioOf({ backends, rules, durationMs }: Fit): Omit<ScenarioI
         metadata: { gray: { leastAttempts: NEVER }, suspicion: { peers: NEVER }, orphans: { graceMs: NEVER } },
       },
     },
-    faults: backends.flatMap((backend, i) => faultsOf(backend, nodeOf(i), durationMs)),
+    faults: backends.flatMap((backend, i) => faultsOf(backend, backendNodeId(i), durationMs)),
   };
 }
 
@@ -95,7 +95,7 @@ function faultsOf({ service, outages, errors, absences }: BackendFit, target: st
  * The arrivals as a trace of JSON lines. All are gets, since a proxy passes a write to one backend, too. If there are
  * too many URLs, the rarest share keys, which matters only to a hash.
  */
-export function arrivalsOf({ proxy, requests }: ProxyLog, { backends }: Fit): string {
+export function formatArrivals({ proxy, requests }: ProxyLog, { backends }: Fit): string {
   // HAProxy hashes the path alone. A character takes up to three bytes.
   const keyOf = (target: string) =>
     (proxy === 'HAProxy' ? target.replace(/\?.*/, '') : target).slice(0, MAX_KEY_BYTES / 3).trim() || '/';

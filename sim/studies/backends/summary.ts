@@ -5,12 +5,12 @@ import type { Notice } from '../../notices/notice.ts';
 import type { LoggedBackends, LoggedStretch } from '../../record/schema.ts';
 import { defaultsNotice } from './defaults.ts';
 import type { Fit } from './fit/fit.ts';
-import { commonSpells } from './fit/service-time.ts';
+import { periodsWhenAllWereSlow } from './fit/service-time.ts';
 import type { Period } from './log/period.ts';
 import { isServed, latencyOf } from './log/proxied-request.ts';
 import type { ProxyLog } from './log/read-log.ts';
-import { settingsOf } from './proxies.ts';
-import { nodeOf } from './scenario.ts';
+import { policyDirectives } from './proxies.ts';
+import { backendNodeId } from './scenario.ts';
 import type { Findings } from './signs/diagnose.ts';
 
 /** What the report needs of the log and its fit. */
@@ -29,15 +29,15 @@ export function summaryOf(
     proxy,
     hasWholeSeconds,
     rules,
-    ...stretchOf(log, fit, scenario),
-    ...settingsOf(proxy, hasWorkers),
+    ...summarizeStretch(log, fit, scenario),
+    ...policyDirectives(proxy, hasWorkers),
     ...findings,
     notes: [],
     notices: [...notices, ...ofPolicy, defaultsNotice(proxy), ...noticeIf(isEarly, 'times-to-header', {})],
   };
 }
 
-export function stretchOf(
+export function summarizeStretch(
   { requests, clockMs }: ProxyLog,
   { backends, durationMs }: Fit,
   scenario: string,
@@ -51,7 +51,7 @@ export function stretchOf(
     clockMs,
     durationMs,
     requests: requests.length,
-    allSlow: commonSpells(backends.map(({ service }) => service)).map(period),
+    allSlow: periodsWhenAllWereSlow(backends.map(({ service }) => service)).map(period),
     logged: {
       getP50Ms: quantile(times, 0.5),
       getP99Ms: quantile(times, 0.99),
@@ -60,7 +60,7 @@ export function stretchOf(
     },
     backends: backends.map(({ name, weight, slots, hasQueued, service, slow, outages, absences }, i) => ({
       name,
-      node: nodeOf(i),
+      node: backendNodeId(i),
       weight,
       slots,
       hasQueued,

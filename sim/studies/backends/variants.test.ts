@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { variantCalled, variantsOf } from './variants.ts';
+import { resolveVariantName, variantsOf } from './variants.ts';
 
 it.each([
   ['least_conn;', 'least-conn'],
@@ -12,7 +12,7 @@ it.each([
   ['weighted_random', 'weighted-random'],
   ['hrw', 'client-hash'],
   ['ring-hash', 'ring-hash'],
-])('%s is the variant %s', (spelling, name) => expect(variantCalled(spelling)).toBe(name));
+])('%s is the variant %s', (spelling, name) => expect(resolveVariantName(spelling)).toBe(name));
 
 it("balancers are added to the proxy's policies, and the current one comes first", () => {
   const fit = { backends: [], rules: { timeoutMs: 1, retries: false, failTimeoutMs: 0, tries: 1 } };

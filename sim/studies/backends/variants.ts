@@ -9,20 +9,20 @@ import { didYouMean } from '../../names.ts';
 import type { SessionOptions } from '../compare/options.ts';
 import type { Fit } from './fit/fit.ts';
 import type { ProxyName } from './log/proxied-request.ts';
-import { PROXIES, policyCalled } from './proxies.ts';
-import { nodeOf } from './scenario.ts';
+import { PROXIES, parsePolicyName } from './proxies.ts';
+import { backendNodeId } from './scenario.ts';
 
 /** The replay has one client, so a hash of its address is played as chance. Nothing is forecast for such a log. */
-const BY_CLIENT = { 'client-hash': { balancer: 'weighted-random', options: undefined } };
+const CLIENT_HASH_STAND_IN = { 'client-hash': { balancer: 'weighted-random', options: undefined } };
 
 /** A variant's name. evenkeel's own names come first: `ring-hash` is not Envoy's `RING_HASH`. */
-export function variantCalled(text: string): string {
-  return balancers.has(text) ? text : (policyCalled(text) ?? text);
+export function resolveVariantName(text: string): string {
+  return balancers.has(text) ? text : (parsePolicyName(text) ?? text);
 }
 
 /** The policy in use is first of all the proxy's: `random` has two draws in HAProxy. */
-export function currentCalled(text: string, proxy: ProxyName): string {
-  return text === 'random' ? (policyCalled(text, proxy) ?? text) : variantCalled(text);
+export function resolveCurrentPolicy(text: string, proxy: ProxyName): string {
+  return text === 'random' ? (parsePolicyName(text, proxy) ?? text) : resolveVariantName(text);
 }
 
 /** The proxy's policies and the balancers that the user adds, the one in use first. */
@@ -36,7 +36,7 @@ export function variantsOf(
     current,
   }: Pick<SessionOptions, 'balancers' | 'variants'> & { readonly current: string },
 ): Readonly<Record<string, unknown>> {
-  const servers = Object.fromEntries(backends.map(({ name }, i) => [nodeOf(i), name]));
+  const servers = Object.fromEntries(backends.map(({ name }, i) => [backendNodeId(i), name]));
   // nginx's balancers lower the weight of a backend only for failures that the proxy counts.
   const uncounted = rules.failTimeoutMs === 0 ? { maxFails: 0 } : undefined;
   const fitted: Readonly<Record<string, object | undefined>> = {
@@ -45,17 +45,17 @@ export function variantsOf(
     'nginx-hash-consistent': { ...uncounted, servers },
   };
   // A usual policy that this proxy lacks is played only if the user names it.
-  const asked = [current, ...named.map(variantCalled)];
+  const asked = [current, ...named.map(resolveVariantName)];
   const lent = Object.entries({
     ...PROXIES[proxy === 'Istio' ? 'Envoy' : 'nginx'].policies,
-    ...(current === 'client-hash' && BY_CLIENT),
+    ...(current === 'client-hash' && CLIENT_HASH_STAND_IN),
   });
   const policies = { ...Object.fromEntries(lent.filter(([name]) => asked.includes(name))), ...PROXIES[proxy].policies };
   const own = mapValues(policies, ({ balancer: name, options }) => ({
     balancer: { name, options: fitted[name] ?? options },
   }));
   const isJson = /^\s*[[{]/.test(list);
-  const names = list.split(',').map((name) => variantCalled(name.trim()));
+  const names = list.split(',').map((name) => resolveVariantName(name.trim()));
   const others = names.filter((name) => !(name in own)).map((name) => PROXIES.nginx.policies[name]?.balancer ?? name);
   const added = [balancers.has(current) ? current : '', isJson ? list : others.join()].flatMap((each) => {
     const variants =

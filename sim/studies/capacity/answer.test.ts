@@ -14,7 +14,7 @@ const other = { ...leader, variant: 'random', held: 300 };
 const result: CapacityResult = {
   scenario: 'day',
   sought: 'rate',
-  given: () => 12,
+  fixedQuantity: () => 12,
   condition: 'with zone:a lost',
   easiest: 10,
   current: 'random',

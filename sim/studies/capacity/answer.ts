@@ -14,7 +14,15 @@ import { firstThatFits } from '../../../reports/answer/headline.ts';
 import type { Study, StudyRanking } from '../../../reports/answer/study.ts';
 import { legendColumns, quantitativeField, variantColour } from '../../../reports/charts/parts/layers.ts';
 import { type Notice, notice } from '../../notices/notice.ts';
-import { type Capacity, canLead, type Growth, monthsUntil, type Probe, type Reading, type Sought } from './estimate.ts';
+import {
+  type Capacity,
+  type Growth,
+  isCloseToLeader,
+  monthsUntilFull,
+  type ObjectiveReading,
+  type Probe,
+  type Sought,
+} from './estimate.ts';
 
 interface Row extends Capacity {
   /** Requests in the busiest second of the load that is carried. All other rates are means over the run. */
@@ -26,7 +34,7 @@ export interface CapacityResult {
   readonly scenario: string;
   readonly sought: Sought;
   /** A variant's number of data nodes where the rate is sought, and the rate where nodes are. */
-  readonly given: (variant: string) => number;
+  readonly fixedQuantity: (variant: string) => number;
   /** Such as `without faults`. */
   readonly condition: string;
   /** The best first. */
@@ -48,29 +56,29 @@ export interface CapacityResult {
 }
 
 export const UNITS = { rate: 'requests/s', nodes: 'data nodes' };
-const BOUNDS = { rate: '≥ ', nodes: '≤ ' };
-const TITLES = { rate: 'mean requests/s', nodes: 'data nodes' };
+const BOUND_SIGNS = { rate: '≥ ', nodes: '≤ ' };
+const AXIS_TITLES = { rate: 'mean requests/s', nodes: 'data nodes' };
 
 /** A busiest second beyond this multiple of the mean is more than chance. */
-const UNEVEN = 1.25;
+const MAX_STEADY_PEAK_TO_MEAN = 1.25;
 
 /** As many lines as there are colours. */
 const MAX_LINES = 8;
 
 export function capacityStudy(result: CapacityResult, command: string): Study {
-  const { scenario, sought, given, capacities, growth, curves, current } = result;
+  const { scenario, sought, fixedQuantity, capacities, growth, curves, current } = result;
   const [leader] = capacities;
   const drawn = curves[0]?.readings[0];
-  const rows = capacities.map((capacity) => rowOf(capacity, result));
-  const hasPeak = leader?.peakRate != null && isUneven(leader, result);
+  const rows = capacities.map((capacity) => tableRowOf(capacity, result));
+  const hasPeak = leader?.peakRate != null && hasPronouncedPeak(leader, result);
   return {
     question:
       sought === 'rate'
         ? `How much load does ${scenario} carry?`
-        : `How many data nodes does ${scenario} need for ${formatNumber(given(leader?.variant ?? ''))} requests/s?`,
+        : `How many data nodes does ${scenario} need for ${formatNumber(fixedQuantity(leader?.variant ?? ''))} requests/s?`,
     subject: `Capacity of ${scenario} · ${counted(capacities.length, 'variant')}, ${result.condition}`,
     headline: headlineOf(result),
-    why: whyOf(result),
+    why: explainHeadline(result),
     ranking: rankingOf(result),
     table: {
       head: [
@@ -91,14 +99,14 @@ export function capacityStudy(result: CapacityResult, command: string): Study {
         'Each dot is a run on the first seed' +
         `${capacities.length > MAX_LINES ? `, of the best ${MAX_LINES} variants` : ''}. ` +
         'A line that leaves the picture has passed its knee.',
-      spec: (widthPx) => curvesOf(result, drawn, hasPeak, widthPx),
+      spec: (widthPx) => curvesChart(result, drawn, hasPeak, widthPx),
     },
     notices: [
       ...result.notices,
       ...(hasPeak ? [notice('capacity-peak-queues', 'detail', { peakRate: leader.peakRate ?? 0 })] : []),
       ...(growth ? [notice('capacity-growth-of-requests', 'decisive', {})] : []),
     ],
-    more: methodOf(result, hasPeak),
+    more: describeMethod(result, hasPeak),
     command,
   };
 }
@@ -112,7 +120,7 @@ function rankingOf({ sought, capacities }: CapacityResult): StudyRanking {
     rows: capacities.slice(0, MAX_LINES).map(({ variant, held, bySeed, isOpen }, place) => ({
       name: variant,
       bySeed,
-      value: held === null ? 'none' : `${isOpen ? BOUNDS[sought] : ''}${formatNumber(held)}`,
+      value: held === null ? 'none' : `${isOpen ? BOUND_SIGNS[sought] : ''}${formatNumber(held)}`,
       colour: place,
       isBest: place === 0 && held !== null,
     })),
@@ -120,26 +128,26 @@ function rankingOf({ sought, capacities }: CapacityResult): StudyRanking {
 }
 
 /** What `--json` holds. `low` and `high` are the interval of `meanLimit`. */
-export function capacityFigures({ sought, given, capacities, saturation, growth }: CapacityResult) {
+export function capacityFigures({ sought, fixedQuantity, capacities, saturation, growth }: CapacityResult) {
   const capacity = capacities.map(({ variant, held, estimate, ...more }) => ({
     variant,
-    rate: sought === 'rate' ? held : given(variant),
-    nodes: sought === 'nodes' ? held : given(variant),
+    rate: sought === 'rate' ? held : fixedQuantity(variant),
+    nodes: sought === 'nodes' ? held : fixedQuantity(variant),
     meanLimit: estimate?.value ?? null,
     low: estimate?.low ?? null,
     high: estimate?.high ?? null,
-    ...(growth ? { fullInMonths: monthsUntil(held ?? 0, growth) } : {}),
+    ...(growth ? { fullInMonths: monthsUntilFull(held ?? 0, growth) } : {}),
     ...more,
   }));
   return { capacity, saturation };
 }
 
-function isUneven({ variant, held, peakRate }: Row, { sought, given }: CapacityResult): boolean {
-  return (peakRate ?? 0) > UNEVEN * (sought === 'rate' ? (held ?? 0) : given(variant));
+function hasPronouncedPeak({ variant, held, peakRate }: Row, { sought, fixedQuantity }: CapacityResult): boolean {
+  return (peakRate ?? 0) > MAX_STEADY_PEAK_TO_MEAN * (sought === 'rate' ? (held ?? 0) : fixedQuantity(variant));
 }
 
 function headlineOf(result: CapacityResult): string {
-  const { sought, given, condition, capacities, easiest } = result;
+  const { sought, fixedQuantity, condition, capacities, easiest } = result;
   const [leader] = capacities;
   // A condition is long only if it names faults.
   const conditions = [condition, 'under these faults'];
@@ -148,12 +156,12 @@ function headlineOf(result: CapacityResult): string {
     return firstThatFits(...conditions.map((each) => `No variant keeps the objectives on every seed ${each}, ${even}`));
   }
   const { variant, held, isOpen } = leader;
-  const mean = isUneven(leader, result) ? 'a mean of ' : '';
+  const mean = hasPronouncedPeak(leader, result) ? 'a mean of ' : '';
   const nodes = `${isOpen ? 'at most ' : ''}${held} nodes`;
   const answer =
     sought === 'rate'
-      ? `${given(variant)} nodes carry ${isOpen ? 'at least ' : ''}${mean}${formatNumber(held)} requests/s`
-      : `${mean}${formatNumber(given(variant))} requests/s ${mean ? 'takes' : 'take'} ${nodes}`;
+      ? `${fixedQuantity(variant)} nodes carry ${isOpen ? 'at least ' : ''}${mean}${formatNumber(held)} requests/s`
+      : `${mean}${formatNumber(fixedQuantity(variant))} requests/s ${mean ? 'takes' : 'take'} ${nodes}`;
   if (capacities.length === 1) return firstThatFits(...conditions.map((each) => capitalised(`${answer} ${each}`)));
   return firstThatFits(
     `With ${variant}, ${answer} ${condition}`,
@@ -161,7 +169,7 @@ function headlineOf(result: CapacityResult): string {
   );
 }
 
-function whyOf(result: CapacityResult): readonly string[] {
+function explainHeadline(result: CapacityResult): readonly string[] {
   const { capacities, curves, growth } = result;
   const [leader] = capacities;
   const objectives = formatList((curves[0]?.readings ?? []).map(describeObjective));
@@ -169,14 +177,20 @@ function whyOf(result: CapacityResult): readonly string[] {
     const missed = formatList((leader?.limitedBy ?? []).map(inSentence));
     return [`The objectives are ${objectives}${missed === '' ? '' : `; runs miss ${missed}`}`];
   }
-  const peak = isUneven(leader, result) ? `, with ${formatNumber(leader.peakRate ?? 0)} in the busiest second,` : '';
+  const peak = hasPronouncedPeak(leader, result)
+    ? `, with ${formatNumber(leader.peakRate ?? 0)} in the busiest second,`
+    : '';
   const kept = `At that load${peak} all ${leader.bySeed.length} seeds kept ${objectives}`;
-  return [kept, ...(growth ? [describeGrowth(leader.held, growth)] : describeOthers(result))];
+  return [kept, ...(growth ? [describeGrowth(leader.held, growth)] : describeOtherVariants(result))];
 }
 
 /** Names the variants that are as good as the leader, and what the one in use today would lose. */
-function describeOthers({ sought, capacities: [leader, ...others], current }: CapacityResult): readonly string[] {
-  const close = others.filter((other) => canLead(other, leader, sought));
+function describeOtherVariants({
+  sought,
+  capacities: [leader, ...others],
+  current,
+}: CapacityResult): readonly string[] {
+  const close = others.filter((other) => isCloseToLeader(other, leader, sought));
   const today = others.find((other) => other.variant === current && !close.includes(other));
   const names = close.map(({ variant }) => shorten(variant));
   const clauses = [
@@ -188,7 +202,7 @@ function describeOthers({ sought, capacities: [leader, ...others], current }: Ca
   return clauses.length === 0 ? [] : [clauses.join('; ')];
 }
 
-function methodOf(result: CapacityResult, hasPeak: boolean): readonly string[] {
+function describeMethod(result: CapacityResult, hasPeak: boolean): readonly string[] {
   const { sought, capacities, saturation, cacheGain, method } = result;
   const level = (value: number) => `${formatNumber(Number(value.toPrecision(3)))} ${UNITS[sought]}`;
   const seeds = capacities.map(({ bySeed }) => bySeed.length);
@@ -212,12 +226,12 @@ function methodOf(result: CapacityResult, hasPeak: boolean): readonly string[] {
   ];
 }
 
-function describeObjective({ label, bound, limit, unit }: Reading): string {
+function describeObjective({ label, bound, limit, unit }: ObjectiveReading): string {
   return `${inSentence(label)} ${formatLimits(bound === 'max' ? limit : null, bound === 'min' ? limit : null, unit)}`;
 }
 
 function describeGrowth(capacity: number, growth: Growth): string {
-  const months = monthsUntil(capacity, growth);
+  const months = monthsUntilFull(capacity, growth);
   const today = `today's mean of ${formatNumber(growth.fromRate)} requests/s`;
   return months === 0
     ? `The cluster is full at ${today}`
@@ -225,11 +239,11 @@ function describeGrowth(capacity: number, growth: Growth): string {
         `it is full in ${formatNumber(months, 2)} months`;
 }
 
-function rowOf(
+function tableRowOf(
   { variant, held, estimate, bySeed, isOpen, limitedBy, peakRate }: Row,
   { sought, growth, capacities }: CapacityResult,
 ): string[] {
-  const bound = isOpen ? BOUNDS[sought] : '';
+  const bound = isOpen ? BOUND_SIGNS[sought] : '';
   // The interval of a variant that stopped early is too wide to say anything.
   const hasInterval = bySeed.length >= (capacities[0]?.bySeed.length ?? 0) && estimate?.low !== estimate?.high;
   const interval = estimate && hasInterval ? ` (${formatNumber(estimate.low)} to ${formatNumber(estimate.high)})` : '';
@@ -237,16 +251,16 @@ function rowOf(
     variant,
     held === null ? 'none' : `${bound}${formatNumber(held)}${sought === 'rate' ? '/s' : ' nodes'}`,
     ...(sought === 'rate' ? [peakRate === null ? '' : `${formatNumber(peakRate)}/s`] : []),
-    ...(growth ? [held === null ? '' : formatNumber(monthsUntil(held, growth), 2)] : []),
+    ...(growth ? [held === null ? '' : formatNumber(monthsUntilFull(held, growth), 2)] : []),
     estimate === null ? '' : `${formatNumber(estimate.value)}${interval}`,
     String(bySeed.length),
     limitedBy.map(inSentence).join(', ') || 'the range searched',
   ];
 }
 
-function curvesOf(
+function curvesChart(
   { sought, capacities, curves, saturation, cacheGain }: CapacityResult,
-  drawn: Reading | undefined,
+  drawn: ObjectiveReading | undefined,
   hasPeak: boolean,
   widthPx: number,
 ): TopLevelSpec {
@@ -256,7 +270,12 @@ function curvesOf(
     .map(({ variant, level, readings }) => ({ variant, level, value: readings[0]?.value }));
   const limit = drawn?.limit ?? 0;
   const scale = drawn?.bound === 'max' && limit > 0 ? { domain: [0, 2 * limit] } : { zero: false };
-  const x = { ...quantitativeField('level'), title: TITLES[sought], scale: { zero: true }, axis: { tickCount: 6 } };
+  const x = {
+    ...quantitativeField('level'),
+    title: AXIS_TITLES[sought],
+    scale: { zero: true },
+    axis: { tickCount: 6 },
+  };
   const y = { field: 'value', type: 'quantitative', title: `${drawn?.label} (${drawn?.unit})`, scale } as const;
   const color = {
     field: 'variant',

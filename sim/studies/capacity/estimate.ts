@@ -1,7 +1,7 @@
 import { meanWithInterval } from '../../../reports/compare/statistics/paired.ts';
 import { ln, log1p } from '../../math.ts';
 import type { Figure } from '../../record/schema.ts';
-import { STEP } from './load-limit.ts';
+import { LEVEL_RATIO } from './load-limit.ts';
 
 /** From the limits that single seeds had to each variant's capacity, and whether more seeds are needed. */
 
@@ -9,7 +9,7 @@ import { STEP } from './load-limit.ts';
 export type Sought = 'rate' | 'nodes';
 
 /** An objective, and what one run measured. */
-export interface Reading extends Pick<Figure, 'label' | 'unit' | 'value'> {
+export interface ObjectiveReading extends Pick<Figure, 'label' | 'unit' | 'value'> {
   readonly bound: 'min' | 'max';
   readonly limit: number;
   readonly isMet: boolean;
@@ -18,12 +18,12 @@ export interface Reading extends Pick<Figure, 'label' | 'unit' | 'value'> {
 /** One run at one rate, or with one number of nodes. */
 export interface Probe {
   readonly level: number;
-  readonly readings: readonly Reading[];
+  readonly readings: readonly ObjectiveReading[];
   readonly isMet: boolean;
 }
 
 /** A variant's last probe that met the objectives and its first that did not, for each seed. */
-export interface Searched {
+export interface VariantLimits {
   readonly variant: string;
   readonly limits: readonly { readonly met: Probe | undefined; readonly missed: Probe | undefined }[];
   /** The level that held in full trials; null if none did. */
@@ -48,17 +48,17 @@ export interface Capacity {
 export const SEED_COUNTS: readonly number[] = [4, 6, 10];
 
 /** An interval within this share of the mean is narrow enough. */
-const PRECISION = 0.1;
+const MAX_RELATIVE_HALF_WIDTH = 0.1;
 
 /** @param levels - The easiest first. `held` is one of them, and so is an estimate of nodes. */
 export function capacityOf(
-  { variant, limits, confirmed }: Searched,
+  { variant, limits, confirmed }: VariantLimits,
   sought: Sought,
   levels: readonly number[] = [],
 ): Capacity {
   const bySeed = limits.map(({ met, missed }) => {
     if (met === undefined) return null;
-    return sought === 'nodes' || missed === undefined ? met.level : crossing(met, missed);
+    return sought === 'nodes' || missed === undefined ? met.level : interpolateLimit(met, missed);
   });
   const missedLabels = limits.flatMap(({ missed }) => missed?.readings.filter(({ isMet }) => !isMet) ?? []);
   const known = {
@@ -68,7 +68,7 @@ export function capacityOf(
     limitedBy: [...new Set(missedLabels.map(({ label }) => label))],
   };
   if (confirmed === null || !bySeed.every((limit) => limit !== null)) return { ...known, held: null, estimate: null };
-  const worst = worstOf(bySeed, sought);
+  const worst = worstLimit(bySeed, sought);
   const held = confirmed ?? levels.findLast((level) => sought === 'rate' && level <= worst) ?? worst;
   const { value, low, high } = meanWithInterval(bySeed);
   // Seeds may agree more closely than the levels lie, so the interval is at least as wide as the brackets.
@@ -111,7 +111,7 @@ export function predictLimit(probes: readonly Probe[], saturatedAt: number): num
  * Where the first objective reaches its limit between two rates. Latency is convex in load, so a straight line errs on
  * the safe side.
  */
-function crossing(met: Probe, missed: Probe): number {
+function interpolateLimit(met: Probe, missed: Probe): number {
   const shares = missed.readings.map(({ isMet, value, limit }, i) => {
     const before = met.readings[i]?.value ?? null;
     if (isMet) return 1;
@@ -122,35 +122,35 @@ function crossing(met: Probe, missed: Probe): number {
   return met.level + Math.min(...shares) * (missed.level - met.level);
 }
 
-export function worstOf(limits: readonly (number | null)[], sought: Sought): number {
+export function worstLimit(limits: readonly (number | null)[], sought: Sought): number {
   return (sought === 'rate' ? Math.min : Math.max)(...limits.map(Number));
 }
 
 /** The best first. */
-export function ranked(capacities: readonly Capacity[], sought: Sought): readonly Capacity[] {
+export function rankCapacities(capacities: readonly Capacity[], sought: Sought): readonly Capacity[] {
   const merit = (level: number | null) => (level === null ? -Number.MAX_VALUE : sought === 'rate' ? level : -level);
   const meanOf = ({ held, bySeed }: Capacity) => (held === null ? null : meanWithInterval(bySeed.map(Number)).value);
   return capacities.toSorted((a, b) => merit(b.held) - merit(a.held) || merit(meanOf(b)) - merit(meanOf(a)));
 }
 
 /** Rounded levels lie not exactly one step apart. */
-const CLOSE = 1 + 1.5 * (STEP - 1);
+const MAX_CONTENDER_RATIO = 1 + 1.5 * (LEVEL_RATIO - 1);
 
 /** Whether a variant is so close to the leader that a closer search could put it ahead. */
-export function canLead({ held }: Capacity, leader: Capacity | undefined, sought: Sought): boolean {
+export function isCloseToLeader({ held }: Capacity, leader: Capacity | undefined, sought: Sought): boolean {
   if (held === null || leader?.held == null) return false;
-  return sought === 'rate' ? held * CLOSE >= leader.held : held <= leader.held;
+  return sought === 'rate' ? held * MAX_CONTENDER_RATIO >= leader.held : held <= leader.held;
 }
 
 /** Whether the leader's capacity is known closely enough. */
 export function isPrecise([leader]: readonly Capacity[], sought: Sought): boolean {
   if (!leader?.estimate) return true;
   const { value, low, high } = leader.estimate;
-  return (high - low) / 2 <= Math.max(PRECISION * value, sought === 'nodes' ? 1 : 0);
+  return (high - low) / 2 <= Math.max(MAX_RELATIVE_HALF_WIDTH * value, sought === 'nodes' ? 1 : 0);
 }
 
 /** Months until a load that grows by a share each month reaches a capacity; 0 if it has already. */
-export function monthsUntil(capacity: number, { fromRate, perMonth }: Growth): number {
+export function monthsUntilFull(capacity: number, { fromRate, perMonth }: Growth): number {
   return Math.max(0, ln(capacity / fromRate) / log1p(perMonth));
 }
 

@@ -9,7 +9,7 @@ it('brackets any limit by neighbouring levels, from any guess and aim, in few pr
     fc.asyncProperty(rate, rate, fc.option(rate, { nil: undefined }), async (limit, guess, wrongAim) => {
       let probes = 0;
       const probe = async (level: number) => ({ level, isMet: level <= limit, number: ++probes });
-      const known = await findLimit(levels, guess, probe, { width: 2, aim: () => wrongAim });
+      const known = await findLimit(levels, guess, probe, { width: 2, predict: () => wrongAim });
       const { met, missed } = await findLimit(levels, guess, probe, { known });
       expect(met?.level).toBe(levels.findLast((level) => level <= limit));
       expect(missed?.level).toBe(levels.find((level) => level > limit));

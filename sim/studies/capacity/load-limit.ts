@@ -4,12 +4,12 @@
  * Neighbouring levels differ by this factor. Fixed levels let variants share arrivals, and repeated searches share
  * cached trials.
  */
-export const STEP = 1.05;
+export const LEVEL_RATIO = 1.05;
 
 /** Levels from `least` to `most`, ascending: whole numbers of at most three significant digits. */
 export function levelsBetween(least: number, most: number): readonly number[] {
   const levels = new Set([Math.ceil(least)]);
-  for (let level = 1; level <= most; level *= STEP) {
+  for (let level = 1; level <= most; level *= LEVEL_RATIO) {
     const round = Math.round(Number(level.toPrecision(3)));
     if (round > least) levels.add(round);
   }
@@ -28,12 +28,12 @@ export interface SearchHints<Probe> {
   /** The result of an earlier search with a greater width. */
   readonly known?: Bracket<Probe> | undefined;
   /** Where the probes so far suggest that the limit lies. */
-  readonly aim?: ((probes: readonly Probe[]) => number | undefined) | undefined;
+  readonly predict?: ((probes: readonly Probe[]) => number | undefined) | undefined;
 }
 
 /** An aim may be wrong, so it is followed only so often, and only so many levels far. */
-const MAX_AIMED = 4;
-const MAX_AIMED_STRIDE = 8;
+const MAX_PREDICTED_PROBES = 4;
+const MAX_PREDICTED_STRIDE = 8;
 
 /**
  * Gallops from the level nearest to a guess until the outcome changes, then bisects.
@@ -44,26 +44,26 @@ export async function findLimit<Probe extends { readonly level: number; readonly
   levels: readonly number[],
   guess: number,
   probe: (level: number) => Promise<Probe>,
-  { width = 1, known, aim }: SearchHints<Probe> = {},
+  { width = 1, known, predict: aim }: SearchHints<Probe> = {},
 ): Promise<Bracket<Probe>> {
   const probes: Probe[] = [];
   let met = known?.met;
   let missed = known?.missed;
   let low = met === undefined ? -1 : levels.indexOf(met.level);
   let high = missed === undefined ? levels.length : levels.indexOf(missed.level);
-  let at = known === undefined ? nearest(levels, guess) : (low + high) >> 1;
+  let at = known === undefined ? nearestLevelIndex(levels, guess) : (low + high) >> 1;
   let stride = width;
   while (high - low > (met && missed ? width : 1)) {
     const found = await probe(levels[at] ?? guess);
     if (found.isMet) [low, met] = [at, found];
     else [high, missed] = [at, found];
     probes.push(found);
-    const aimed = probes.length <= MAX_AIMED ? aim?.(probes) : undefined;
-    const wanted = aimed === undefined ? undefined : nearest(levels, aimed);
+    const aimed = probes.length <= MAX_PREDICTED_PROBES ? aim?.(probes) : undefined;
+    const wanted = aimed === undefined ? undefined : nearestLevelIndex(levels, aimed);
     if (met && missed) at = wanted ?? (low + high) >> 1;
     else {
       const way = found.isMet ? 1 : -1;
-      at += way * (wanted === undefined ? stride : clamp(way * (wanted - at), width, MAX_AIMED_STRIDE));
+      at += way * (wanted === undefined ? stride : clamp(way * (wanted - at), width, MAX_PREDICTED_STRIDE));
       if (wanted === undefined) stride *= 2;
     }
     at = clamp(at, low + 1, high - 1);
@@ -71,7 +71,7 @@ export async function findLimit<Probe extends { readonly level: number; readonly
   return { met, missed };
 }
 
-function nearest(levels: readonly number[], wanted: number): number {
+function nearestLevelIndex(levels: readonly number[], wanted: number): number {
   const distances = levels.map((level) => Math.abs(level - wanted));
   return distances.indexOf(Math.min(...distances));
 }
@@ -81,14 +81,18 @@ function clamp(value: number, least: number, most: number): number {
 }
 
 /** Where the limit of the worst seed lies. An end is null while it is unknown. */
-export interface Range {
+export interface LimitRange {
   readonly met: number | null;
   readonly missed: number | null;
 }
 
 /** @param levels - The easiest first. */
-export function rangeOf(brackets: readonly Bracket<{ readonly level: number }>[], levels: readonly number[]): Range {
-  const easiest = (side: keyof Range) => levels.find((level) => brackets.some((each) => each[side]?.level === level));
+export function worstSeedRange(
+  brackets: readonly Bracket<{ readonly level: number }>[],
+  levels: readonly number[],
+): LimitRange {
+  const easiest = (side: keyof LimitRange) =>
+    levels.find((level) => brackets.some((each) => each[side]?.level === level));
   const met = easiest('met');
   const missed = easiest('missed');
   // A new seed may miss where all earlier ones met.

@@ -4,10 +4,10 @@ import { UserError } from '../../experiment/user-error.ts';
 import { didYouMean } from '../../names.ts';
 import { CLIENT_FIGURES } from '../../record/figures.ts';
 import type { Objective } from '../compare/objectives.ts';
-import type { Reading } from './estimate.ts';
+import type { ObjectiveReading } from './estimate.ts';
 
 /** Latencies count only answered requests, so without this a cluster that refuses most of its load would meet them. */
-const AVAILABILITY: Objective = { figure: 'availability', limit: 0.999 };
+const DEFAULT_AVAILABILITY: Objective = { figure: 'availability', limit: 0.999 };
 
 /** Those of the command line, then the scenario's for other figures. */
 export function statedObjectives({ slo }: Scenario, given: readonly Objective[]): readonly Objective[] {
@@ -22,33 +22,37 @@ export function statedObjectives({ slo }: Scenario, given: readonly Objective[])
 }
 
 /** The stated objectives, with availability last. */
-export function objectivesOf(scenario: Scenario, given: readonly Objective[]): readonly Objective[] {
+export function objectivesWithAvailability(scenario: Scenario, given: readonly Objective[]): readonly Objective[] {
   const all = statedObjectives(scenario, given);
   if (all.length === 0)
     throw new UserError(`--slo: ${scenario.name} has no objective; accepted: one such as --slo getP99Ms=50`);
-  const isAvailability = ({ figure }: Objective) => figure === AVAILABILITY.figure;
-  return [...all.filter((each) => !isAvailability(each)), all.find(isAvailability) ?? AVAILABILITY];
+  const isAvailability = ({ figure }: Objective) => figure === DEFAULT_AVAILABILITY.figure;
+  return [...all.filter((each) => !isAvailability(each)), all.find(isAvailability) ?? DEFAULT_AVAILABILITY];
 }
 
-export function areOfClients(objectives: readonly Objective[]): boolean {
+export function needOnlyClientFigures(objectives: readonly Objective[]): boolean {
   return objectives.every(({ figure }) => CLIENT_FIGURES.some(({ name }) => name === figure));
 }
 
 /** A probe ends once it has missed an objective by this factor. A closer miss is needed to interpolate. */
-const FAR_BEYOND = 3;
+const EARLY_STOP_FACTOR = 3;
 
 /** When a probe has missed an objective beyond doubt. */
-export function stopsOf(objectives: readonly Objective[]): readonly ProbeStop[] {
+export function earlyStopRules(objectives: readonly Objective[]): readonly ProbeStop[] {
   return objectives.flatMap(({ figure, limit, bound }): ProbeStop[] => {
-    if (figure === AVAILABILITY.figure && bound !== 'max') return [{ figure, share: FAR_BEYOND * (1 - limit) }];
+    if (figure === DEFAULT_AVAILABILITY.figure && bound !== 'max')
+      return [{ figure, share: EARLY_STOP_FACTOR * (1 - limit) }];
     const [, op, digits] = /^(get|put|all)P(\d+)Ms$/.exec(figure) ?? [];
     if (op === undefined || bound === 'min') return [];
-    return [{ figure, share: 1 - Number(`0.${digits}`), slow: { op, overMs: FAR_BEYOND * limit } }];
+    return [{ figure, share: 1 - Number(`0.${digits}`), slow: { op, overMs: EARLY_STOP_FACTOR * limit } }];
   });
 }
 
 /** @throws UserError if an objective can't be judged on this run */
-export function readingsOf({ figures, stoppedBy }: ProbeRecord, objectives: readonly Objective[]): readonly Reading[] {
+export function readingsOf(
+  { figures, stoppedBy }: ProbeRecord,
+  objectives: readonly Objective[],
+): readonly ObjectiveReading[] {
   return objectives.map(({ figure, limit, bound: given }) => {
     const known = Object.keys(figures);
     const found = figures[figure];
@@ -66,7 +70,7 @@ export function readingsOf({ figures, stoppedBy }: ProbeRecord, objectives: read
     if (stoppedBy !== undefined) return { label, unit, value, bound, limit, isMet: figure !== stoppedBy };
     // A run that answered few requests has missed the objective. One that answered all, or got none, was not asked
     // enough.
-    if (value === null && (figures[AVAILABILITY.figure]?.value ?? 1) === 1)
+    if (value === null && (figures[DEFAULT_AVAILABILITY.figure]?.value ?? 1) === 1)
       throw new UserError(
         `--slo: ${figure} has no sample; accepted: a figure that this traffic measures, or a longer duration`,
       );

@@ -14,8 +14,8 @@ import { loadSession, type PlannedSession, planSession } from '../compare/plan.t
 import type { CapacityResult } from './answer.ts';
 import { levelsBetween } from './load-limit.ts';
 import { statedObjectives } from './objectives.ts';
-import { canLengthen, neededLengthMs, overlookedShare } from './run-length.ts';
-import { sizesOf } from './sizes.ts';
+import { canLengthenRun, neededRunLengthMs, undetectedOverload } from './run-length.ts';
+import { clusterSizesOf } from './sizes.ts';
 
 export interface PlanOptions extends SessionOptions {
   readonly lose?: string;
@@ -24,7 +24,7 @@ export interface PlanOptions extends SessionOptions {
 
 /** What a capacity search varies, and over which range. */
 export interface CapacityPlan
-  extends Pick<CapacityResult, 'sought' | 'given' | 'condition' | 'saturation' | 'notices' | 'method'> {
+  extends Pick<CapacityResult, 'sought' | 'fixedQuantity' | 'condition' | 'saturation' | 'notices' | 'method'> {
   readonly session: PlannedSession;
   /** Mean requests per second of the scenario, or of the log as it was recorded. */
   readonly currentRate: number;
@@ -67,13 +67,13 @@ export async function planCapacity(
     !asked.set.some((set) => isAt(set, 'duration')) &&
     Object.entries(written.variants).every(
       ([name, { set }]) =>
-        !('duration' in set || 'warmup' in set) && canLengthen(resolveVariant(asWritten, name).scenario, objectives),
+        !('duration' in set || 'warmup' in set) && canLengthenRun(resolveVariant(asWritten, name).scenario, objectives),
     );
   const { sets, condition, notices } = runOf(
     written,
     hasFaults,
     asked.lose,
-    isLengthFree ? neededLengthMs(objectives) : 0,
+    isLengthFree ? neededRunLengthMs(objectives) : 0,
   );
   // An import alone makes no long run here: its windows would leave out the failover, and most of the traffic.
   if (written.cluster.stored === undefined && importedBytes(written.cluster) > 0) {
@@ -121,8 +121,8 @@ export async function planCapacity(
     notices.push(notice('capacity-borrowed-speeds', 'decisive', {}));
   const fixedRates = ratesIn(scenario.traffic, 'traffic').filter(({ path }) => path !== 'traffic.rate');
   const measuredMs = scenario.duration - scenario.warmup;
-  const overlooked = overlookedShare(objectives, measuredMs) ?? 0;
-  if (overlooked >= MIN_OVERLOOKED_TO_NOTE && measuredMs < neededLengthMs(objectives))
+  const overlooked = undetectedOverload(objectives, measuredMs) ?? 0;
+  if (overlooked >= MIN_OVERLOOKED_TO_NOTE && measuredMs < neededRunLengthMs(objectives))
     notices.push(notice('capacity-short-run', 'decisive', { measuredMs, overlooked }));
   const loadAt = (perS: number, ...more: Override[]) => {
     const scaled = fixedRates.flatMap(({ path, rate }) => overrides('study', { [path]: (rate * perS) / meanRate }));
@@ -163,7 +163,7 @@ export async function planCapacity(
     return {
       ...common,
       sought: 'rate',
-      given: (name) => dataOf(name).count,
+      fixedQuantity: (name) => dataOf(name).count,
       saturation,
       levels,
       scenarioAt: memoized((level) => loadAt(level)),
@@ -175,7 +175,7 @@ export async function planCapacity(
       `--rate: found ${rate}, which takes more than ${Math.floor(saturation.mean)} data nodes; ` +
         `accepted: a rate for up to ${MAX_NODES}`,
     );
-  const sizes = sizesOf(scenario, Math.min(MAX_NODES, RANGE.mostNodes * Math.max(count, saturation.mean)));
+  const sizes = clusterSizesOf(scenario, Math.min(MAX_NODES, RANGE.mostNodes * Math.max(count, saturation.mean)));
   if (importedBytes(scenario.cluster) > 0) notices.push(notice('capacity-fit-unchecked', 'decisive', {}));
   // Each size must be valid for every variant.
   const widest = Math.max(...Object.keys(scenario.variants).map((name) => clusterOf(name).replication));
@@ -183,7 +183,7 @@ export async function planCapacity(
   return {
     ...common,
     sought: 'nodes',
-    given: () => rate,
+    fixedQuantity: () => rate,
     saturation,
     levels,
     method: [...method, sizes.note],

@@ -5,15 +5,15 @@ import type { RunProbes, RunTrials } from '../../experiment/runner/trial-runner.
 import { UserError } from '../../experiment/user-error.ts';
 import { type CheckResult, isViolated, type RunRecord } from '../../record/schema.ts';
 import type { Objective } from '../compare/objectives.ts';
-import type { Probe, Reading } from './estimate.ts';
-import { areOfClients, objectivesOf, readingsOf, stopsOf } from './objectives.ts';
+import type { ObjectiveReading, Probe } from './estimate.ts';
+import { earlyStopRules, needOnlyClientFigures, objectivesWithAvailability, readingsOf } from './objectives.ts';
 import type { CapacityPlan, PlanOptions } from './plan.ts';
 
 /** Plays one variant with one seed at one level, and judges it by the objectives. */
 export class Prober {
   readonly violated: (CheckResult & { readonly command: string })[] = [];
   /** Share of the data nodes that `--lose` leaves. */
-  surviving = 1;
+  survivingShare = 1;
   readonly #root: string;
   readonly #plan: CapacityPlan;
   readonly #run: RunTrials;
@@ -27,7 +27,7 @@ export class Prober {
     this.#plan = plan;
     this.#run = run;
     this.#probe = probe;
-    this.#objectives = objectivesOf(plan.session.loaded.scenario, slo);
+    this.#objectives = objectivesWithAvailability(plan.session.loaded.scenario, slo);
     this.#isLossUnknown = lose !== undefined;
   }
 
@@ -35,27 +35,27 @@ export class Prober {
   async probe(variant: string, seed: number, level: number): Promise<Probe> {
     const subject = await this.#subjectOf(variant, seed, level);
     const needsRecord =
-      !areOfClients(this.#objectives) ||
+      !needOnlyClientFigures(this.#objectives) ||
       isLongRun(resolveVariant(subject.loaded, variant).scenario) ||
-      this.#showsLoss(variant);
-    if (needsRecord) return this.playInFull(variant, seed, level);
-    const record = only(await this.#probe(subject, stopsOf(this.#objectives)));
+      this.#mustCountLostNodes(variant);
+    if (needsRecord) return this.runFullTrial(variant, seed, level);
+    const record = onlyRecord(await this.#probe(subject, earlyStopRules(this.#objectives)));
     return probeOf(level, readingsOf(record, this.#objectives));
   }
 
   /** With recorder, checks and read-back. */
-  async playInFull(variant: string, seed: number, level: number): Promise<Probe> {
-    const record = only(await this.#run(await this.#subjectOf(variant, seed, level)));
+  async runFullTrial(variant: string, seed: number, level: number): Promise<Probe> {
+    const record = onlyRecord(await this.#run(await this.#subjectOf(variant, seed, level)));
     for (const check of record.checks.filter(isViolated))
       if (check.kind === 'correctness') this.violated.push({ ...check, command: record.command });
-    if (this.#showsLoss(variant)) {
-      this.surviving = survivingShare(record);
+    if (this.#mustCountLostNodes(variant)) {
+      this.survivingShare = survivingShareOf(record);
       this.#isLossUnknown = false;
     }
     return probeOf(level, readingsOf(record, this.#objectives));
   }
 
-  #showsLoss(variant: string): boolean {
+  #mustCountLostNodes(variant: string): boolean {
     return this.#isLossUnknown && variant === this.#plan.session.variants[0];
   }
 
@@ -71,17 +71,17 @@ export class Prober {
   }
 }
 
-function only<Played>([record]: readonly Played[]): Played {
+function onlyRecord<Played>([record]: readonly Played[]): Played {
   if (record === undefined) throw new Error('a trial left no record');
   return record;
 }
 
-function probeOf(level: number, readings: readonly Reading[]): Probe {
+function probeOf(level: number, readings: readonly ObjectiveReading[]): Probe {
   return { level, readings, isMet: readings.every(({ isMet }) => isMet) };
 }
 
 /** Share of the data nodes that were not down from the start. */
-function survivingShare({ nodes, faults }: RunRecord): number {
+function survivingShareOf({ nodes, faults }: RunRecord): number {
   const lost = faults
     .filter(({ kind, startMs }) => kind === 'crash' && startMs === 0)
     .flatMap(({ targets }) => targets);

@@ -8,32 +8,34 @@ import type { Objective } from '../compare/objectives.ts';
  */
 
 /** The overload that a run may overlook. */
-const MAX_OVERLOOKED = 0.002;
+const MAX_UNDETECTED_OVERLOAD = 0.002;
 const MAX_MEASURED_MS = 60_000;
 
-const LATENCY = /P\d+Ms$/;
+const LATENCY_FIGURE = /P\d+Ms$/;
 
 /** The time to measure, in whole seconds. */
-export function neededLengthMs(objectives: readonly Objective[]): number {
-  const lengthsMs = latencyLimitsMs(objectives).map((limitMs) => limitMs / MAX_OVERLOOKED);
+export function neededRunLengthMs(objectives: readonly Objective[]): number {
+  const lengthsMs = latencyLimitsMs(objectives).map((limitMs) => limitMs / MAX_UNDETECTED_OVERLOAD);
   return 1_000 * Math.ceil(Math.min(MAX_MEASURED_MS, ...lengthsMs) / 1_000);
 }
 
 /** The overload that a run of this length can overlook; null without a latency limit. */
-export function overlookedShare(objectives: readonly Objective[], measuredMs: number): number | null {
+export function undetectedOverload(objectives: readonly Objective[], measuredMs: number): number | null {
   const limitsMs = latencyLimitsMs(objectives);
   return limitsMs.length === 0 ? null : Math.min(...limitsMs) / measuredMs;
 }
 
 /** Whether a longer run asks the same question: its load is steady, and no objective is a sum over time. */
-export function canLengthen({ traffic }: TrialScenario, objectives: readonly Objective[]): boolean {
+export function canLengthenRun({ traffic }: TrialScenario, objectives: readonly Objective[]): boolean {
   return (
-    loadsByPath(traffic).every(([, load]) => isSteady(load)) &&
-    objectives.every(({ figure }) => LATENCY.test(figure) || /(availability|PeakToMean|^peakToMean)$/.test(figure))
+    loadsByPath(traffic).every(([, load]) => isSteadyLoad(load)) &&
+    objectives.every(
+      ({ figure }) => LATENCY_FIGURE.test(figure) || /(availability|PeakToMean|^peakToMean)$/.test(figure),
+    )
   );
 }
 
-function isSteady(load: LoadSpec): boolean {
+function isSteadyLoad(load: LoadSpec): boolean {
   if ('trace' in load || 'profile' in load || load.duration !== undefined) return false;
   return (load.phases ?? []).every(
     (phase) => phase.kind === 'hot-key' && phase.at === 0 && phase.duration === undefined,
@@ -41,5 +43,7 @@ function isSteady(load: LoadSpec): boolean {
 }
 
 function latencyLimitsMs(objectives: readonly Objective[]): readonly number[] {
-  return objectives.filter(({ figure, bound }) => LATENCY.test(figure) && bound !== 'min').map(({ limit }) => limit);
+  return objectives
+    .filter(({ figure, bound }) => LATENCY_FIGURE.test(figure) && bound !== 'min')
+    .map(({ limit }) => limit);
 }

@@ -6,17 +6,17 @@ import { notice } from '../../notices/notice.ts';
 import type { Objective } from '../compare/objectives.ts';
 import {
   type Capacity,
-  canLead,
   capacityOf,
+  isCloseToLeader,
   isPrecise,
   type Probe,
   predictLimit,
-  ranked,
+  rankCapacities,
   SEED_COUNTS,
   type Sought,
-  worstOf,
+  worstLimit,
 } from './estimate.ts';
-import { type Bracket, findLimit, type Range, rangeOf } from './load-limit.ts';
+import { type Bracket, findLimit, type LimitRange, worstSeedRange } from './load-limit.ts';
 import { type CapacityPlan, type PlanOptions, peakRateOf } from './plan.ts';
 import { Prober } from './prober.ts';
 
@@ -27,7 +27,7 @@ export interface SearchOptions extends PlanOptions {
 /** What is known while the search runs. */
 export interface SearchState {
   readonly stage: { readonly kind: 'searching'; readonly seeds: number } | ConfirmingStage;
-  readonly ranges: readonly (Range & { readonly variant: string })[];
+  readonly ranges: readonly (LimitRange & { readonly variant: string })[];
 }
 
 interface ConfirmingStage {
@@ -37,11 +37,11 @@ interface ConfirmingStage {
 }
 
 /** The search begins where data nodes are this busy in the busiest second. */
-const FIRST_GUESS = 0.7;
+const FIRST_GUESS_UTILISATION = 0.7;
 /** Beyond this gain from caches, a few misses more than estimated change the limit greatly. */
-const MAX_TRUSTED_GAIN = 4;
+const MAX_TRUSTED_CACHE_GAIN = 4;
 /** A lighter load that is run for the picture only, as a share of the limit. */
-const BEFORE_THE_KNEE = 0.4;
+const LIGHT_LOAD_SHARE = 0.4;
 /** Every variant gets so many seeds, since one gives no interval. */
 const MIN_SEEDS = 2;
 
@@ -69,7 +69,7 @@ export async function searchCapacity(
       peakRate: loaded && (await peakRateOf(root, resolveVariant(loaded, variant), bySeed.length)),
     };
   });
-  const scale = sought === 'rate' ? prober.surviving : 1 / prober.surviving;
+  const scale = sought === 'rate' ? prober.survivingShare : 1 / prober.survivingShare;
   const violations = prober.violated
     .toSorted((a, b) => byName(`${a.id} ${a.command}`, `${b.id} ${b.command}`))
     .map(({ id, command }) => notice('capacity-check-violated', 'voids', { check: id, command }));
@@ -127,15 +127,15 @@ class Search {
     const rounds = given === undefined ? SEED_COUNTS.map(firstSeeds) : [given];
     const [first = []] = rounds;
     for (const count of [1, MIN_SEEDS]) {
-      this.#begin(first.slice(0, count));
-      await Promise.all(this.#searches.map((each) => this.#bracket(each, this.#coarseWidth())));
+      this.#startRound(first.slice(0, count));
+      await Promise.all(this.#searches.map((each) => this.#narrowLimits(each, this.#coarseWidth())));
     }
     for (const seeds of rounds) {
-      this.#begin(seeds);
-      await this.#catchUp();
+      this.#startRound(seeds);
+      await this.#refineContenders();
       if (isPrecise(this.#capacities(), this.#plan.sought)) break;
     }
-    await Promise.all([this.#confirmLeader(), ...this.#searches.map((each) => this.#addLightLoad(each))]);
+    await Promise.all([this.#confirmLeader(), ...this.#searches.map((each) => this.#probeLightLoad(each))]);
     return this.#capacities();
   }
 
@@ -145,9 +145,9 @@ class Search {
     );
   }
 
-  #begin(seeds: readonly number[]): void {
+  #startRound(seeds: readonly number[]): void {
     this.#seeds = seeds;
-    this.#report({ kind: 'searching', seeds: seeds.length });
+    this.#reportState({ kind: 'searching', seeds: seeds.length });
   }
 
   /** Rates are interpolated between the ends of a bracket, and numbers of nodes cannot be. */
@@ -156,12 +156,12 @@ class Search {
   }
 
   /** Gives all seeds to the baseline, and close brackets too to the variants that can lead. */
-  async #catchUp(): Promise<void> {
+  async #refineContenders(): Promise<void> {
     const { session, sought } = this.#plan;
     const refined = new Set<VariantSearch>();
     const findOpen = () => {
       const capacities = this.#capacities();
-      const open = capacities.filter((capacity) => canLead(capacity, capacities[0], sought));
+      const open = capacities.filter((capacity) => isCloseToLeader(capacity, capacities[0], sought));
       return this.#searches.filter(
         (each) => !refined.has(each) && open.some(({ variant }) => variant === each.variant),
       );
@@ -170,21 +170,23 @@ class Search {
     let open = findOpen();
     const widthOf = (each: VariantSearch) => (open.includes(each) ? 1 : this.#coarseWidth());
     for (let due = new Set([...open, ...kept]); due.size > 0; due = new Set(open)) {
-      await Promise.all([...due].map((each) => this.#bracket(each, widthOf(each))));
+      await Promise.all([...due].map((each) => this.#narrowLimits(each, widthOf(each))));
       for (const each of open) refined.add(each);
       open = findOpen();
     }
   }
 
   /** Narrows the limit of each seed to so many levels. New seeds begin at the mean limit of the earlier ones. */
-  async #bracket(search: VariantSearch, width: number): Promise<void> {
+  async #narrowLimits(search: VariantSearch, width: number): Promise<void> {
     const { sought, levels, saturation, cacheGains } = this.#plan;
     const { variant, limits, curve } = search;
     const gain = cacheGains.get(variant) ?? 1;
-    const firstGuess = FIRST_GUESS * Math.min(gain, MAX_TRUSTED_GAIN);
+    const firstGuess = FIRST_GUESS_UTILISATION * Math.min(gain, MAX_TRUSTED_CACHE_GAIN);
     const guess =
-      limits.length === 0 ? eased(saturation.peak, firstGuess, sought) : capacityOf(search, sought).estimate?.value;
-    const isAimed = sought === 'rate' && limits.length === 0 && gain <= MAX_TRUSTED_GAIN;
+      limits.length === 0
+        ? levelAtLoadShare(saturation.peak, firstGuess, sought)
+        : capacityOf(search, sought).estimate?.value;
+    const isAimed = sought === 'rate' && limits.length === 0 && gain <= MAX_TRUSTED_CACHE_GAIN;
     const aim = isAimed ? (probes: readonly Probe[]) => predictLimit(probes, saturation.peak * gain) : undefined;
     const searchSeed = async (seed: number, position: number) => {
       const probe = async (level: number) => {
@@ -192,17 +194,17 @@ class Search {
         if (position === 0) curve.push(found);
         const { met, missed } = limits[position] ?? {};
         limits[position] = found.isMet ? { met: found, missed } : { met, missed: found };
-        this.#report(this.#stage);
+        this.#reportState(this.#stage);
         return found;
       };
-      await findLimit(levels, guess ?? levels[0] ?? 0, probe, { width, known: limits[position], aim });
+      await findLimit(levels, guess ?? levels[0] ?? 0, probe, { width, known: limits[position], predict: aim });
     };
     await Promise.all(this.#seeds.map(searchSeed));
   }
 
-  async #addLightLoad({ variant, limits, curve }: VariantSearch): Promise<void> {
+  async #probeLightLoad({ variant, limits, curve }: VariantSearch): Promise<void> {
     const { sought, levels } = this.#plan;
-    const level = eased(limits[0]?.met?.level ?? 0, BEFORE_THE_KNEE, sought);
+    const level = levelAtLoadShare(limits[0]?.met?.level ?? 0, LIGHT_LOAD_SHARE, sought);
     if (sought === 'rate' && level >= (levels[0] ?? 0))
       curve.push(await this.#prober.probe(variant, this.#seeds[0] ?? 1, level));
   }
@@ -213,24 +215,25 @@ class Search {
       const [leader] = this.#capacities();
       const search = this.#searches.find(({ variant }) => variant === leader?.variant);
       if (leader === undefined || search === undefined || search.confirmed !== undefined) return;
-      search.confirmed = await this.#confirm(leader);
-      await this.#catchUp();
+      search.confirmed = await this.#confirmLevel(leader);
+      await this.#refineContenders();
     }
   }
 
-  async #confirm({ variant, held, bySeed }: Capacity): Promise<number | null> {
+  async #confirmLevel({ variant, held, bySeed }: Capacity): Promise<number | null> {
     const { sought, levels } = this.#plan;
     const [easiest = 0] = levels;
     const seeds = this.#seeds.slice(0, bySeed.length);
-    let hardest = seeds[bySeed.indexOf(held === null ? null : worstOf(bySeed, sought))] ?? seeds[0] ?? 1;
+    let hardest = seeds[bySeed.indexOf(held === null ? null : worstLimit(bySeed, sought))] ?? seeds[0] ?? 1;
     // Without a level there is nothing to confirm, but a violated check may be the reason.
-    if (held === null) await this.#prober.playInFull(variant, hardest, easiest);
+    if (held === null) await this.#prober.runFullTrial(variant, hardest, easiest);
     for (let level = held, stride = 1; level !== null; stride *= 2) {
-      this.#report({ kind: 'confirming', variant, level });
+      this.#reportState({ kind: 'confirming', variant, level });
       // The seed that is most likely to miss runs alone, which saves the others if it does.
       const others = seeds.filter((seed) => seed !== hardest);
       const missed =
-        (await this.#firstMiss(variant, [hardest], level)) ?? (await this.#firstMiss(variant, others, level));
+        (await this.#firstFailingSeed(variant, [hardest], level)) ??
+        (await this.#firstFailingSeed(variant, others, level));
       if (missed === undefined) return level;
       if (level === easiest) return null;
       hardest = missed;
@@ -239,30 +242,30 @@ class Search {
     return null;
   }
 
-  async #firstMiss(variant: string, seeds: readonly number[], level: number): Promise<number | undefined> {
-    const trials = await Promise.all(seeds.map((seed) => this.#prober.playInFull(variant, seed, level)));
+  async #firstFailingSeed(variant: string, seeds: readonly number[], level: number): Promise<number | undefined> {
+    const trials = await Promise.all(seeds.map((seed) => this.#prober.runFullTrial(variant, seed, level)));
     return seeds.find((_, i) => !trials[i]?.isMet);
   }
 
   #capacities(): readonly Capacity[] {
     const { sought, levels } = this.#plan;
-    return ranked(
+    return rankCapacities(
       this.#searches.map((each) => capacityOf(each, sought, levels)),
       sought,
     );
   }
 
-  #report(stage: SearchState['stage']): void {
+  #reportState(stage: SearchState['stage']): void {
     this.#stage = stage;
     // A seed whose first probe is still running is a hole in the list.
     const ranges = this.#searches.map(({ variant, limits }) => ({
       variant,
-      ...rangeOf(Object.values(limits), this.#plan.levels),
+      ...worstSeedRange(Object.values(limits), this.#plan.levels),
     }));
     this.#onState({ stage, ranges });
   }
 }
 
-function eased(level: number, share: number, sought: Sought): number {
+function levelAtLoadShare(level: number, share: number, sought: Sought): number {
   return Math.round(sought === 'rate' ? level * share : level / share);
 }

@@ -5,7 +5,7 @@ import { DEFAULT_WRITE_QUORUM } from '../../experiment/schema/cluster-code.ts';
 import { levelsBetween } from './load-limit.ts';
 
 /** The sizes in which a scenario's cluster can be built. */
-interface Sizes {
+interface ClusterSizes {
   /** Numbers of data nodes, ascending. */
   readonly counts: readonly number[];
   /** By path. */
@@ -13,30 +13,30 @@ interface Sizes {
   readonly note: string;
 }
 
-const UNCHANGED = 'Gateways, metadata and the number of partitions stay as in the scenario.';
+const UNCHANGED_PARTS_NOTE = 'Gateways, metadata and the number of partitions stay as in the scenario.';
 
-export function sizesOf(scenario: Scenario, most: number): Sizes {
+export function clusterSizesOf(scenario: Scenario, most: number): ClusterSizes {
   const { cluster, faults } = scenario;
-  if (Object.keys(cluster.data.overrides).length >= cluster.data.count) return byHosts(scenario, most);
+  if (Object.keys(cluster.data.overrides).length >= cluster.data.count) return sizesInWholeHosts(scenario, most);
   // Each replica and rack needs a node, and the nodes that the scenario names must exist.
   const named = [...JSON.stringify([faults, cluster.data.overrides]).matchAll(/"data-(\d+)"/g)];
   const racks = cluster.zones.length * cluster.racksPerZone;
   return {
     counts: levelsBetween(Math.max(cluster.replication, racks, ...named.map(([, number]) => Number(number))), most),
     settingsFor: (count) => ({ 'cluster.data.count': count }),
-    note: `Only the number of data nodes varies. ${UNCHANGED}`,
+    note: `Only the number of data nodes varies. ${UNCHANGED_PARTS_NOTE}`,
   };
 }
 
 /** A cluster that describes each node, as an imported one does, loses whole hosts or gains copies of them. */
-function byHosts({ cluster, faults }: Scenario, most: number): Sizes {
+function sizesInWholeHosts({ cluster, faults }: Scenario, most: number): ClusterSizes {
   const { zones, replication, writeQuorum, data } = cluster;
   const nodes = layOut(cluster).filter(({ role, standby }) => role === 'data' && !standby);
   const hostOf = ({ id }: ClusterNode) => data.overrides[id]?.host ?? id;
   const split = (all: readonly ClusterNode[], by: (node: ClusterNode) => string) => [...groupBy(all, by).values()];
   const byZone = split(nodes, ({ zone }) => zone);
-  const hosts = interleaved(
-    byZone.map((zone) => interleaved(split(zone, ({ rack }) => rack).map((rack) => split(rack, hostOf)))),
+  const hosts = interleaveEvenly(
+    byZone.map((zone) => interleaveEvenly(split(zone, ({ rack }) => rack).map((rack) => split(rack, hostOf)))),
   );
   const order = hosts.flat();
   // A fault may name a node, host or rack that a smaller cluster lacks.
@@ -75,12 +75,12 @@ function byHosts({ cluster, faults }: Scenario, most: number): Sizes {
         faults,
       };
     },
-    note: `The cluster has ${nodes.length} data nodes on ${hosts.length} hosts today. The search ${mayShrink ? 'removes whole hosts or adds copies of them' : 'adds copies of its hosts'}, in proportion over zones and racks. ${UNCHANGED}`,
+    note: `The cluster has ${nodes.length} data nodes on ${hosts.length} hosts today. The search ${mayShrink ? 'removes whole hosts or adds copies of them' : 'adds copies of its hosts'}, in proportion over zones and racks. ${UNCHANGED_PARTS_NOTE}`,
   };
 }
 
 /** Merges lists so that each beginning of the result holds about the same share of each. */
-function interleaved<T>(lists: readonly (readonly T[])[]): readonly T[] {
+function interleaveEvenly<T>(lists: readonly (readonly T[])[]): readonly T[] {
   return lists
     .flatMap((list) => list.map((item, i) => ({ item, share: i / list.length })))
     .sort((a, b) => a.share - b.share)

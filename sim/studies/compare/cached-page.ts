@@ -17,7 +17,7 @@ export async function cachedPage(input: ReportInput, folder?: string, program = 
   if (folder === undefined || program === undefined) return render();
   // The trials have already warned of a cache that cannot be written.
   const cache = new TrialCache(folder, () => {});
-  const key = await keyOf(input, program);
+  const key = await pageCacheKey(input, program);
   const known = await cache.find(key);
   if (known !== undefined) return known;
   const page = await render();
@@ -25,7 +25,7 @@ export async function cachedPage(input: ReportInput, folder?: string, program = 
   return page;
 }
 
-async function keyOf({ records, ...rest }: ReportInput, program: string): Promise<string> {
+async function pageCacheKey({ records, ...rest }: ReportInput, program: string): Promise<string> {
   // The build names its chunks by their content.
   const chunks = (await readdir(program)).filter((name) => name.endsWith('.mjs')).sort();
   const hash = createHash('sha256');

@@ -9,29 +9,33 @@ import type { Warning } from '../../experiment/warning.ts';
 import { warning } from '../../experiment/warning.ts';
 import type { SessionOptions } from './options.ts';
 
-interface Fit {
+interface ScenarioAdaptation {
   readonly sets: readonly Override[];
   readonly warnings: readonly Warning[];
 }
 
-const UNCHANGED: Fit = { sets: [], warnings: [] };
+const UNCHANGED: ScenarioAdaptation = { sets: [], warnings: [] };
 
 /** Adapts a shipped scenario that was written for copies to `--code`. What the user chose stays as it is. */
-export async function fitToCodes(root: string, reference: string, options: SessionOptions): Promise<Fit> {
+export async function adaptScenarioToCodes(
+  root: string,
+  reference: string,
+  options: SessionOptions,
+): Promise<ScenarioAdaptation> {
   const dataShards = Math.max(1, ...(options.code ?? []).map((name) => parseCode(name)?.dataShards ?? 1));
   if (dataShards === 1 || !isShipped(await findScenario(root, reference))) return UNCHANGED;
   const loaded = await loadScenario(root, reference, []);
   const { cluster, variants } = loaded.scenario;
   if ([cluster, ...Object.values(variants)].some(({ code }) => code !== undefined)) return UNCHANGED;
-  const fits = [lowerRate(loaded, options, dataShards), fewerVariants(loaded, options)];
+  const fits = [lowerRateForCode(loaded, options, dataShards), dropVariantsNeedingCopies(loaded, options)];
   return { sets: fits.flatMap(({ sets }) => sets), warnings: fits.flatMap(({ warnings }) => warnings) };
 }
 
-function lowerRate(
+function lowerRateForCode(
   { scenario: { traffic, variants } }: LoadedScenario,
   options: SessionOptions,
   dataShards: number,
-): Fit {
+): ScenarioAdaptation {
   const paths = [
     ...options.set.map(({ path }) => path),
     options.sweep?.path ?? '',
@@ -46,7 +50,7 @@ function lowerRate(
   return { sets: overrides('--code', { 'traffic.rate': rate }), warnings: [lowered] };
 }
 
-function fewerVariants(loaded: LoadedScenario, options: SessionOptions): Fit {
+function dropVariantsNeedingCopies(loaded: LoadedScenario, options: SessionOptions): ScenarioAdaptation {
   const { variants, baseline, predictions = [] } = loaded.scenario;
   const areReplaced = options.code?.length !== 1 || listNames.some((list) => options[list] !== undefined);
   if (areReplaced || options.set.some((set) => isAt(set, 'variants', 'cluster.rebalancer'))) return UNCHANGED;

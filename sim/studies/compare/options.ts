@@ -61,14 +61,14 @@ export function overridesOf(options: SessionOptions): readonly Override[] {
     ...listNames.flatMap((list) => overrides(`--${list}`, { [list]: listed(options[list]) })),
     ...overrides('--machine', { machine }),
     ...overrides('--cluster', { 'cluster.import': cluster }),
-    ...overrides('--backfill-rate', backfillRate === undefined ? {} : pacing(backfillRate)),
-    ...overrides('--code', code.length > 1 ? comparingCodes(code) : { 'cluster.code': code[0] }),
-    ...overrides('--failures', failures === undefined ? {} : replaying(failures)),
+    ...overrides('--backfill-rate', backfillRate === undefined ? {} : settingsForBackfillRate(backfillRate)),
+    ...overrides('--code', code.length > 1 ? settingsToCompareCodes(code) : { 'cluster.code': code[0] }),
+    ...overrides('--failures', failures === undefined ? {} : settingsToReplayOutages(failures)),
     ...set,
   ];
 }
 
-function comparingCodes(codes: readonly string[]) {
+function settingsToCompareCodes(codes: readonly string[]) {
   return {
     question: 'Which code does best in this scenario?',
     hypothesis: 'None: the codes replace the variants of the scenario.',
@@ -79,11 +79,11 @@ function comparingCodes(codes: readonly string[]) {
 }
 
 /** The scenario's own limits of transfers would take precedence. */
-function pacing(rate: number) {
+function settingsForBackfillRate(rate: number) {
   return { 'cluster.backfillRate': rate, 'cluster.settings.metadata.transfers': {} };
 }
 
-function replaying(file: string) {
+function settingsToReplayOutages(file: string) {
   return {
     question: 'How does the cluster come through these outages?',
     hypothesis: 'None: the outages are not those of the scenario, but of a log.',

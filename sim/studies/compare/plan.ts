@@ -12,10 +12,10 @@ import { checkTrial } from '../../experiment/trial.ts';
 import { UserError, withErrorPrefix } from '../../experiment/user-error.ts';
 import { didYouMean } from '../../names.ts';
 import type { Comparison, RunRecord } from '../../record/schema.ts';
-import { fitToCodes } from './code-fit.ts';
+import { adaptScenarioToCodes } from './code-fit.ts';
 import { withObjectives } from './objectives.ts';
 import { overridesOf, type SessionOptions } from './options.ts';
-import { loadWithTraffic, unpaced } from './traffic.ts';
+import { clearTracePace, loadWithTraffic } from './traffic.ts';
 
 /** A scenario that was loaded and checked, with the variants and seeds to run. */
 export interface PlannedSession extends Pick<BatchPlan, 'backends' | 'nextRound' | 'inspectPort'> {
@@ -65,7 +65,7 @@ export async function planSession(
   const seeds =
     typeof fixed === 'number' ? firstSeeds(isSequential ? seedsOfFirstRound(variants.length) : fixed) : fixed;
   const { warnings, replay } = await lint(root, loaded, variants, options.seeds && seeds.length);
-  const borrowed = isShipped(await findScenario(root, reference)) ? unreplacedParts(loaded) : [];
+  const borrowed = isShipped(await findScenario(root, reference)) ? partsKeptFromScenario(loaded) : [];
   return {
     reference,
     loaded,
@@ -75,14 +75,14 @@ export async function planSession(
     warnings: wordWarnings(warnings),
     // No single load holds for all values.
     replay: loaded.sweep && isAt(loaded.sweep.axis, 'traffic') ? undefined : replay && { ...replay, borrowed },
-    current: current ?? inUse(loaded, variants),
+    current: current ?? defaultCurrentVariant(loaded, variants),
   };
 }
 
 /** The scenario with all that the command line changes in it. */
 export async function loadSession(root: string, reference: string, options: SessionOptions): Promise<LoadedScenario> {
-  const { sets, warnings } = await fitToCodes(root, reference, options);
-  let loaded = await loadAsGiven(root, reference, { ...options, set: [...sets, ...options.set] });
+  const { sets, warnings } = await adaptScenarioToCodes(root, reference, options);
+  let loaded = await loadWithOverrides(root, reference, { ...options, set: [...sets, ...options.set] });
   if (options.slo !== undefined)
     loaded = await loadScenario(root, reference, [
       ...loaded.overrides,
@@ -91,7 +91,7 @@ export async function loadSession(root: string, reference: string, options: Sess
   return warnings.length === 0 ? loaded : { ...loaded, warnings: [...warnings, ...(loaded.warnings ?? [])] };
 }
 
-async function loadAsGiven(root: string, reference: string, options: SessionOptions): Promise<LoadedScenario> {
+async function loadWithOverrides(root: string, reference: string, options: SessionOptions): Promise<LoadedScenario> {
   const sets = overridesOf(options);
   if (options.sweep === undefined) return loadWithTraffic(root, reference, sets, options);
   const { path, values } = options.sweep;
@@ -99,11 +99,14 @@ async function loadAsGiven(root: string, reference: string, options: SessionOpti
   const pace = options.trace && ['rate', 'timeScale'].find((field) => path === `traffic.${field}`);
   const fastest = pace ? { [pace]: Math.max(...values.map(Number)) } : {};
   const loaded = await loadWithTraffic(root, reference, sets, { ...options, ...fastest });
-  const swept = [...unpaced(loaded.scenario.traffic, fastest), ...overrides('--sweep', { sweep: { [path]: values } })];
+  const swept = [
+    ...clearTracePace(loaded.scenario.traffic, fastest),
+    ...overrides('--sweep', { sweep: { [path]: values } }),
+  ];
   return loadScenario(root, reference, [...loaded.overrides, ...swept]);
 }
 
-function unreplacedParts(loaded: LoadedScenario): ('cluster' | 'faults')[] {
+function partsKeptFromScenario(loaded: LoadedScenario): ('cluster' | 'faults')[] {
   const hasCluster = loaded.overrides.some((each) => each.path === 'cluster' || isAt(each, 'cluster.import'));
   const hasFaults = loaded.overrides.some(({ path }) => path === 'faults') || loaded.scenario.faults.length === 0;
   return [...(hasCluster ? [] : ['cluster' as const]), ...(hasFaults ? [] : ['faults' as const])];
@@ -123,7 +126,7 @@ function planNextRound(comparison: Comparison, records: readonly RunRecord[]): R
 }
 
 /** The baseline, unless that is a custom algorithm under test. */
-function inUse(loaded: LoadedScenario, variants: readonly string[]): string {
+function defaultCurrentVariant(loaded: LoadedScenario, variants: readonly string[]): string {
   const { baseline } = loaded.scenario;
   const [first = ''] = variants;
   const likely = baseline !== undefined && variants.includes(baseline) ? [baseline, ...variants] : variants;

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { scenarioSchema } from '../../experiment/scenario.ts';
 import { settingText } from '../../experiment/scenario-file/set-path.ts';
 import { loggedTimes } from '../../record/operations.ts';
-import { remediesOf } from './remedies.ts';
+import { findRemedies } from './remedies.ts';
 import { compareTimes } from './resemblance-times.ts';
 
 const { cluster } = scenarioSchema.parse({
@@ -40,7 +40,7 @@ async function remedies(other: Partial<Machines>, { largestMib = 0.1, ops = ['ge
   const logged = { gridMs: 0, operations: pick({ ...SIMULATED, ...other }) };
   const compare = (machines: Machines) => compareTimes(logged, pick(machines));
   const tried: string[] = [];
-  const found = await remediesOf(cluster, compare(SIMULATED), async (set) => {
+  const found = await findRemedies(cluster, compare(SIMULATED), async (set) => {
     tried.push(settingText(set));
     const { path, value } = set;
     const field = path.endsWith('seek') ? 'seekMs' : path.includes('latency') ? 'networkMs' : 'mibPerS';

@@ -6,12 +6,12 @@ import { settingText } from '../../experiment/scenario-file/set-path.ts';
 import { exp, ln } from '../../math.ts';
 import type { Resemblance } from '../../record/schema.ts';
 import { meanOf, withMean } from '../../simulator/queueing/sampler.ts';
-import { type ComparedTime, MAX_LATENCY_RATIO, misfit } from './resemblance-times.ts';
+import { type ComparedTime, largestLogRatio, MAX_LATENCY_RATIO } from './resemblance-times.ts';
 
 type Remedy = Resemblance['remedies'][number];
 
 /** Compares the times again, with one more `--set`. */
-export type Attempt = (set: Override) => Promise<readonly ComparedTime[]>;
+export type TrySetting = (set: Override) => Promise<readonly ComparedTime[]>;
 
 /** A setting on which latency depends linearly while queues are short. */
 interface MachineSetting {
@@ -26,7 +26,7 @@ interface MachineSetting {
 }
 
 /** The simulated times for one value, in the order of the logged ones. */
-interface Tried {
+interface TriedValue {
   readonly value: number;
   readonly simulatedMs: readonly number[];
 }
@@ -34,33 +34,33 @@ interface Tried {
 const MIB = 1024 * 1024;
 
 /** Times match if the worst is off by at most 1.4 ×: half of {@link MAX_LATENCY_RATIO} on a log scale. */
-const MATCH = ln(MAX_LATENCY_RATIO) / 2;
+const MAX_MATCHING_ERROR = ln(MAX_LATENCY_RATIO) / 2;
 
 const MAX_TRIES = 4;
 
 /** Grid points in the search for the best value. */
-const STEPS = 200;
+const GRID_STEPS = 200;
 
 /** Errors within 10 % count as equal. */
-const SAME = ln(1.1);
+const NEGLIGIBLE_ERROR = ln(1.1);
 
 /**
  * Finds single settings that bring the simulated times to the logged ones: the best, and those that the log cannot
  * distinguish from it. Each was tried in a run. Empty if no single setting does.
  */
-export async function remediesOf(
+export async function findRemedies(
   cluster: ClusterSpec,
   times: readonly ComparedTime[],
-  attempt: Attempt,
+  attempt: TrySetting,
 ): Promise<Remedy[]> {
   const found: Remedy[] = [];
   for (const setting of machineSettings(cluster)) {
-    const remedy = await remedyOf(setting, times, attempt);
+    const remedy = await tuneSetting(setting, times, attempt);
     if (remedy !== undefined) found.push(remedy);
   }
-  const off = ({ simulatedMs }: Remedy) => misfit(times, simulatedMs);
+  const off = ({ simulatedMs }: Remedy) => largestLogRatio(times, simulatedMs);
   const least = Math.min(...found.map(off));
-  return found.filter((each) => off(each) <= least + SAME).sort((one, other) => off(one) - off(other));
+  return found.filter((each) => off(each) <= least + NEGLIGIBLE_ERROR).sort((one, other) => off(one) - off(other));
 }
 
 /** Disk access time, network latency and disk bandwidth. */
@@ -74,39 +74,39 @@ function machineSettings({ data, network, zones, racksPerZone }: ClusterSpec): r
       now: meanOf(disk.seekMs),
       least: 0.05,
       most: 30,
-      write: (ms) => `${readable(ms)}ms`,
+      write: (ms) => `${roundToTwoDigits(ms)}ms`,
     },
     {
       path: `cluster.network.latency.${distance}`,
       now: meanOf(latency),
       least: 0.02,
       most: 2,
-      write: (ms) => withMean(latency, readable(ms)),
+      write: (ms) => withMean(latency, roundToTwoDigits(ms)),
     },
     {
       path: 'cluster.data.disk.bandwidthPerS',
       now: MIB / disk.bandwidthBytesPerS,
       least: 1 / 8_000,
       most: 1 / 20,
-      write: (sPerMiB) => `${readable(1 / sPerMiB)}mb`,
+      write: (sPerMiB) => `${roundToTwoDigits(1 / sPerMiB)}mb`,
     },
   ];
 }
 
-function readable(value: number): number {
+function roundToTwoDigits(value: number): number {
   return Number(value.toPrecision(2));
 }
 
-async function remedyOf(
+async function tuneSetting(
   setting: MachineSetting,
   times: readonly ComparedTime[],
-  attempt: Attempt,
+  attempt: TrySetting,
 ): Promise<Remedy | undefined> {
   const setOf = (value: number): Override => ({ path: setting.path, value: setting.write(value), origin: 'study' });
   const textOf = (value: number) => settingText(setOf(value));
-  const off = ({ simulatedMs }: Tried) => misfit(times, simulatedMs);
+  const off = ({ simulatedMs }: TriedValue) => largestLogRatio(times, simulatedMs);
   const isSlower = times.every(({ loggedMs, simulatedMs }) => loggedMs > simulatedMs);
-  let last: Tried = { value: setting.now, simulatedMs: times.map(({ simulatedMs }) => simulatedMs) };
+  let last: TriedValue = { value: setting.now, simulatedMs: times.map(({ simulatedMs }) => simulatedMs) };
   let value = isSlower ? Math.min(setting.most, setting.now * 2) : Math.max(setting.least, setting.now / 2);
   let best = last;
   for (let tries = 0; tries < MAX_TRIES && textOf(value) !== textOf(last.value); tries++) {
@@ -114,26 +114,31 @@ async function remedyOf(
     if (found.length < times.length) break;
     const next = { value, simulatedMs: found.map(({ simulatedMs }) => simulatedMs) };
     if (off(next) < off(best)) best = next;
-    const wanted = bestOnLine(setting, times, last, next);
+    const wanted = interpolateBestValue(setting, times, last, next);
     // If only the slowest hardware would fit, the cause is elsewhere, such as slow client connections.
-    if (off(next) < SAME || off(wanted) > MATCH || wanted.value >= setting.most) break;
+    if (off(next) < NEGLIGIBLE_ERROR || off(wanted) > MAX_MATCHING_ERROR || wanted.value >= setting.most) break;
     last = next;
     value = wanted.value;
   }
-  if (best.value >= setting.most || off(best) > MATCH) return undefined;
+  if (best.value >= setting.most || off(best) > MAX_MATCHING_ERROR) return undefined;
   return { option: `--set ${quoted(textOf(best.value))}`, simulatedMs: [...best.simulatedMs] };
 }
 
 /** The best value by linear interpolation between two tried values. */
-function bestOnLine({ least, most }: MachineSetting, times: readonly ComparedTime[], one: Tried, other: Tried): Tried {
-  const at = (value: number): Tried => {
+function interpolateBestValue(
+  { least, most }: MachineSetting,
+  times: readonly ComparedTime[],
+  one: TriedValue,
+  other: TriedValue,
+): TriedValue {
+  const at = (value: number): TriedValue => {
     const share = (value - one.value) / (other.value - one.value);
     // Latency must stay positive.
     const between = (ms: number, i: number) => Math.max(0.01, ms + share * ((other.simulatedMs[i] ?? ms) - ms));
     return { value, simulatedMs: one.simulatedMs.map(between) };
   };
-  const steps = Array.from({ length: STEPS + 1 }, (_, i) => at(least * exp((i / STEPS) * ln(most / least))));
+  const steps = Array.from({ length: GRID_STEPS + 1 }, (_, i) => at(least * exp((i / GRID_STEPS) * ln(most / least))));
   return steps.reduce((best, each) =>
-    misfit(times, each.simulatedMs) < misfit(times, best.simulatedMs) ? each : best,
+    largestLogRatio(times, each.simulatedMs) < largestLogRatio(times, best.simulatedMs) ? each : best,
   );
 }

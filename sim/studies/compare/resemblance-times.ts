@@ -14,7 +14,7 @@ export type ComparedTime = Resemblance['times'][number];
 export const MAX_LATENCY_RATIO = 2;
 
 /** With fewer answers the interval of a p99 has no upper end. */
-export const MIN_ANSWERS = 400;
+export const MIN_SAMPLES = 400;
 
 const OPS = ['get', 'put'];
 const QUANTILES = [0.5, 0.99];
@@ -30,10 +30,10 @@ export function compareTimes(
   return OPS.flatMap((op) => {
     const ofLog = logged?.operations.find((each) => each.op === op)?.latency;
     const ofRun = simulated.find((each) => each.op === op)?.latency;
-    if (ofLog === undefined || ofRun === undefined || Math.min(ofLog.count, ofRun.count) < MIN_ANSWERS) return [];
+    if (ofLog === undefined || ofRun === undefined || Math.min(ofLog.count, ofRun.count) < MIN_SAMPLES) return [];
     return QUANTILES.map((quantile) => {
-      const log = estimate(ofLog, quantile);
-      const run = estimate(ofRun, quantile);
+      const log = estimateQuantile(ofLog, quantile);
+      const run = estimateQuantile(ofRun, quantile);
       // A log that writes whole ms gives 0 for 0.9.
       const gridMs = logged?.gridMs ?? 0;
       const lowMs = roundValue(Math.max(0, log.lowMs - gridMs));
@@ -46,23 +46,23 @@ export function compareTimes(
         lowMs,
         highMs,
         simulatedMs: run.ms,
-        apart: howFar(run, { ms: log.ms, lowMs, highMs }),
+        apart: judgeLatencyGap(run, { ms: log.ms, lowMs, highMs }),
       };
     });
   });
 }
 
-function howFar(one: Estimate, other: Estimate): ComparedTime['apart'] {
+function judgeLatencyGap(one: Estimate, other: Estimate): ComparedTime['apart'] {
   if (one.lowMs > MAX_LATENCY_RATIO * other.highMs || other.lowMs > MAX_LATENCY_RATIO * one.highMs) return 'surely';
   return one.ms > MAX_LATENCY_RATIO * other.ms || other.ms > MAX_LATENCY_RATIO * one.ms ? 'perhaps' : 'no';
 }
 
-export function isApart(times: readonly ComparedTime[]): boolean {
+export function hasLatencyMismatch(times: readonly ComparedTime[]): boolean {
   return times.some(({ apart }) => apart !== 'no');
 }
 
 /** The largest error among the times, on a log scale. */
-export function misfit(times: readonly ComparedTime[], simulatedMs: readonly number[]): number {
+export function largestLogRatio(times: readonly ComparedTime[], simulatedMs: readonly number[]): number {
   const off = times.map(({ loggedMs, highMs }, i) => ln((simulatedMs[i] ?? 0) / (loggedMs || highMs)));
   return Math.max(...off.map(Math.abs));
 }
@@ -74,7 +74,7 @@ interface Estimate {
 }
 
 /** Estimates a quantile, with a binomial confidence interval. */
-function estimate(latency: Latency, quantile: number): Estimate {
+function estimateQuantile(latency: Latency, quantile: number): Estimate {
   const histogram = Histogram.fromSparse(latency.histogram, latency);
   const spread = Z_95 * Math.sqrt((quantile * (1 - quantile)) / latency.count);
   const at = (share: number) => roundValue(histogram.quantileMs(Math.min(1, Math.max(0, share))) ?? 0);

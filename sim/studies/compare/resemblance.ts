@@ -9,18 +9,18 @@ import { withScratchFolder } from '../../files.ts';
 import { readComparison } from '../../record/comparison-file.ts';
 import type { Resemblance, RunRecord } from '../../record/schema.ts';
 import type { TraceSpec } from '../../traffic/schema.ts';
-import { remediesOf } from './remedies.ts';
-import { compareTimes, isApart, MAX_LATENCY_RATIO, MIN_ANSWERS } from './resemblance-times.ts';
+import { findRemedies } from './remedies.ts';
+import { compareTimes, hasLatencyMismatch, MAX_LATENCY_RATIO, MIN_SAMPLES } from './resemblance-times.ts';
 
 /** The log is played until this many gets were answered, within the two limits below. */
-const ANSWERS = 5 * MIN_ANSWERS;
-const MAX_MS = 600_000;
+const WANTED_GETS = 5 * MIN_SAMPLES;
+const MAX_REPLAY_MS = 600_000;
 /** Queues need some time to form. */
-const MIN_MS = 3_000;
+const MIN_REPLAY_MS = 3_000;
 const WARMUP_MS = 1_000;
 
 /** Utilisation from which data nodes count as overloaded. */
-const OVERLOADED = 0.9;
+const OVERLOAD_UTILISATION = 0.9;
 
 /** A variant of a scenario, and how it may run. */
 interface Subject extends Pick<BatchPlan, 'root' | 'reference' | 'loaded' | 'jobs' | 'cache' | 'callLimitMs'> {
@@ -61,12 +61,12 @@ async function compareWithLog(
   const plan = await trafficOf(root, resolved, 1);
   const { replay } = plan;
   const gets = plan.logged(0)?.answers.find(({ op }) => op === 'get')?.tookMs.length ?? 0;
-  if (replay === undefined || gets < MIN_ANSWERS) return undefined;
+  if (replay === undefined || gets < MIN_SAMPLES) return undefined;
   onNote('comparing simulated latencies with those in the log');
-  const enoughMs = Math.min(MAX_MS, Math.max(MIN_MS, (ANSWERS * replay.lengthMs) / gets));
+  const enoughMs = Math.min(MAX_REPLAY_MS, Math.max(MIN_REPLAY_MS, (WANTED_GETS * replay.lengthMs) / gets));
   const duration = Math.floor(Math.min(enoughMs, replay.lengthMs));
   const warmup = Math.min(WARMUP_MS, Math.floor(duration / 10));
-  const sets = atLoggedPace(loaded, { ...traffic, from: replay.fromMs, duration }, warmup);
+  const sets = settingsForLoggedPace(loaded, { ...traffic, from: replay.fromMs, duration }, warmup);
   const compare = ({ scenario, operations }: RunRecord) => compareTimes(scenario.logged, operations);
   const record = await runOnce(subject, sets, interrupt);
   const { logged } = record.scenario;
@@ -82,18 +82,18 @@ async function compareWithLog(
     perSecond: Number(((1_000 * requests) / (duration - warmup)).toPrecision(3)),
     factor: MAX_LATENCY_RATIO,
     times,
-    remedies: isApart(times) && !isOverloaded(record) ? await remediesOf(cluster, times, attempt) : [],
+    remedies: hasLatencyMismatch(times) && !isOverloaded(record) ? await findRemedies(cluster, times, attempt) : [],
   };
 }
 
 /** With too few nodes for the log's load, no disk or network setting can match its times. */
 function isOverloaded({ nodes }: RunRecord): boolean {
   const busy = nodes.filter(({ role }) => role === 'data').flatMap(({ series }) => series.utilisation);
-  return busy.reduce((sum, share) => sum + share, 0) > OVERLOADED * busy.length;
+  return busy.reduce((sum, share) => sum + share, 0) > OVERLOAD_UTILISATION * busy.length;
 }
 
 /** Settings that play the same part of the log at its recorded pace, without faults. */
-function atLoggedPace(
+function settingsForLoggedPace(
   { overrides: sets, raw }: Subject['loaded'],
   { rate, until, timeScale, loops, ...traffic }: TraceSpec,
   warmup: number,

@@ -31,36 +31,39 @@ export async function loadWithTraffic(
     const stray = 'trace' in traffic ? undefined : wanted.find(({ origin }) => !PACE_OPTIONS.includes(origin));
     if (stray !== undefined)
       throw new UserError(`${stray.origin}: ${name} plays no recorded trace; accepted: with --trace FILE`);
-    return loadScenario(root, reference, [...sets, ...unpaced(traffic, options), ...wanted]);
+    return loadScenario(root, reference, [...sets, ...clearTracePace(traffic, options), ...wanted]);
   }
-  const others = sets.filter((set) => !isOfTraffic(set));
+  const others = sets.filter((set) => !isTrafficOverride(set));
   const own = await loadScenario(root, reference, others);
-  const chosen = [...sets.filter(isOfTraffic), ...wanted];
-  const start = { ...keptOf(own.scenario.traffic, chosen), trace: options.trace };
+  const chosen = [...sets.filter(isTrafficOverride), ...wanted];
+  const start = { ...fieldsKeptForTrace(own.scenario.traffic, chosen), trace: options.trace };
   const asked = await loadScenario(root, reference, [...others, ...overrides('study', { traffic: start }), ...chosen]);
   const { traffic, cluster } = asked.scenario;
   if (!('trace' in traffic)) throw new UserError("--trace: found other traffic in --set; accepted: a trace's fields");
   const trace = { ...traffic, largest: traffic.largest ?? deliverableBytes(cluster) };
-  const played = { ...trace, ...(await paceOf(root, asked, trace, options, chosen)), rate: undefined };
+  const played = { ...trace, ...(await choosePace(root, asked, trace, options, chosen)), rate: undefined };
   return loadScenario(root, reference, [...others, ...overrides('--trace', { traffic: withoutDefaults(played) })]);
 }
 
 /** A pace on the command line replaces the scenario's. */
-export function unpaced(traffic: TrafficSpec, { rate, timeScale }: Partial<SessionOptions>): readonly Override[] {
+export function clearTracePace(
+  traffic: TrafficSpec,
+  { rate, timeScale }: Partial<SessionOptions>,
+): readonly Override[] {
   if (!('trace' in traffic) || (rate ?? timeScale) === undefined) return [];
   return overrides('study', { traffic: { ...traffic, rate: undefined, timeScale: undefined } });
 }
 
 /** The fields of the scenario's traffic that carry over to a trace. A profile's pace does not. */
-function keptOf(traffic: TrafficSpec, chosen: readonly Override[]): object {
+function fieldsKeptForTrace(traffic: TrafficSpec, chosen: readonly Override[]): object {
   if ('loads' in traffic) return {};
   const { clients, duration, hottestKeyFactor, salt } = traffic;
-  const hasPace = 'trace' in traffic && traffic.timeScale !== 1 && !sets(chosen, 'rate');
+  const hasPace = 'trace' in traffic && traffic.timeScale !== 1 && !setsTrafficField(chosen, 'rate');
   return { clients, duration, hottestKeyFactor, salt, ...(hasPace ? { timeScale: traffic.timeScale } : {}) };
 }
 
 /** The user's own pace, or one that suits the cluster of the first variant. */
-async function paceOf(
+async function choosePace(
   root: string,
   loaded: LoadedScenario,
   trace: TraceSpec,
@@ -70,7 +73,7 @@ async function paceOf(
   const known = Object.keys(loaded.scenario.variants);
   const variant = variants.find((name) => known.includes(name)) ?? known[0] ?? '';
   const { scenario } = resolveVariant(loaded, variant);
-  const isPaced = trace.timeScale !== 1 || sets(chosen, 'timeScale') || trace.rate !== undefined;
+  const isPaced = trace.timeScale !== 1 || setsTrafficField(chosen, 'timeScale') || trace.rate !== undefined;
   if (!isPaced) return fittingPace(root, scenario, trace);
   const pacing = await pacingOf(root, scenario, trace);
   const pace = pacing.at(trace.rate === undefined ? trace.timeScale : pacing.timeScaleFor(trace.rate));
@@ -85,11 +88,11 @@ function withoutDefaults(trace: TraceSpec): object {
   );
 }
 
-function sets(chosen: readonly Override[], field: string): boolean {
+function setsTrafficField(chosen: readonly Override[], field: string): boolean {
   return chosen.some((each) => isAt(each, `traffic.${field}`));
 }
 
-function isOfTraffic({ path }: Override): boolean {
+function isTrafficOverride({ path }: Override): boolean {
   return path.startsWith('traffic.');
 }
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { answerOfStudy } from '../../../reports/answer/study.ts';
 import { duelStudy } from './answer.ts';
 import { around } from './testdata/standings.ts';
-import { type DuelFigures, judge } from './verdict.ts';
+import { type DuelFigures, judgeCase } from './verdict.ts';
 
 interface Case {
   /** The length of names and ingredients. */
@@ -15,7 +15,11 @@ interface Case {
 /** Each has the given latency in its worst case, against 20 ms. */
 function answer(aMs: number, bMs: number, { letters = 1, custom, availability = 1, violation = null }: Case = {}) {
   const worstOf = (ms: number, subject: string, opponent: string) => ({
-    ...judge(around(ms, subject.repeat(letters)), { ...around(20, opponent.repeat(letters)), availability }, 'lower'),
+    ...judgeCase(
+      around(ms, subject.repeat(letters)),
+      { ...around(20, opponent.repeat(letters)), availability },
+      'lower',
+    ),
     ingredients: ['a slow disk'.repeat(letters)],
     drawn: 1,
     isCustom: subject === custom,

@@ -10,13 +10,13 @@ import { BLACK, BLUE } from '../../../reports/page/colours.ts';
 import type { Objection } from '../../notices/duel.ts';
 import { type Notice, notice } from '../../notices/notice.ts';
 import type { Figure } from '../../record/schema.ts';
-import { pictureOf } from './picture.ts';
+import { duelChart } from './picture.ts';
 import type { DuelFigures, Standing, WorstCase } from './verdict.ts';
 
 type Compared = DuelFigures['figure'];
 
 /** With these the subject may well be worse, although its opponent is given no win. */
-const DOUBTFUL: readonly Objection[] = ['no-samples', 'unfinished', 'violated', 'fails-more'];
+const INCONCLUSIVE_OBJECTIONS: readonly Objection[] = ['no-samples', 'unfinished', 'violated', 'fails-more'];
 
 export function duelStudy(figures: DuelFigures, command: string): Study {
   const { figure, worst, base, cases, trials } = figures;
@@ -34,8 +34,8 @@ export function duelStudy(figures: DuelFigures, command: string): Study {
       values.flatMap((value) => (value === null ? [] : { title, variant, value })),
     ),
   );
-  const ranked = inOrder(worst);
-  const [asked, other] = isOwnUnbeaten(worst) ? [ranked[1], ranked[0]] : ranked;
+  const ranked = rankWorstCases(worst);
+  const [asked, other] = isCustomAlgorithmUnbeaten(worst) ? [ranked[1], ranked[0]] : ranked;
   const colours = worst.map((each) => (each === asked ? BLUE : BLACK));
   return {
     subject: `Duel of two ${figures.family}s · ${counted(cases, 'case')}, ${counted(trials, 'trial')}`,
@@ -49,24 +49,24 @@ export function duelStudy(figures: DuelFigures, command: string): Study {
         ...sides.map((side) => formatMean(side, figure)),
         difference === null && sides.some(({ atLeast }) => atLeast)
           ? 'unknown'
-          : differenceText(difference, figure.unit),
+          : formatDifference(difference, figure.unit),
         verdict,
       ]),
     },
     picture: {
       title: `${figure.label}, seed by seed`,
       caption: `Each mark is one run on a seed that the search did not use; ${figure.better} is better.`,
-      spec: (widthPx) => pictureOf(points, names, colours, figure, widthPx),
+      spec: (widthPx) => duelChart(points, names, colours, figure, widthPx),
     },
     notices: noticesOf(figures),
     more: ranked.map(describeCase),
-    steps: stepsOf(figures),
+    steps: nextSteps(figures),
     command,
   };
 }
 
 /** A confirmed loss comes first; of two, that of the user's own algorithm, or else the larger. */
-function inOrder([one, other]: DuelFigures['worst']): DuelFigures['worst'] {
+function rankWorstCases([one, other]: DuelFigures['worst']): DuelFigures['worst'] {
   const size = ({ difference }: WorstCase) => Math.abs(difference?.relative?.value ?? 0);
   const lead =
     Number(other.confirmed) - Number(one.confirmed) ||
@@ -76,13 +76,13 @@ function inOrder([one, other]: DuelFigures['worst']): DuelFigures['worst'] {
 }
 
 /** The user asks where their own algorithm loses, so that is answered even if only its shipped opponent does. */
-function isOwnUnbeaten(worst: DuelFigures['worst']): boolean {
-  const [first, second] = inOrder(worst);
+function isCustomAlgorithmUnbeaten(worst: DuelFigures['worst']): boolean {
+  const [first, second] = rankWorstCases(worst);
   return !first.isCustom && second.isCustom && !second.confirmed;
 }
 
 function answerOf({ worst, figure, cases, violation }: DuelFigures): Pick<Study, 'headline' | 'why'> {
-  const [first, second] = inOrder(worst);
+  const [first, second] = rankWorstCases(worst);
   const label = shorten(inSentence(figure.label), 40);
   const values = ({ subject, opponent }: WorstCase) =>
     `${formatMean(subject, figure)} against ${formatMean(opponent, figure)}`;
@@ -101,7 +101,7 @@ function answerOf({ worst, figure, cases, violation }: DuelFigures): Pick<Study,
       headline: `No difference in ${label} was confirmed in a search of ${cases} cases`,
       why: [`Neither ${first.subject.variant} nor ${second.subject.variant} lost its worst case on fresh seeds`],
     };
-  if (isOwnUnbeaten(worst)) {
+  if (isCustomAlgorithmUnbeaten(worst)) {
     const [own, other] = [second, first].map(({ subject }) => shorten(subject.variant, 24));
     return {
       headline: `In ${cases} cases, no loss of ${own} to ${other} was confirmed`,
@@ -134,7 +134,7 @@ function keyFigureOf({ subject, opponent, ingredients, confirmed }: WorstCase, f
   return { label, value: formatMean(subject, figure), note };
 }
 
-function differenceText(difference: PairedDifference | null, unit: Figure['unit']): string {
+function formatDifference(difference: PairedDifference | null, unit: Figure['unit']): string {
   if (difference === null) return NO_SAMPLE;
   if (difference.probability > ALPHA) return 'not significant';
   return `${formatEffectSize(difference, unit)} ${difference.absolute.value > 0 ? 'higher' : 'lower'}`;
@@ -152,8 +152,8 @@ function describeCase({ subject, opponent, ingredients, drawn }: WorstCase): str
   );
 }
 
-function stepsOf({ worst, violation }: DuelFigures): NonNullable<Study['steps']> {
-  const losses = inOrder(worst).filter(({ confirmed }) => confirmed);
+function nextSteps({ worst, violation }: DuelFigures): NonNullable<Study['steps']> {
+  const losses = rankWorstCases(worst).filter(({ confirmed }) => confirmed);
   return [
     ...(violation === null ? [] : [{ title: 'To replay the violation', lines: [violation.command] }]),
     ...(losses.length === 0 ? [] : [{ title: 'To see why', lines: losses.map(({ command }) => command) }]),
@@ -165,9 +165,9 @@ function noticesOf({ family, worst, base, cases, trials }: DuelFigures): Notice[
   const unconfirmed = worst.flatMap(({ subject, opponent, ingredients, objection }) => {
     if (objection === null) return [];
     const facts = { subject: subject.variant, opponent: opponent.variant, ingredients, objection };
-    return notice('duel-unconfirmed', DOUBTFUL.includes(objection) ? 'decisive' : 'detail', facts);
+    return notice('duel-unconfirmed', INCONCLUSIVE_OBJECTIONS.includes(objection) ? 'decisive' : 'detail', facts);
   });
-  const isOpen = unconfirmed.length === worst.length || isOwnUnbeaten(worst);
+  const isOpen = unconfirmed.length === worst.length || isCustomAlgorithmUnbeaten(worst);
   return [
     ...unconfirmed,
     notice('duel-search', isOpen ? 'decisive' : 'detail', { cases, trials }),

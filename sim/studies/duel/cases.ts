@@ -32,7 +32,7 @@ interface Base {
 export const DEFAULT_CASES = 40;
 
 /** Moves take more time to show than queues, and fewer requests. */
-const OF_MOVES: Base = { nodes: 9, seconds: 24, rate: 50, favoured: ['add-nodes', 'drain', 'set-weight'] };
+const DATA_MOVEMENT_BASE: Base = { nodes: 9, seconds: 24, rate: 50, favoured: ['add-nodes', 'drain', 'set-weight'] };
 
 export const BASES: Readonly<Record<Family, Base>> = {
   balancer: {
@@ -41,8 +41,8 @@ export const BASES: Readonly<Record<Family, Base>> = {
     rate: 200,
     favoured: ['slow-disk', 'slow-cpu', 'disk-stalls', 'pause', 'crash', 'delay', 'fast-errors'],
   },
-  placement: OF_MOVES,
-  rebalancer: OF_MOVES,
+  placement: DATA_MOVEMENT_BASE,
+  rebalancer: DATA_MOVEMENT_BASE,
 };
 
 /** Slow disks form queues with few requests, which keeps trials cheap. */
@@ -68,9 +68,12 @@ export function scenarioOf(family: Family, ingredients: Case): ScenarioInput {
   return ingredients.flatMap(({ set }) => set ?? []).reduce<unknown>(withSetting, base) as ScenarioInput;
 }
 
-type Drawn = Omit<Ingredient, 'kind'>;
+type DrawnIngredient = Omit<Ingredient, 'kind'>;
 
-const setting = (text: string, path: string, value: unknown): Drawn => ({ text, set: [{ path, value }] });
+const settingIngredient = (text: string, path: string, value: unknown): DrawnIngredient => ({
+  text,
+  set: [{ path, value }],
+});
 
 const WEIGHTS = [0.1, 0.3, 0.5, 1, 1, 1, 1.5, 3, 5];
 /** Of disks, in times the usual speed. */
@@ -92,31 +95,35 @@ function drawForNodes(draws: Draws, { nodes }: Base, values: readonly number[]) 
   return { what, list: drawn.join('/'), set };
 }
 
-const seekAt = (speed: number) => `${SEEK_MS / speed}ms`;
+const seekTimeAtSpeed = (speed: number) => `${SEEK_MS / speed}ms`;
 
 /** Ingredients other than faults. The traffic that `fuzz` draws is made for conflicts, and is too thin for queues. */
-const CONDITIONS: Readonly<Record<string, (draws: Draws, base: Base) => Drawn>> = {
+const CONDITIONS: Readonly<Record<string, (draws: Draws, base: Base) => DrawnIngredient>> = {
   load(draws, { rate }) {
     const raised = rate * draws.pick([1.25, 1.5, 2]);
-    return setting(`${raised} requests/s`, 'traffic.rate', raised);
+    return settingIngredient(`${raised} requests/s`, 'traffic.rate', raised);
   },
   skew(draws) {
     const exponent = draws.pick([0.9, 1.3, 1.8]);
-    return setting(`skewed keys (Zipf ${exponent})`, 'traffic.keys.popularity', { kind: 'zipf', exponent });
+    return settingIngredient(`skewed keys (Zipf ${exponent})`, 'traffic.keys.popularity', { kind: 'zipf', exponent });
   },
   arrivals(draws) {
-    if (draws.coin(0.4)) return setting('evenly paced requests', 'traffic.arrivals', { kind: 'constant' });
+    if (draws.coin(0.4)) return settingIngredient('evenly paced requests', 'traffic.arrivals', { kind: 'constant' });
     const factor = draws.pick([3, 8]);
-    return setting(`bursts of ${factor} × the rate`, 'traffic.arrivals', { kind: 'mmpp', factor, burst: 100 });
+    return settingIngredient(`bursts of ${factor} × the rate`, 'traffic.arrivals', {
+      kind: 'mmpp',
+      factor,
+      burst: 100,
+    });
   },
   sizes(draws) {
     const percent = draws.pick([3, 10]);
     const sizes = { kind: 'bimodal', smallBytes: '16kb', largeBytes: '4mb', largeShare: percent / 100 };
-    return setting(`${percent} % large objects`, 'traffic.sizes', sizes);
+    return settingIngredient(`${percent} % large objects`, 'traffic.sizes', sizes);
   },
   writes(draws) {
     const put = draws.pick([10, 25]);
-    return setting(`${put} % writes`, 'traffic.mix', { get: 100 - put, put });
+    return settingIngredient(`${put} % writes`, 'traffic.mix', { get: 100 - put, put });
   },
   'hot-key'(draws, { seconds }) {
     const percent = draws.pick([20, 40, 70]);
@@ -135,7 +142,7 @@ const CONDITIONS: Readonly<Record<string, (draws: Draws, base: Base) => Drawn>> 
   },
   gateways(draws) {
     const count = draws.pick([1, 6, 12]);
-    return setting(count === 1 ? 'one gateway' : `${count} gateways`, 'cluster.gateways.count', count);
+    return settingIngredient(count === 1 ? 'one gateway' : `${count} gateways`, 'cluster.gateways.count', count);
   },
   weights(draws, base) {
     const { what, list, set } = drawForNodes(draws, base, WEIGHTS);
@@ -143,22 +150,25 @@ const CONDITIONS: Readonly<Record<string, (draws: Draws, base: Base) => Drawn>> 
   },
   speeds(draws, base) {
     const { what, list, set } = drawForNodes(draws, base, SPEEDS);
-    return { text: `${what} of ${list} × the speed`, set: set('disk.seek', seekAt) };
+    return { text: `${what} of ${list} × the speed`, set: set('disk.seek', seekTimeAtSpeed) };
   },
   /** Disks of several generations, whose weights say so. */
   generations(draws, base) {
     const { what, list, set } = drawForNodes(draws, base, SPEEDS);
-    return { text: `${what} of ${list} × the speed and weight`, set: [...set('disk.seek', seekAt), ...set('weight')] };
+    return {
+      text: `${what} of ${list} × the speed and weight`,
+      set: [...set('disk.seek', seekTimeAtSpeed), ...set('weight')],
+    };
   },
   distance(draws) {
     const meanMs = draws.pick([3, 15]);
     const latency = { kind: 'lognormal', meanMs, sigma: 0.3 };
-    return setting(`${meanMs} ms between zones`, 'cluster.network.latency.cross-zone', latency);
+    return settingIngredient(`${meanMs} ms between zones`, 'cluster.network.latency.cross-zone', latency);
   },
 };
 
 /** A fault as `fuzz` draws it, but long enough to show. It spares some data nodes, so that there is a choice. */
-function drawFault(draws: Draws, family: Family, kind: string): Drawn | undefined {
+function drawFault(draws: Draws, family: Family, kind: string): DrawnIngredient | undefined {
   const { nodes, seconds } = BASES[family];
   const cluster = scenarioSchema.shape.cluster.parse({ data: { count: nodes, standby: 1 } });
   const source = FAULT_SOURCES.find((each) => each.kind === kind);
@@ -192,7 +202,7 @@ function drawKind(draws: Draws, family: Family): string {
 }
 
 /** The case with an ingredient in place of any of its kind; unchanged if the store need not survive the result. */
-function including(family: Family, ingredients: Case, added: Ingredient): Case {
+function withIngredient(family: Family, ingredients: Case, added: Ingredient): Case {
   const others = ingredients.filter(({ kind }) => kind !== added.kind);
   const all = [...others, added].sort((a, b) => byName(a.kind, b.kind));
   // An ingredient that another one overrides would be named, but not played.
@@ -201,32 +211,37 @@ function including(family: Family, ingredients: Case, added: Ingredient): Case {
   return withinTolerance(scenarioOf(family, all)) ? all : ingredients;
 }
 
-function withDrawn(draws: Draws, family: Family, ingredients: Case, kind = drawKind(draws, family)): Case {
+function withRandomIngredient(draws: Draws, family: Family, ingredients: Case, kind = drawKind(draws, family)): Case {
   const drawn = CONDITIONS[kind]?.(draws, BASES[family]) ?? drawFault(draws, family, kind);
-  return drawn === undefined ? ingredients : including(family, ingredients, { kind, ...drawn });
+  return drawn === undefined ? ingredients : withIngredient(family, ingredients, { kind, ...drawn });
 }
 
 /** Each condition and each favoured fault alone. Most weaknesses show under one, and then need no shrinking. */
-export function singleCases(draws: Draws, family: Family): Case[] {
+export function singleIngredientCases(draws: Draws, family: Family): Case[] {
   const kinds = [...Object.keys(CONDITIONS), ...BASES[family].favoured];
-  return draws.take(kinds, kinds.length).map((kind) => withDrawn(draws, family, [], kind));
+  return draws.take(kinds, kinds.length).map((kind) => withRandomIngredient(draws, family, [], kind));
 }
 
 /** Up to four ingredients: more would mask each other. */
 export function drawCase(draws: Draws, family: Family): Case {
   let ingredients: Case = [];
-  for (let left = draws.whole(2, 4); left > 0; left--) ingredients = withDrawn(draws, family, ingredients);
+  for (let left = draws.whole(2, 4); left > 0; left--) ingredients = withRandomIngredient(draws, family, ingredients);
   return ingredients;
 }
 
 /** A neighbour of a case: one ingredient is added, drawn again, or taken from another good case. */
-export function mutated(draws: Draws, family: Family, ingredients: Case, other: Case): Case {
+export function mutateCase(draws: Draws, family: Family, ingredients: Case, other: Case): Case {
   const [borrowed] = draws.take(other, 1);
-  if (borrowed !== undefined && draws.coin(0.3)) return including(family, ingredients, borrowed);
-  return withDrawn(draws, family, ingredients, draws.coin(0.4) ? draws.take(ingredients, 1)[0]?.kind : undefined);
+  if (borrowed !== undefined && draws.coin(0.3)) return withIngredient(family, ingredients, borrowed);
+  return withRandomIngredient(
+    draws,
+    family,
+    ingredients,
+    draws.coin(0.4) ? draws.take(ingredients, 1)[0]?.kind : undefined,
+  );
 }
 
 /** Equal for equal cases. */
-export function keyOf(ingredients: Case): string {
+export function caseKey(ingredients: Case): string {
   return ingredients.map(({ text }) => text).join('; ');
 }

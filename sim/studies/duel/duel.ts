@@ -5,7 +5,7 @@ import { ln } from '../../math.ts';
 import type { Figure } from '../../record/schema.ts';
 import { Draws } from '../../search/draws.ts';
 import { parts, type Reducer, shrink } from '../../search/shrink.ts';
-import { type Case, drawCase, keyOf, mutated, singleCases } from './cases.ts';
+import { type Case, caseKey, drawCase, mutateCase, singleIngredientCases } from './cases.ts';
 
 /** What a duel needs of one trial. */
 export interface Outcome {
@@ -54,12 +54,12 @@ const FINAL_SEEDS = [...SEARCH_SEEDS, 1_000_004, 1_000_005, 1_000_006];
 /** A case with a smaller gap on one seed gets no further seed. */
 export const MIN_GAP = 0.01;
 /** Mutations of each contestant's worst cases in one generation. */
-const OFFSPRING = 5;
+const MUTATIONS_PER_GENERATION = 5;
 /** Share of its score that a case may lose by shrinking. */
-const SLACK = 0.25;
+const MAX_SHRINK_LOSS = 0.25;
 
 /** Added to both values before their ratio is taken, since a figure may be 0. */
-const NEGLIGIBLE: Readonly<Record<Figure['unit'], number>> = {
+const RATIO_OFFSETS: Readonly<Record<Figure['unit'], number>> = {
   ms: 1,
   s: 0.1,
   bytes: 100_000,
@@ -69,9 +69,9 @@ const NEGLIGIBLE: Readonly<Record<Figure['unit'], number>> = {
   'per-second': 1,
 };
 
-const FEWER: Reducer<Case> = {
+const INGREDIENT_REDUCER: Reducer<Case> = {
   name: 'ingredients',
-  steps: (ingredients) => [...parts(ingredients)].map(([value, without]) => ({ change: keyOf(without), value })),
+  steps: (ingredients) => [...parts(ingredients)].map(([value, without]) => ({ change: caseKey(without), value })),
 };
 
 /**
@@ -80,7 +80,7 @@ const FEWER: Reducer<Case> = {
  */
 export async function duel(plan: DuelPlan, playOnce: Play, onStage: (text: string) => void): Promise<DuelResult> {
   const { family, cases } = plan;
-  const play = memoized(playOnce);
+  const play = memoizePlay(playOnce);
   const draws = new Draws(plan.seed, 'duel');
   const tried = new Map<string, Case>([['', []]]);
   const add = (count: number, draw: () => Case) => {
@@ -88,56 +88,56 @@ export async function duel(plan: DuelPlan, playOnce: Play, onStage: (text: strin
     for (let attempt = 0; tried.size < wanted; attempt++) {
       // A long search may have tried all likely neighbours of a case.
       const drawn = attempt < 20 * count ? draw() : drawCase(draws, family);
-      tried.set(keyOf(drawn), drawn);
+      tried.set(caseKey(drawn), drawn);
     }
   };
   const rank = (seeds = SEARCH_SEEDS, count = 2) => {
     onStage(`searching, ${tried.size} of ${cases} cases`);
-    return both((loser) => leaders([...tried.values()], gapOf(play, loser), seeds, count));
+    return forBothSides((loser) => highestScoringCases([...tried.values()], gapMeasurer(play, loser), seeds, count));
   };
-  const singles = singleCases(draws, family);
+  const singles = singleIngredientCases(draws, family);
   add(Math.ceil((cases + singles.length) / 2), () => singles.pop() ?? drawCase(draws, family));
   let leading = await rank();
   while (tried.size < cases) {
     for (const [first = [], second = []] of leading.map((side) => side.map(({ ingredients }) => ingredients)))
-      add(OFFSPRING, () =>
-        draws.coin(0.7) ? mutated(draws, family, first, second) : mutated(draws, family, second, first),
+      add(MUTATIONS_PER_GENERATION, () =>
+        draws.coin(0.7) ? mutateCase(draws, family, first, second) : mutateCase(draws, family, second, first),
       );
     leading = await rank();
   }
   leading = await rank(FINAL_SEEDS, 1);
   onStage('shrinking');
-  const found = await both((loser) => shrunk(leading[loser][0], gapOf(play, loser)));
+  const found = await forBothSides((loser) => shrinkCase(leading[loser][0], gapMeasurer(play, loser)));
   onStage(`confirming on ${plan.seeds} fresh seeds`);
   const confirm = (ingredients: Case) => Promise.all(firstSeeds(plan.seeds).map((seed) => play(ingredients, seed)));
   const [plain, worst] = await Promise.all([
     confirm([]),
-    both(async (loser) => ({ ...found[loser], outcomes: await confirm(found[loser].ingredients) })),
+    forBothSides(async (loser) => ({ ...found[loser], outcomes: await confirm(found[loser].ingredients) })),
   ]);
   return { worst, plain, tried: tried.size };
 }
 
-export function both<T>(work: (contestant: 0 | 1) => Promise<T>): Promise<Pair<T>> {
+export function forBothSides<T>(work: (contestant: 0 | 1) => Promise<T>): Promise<Pair<T>> {
   return Promise.all([work(0), work(1)]);
 }
 
 /** The logarithm of how many times worse one contestant is; minus infinity where the other has not done its job. */
 type Gap = (ingredients: Case, seed: number) => Promise<number>;
 
-function gapOf(play: Play, side: 0 | 1): Gap {
-  return async (ingredients, seed) => gapIn(await play(ingredients, seed), side);
+function gapMeasurer(play: Play, side: 0 | 1): Gap {
+  return async (ingredients, seed) => logRatioGap(await play(ingredients, seed), side);
 }
 
-export function gapIn([one, other]: Pair<Outcome>, side: 0 | 1): number {
+export function logRatioGap([one, other]: Pair<Outcome>, side: 0 | 1): number {
   const [loser, winner] = side === 0 ? [one, other] : [other, one];
   const { value, atLeast, unit, better } = winner.figure;
   const isFit = winner.violated.length === 0 && !failsMoreRequests(winner.availability, loser.availability);
   if (!isFit || atLeast || value === null || loser.figure.value === null) return -Infinity;
-  const gap = ln((loser.figure.value + NEGLIGIBLE[unit]) / (value + NEGLIGIBLE[unit]));
+  const gap = ln((loser.figure.value + RATIO_OFFSETS[unit]) / (value + RATIO_OFFSETS[unit]));
   return better === 'lower' ? gap : -gap;
 }
 
-interface Scored {
+interface ScoredCase {
   readonly ingredients: Case;
   /** The smallest gap over the search's seeds, so that one lucky seed wins nothing. */
   score: number;
@@ -145,8 +145,13 @@ interface Scored {
 }
 
 /** The cases with the highest score. A further seed can only lower a score, so only cases that lead get one. */
-async function leaders(cases: readonly Case[], gap: Gap, seeds: number[], count: number): Promise<readonly Scored[]> {
-  const all = cases.map((ingredients): Scored => ({ ingredients, score: Infinity, seedsLeft: [...seeds] }));
+async function highestScoringCases(
+  cases: readonly Case[],
+  gap: Gap,
+  seeds: number[],
+  count: number,
+): Promise<readonly ScoredCase[]> {
+  const all = cases.map((ingredients): ScoredCase => ({ ingredients, score: Infinity, seedsLeft: [...seeds] }));
   for (let open = all; open.some(({ seedsLeft }) => seedsLeft.length > 0); open = all.slice(0, count)) {
     await Promise.all(
       open.map(async (each) => {
@@ -160,22 +165,22 @@ async function leaders(cases: readonly Case[], gap: Gap, seeds: number[], count:
   return all.slice(0, count);
 }
 
-async function shrunk(found: Scored | undefined, gap: Gap): Promise<Omit<Finding, 'outcomes'>> {
+async function shrinkCase(found: ScoredCase | undefined, gap: Gap): Promise<Omit<Finding, 'outcomes'>> {
   const { ingredients = [], score = 0 } = found ?? {};
-  const least = score - SLACK * Math.abs(score);
+  const least = score - MAX_SHRINK_LOSS * Math.abs(score);
   const keepsGap = async (fewer: Case) => {
     for (const seed of score < MIN_GAP ? SEARCH_SEEDS.slice(0, 1) : FINAL_SEEDS)
       if ((await gap(fewer, seed)) < least) return false;
     return true;
   };
-  const { value } = await shrink(ingredients, [FEWER], keyOf, keepsGap, { budget: Infinity });
+  const { value } = await shrink(ingredients, [INGREDIENT_REDUCER], caseKey, keepsGap, { budget: Infinity });
   return { ingredients: value, drawn: ingredients.length };
 }
 
-function memoized(play: Play): Play {
+function memoizePlay(play: Play): Play {
   const known = new Map<string, ReturnType<Play>>();
   return (ingredients, seed) => {
-    const key = `${seed} ${keyOf(ingredients)}`;
+    const key = `${seed} ${caseKey(ingredients)}`;
     const outcomes = known.get(key) ?? play(ingredients, seed);
     known.set(key, outcomes);
     return outcomes;

@@ -14,10 +14,10 @@ import { type CheckResult, isViolated, type RunRecord } from '../../record/schem
 import { SCRIPT_CHECK } from '../../search/judge.ts';
 import { BASES, type Case, DEFAULT_CASES, scenarioOf } from './cases.ts';
 import { type Contestant, contestantsOf, familyOf, slugOf, variantsOf } from './contestants.ts';
-import { both, duel, type Finding, type Outcome, type Pair, type Play } from './duel.ts';
-import { type WorstSoFar, WorstWatch } from './so-far.ts';
+import { duel, type Finding, forBothSides, type Outcome, type Pair, type Play } from './duel.ts';
 import { ContestantFailure, type RunScenario, withScenarioRunner } from './trials.ts';
-import { type DuelFigures, judge, standingOf } from './verdict.ts';
+import { type DuelFigures, judgeCase, standingOf } from './verdict.ts';
+import { WorstCaseTracker, type WorstSoFar } from './worst-case-tracker.ts';
 
 export interface MatchOptions {
   readonly family?: Family;
@@ -39,13 +39,13 @@ export interface DuelProgress {
   readonly worst: readonly WorstSoFar[];
 }
 
-export const USUAL_FIGURE: Readonly<Record<Family, string>> = {
+export const DEFAULT_FIGURES: Readonly<Record<Family, string>> = {
   balancer: 'getP99Ms',
   placement: 'ownedPeakToMean',
   rebalancer: 'busyPeakToMean',
 };
 
-function figureOf(name: string): DuelFigures['figure'] {
+function findFigure(name: string): DuelFigures['figure'] {
   // An algorithm that leaves work undone would win in bytesMovedOverLeast.
   const known = FIGURES.filter((each) => each.better !== 'neither' && each.name !== 'bytesMovedOverLeast');
   const found = known.find((each) => each.name === name);
@@ -73,19 +73,21 @@ interface Violation {
 /** Plays a duel between two algorithms as the user named them, and saves the scenarios that it finds. */
 export async function playMatch(root: string, words: Pair<string>, options: MatchOptions) {
   const family = options.family ?? (await familyOf(root, words));
-  const figure = figureOf(options.figure ?? USUAL_FIGURE[family]);
+  const figure = findFigure(options.figure ?? DEFAULT_FIGURES[family]);
   const pair = await contestantsOf(root, family, words);
   const name = pair.map(slugOf).join('-vs-');
   const match = { root, folder: resolve(root, options.out, name), family, pair, figure };
   await claimFolder(match.folder, {
     ...STUDY_FILES,
-    ...Object.fromEntries([FAILURE, ...pair.map(worstCaseOf)].map((each) => [`${each}.yaml`, 'scenario of a duel'])),
+    ...Object.fromEntries(
+      [FAILURE_SCENARIO, ...pair.map(worstCaseName)].map((each) => [`${each}.yaml`, 'scenario of a duel']),
+    ),
   });
 
-  const { worst, plain, tried, trials, violations } = await search(match, options);
-  removeOwn(join(match.folder, `${FAILURE}.yaml`), 'scenario of a duel');
+  const { worst, plain, tried, trials, violations } = await runSearch(match, options);
+  removeOwn(join(match.folder, `${FAILURE_SCENARIO}.yaml`), 'scenario of a duel');
   const { nodes, seconds, rate } = BASES[family];
-  const { subject, opponent, difference } = judged(match, 0, plain);
+  const { subject, opponent, difference } = judgeSide(match, 0, plain);
   const incorrect = violations.filter(({ checks }) => checks.some(({ kind }) => kind === 'correctness'));
   const gravest = incorrect.length > 0 ? incorrect : violations;
   const [smallest] = gravest.toSorted((a, b) => a.ingredients.length - b.ingredients.length);
@@ -98,7 +100,7 @@ export async function playMatch(root: string, words: Pair<string>, options: Matc
   const figures: DuelFigures = {
     family,
     figure,
-    worst: await both((side) => saveFinding(match, side, worst[side])),
+    worst: await forBothSides((side) => saveFinding(match, side, worst[side])),
     base: { nodes, seconds, rate, subject, opponent, difference },
     cases: tried,
     trials,
@@ -107,11 +109,11 @@ export async function playMatch(root: string, words: Pair<string>, options: Matc
   return { name, figures, violated: smallest?.checks ?? [] };
 }
 
-async function search(match: Match, options: MatchOptions) {
+async function runSearch(match: Match, options: MatchOptions) {
   const { cases = DEFAULT_CASES } = options;
   const plan = { family: match.family, seed: options.seed, cases, seeds: options.confirm };
   const violations: Violation[] = [];
-  const watch = new WorstWatch([match.pair[0].variant, match.pair[1].variant]);
+  const watch = new WorstCaseTracker([match.pair[0].variant, match.pair[1].variant]);
   let trials = 0;
   let stage = '';
   const show = (text: string) => {
@@ -121,7 +123,7 @@ async function search(match: Match, options: MatchOptions) {
   const playWith =
     (run: RunScenario): Play =>
     async (ingredients, seed) => {
-      const outcomes = await playing(match, run, violations)(ingredients, seed);
+      const outcomes = await casePlayer(match, run, violations)(ingredients, seed);
       trials += outcomes.length;
       watch.add(ingredients, outcomes);
       show(stage);
@@ -141,7 +143,7 @@ async function search(match: Match, options: MatchOptions) {
 }
 
 /** Plays cases as scenarios, and adds to `violations`. */
-function playing({ family, pair, figure }: Match, run: RunScenario, violations: Violation[]): Play {
+function casePlayer({ family, pair, figure }: Match, run: RunScenario, violations: Violation[]): Play {
   return async (ingredients, seed) => {
     const records = await run({ ...scenarioOf(family, ingredients), variants: variantsOf(family, pair) }, seed);
     const outcomeOf = ({ variant }: Contestant): Outcome => {
@@ -160,22 +162,22 @@ function playing({ family, pair, figure }: Match, run: RunScenario, violations: 
   };
 }
 
-function judged({ pair, figure }: Match, side: 0 | 1, outcomes: readonly Pair<Outcome>[]) {
+function judgeSide({ pair, figure }: Match, side: 0 | 1, outcomes: readonly Pair<Outcome>[]) {
   const standing = (of: 0 | 1) =>
     standingOf(
       pair[of].variant,
       outcomes.map((each) => each[of]),
     );
-  return judge(standing(side), standing(side === 0 ? 1 : 0), figure.better);
+  return judgeCase(standing(side), standing(side === 0 ? 1 : 0), figure.better);
 }
 
 async function saveFinding(match: Match, side: 0 | 1, { ingredients, drawn, outcomes }: Finding) {
-  const verdict = judged(match, side, outcomes);
+  const verdict = judgeSide(match, side, outcomes);
   const { subject, opponent, reason } = verdict;
   const texts = ingredients.map(({ text }) => text);
-  const file = await save(match, {
+  const file = await saveScenario(match, {
     ...scenarioOf(match.family, ingredients),
-    name: worstCaseOf(match.pair[side]),
+    name: worstCaseName(match.pair[side]),
     question: `Does ${subject.variant} lose to ${opponent.variant} ${describeIngredients(texts)}?`,
     hypothesis: reason === null ? 'It does: a duel confirmed it.' : `A duel did not confirm it: ${reason}.`,
     baseline: opponent.variant,
@@ -186,19 +188,19 @@ async function saveFinding(match: Match, side: 0 | 1, { ingredients, drawn, outc
   return { ingredients: texts, drawn, isCustom: isPath(match.pair[side].name), ...verdict, file, command };
 }
 
-const FAILURE = 'failure';
+const FAILURE_SCENARIO = 'failure';
 
-function worstCaseOf(contestant: Contestant): string {
+function worstCaseName(contestant: Contestant): string {
   return `worst-for-${slugOf(contestant)}`;
 }
 
 /** Gives the command that replays the trial. */
 async function saveFailure(match: Match, input: ScenarioInput, seed: number): Promise<string> {
-  const file = await save(match, { ...input, name: FAILURE, question: `What fails on seed ${seed}?` });
+  const file = await saveScenario(match, { ...input, name: FAILURE_SCENARIO, question: `What fails on seed ${seed}?` });
   return `${commandLine('run')} ${quoted(file)} --seeds ${seed},`;
 }
 
-async function save({ root, folder, family, pair }: Match, input: ScenarioInput): Promise<string> {
+async function saveScenario({ root, folder, family, pair }: Match, input: ScenarioInput): Promise<string> {
   const file = join(folder, `${input.name}.yaml`);
   await writeOwn(file, 'scenario of a duel', stringify({ ...input, variants: variantsOf(family, pair, folder) }));
   return placeOf(root, file);

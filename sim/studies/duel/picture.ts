@@ -4,7 +4,7 @@ import { variantColour } from '../../../reports/charts/parts/layers.ts';
 import type { DuelFigures } from './verdict.ts';
 
 /** A row for each case, with a mark for each run. `colours` go by `names`. */
-export function pictureOf(
+export function duelChart(
   points: readonly { readonly title: string; readonly variant: string; readonly value: number }[],
   names: readonly string[],
   colours: readonly number[],

@@ -20,7 +20,7 @@ interface Trial {
 export type Standing = ReturnType<typeof standingOf>;
 
 /** Whether `subject` does worse than `opponent` in one case. */
-export interface Judged {
+export interface CaseVerdict {
   readonly confirmed: boolean;
   readonly subject: Standing;
   readonly opponent: Standing;
@@ -47,7 +47,7 @@ export function standingOf(variant: string, trials: readonly Trial[]) {
  * Applies the test of `compare`. Only one direction counts, which halves its error, so both findings of a duel together
  * keep {@link ALPHA}.
  */
-export function judge(subject: Standing, opponent: Standing, better: Figure['better']): Judged {
+export function judgeCase(subject: Standing, opponent: Standing, better: Figure['better']): CaseVerdict {
   const difference = pairedDifference(opponent.values, subject.values);
   const findObjection = (): Objection | null => {
     if (difference === null || difference.pairs < subject.values.length) return 'no-samples';
@@ -69,7 +69,7 @@ export function judge(subject: Standing, opponent: Standing, better: Figure['bet
 }
 
 /** The worst case that the search found for its subject. */
-export interface WorstCase extends Judged {
+export interface WorstCase extends CaseVerdict {
   readonly ingredients: readonly string[];
   /** Number of ingredients before shrinking. */
   readonly drawn: number;
@@ -85,7 +85,7 @@ export interface DuelFigures {
   readonly figure: Pick<Figure, 'label' | 'unit' | 'better'> & { readonly name: string };
   readonly worst: readonly [WorstCase, WorstCase];
   /** The case without ingredients. */
-  readonly base: Pick<Judged, 'subject' | 'opponent' | 'difference'> & {
+  readonly base: Pick<CaseVerdict, 'subject' | 'opponent' | 'difference'> & {
     readonly nodes: number;
     readonly seconds: number;
     readonly rate: number;

@@ -12,16 +12,16 @@ import {
 } from '../../../reports/answer/format.ts';
 import type { Study } from '../../../reports/answer/study.ts';
 import type { DurabilityResult, Row } from './durability.ts';
-import { ageOf, assumptionNotes, methodNotes, noticesOf } from './notes.ts';
-import { pictureOf } from './picture.ts';
+import { assumptionNotes, formatDriveAge, methodNotes, noticesOf } from './notes.ts';
+import { riskChart } from './picture.ts';
 
-const BRIEF_POOLS = 3;
+const MAX_BRIEF_POOLS = 3;
 /** A smaller change of the risk, or of the size of a loss, is within what the assumptions leave open. */
-const MIN_FACTOR = 2;
+const MIN_SIGNIFICANT_FACTOR = 2;
 
 type Risk = Pick<Row, 'probability' | 'low' | 'high'>;
 type Pool = DurabilityResult['pools'][number];
-type Named = Omit<Pool, 'dataShare'>;
+type NamedRisk = Omit<Pool, 'dataShare'>;
 
 /** @param replay - The command that plays one loss. */
 export function durabilityStudy(
@@ -32,14 +32,17 @@ export function durabilityStudy(
 ): Study {
   const [base] = result.durability;
   const { nodes, hosts } = result.assumptions.cluster;
-  const designs = result.durability.map((row) => ({ ...row, name: nameOf(row, base, result.pools) }));
-  const pools = result.pools.map((pool) => ({ ...pool, name: `· ${shorten(pool.name, 24)}: ${redundancyOf(pool)}` }));
-  const rowsWith = (most: number): readonly Named[] =>
-    designs.flatMap<Named>((row, i) => (i === 0 && pools.length > 1 ? [row, ...pools.slice(0, most)] : row));
-  const cellsOf = (row: Named) => [
+  const designs = result.durability.map((row) => ({ ...row, name: designLabel(row, base, result.pools) }));
+  const pools = result.pools.map((pool) => ({
+    ...pool,
+    name: `· ${shorten(pool.name, 24)}: ${formatRedundancy(pool)}`,
+  }));
+  const rowsWith = (most: number): readonly NamedRisk[] =>
+    designs.flatMap<NamedRisk>((row, i) => (i === 0 && pools.length > 1 ? [row, ...pools.slice(0, most)] : row));
+  const cellsOf = (row: NamedRisk) => [
     row.name,
-    estimateOf(row),
-    ratioOf(chanceOf(row) / chanceOf(base)),
+    formatRisk(row),
+    formatRatio(probabilityOrBound(row) / probabilityOrBound(base)),
     formatPercent(row.lostShare),
     `${formatNumber(row.storageOverhead)} ×`,
     `${row.repairReadsPerByte} ×`,
@@ -51,11 +54,11 @@ export function durabilityStudy(
         ? `${counted(nodes, 'node')} in ${counted(base.zones, 'zone')}`
         : `${basename(file)}: ${counted(nodes, 'disk')} on ${counted(hosts, 'host')}`,
     question: 'How likely is a loss of data within a year?',
-    headline: `The chance of losing data within a year is ${base.probability === null || base.probability > 0.999 ? '' : 'about '}${estimateOf(base)}`,
-    why: [causeOf(result), ...remedyOf(designs)],
+    headline: `The chance of losing data within a year is ${base.probability === null || base.probability > 0.999 ? '' : 'about '}${formatRisk(base)}`,
+    why: [describeMainCause(result), ...describeSafestDesign(designs)],
     notices: [...result.notices, ...noticesOf(result)],
     keyFigures: [
-      { label: 'Loss within a year', value: estimateOf(base), note: intervalOf(base) },
+      { label: 'Loss within a year', value: formatRisk(base), note: formatInterval(base) },
       { label: 'Size of a loss', value: formatPercent(base.lostShare), note: 'of all data, in the mean' },
       { label: 'Time to repair', value: formatMs(base.repairMs) },
     ],
@@ -63,13 +66,13 @@ export function durabilityStudy(
       head: ['design', 'loss in a year', 'ratio to base', 'size of a loss', 'storage', 'repair reads'],
       rows: all.map(cellsOf),
     },
-    briefRows: rowsWith(BRIEF_POOLS).map(cellsOf),
+    briefRows: rowsWith(MAX_BRIEF_POOLS).map(cellsOf),
     picture: {
       title: 'What each change does to the risk',
       caption:
         'Further left is safer. A dot is an estimate, a bar its 95 % interval, a triangle an ' +
         'upper bound. The dashed line marks the base design.',
-      spec: (widthPx) => pictureOf(rowsWith(BRIEF_POOLS), widthPx),
+      spec: (widthPx) => riskChart(rowsWith(MAX_BRIEF_POOLS), widthPx),
     },
     details: [
       {
@@ -77,7 +80,7 @@ export function durabilityStudy(
         head: ['design', '95 % interval', 'replica sets', 'survives the loss of', 'main cause'],
         rows: all.map((row) => [
           row.name,
-          intervalOf(row),
+          formatInterval(row),
           formatNumber(row.replicaSets),
           row.survivesLossOf === null ? 'nothing' : `a ${row.survivesLossOf}`,
           row.cause,
@@ -94,7 +97,7 @@ export function durabilityStudy(
   };
 }
 
-function causeOf({ durability: [base], pools: [worst, second], assumptions }: DurabilityResult): string {
+function describeMainCause({ durability: [base], pools: [worst, second], assumptions }: DurabilityResult): string {
   const events = base.causeEvents.map(({ name, scope, count }) => {
     const where = scope === 'zone' && base.zones === 1 ? ' (the whole cluster, which has one zone)' : '';
     return `${count > 1 ? `${count} ×` : 'a'} ${name}${where}`;
@@ -108,36 +111,37 @@ function causeOf({ durability: [base], pools: [worst, second], assumptions }: Du
         ? ''
         : ` within one repair time (${formatMs(base.repairMs)})`;
   const cause = `main cause is ${formatList(events)}${detail}`;
-  if (worst && second && chanceOf(worst) > MIN_FACTOR * chanceOf(second))
-    return `Most of the risk is in the pool ${shorten(worst.name)} (${redundancyOf(worst)}), and its ${cause}`;
-  return `With ${second ? 'your pools' : redundancyOf(base)} on ${counted(assumptions.cluster.nodes, 'disk')}, the ${cause}`;
+  if (worst && second && probabilityOrBound(worst) > MIN_SIGNIFICANT_FACTOR * probabilityOrBound(second))
+    return `Most of the risk is in the pool ${shorten(worst.name)} (${formatRedundancy(worst)}), and its ${cause}`;
+  return `With ${second ? 'your pools' : formatRedundancy(base)} on ${counted(assumptions.cluster.nodes, 'disk')}, the ${cause}`;
 }
 
 /** The safest of the other designs, and its price. */
-function remedyOf([base, ...others]: readonly (Row & Named)[]): readonly string[] {
+function describeSafestDesign([base, ...others]: readonly (Row & NamedRisk)[]): readonly string[] {
   const [best] = others.toSorted((a, b) => a.ratioToBase - b.ratioToBase);
   if (base === undefined || best === undefined) return [];
-  if (best.ratioToBase > 1 / MIN_FACTOR) return ['None of the other designs halves the risk'];
+  if (best.ratioToBase > 1 / MIN_SIGNIFICANT_FACTOR) return ['None of the other designs halves the risk'];
   const storage = (row: Row) => formatNumber(row.storageOverhead);
   const prices = [
     best.storageOverhead > base.storageOverhead &&
       `storage grows from ${storage(base)} to ${storage(best)} times the data`,
     best.repairReadsPerByte > base.repairReadsPerByte && `a repair reads ${best.repairReadsPerByte} bytes for each`,
-    best.lostShare > MIN_FACTOR * base.lostShare && `a loss takes ${formatPercent(best.lostShare)} of the data`,
+    best.lostShare > MIN_SIGNIFICANT_FACTOR * base.lostShare &&
+      `a loss takes ${formatPercent(best.lostShare)} of the data`,
   ].filter((price) => price !== false);
   const gain = `${formatNumber(Number((1 / best.ratioToBase).toPrecision(2)))} times smaller`;
   return [capitalised(`with ${best.name} the risk is ${gain}${prices.length > 0 ? `, but ${prices[0]}` : ''}`)];
 }
 
 /** What a design changes. */
-function nameOf(row: Row, base: Row, pools: readonly Pool[]): string {
+function designLabel(row: Row, base: Row, pools: readonly Pool[]): string {
   const hasPools = pools.length > 1;
-  if (row === base) return `base: ${hasPools ? `your ${pools.length} pools` : redundancyOf(base)}`;
+  if (row === base) return `base: ${hasPools ? `your ${pools.length} pools` : formatRedundancy(base)}`;
   if (base.placement === 'ceph' && row.placement !== 'ceph')
-    return `${redundancyOf(row)} for all data${row.code === base.code ? ` on ${row.placement}` : ''}`;
+    return `${formatRedundancy(row)} for all data${row.code === base.code ? ` on ${row.placement}` : ''}`;
   const traits = (design: Row) => [
-    ageOf(design.ageYears ?? 0),
-    redundancyOf(design),
+    formatDriveAge(design.ageYears ?? 0),
+    formatRedundancy(design),
     design.placement,
     counted(design.zones, 'zone'),
     `${formatBytes(design.repairBytesPerS ?? 0)}/s`,
@@ -146,28 +150,28 @@ function nameOf(row: Row, base: Row, pools: readonly Pool[]): string {
   return (
     traits(row)
       .filter((trait) => !traits(base).includes(trait))
-      .join(', ') || redundancyOf(base)
+      .join(', ') || formatRedundancy(base)
   );
 }
 
-function redundancyOf({ code, replicas }: Pick<Row, 'code' | 'replicas'>): string {
+function formatRedundancy({ code, replicas }: Pick<Row, 'code' | 'replicas'>): string {
   return code === String(replicas) ? counted(replicas, 'replica') : `code ${code}`;
 }
 
-function chanceOf({ probability, high }: Risk): number {
+function probabilityOrBound({ probability, high }: Risk): number {
   return probability ?? high;
 }
 
-function ratioOf(ratio: number): string {
+function formatRatio(ratio: number): string {
   const factor = Number(Math.max(ratio, 1 / ratio).toPrecision(2));
   return `${ratio < 1 && factor > 1 ? '÷' : '×'} ${formatNumber(factor)}`;
 }
 
-function estimateOf({ probability, low, high }: Risk): string {
+function formatRisk({ probability, low, high }: Risk): string {
   if (probability === null || low === null) return `at most ${formatChance(high, 'up')}`;
   return probability > 0.999 ? `above ${formatChance(low, 'down')}` : formatChance(probability);
 }
 
-function intervalOf({ low, high }: Risk): string {
+function formatInterval({ low, high }: Risk): string {
   return `${low === null ? 'up' : formatChance(low, 'down')} to ${formatChance(high, 'up')}`;
 }

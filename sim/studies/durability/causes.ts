@@ -1,7 +1,7 @@
 import { sumSimple } from 'simple-statistics';
 import { groupBy } from '../../collections.ts';
 import type { RandomStream } from '../../host.ts';
-import { type Family, fatalSets, nodesAt } from './fatal-sets.ts';
+import { fatalSets, nodesAt, type SetFamily } from './fatal-sets.ts';
 import { type Hazard, layoutsOf, type Model, type Strike, YEAR_MS } from './model.ts';
 import { weightedDraw } from './statistics.ts';
 import type { StrikeSource } from './strike-source.ts';
@@ -22,39 +22,39 @@ export interface Cause {
 }
 
 /** The replicas, by their position in the set, that one event destroys. */
-interface Part {
+interface EventVictims {
   readonly source: StrikeSource;
   readonly positions: readonly number[];
 }
 
 /** One way to divide the replicas among events, for sets that have the same rate of it. */
-interface Way {
-  readonly sets: Family;
-  readonly parts: readonly Part[];
+interface LossPattern {
+  readonly sets: SetFamily;
+  readonly parts: readonly EventVictims[];
   readonly perYear: number;
 }
 
 /** All causes of loss that the hazards allow. */
 export function causesOf(model: Model, sources: readonly StrikeSource[]): readonly Cause[] {
   const families = layoutsOf(model).flatMap((layout) => fatalSets(layout, model.nodes));
-  const yearsOf = (part: Part) => repairMsOf(part, model.repairMs) / YEAR_MS;
+  const yearsOf = (part: EventVictims) => repairMsOf(part, model.repairMs) / YEAR_MS;
   const ways = families.flatMap((sets) => {
     const set = sets.pick();
-    const rateOf = ({ source, positions }: Part) => source.rateOf(nodesAt(set, positions));
-    return divisions(set.length, sources, (part) => rateOf(part) > 0).map((parts): Way => {
+    const rateOf = ({ source, positions }: EventVictims) => source.rateOf(nodesAt(set, positions));
+    return divideAmongEvents(set.length, sources, (part) => rateOf(part) > 0).map((parts): LossPattern => {
       // Any of the events may come last, and each of the others falls into its repair time before it.
       const together = parts.reduce((chance, part) => chance * rateOf(part) * yearsOf(part), 1);
       return { sets, parts, perYear: sets.count * together * sumSimple(parts.map((part) => 1 / yearsOf(part))) };
     });
   });
   return Array.from(
-    groupBy(ways, ({ parts }) => nameOf(eventsOf(parts, sources))),
+    groupBy(ways, ({ parts }) => causeName(countEventsByHazard(parts, sources))),
     ([name, group]) => ({
       name,
-      events: eventsOf(group[0]?.parts ?? [], sources),
+      events: countEventsByHazard(group[0]?.parts ?? [], sources),
       perYear: sumSimple(group.map(({ perYear }) => perYear)),
       draw: (random) =>
-        strikesOf(
+        drawStrikes(
           weightedDraw(group, ({ perYear }) => perYear, random),
           model.repairMs,
           random,
@@ -64,15 +64,15 @@ export function causesOf(model: Model, sources: readonly StrikeSource[]): readon
 }
 
 /** Each replica either shares an event with earlier ones, or has an event of its own. */
-function divisions(
+function divideAmongEvents(
   replicas: number,
   sources: readonly StrikeSource[],
-  isPossible: (part: Part) => boolean,
-): readonly (readonly Part[])[] {
+  isPossible: (part: EventVictims) => boolean,
+): readonly (readonly EventVictims[])[] {
   if (replicas === 0) return [[]];
   const last = replicas - 1;
   const alone = sources.map((source) => ({ source, positions: [last] })).filter(isPossible);
-  return divisions(last, sources, isPossible).flatMap((parts) => [
+  return divideAmongEvents(last, sources, isPossible).flatMap((parts) => [
     ...alone.map((part) => [...parts, part]),
     ...parts.flatMap((part) => {
       const joined = { ...part, positions: [...part.positions, last] };
@@ -81,11 +81,11 @@ function divisions(
   ]);
 }
 
-function repairMsOf({ source }: Part, repairMs: number): number {
+function repairMsOf({ source }: EventVictims, repairMs: number): number {
   return repairMs + (source.hazard.delayMs ?? 0);
 }
 
-function eventsOf(parts: readonly Part[], sources: readonly StrikeSource[]): CauseEvent[] {
+function countEventsByHazard(parts: readonly EventVictims[], sources: readonly StrikeSource[]): CauseEvent[] {
   return sources.flatMap((source) => {
     const { name, scope, assumedShare } = source.hazard;
     const count = parts.filter((part) => part.source === source).length;
@@ -93,11 +93,11 @@ function eventsOf(parts: readonly Part[], sources: readonly StrikeSource[]): Cau
   });
 }
 
-function nameOf(events: readonly CauseEvent[]): string {
+function causeName(events: readonly CauseEvent[]): string {
   return events.map(({ name, count }) => (count > 1 ? `${count} × ${name}` : name)).join(' + ');
 }
 
-function strikesOf({ sets, parts }: Way, repairMs: number, random: RandomStream): readonly Strike[] {
+function drawStrikes({ sets, parts }: LossPattern, repairMs: number, random: RandomStream): readonly Strike[] {
   const set = sets.pick(random);
   const lossMs = random.next() * YEAR_MS;
   const last = weightedDraw(parts, (part) => 1 / repairMsOf(part, repairMs), random);

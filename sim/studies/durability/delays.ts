@@ -7,14 +7,14 @@ import { domainsOf, type Hazard } from './model.ts';
 const MAX_DOMAINS_TRIED = 32;
 
 /** The hazard with the further wait that the store's rules give its repairs. */
-export function withDelay(hazard: Hazard, nodes: readonly PlacementNode[], system: System): Hazard {
+export function withRepairDelay(hazard: Hazard, nodes: readonly PlacementNode[], system: System): Hazard {
   const { diskMs, hostMs } = system.wait;
-  if (isMostlyGuarded(hazard, nodes, system)) return { ...hazard, delayMs: OPERATOR_MS - diskMs };
+  if (usuallyNeedsOperator(hazard, nodes, system)) return { ...hazard, delayMs: OPERATOR_MS - diskMs };
   return hazard.unit === 'host' && hostMs > diskMs ? { ...hazard, delayMs: hostMs - diskMs } : hazard;
 }
 
 /** A hazard has one wait, so its usual event decides: the usual share of a domain, and one unit at least. */
-function isMostlyGuarded({ scope, unit, severities }: Hazard, nodes: readonly PlacementNode[], system: System) {
+function usuallyNeedsOperator({ scope, unit, severities }: Hazard, nodes: readonly PlacementNode[], system: System) {
   if (system.guard === undefined) return false;
   const [domainOf, unitOf] = [scope, unit].map((level) => domainsOf(nodes, level));
   const share = Math.max(0, ...severities.map((severity) => ('share' in severity ? severity.share : 0)));

@@ -52,15 +52,15 @@ export interface Design {
 }
 
 /** Placements whose option `replicas` must be the cluster's. */
-const BY_COPYSETS = ['copysets', 'tiered-replication'];
+const COPYSET_PLACEMENTS = ['copysets', 'tiered-replication'];
 
-const withCluster = z.object({ cluster: scenarioSchema.shape.cluster });
+const clusterSchema = z.object({ cluster: scenarioSchema.shape.cluster });
 
 export function uniformHardware(count: number, zones: number, racksPerZone: number): Hardware {
   return hardwareOf({ zones: Array.from({ length: zones }, (_, i) => `z${i + 1}`), racksPerZone, data: { count } });
 }
 
-interface Wanted {
+interface DiskSelection {
   readonly class?: string | undefined;
   readonly hasCode: boolean;
   /** Where the file says how its pools are placed, each is taken as it is. */
@@ -71,7 +71,7 @@ interface Wanted {
  * The listed disks, with the pools on them. Without pools, replicas stay within their device class, so this takes one:
  * as given, or else the one that holds most.
  */
-export async function importedHardware(root: string, file: string, wanted: Wanted) {
+export async function importedHardware(root: string, file: string, wanted: DiskSelection) {
   const read = async (choice: Parameters<typeof readCluster>[1]): Promise<Hardware & { topology: Topology }> => {
     const topology = await readCluster(resolve(root, file), choice).catch((error: unknown) => {
       throw error instanceof InputError ? new UserError(`--cluster: ${error.about(file)}`) : error;
@@ -92,7 +92,7 @@ export async function importedHardware(root: string, file: string, wanted: Wante
 
 function hardwareOf(fields: object): Hardware {
   // Each design brings its own redundancy.
-  const { cluster } = withCluster.parse({ cluster: fields });
+  const { cluster } = clusterSchema.parse({ cluster: fields });
   const nodes = layOut(cluster)
     .filter(({ role }) => role === 'data')
     .map(({ id, weight, zone, rack }) => ({ id, weight, zone, rack, host: cluster.data.overrides[id]?.host ?? id }));
@@ -100,7 +100,7 @@ function hardwareOf(fields: object): Hardware {
 }
 
 /** The placements of a list, as `compare --placements` reads it. */
-export function placementsIn(list: string, root: string): readonly PlacementChoice[] {
+export function parsePlacements(list: string, root: string): readonly PlacementChoice[] {
   const [variants] = settingsOf(overrides('--placements', { placements: parseValue(list) }), root);
   const { data } = z.record(z.string(), z.object({ placement: choiceSchema })).safeParse(variants?.value);
   if (data === undefined) throw new UserError(`--placements: found ${list}; accepted: options as a JSON object`);
@@ -109,7 +109,7 @@ export function placementsIn(list: string, root: string): readonly PlacementChoi
 
 /** The design as a scenario's `cluster`. */
 export function clusterOf({ hardware, partitions, code, placement: { name, options } }: Design): object {
-  const size = BY_COPYSETS.includes(name) ? { replicas: Math.max(2, code.width) } : {};
+  const size = COPYSET_PLACEMENTS.includes(name) ? { replicas: Math.max(2, code.width) } : {};
   return {
     ...hardware.fields,
     partitions,
@@ -122,7 +122,7 @@ export function clusterOf({ hardware, partitions, code, placement: { name, optio
 export async function replicaSets(design: Design, root: string): Promise<Model['sets']> {
   const { nodes } = design.hardware;
   const raw = await withCustomParts({ cluster: clusterOf(design) }, join(root, 'durability'), root, '--placements');
-  const { name, options } = withCluster.parse(raw).cluster.placement;
+  const { name, options } = clusterSchema.parse(raw).cluster.placement;
   const placedSets = withFreshPrograms({ placement: { name } }, () => {
     const placement = createPlacement(name, options, nodes);
     return Array.from({ length: design.partitions }, (_, at) => placement.replicas(at, design.code.width).nodes);

@@ -3,32 +3,32 @@ import { AlgorithmError } from '../../algorithms/algorithm.ts';
 import type { Notice } from '../../notices/notice.ts';
 import { guardNotices, waitNotice } from '../../topology/rules.ts';
 import { OPERATOR_MS } from '../../topology/systems.ts';
-import { withDelay } from './delays.ts';
+import { withRepairDelay } from './delays.ts';
 import { type Design, repairMsOf, replicaSets } from './designs.ts';
 import { estimateLoss } from './estimate.ts';
 import {
-  DRIVE_FAILURES_A_YEAR,
+  DEFAULT_AFR,
   DRIVE_SOURCE,
-  independent,
+  independentFailures,
   OUTAGE_SOURCE,
   outageHazards,
   PUBLISHED_OUTAGES,
 } from './hazards.ts';
-import { BURST_MS, cautiousFit, closePairs, logHazards } from './log-fit.ts';
+import { BURST_MS, countClosePairs, logHazards, upperBoundFit } from './log-fit.ts';
 import { lossScenario } from './loss-scenario.ts';
 import { countDomains, type Layout, type Model, survivedLevel } from './model.ts';
 import { layoutsOfPools } from './pools.ts';
 import type { Question } from './question.ts';
-import { failuresAtAge } from './survival.ts';
+import { afrAtAge } from './survival.ts';
 
 export type DurabilityResult = Awaited<ReturnType<typeof assessDurability>>['result'];
 /** A design and its risk. `probability` and `low` are null where only an upper bound is known. */
 export type Row = DurabilityResult['durability'][0];
 
 /** More pools share the years of so many. */
-const MAX_FULL_POOLS = 4;
+const MAX_FULLY_SAMPLED_POOLS = 4;
 
-export interface Effort {
+export interface Sampling {
   readonly years: number;
   readonly seed: number;
 }
@@ -36,14 +36,14 @@ export interface Effort {
 /** Answers the question for each design, and gives a scenario in which the first one loses data. */
 export async function assessDurability(
   question: Question,
-  effort: Effort,
+  effort: Sampling,
   root: string,
   onStage: (stage: string) => Promise<void>,
 ) {
   const { base, alternatives } = question;
   await onStage(`design 1/${alternatives.length + 1}`);
   const baseSets = await layoutsFor(base, root);
-  const { row, model } = assess(question, base, baseSets, effort);
+  const { row, model } = assessDesign(question, base, baseSets, effort);
   const others = [];
   const refused: string[] = [];
   for (const [i, design] of alternatives.entries()) {
@@ -51,7 +51,7 @@ export async function assessDurability(
     try {
       const hasBaseSets = design.repair !== base.repair || design.ageYears !== base.ageYears;
       const sets = hasBaseSets ? baseSets : await layoutsFor(design, root);
-      others.push(assess(question, design, sets, effort).row);
+      others.push(assessDesign(question, design, sets, effort).row);
     } catch (error) {
       // A placement that does not suit these nodes must not cost the answers for the others.
       if (!(error instanceof AlgorithmError) || error.fault.path?.startsWith('options')) throw error;
@@ -70,7 +70,7 @@ export async function assessDurability(
       durability: [withRatio(row), ...others.map(withRatio)] as const,
       pools,
       notices,
-      atLogRate: atLogRate(question, baseSets, effort),
+      atLogRate: riskAtLogRate(question, baseSets, effort),
       refused,
       assumptions: { ...assumptionsOf(question, row.repairMs), ...effort },
     },
@@ -84,14 +84,14 @@ async function layoutsFor(design: Design, root: string): Promise<readonly Layout
 }
 
 /** The risk of each pool by itself, the highest first. */
-function poolRisks(question: Question, whole: ReturnType<typeof assess>['row'], { years, seed }: Effort) {
+function poolRisks(question: Question, whole: ReturnType<typeof assessDesign>['row'], { years, seed }: Sampling) {
   const { base } = question;
   const { pools = [] } = base;
   const total = sumSimple(pools.map(({ data }) => data));
-  const effort = { years: Math.ceil(years / Math.max(1, pools.length / MAX_FULL_POOLS)), seed };
+  const effort = { years: Math.ceil(years / Math.max(1, pools.length / MAX_FULLY_SAMPLED_POOLS)), seed };
   const risks = pools.map((pool) => {
     const design = { ...base, code: pool.code, pools: [pool], repair: { ms: whole.repairMs } };
-    const row = pools.length === 1 ? whole : assess(question, design, layoutsOfPools([pool]), effort).row;
+    const row = pools.length === 1 ? whole : assessDesign(question, design, layoutsOfPools([pool]), effort).row;
     const { code, replicas, storageOverhead, repairReadsPerByte, replicaSets, survivesLossOf, cause } = row;
     const dataShare = pool.data / total;
     return {
@@ -125,21 +125,21 @@ function waitNotices({ system }: Question, { hazards }: Model): readonly Notice[
 }
 
 /** The base design's risk if the log's rate is taken after all; null unless a log was too short for that. */
-function atLogRate(question: Question, layouts: readonly Layout[], effort: Effort) {
+function riskAtLogRate(question: Question, layouts: readonly Layout[], effort: Sampling) {
   // That no host was destroyed is what the defaults assume, too.
   const short = question.logs.filter((log) => log.isTooShort && (log.hasDrives || log.destructive.length > 0));
   if (short.length === 0) return null;
   const logs = question.logs.map((log) => (short.includes(log) ? { ...log, isRateReplaced: false } : log));
   const afr = short.some(({ hasDrives }) => hasDrives) ? 0 : question.afr;
-  const { probability, low, high } = assess({ ...question, logs, afr }, question.base, layouts, effort).row;
+  const { probability, low, high } = assessDesign({ ...question, logs, afr }, question.base, layouts, effort).row;
   return { probability, low, high };
 }
 
 function afrOf({ afr, survival }: Question, { ageYears }: Design, bound?: 'low' | 'high'): number {
-  return ageYears === null ? afr : failuresAtAge(survival, ageYears, bound);
+  return ageYears === null ? afr : afrAtAge(survival, ageYears, bound);
 }
 
-function assess(question: Question, design: Design, layouts: readonly Layout[], { years, seed }: Effort) {
+function assessDesign(question: Question, design: Design, layouts: readonly Layout[], { years, seed }: Sampling) {
   const { outages, logs, system } = question;
   const { code, hardware, pools } = design;
   const [first = { sets: [] }, ...others] = layouts;
@@ -147,16 +147,16 @@ function assess(question: Question, design: Design, layouts: readonly Layout[], 
   const repairMs = repairMsOf(design, first.sets);
   const modelAt = (bound?: 'low' | 'high'): Model => {
     const logged = logs.flatMap((log, i) => {
-      const fit = bound === 'high' ? cautiousFit(log, repairMs) : log;
+      const fit = bound === 'high' ? upperBoundFit(log, repairMs) : log;
       return logHazards(fit, log.unit, countDomains(nodes, log.unit), bound)
         .filter(({ scope }) => !log.isRateReplaced || scope === 'cluster')
         .map((hazard) => (i === 0 ? hazard : { ...hazard, name: `${hazard.name} (hosts)` }));
     });
     const hazards = [
       ...logged,
-      independent('drive failure', 'node', afrOf(question, design, bound)),
+      independentFailures('drive failure', 'node', afrOf(question, design, bound)),
       ...outageHazards(outages),
-    ].map((hazard) => (system ? withDelay(hazard, nodes, system) : hazard));
+    ].map((hazard) => (system ? withRepairDelay(hazard, nodes, system) : hazard));
     return { nodes, ...first, others, repairMs, hazards };
   };
   const estimate = (model: Model) => estimateLoss(model, years, seed);
@@ -206,7 +206,7 @@ function assumptionsOf(
     ...each,
     destructive: each.destructive.length,
     burstMs: BURST_MS,
-    closePairs: closePairs(each, repairMs),
+    closePairs: countClosePairs(each, repairMs),
   }));
   return {
     timed: timed ?? null,
@@ -219,10 +219,7 @@ function assumptionsOf(
     },
     copying: 'bytes' in repair ? { bytes: repair.bytes, detectionMs: repair.waitMs } : null,
     survival: ageYears === null ? null : survival,
-    drives:
-      ageYears !== null || afr === 0
-        ? null
-        : { perYear: afr, source: afr === DRIVE_FAILURES_A_YEAR ? DRIVE_SOURCE : null },
+    drives: ageYears !== null || afr === 0 ? null : { perYear: afr, source: afr === DEFAULT_AFR ? DRIVE_SOURCE : null },
     outages: { kinds: outages, source: outages === PUBLISHED_OUTAGES ? OUTAGE_SOURCE : null },
     log,
     /** The outages of whole hosts, where `log` has those of disks. */

@@ -4,9 +4,9 @@ import { PermutedCopysets } from '../../algorithms/placements/copysets/permuted-
 import { SeededStream } from '../../simulator/kernel/random-stream.ts';
 import { uniformHardware } from './designs.ts';
 import { countLosses, estimateLoss } from './estimate.ts';
-import { independent, outageHazards } from './hazards.ts';
+import { independentFailures, outageHazards } from './hazards.ts';
 import { DAY_MS, type Hazard, type Model, YEAR_MS } from './model.ts';
-import { Years } from './years.ts';
+import { YearSimulator } from './years.ts';
 
 function burst(perYear: number, size: number, among: number): Hazard {
   return { name: 'burst', scope: 'cluster', unit: 'host', severities: [{ perYear, size, among }] };
@@ -39,7 +39,12 @@ describe('the probability of a loss', () => {
     ['a triple', 3, (11 * l * l + 7 * l * m + 2 * m * m) / (6 * l * l * l)],
   ])('agrees with the MTTDL of %s', (_, replicas, mttdlYears) => {
     const { nodes } = uniformHardware(replicas, 1, 1);
-    const model = { nodes, sets: [[...nodes.keys()]], repairMs: DAY_MS, hazards: [independent('drive', 'node', l)] };
+    const model = {
+      nodes,
+      sets: [[...nodes.keys()]],
+      repairMs: DAY_MS,
+      hazards: [independentFailures('drive', 'node', l)],
+    };
     expectWithin(estimateLoss(model, 2_000, 1), -Math.expm1(-1 / mttdlYears), 0.02);
   });
 
@@ -56,7 +61,7 @@ describe('the probability of a loss', () => {
       stepYears = (1 + i * m * stepYears) / ((nodes.length - i) * l);
       mttdlYears += stepYears;
     }
-    const hazards = [independent('drive', 'node', l)];
+    const hazards = [independentFailures('drive', 'node', l)];
     const estimate = estimateLoss({ nodes, sets: [[...nodes.keys()]], dataShards, repairMs: DAY_MS, hazards }, 500, 1);
     expectWithin(estimate, 1 / mttdlYears, 0.03);
     expect(estimate.lostShare).toBeCloseTo(1);
@@ -66,13 +71,13 @@ describe('the probability of a loss', () => {
     const nodes = uniformHardware(16, 2, 2).nodes.map((node, i) => ({ ...node, host: `h${i % 12}` }));
     const sets = nodes.map((_, first) => [0, 1, 2, 4, 7, 8, 12].map((step) => (first + step) % 16));
     const hazards = [
-      independent('drive', 'node', 0.2),
+      independentFailures('drive', 'node', 0.2),
       ...outageHazards([{ scope: 'rack', perYear: 0.3, share: 0.4 }]),
     ];
     const model = { nodes, sets, dataShards: 4, repairMs: 15 * DAY_MS, hazards };
     const { probability, lostShare, method } = estimateLoss(model, 6_000, 1);
-    const years = new Years(model, new SeededStream('plain', 'plain'));
-    const shares = Array.from({ length: 20_000 }, () => (years.losses([]) > 0 ? [years.lostShare] : [])).flat();
+    const years = new YearSimulator(model, new SeededStream('plain', 'plain'));
+    const shares = Array.from({ length: 20_000 }, () => (years.simulateYear([]) > 0 ? [years.lostShare] : [])).flat();
     expect(method).toBe('importance sampling');
     expect(shares.length / 20_000 / probability).toBeCloseTo(1, 1);
     expect(mean(shares) / lostShare).toBeCloseTo(1, 1);
@@ -108,14 +113,14 @@ describe('the probability of a loss', () => {
   it('agrees with plain counting where disks, hosts, racks and bursts fail', () => {
     const nodes = uniformHardware(12, 2, 2).nodes.map((node, i) => ({ ...node, host: `h${i % 8}` }));
     const hazards = [
-      independent('drive', 'node', 0.15),
+      independentFailures('drive', 'node', 0.15),
       burst(1, 3, 16),
       ...outageHazards([{ scope: 'rack', perYear: 0.2, share: 0.3 }]),
     ];
     const model = { nodes, sets: triplesOf(12).filter((_, i) => i % 9 === 0), repairMs: 20 * DAY_MS, hazards };
     const { probability, method } = estimateLoss(model, 6_000, 1);
     expect(method).toBe('importance sampling');
-    expectWithin(countLosses(new Years(model, new SeededStream('plain', 'plain')), 20_000), probability, 0.1);
+    expectWithin(countLosses(new YearSimulator(model, new SeededStream('plain', 'plain')), 20_000), probability, 0.1);
   });
 
   it('sees a cause that destroys one set beside one that destroys all', () => {
@@ -155,14 +160,17 @@ describe('several pools, and repairs that wait', () => {
   });
 
   it('adds the risks of pools on other nodes, each by its own redundancy', () => {
-    const hazards = [independent('drive', 'node', 0.02)];
+    const hazards = [independentFailures('drive', 'node', 0.02)];
     const model = { nodes, sets: [[0, 1]], others: [{ sets: [[1, 2, 3]], dataShards: 2 }], repairMs: DAY_MS, hazards };
     // One fatal pair and three, each with 2λ²T.
     expectWithin(estimateLoss(model, 2_000, 1), (4 * 2 * 0.02 ** 2 * DAY_MS) / YEAR_MS, 0.02);
   });
 
   it('keeps a node exposed for as long as its own kind of failure waits', () => {
-    const hazards = [independent('a', 'node', 0.02), { ...independent('b', 'host', 0.01), delayMs: 9 * DAY_MS }];
+    const hazards = [
+      independentFailures('a', 'node', 0.02),
+      { ...independentFailures('b', 'host', 0.01), delayMs: 9 * DAY_MS },
+    ];
     const exposed = ((0.02 + 0.01 * 10) * DAY_MS) / YEAR_MS;
     expectWithin(
       estimateLoss({ nodes, sets: [[0, 1]], repairMs: DAY_MS, hazards }, 2_000, 1),

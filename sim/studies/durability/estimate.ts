@@ -4,7 +4,7 @@ import { SeededStream } from '../../simulator/kernel/random-stream.ts';
 import { type Cause, causesOf } from './causes.ts';
 import type { Model } from './model.ts';
 import { poissonInterval, Z_95 } from './statistics.ts';
-import { Years } from './years.ts';
+import { YearSimulator } from './years.ts';
 
 /** The probability to lose data within a year, with the 95 % interval of the sampling error. */
 interface Interval {
@@ -23,25 +23,25 @@ interface Estimate extends Interval {
 }
 
 /** From this probability on, counting is about as precise as importance sampling, and cannot exceed 1. */
-const COMMON = 0.5;
+const MIN_PROBABILITY_FOR_COUNTING = 0.5;
 /**
  * Years that choose the method, and years of each cause that divide the effort. Neither enter the result, which they
  * would bias.
  */
 const PILOT_YEARS = 30;
-const PILOT_YEARS_A_CAUSE = 4;
+const PILOT_YEARS_PER_CAUSE = 4;
 /** Where losses are counted, only so many causes are weighed against each other. */
-const LIKELY_CAUSES = 4;
+const MAX_COMPARED_CAUSES = 4;
 /**
  * Beyond so many events or node failures a year, fewer years are simulated: the interval widens instead of the wait.
  */
-const CROWDED = 100;
+const MAX_FAILURES_AT_FULL_EFFORT = 100;
 const MIN_YEARS = 100;
 const WHOLE_YEARS_SHARE = 0.2;
 /** A cause that would get less than this part of one year is bounded, not sampled. */
-const NEGLIGIBLE = 0.5;
+const MIN_YEARS_TO_SAMPLE = 0.5;
 /** An outcome that n samples never showed may still have a chance of 3 / n. */
-const UNSEEN = 3;
+const RULE_OF_THREE = 3;
 
 /**
  * Estimates the probability of a loss within a year, however small it is.
@@ -56,17 +56,20 @@ const UNSEEN = 3;
  */
 export function estimateLoss(model: Model, wanted: number, seed: number): Estimate {
   const random = new SeededStream('durability', `durability/${seed}`);
-  const years = new Years(model, random);
+  const years = new YearSimulator(model, random);
   const failures = sumSimple(
     years.sources.map((source) => Math.max(source.perYear, model.nodes.length * source.rateOf([0]))),
   );
-  const count = Math.max(MIN_YEARS, Math.round(wanted * Math.min(1, CROWDED / failures)));
+  const count = Math.max(MIN_YEARS, Math.round(wanted * Math.min(1, MAX_FAILURES_AT_FULL_EFFORT / failures)));
   const causes = [...causesOf(model, years.sources)].sort((a, b) => b.perYear - a.perYear);
   const sample = (cause: Cause, length: number) =>
-    Array.from({ length }, () => ({ weight: cause.perYear / years.losses(cause.draw(random)), lost: years.lostShare }));
-  const pilot = (cause: Cause) => sample(cause, PILOT_YEARS_A_CAUSE).map(({ weight }) => weight);
-  if (countLosses(years, PILOT_YEARS).probability >= COMMON) {
-    const likely = causes.slice(0, LIKELY_CAUSES);
+    Array.from({ length }, () => ({
+      weight: cause.perYear / years.simulateYear(cause.draw(random)),
+      lost: years.lostShare,
+    }));
+  const pilot = (cause: Cause) => sample(cause, PILOT_YEARS_PER_CAUSE).map(({ weight }) => weight);
+  if (countLosses(years, PILOT_YEARS).probability >= MIN_PROBABILITY_FOR_COUNTING) {
+    const likely = causes.slice(0, MAX_COMPARED_CAUSES);
     const risks = likely.map((cause) => ({ cause, risk: mean(pilot(cause)) }));
     return {
       ...countLosses(years, count),
@@ -79,7 +82,7 @@ export function estimateLoss(model: Model, wanted: number, seed: number): Estima
   const pilots = [];
   let total = 0;
   for (const cause of causes) {
-    if (cause.perYear < (NEGLIGIBLE * total) / count) break;
+    if (cause.perYear < (MIN_YEARS_TO_SAMPLE * total) / count) break;
     const size = rootMeanSquare(pilot(cause));
     pilots.push({ cause, size });
     total += size;
@@ -87,7 +90,7 @@ export function estimateLoss(model: Model, wanted: number, seed: number): Estima
   // A cause adds at most its mean number of losses.
   const unsampled = sumSimple(causes.slice(pilots.length).map(({ perYear }) => perYear));
   const strata = pilots.map(({ cause, size }) => {
-    const samples = sample(cause, PILOT_YEARS_A_CAUSE + Math.round((count * size) / total));
+    const samples = sample(cause, PILOT_YEARS_PER_CAUSE + Math.round((count * size) / total));
     const values = samples.map(({ weight }) => weight);
     const lostShare = mean(samples.map(({ weight, lost }) => weight * lost));
     return { cause, lostShare, risk: mean(values), variance: sampleVariance(values) / values.length };
@@ -96,7 +99,7 @@ export function estimateLoss(model: Model, wanted: number, seed: number): Estima
   const probability = Math.min(1, totalRisk);
   const error = Math.sqrt(sumSimple(strata.map(({ variance }) => variance)));
   // The interval is symmetric in the logarithm, since the samples are skewed to the right.
-  const factor = exp((Z_95 * error) / probability + UNSEEN / count);
+  const factor = exp((Z_95 * error) / probability + RULE_OF_THREE / count);
   return {
     probability,
     low: probability / factor,
@@ -108,9 +111,9 @@ export function estimateLoss(model: Model, wanted: number, seed: number): Estima
 }
 
 /** Counting ends a year at its first loss, so the size of a loss needs whole years of its own. */
-function meanLostShare(years: Years, count: number): number {
+function meanLostShare(years: YearSimulator, count: number): number {
   const sizes: number[] = [];
-  while (sizes.length < WHOLE_YEARS_SHARE * count) if (years.losses([]) > 0) sizes.push(years.lostShare);
+  while (sizes.length < WHOLE_YEARS_SHARE * count) if (years.simulateYear([]) > 0) sizes.push(years.lostShare);
   return mean(sizes);
 }
 
@@ -120,9 +123,9 @@ function mainCause(risks: readonly { readonly cause: Cause; readonly risk: numbe
 }
 
 /** Plain counting. The Poisson interval of the rarer outcome is somewhat wider than the binomial one. */
-export function countLosses(years: Years, count: number): Interval {
+export function countLosses(years: YearSimulator, count: number): Interval {
   let lost = 0;
-  for (let year = 0; year < count; year++) if (years.loses()) lost++;
+  for (let year = 0; year < count; year++) if (years.nextYearLosesData()) lost++;
   const probability = lost / count;
   const { low, high } = poissonInterval(Math.min(lost, count - lost));
   return probability < 0.5

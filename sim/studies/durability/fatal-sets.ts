@@ -8,7 +8,7 @@ import { weightedDraw } from './statistics.ts';
 type Nodes = readonly number[];
 
 /** Sets of nodes that are counted, not listed: one stripe of 8+3 has 330 fatal ones. */
-export interface Family {
+export interface SetFamily {
   readonly count: number;
   /** Each set by the same chance; without `random` the first. */
   pick(random?: RandomStream): Nodes;
@@ -22,7 +22,7 @@ interface Tree {
 }
 
 /** Subsets of one shape, as positions in a tree's nodes. */
-interface Subsets extends Family {
+interface Subsets extends SetFamily {
   readonly size: number;
   /** The shapes of what they take from the tree's children, sorted. */
   readonly parts: readonly string[];
@@ -34,23 +34,23 @@ const EMPTY: Subsets = { size: 0, parts: [], count: 1, pick: () => [] };
  * The smallest sets of nodes whose destruction loses data: all replicas of a partition, or m + 1 of its shards. Within
  * a family the same positions share a host, a rack or a zone, so all its sets are equally likely to be destroyed.
  */
-export function fatalSets(layout: Layout, nodes: Model['nodes']): readonly Family[] {
+export function fatalSets(layout: Layout, nodes: Model['nodes']): readonly SetFamily[] {
   const size = fatalFailures(layout);
   const levels = (['zone', 'rack', 'host', 'node'] as const).map((level) => domainsOf(nodes, level));
   const known = new Map<string, readonly Subsets[]>();
-  const families = alikeSets(layout.sets, levels).flatMap((sets) =>
-    subsetsOf(treeOf(sets[0] ?? [], levels), size, known)
+  const families = groupSetsByShape(layout.sets, levels).flatMap((sets) =>
+    subsetsOf(domainTreeOf(sets[0] ?? [], levels), size, known)
       .filter((subsets) => subsets.size === size)
       .map((subsets) => ({
         ...subsets,
         count: sets.length * subsets.count,
         pick: (random?: RandomStream) => {
-          const { nodes: set } = treeOf(sets[random?.below(sets.length) ?? 0] ?? [], levels);
-          return treeOf(nodesAt(set, subsets.pick(random)), levels).nodes;
+          const { nodes: set } = domainTreeOf(sets[random?.below(sets.length) ?? 0] ?? [], levels);
+          return domainTreeOf(nodesAt(set, subsets.pick(random)), levels).nodes;
         },
       })),
   );
-  return mergedByShape(families);
+  return mergeByShape(families);
 }
 
 export function nodesAt(set: Nodes, positions: readonly number[]): Nodes {
@@ -58,21 +58,21 @@ export function nodesAt(set: Nodes, positions: readonly number[]): Nodes {
 }
 
 /** Groups sets by shape. Most repeat the pattern of an earlier one, which is cheaper to see than a tree is to build. */
-function alikeSets(sets: Model['sets'], levels: readonly Nodes[]): readonly Model['sets'][] {
+function groupSetsByShape(sets: Model['sets'], levels: readonly Nodes[]): readonly Model['sets'][] {
   const patternOf = (set: Nodes) => {
     const firsts: number[] = [];
     for (const domainOf of levels)
       for (const node of set) firsts.push(set.findIndex((other) => domainOf[other] === domainOf[node]));
     return String.fromCharCode(...firsts);
   };
-  const byShape = groupBy(groupBy(sets, patternOf).values(), ([first = []]) => treeOf(first, levels).shape);
+  const byShape = groupBy(groupBy(sets, patternOf).values(), ([first = []]) => domainTreeOf(first, levels).shape);
   return Array.from(byShape.values(), (groups) => groups.flat());
 }
 
-function treeOf(nodes: Nodes, [domainOf, ...lower]: readonly Nodes[]): Tree {
+function domainTreeOf(nodes: Nodes, [domainOf, ...lower]: readonly Nodes[]): Tree {
   if (domainOf === undefined) return { shape: shapeOf([]), nodes, children: [] };
   const domains = nodes.length === 1 ? [nodes] : [...groupBy(nodes, (node) => domainOf[node]).values()];
-  const children = domains.map((domain) => treeOf(domain, lower)).sort((a, b) => byName(a.shape, b.shape));
+  const children = domains.map((domain) => domainTreeOf(domain, lower)).sort((a, b) => byName(a.shape, b.shape));
   return {
     shape: shapeOf(children.map(({ shape }) => shape)),
     nodes: nodes.length === 1 ? nodes : children.flatMap((child) => child.nodes),
@@ -93,9 +93,9 @@ function subsetsOf(tree: Tree, maxSize: number, known: Map<string, readonly Subs
   let offset = 0;
   for (const child of tree.children) {
     const added = subsetsOf(child, maxSize, known);
-    all = mergedByShape(
+    all = mergeByShape(
       all.flatMap((old) =>
-        added.filter(({ size }) => old.size + size <= maxSize).map((more) => joined(old, more, offset)),
+        added.filter(({ size }) => old.size + size <= maxSize).map((more) => joinSubsets(old, more, offset)),
       ),
     );
     offset += child.nodes.length;
@@ -104,7 +104,7 @@ function subsetsOf(tree: Tree, maxSize: number, known: Map<string, readonly Subs
   return all;
 }
 
-function joined(old: Subsets, more: Subsets, offset: number): Subsets {
+function joinSubsets(old: Subsets, more: Subsets, offset: number): Subsets {
   if (more.size === 0) return old;
   return {
     size: old.size + more.size,
@@ -114,7 +114,7 @@ function joined(old: Subsets, more: Subsets, offset: number): Subsets {
   };
 }
 
-function mergedByShape(all: readonly Subsets[]): readonly Subsets[] {
+function mergeByShape(all: readonly Subsets[]): readonly Subsets[] {
   return Array.from(groupBy(all, ({ size, parts }) => size + shapeOf(parts)).values(), (alike): Subsets => {
     const [first = EMPTY] = alike;
     if (alike.length === 1) return first;

@@ -3,7 +3,7 @@ import type { Hazard, Level } from './model.ts';
 /** Backblaze's drive statistics up to 2024, summed over the 81 models in github.com/zachmayer/backblaze_analysis. */
 const BACKBLAZE = { failures: 21_512, driveDays: 464_594_613 };
 
-export const DRIVE_FAILURES_A_YEAR = (365.25 * BACKBLAZE.failures) / BACKBLAZE.driveDays;
+export const DEFAULT_AFR = (365.25 * BACKBLAZE.failures) / BACKBLAZE.driveDays;
 export const DRIVE_SOURCE = 'Backblaze’s drive statistics to 2024: 21,512 failures in 465 million drive-days';
 
 /** An outage of a whole domain, which destroys a share of its hosts. */
@@ -23,7 +23,7 @@ export const OUTAGE_SOURCE =
   'share is that of a power outage (A. Cidon et al., Copysets, 2013); combining them is an assumption';
 
 /** Each node, or each host, fails by itself. */
-export function independent(name: string, unit: Hazard['unit'], perYear: number): Hazard {
+export function independentFailures(name: string, unit: Hazard['unit'], perYear: number): Hazard {
   return { name, scope: unit, unit, severities: [{ perYear, share: 1 }] };
 }
 

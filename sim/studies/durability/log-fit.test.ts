@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Failure } from '../../experiment/faults/failure.ts';
 import { FAILURE_FORMATS } from '../../experiment/faults/formats.ts';
 import { uniformHardware } from './designs.ts';
-import { cautiousFit, closePairs, fitLog, logHazards } from './log-fit.ts';
+import { countClosePairs, fitLog, logHazards, upperBoundFit } from './log-fit.ts';
 import { DAY_MS, YEAR_MS } from './model.ts';
 import { StrikeSource } from './strike-source.ts';
 
@@ -88,7 +88,7 @@ describe('the fit of a log', () => {
       Array.from({ length: 10 }, (_, i) => outage(`m${i}`, i * days)),
       year,
     );
-    expect(closePairs(fit, DAY_MS / 4).isTooMany).toBe(isTooMany);
-    expect(cautiousFit(fit, DAY_MS / 4).bursts).toEqual(isTooMany ? [{ size: 5, count: 2 }] : []);
+    expect(countClosePairs(fit, DAY_MS / 4).isTooMany).toBe(isTooMany);
+    expect(upperBoundFit(fit, DAY_MS / 4).bursts).toEqual(isTooMany ? [{ size: 5, count: 2 }] : []);
   });
 });

@@ -4,20 +4,20 @@ import type { Failure } from '../../experiment/faults/failure.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { log2 } from '../../math.ts';
 import { parseDuration } from '../../units.ts';
-import { independent } from './hazards.ts';
+import { independentFailures } from './hazards.ts';
 import { DAY_MS, type Hazard, YEAR_MS } from './model.ts';
 import { binomialChance, poissonInterval } from './statistics.ts';
 
 const DISK_WORDS = ['disk', 'drive', 'ssd', 'hdd', 'nvme'];
 
 /** A log does not say which outages destroyed data. These rules are an assumption, which the answer states. */
-export const DESTROYS = ['no-end', '24h', ...DISK_WORDS];
+export const DEFAULT_DESTROY_RULES = ['no-end', '24h', ...DISK_WORDS];
 
 /** Causes that name a disk but leave its data intact. "Full disk failure" is not among them. */
 const OUT_OF_SPACE = / (full(?! (disk|drive) \p{L})|space|quota|enospc) /u;
 
 /** For Google's format without its ADD events: in Google's cluster trace of 2011, 97 of 8,957 removals were final. */
-const FINAL_REMOVALS = 97 / 8_957;
+const FINAL_REMOVAL_SHARE = 97 / 8_957;
 
 /** Sizes of a burst with a smaller chance than this are left out. */
 const MIN_CHANCE = 1e-15;
@@ -67,11 +67,11 @@ export function fitLog(logged: readonly Failure[], options: LogOptions, whole = 
     : logged.flatMap(({ earlierMs = [], ...last }) => earlierMs.map((startMs) => ({ ...last, startMs })));
   const failures = [...logged, ...earlier];
   const isShareAssumed = earlier.length > 0 && options.share === undefined;
-  const { share = isShareAssumed ? FINAL_REMOVALS : 1 } = options;
+  const { share = isShareAssumed ? FINAL_REMOVAL_SHARE : 1 } = options;
   const named = new Set(failures.map(({ node }) => node)).size;
   const starts = [...whole, ...earlier].map(({ startMs }) => startMs);
   const spanMs = max(starts) - min(starts);
-  const { destroys = DESTROYS, machines = named, period: periodMs = spanMs } = options;
+  const { destroys = DEFAULT_DESTROY_RULES, machines = named, period: periodMs = spanMs } = options;
   if (machines < named)
     throw new UserError(`--machines: found ${machines}; accepted: at least the ${named} that the log names`);
   if (periodMs < spanMs)
@@ -82,7 +82,7 @@ export function fitLog(logged: readonly Failure[], options: LogOptions, whole = 
         'time for which it was kept, such as 90d',
     );
   const lastMs = max(whole.map(({ startMs, endMs }) => endMs ?? startMs));
-  const ruleOf = (failure: Failure) => destroys.find((rule) => matches(rule, failure, lastMs));
+  const ruleOf = (failure: Failure) => destroys.find((rule) => matchesRule(rule, failure, lastMs));
   const destructive = withoutRepeats(failures.filter((failure) => ruleOf(failure) !== undefined));
   const byRule = groupBy(destructive, ruleOf);
   const guessed = options.destroys ? [] : DISK_WORDS.flatMap((word) => byRule.get(word) ?? []);
@@ -105,18 +105,18 @@ export function fitLog(logged: readonly Failure[], options: LogOptions, whole = 
 }
 
 /** An outage without an end is known to have lasted until `lastMs`, the last time in the log. */
-function matches(rule: string, { startMs, endMs, cause }: Failure, lastMs: number): boolean {
+function matchesRule(rule: string, { startMs, endMs, cause }: Failure, lastMs: number): boolean {
   if (rule === 'all') return true;
   if (rule === 'no-end') return endMs === null;
   const leastMs = parseDuration(rule);
   if (leastMs !== undefined) return (endMs ?? lastMs) - startMs >= leastMs;
-  const words = wordsOf(cause);
-  const wanted = wordsOf(rule);
+  const words = normalizeWords(cause);
+  const wanted = normalizeWords(rule);
   return words.includes(wanted) && (!OUT_OF_SPACE.test(words) || OUT_OF_SPACE.test(wanted));
 }
 
 /** Whole words without a plural s, so that `drive` matches "2 Drives" and "drive0" but not "driver". */
-function wordsOf(text: string): string {
+function normalizeWords(text: string): string {
   return ` ${(text.toLowerCase().match(/\p{L}+|\d+/gu) ?? [text]).join(' ')} `.replaceAll('s ', ' ');
 }
 
@@ -163,7 +163,7 @@ export function logHazards(
   const atBound = (count: number) => (bound === undefined ? count : poissonInterval(count)[bound]);
   // One rare size of burst may carry the whole risk, so each has its own interval. Thinned by a small share, similar
   // sizes act alike.
-  const groups = fit.share > SMALL_SHARE ? fit.bursts.map((burst) => [burst]) : classesOf(fit.bursts);
+  const groups = fit.share > SMALL_SHARE ? fit.bursts.map((burst) => [burst]) : groupBurstsBySize(fit.bursts);
   const logged = [
     { size: 1, count: atBound(fit.singles) },
     ...groups.flatMap((group) => {
@@ -178,7 +178,7 @@ export function logHazards(
     count: sumSimple(logged.map(({ size, count }) => count * binomialChance(i + 1, size, fit.share))),
   }));
   const among = Math.max(units, fit.machines);
-  const bursts = classesOf(destructive.filter(({ count }) => count > MIN_CHANCE)).map(
+  const bursts = groupBurstsBySize(destructive.filter(({ count }) => count > MIN_CHANCE)).map(
     (group): Hazard => ({
       name: `burst of ${[...new Set([group[0]?.size, group.at(-1)?.size])].join(' to ')}`,
       scope: 'cluster',
@@ -186,13 +186,13 @@ export function logHazards(
       severities: group.map(({ size, count }) => ({ perYear: among * count * perCount, size, among })),
     }),
   );
-  return [independent('independent failure', unit, (singles?.count ?? 0) * perCount), ...bursts];
+  return [independentFailures('independent failure', unit, (singles?.count ?? 0) * perCount), ...bursts];
 }
 
 /**
  * Sizes 2 to 7, 8 to 31 and so on. Each class is a hazard, so that large bursts do not take the samples of small ones.
  */
-function classesOf(bursts: LogFit['bursts']): readonly LogFit['bursts'][] {
+function groupBurstsBySize(bursts: LogFit['bursts']): readonly LogFit['bursts'][] {
   return [...groupBy(bursts, ({ size }) => Math.floor(log2(2 * size) / 2)).values()];
 }
 
@@ -200,12 +200,12 @@ function classesOf(bursts: LogFit['bursts']): readonly LogFit['bursts'][] {
  * The fit for an upper bound. If the log clusters more than the model, all failures within one repair time count as a
  * burst.
  */
-export function cautiousFit(fit: LogFit, repairMs: number): LogFit {
-  return closePairs(fit, repairMs).isTooMany ? { ...fit, ...burstsIn(fit.destructive, repairMs) } : fit;
+export function upperBoundFit(fit: LogFit, repairMs: number): LogFit {
+  return countClosePairs(fit, repairMs).isTooMany ? { ...fit, ...burstsIn(fit.destructive, repairMs) } : fit;
 }
 
 /** A test of the fit: pairs of machines that failed within one repair time, in the log and by the fitted rates. */
-export function closePairs({ destructive, bursts, machines, periodMs }: LogFit, repairMs: number) {
+export function countClosePairs({ destructive, bursts, machines, periodMs }: LogFit, repairMs: number) {
   let seen = 0;
   for (const [i, { node, startMs }] of destructive.entries())
     for (let j = i + 1; (destructive[j]?.startMs ?? Number.POSITIVE_INFINITY) - startMs < repairMs; j++)

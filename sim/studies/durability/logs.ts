@@ -3,7 +3,7 @@ import type { Failure } from '../../experiment/faults/failure.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { isDiskName, NodeNames } from '../../topology/node-names.ts';
 import type { Hardware } from './designs.ts';
-import { DRIVE_FAILURES_A_YEAR } from './hazards.ts';
+import { DEFAULT_AFR } from './hazards.ts';
 import { fitLog, type LogFit, type LogOptions } from './log-fit.ts';
 import { countDomains, type Hazard, YEAR_MS } from './model.ts';
 import { poissonInterval } from './statistics.ts';
@@ -39,16 +39,16 @@ export interface Log extends LogFit {
  *
  * @param hasRate - The user gave the failure rate of drives.
  */
-export function logsOf(
+export function fitLogsByUnit(
   all: readonly Failure[],
   cluster: Hardware | undefined,
   options: LogChoice,
   hasRate: boolean,
 ): Log[] {
   const { only = '' } = options;
-  const period = chosen(all, options);
-  const others = new Set(ofOtherClasses(period, cluster, options));
-  const failures = period.filter((failure) => !others.has(failure)).map(identifier(cluster, options));
+  const period = filterByPrefix(all, options);
+  const others = new Set(outagesInOtherClasses(period, cluster, options));
+  const failures = period.filter((failure) => !others.has(failure)).map(failureIdentifier(cluster, options));
   const nodes = cluster?.nodes ?? [];
   const areAlike = countDomains(nodes, 'host') === nodes.length;
   const hasDisks = failures.some(({ isDisk }) => isDisk);
@@ -68,28 +68,28 @@ export function logsOf(
     const fit = fitLog(own, { ...options, machines: given ?? (isOfCluster ? population : undefined) }, period);
     const hasDrives = areAlike || unit === 'node';
     const isGiven = hasDrives && hasRate;
-    const isTooShort = !isGiven && options.afr !== 0 && tellsTooLittle(fit, hasDrives ? DRIVE_FAILURES_A_YEAR : 0);
+    const isTooShort = !isGiven && options.afr !== 0 && hasTooFewFailures(fit, hasDrives ? DEFAULT_AFR : 0);
     const machinesFrom = given ? 'option' : isOfCluster ? 'cluster' : 'log';
     return { ...fit, unit, machinesFrom, hasDrives, isTooShort, isRateReplaced: isGiven || isTooShort };
   });
 }
 
 /** Outages of disks and hosts that the cluster has only in other classes. `--machines` counts all of the log's. */
-export function ofOtherClasses(all: readonly Failure[], cluster: Hardware | undefined, options: LogChoice) {
+export function outagesInOtherClasses(all: readonly Failure[], cluster: Hardware | undefined, options: LogChoice) {
   if (cluster?.whole === undefined || options.machines !== undefined) return [];
-  const inWhole = identifier(cluster.whole, options);
-  const inClass = identifier(cluster, options);
+  const inWhole = failureIdentifier(cluster.whole, options);
+  const inClass = failureIdentifier(cluster, options);
   return all.filter((failure) => inWhole(failure).isKnown && !inClass(failure).isKnown);
 }
 
 /** Few failures in a large fleet do tell something: that its rate is below the usual one. */
-function tellsTooLittle({ destructive: { length }, machines, periodMs, share }: LogFit, usualRate: number): boolean {
+function hasTooFewFailures({ destructive: { length }, machines, periodMs, share }: LogFit, usualRate: number): boolean {
   const expected = (usualRate * machines * periodMs) / YEAR_MS / share;
   const { low, high } = poissonInterval(length);
   return expected <= high && length < (expected >= low ? ENOUGH_FAILURES : MIN_FAILURES);
 }
 
-function chosen(all: readonly Failure[], { only = '', failures: file }: LogChoice): readonly Failure[] {
+function filterByPrefix(all: readonly Failure[], { only = '', failures: file }: LogChoice): readonly Failure[] {
   if (all[0] === undefined) throw new UserError(`--failures: found no outage in ${file}; accepted: at least one`);
   const failures = all.filter(({ node }) => node.startsWith(only));
   if (failures.length > 0) return failures;
@@ -99,7 +99,7 @@ function chosen(all: readonly Failure[], { only = '', failures: file }: LogChoic
 }
 
 /** The cluster says what a name is, and gives it one spelling. Of other names, their form does. */
-function identifier(cluster: Hardware | undefined, { each }: LogChoice) {
+function failureIdentifier(cluster: Hardware | undefined, { each }: LogChoice) {
   const names = new NodeNames(
     cluster?.nodes.map((node, i) => ({ ...node, name: cluster.topology?.devices[i]?.name })) ?? [],
   );

@@ -4,14 +4,14 @@ import { clusterOf, type Design, replicaSets } from './designs.ts';
 import { longestRepairMs, type Model, type Strike } from './model.ts';
 import { StrikeSource } from './strike-source.ts';
 
-const FIRST_MS = 1_000;
+const FIRST_CRASH_MS = 1_000;
 /** The repair time on the scenario's clock. The store waits this long before it replaces a node. */
 const REPAIR_MS = 10_000;
 /** Time for the store to notice the last crash. */
-const AFTER_MS = 6_000;
+const TAIL_MS = 6_000;
 /** The lost partition is empty with a chance of e^-12. */
-const KEYS_A_PARTITION = 12;
-const FEW_PARTITIONS = 64;
+const KEYS_PER_PARTITION = 12;
+const INITIAL_PARTITIONS = 64;
 
 /**
  * An ordinary scenario in which the real store loses data by this cause. Filling all partitions would take minutes, so
@@ -25,7 +25,11 @@ export async function lossScenario(
   root: string,
 ): Promise<object> {
   const sources = model.hazards.map((hazard) => new StrikeSource(hazard, model.nodes));
-  for (let partitions = Math.min(FEW_PARTITIONS, design.partitions); partitions <= design.partitions; partitions *= 2) {
+  for (
+    let partitions = Math.min(INITIAL_PARTITIONS, design.partitions);
+    partitions <= design.partitions;
+    partitions *= 2
+  ) {
     const small = { ...design, partitions };
     const layout = { sets: await replicaSets(small, root), dataShards: design.code.dataShards, others: [] };
     const causes = causesOf({ ...model, ...layout }, sources).toSorted((a, b) => b.perYear - a.perYear);
@@ -43,21 +47,21 @@ function scenarioOf(design: Design, repairMs: number, strikes: readonly Strike[]
     // A fault that crashes nothing would fail the run.
     const target = nodes.filter((node) => !gone.has(node)).map((node) => design.hardware.nodes[node]?.id);
     for (const node of nodes) gone.add(node);
-    const at = Math.round(FIRST_MS + (REPAIR_MS * (atMs - startMs)) / repairMs);
+    const at = Math.round(FIRST_CRASH_MS + (REPAIR_MS * (atMs - startMs)) / repairMs);
     return target.length === 0 ? [] : { kind: 'crash', mode: 'machine', at, target, cause };
   });
   return {
     name: 'data-loss',
     question: 'What does the store do when these failures fall within one repair time?',
     hypothesis: `A partition is lost before it is repaired. ${REPAIR_MS / 1_000} s stand for the repair time.`,
-    duration: (faults.at(-1)?.at ?? 0) + AFTER_MS,
+    duration: (faults.at(-1)?.at ?? 0) + TAIL_MS,
     faults,
     variants: { loss: { expect: { figures: { lostPartitions: { min: 1 } } } } },
     answeredBy: ['lostPartitions'],
     seeds: 1,
     traffic: {
       rate: 100,
-      keys: { count: KEYS_A_PARTITION * design.partitions },
+      keys: { count: KEYS_PER_PARTITION * design.partitions },
       sizes: { kind: 'fixed', bytes: '4kb' },
       mix: { get: 1 },
     },

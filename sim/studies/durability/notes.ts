@@ -78,12 +78,14 @@ export function methodNotes({ durability: [base], assumptions }: DurabilityResul
   ];
 }
 
-export function ageOf(years: number): string {
+export function formatDriveAge(years: number): string {
   return years === 0 ? 'new drives' : `drives ${counted(years, 'year')} old`;
 }
 
 function ageNote({ source, shape, hazard }: NonNullable<Assumptions['survival']>, rows: readonly Row[]): string {
-  const rates = new Set(rows.map(({ afr, ageYears }) => `${formatPercent(afr, 3)} for ${ageOf(ageYears ?? 0)}`));
+  const rates = new Set(
+    rows.map(({ afr, ageYears }) => `${formatPercent(afr, 3)} for ${formatDriveAge(ageYears ?? 0)}`),
+  );
   const beyond = rows.some(({ ageYears }) => (ageYears ?? 0) > 4)
     ? ' The curve is extrapolated beyond five years.'
     : '';

@@ -1,7 +1,7 @@
 import type { TopLevelSpec } from 'vega-lite';
 import type { Row } from './durability.ts';
 
-export function pictureOf(
+export function riskChart(
   rows: readonly (Pick<Row, 'probability' | 'low' | 'high'> & { readonly name: string })[],
   widthPx: number,
 ): TopLevelSpec {

@@ -4,9 +4,16 @@ import { UserError } from '../../experiment/user-error.ts';
 import { log2 } from '../../math.ts';
 import { type Notice, notice } from '../../notices/notice.ts';
 import type { System } from '../../topology/systems.ts';
-import { type Design, type Hardware, importedHardware, placementsIn, type Repair, uniformHardware } from './designs.ts';
-import { type DomainOutage, DRIVE_FAILURES_A_YEAR, PUBLISHED_OUTAGES } from './hazards.ts';
-import { type Log, type LogChoice, logsOf, ofOtherClasses } from './logs.ts';
+import {
+  type Design,
+  type Hardware,
+  importedHardware,
+  parsePlacements,
+  type Repair,
+  uniformHardware,
+} from './designs.ts';
+import { DEFAULT_AFR, type DomainOutage, PUBLISHED_OUTAGES } from './hazards.ts';
+import { fitLogsByUnit, type Log, type LogChoice, outagesInOtherClasses } from './logs.ts';
 import { countDomains } from './model.ts';
 import { MAX_PARITY_SHARDS } from './pools.ts';
 import { type RepairOptions, type Repairs, repairsOf } from './repairs.ts';
@@ -50,9 +57,9 @@ export interface Question {
 /** Without `--nodes`: the size without a log, and the limits within which it follows the log. */
 const NODES = { usual: 120, least: 3, most: 1_000 };
 /** About 100 replicas on a node, at three a partition. */
-const PARTITIONS_A_NODE = 32;
+const PARTITIONS_PER_NODE = 32;
 const MAX_COPYSET_NODES = 16;
-const USUAL_CODES = [codeOf(4, 2), codeOf(8, 3)];
+const DEFAULT_CODES = [codeOf(4, 2), codeOf(8, 3)];
 export const MAX_PARTITIONS = 65_536;
 
 /** @throws UserError for a file that cannot be read, or options that contradict each other. */
@@ -67,16 +74,16 @@ export async function questionOf(options: DurabilityOptions, root: string): Prom
   const { hardware: imported, pools } = found ?? {};
   const logged = failures === undefined ? undefined : await readFailures({ file: failures }, root, '--failures');
   const hasRate = Boolean(options.afr || options.age || options.survival);
-  const logs = logged ? logsOf(logged.failures, imported, options, hasRate) : [];
+  const logs = logged ? fitLogsByUnit(logged.failures, imported, options, hasRate) : [];
   const [log] = logs;
-  const others = ofOtherClasses(logged?.failures ?? [], imported, options).map(({ node }) => node);
+  const others = outagesInOtherClasses(logged?.failures ?? [], imported, options).map(({ node }) => node);
   const count =
     imported?.nodes.length ??
     options.nodes ??
     Math.min(NODES.most, Math.max(NODES.least, log?.machines ?? NODES.usual));
   const hardwares = imported ? [imported] : zones.map((each) => uniformHardware(count, each, racks));
   const hasLoggedRate = logs.some(({ hasDrives, isTooShort }) => hasDrives && !isTooShort);
-  const afr = options.afr ?? (hasLoggedRate ? 0 : DRIVE_FAILURES_A_YEAR);
+  const afr = options.afr ?? (hasLoggedRate ? 0 : DEFAULT_AFR);
   if (afr === 0 && outages.length === 0 && log === undefined)
     throw new UserError('--afr: found 0 % and no outages, so nothing fails; accepted: a rate above 0');
   const survival =
@@ -136,7 +143,7 @@ function designsOf(
         `accepted: at most the ${count} nodes`,
     );
   const alternative = (codes[0]?.width ?? 0) <= MAX_COPYSET_NODES ? ',copysets' : '';
-  const placements = placementsIn(options.placements ?? `weighted-rendezvous${alternative}`, root);
+  const placements = parsePlacements(options.placements ?? `weighted-rendezvous${alternative}`, root);
   const [hardware] = hardwares;
   const [code] = codes;
   const [placement] = placements;
@@ -145,12 +152,12 @@ function designsOf(
   const partitions =
     options.partitions ??
     hardware.topology?.settings.partitions ??
-    Math.min(MAX_PARTITIONS, 1 << Math.round(log2(PARTITIONS_A_NODE * count)));
+    Math.min(MAX_PARTITIONS, 1 << Math.round(log2(PARTITIONS_PER_NODE * count)));
   const ages = options.age ?? (options.survival === undefined ? [] : [2, 0, 4]);
   const base: Design = { hardware, partitions, code, placement, pools, repair, ageYears: ages[0] ?? null };
   const usual = given
     ? []
-    : USUAL_CODES.filter(({ name, width }) => name !== code.name && width <= countDomains(hardware.nodes, 'host'));
+    : DEFAULT_CODES.filter(({ name, width }) => name !== code.name && width <= countDomains(hardware.nodes, 'host'));
   const varied = <Key extends keyof Design>(key: Key, values: readonly Design[Key][]) =>
     values.slice(1).map(
       (value): Design => ({

@@ -9,7 +9,7 @@ import { HOUR_MS } from '../../units.ts';
 import { repairTimes } from '../what-if/repair-time.ts';
 import type { Repair } from './designs.ts';
 
-const USUAL_HOURS = [6, 1, 24];
+const DEFAULT_REPAIR_HOURS = [6, 1, 24];
 
 export interface RepairOptions {
   readonly cluster?: string;
@@ -39,7 +39,7 @@ export async function repairsOf(
   const system = topology?.system ?? SYSTEMS.any;
   const waitMs = system.wait.diskMs;
   // The usual times have room for a store's own wait, but not for an operator.
-  const usual = USUAL_HOURS.map((hours) => ({ ms: hours * HOUR_MS + (waitMs >= OPERATOR_MS ? waitMs : 0) }));
+  const usual = DEFAULT_REPAIR_HOURS.map((hours) => ({ ms: hours * HOUR_MS + (waitMs >= OPERATOR_MS ? waitMs : 0) }));
   if (repairTime && !nodeData) return { all: repairTime.map((ms) => ({ ms })) };
   if (repairSpeed && nodeData)
     return { all: [...new Set(repairSpeed)].map((bytesPerS) => ({ bytes: nodeData, bytesPerS, waitMs })) };

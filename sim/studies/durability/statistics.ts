@@ -3,18 +3,18 @@ import type { RandomStream } from '../../host.ts';
 import { exp, ln, log1p } from '../../math.ts';
 
 const TAIL = 0.025;
-const HALVINGS = 50;
+const BISECTION_STEPS = 50;
 export const Z_95 = 1.96;
 /**
  * The exact interval takes time in proportion to the count. Above this, Wilson and Hilferty's formula agrees with it to
  * four digits.
  */
-const MAX_EXACT = 100;
+const MAX_EXACT_COUNT = 100;
 
 /** The 95 % interval of a Poisson mean, given one count (Garwood's interval). */
 export function poissonInterval(count: number): { readonly low: number; readonly high: number } {
-  if (count > MAX_EXACT) return { low: gammaQuantile(count, -Z_95), high: gammaQuantile(count + 1, Z_95) };
-  return { low: count === 0 ? 0 : meanAt(count - 1, 1 - TAIL), high: meanAt(count, TAIL) };
+  if (count > MAX_EXACT_COUNT) return { low: gammaQuantile(count, -Z_95), high: gammaQuantile(count + 1, Z_95) };
+  return { low: count === 0 ? 0 : poissonMeanAt(count - 1, 1 - TAIL), high: poissonMeanAt(count, TAIL) };
 }
 
 function gammaQuantile(shape: number, z: number): number {
@@ -23,11 +23,11 @@ function gammaQuantile(shape: number, z: number): number {
 }
 
 /** The mean at which a count of at most `count` has this chance. */
-function meanAt(count: number, chance: number): number {
+function poissonMeanAt(count: number, chance: number): number {
   const logFactorials = Array.from({ length: count + 1 }, (_, k) => gammaln(k + 1));
   let low = 0;
   let high = 2 * count + 10;
-  for (let step = 0; step < HALVINGS; step++) {
+  for (let step = 0; step < BISECTION_STEPS; step++) {
     const mean = (low + high) / 2;
     const atMost = sumSimple(logFactorials.map((logFactorial, k) => exp(k * ln(mean) - mean - logFactorial)));
     if (atMost > chance) low = mean;

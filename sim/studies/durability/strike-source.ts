@@ -31,7 +31,7 @@ export class StrikeSource {
   rateOf(victims: readonly number[]): number {
     if (new Set(victims.map((node) => this.#domainOf[node])).size > 1) return 0;
     const { size } = this.#unitsOf(victims);
-    return sumSimple(this.hazard.severities.map((severity) => rateFor(severity, size)));
+    return sumSimple(this.hazard.severities.map((severity) => rateOfDestroying(severity, size)));
   }
 
   /** An event, given that it destroys at least these nodes. */
@@ -40,7 +40,7 @@ export class StrikeSource {
     const domain = first === undefined ? random.below(this.#domains.length) : this.#domainOf[first];
     const units = this.#domains[domain ?? 0] ?? [];
     const destroyed = this.#unitsOf(victims);
-    const severity = weightedDraw(this.hazard.severities, (each) => rateFor(each, destroyed.size), random);
+    const severity = weightedDraw(this.hazard.severities, (each) => rateOfDestroying(each, destroyed.size), random);
     if ('share' in severity) {
       // The gaps between destroyed units are geometric, so survivors cost no draw.
       const meanGap = -1 / log1p(-severity.share);
@@ -65,7 +65,7 @@ export class StrikeSource {
 }
 
 /** Events a year that destroy so many given units of a domain. */
-function rateFor(severity: Severity, units: number): number {
+function rateOfDestroying(severity: Severity, units: number): number {
   let rate = severity.perYear;
   for (let i = 0; i < units; i++)
     rate *= 'share' in severity ? severity.share : Math.max(0, severity.size - i) / (severity.among - i);

@@ -7,7 +7,7 @@ import { claimFolder, STUDY_FILES, writeOwn } from '../../files.ts';
 import { commandLine } from '../../installation.ts';
 import type { Severity } from '../../notices/notice.ts';
 import { durabilityStudy } from './answer.ts';
-import { assessDurability, type Effort, type Row } from './durability.ts';
+import { assessDurability, type Row, type Sampling } from './durability.ts';
 import { type DurabilityOptions, questionOf } from './question.ts';
 
 const LOSS_FILE = 'data-loss.yaml';
@@ -18,7 +18,7 @@ const LOSS_FILE = 'data-loss.yaml';
  * @param command - The command line that repeats it.
  */
 export async function studyDurability(
-  options: DurabilityOptions & Effort & { readonly out: string },
+  options: DurabilityOptions & Sampling & { readonly out: string },
   root: string,
   command: string,
   onStage: (stage: string) => Promise<void>,

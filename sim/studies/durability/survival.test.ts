@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { failuresAtAge, fitSurvival } from './survival.ts';
+import { afrAtAge, fitSurvival } from './survival.ts';
 
 /** The first model has the cumulative hazard 0.01 t², and 0.012 t² at the lower end of its survival. */
 const TABLE = `model,drive_days,failed,years_97pct,surv_5yr_lower,surv_5yr,surv_5yr_upper
@@ -8,9 +8,9 @@ acme x2,100,0,0,0,1,1`;
 
 it('recovers a Weibull curve from its table', () => {
   const curve = fitSurvival(TABLE, 'X1');
-  expect(failuresAtAge(curve, 0)).toBeCloseTo(0.01, 9);
-  expect(failuresAtAge(curve, 3)).toBeCloseTo(0.07, 9);
-  expect(failuresAtAge(curve, 3, 'high')).toBeCloseTo(0.084, 9);
+  expect(afrAtAge(curve, 0)).toBeCloseTo(0.01, 9);
+  expect(afrAtAge(curve, 3)).toBeCloseTo(0.07, 9);
+  expect(afrAtAge(curve, 3, 'high')).toBeCloseTo(0.084, 9);
 });
 
 it('does not take a model without failures for immortal', () => {

@@ -26,12 +26,12 @@ export const BACKBLAZE_SURVIVAL: Survival = {
 
 const TABLE_YEARS = 5;
 /** With fewer failures, a model's age at 97 % shows the width of its interval more than the shape of its curve. */
-const FAILURES_FOR_SHAPE = 100;
+const MIN_FAILURES_FOR_SHAPE = 100;
 
 const COLUMNS = ['model', 'drive_days', 'failed', 'years_97pct', 'surv_5yr_lower', 'surv_5yr', 'surv_5yr_upper'];
 
 /** The mean failure rate of a drive in the year that begins at this age. */
-export function failuresAtAge({ shape, hazard }: Survival, years: number, bound?: 'low' | 'high'): number {
+export function afrAtAge({ shape, hazard }: Survival, years: number, bound?: 'low' | 'high'): number {
   const share = (age: number) => exp(shape * ln(age / TABLE_YEARS));
   return hazard[bound ?? 'middle'] * (share(years + 1) - share(years));
 }
@@ -47,9 +47,9 @@ export async function readSurvival(root: string, file: string, model?: string): 
 
 /** The curve of one model, or of all in proportion to their drive-days. */
 export function fitSurvival(text: string, model?: string): Survival {
-  const all = drivesIn(text);
-  const shape = shapeOf(all);
-  const chosen = model === undefined ? all.filter(hasCurve) : [named(all, model)];
+  const all = parseDriveModels(text);
+  const shape = fitWeibullShape(all);
+  const chosen = model === undefined ? all.filter(hasSurvivalCurve) : [findDriveModel(all, model)];
   const days = sumSimple(chosen.map((drive) => drive.days));
   const hazardAt = (end: 'lower' | 'survival' | 'upper') =>
     sumSimple(chosen.map((drive) => -ln(drive[end]) * drive.days)) / days;
@@ -60,9 +60,9 @@ export function fitSurvival(text: string, model?: string): Survival {
   };
 }
 
-type Drive = ReturnType<typeof drivesIn>[number];
+type Drive = ReturnType<typeof parseDriveModels>[number];
 
-function drivesIn(text: string) {
+function parseDriveModels(text: string) {
   const table = tableOf(text, Object.fromEntries(COLUMNS.map((name) => [name, [name]])));
   const missing = COLUMNS.find((name) => table?.columns[name] === undefined);
   if (table === undefined || missing !== undefined)
@@ -102,15 +102,15 @@ function drivesIn(text: string) {
   );
 }
 
-function hasCurve({ days, failed, lower, upper }: Drive): boolean {
+function hasSurvivalCurve({ days, failed, lower, upper }: Drive): boolean {
   return days > 0 && failed > 0 && lower > 0 && upper < 1;
 }
 
-function named(all: readonly Drive[], model: string): Drive {
+function findDriveModel(all: readonly Drive[], model: string): Drive {
   const wanted = model.trim().toLowerCase();
   const drive = all.find(({ name }) => ` ${name}`.endsWith(` ${wanted}`));
-  if (drive !== undefined && hasCurve(drive)) return drive;
-  const names = all.filter(hasCurve).map(({ name }) => name);
+  if (drive !== undefined && hasSurvivalCurve(drive)) return drive;
+  const names = all.filter(hasSurvivalCurve).map(({ name }) => name);
   const hint = drive ? ', which has too few failures or survivors for a curve' : didYouMean(wanted, names);
   throw new UserError(`--model: found '${model}'${hint}; accepted: a model of the table, such as '${names[0]}'`);
 }
@@ -121,9 +121,9 @@ function named(all: readonly Drive[], model: string): Drive {
  * years. Ages below a year are left out: only whole years are asked for, and on a log scale the first weeks would
  * outweigh them.
  */
-function shapeOf(all: readonly Drive[]): number {
+function fitWeibullShape(all: readonly Drive[]): number {
   const points = all
-    .filter((drive) => hasCurve(drive) && drive.failed >= FAILURES_FOR_SHAPE && drive.years97 >= 1)
+    .filter((drive) => hasSurvivalCurve(drive) && drive.failed >= MIN_FAILURES_FOR_SHAPE && drive.years97 >= 1)
     .map(({ years97, lower }) => ({
       x: ln(years97 / TABLE_YEARS),
       y: ln(ln(0.97) / ln(lower)),
@@ -131,7 +131,7 @@ function shapeOf(all: readonly Drive[]): number {
   const shape = sumSimple(points.map(({ x, y }) => x * y)) / sumSimple(points.map(({ x }) => x * x));
   if (shape > 0) return shape;
   throw new InputError(
-    `gives no falling curve; accepted: at least one model with ${FAILURES_FOR_SHAPE} ` +
+    `gives no falling curve; accepted: at least one model with ${MIN_FAILURES_FOR_SHAPE} ` +
       'failures and a years_97pct of 1 or more',
   );
 }

@@ -5,11 +5,11 @@ import { weightedDraw } from './statistics.ts';
 import { StrikeSource } from './strike-source.ts';
 
 /** Simulates years of failures and repairs, without requests. */
-export class Years {
+export class YearSimulator {
   readonly sources: readonly StrikeSource[];
   readonly #model: Model;
   readonly #random: RandomStream;
-  readonly #pools: readonly Pool[];
+  readonly #pools: readonly LossCounter[];
   /** For each node, the strikes that destroyed it within the last repair time. */
   readonly #open: Int32Array;
 
@@ -18,7 +18,7 @@ export class Years {
     this.#random = random;
     this.sources = model.hazards.map((hazard) => new StrikeSource(hazard, model.nodes));
     this.#open = new Int32Array(model.nodes.length);
-    this.#pools = layoutsOf(model).map((layout) => new Pool(layout, this.#open));
+    this.#pools = layoutsOf(model).map((layout) => new LossCounter(layout, this.#open));
   }
 
   /** The share of the data that the last year lost. */
@@ -27,8 +27,8 @@ export class Years {
   }
 
   /** Whether a new year loses data. */
-  loses(): boolean {
-    return this.losses([], 1) > 0;
+  nextYearLosesData(): boolean {
+    return this.simulateYear([], 1) > 0;
   }
 
   /**
@@ -37,13 +37,13 @@ export class Years {
    * @param planted - Strikes in addition to the random ones, in order of time.
    * @param enough - The year ends at this count.
    */
-  losses(planted: readonly Strike[], enough = Number.POSITIVE_INFINITY): number {
+  simulateYear(planted: readonly Strike[], enough = Number.POSITIVE_INFINITY): number {
     const { repairMs } = this.#model;
     for (const pool of this.#pools) pool.lost.clear();
     const open = this.#open.fill(0);
     const repairs: { readonly node: number; readonly endMs: number }[] = [];
     let losses = 0;
-    for (const { atMs, delayMs, nodes } of this.#strikes(planted)) {
+    for (const { atMs, delayMs, nodes } of this.#drawStrikes(planted)) {
       for (let done = repairs[0]; done !== undefined && done.endMs < atMs; done = repairs[0]) {
         open[done.node] = (open[done.node] ?? 0) - 1;
         repairs.shift();
@@ -52,7 +52,8 @@ export class Years {
       for (const node of nodes) {
         repairs.splice(repairs.findLastIndex((other) => other.endMs <= endMs) + 1, 0, { node, endMs });
         open[node] = (open[node] ?? 0) + 1;
-        for (const pool of this.#pools) if (atMs >= 0 && repairs.length >= pool.fatal) losses += pool.completedBy(node);
+        for (const pool of this.#pools)
+          if (atMs >= 0 && repairs.length >= pool.fatal) losses += pool.lossesCompletedBy(node);
         if (losses >= enough) return losses;
       }
     }
@@ -60,7 +61,7 @@ export class Years {
   }
 
   /** Strikes begin one repair time early: a running cluster may enter the year with repairs open. */
-  *#strikes(planted: readonly Strike[]): Generator<Strike> {
+  *#drawStrikes(planted: readonly Strike[]): Generator<Strike> {
     const random = this.#random;
     const gapMs = YEAR_MS / sumSimple(this.sources.map(({ perYear }) => perYear));
     const waiting = [...planted];
@@ -77,7 +78,7 @@ export class Years {
 }
 
 /** Finds the losses of one layout. */
-class Pool {
+class LossCounter {
   readonly fatal: number;
   /** The numbers of the sets that have lost data. */
   readonly lost = new Set<number>();
@@ -107,7 +108,7 @@ class Pool {
   }
 
   /** The losses that the strike on this node completes. */
-  completedBy(node: number): number {
+  lossesCompletedBy(node: number): number {
     const width = this.#layout.sets[0]?.length ?? 0;
     const members = this.#setsOf[node] ?? [];
     const open = this.#open;
@@ -118,13 +119,13 @@ class Pool {
       for (let i = 1; i < width && alive < dataShards; i++) if (open[members[start + i] ?? 0] === 0) alive++;
       if (alive === dataShards) continue;
       this.lost.add(members[start] ?? 0);
-      losses += this.#waysAmong(members, start + 1, start + width);
+      losses += this.#countCombinations(members, start + 1, start + width);
     }
     return losses;
   }
 
   /** The ways to choose the other nodes of a fatal set, and one open strike of each. */
-  #waysAmong(members: readonly number[], from: number, to: number): number {
+  #countCombinations(members: readonly number[], from: number, to: number): number {
     const ways = this.#ways.fill(0);
     ways[0] = 1;
     for (let at = from; at < to; at++) {

@@ -11,11 +11,11 @@ import type { NodeId } from '../../host.ts';
 
 /** `ownedBytes` and the shares count open moves as done, as metadata does when it judges a plan. */
 export function effectOfPlan({ view, moves }: PlanCall) {
-  const owned = tally(view.partitions, ownersOf, ({ bytes }) => bytes);
+  const owned = totalsByNode(view.partitions, ownersOf, ({ bytes }) => bytes);
   const served = view.partitions.flatMap(({ replicas, readers = [], traffic }) =>
     [...replicas, ...readers].map((id, at) => ({ id, perS: traffic?.[at]?.requestsPerS ?? 0 })),
   );
-  const requests = tally(
+  const requests = totalsByNode(
     served,
     ({ id }) => [id],
     ({ perS }) => perS,
@@ -33,9 +33,9 @@ export function effectOfPlan({ view, moves }: PlanCall) {
 }
 
 export function effectOfPlacement({ nodes, partitions }: PlacementCall, code: Code) {
-  const held = tally(partitions, (each) => each.nodes);
-  const gained = tally(partitions, ({ nodes, earlier = nodes }) => nodes.filter((id) => !earlier.includes(id)));
-  const lost = tally(partitions, ({ nodes, earlier = nodes }) => earlier.filter((id) => !nodes.includes(id)));
+  const held = totalsByNode(partitions, (each) => each.nodes);
+  const gained = totalsByNode(partitions, ({ nodes, earlier = nodes }) => nodes.filter((id) => !earlier.includes(id)));
+  const lost = totalsByNode(partitions, ({ nodes, earlier = nodes }) => earlier.filter((id) => !nodes.includes(id)));
   const perWeight = sum(nodes.map(({ id }) => held(id))) / sum(nodes.map(({ weight }) => weight));
   const limit = domainLimitOf(code, nodes);
   const byId = new Map(nodes.map((node) => [node.id, node]));
@@ -57,7 +57,11 @@ export function effectOfPlacement({ nodes, partitions }: PlacementCall, code: Co
   };
 }
 
-function tally<Item>(items: readonly Item[], idsOf: (item: Item) => readonly NodeId[], amountOf = (_item: Item) => 1) {
+function totalsByNode<Item>(
+  items: readonly Item[],
+  idsOf: (item: Item) => readonly NodeId[],
+  amountOf = (_item: Item) => 1,
+) {
   const totals = new Map<NodeId, number>();
   for (const item of items) for (const id of idsOf(item)) totals.set(id, (totals.get(id) ?? 0) + amountOf(item));
   return (id: NodeId) => totals.get(id) ?? 0;

@@ -10,14 +10,14 @@ import { UserError } from '../../experiment/user-error.ts';
 import type { PlannedSession } from '../compare/plan.ts';
 
 /** The one trial of a session that is replayed. */
-export interface Subject {
+export interface ReplayedTrial {
   readonly session: PlannedSession;
   readonly variant: ResolvedVariant;
   readonly seed: number;
 }
 
 /** Of several variants, an author means their own, and anyone else the baseline. @throws UserError for several seeds */
-export function subjectOf(session: PlannedSession): Subject {
+export function chooseTrial(session: PlannedSession): ReplayedTrial {
   const { loaded, variants, seeds, current } = session;
   const [seed = 1, ...more] = seeds;
   if (more.length > 0)
@@ -30,20 +30,20 @@ export function subjectOf(session: PlannedSession): Subject {
   };
 }
 
-const LIKELIEST_FIRST = ['rebalancer', 'placement', 'balancer'] as const;
+const FAMILY_PRIORITY = ['rebalancer', 'placement', 'balancer'] as const;
 
 /** The algorithm that a variant is about: the author's, the one that it sets, or else what the faults exercise. */
-export function familyOf({ scenario, settings }: ResolvedVariant): Family {
+export function familyUnderTest({ scenario, settings }: ResolvedVariant): Family {
   const isSet = (family: Family) => Object.keys(settings).some((path) => path.startsWith(`cluster.${family}`));
-  const own = LIKELIEST_FIRST.filter((family) => typeof scenario.cluster[family].name !== 'string');
+  const own = FAMILY_PRIORITY.filter((family) => typeof scenario.cluster[family].name !== 'string');
   const movesData = isLongRun(scenario) || scenario.faults.some(({ kind }) => MEMBERSHIP_FAULTS.includes(kind));
-  return own.find(isSet) ?? own[0] ?? LIKELIEST_FIRST.find(isSet) ?? (movesData ? 'rebalancer' : 'balancer');
+  return own.find(isSet) ?? own[0] ?? FAMILY_PRIORITY.find(isSet) ?? (movesData ? 'rebalancer' : 'balancer');
 }
 
 /** Replays a trial on a worker thread, under the checks of every trial. @throws UserError */
 export async function explain(
   root: string,
-  { session, variant, seed }: Subject,
+  { session, variant, seed }: ReplayedTrial,
   question: Question,
   progress: BatchProgress,
   interrupt: AbortSignal,

@@ -8,27 +8,27 @@ import type { Moment, PlacementCall, PlanCall } from '../../experiment/replay/fi
 import type { ClusterSpec, Family } from '../../experiment/scenario.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { writeWhole } from '../../files.ts';
-import type { Subject } from './explain.ts';
-import { when } from './words/screen.ts';
+import type { ReplayedTrial } from './explain.ts';
+import { formatMoment } from './words/screen.ts';
 
 /**
  * Checks before the replay that its call can be saved as a vitest test, and returns what saves it.
  *
  * @throws UserError
  */
-export function testSaver(root: string, written: string, { variant, seed }: Subject, family: Family) {
+export function prepareTestSaver(root: string, written: string, { variant, seed }: ReplayedTrial, family: Family) {
   const file = resolve(root, written);
   const { scenario } = variant;
   if (family === 'balancer')
-    refuse(
+    refuseToSave(
       'found a balancer, whose pick depends on all its earlier calls; accepted: --algorithm placement or rebalancer',
     );
   if (!/\.(test|spec)\.m?[jt]s$/.test(file))
-    refuse(`found '${written}'; accepted: a name that vitest runs, such as moment.test.ts`);
-  if (existsSync(file)) refuse(`${written} exists; accepted: a new file`);
+    refuseToSave(`found '${written}'; accepted: a name that vitest runs, such as moment.test.ts`);
+  if (existsSync(file)) refuseToSave(`${written} exists; accepted: a new file`);
   const origin = customParts(scenario).find(({ kind }) => kind === family);
   if (origin !== undefined && origin.label === origin.name)
-    refuse(
+    refuseToSave(
       `the ${family} stands in the scenario, where a test cannot import it; accepted: one that is named by its path`,
     );
   const isTyped = file.endsWith('ts');
@@ -38,23 +38,24 @@ export function testSaver(root: string, written: string, { variant, seed }: Subj
     relative(dirname(file), origin.file)
       .replaceAll(sep, '/')
       .replace(/^(?!\.\.\/)/, './');
-  const program = origin?.program ? `programAlgorithm('${family}', ${literal(path)})` : undefined;
+  const program = origin?.program ? `programAlgorithm('${family}', ${toLiteral(path)})` : undefined;
   const algorithm =
     path && program === undefined
-      ? `import * as algorithm from ${literal(isTyped ? path.replace(/ts$/, 'js') : path)};\n`
-      : `\nconst algorithm = ${program ?? literal(name)};`;
+      ? `import * as algorithm from ${toLiteral(isTyped ? path.replace(/ts$/, 'js') : path)};\n`
+      : `\nconst algorithm = ${program ?? toLiteral(name)};`;
   return async (moment: Moment): Promise<void> => {
     const call =
-      moment[family] ?? refuse(`the ${family} had not been asked ${when(moment.atMs)}; accepted: a later --at`);
-    const title = `${scenario.name}, variant ${variant.name}, seed ${seed}, ${when(call.atMs)}`;
+      moment[family] ??
+      refuseToSave(`the ${family} had not been asked ${formatMoment(moment.atMs)}; accepted: a later --at`);
+    const title = `${scenario.name}, variant ${variant.name}, seed ${seed}, ${formatMoment(call.atMs)}`;
     const { type, helpers, body } =
-      'view' in call ? planTest(call, title) : placementTest(call, title, scenario.cluster);
+      'view' in call ? rebalancerTestSource(call, title) : placementTestSource(call, title, scenario.cluster);
     const lines = [
       ...(isTyped ? [`import type { ${type} } from 'evenkeel';`] : []),
       `import { ${helpers}${program ? ', programAlgorithm' : ''} } from 'evenkeel/conformance';`,
       "import { expect, it } from 'vitest';",
       algorithm,
-      `const options = ${literal(options)};`,
+      `const options = ${toLiteral(options)};`,
       '',
       isTyped ? body : body.replace(/^(function \w+\(\)): \S+/m, '$1'),
     ];
@@ -62,21 +63,21 @@ export function testSaver(root: string, written: string, { variant, seed }: Subj
   };
 }
 
-function refuse(why: string): never {
+function refuseToSave(why: string): never {
   throw new UserError(`--save-test: ${why}`);
 }
 
-function planTest({ view, moves, failure }: PlanCall, title: string) {
+function rebalancerTestSource({ view, moves, failure }: PlanCall, title: string) {
   const { nodes, partitions, ...rest } = view;
   const planned = moves.map(({ partition, from, to, verdict }) => {
     const fate = verdict.kind === 'refused' ? `refused: ${verdict.rule}` : verdict.kind;
-    return `    ${literal({ partition, from, to })}, // ${fate}\n`;
+    return `    ${toLiteral({ partition, from, to })}, // ${fate}\n`;
   });
   const known =
     risingMoves(view, moves).size > 0
       ? '// This rule is broken today. Remove `.fails` when it is kept.\nit.fails'
       : 'it';
-  const pinned = `it(${literal(`plans as in ${title}`)}, () => {
+  const pinned = `it(${toLiteral(`plans as in ${title}`)}, () => {
   expect(plan()).toMatchObject([
 ${planned.join('')}  ]);
 });
@@ -90,16 +91,16 @@ ${failure === undefined ? pinned : ''}${known}('makes neither the fullest node f
 
 function view(): RebalanceView {
   return {
-    ${literal(rest).slice(2, -2)},
-    nodes: ${rows(nodes, '    ')},
-    partitions: ${rows(partitions.map(asDeclared), '    ')},
+    ${toLiteral(rest).slice(2, -2)},
+    nodes: ${arrayLiteral(nodes, '    ')},
+    partitions: ${arrayLiteral(partitions.map(withDeclaredFieldsOnly), '    ')},
   };
 }`;
   return { type: 'RebalanceView', helpers: 'rebalancerOf, risingMoves', body };
 }
 
 /** Heartbeats bring more fields than the type has, which TypeScript refuses in a literal. */
-function asDeclared(partition: RebalancePartition): RebalancePartition {
+function withDeclaredFieldsOnly(partition: RebalancePartition): RebalancePartition {
   const traffic = partition.traffic?.map(({ requestsPerS, bytesPerS, writtenBytesPerS, topKeyPerS }) => ({
     requestsPerS,
     bytesPerS,
@@ -109,34 +110,34 @@ function asDeclared(partition: RebalancePartition): RebalancePartition {
   return { ...partition, traffic };
 }
 
-function placementTest(
+function placementTestSource(
   { nodes, before, partitions, salt, failure }: PlacementCall,
   title: string,
   cluster: ClusterSpec,
 ) {
-  const owners = rows(
+  const owners = arrayLiteral(
     partitions.map((each) => each.nodes),
     '  ',
   );
-  const body = `it(${literal(`${failure === undefined ? 'places as in' : 'answers in'} ${title}`)}, () => {
-  const placement = placementOf(algorithm, options, nodes()${before ? `, ${literal(before)}` : ''});
+  const body = `it(${toLiteral(`${failure === undefined ? 'places as in' : 'answers in'} ${title}`)}, () => {
+  const placement = placementOf(algorithm, options, nodes()${before ? `, ${toLiteral(before)}` : ''});
   const partitions = Array.from({ length: ${cluster.partitions} }, (_, i) => ${salt.partitions} + i);
   const owners = partitions.map((partition) => placement.replicas(partition, ${cluster.replication}).nodes);
   expect(owners).${failure === undefined ? `toEqual(${owners})` : `toHaveLength(${cluster.partitions})`};
 });
 
 function nodes(): PlacementNode[] {
-  return ${rows(nodes, '  ')};
+  return ${arrayLiteral(nodes, '  ')};
 }`;
   return { type: 'PlacementNode', helpers: 'placementOf', body };
 }
 
-function rows(values: readonly unknown[], indent: string): string {
-  return `[\n${values.map((value) => `${indent}  ${literal(value)},\n`).join('')}${indent}]`;
+function arrayLiteral(values: readonly unknown[], indent: string): string {
+  return `[\n${values.map((value) => `${indent}  ${toLiteral(value)},\n`).join('')}${indent}]`;
 }
 
 /** JSON has no -Infinity, which is the `movedMs` of a partition that never moved. */
-function literal(value: unknown): string {
+function toLiteral(value: unknown): string {
   const whole = { depth: null, maxArrayLength: null, maxStringLength: null };
   return inspect(structuredClone(value), { ...whole, compact: true, breakLength: Infinity });
 }

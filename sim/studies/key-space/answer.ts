@@ -8,7 +8,7 @@ import { quoted } from '../../experiment/runner/command.ts';
 import { commandLine } from '../../installation.ts';
 import type { mapTrace } from '../../traffic/key-space/map-trace.ts';
 
-type Mapped = Awaited<ReturnType<typeof mapTrace>>;
+type MappedTrace = Awaited<ReturnType<typeof mapTrace>>;
 
 const KINDS = {
   key: { label: 'hot key', scenario: 'hot-spot' },
@@ -21,13 +21,13 @@ const KINDS = {
 const MIN_REQUESTS = 600;
 
 /** @param flags - The options with which the log was read. */
-export function remedyCommands({ origin, keyMap }: Mapped, flags: readonly string[]): string[] {
+export function remedyCommands({ origin, keyMap }: MappedTrace, flags: readonly string[]): string[] {
   const scenarios = new Set(keyMap.patterns.map(({ kind }) => KINDS[kind].scenario));
   const trace = ['--trace', origin.path, ...flags].map(quoted).join(' ');
   return Array.from(scenarios, (scenario) => `${commandLine('compare')} ${scenario} ${trace}`);
 }
 
-export function keySpaceStudy(mapped: Mapped, remedies: readonly string[], command: string): Study {
+export function keySpaceStudy(mapped: MappedTrace, remedies: readonly string[], command: string): Study {
   const { origin, requests, keyMap } = mapped;
   const { patterns, sampledShare, durationMs } = keyMap;
   const leading = patterns.filter(({ kind }, i) => patterns.findIndex((other) => other.kind === kind) === i);

@@ -19,7 +19,7 @@ export const PLAYGROUND_SOURCES = {
   style: 'sim/studies/playground/browser/style.css',
 };
 
-const FOR_BROWSER = {
+const BROWSER_BUILD_OPTIONS = {
   bundle: true,
   write: false,
   target: 'es2022',
@@ -39,12 +39,12 @@ let built: Promise<Bundle> | undefined;
 
 /** The code that all playgrounds share. It is kept in the folder `cache` until evenkeel changes. */
 export function sharedBundle(cache: string | undefined): Promise<Bundle> {
-  built ??= keptOrBuilt(cache);
+  built ??= loadOrBuildBundle(cache);
   return built;
 }
 
-async function keptOrBuilt(cache: string | undefined): Promise<Bundle> {
-  if (cache === undefined || programFolder === undefined) return buildShared();
+async function loadOrBuildBundle(cache: string | undefined): Promise<Bundle> {
+  if (cache === undefined || programFolder === undefined) return buildSharedBundle();
   // The name of a checkout's program changes with each of its scripts.
   const sources = await readFile(
     isPackaged ? PACKED_SOURCES : join(sourceFolder(), PLAYGROUND_SOURCES.style),
@@ -55,7 +55,7 @@ async function keptOrBuilt(cache: string | undefined): Promise<Bundle> {
   try {
     return bundleSchema.extend({ key: z.literal(key) }).parse(JSON.parse(await readFile(file, 'utf8')));
   } catch {
-    const bundle = await buildShared();
+    const bundle = await buildSharedBundle();
     // The trials have warned already of a cache that can't be written. A file of the user's only costs a new build.
     if (isReplaceable(file, 'bundle of a playground'))
       await writeWhole(file, JSON.stringify({ key, ...bundle }), { sync: false }).catch(() => {});
@@ -63,11 +63,16 @@ async function keptOrBuilt(cache: string | undefined): Promise<Bundle> {
   }
 }
 
-async function buildShared(): Promise<Bundle> {
+async function buildSharedBundle(): Promise<Bundle> {
   const absWorkingDir = sourceFolder();
   const [application = '', simulator = '', style = ''] = await Promise.all(
     Object.values(PLAYGROUND_SOURCES).map(async (entry) => {
-      const { outputFiles } = await build({ ...FOR_BROWSER, entryPoints: [entry], absWorkingDir, minify: true });
+      const { outputFiles } = await build({
+        ...BROWSER_BUILD_OPTIONS,
+        entryPoints: [entry],
+        absWorkingDir,
+        minify: true,
+      });
       return outputFiles[0]?.text;
     }),
   );
@@ -87,7 +92,7 @@ export interface CustomCode {
 const UNPORTABLE = /\bMath\.(a?(sin|cos|tan)h?|atan2|cbrt|exp|expm1|hypot|log(1p|2|10)?|pow)\b|\*\*|\blocaleCompare\b/g;
 
 /** The user's parts, with all that they import but evenkeel. */
-export async function customCode(files: readonly string[], root: string): Promise<CustomCode | Obstacle> {
+export async function bundleCustomCode(files: readonly string[], root: string): Promise<CustomCode | Obstacle> {
   const declared = (code: string) => `function customCode(module, require) {\n${code}\n}`;
   if (files.length === 0) return { script: declared(''), unportable: [] };
   const imports = files.map((file, i) => `import * as part${i} from ${JSON.stringify(file)};`);
@@ -96,7 +101,7 @@ export async function customCode(files: readonly string[], root: string): Promis
     const outside = await externalInputOf(files);
     if (outside !== undefined) return { kind: 'needs-node', what: outside.replace(/\W+$/, '') };
     const options = { format: 'cjs', minify: true, keepNames: true, stdin: { contents, resolveDir: root } } as const;
-    const { outputFiles } = await build({ ...FOR_BROWSER, ...options, external: ['evenkeel'] });
+    const { outputFiles } = await build({ ...BROWSER_BUILD_OPTIONS, ...options, external: ['evenkeel'] });
     const code = outputFiles[0]?.text ?? '';
     // A package may ask first whether there is one.
     if (/\bBuffer\./.test(code) && !code.includes('typeof Buffer')) return { kind: 'needs-node', what: 'Buffer' };

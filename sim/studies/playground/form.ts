@@ -3,7 +3,7 @@ import { colourClass, PAIR_COLOURS } from '../../../reports/page/colours.ts';
 import { type Html, html } from '../../../reports/page/html.ts';
 import { groupBy } from '../../collections.ts';
 import { SECOND_MS } from '../../units.ts';
-import type { Choice, Kit } from './model/kit.ts';
+import type { Choice, PlaygroundConfig } from './model/config.ts';
 import { minReplaceAfterMs } from './model/repair.ts';
 
 /** A browser plays about as fast as Node, so a longer run would take minutes. */
@@ -11,13 +11,13 @@ const MAX_DURATION_MS = 600 * SECOND_MS;
 const VARIANT = 'variant';
 
 /** The controls of the playground. browser/edit-form.ts reads them. */
-export function form({ choices, timing, opening: { sides, seed } }: Kit): Html {
+export function renderForm({ choices, timing, initialEdits: { sides, seed } }: PlaygroundConfig): Html {
   const [first, second = first] = sides;
   const { durationMs, warmupMs, replaceAfterMs } = timing;
   const seconds = (name: string, ms: number, minMs: number, maxMs: number) =>
     html`<span><input name="${name}" type="number" step="any" required value="${ms / SECOND_MS}"
  min="${Math.min(ms, minMs) / SECOND_MS}" max="${Math.max(ms, maxMs) / SECOND_MS}"> s</span>`;
-  return html`<form id="edits" autocomplete="off">${[first, second].map((chosen, i) => side(choices, chosen, i))}
+  return html`<form id="edits" autocomplete="off">${[first, second].map((chosen, i) => renderSideMenus(choices, chosen, i))}
 <div class="numbers">
 <label>Load <span><input name="load" type="number" min="1" max="10000" step="any" value="100" required> %</span></label>
 <label>Duration ${seconds('duration', durationMs, warmupMs + SECOND_MS, MAX_DURATION_MS)}</label>
@@ -29,14 +29,14 @@ ${seconds('replace', replaceAfterMs, minReplaceAfterMs(timing), MAX_DURATION_MS)
 }
 
 /** The first menu chooses between the variants and the families, and the second within them. */
-function side(choices: readonly Choice[], chosen: string | undefined, index: number): Html {
+function renderSideMenus(choices: readonly Choice[], chosen: string | undefined, index: number): Html {
   const place = index === 0 ? 'First side' : 'Second side';
   const kinds = groupBy(choices, ({ algorithm }) => algorithm?.family ?? VARIANT);
   const option = ({ name, algorithm }: Choice) =>
     html`<option value="${name}"${name === chosen && ' selected'}>${algorithm?.name ?? name}</option>`;
-  const menus = Array.from(kinds, ([kind, those]) => {
+  const menus = Array.from(kinds, ([kind, members]) => {
     const groups = Array.from(
-      groupBy(those, ({ algorithm }) => algorithm?.purpose),
+      groupBy(members, ({ algorithm }) => algorithm?.purpose),
       ([purpose, own]) =>
         purpose ? html`<optgroup label="${purpose}">${own.map(option)}</optgroup>` : own.map(option),
     );

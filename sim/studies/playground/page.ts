@@ -8,24 +8,24 @@ import { groupBy } from '../../collections.ts';
 import { scaledToOutages, speedUpNotices } from '../../experiment/faults/scaled-repair.ts';
 import type { Scenario } from '../../experiment/scenario.ts';
 import type { Bundle, CustomCode } from './bundle.ts';
-import { form } from './form.ts';
+import { renderForm } from './form.ts';
 import { describeObstacle } from './obstacle.ts';
 import type { Plan } from './plan.ts';
 
 export async function playgroundPage(scenario: Scenario, plan: Plan, bundle: Bundle, custom: CustomCode) {
-  const { kit } = plan;
+  const { config } = plan;
   // Outages that are sped up speed up the repair of the reader's faults too.
   const outages = speedUpNotices(scaledToOutages(scenario, [])).map(wordNotice);
   const links = html`<a href="report.html">Report</a><a href="#" aria-current="true">Playground</a>`;
-  const body = html`${topBar(links)}<main><p class="eyebrow"><b>${kit.name}</b> · the simulator runs in this page</p>
+  const body = html`${topBar(links)}<main><p class="eyebrow"><b>${config.name}</b> · the simulator runs in this page</p>
 <h1>${scenario.question}</h1>
 <p class="answer">Select a node to crash, slow, drain or lose it</p>
 <p class="lede">It happens on both sides, at the moment shown. An algorithm from the menus runs in the variant
-${shorten(kit.choices[0]?.variant ?? '')}. One seed names no winner: for that, see
+${shorten(config.choices[0]?.variant ?? '')}. One seed names no winner: for that, see
 <a href="report.html">the report</a>.</p>
-${[...warnings(plan, custom), ...outages].map((warning) => html`<p class="warnings">${warning}.</p>`)}
+${[...pageWarnings(plan, custom), ...outages].map((warning) => html`<p class="warnings">${warning}.</p>`)}
 <noscript><p class="warnings">The playground needs scripts. The report reads without them.</p></noscript>
-<div class="needs-script"><div class="first">${form(kit)}
+<div class="needs-script"><div class="first">${renderForm(config)}
 <div class="picture"><div class="status"><ul id="trials" aria-live="polite"></ul>
 <p>Picture and figures are those of an earlier run.</p></div><div id="picture"></div></div>
 <div id="figures"></div></div>
@@ -37,13 +37,13 @@ fingerprints. For a verdict, run <code>compare</code> on it, without <code>--see
 </section></div></main>
 <script type="text/plain" id="simulator">${rawHtml(bundle.simulator)}</script>
 <script type="text/plain" id="custom">${rawHtml(gzipBase64(custom.script))}</script>`;
-  return scriptedPage(`${kit.name} · playground`, body, kit, bundle.application);
+  return scriptedPage(`${config.name} · playground`, body, config, bundle.application);
 }
 
-function* warnings({ leftOut }: Plan, { unportable }: CustomCode): Generator<string> {
+function* pageWarnings({ leftOut }: Plan, { unportable }: CustomCode): Generator<string> {
   if (unportable.length > 0)
     yield `Custom code uses ${formatList(unportable)}, so its runs here may differ from those in Node. ` +
       'The functions that evenkeel exports, such as ln, exp and pow, give the same results everywhere';
-  for (const [why, those] of groupBy(leftOut, ({ obstacle }) => describeObstacle(obstacle)))
-    yield `This page leaves out ${formatSome(those.map(({ variant }) => variant))}: ${why}`;
+  for (const [why, members] of groupBy(leftOut, ({ obstacle }) => describeObstacle(obstacle)))
+    yield `This page leaves out ${formatSome(members.map(({ variant }) => variant))}: ${why}`;
 }

@@ -2,7 +2,7 @@ import { dirname, join, relative, sep } from 'node:path';
 import { mapValues } from '../../collections.ts';
 import { isPlain } from '../../experiment/custom/load-parts.ts';
 import { isLoaded, type PartOrigin } from '../../experiment/custom/parts.ts';
-import type { KitPart } from './model/kit.ts';
+import type { CustomPartInfo } from './model/config.ts';
 
 /** Gives each custom part of a scenario a path, by which YAML can name it. */
 export class PartFiles {
@@ -20,7 +20,7 @@ export class PartFiles {
     this.#folder = folder;
   }
 
-  get kitParts(): KitPart[] {
+  get partInfos(): CustomPartInfo[] {
     return Array.from(this.parts, ([file, part]) => {
       const { kind, name, label } = part.origin;
       return { kind, name, label, file, namesNodes: 'namesNodes' in part };
@@ -28,17 +28,19 @@ export class PartFiles {
   }
 
   /** The value at these steps from the top of a scenario, with paths in place of parts. */
-  written(value: unknown, steps: readonly string[] = []): unknown {
+  replacePartsWithPaths(value: unknown, steps: readonly string[] = []): unknown {
     if (isLoaded(value)) return this.#pathOf(value, steps);
-    if (Array.isArray(value)) return value.map((item, i) => this.written(item, [...steps, String(i)]));
-    return isPlain(value) ? mapValues({ ...value }, (inner, key) => this.written(inner, [...steps, key])) : value;
+    if (Array.isArray(value)) return value.map((item, i) => this.replacePartsWithPaths(item, [...steps, String(i)]));
+    return isPlain(value)
+      ? mapValues({ ...value }, (inner, key) => this.replacePartsWithPaths(inner, [...steps, key]))
+      : value;
   }
 
   #pathOf(part: { readonly origin: PartOrigin }, steps: readonly string[]): string {
     const { origin } = part;
     const hasOwnFile = origin.label !== origin.name;
     const file = this.#files.get(origin) ?? (hasOwnFile ? origin.file : this.#extract(part, steps));
-    const path = pathFrom(this.#root, file);
+    const path = relativeImportPath(this.#root, file);
     this.#files.set(origin, file);
     this.parts.set(path, part);
     return path;
@@ -47,7 +49,7 @@ export class PartFiles {
   #extract(part: { readonly origin: PartOrigin }, steps: readonly string[]): string {
     const file = join(this.#folder, `playground-part-${this.extracts.size + 1}.mjs`);
     const text = `// A part of a scenario, for the YAML that the playground copies.
-import scenario from ${JSON.stringify(pathFrom(dirname(file), part.origin.file))};
+import scenario from ${JSON.stringify(relativeImportPath(dirname(file), part.origin.file))};
 
 let part = scenario.default ?? scenario;
 for (const step of ${JSON.stringify(steps)}) if (typeof part.create !== 'function') part = part[step];
@@ -58,7 +60,7 @@ export default ${'namesNodes' in part ? '{ ...part, namesNodes: true }' : 'part'
   }
 }
 
-function pathFrom(folder: string, file: string): string {
+function relativeImportPath(folder: string, file: string): string {
   const path = relative(folder, file).replaceAll(sep, '/');
   return path.startsWith('../') ? path : `./${path}`;
 }

@@ -13,11 +13,11 @@ import { isUserError } from '../../experiment/user-error.ts';
 import { commandLine } from '../../installation.ts';
 import { loadProfile } from '../../traffic/profile/profile-file.ts';
 import { loadsByPath } from '../../traffic/schema.ts';
-import type { Choice, Kit, Timing } from './model/kit.ts';
-import { courseOf, toYaml, variantsIn, type Written, withValue } from './model/written.ts';
+import type { Choice, PlaygroundConfig, Timing } from './model/config.ts';
+import { toYaml, trialInputKey, variantResolver, type WrittenScenario, withValue } from './model/written.ts';
 import { type Obstacle, obstacleIn } from './obstacle.ts';
 import { PartFiles } from './part-files.ts';
-import { byPurpose } from './purposes.ts';
+import { sortByPurpose } from './purposes.ts';
 
 const SHIPPED = { balancer: balancers, placement: placements, rebalancer: rebalancers };
 
@@ -33,7 +33,7 @@ export interface Question {
 }
 
 export interface Plan {
-  readonly kit: Kit;
+  readonly config: PlaygroundConfig;
   readonly files: PartFiles;
   readonly leftOut: readonly { readonly variant: string; readonly obstacle: Obstacle }[];
 }
@@ -48,49 +48,54 @@ export async function planPlayground(question: Question): Promise<Plan | Obstacl
   if (obstacle !== undefined) return obstacle;
 
   const files = new PartFiles(root, folder);
-  const written = writtenOut(loaded, needed, files);
+  const written = toWrittenScenario(loaded, needed, files);
   const external = [...files.parts.values()].find(({ origin }) => origin.program !== undefined);
   if (external !== undefined) return { kind: 'program', name: external.origin.name };
   if (holdsCode(written)) return { kind: 'not-yaml' };
   const yaml = toYaml(written);
-  const readBack = variantsIn(yaml, files.parts);
+  const readBack = variantResolver(yaml, files.parts);
   const leftOut = compared.flatMap((variant): Plan['leftOut'] => {
     if (variant.defect ?? variant.scout?.defect) return [{ variant: variant.name, obstacle: { kind: 'defect' } }];
-    return isSame(variant, readBack) ? [] : [{ variant: variant.name, obstacle: { kind: 'not-yaml' } }];
+    return survivesYamlRoundTrip(variant, readBack) ? [] : [{ variant: variant.name, obstacle: { kind: 'not-yaml' } }];
   });
   const offered = variants.filter((name) => !leftOut.some(({ variant }) => variant === name));
   const [first] = offered;
   if (first === undefined) return leftOut[0]?.obstacle ?? { kind: 'no-trial' };
-  const others = otherAlgorithms(first).filter(({ name }) => !(name in written.variants));
-  const kit: Kit = {
+  const others = shippedAlgorithmChoices(first).filter(({ name }) => !(name in written.variants));
+  const config: PlaygroundConfig = {
     name: written.name,
     yaml,
     profiles: await profilesOf(needed, root),
-    parts: files.kitParts,
-    choices: [...offered.map((name) => ({ name, word: quoted(name), variant: name })), ...others],
+    parts: files.partInfos,
+    choices: [...offered.map((name) => ({ name, shellWord: quoted(name), variant: name })), ...others],
     scout: scout?.name,
     hasImportedBytes: needed.some(({ scenario }) => importedBytes(scenario.cluster) > 0),
-    opening: { sides: offered.slice(0, 2), seed, loadFactor: 1, faults: [] },
+    initialEdits: { sides: offered.slice(0, 2), seed, loadFactor: 1, faults: [] },
     timing: timingOf(compared.filter(({ name }) => offered.includes(name))),
     figure: figure ?? '',
-    run: commandLine('run'),
+    runCommand: commandLine('run'),
   };
-  return { kit, files, leftOut };
+  return { config, files, leftOut };
 }
 
 /** The scenario with these variants only. Each value of a sweep becomes an ordinary variant. */
-function writtenOut(loaded: LoadedScenario, variants: readonly ResolvedVariant[], files: PartFiles): Written {
+function toWrittenScenario(
+  loaded: LoadedScenario,
+  variants: readonly ResolvedVariant[],
+  files: PartFiles,
+): WrittenScenario {
   const { variants: own, sweep, predictions, ...rest } = Object(loaded.raw);
-  const top = Object(files.written(rest));
+  const top = Object(files.replacePartsWithPaths(rest));
   const variantOf = ({ name, scenario }: ResolvedVariant) => {
     const axis = loaded.sweep?.axis;
     const line = axis?.lines.find((each) => each.variants.includes(name));
     const base = line?.name ?? name;
-    const variant = Object(files.written(own[base], ['variants', base]));
+    const variant = Object(files.replacePartsWithPaths(own[base], ['variants', base]));
     if (axis === undefined || line === undefined) return variant;
     // An option needs the long form of its algorithm.
     const algorithm = families.map((family) => `cluster.${family}`).find((path) => isAt(axis, path));
-    if (algorithm !== undefined) return withValue(variant, algorithm, files.written(valueAt(scenario, algorithm)));
+    if (algorithm !== undefined)
+      return withValue(variant, algorithm, files.replacePartsWithPaths(valueAt(scenario, algorithm)));
     return withValue(variant, axis.path, sweep[axis.path][line.variants.indexOf(name)]);
   };
   const entries = variants.map((variant) => [variant.name, variantOf(variant)]);
@@ -98,9 +103,9 @@ function writtenOut(loaded: LoadedScenario, variants: readonly ResolvedVariant[]
 }
 
 /** A variant is offered only if the YAML gives back what the comparison ran. */
-function isSame(variant: ResolvedVariant, readBack: (name: string) => ResolvedVariant): boolean {
+function survivesYamlRoundTrip(variant: ResolvedVariant, readBack: (name: string) => ResolvedVariant): boolean {
   try {
-    return courseOf(readBack(variant.name)) === courseOf(variant);
+    return trialInputKey(readBack(variant.name)) === trialInputKey(variant);
   } catch (error) {
     if (isUserError(error)) return false;
     throw error;
@@ -117,16 +122,16 @@ function timingOf(variants: readonly ResolvedVariant[]): Timing {
   };
 }
 
-function otherAlgorithms(variant: string): Choice[] {
+function shippedAlgorithmChoices(variant: string): Choice[] {
   return families.flatMap((family) =>
-    byPurpose(family, [...SHIPPED[family].keys()]).map(({ name, purpose }) => {
-      const word = `${family}=${name}`;
-      return { name: word, word, variant, algorithm: { family, name, purpose } };
+    sortByPurpose(family, [...SHIPPED[family].keys()]).map(({ name, purpose }) => {
+      const shellWord = `${family}=${name}`;
+      return { name: shellWord, shellWord, variant, algorithm: { family, name, purpose } };
     }),
   );
 }
 
-async function profilesOf(variants: readonly ResolvedVariant[], root: string): Promise<Kit['profiles']> {
+async function profilesOf(variants: readonly ResolvedVariant[], root: string): Promise<PlaygroundConfig['profiles']> {
   const loads = variants.flatMap(({ scenario }) => loadsByPath(scenario.traffic));
   const names = new Set(loads.flatMap(([, load]) => ('profile' in load ? load.profile : [])));
   return Object.fromEntries(await Promise.all([...names].map(async (name) => [name, await loadProfile(name, root)])));

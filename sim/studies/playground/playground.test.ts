@@ -11,13 +11,13 @@ import { overrides } from '../../experiment/scenario-file/override.ts';
 import { runTrial, trafficOf } from '../../experiment/trial.ts';
 import { HOME } from '../../installation.ts';
 import type { Footage } from '../../record/schema.ts';
-import { customCode } from './bundle.ts';
-import { copyOf } from './model/edit.ts';
-import type { Edits } from './model/kit.ts';
-import { outcomeOf } from './model/outcome.ts';
+import { bundleCustomCode } from './bundle.ts';
+import type { Edits } from './model/config.ts';
+import { editedScenarioOf } from './model/edit.ts';
+import { summarizeRuns } from './model/outcome.ts';
 import { durationForMoves } from './model/repair.ts';
-import { type News, play } from './model/simulator.ts';
-import { courseOf } from './model/written.ts';
+import { runSide, type WorkerMessage } from './model/simulator.ts';
+import { trialInputKey } from './model/written.ts';
 import { planPlayground } from './plan.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'playground-'));
@@ -38,7 +38,7 @@ async function copied(reference: string, values: object, edits: Partial<Edits> =
   const { loaded, variants, plan } = await planned(reference, values);
   if ('kind' in plan) throw new Error(plan.kind);
   const last = variants.at(-1) ?? '';
-  const { file, yaml } = copyOf(plan.kit, { ...plan.kit.opening, sides: [last], ...edits });
+  const { file, yaml } = editedScenarioOf(plan.config, { ...plan.config.initialEdits, sides: [last], ...edits });
   writeFileSync(join(folder, file), yaml);
   const copy = await loadScenario(HOME, join(folder, file), []);
   return { before: resolveVariant(loaded, last), after: resolveVariant(copy, edits.sides?.[0] ?? last) };
@@ -54,7 +54,7 @@ describe('the copied scenario', () => {
   ])('is the compared one, with %s', async (_what, values) => {
     const { before, after } = await copied('web-day', values);
     expect(after.digest).toBe(before.digest);
-    expect(courseOf(after)).toBe(courseOf(before));
+    expect(trialInputKey(after)).toBe(trialInputKey(before));
   });
 
   it.each([
@@ -93,7 +93,7 @@ it('says that a drain of an imported disk moves a stand-in, and that it begins i
   const faults = [{ kind: 'drain', target: 'data-1', at: 500 }] as const;
   const { after } = await copied('web-day', { ...SMALL, ...IMPORTED }, { faults });
   expect(isLongRun(after.scenario)).toBe(false);
-  const { warnings } = outcomeOf([await runTrial({ root: HOME, variant: after, seed: 1, command: '' })], faults);
+  const { warnings } = summarizeRuns([await runTrial({ root: HOME, variant: after, seed: 1, command: '' })], faults);
   expect(warnings.join('\n')).toMatch(/warm-up.*\n.*cluster\.stored is none/);
 });
 
@@ -106,7 +106,7 @@ it('says how long a run must be to hold a repair, and that run holds it', async 
   };
   const short = await played();
   const neededMs = durationForMoves([short]) ?? 0;
-  expect(outcomeOf([short], faults).warnings[0]).toContain(`set Duration to ${neededMs / 1_000} s`);
+  expect(summarizeRuns([short], faults).warnings[0]).toContain(`set Duration to ${neededMs / 1_000} s`);
   const long = await played(neededMs);
   expect(durationForMoves([long])).toBeUndefined();
   expect(busiestRepairMs([filmOf(long)], 2_000)).toBeGreaterThan(15_000);
@@ -115,12 +115,12 @@ it('says how long a run must be to hold a repair, and that run holds it', async 
 it('sends footage while a first trial plays, which is the beginning of its record and changes nothing', async () => {
   const { plan } = await planned('web-day', SMALL);
   if ('kind' in plan) throw new Error(plan.kind);
-  const { kit } = plan;
-  const news: News[] = [];
-  const order = { kit, edits: kit.opening, side: 'random', wantsFootage: true };
-  await play(order, [], (each) => news.push(structuredClone(each)));
-  const record = news.find((each) => each.kind === 'done')?.record;
-  const early = news.find((each) => each.kind === 'footage' && each.untilMs >= 1_000);
+  const { config } = plan;
+  const message: WorkerMessage[] = [];
+  const request = { config, edits: config.initialEdits, side: 'random', wantsFootage: true };
+  await runSide(request, [], (each) => message.push(structuredClone(each)));
+  const record = message.find((each) => each.kind === 'done')?.record;
+  const early = message.find((each) => each.kind === 'footage' && each.untilMs >= 1_000);
   if (record === undefined || early?.kind !== 'footage') throw new Error('no record, or no footage');
   const busy = ({ nodes, buckets }: Footage) =>
     nodes.map(({ series }) => series.utilisation.slice(0, Math.floor(900 / buckets.widthMs)));
@@ -133,14 +133,14 @@ it('sends footage while a first trial plays, which is the beginning of its recor
 
 it('has a group in its menu for each shipped algorithm', async () => {
   const { plan } = await planned('web-day');
-  const purposes = 'kit' in plan ? plan.kit.choices.flatMap(({ algorithm }) => algorithm?.purpose ?? []) : [];
+  const purposes = 'config' in plan ? plan.config.choices.flatMap(({ algorithm }) => algorithm?.purpose ?? []) : [];
   expect(purposes.length).toBeGreaterThan(60);
   expect(purposes).not.toContain('Others');
 });
 
 it('warns of a fault that comes too late for clients to feel', () => {
   const record = syntheticRecord('a', 1, { buckets: 20 });
-  const warned = (at: number) => outcomeOf([record], [{ kind: 'crash', target: 'data-1', at }]).warnings.join();
+  const warned = (at: number) => summarizeRuns([record], [{ kind: 'crash', target: 'data-1', at }]).warnings.join();
   expect(warned(record.scenario.durationMs - 75)).toContain('move it earlier');
   expect(warned(record.scenario.durationMs - 6_000)).not.toContain('move it earlier');
 });
@@ -175,5 +175,5 @@ it.each([
   ["/** Math.log */ import { ln } from 'evenkeel'; export default (x) => Math.sqrt(ln(x));", { unportable: [] }],
 ])('judges the custom code %s', async (code, expected) => {
   writeFileSync(join(folder, 'part.ts'), code);
-  expect(await customCode([join(folder, 'part.ts')], folder)).toMatchObject(expected);
+  expect(await bundleCustomCode([join(folder, 'part.ts')], folder)).toMatchObject(expected);
 });

@@ -6,7 +6,7 @@ import { removeOwn, writeOwn } from '../../files.ts';
 import type { SessionOptions } from '../compare/options.ts';
 import type { PlannedSession } from '../compare/plan.ts';
 import { type SessionTrials, trialLimits } from '../compare/run.ts';
-import { customCode, sharedBundle } from './bundle.ts';
+import { bundleCustomCode, sharedBundle } from './bundle.ts';
 import type { Obstacle } from './obstacle.ts';
 import { playgroundPage } from './page.ts';
 import { planPlayground } from './plan.ts';
@@ -28,8 +28,8 @@ export async function writePlayground(
   const plan = await planPlayground({ root, folder, loaded, variants, seed, figure: answer.figure });
   if ('kind' in plan) return plan;
   for (const [file, text] of plan.files.extracts) await writeOwn(file, 'part of a playground', text);
-  const parts = plan.kit.parts.map(({ file }) => resolve(root, file));
-  const custom = await customCode(parts, root);
+  const parts = plan.config.parts.map(({ file }) => resolve(root, file));
+  const custom = await bundleCustomCode(parts, root);
   if ('kind' in custom) {
     for (const file of plan.files.extracts.keys()) removeOwn(file, 'part of a playground');
     return custom;

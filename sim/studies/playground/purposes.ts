@@ -29,7 +29,7 @@ export const PURPOSES: Readonly<Record<Family, Readonly<Record<string, string>>>
 };
 
 /** These algorithms in the order of the menu. One that no group names comes last. */
-export function byPurpose(family: Family, names: readonly string[]) {
+export function sortByPurpose(family: Family, names: readonly string[]) {
   const known = Object.entries(PURPOSES[family]).flatMap(([purpose, list]) =>
     list.split(' ').flatMap((name) => (names.includes(name) ? { name, purpose } : [])),
   );

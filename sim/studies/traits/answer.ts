@@ -12,14 +12,14 @@ import { groupBy } from '../../collections.ts';
 import { type Notice, notice } from '../../notices/notice.ts';
 import { SEEDS } from './measure.ts';
 import type { MeasuredCost, TraitsFigures } from './result.ts';
-import type { Examination, Examined, GradedTrait } from './study.ts';
+import type { Examination, ExaminedAlgorithm, GradedTrait } from './study.ts';
 
 /** Weak traits of a group that the terminal shows without `--verbose`. */
-const MAX_BRIEF = 2;
+const MAX_BRIEF_WEAKNESSES = 2;
 /** Well above the few kB by which two weighings differ. */
 const MIN_LEAK_BYTES = 32_000;
 
-function countOf({ traits }: Pick<Examined, 'traits'>, ...grades: Grade[]): number {
+function countGrades({ traits }: Pick<ExaminedAlgorithm, 'traits'>, ...grades: Grade[]): number {
   return traits.filter(({ grade }) => grades.includes(grade)).length;
 }
 
@@ -27,7 +27,7 @@ function countOf({ traits }: Pick<Examined, 'traits'>, ...grades: Grade[]): numb
  * The traits that it does not do well. First come those that no algorithm should lack, then those that most of the
  * others have.
  */
-export function weaknessesOf(own: Examined, others: readonly Examined[]): GradedTrait[] {
+export function weaknessesOf(own: ExaminedAlgorithm, others: readonly ExaminedAlgorithm[]): GradedTrait[] {
   const weight = ({ name, grade, scale }: GradedTrait) => {
     const better = others.filter(({ traits }) => traits.some((each) => each.name === name && each.grade === 'well'));
     const share = better.length / Math.max(1, others.length);
@@ -37,7 +37,7 @@ export function weaknessesOf(own: Examined, others: readonly Examined[]): Graded
 }
 
 /** The time of the most frequent call on the large cluster, and the memory held there. */
-function mainCosts({ costs }: Examined): readonly [MeasuredCost, MeasuredCost] {
+function mainCosts({ costs }: ExaminedAlgorithm): readonly [MeasuredCost, MeasuredCost] {
   return [itemAt(costs, costs.length / 2), itemAt(costs, costs.length - 1)];
 }
 
@@ -51,7 +51,10 @@ function formatTrait({ value, scale }: GradedTrait): string {
 }
 
 /** The algorithm with the lowest value. */
-function leaderOf(algorithms: readonly Examined[], read: (algorithm: Examined) => number | null | undefined) {
+function algorithmWithLowest(
+  algorithms: readonly ExaminedAlgorithm[],
+  read: (algorithm: ExaminedAlgorithm) => number | null | undefined,
+) {
   const measured = algorithms.filter((each) => typeof read(each) === 'number');
   return measured.length === 0 ? undefined : highest(measured, (each) => -(read(each) ?? 0));
 }
@@ -70,7 +73,7 @@ export function traitsStudy({ family, algorithms }: Examination, command: string
     ...(family === 'balancer' ? algorithms.filter(({ isOwn }) => isOwn).flatMap(leakNotices) : []),
     notice('traits-method', 'detail', { seeds: SEEDS }),
   ];
-  const answer = own?.isOwn ? aboutOne(own, others) : catalogue(algorithms);
+  const answer = own?.isOwn ? answerForOwnAlgorithm(own, others) : answerForAllAlgorithms(algorithms);
   const question = own?.isOwn
     ? `What does ${own.name} do well and badly?`
     : `What does each ${family} do well and badly?`;
@@ -78,18 +81,18 @@ export function traitsStudy({ family, algorithms }: Examination, command: string
 }
 
 /** Fewer backends cannot need more memory, unless it grows with the calls and updates, of which their run has more. */
-function leakNotices({ name, costs }: Examined): Notice[] {
+function leakNotices({ name, costs }: ExaminedAlgorithm): Notice[] {
   const [smallBytes, largeBytes] = costs.filter(({ unit }) => unit === 'bytes').map(({ value }) => value);
   if (smallBytes == null || largeBytes == null || smallBytes < 2 * largeBytes + MIN_LEAK_BYTES) return [];
   return [notice('memory-grows', 'decisive', { name, smallBytes, largeBytes })];
 }
 
-function aboutOne(own: Examined, others: readonly Examined[]) {
+function answerForOwnAlgorithm(own: ExaminedAlgorithm, others: readonly ExaminedAlgorithm[]) {
   const weaknesses = weaknessesOf(own, others);
   const [weakest] = weaknesses;
-  const well = countOf(own, 'well');
-  const counts = `does ${well} of ${own.traits.length} traits well and ${countOf(own, 'badly', 'fails')} badly`;
-  const theirs = others.map((each) => countOf(each, 'well'));
+  const well = countGrades(own, 'well');
+  const counts = `does ${well} of ${own.traits.length} traits well and ${countGrades(own, 'badly', 'fails')} badly`;
+  const theirs = others.map((each) => countGrades(each, 'well'));
   const range = [...new Set([Math.min(...theirs), Math.max(...theirs)])].join(' to ');
   const beside =
     theirs.length === 0
@@ -98,9 +101,9 @@ function aboutOne(own: Examined, others: readonly Examined[]) {
   const groups = [...groupBy(own.traits, ({ group }) => group)];
   const rowsOf = (isBrief: boolean) => [
     ...groups.flatMap(([title, traits]) => [
-      [`${title}: ${countOf({ traits }, 'well')} of ${traits.length} done well`, '', ''],
-      ...(isBrief ? weaknesses.filter(({ group }) => group === title).slice(0, MAX_BRIEF) : traits).map((trait) =>
-        traitRow(trait, own.traits.indexOf(trait), others),
+      [`${title}: ${countGrades({ traits }, 'well')} of ${traits.length} done well`, '', ''],
+      ...(isBrief ? weaknesses.filter(({ group }) => group === title).slice(0, MAX_BRIEF_WEAKNESSES) : traits).map(
+        (trait) => traitRow(trait, own.traits.indexOf(trait), others),
       ),
     ]),
     ...(own.kind === 'program' ? [] : [['Cost', '', '']]),
@@ -111,14 +114,14 @@ function aboutOne(own: Examined, others: readonly Examined[]) {
   return {
     headline: firstThatFits(`${own.name} ${counts}${beside}`, `${own.name} ${counts}`, `It ${counts}`),
     why: [...(weakest ? [`It is weakest at "${weakest.name}": ${weakest.example}`] : []), ...describeCost(own, others)],
-    more: others.filter(({ isOwn }) => isOwn).map((each) => `${each.name} does well on ${countOf(each, 'well')}`),
+    more: others.filter(({ isOwn }) => isOwn).map((each) => `${each.name} does well on ${countGrades(each, 'well')}`),
     table: { head: ['trait (lower is better)', shorten(own.name, 14), 'best of the others'], rows: rowsOf(false) },
     briefRows: rowsOf(true),
   };
 }
 
-function traitRow(trait: GradedTrait, at: number, others: readonly Examined[]): string[] {
-  const leader = leaderOf(others, ({ traits }) => traits[at]?.value);
+function traitRow(trait: GradedTrait, at: number, others: readonly ExaminedAlgorithm[]): string[] {
+  const leader = algorithmWithLowest(others, ({ traits }) => traits[at]?.value);
   const best = leader && itemAt(leader.traits, at);
   const rival =
     best === undefined
@@ -129,8 +132,8 @@ function traitRow(trait: GradedTrait, at: number, others: readonly Examined[]): 
   return [`  ${trait.name}`, trait.value === null ? 'fails' : `${formatTrait(trait)}, ${trait.grade}`, rival];
 }
 
-function costRow(cost: MeasuredCost, at: number, others: readonly Examined[]): string[] {
-  const leader = leaderOf(others, ({ costs }) => costs[at]?.value);
+function costRow(cost: MeasuredCost, at: number, others: readonly ExaminedAlgorithm[]): string[] {
+  const leader = algorithmWithLowest(others, ({ costs }) => costs[at]?.value);
   return [
     `  ${cost.name}`,
     formatCost(cost),
@@ -138,25 +141,25 @@ function costRow(cost: MeasuredCost, at: number, others: readonly Examined[]): s
   ];
 }
 
-function describeCost(own: Examined, others: readonly Examined[]): string[] {
+function describeCost(own: ExaminedAlgorithm, others: readonly ExaminedAlgorithm[]): string[] {
   const [time] = mainCosts(own);
   if (time.value === null || time.timed === undefined) return [];
-  const fastest = leaderOf(others, (each) => mainCosts(each)[0].value);
+  const fastest = algorithmWithLowest(others, (each) => mainCosts(each)[0].value);
   const least = fastest && mainCosts(fastest)[0].value;
   const ratio = least ? `, ${formatNumber(time.value / least, 2)} × that of ${fastest.name}` : '';
   return [`The time of ${time.timed.call} among ${time.timed.among} is ${formatCost(time)}${ratio}`];
 }
 
-function catalogue(algorithms: readonly Examined[]) {
-  const ranked = algorithms.toSorted((a, b) => countOf(b, 'well') - countOf(a, 'well'));
+function answerForAllAlgorithms(algorithms: readonly ExaminedAlgorithm[]) {
+  const ranked = algorithms.toSorted((a, b) => countGrades(b, 'well') - countGrades(a, 'well'));
   const first = itemAt(ranked, 0);
-  const most = countOf(first, 'well');
-  const leaders = ranked.filter((each) => countOf(each, 'well') === most).map(({ name }) => name);
+  const most = countGrades(first, 'well');
+  const leaders = ranked.filter((each) => countGrades(each, 'well') === most).map(({ name }) => name);
   const counts = `well on the most traits: ${most} of ${first.traits.length}`;
   const lacked = first.traits.filter((_, at) => ranked.every(({ traits }) => traits[at]?.grade !== 'well'));
   const rows = ranked.map((each) => [
     each.name,
-    ...[countOf(each, 'well'), countOf(each, 'partly'), countOf(each, 'badly', 'fails')].map(String),
+    ...[countGrades(each, 'well'), countGrades(each, 'partly'), countGrades(each, 'badly', 'fails')].map(String),
     ...mainCosts(each).map(formatCost),
   ]);
   return {

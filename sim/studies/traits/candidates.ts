@@ -7,7 +7,7 @@ import { familyOf } from '../duel/contestants.ts';
 import type { Source } from './worker.ts';
 
 /** The options `--balancers`, `--placements` and `--rebalancers`. */
-export type Lists = Readonly<Partial<Record<`${Family}s`, string>>>;
+export type AlgorithmLists = Readonly<Partial<Record<`${Family}s`, string>>>;
 
 export interface Candidate {
   readonly name: string;
@@ -16,7 +16,7 @@ export interface Candidate {
 }
 
 /** One shipped algorithm of each kind that is in wide use. */
-const USUAL: Readonly<Record<Family, string>> = {
+const DEFAULT_RIVALS: Readonly<Record<Family, string>> = {
   balancer: 'least-outstanding,power-of-two,peak-ewma,ring-hash',
   placement: 'ring,weighted-rendezvous,jump,crush',
   rebalancer: 'placement-target,threshold,greedy-exceptions,weighted-move',
@@ -27,13 +27,13 @@ const USUAL: Readonly<Record<Family, string>> = {
  *
  * @throws UserError if none is named, or one does not exist
  */
-export async function candidatesOf(root: string, words: readonly string[], lists: Lists) {
+export async function candidatesOf(root: string, words: readonly string[], lists: AlgorithmLists) {
   const listed = families.find((family) => lists[`${family}s`] !== undefined);
   if (listed === undefined && words.length === 0)
     throw new UserError('traits: found no algorithm; accepted: a file or a name, or a list such as --balancers all');
   const family = listed ?? (await familyOf(root, words));
   const own = words.map((word) => oneAlgorithm(family, word, root));
-  const all = [...own, ...algorithmsIn(family, lists[`${family}s`] ?? USUAL[family], root)];
+  const all = [...own, ...algorithmsIn(family, lists[`${family}s`] ?? DEFAULT_RIVALS[family], root)];
   const candidates = new Map<string, Candidate>();
   for (const choice of all) {
     const { variant, name, options } = choice;

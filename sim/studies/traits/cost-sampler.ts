@@ -12,7 +12,7 @@ import type { Choice } from './measure.ts';
 const BATCH_MS = 0.2;
 const SAMPLE_MS = 3;
 const WARM_UP_MS = 30;
-const MAX_WEIGHINGS = 5;
+const MAX_MEMORY_READINGS = 5;
 const AGREEMENT_BYTES = 2_000;
 
 function processorMs(): number {
@@ -29,13 +29,13 @@ const CLOCK = process.platform === 'win32' ? {} : { now: processorMs };
 const CALLS = { balancer: 'pick', placement: 'replicas', rebalancer: 'plan' } as const;
 
 /** Returns a function that takes one sample: the ms of a call, or the bytes that the algorithm holds. */
-export function samplerOf(family: Family, name: string, choice: Choice, cost: Cost): () => number {
+export function costSampler(family: Family, name: string, choice: Choice, cost: Cost): () => number {
   const clock = { nowMs: 0 };
   const watch = new CallWatch(family, name, { random: seededStream(1), nowMs: () => clock.nowMs });
   const watched = <Result>(work: () => Result) => watch.run(CALLS[family], work);
   const prepare = () => watched(() => cost.prepare(choice, clock));
   const { steps } = cost;
-  if (steps === undefined) return timerOf(prepare(), watched);
+  if (steps === undefined) return callTimer(prepare(), watched);
   const weigh = () =>
     heldBytes(() => {
       const { step, held } = prepare();
@@ -45,18 +45,18 @@ export function samplerOf(family: Family, name: string, choice: Choice, cost: Co
   return () => {
     const readings = [weigh(), weigh()];
     // A collection may also free the compiler's data, or miss some, so a reading counts once another one agrees.
-    while (readings.length < MAX_WEIGHINGS && agreedOn(readings) === undefined) readings.push(weigh());
-    return agreedOn(readings) ?? median(readings);
+    while (readings.length < MAX_MEMORY_READINGS && confirmedReading(readings) === undefined) readings.push(weigh());
+    return confirmedReading(readings) ?? median(readings);
   };
 }
 
 /** The last reading, if an earlier one is close to it. */
-function agreedOn(readings: readonly number[]): number | undefined {
+function confirmedReading(readings: readonly number[]): number | undefined {
   const [last = 0, ...earlier] = readings.toReversed();
   return earlier.some((bytes) => Math.abs(bytes - last) <= AGREEMENT_BYTES + 0.02 * last) ? last : undefined;
 }
 
-function timerOf({ step }: Work, watched: (work: () => void) => void): () => number {
+function callTimer({ step }: Work, watched: (work: () => void) => void): () => number {
   let position = 0;
   let batch = 1;
   const runBatch = () => {

@@ -29,23 +29,23 @@ export interface Cost {
 /** A call that takes longer is not repeated, since a race takes 48 samples. */
 export const MAX_CALL_MS = 250;
 
-const SMALL = 8;
-const LARGE = 300;
+const SMALL_CLUSTER = 8;
+const LARGE_CLUSTER = 300;
 /** Requests that are open at any time. */
-const OPEN = 16;
+const OPEN_REQUESTS = 16;
 const REQUESTS = times(4_096, (i) => ({ key: `/item/${i}`, keyHash: hashKey(`/item/${i}`) }));
 
-function timeOf(call: string, among: string) {
+function timedCostLabel(call: string, among: string) {
   return { name: `time of ${call}, ${among}`, timed: { call, among } };
 }
 
-function unguarded<Part>(part: Part): Part {
+function withoutGuards<Part>(part: Part): Part {
   return typeof part === 'object' && part !== null && 'unguarded' in part ? (part.unguarded as Part) : part;
 }
 
 type OwnBackend = Omit<Backend, 'inFlight'> & { inFlight: number };
 
-function backends(count: number, first = 0): OwnBackend[] {
+function createBackends(count: number, first = 0): OwnBackend[] {
   return times(count, (index) => ({
     id: `data-${first + index}`,
     index,
@@ -66,7 +66,7 @@ class BareGateway {
 
   constructor(choice: Choice, clock: { nowMs: number }, table: readonly OwnBackend[]) {
     this.#clock = clock;
-    this.balancer = unguarded(balancerOf(choice)({ random: seededStream(1), nowMs: () => clock.nowMs }));
+    this.balancer = withoutGuards(balancerOf(choice)({ random: seededStream(1), nowMs: () => clock.nowMs }));
     this.update(table);
   }
 
@@ -80,47 +80,51 @@ class BareGateway {
   send(eligible = this.#table): void {
     const pickId = this.#picks++;
     const nowMs = ++this.#clock.nowMs;
-    const old = this.#open[pickId % OPEN];
+    const old = this.#open[pickId % OPEN_REQUESTS];
     if (old !== undefined) {
       old.backend.inFlight--;
-      this.balancer.onFeedback?.(old.backend, { kind: 'answer', inFlight: old.backend.inFlight, serviceMs: OPEN });
-      this.balancer.onDone(old.backend, 'ok', OPEN, old.pickId);
+      this.balancer.onFeedback?.(old.backend, {
+        kind: 'answer',
+        inFlight: old.backend.inFlight,
+        serviceMs: OPEN_REQUESTS,
+      });
+      this.balancer.onDone(old.backend, 'ok', OPEN_REQUESTS, old.pickId);
     }
     if (nowMs >= this.#refreshMs) this.#refreshMs = nowMs + (this.balancer.refresh?.(this.#table) ?? Infinity);
     const backend: OwnBackend = this.balancer.pick(eligible, itemAt(REQUESTS, pickId % REQUESTS.length), pickId);
     backend.inFlight++;
-    this.#open[pickId % OPEN] = { backend, pickId };
+    this.#open[pickId % OPEN_REQUESTS] = { backend, pickId };
   }
 }
 
 function balancerCosts(size: number): Cost[] {
   /** Replacing all backends again and again shows state that outlives them. */
-  const stepsPerTable = size === SMALL ? 20 : 250;
+  const stepsPerTable = size === SMALL_CLUSTER ? 20 : 250;
   return [
     {
-      ...timeOf('a pick', `${size} backends`),
+      ...timedCostLabel('a pick', `${size} backends`),
       prepare(choice, clock) {
-        const gateway = new BareGateway(choice, clock, backends(size));
+        const gateway = new BareGateway(choice, clock, createBackends(size));
         return { step: () => gateway.send() };
       },
     },
     {
-      ...timeOf('a pick of 3 replicas', `${size} backends`),
+      ...timedCostLabel('a pick of 3 replicas', `${size} backends`),
       prepare(choice, clock) {
-        const table = backends(size);
+        const table = createBackends(size);
         const sets = times(size, (first) => times(3, (i) => itemAt(table, (first + 3 * i) % size)));
         const gateway = new BareGateway(choice, clock, table);
         return { step: (i) => gateway.send(sets[i % size]) };
       },
     },
     {
-      ...timeOf('building', `${size} backends`),
-      prepare: (choice, clock) => ({ step: () => void new BareGateway(choice, clock, backends(size)) }),
+      ...timedCostLabel('building', `${size} backends`),
+      prepare: (choice, clock) => ({ step: () => void new BareGateway(choice, clock, createBackends(size)) }),
     },
     {
-      ...timeOf('an update', `${size} backends`),
+      ...timedCostLabel('an update', `${size} backends`),
       prepare(choice, clock) {
-        const all = backends(size);
+        const all = createBackends(size);
         const tables = [all.slice(0, -1), all];
         const gateway = new BareGateway(choice, clock, all);
         return { step: (i) => gateway.update(itemAt(tables, i % 2)) };
@@ -128,11 +132,11 @@ function balancerCosts(size: number): Cost[] {
     },
     {
       name: `memory, ${size} backends`,
-      steps: size === SMALL ? 4_000 : 1_000,
+      steps: size === SMALL_CLUSTER ? 4_000 : 1_000,
       prepare(choice, clock) {
-        const gateway = new BareGateway(choice, clock, backends(size));
+        const gateway = new BareGateway(choice, clock, createBackends(size));
         const step = (i: number) =>
-          i % stepsPerTable === 0 ? gateway.update(backends(size, (size * i) / stepsPerTable)) : gateway.send();
+          i % stepsPerTable === 0 ? gateway.update(createBackends(size, (size * i) / stepsPerTable)) : gateway.send();
         return { step, held: gateway.balancer };
       },
     },
@@ -141,19 +145,19 @@ function balancerCosts(size: number): Cost[] {
 
 function placementCosts(size: number): Cost[] {
   const nodes = nodesOf(1, equalWeights(size)).map((node, i) => ({ ...node, zone: `zone-${i % 3}` }));
-  const builderOf = ({ name, options }: Choice) => placementOf({ name: unguarded(name), options });
+  const builderOf = ({ name, options }: Choice) => placementOf({ name: withoutGuards(name), options });
   const lookingUp = (choice: Choice): Work => {
     const placement = builderOf(choice)(nodes);
     return { step: (i) => void placement.replicas(i % 4_096, 3), held: placement };
   };
   return [
-    { ...timeOf('a look-up', `${size} nodes`), prepare: lookingUp },
+    { ...timedCostLabel('a look-up', `${size} nodes`), prepare: lookingUp },
     {
-      ...timeOf('building', `${size} nodes`),
+      ...timedCostLabel('building', `${size} nodes`),
       prepare: (choice) => ({ step: () => void builderOf(choice)(nodes).replicas(0, 3) }),
     },
     {
-      ...timeOf('an update', `${size} nodes`),
+      ...timedCostLabel('an update', `${size} nodes`),
       prepare(choice) {
         const build = builderOf(choice);
         const before = build(nodes.slice(0, -1)).table?.();
@@ -171,19 +175,19 @@ function rebalancerCosts(size: number): Cost[] {
       membership: i < joining ? ('joining' as const) : ('active' as const),
     }));
     const view = viewOf({ nodes, partitions: 10 * size }, 1);
-    const rebalancer = unguarded(rebalancerOf(choice)());
+    const rebalancer = withoutGuards(rebalancerOf(choice)());
     return { step: (i: number) => void rebalancer.plan({ ...view, nowMs: view.nowMs + i }), held: rebalancer };
   };
   return [
-    { ...timeOf('a plan after a join', `${size} nodes`), prepare: planning(Math.ceil(size / 10)) },
-    { ...timeOf('a plan at rest', `${size} nodes`), prepare: planning(0) },
+    { ...timedCostLabel('a plan after a join', `${size} nodes`), prepare: planning(Math.ceil(size / 10)) },
+    { ...timedCostLabel('a plan at rest', `${size} nodes`), prepare: planning(0) },
     { name: `memory, ${size} nodes`, steps: 600 / size, prepare: planning(Math.ceil(size / 10)) },
   ];
 }
 
 export const COSTS: Readonly<Record<Family, readonly Cost[]>> = {
-  balancer: [SMALL, LARGE].flatMap(balancerCosts),
-  placement: [SMALL, LARGE].flatMap(placementCosts),
+  balancer: [SMALL_CLUSTER, LARGE_CLUSTER].flatMap(balancerCosts),
+  placement: [SMALL_CLUSTER, LARGE_CLUSTER].flatMap(placementCosts),
   rebalancer: [12, 120].flatMap(rebalancerCosts),
 };
 

@@ -52,7 +52,7 @@ export function rebalancerOf({ name, options }: Choice): RebalancerSubject {
 /** One function for each trait of the family, in order, that measures it. An algorithm that throws fails the trait. */
 export function measurementsOf(family: Family, choice: Choice, firstSeed = 1): (() => ExaminedTrait)[] {
   const bound = <Subject>(groups: readonly TraitGroup<Subject>[], subject: Subject) =>
-    groups.flatMap(({ title, traits }) => traits.map((trait) => () => measure(title, trait, subject, firstSeed)));
+    groups.flatMap(({ title, traits }) => traits.map((trait) => () => measureTrait(title, trait, subject, firstSeed)));
   if (family === 'balancer') return bound(BALANCER_TRAITS, balancerOf(choice));
   if (family === 'placement') return bound(PLACEMENT_TRAITS, placementOf(choice));
   return bound(REBALANCER_TRAITS, rebalancerOf(choice));
@@ -60,26 +60,31 @@ export function measurementsOf(family: Family, choice: Choice, firstSeed = 1): (
 
 /** Each trait of the family, as it is when its run has failed. */
 export function failedTraits(family: Family, failure = ''): ExaminedTrait[] {
-  return TRAITS[family].flatMap(({ title, traits }) => traits.map((trait) => failed(title, trait, failure)));
+  return TRAITS[family].flatMap(({ title, traits }) => traits.map((trait) => failedTrait(title, trait, failure)));
 }
 
-function failed(group: string, { name, scale }: Omit<Trait<never>, 'measure'>, failure: string): ExaminedTrait {
+function failedTrait(group: string, { name, scale }: Omit<Trait<never>, 'measure'>, failure: string): ExaminedTrait {
   return { name, group, scale, values: null, example: failure };
 }
 
-function measure<Subject>(group: string, trait: Trait<Subject>, subject: Subject, firstSeed: number): ExaminedTrait {
+function measureTrait<Subject>(
+  group: string,
+  trait: Trait<Subject>,
+  subject: Subject,
+  firstSeed: number,
+): ExaminedTrait {
   try {
     const readings = times(SEEDS, (i) => trait.measure(subject, firstSeed + i));
     const mean = total(readings, ({ value }) => value) / SEEDS;
     const { example, picture } = highest(readings, ({ value }) => -Math.abs(value - mean));
-    const values = readings.map(({ value }) => rounded(value));
+    const values = readings.map(({ value }) => roundToFourDecimals(value));
     return { name: trait.name, group, scale: trait.scale, values, example, picture };
   } catch (error) {
-    return failed(group, trait, messageOf(error).replace(/\n.*/s, ''));
+    return failedTrait(group, trait, messageOf(error).replace(/\n.*/s, ''));
   }
 }
 
 /** Keeps baselines short. */
-function rounded(value: number): number {
+function roundToFourDecimals(value: number): number {
   return Math.round(1e4 * value) / 1e4;
 }

@@ -16,7 +16,7 @@ export interface GradedTrait extends ExaminedTrait {
   readonly grade: Grade;
 }
 
-export interface Examined {
+export interface ExaminedAlgorithm {
   readonly name: string;
   /** Whether it was asked about, rather than put beside those. */
   readonly isOwn: boolean;
@@ -28,13 +28,13 @@ export interface Examined {
 export interface Examination {
   readonly family: Family;
   /** Those that were asked about come first. */
-  readonly algorithms: readonly Examined[];
+  readonly algorithms: readonly ExaminedAlgorithm[];
 }
 
-const ROUNDS = 3;
+const TIMING_ROUNDS = 3;
 
 /** @throws UserError if an algorithm cannot be built, or fails in every run */
-export async function examine(
+export async function examineAlgorithms(
   family: Family,
   candidates: readonly Candidate[],
   { interrupt, onProgress }: { interrupt: AbortSignal; onProgress: (text: string) => void },
@@ -44,13 +44,13 @@ export async function examine(
     const measured = [];
     for (const [position, candidate] of candidates.entries()) {
       onProgress(`${position + 1}/${candidates.length} ${candidate.name}`);
-      measured.push({ ...candidate, ...(await traitsOf(examiner, candidate)), costs: [] as MeasuredCost[] });
+      measured.push({ ...candidate, ...(await gradeTraits(examiner, candidate)), costs: [] as MeasuredCost[] });
     }
     onProgress('costs, in turns');
     for (const cost of COSTS[family]) {
       const unit = unitOf(cost);
       const entries = measured.map((algorithm) => ({ algorithm, samples: [] as number[] }));
-      for (let round = 0; round < (unit === 'ms' ? ROUNDS : 1); round++)
+      for (let round = 0; round < (unit === 'ms' ? TIMING_ROUNDS : 1); round++)
         for (const { algorithm, samples } of entries) {
           const known =
             unit === 'ms' ? samples : algorithm.costs.flatMap((each) => (each.unit === 'ms' && each.value) || []);
@@ -69,7 +69,7 @@ export async function examine(
   }
 }
 
-async function traitsOf(examiner: Examiner, { name, source }: Candidate) {
+async function gradeTraits(examiner: Examiner, { name, source }: Candidate) {
   const reply = await examiner.kindOf(source);
   if ('failure' in reply) throw new UserError(`${name}: ${reply.failure}`);
   const traits = await examiner.traitsOf(source);

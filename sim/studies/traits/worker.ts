@@ -6,7 +6,7 @@ import { isLoaded } from '../../experiment/custom/parts.ts';
 import { loadScenario, resolveVariant } from '../../experiment/load.ts';
 import type { Family } from '../../experiment/scenario.ts';
 import { messageOf } from '../../experiment/user-error.ts';
-import { samplerOf } from './cost-sampler.ts';
+import { costSampler } from './cost-sampler.ts';
 import { COSTS } from './costs.ts';
 import { type Choice, type ExaminedTrait, measurementsOf } from './measure.ts';
 
@@ -44,27 +44,27 @@ export default async function answerTask({ source, question, pulse }: Task): Pro
   publishPulseTo(pulse);
   try {
     const key = JSON.stringify(source);
-    const algorithm = loaded.get(key) ?? (await load(source));
+    const algorithm = loaded.get(key) ?? (await loadAlgorithm(source));
     loaded.set(key, algorithm);
-    return { answer: answer(source.family, algorithm, question) };
+    return { answer: answerQuestion(source.family, algorithm, question) };
   } catch (error) {
     return { failure: messageOf(error).replace(/\n.*/s, '') };
   }
 }
 
-function answer(family: Family, { choice, measurements, samplers }: Loaded, question: Question): unknown {
+function answerQuestion(family: Family, { choice, measurements, samplers }: Loaded, question: Question): unknown {
   const origin = isLoaded(choice.name) ? choice.name.origin : undefined;
   if (question === 'stop') return origin?.program?.stop();
   if (question === 'kind') return (origin ? (origin.program ? 'program' : 'module') : 'shipped') satisfies Kind;
   if ('trait' in question) return measurements[question.trait]?.();
   const cost = COSTS[family].find(({ name }) => name === question.cost);
   if (cost === undefined) throw new RangeError(`there is no cost '${question.cost}'`);
-  const sample = samplers.get(cost.name) ?? samplerOf(family, origin?.name ?? String(choice.name), choice, cost);
+  const sample = samplers.get(cost.name) ?? costSampler(family, origin?.name ?? String(choice.name), choice, cost);
   samplers.set(cost.name, sample);
   return sample();
 }
 
-async function load(source: Source): Promise<Loaded> {
+async function loadAlgorithm(source: Source): Promise<Loaded> {
   const choice = await choiceOf(source);
   return { choice, measurements: measurementsOf(source.family, choice), samplers: new Map() };
 }

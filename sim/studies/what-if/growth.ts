@@ -21,30 +21,30 @@ export interface HostLoss {
 }
 
 /** A cluster once its moves are done. */
-export interface Settled {
+export interface SettledCluster {
   readonly disks: readonly DiskFill[];
   /** Undefined for a cluster of one host. */
   readonly hostLoss: HostLoss | undefined;
 }
 
-function storedOn({ capacityBytes, percent, otherPercent = 0 }: DiskFill): number {
+function storedBytesOn({ capacityBytes, percent, otherPercent = 0 }: DiskFill): number {
   return (capacityBytes * (percent - otherPercent)) / 100;
 }
 
 /** By how much the data on these disks may grow until they are at their limits, if they share it as they like. */
-export function pooledFactor(disks: readonly DiskFill[]): number {
-  const room = disks.map((disk) => storedOn({ ...disk, percent: disk.limitPercent }));
-  const stored = sumSimple(disks.map(storedOn));
+export function pooledGrowthFactor(disks: readonly DiskFill[]): number {
+  const room = disks.map((disk) => storedBytesOn({ ...disk, percent: disk.limitPercent }));
+  const stored = sumSimple(disks.map(storedBytesOn));
   return stored > 0 ? sumSimple(room) / stored : Infinity;
 }
 
 /** The disk in service that reaches its limit first. */
-export function firstFull(disks: readonly DiskFill[]) {
-  const factors = disks.filter(({ isIn }) => isIn).map((disk) => ({ disk, factor: pooledFactor([disk]) }));
+export function firstDiskToFill(disks: readonly DiskFill[]) {
+  const factors = disks.filter(({ isIn }) => isIn).map((disk) => ({ disk, factor: pooledGrowthFactor([disk]) }));
   return factors.reduce((a, b) => (b.factor < a.factor ? b : a));
 }
 
-export function daysUntil(factor: number, rate: GrowthRate, storedBytes: number): number {
+export function daysToGrowBy(factor: number, rate: GrowthRate, storedBytes: number): number {
   if (factor <= 1) return 0;
   return rate.days * ('share' in rate ? ln(factor) / log1p(rate.share) : ((factor - 1) * storedBytes) / rate.bytes);
 }
@@ -59,10 +59,10 @@ export async function withGrowth(
   result: WhatIf,
   question: Question,
   rate: GrowthRate,
-  settle: (part: Question) => Promise<Settled>,
+  settle: (part: Question) => Promise<SettledCluster>,
 ): Promise<WhatIf> {
   const stages: Stage[] = [];
-  for (const [name, part] of partsOf(question)) stages.push(stageOf(name, await settle(part), rate));
+  for (const [name, part] of questionPerStage(question)) stages.push(stageOf(name, await settle(part), rate));
   const [first] = stages;
   const last = stages.at(-1);
   if (first === undefined || last === undefined) throw new RangeError('a question has no part');
@@ -83,7 +83,7 @@ export async function withGrowth(
   };
 }
 
-function partsOf(question: Question): readonly (readonly [Stage['name'], Question])[] {
+function questionPerStage(question: Question): readonly (readonly [Stage['name'], Question])[] {
   const { balance, ...unplanned } = question;
   const { drain, remove, lose, reweight, add, pgNum, after, ...unchanged } = unplanned;
   const isChanged = [drain, remove, lose, reweight, add, pgNum, after].some(Boolean);
@@ -94,13 +94,13 @@ function partsOf(question: Question): readonly (readonly [Stage['name'], Questio
   ];
 }
 
-function stageOf(name: Stage['name'], { disks, hostLoss }: Settled, rate: GrowthRate): Stage {
+function stageOf(name: Stage['name'], { disks, hostLoss }: SettledCluster, rate: GrowthRate): Stage {
   const inService = disks.filter(({ isIn }) => isIn);
-  const storedBytes = sumSimple(inService.map(storedOn));
+  const storedBytes = sumSimple(inService.map(storedBytesOn));
   if (storedBytes <= 0)
     throw new UserError('--growth: found no used bytes that could grow; accepted: a cluster with data');
-  const days = (factor: number) => daysUntil(factor, rate, storedBytes);
-  const { disk, factor } = firstFull(disks);
+  const days = (factor: number) => daysToGrowBy(factor, rate, storedBytes);
+  const { disk, factor } = firstDiskToFill(disks);
   const { percent, otherPercent = 0 } = disk;
   const pointAt = (grown: number) => ({ days: days(grown), percent: otherPercent + grown * (percent - otherPercent) });
   const hostFactor = hostLoss && Math.max(1, Math.min(hostLoss.factor, factor));
@@ -111,7 +111,7 @@ function stageOf(name: Stage['name'], { disks, hostLoss }: Settled, rate: Growth
     percent,
     limitPercent: disk.limitPercent,
     daysToLimit: days(factor),
-    daysToAllFull: days(pooledFactor(inService.filter(({ group }) => group === disk.group))),
+    daysToAllFull: days(pooledGrowthFactor(inService.filter(({ group }) => group === disk.group))),
     hostLoss:
       hostLoss && hostFactor
         ? {

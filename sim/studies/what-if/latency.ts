@@ -6,7 +6,7 @@ import { playWindow } from '../../experiment/long-run/window.ts';
 import { UNLIMITED } from '../../experiment/schema/backfill-rate.ts';
 import { trafficOf } from '../../experiment/trial.ts';
 import { traceFields } from '../../traffic/schema.ts';
-import { type OnStage, type Question, ratesOf, slowProgress } from './question.ts';
+import { type OnStage, type Question, ratesOf, throttledProgress } from './question.ts';
 import type { Latency } from './result.ts';
 import { nodeId, storeTrial } from './store-trial.ts';
 
@@ -20,7 +20,7 @@ const KEYS_PER_DISK = 20;
 export const GET_BYTES = 64_000;
 
 /** One pool before the change, and while most is moving. */
-export interface Scene {
+export interface LatencyScene {
   readonly pool: string;
   readonly code: string;
   /** The host of each data node, in order. */
@@ -30,13 +30,20 @@ export interface Scene {
 }
 
 /** Plays the traffic against evenkeel's full store at both moments. */
-export async function latencyIn(scene: Scene, question: Question, root: string, onStage: OnStage): Promise<Latency> {
-  const trial = await trialOf(scene, question, root);
+export async function measureLatency(
+  scene: LatencyScene,
+  question: Question,
+  root: string,
+  onStage: OnStage,
+): Promise<Latency> {
+  const trial = await latencyTrialOf(scene, question, root);
   const plan = await trafficOf(root, trial.variant, trial.seed);
   const measure = async (moment: 'before' | 'during') => {
     const stage = `measuring latency ${moment} the change`;
     await onStage(stage);
-    const { figures } = playWindow(trial, plan, scene[moment], { onProgress: slowProgress(stage, onStage) }).record;
+    const { figures } = playWindow(trial, plan, scene[moment], {
+      onProgress: throttledProgress(stage, onStage),
+    }).record;
     const read = (name: string) => figures[name]?.value ?? null;
     return { getP50Ms: read('getP50Ms'), getP99Ms: read('getP99Ms'), availability: read('availability') };
   };
@@ -50,7 +57,7 @@ export async function latencyIn(scene: Scene, question: Question, root: string, 
   };
 }
 
-async function trialOf({ code, hosts, during }: Scene, question: Question, root: string) {
+async function latencyTrialOf({ code, hosts, during }: LatencyScene, question: Question, root: string) {
   const { diskBytesPerS, hostBytesPerS } = ratesOf(question).fast;
   const duration = Math.round(Math.min(MAX_WINDOW_MS, Math.max(MIN_WINDOW_MS, MAX_WINDOW_DISK_MS / hosts.length)));
   const bytesPerSecond = meanOf(during.transfers.map(({ bytesPerS }) => bytesPerS)) ?? diskBytesPerS;

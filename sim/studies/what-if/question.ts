@@ -49,7 +49,7 @@ export type OnStage = (stage: string) => Promise<void>;
 const MAX_SILENCE_MS = 10_000;
 
 /** Reports the share of a stage that is done, if the stage takes long. */
-export function slowProgress(stage: string, onStage: OnStage): (share: number) => void {
+export function throttledProgress(stage: string, onStage: OnStage): (share: number) => void {
   let saidMs = performance.now();
   return (share) => {
     if (performance.now() - saidMs < MAX_SILENCE_MS) return;
@@ -100,7 +100,7 @@ export function findNamed<T>(flag: string, name: string, known: readonly T[], na
 }
 
 /** Runs work, and blames its input errors on the path that an option gave. */
-export function blaming(flag: string, path: string) {
+export function blameErrorsOn(flag: string, path: string) {
   return async <T>(work: () => T | Promise<T>): Promise<T> => {
     try {
       return await work();

@@ -123,10 +123,12 @@ export interface Growth extends Outlook {
   readonly stages: readonly Stage[];
 }
 
-type Counted = { [Kind in NoticeKind]: { count: number } extends NoticeFacts[Kind] ? Kind : never }[NoticeKind];
+type CountedNoticeKind = {
+  [Kind in NoticeKind]: { count: number } extends NoticeFacts[Kind] ? Kind : never;
+}[NoticeKind];
 
-export function counting(kind: Counted, severity: Severity, count: number): readonly Notice[] {
-  return count > 0 ? [notice<Counted>(kind, severity, { count })] : [];
+export function countNotices(kind: CountedNoticeKind, severity: Severity, count: number): readonly Notice[] {
+  return count > 0 ? [notice<CountedNoticeKind>(kind, severity, { count })] : [];
 }
 
 type Totals = Readonly<ReturnType<typeof totalsOf>>;

@@ -6,7 +6,7 @@ import { notice } from '../../notices/notice.ts';
 import { assessCeph } from './ceph/assess.ts';
 import { assessEachLoss } from './ceph/each-loss.ts';
 import { jsonOf } from './json.ts';
-import { latencyIn } from './latency.ts';
+import { measureLatency } from './latency.ts';
 import { assessListing } from './listing/assess.ts';
 import { replaceScripts } from './plan/script-files.ts';
 import type { OnStage, Question } from './question.ts';
@@ -27,7 +27,7 @@ export async function studyWhatIf(
   command: string,
   onStage: OnStage,
 ) {
-  const answer = await answerTo(question, root, command, onStage);
+  const answer = await answerQuestion(question, root, command, onStage);
   const { written, aside } = await replaceScripts(resolve(root, question.out), answer.scripts);
   const scripts = written.map((file) => placeOf(root, file));
   const study = answer.worded(scripts);
@@ -38,12 +38,12 @@ export async function studyWhatIf(
   };
 }
 
-async function answerTo(question: Question, root: string, command: string, onStage: OnStage) {
-  const isCeph = await isFolder(question, root);
+async function answerQuestion(question: Question, root: string, command: string, onStage: OnStage) {
+  const isCeph = await checkOptionsForClusterKind(question, root);
   const { lose = [], ...others } = question;
   const each = lose.find((target) => target.startsWith(EACH));
   if (isCeph && each) {
-    refuseAny(
+    refuseOptions(
       question,
       ['balance', 'growth', 'rate', 'trace'],
       `found with ${each}; accepted: with the name of one loss`,
@@ -55,34 +55,37 @@ async function answerTo(question: Question, root: string, command: string, onSta
   }
   const assessed = await (isCeph ? assessCeph : assessListing)(question, root, onStage);
   const scene = (question.trace ?? question.rate) === undefined ? undefined : assessed.scene();
-  const result = { ...assessed.result, ...(scene && { latency: await latencyIn(scene, question, root, onStage) }) };
+  const result = {
+    ...assessed.result,
+    ...(scene && { latency: await measureLatency(scene, question, root, onStage) }),
+  };
   const worded = (scripts: readonly string[]) => whatIfStudy(result, question, command, scripts);
   return { result, scripts: assessed.scripts, worded };
 }
 
 /** @throws UserError for options that do not suit this kind of cluster */
-async function isFolder(question: Question, root: string): Promise<boolean> {
+async function checkOptionsForClusterKind(question: Question, root: string): Promise<boolean> {
   const found = await stat(resolve(root, question.cluster)).catch(() => undefined);
   if (found === undefined) return false;
   if (found.isDirectory()) {
-    refuseAny(
+    refuseOptions(
       question,
       ['code', 'stored', 'capacity'],
       '--cluster is a folder; accepted: with a file that lists disks',
     );
     if (!question.balance)
-      refuseAny(question, ['pool', 'class', 'maxBytes'], 'it limits a plan; accepted: with --balance');
+      refuseOptions(question, ['pool', 'class', 'maxBytes'], 'it limits a plan; accepted: with --balance');
     return true;
   }
   const needsDumps = '--cluster is a file; accepted: with a folder of Ceph’s dumps';
-  refuseAny(question, ['after', 'remove', 'pgNum', 'pool', 'maxBytes'], needsDumps);
+  refuseOptions(question, ['after', 'remove', 'pgNum', 'pool', 'maxBytes'], needsDumps);
   const each = question.lose?.find((target) => target.startsWith(EACH));
   if (each) throw new UserError(`--lose ${each}: ${needsDumps}`);
   if (LISTING_CHANGES.some((change) => question[change])) return false;
   throw new UserError(`found no change; accepted: one or more of --${LISTING_CHANGES.join(', --')}`);
 }
 
-function refuseAny(question: Question, options: readonly (keyof Question)[], why: string): void {
+function refuseOptions(question: Question, options: readonly (keyof Question)[], why: string): void {
   const stray = options.find((option) => question[option] !== undefined);
   if (stray) throw new UserError(`--${stray.replace(/[A-Z]/, '-$&').toLowerCase()}: ${why}`);
 }

@@ -1,10 +1,10 @@
 import { type Command, Option } from 'commander';
 import { type Family, families } from '../../../experiment/scenario.ts';
 import type { PlannedSession } from '../../../studies/compare/plan.ts';
-import { explain, familyOf, subjectOf } from '../../../studies/explain/explain.ts';
-import { testSaver } from '../../../studies/explain/saved-test.ts';
-import { momentText } from '../../../studies/explain/words/moment.ts';
-import { requestText } from '../../../studies/explain/words/request.ts';
+import { chooseTrial, explain, familyUnderTest } from '../../../studies/explain/explain.ts';
+import { prepareTestSaver } from '../../../studies/explain/saved-test.ts';
+import { describeMoment } from '../../../studies/explain/words/moment.ts';
+import { describeSlowestRequest } from '../../../studies/explain/words/request.ts';
 import { parseDuration } from '../../../units.ts';
 import { setExitCode } from '../../failure.ts';
 import { interruptible } from '../../interrupt.ts';
@@ -42,16 +42,16 @@ export function withReplayOptions(command: Command): Command {
 }
 
 export async function replay(root: string, session: PlannedSession, options: ReplayOptions): Promise<void> {
-  const subject = subjectOf(session);
+  const subject = chooseTrial(session);
   const { variant, seed } = subject;
-  const { at: atMs, algorithm: family = familyOf(variant), saveTest, json = false } = options;
-  const save = saveTest === undefined ? undefined : testSaver(root, saveTest, subject, family);
+  const { at: atMs, algorithm: family = familyUnderTest(variant), saveTest, json = false } = options;
+  const save = saveTest === undefined ? undefined : prepareTestSaver(root, saveTest, subject, family);
   const asked = atMs === undefined ? { request: 'slowest' as const } : { atMs, family };
   const progress = progressOf(variant.scenario.name, json || options.quiet === true);
   const findings = await interruptible((stop) => explain(root, subject, { ...asked, toEnd: json }, progress, stop));
   const whole = { scenario: variant.scenario.name, variant: variant.name, seed, ...findings };
   const text = () =>
-    'moment' in findings ? momentText(subject, findings.moment) : requestText(subject, findings.request);
+    'moment' in findings ? describeMoment(subject, findings.moment) : describeSlowestRequest(subject, findings.request);
   process.stdout.write(`${json ? JSON.stringify(whole, null, 2) : text()}\n`);
   if (!('moment' in findings)) return;
   setExitCode({ hasFailedAlgorithm: Boolean(findings.moment.end?.failure) });

@@ -6,7 +6,7 @@ import type { ProxiedRequest } from '../log/proxied-request.ts';
 import { isAnswered, type Visit } from './visits.ts';
 
 /** A period in which a share of a backend's attempts failed. */
-export interface Failing extends Period {
+export interface FailurePeriod extends Period {
   readonly share: number;
   /** The usual time that a failed attempt took. */
   readonly afterMs: number;
@@ -23,12 +23,16 @@ const MIN_ANSWERS_BETWEEN = 10;
 /** Fewer failures are scattered errors, unless the proxy left the backend out for them. */
 const MIN_FAILURES = 5;
 /** Scattered errors bunch by chance. An outage needs this log-likelihood ratio against their Poisson rate. */
-const MIN_SURPRISE = 15;
+const MIN_LOG_LIKELIHOOD_RATIO = 15;
 /** A random balancer passes a backend over this often less than once in ten million turns. */
 const MIN_MISSED_TURNS = 25;
 
 /** The periods in which a backend was idle, yet missed its turn many times over. */
-export function pausesOf(visits: readonly Visit[], all: readonly ProxiedRequest[], backends: number): readonly Pause[] {
+export function findIdlePeriods(
+  visits: readonly Visit[],
+  all: readonly ProxiedRequest[],
+  backends: number,
+): readonly Pause[] {
   const countBefore = (ms: number) => firstWhere(0, all.length, (i) => (all[i]?.atMs ?? 0) >= ms);
   const places = visits.map(({ atMs }) => countBefore(atMs));
   const turn = Math.max(backends, median(places.map((place, i) => place - (places[i - 1] ?? place))));
@@ -52,7 +56,7 @@ export function pausesOf(visits: readonly Visit[], all: readonly ProxiedRequest[
 }
 
 /** Outages, and the errors outside them as one share of the whole log. */
-export function failuresOf(visits: readonly Visit[], pauses: readonly Pause[], endMs: number) {
+export function findOutagesAndErrors(visits: readonly Visit[], pauses: readonly Pause[], endMs: number) {
   const runs: { first: number; last: number; failures: number }[] = [];
   for (const [i, visit] of visits.entries()) {
     if (isAnswered(visit)) continue;
@@ -70,26 +74,27 @@ export function failuresOf(visits: readonly Visit[], pauses: readonly Pause[], e
     const isLeftOut = () => failed.some(({ atMs, tookMs }) => pauses.some((pause) => isWithin(pause, atMs + tookMs)));
     const expected = usualShare * run.length;
     const surprise = failed.length * ln(failed.length / expected) - failed.length + expected;
-    const isBeyondChance = failed.length >= MIN_FAILURES && surprise > MIN_SURPRISE;
+    const isBeyondChance = failed.length >= MIN_FAILURES && surprise > MIN_LOG_LIKELIHOOD_RATIO;
     return isBeyondChance || isLeftOut() ? [outageOf(run, visits[last + 1]?.atMs, endMs)] : [];
   });
   const others = visits.filter(({ atMs }) => !outages.some((outage) => isWithin(outage, atMs)));
-  const times = failureTimes(others);
+  const times = failedAttemptDurations(others);
   const share = times.length / others.length;
-  const errors: Failing[] = times.length === 0 ? [] : [{ fromMs: 0, untilMs: endMs, share, afterMs: median(times) }];
+  const errors: FailurePeriod[] =
+    times.length === 0 ? [] : [{ fromMs: 0, untilMs: endMs, share, afterMs: median(times) }];
   return { outages, errors };
 }
 
 /** It ends midway between the last failed attempt and the next success: the log says nothing of that time. */
-function outageOf(run: readonly Visit[], nextMs: number | undefined, endMs: number): Failing {
+function outageOf(run: readonly Visit[], nextMs: number | undefined, endMs: number): FailurePeriod {
   const fromMs = run[0]?.atMs ?? 0;
   const { atMs = 0, tookMs = 0 } = run.at(-1) ?? {};
   const untilMs = Math.max(atMs + 1, nextMs === undefined ? endMs : (Math.min(atMs + tookMs, nextMs) + nextMs) / 2);
   // By time, not by attempts: a proxy seldom tries a backend that is down.
   const upMs = sum(run.map((visit, i) => (isAnswered(visit) ? (run[i + 1]?.atMs ?? untilMs) - visit.atMs : 0)));
-  return { fromMs, untilMs, share: 1 - upMs / (untilMs - fromMs), afterMs: median(failureTimes(run)) };
+  return { fromMs, untilMs, share: 1 - upMs / (untilMs - fromMs), afterMs: median(failedAttemptDurations(run)) };
 }
 
-function failureTimes(visits: readonly Visit[]): number[] {
+function failedAttemptDurations(visits: readonly Visit[]): number[] {
   return visits.filter((visit) => !isAnswered(visit)).map(({ tookMs }) => tookMs);
 }

@@ -3,7 +3,7 @@ import { mixPair, toUnit } from '../../../traffic/hash.ts';
 import { readProxyLog } from '../log/read-log.ts';
 import { mockLog } from '../testdata/mock-log.ts';
 import { scratchFile } from '../testdata/scratch-file.ts';
-import { failuresOf } from './failures.ts';
+import { findOutagesAndErrors } from './failures.ts';
 import { fitBackends } from './fit.ts';
 import type { Visit } from './visits.ts';
 
@@ -50,12 +50,15 @@ describe('the fit', () => {
       const outcome = toUnit(mixPair(1, atMs)) < 0.05 ? 'failed' : 'answered';
       return visit(atMs, outcome, 1);
     });
-    expect(failuresOf(visits, [], 5_000)).toMatchObject({ outages: [], errors: [{ share: expect.closeTo(0.05, 1) }] });
+    expect(findOutagesAndErrors(visits, [], 5_000)).toMatchObject({
+      outages: [],
+      errors: [{ share: expect.closeTo(0.05, 1) }],
+    });
   });
 
   it('ends an outage midway between the last failed attempt and the next success', () => {
     const visits = [visit(0, 'answered'), visit(20, 'failed'), visit(30, 'failed'), visit(40, 'answered')];
-    const { outages } = failuresOf(visits, [{ fromMs: 20, untilMs: 30, failedMs: 20 }], 60);
+    const { outages } = findOutagesAndErrors(visits, [{ fromMs: 20, untilMs: 30, failedMs: 20 }], 60);
     expect(outages).toEqual([{ fromMs: 20, untilMs: 35, share: 1, afterMs: 0 }]);
   });
 });

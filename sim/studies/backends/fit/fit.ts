@@ -1,11 +1,11 @@
 import { isWithin, type Period } from '../log/period.ts';
 import { clockErrorMs, durationOf, type ProxyLog } from '../log/read-log.ts';
-import { type Failing, failuresOf, pausesOf } from './failures.ts';
-import { type ProxyRules, rulesOf } from './rules.ts';
-import { type ServiceTime, type Spell, serviceTimeOf, slowSpells } from './service-time.ts';
-import { servicesOf, slotsOf } from './slots.ts';
+import { type FailurePeriod, findIdlePeriods, findOutagesAndErrors } from './failures.ts';
+import { inferProxyRules, type ProxyRules } from './rules.ts';
+import { fitServiceTime, type ServiceTime, type Spell, slowSpells } from './service-time.ts';
+import { inferSlots, splitWaitAndService } from './slots.ts';
 import { isAnswered, type Visit, visitsByBackend } from './visits.ts';
-import { weightsOf } from './weights.ts';
+import { inferWeights } from './weights.ts';
 
 /** A backend as a first-in, first-out queue before a number of slots. */
 export interface BackendFit {
@@ -17,8 +17,8 @@ export interface BackendFit {
   readonly service: ServiceTime;
   /** When it was slower than its peers, and by how much. */
   readonly slow: readonly Spell[];
-  readonly outages: readonly Failing[];
-  readonly errors: readonly Failing[];
+  readonly outages: readonly FailurePeriod[];
+  readonly errors: readonly FailurePeriod[];
   /** When a health check or an operator kept it out of rotation, as they would under any policy. */
   readonly absences: readonly Period[];
 }
@@ -37,21 +37,21 @@ export function fitBackends(log: ProxyLog, policy: string, turns = log.requests)
   const { requests } = log;
   const durationMs = durationOf(log);
   const groups = visitsByBackend(requests);
-  const queues = slotsOf(
+  const queues = inferSlots(
     groups.map(([, visits]) => visits.filter(isAnswered)),
     clockErrorMs(log),
   );
   const seen = groups.map(([name, visits], i) => {
     const { slots = 1, hasQueued = false } = queues[i] ?? {};
-    const services = servicesOf(visits.filter(isAnswered), slots);
+    const services = splitWaitAndService(visits.filter(isAnswered), slots);
     // Under a hash, a backend is idle whenever its keys are.
-    const pauses = pausesOf(visits, requests, groups.length).filter(
+    const pauses = findIdlePeriods(visits, requests, groups.length).filter(
       (each) => each.failedMs !== undefined || policy !== 'hash',
     );
     return { name, visits, slots, hasQueued, services, pauses };
   });
   const allPauses = seen.flatMap(({ pauses }) => pauses);
-  const rules = rulesOf(
+  const rules = inferProxyRules(
     log,
     seen.flatMap(({ visits }) => visits),
     allPauses,
@@ -61,7 +61,7 @@ export function fitBackends(log: ProxyLog, policy: string, turns = log.requests)
   );
   const weights =
     policy === 'round-robin'
-      ? weightsOf(
+      ? inferWeights(
           seen.map(({ name }) => name),
           undisturbed,
         )
@@ -69,14 +69,14 @@ export function fitBackends(log: ProxyLog, policy: string, turns = log.requests)
   const backends = seen.map(({ visits, services, pauses, ...backend }, i) => {
     const peers = seen.map((peer) => peer.services).filter((each) => each !== services && each.length > 0);
     const hasAnswered = services.length > 0;
-    const service = serviceTimeOf(hasAnswered ? services : (peers[0] ?? []), durationMs);
+    const service = fitServiceTime(hasAnswered ? services : (peers[0] ?? []), durationMs);
     const slow = hasAnswered ? slowSpells(service, services, peers, durationMs) : [];
     return {
       ...backend,
       weight: weights?.[i] ?? 1,
       service,
       slow,
-      ...failuresOf(withoutQueueTimeouts(visits, slow), pauses, durationMs),
+      ...findOutagesAndErrors(withoutQueueTimeouts(visits, slow), pauses, durationMs),
       absences: pauses.filter(({ failedMs }) => failedMs === undefined || rules.failTimeoutMs === 0),
     };
   });

@@ -1,5 +1,5 @@
 import { max, median } from 'simple-statistics';
-import { DEFAULTS } from '../defaults.ts';
+import { PROXY_DEFAULTS } from '../defaults.ts';
 import { CLIENT_LEFT } from '../log/proxied-request.ts';
 import type { ProxyLog } from '../log/read-log.ts';
 import type { Pause } from './failures.ts';
@@ -17,8 +17,12 @@ export interface ProxyRules {
 }
 
 /** The proxy's defaults, unless the log shows other rules at work. */
-export function rulesOf({ proxy, requests }: ProxyLog, visits: readonly Visit[], pauses: readonly Pause[]): ProxyRules {
-  const { timeoutMs, tries, failTimeoutMs = 0 } = DEFAULTS[proxy];
+export function inferProxyRules(
+  { proxy, requests }: ProxyLog,
+  visits: readonly Visit[],
+  pauses: readonly Pause[],
+): ProxyRules {
+  const { timeoutMs, tries, failTimeoutMs = 0 } = PROXY_DEFAULTS[proxy];
   const unanswered = visits.filter((visit) => !isAnswered(visit));
   // Clients that give up act like a time-out without retries. The proxy's own rules come first where they show.
   const seenByProxy = unanswered.filter(({ status }) => status !== CLIENT_LEFT);

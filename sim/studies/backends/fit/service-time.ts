@@ -29,7 +29,7 @@ const MIN_SLOW_FACTOR = 1.4;
 const MIN_LOST_MS = 1_500;
 
 /** @param services - At least one, in order of time. */
-export function serviceTimeOf(services: readonly Service[], endMs: number): ServiceTime {
+export function fitServiceTime(services: readonly Service[], endMs: number): ServiceTime {
   const floorMs = Math.max(MIN_SERVICE_MS, min(services.map(({ waitMs, serviceMs }) => waitMs + serviceMs)));
   const times = services.map(({ serviceMs }) => Math.max(floorMs, serviceMs));
   // A spell at the end of the log lasts until its queue has drained.
@@ -75,7 +75,7 @@ export function slowSpells(
   const edges = [...new Set([0, ...own.spells.flatMap(({ fromMs, untilMs }) => [fromMs, untilMs])])];
   const relative = edges.flatMap((fromMs, i) => {
     const untilMs = Math.min(edges[i + 1] ?? endMs, endMs);
-    const others = peers.flatMap((each) => meansWithin(each, { fromMs, untilMs }) ?? []);
+    const others = peers.flatMap((each) => meanTimesWithin(each, { fromMs, untilMs }) ?? []);
     if (others.length === 0) return [];
     // Not the median, since half of the backends may be slow.
     const usual = (time: 'serviceMs' | 'loggedMs') =>
@@ -87,22 +87,22 @@ export function slowSpells(
         ),
       );
     // Where the backends are no queues, service times are artefacts. The logged times must agree.
-    const loggedMs = meansWithin(services, { fromMs, untilMs })?.loggedMs ?? 0;
+    const loggedMs = meanTimesWithin(services, { fromMs, untilMs })?.loggedMs ?? 0;
     if (loggedMs < MIN_SPELL_FACTOR * usual('loggedMs')) return [];
     const ownMs = own.meanMs * (own.spells.find((spell) => spell.fromMs === fromMs)?.factor ?? 1);
     return { fromMs, untilMs, factor: ownMs / usual('serviceMs') };
   });
-  return slowAmong(relative);
+  return significantSpells(relative);
 }
 
 /** When all backends were slow at once. */
-export function commonSpells(all: readonly ServiceTime[]): readonly Period[] {
+export function periodsWhenAllWereSlow(all: readonly ServiceTime[]): readonly Period[] {
   const overlap = (a: Period, b: Period) => ({
     fromMs: Math.max(a.fromMs, b.fromMs),
     untilMs: Math.min(a.untilMs, b.untilMs),
   });
   return all
-    .map(({ spells }): readonly Period[] => slowAmong(spells))
+    .map(({ spells }): readonly Period[] => significantSpells(spells))
     .reduce((common, own) =>
       common
         .flatMap((a) => own.map((b) => overlap(a, b)))
@@ -111,16 +111,16 @@ export function commonSpells(all: readonly ServiceTime[]): readonly Period[] {
 }
 
 /** The spells that are worth naming. Those that follow each other become one. */
-function slowAmong(spells: readonly Spell[]): readonly Spell[] {
+function significantSpells(spells: readonly Spell[]): readonly Spell[] {
   const slow: Spell[] = [];
   for (const spell of spells.filter(({ factor }) => factor >= MIN_SLOW_FACTOR)) {
     const before = slow.at(-1)?.untilMs === spell.fromMs ? slow.pop() : undefined;
-    slow.push(before === undefined ? spell : joined(before, spell));
+    slow.push(before === undefined ? spell : mergeSpells(before, spell));
   }
   return slow.filter(({ fromMs, untilMs, factor }) => (factor - 1) * (untilMs - fromMs) >= MIN_LOST_MS);
 }
 
-function meansWithin(services: readonly Service[], { fromMs, untilMs }: Period) {
+function meanTimesWithin(services: readonly Service[], { fromMs, untilMs }: Period) {
   const at = (ms: number) => firstWhere(0, services.length, (i) => (services[i]?.startMs ?? 0) >= ms);
   const within = services.slice(at(fromMs), at(untilMs));
   if (within.length === 0) return undefined;
@@ -130,7 +130,7 @@ function meansWithin(services: readonly Service[], { fromMs, untilMs }: Period) 
   };
 }
 
-function joined(first: Spell, second: Spell): Spell {
+function mergeSpells(first: Spell, second: Spell): Spell {
   const area = ({ fromMs, untilMs, factor }: Spell) => factor * (untilMs - fromMs);
   const fromMs = first.fromMs;
   const untilMs = second.untilMs;

@@ -3,14 +3,14 @@ import type { ProxiedRequest } from '../log/proxied-request.ts';
 
 /** Weights hold in each of so many parts of a log. Shares that follow the load do not. */
 const PARTS = 4;
-const MAX_LEAST_WEIGHT = 5;
+const MAX_SMALLEST_WEIGHT = 5;
 
 /**
  * The whole weights under which round robin gives the backends their shares; undefined if there are none.
  *
  * @param requests - Those that came while all backends were in rotation.
  */
-export function weightsOf(
+export function inferWeights(
   backends: readonly string[],
   requests: readonly ProxiedRequest[],
 ): readonly number[] | undefined {
@@ -25,7 +25,7 @@ export function weightsOf(
   const size = Math.floor(requests.length / PARTS);
   const parts = Array.from({ length: PARTS }, (_, i) => countsIn(requests.slice(i * size, (i + 1) * size)));
   const counts = countsIn(requests);
-  for (let least = 1; least <= MAX_LEAST_WEIGHT && min(counts) > 0; least++) {
+  for (let least = 1; least <= MAX_SMALLEST_WEIGHT && min(counts) > 0; least++) {
     const weights = counts.map((count) => Math.round((least * count) / min(counts)));
     const total = weights.reduce((sum, weight) => sum + weight);
     const fits = (count: number, i: number) => Math.abs(count - (size * (weights[i] ?? 0)) / total) <= 3 + count / 100;

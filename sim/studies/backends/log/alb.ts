@@ -1,11 +1,14 @@
 import type { LoggedRequest } from '../../../traffic/readers/logged-request.ts';
 import type { Tokens } from '../../../traffic/readers/shared/tokens.ts';
-import { attemptOf, CLIENT_LEFT, type Passage } from './proxied-request.ts';
+import { attemptOf, CLIENT_LEFT, type ProxyEntry } from './proxied-request.ts';
 
 const CLIENT_CLOSED = 460;
 
 /** A line has the time of the answer, and near its end that of the request. A failed attempt has no duration. */
-export function alb({ timeMs, status, tookMs: totalMs }: LoggedRequest, tokens: Tokens): Passage | undefined {
+export function parseAlbLine(
+  { timeMs, status, tookMs: totalMs }: LoggedRequest,
+  tokens: Tokens,
+): ProxyEntry | undefined {
   const backend = tokens.text(4);
   if (backend === '-' && status !== 503) return undefined;
   const ageMs = timeMs - Date.parse(tokens.text(21)) || Math.max(0, totalMs);

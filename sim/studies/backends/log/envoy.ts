@@ -1,6 +1,6 @@
 import type { LoggedRequest } from '../../../traffic/readers/logged-request.ts';
 import type { Tokens } from '../../../traffic/readers/shared/tokens.ts';
-import { attemptOf, CLIENT_LEFT, isFilled, type Passage } from './proxied-request.ts';
+import { attemptOf, CLIENT_LEFT, hasValue, type ProxyEntry } from './proxied-request.ts';
 
 type EnvoyFields = Readonly<Record<string, string | undefined>>;
 
@@ -43,7 +43,7 @@ export function envoyFields(tokens: Tokens): EnvoyFields {
   };
 }
 
-export function envoy(request: LoggedRequest, fields: EnvoyFields): Passage | undefined {
+export function parseEnvoyLine(request: LoggedRequest, fields: EnvoyFields): ProxyEntry | undefined {
   const { upstream_host: host = '', upstream_cluster: pool, response_flags: flags = '' } = fields;
   // The service time ends with the answer's header, so it only stands in for the duration.
   const serviceMs = Number.parseFloat(fields['upstream_service_time'] ?? fields['x-envoy-upstream-service-time'] ?? '');
@@ -63,7 +63,7 @@ export function envoy(request: LoggedRequest, fields: EnvoyFields): Passage | un
     ageMs: -uploadMs,
     attempts: isUnserved ? [] : [attemptOf(backend, tookMs, status, isBroken)],
     isRedispatched: Number(fields['upstream_request_attempt_count']) > 1,
-    isSticky: isFilled(fields['sticky']),
+    isSticky: hasValue(fields['sticky']),
     isQueued: flags.includes('UO') || undefined,
     lacksStatus: grpc === undefined && GRPC_PATH.test(request.target),
   };

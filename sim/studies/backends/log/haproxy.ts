@@ -1,9 +1,9 @@
 import type { LoggedRequest } from '../../../traffic/readers/logged-request.ts';
 import type { Tokens } from '../../../traffic/readers/shared/tokens.ts';
-import { attemptOf, CLIENT_LEFT, type Passage } from './proxied-request.ts';
+import { attemptOf, CLIENT_LEFT, type ProxyEntry } from './proxied-request.ts';
 
 /** https://docs.haproxy.org/2.8/configuration.html#8.2.3, and 8.5 for the state at the end. */
-export function haproxy({ timeMs, status }: LoggedRequest, tokens: Tokens): Passage | undefined {
+export function parseHaproxyLine({ timeMs, status }: LoggedRequest, tokens: Tokens): ProxyEntry | undefined {
   const [pool, backend = '<NOSRV>'] = tokens.text(3).split('/');
   const [endedBy = '-', phase, cookie] = tokens.text(9);
   const hasBackend = !backend.startsWith('<') && phase !== 'Q';

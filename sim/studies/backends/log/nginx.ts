@@ -2,7 +2,7 @@ import { sum } from 'simple-statistics';
 import { columnsOf } from '../../../input/table.ts';
 import type { NamedFields } from '../../../traffic/readers/format.ts';
 import type { LoggedRequest } from '../../../traffic/readers/logged-request.ts';
-import { attemptOf, isFilled, type Passage } from './proxied-request.ts';
+import { attemptOf, hasValue, type ProxyEntry } from './proxied-request.ts';
 
 /** Usual names of nginx's variables in log formats. */
 const NAMES = {
@@ -37,17 +37,19 @@ export function appendedFields(line: string): NamedFields {
 /** Reads nginx's upstream variables by their names, or else by their form. */
 export function nginxReader() {
   const layouts = new Map<string, Layout>();
-  return (request: LoggedRequest, line: string, fields: NamedFields): Passage | undefined => {
+  return (request: LoggedRequest, line: string, fields: NamedFields): ProxyEntry | undefined => {
     const key = fields.map(([name]) => name).join();
-    const layout = layouts.get(key) ?? layoutOf(fields);
+    const layout = layouts.get(key) ?? fieldLayoutOf(fields);
     layouts.set(key, layout);
     const texts = fields.map(([, text]) => text);
     const named = (column: keyof typeof NAMES) => texts[layout.columns[column] ?? texts.length];
     const [ingress, pool = named('pool'), canary = named('canary')] = INGRESS_POOL.exec(line) ?? [];
     const address = layout.namesAddress ? named('address') : texts.findLast((text) => ADDRESS.test(text));
-    const addresses = listIn(address);
-    const { totalMs, tookMs } = timesOf(texts, addresses.length, named('total'), named('time'));
-    const statuses = listIn(named('status') ?? texts.findLast((text) => RETRIED_STATUSES.test(text))).map(Number);
+    const addresses = splitAttempts(address);
+    const { totalMs, tookMs } = requestAndUpstreamTimes(texts, addresses.length, named('total'), named('time'));
+    const statuses = splitAttempts(named('status') ?? texts.findLast((text) => RETRIED_STATUSES.test(text))).map(
+      Number,
+    );
     // With no live backend, nginx logs the name of the pool, which has no port.
     const backends = addresses.filter((backend, i) => backend.includes(':') && i < tookMs.length);
     const attempts = backends.map((backend, i) => {
@@ -58,18 +60,18 @@ export function nginxReader() {
     const msec = texts.find((text) => MSEC.test(text));
     return {
       proxy: layout.isIngress || ingress !== undefined ? 'ingress-nginx' : 'nginx',
-      pool: isFilled(canary) ? canary : pool,
+      pool: hasValue(canary) ? canary : pool,
       stampMs: msec === undefined ? request.timeMs : Math.round(Number(msec) * 1_000),
       ageMs: Math.max(totalMs, sum(tookMs)),
       attempts,
-      isSticky: isFilled(named('sticky')),
+      isSticky: hasValue(named('sticky')),
     };
   };
 }
 
-type Layout = ReturnType<typeof layoutOf>;
+type Layout = ReturnType<typeof fieldLayoutOf>;
 
-function layoutOf(fields: NamedFields) {
+function fieldLayoutOf(fields: NamedFields) {
   const names = fields.map(([name]) => name.replace(/[${}]/g, ''));
   const columns = columnsOf(names, NAMES);
   // `ua` may be the user agent.
@@ -78,25 +80,31 @@ function layoutOf(fields: NamedFields) {
 }
 
 /** Without names, the request's time includes the upstream's, which includes its times to connect and to the header. */
-function timesOf(texts: readonly string[], attempts: number, total: string | undefined, upstream: string | undefined) {
-  if (total !== undefined && upstream !== undefined) return { totalMs: sum(msIn(total)), tookMs: msIn(upstream) };
-  const times = texts.filter((text) => text !== '-' && SECONDS.test(text)).map(msIn);
+function requestAndUpstreamTimes(
+  texts: readonly string[],
+  attempts: number,
+  total: string | undefined,
+  upstream: string | undefined,
+) {
+  if (total !== undefined && upstream !== undefined)
+    return { totalMs: sum(parseDurationsMs(total)), tookMs: parseDurationsMs(upstream) };
+  const times = texts.filter((text) => text !== '-' && SECONDS.test(text)).map(parseDurationsMs);
   times.sort((a, b) => sum(b) - sum(a));
   const fitting = times.filter(({ length }) => length === attempts);
   const guessed = (attempts === 1 && total === undefined ? fitting[1] : undefined) ?? fitting[0] ?? [];
   return {
-    totalMs: sum(total === undefined ? (times[0] ?? []) : msIn(total)),
-    tookMs: upstream === undefined ? guessed : msIn(upstream),
+    totalMs: sum(total === undefined ? (times[0] ?? []) : parseDurationsMs(total)),
+    tookMs: upstream === undefined ? guessed : parseDurationsMs(upstream),
   };
 }
 
 /** One entry for each attempt. After ` : ` an internal redirect went to another pool. */
-function listIn(text = ''): readonly string[] {
-  if (!text.includes(' ')) return isFilled(text) ? [text] : [];
+function splitAttempts(text = ''): readonly string[] {
+  if (!text.includes(' ')) return hasValue(text) ? [text] : [];
   const [first = ''] = text.split(' : ');
-  return isFilled(first) ? first.split(', ') : [];
+  return hasValue(first) ? first.split(', ') : [];
 }
 
-function msIn(text: string | undefined): number[] {
-  return listIn(text).map((seconds) => Math.round(Number.parseFloat(seconds.replace(',', '.')) * 1_000) || 0);
+function parseDurationsMs(text: string | undefined): number[] {
+  return splitAttempts(text).map((seconds) => Math.round(Number.parseFloat(seconds.replace(',', '.')) * 1_000) || 0);
 }

@@ -2,7 +2,7 @@ import { formatSome } from '../../../../reports/answer/format.ts';
 import { groupBy } from '../../../collections.ts';
 import { UserError } from '../../../experiment/user-error.ts';
 import { noticeIf } from '../../../input/notices.ts';
-import type { Passage } from './proxied-request.ts';
+import type { ProxyEntry } from './proxied-request.ts';
 
 /** A backend in a pool. Requests that no backend took have a member without one. */
 interface Member {
@@ -25,8 +25,9 @@ export class Pools {
   readonly #servedBy = new Map<string, string>();
 
   /** Counts a request, and gives the id of its member. */
-  add({ pool, attempts }: Passage, host: string, target: string): number {
-    const peer = pool === undefined ? this.#join(host + (/^\/[^/?]*\//.exec(target)?.[0] ?? ''), attempts) : '';
+  add({ pool, attempts }: ProxyEntry, host: string, target: string): number {
+    const peer =
+      pool === undefined ? this.#mergeBackendsOfFolder(host + (/^\/[^/?]*\//.exec(target)?.[0] ?? ''), attempts) : '';
     const backend = attempts[0]?.backend ?? peer;
     const key = `${pool} ${backend}`;
     const member = this.#members.get(key) ?? { id: this.#members.size, pool, backend, requests: 0 };
@@ -66,7 +67,7 @@ export class Pools {
   }
 
   /** Gives a backend that serves the folder. */
-  #join(folder: string, attempts: Passage['attempts']): string {
+  #mergeBackendsOfFolder(folder: string, attempts: ProxyEntry['attempts']): string {
     for (const { backend } of attempts) {
       const known = this.#servedBy.get(folder);
       const own = this.#rootOf(backend);

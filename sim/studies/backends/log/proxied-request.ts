@@ -10,7 +10,7 @@ export interface Attempt {
 }
 
 /** What a line says of a request's way through a proxy. A flag is undefined if the log has no field for it. */
-export interface Passage {
+export interface ProxyEntry {
   readonly proxy: ProxyName;
   /** The group of backends, if the log names it. */
   readonly pool?: string | undefined;
@@ -35,7 +35,7 @@ export interface Passage {
   readonly openAtHeader?: number | undefined;
 }
 
-export interface ProxiedRequest extends Omit<Passage, 'stampMs' | 'ageMs' | 'proxy'> {
+export interface ProxiedRequest extends Omit<ProxyEntry, 'stampMs' | 'ageMs' | 'proxy'> {
   /** From the first arrival. */
   readonly atMs: number;
   /** As the client sent it: proxies hash it without decoding. */
@@ -45,7 +45,7 @@ export interface ProxiedRequest extends Omit<Passage, 'stampMs' | 'ageMs' | 'pro
   readonly sentBytes: number;
 }
 
-type Attempted = Pick<Passage, 'attempts' | 'waitMs'>;
+type Attempted = Pick<ProxyEntry, 'attempts' | 'waitMs'>;
 
 /** nginx's status for a client that left before its answer. All readers use it. */
 export const CLIENT_LEFT = 499;
@@ -58,7 +58,7 @@ export function attemptOf(backend: string, tookMs: number, status: number, isBro
 }
 
 /** True for a 4xx, which may be the fault of the client or of the backend. */
-export function isRefusal({ outcome, status }: Attempt): boolean {
+export function isClientErrorStatus({ outcome, status }: Attempt): boolean {
   return outcome === 'answered' && status >= 400;
 }
 
@@ -67,7 +67,7 @@ export function isServed({ attempts }: Attempted): boolean {
 }
 
 /** A WebSocket is logged as one request that lasts as long as its connection. */
-export function isSocket({ attempts }: Attempted): boolean {
+export function isWebSocket({ attempts }: Attempted): boolean {
   return attempts.at(-1)?.status === SWITCHING_PROTOCOLS;
 }
 
@@ -76,6 +76,6 @@ export function latencyOf({ waitMs = 0, attempts }: Attempted): number {
 }
 
 /** Whether a field has a value; undefined without the field. */
-export function isFilled(text: string | undefined): boolean | undefined {
+export function hasValue(text: string | undefined): boolean | undefined {
   return text === undefined ? undefined : text !== '' && text !== '-';
 }

@@ -7,12 +7,12 @@ import { msFromStart, zoneOf } from '../../../traffic/trace/log-clock.ts';
 import { type ScanOptions, scanTrace } from '../../../traffic/trace/scan-trace.ts';
 import { surveyTrace } from '../../../traffic/trace/survey-trace.ts';
 import type { TraceOptions } from '../../compare/options.ts';
-import { passageReader } from './passage.ts';
+import { proxyEntryReader } from './entry-reader.ts';
 import { isWithin, type Period } from './period.ts';
 import { Pools } from './pools.ts';
-import { isSocket, type Passage, type ProxiedRequest, type ProxyName } from './proxied-request.ts';
-import { stretchesOf } from './stretches.ts';
-import { Survey, type Surveyed, surveyed } from './survey.ts';
+import { isWebSocket, type ProxiedRequest, type ProxyEntry, type ProxyName } from './proxied-request.ts';
+import { chooseStretches } from './stretches.ts';
+import { Survey, type SurveyedRequest, toSurveyedRequest } from './survey.ts';
 
 /** The requests that a proxy passed to one pool of backends, in a log or a stretch of it. */
 export interface ProxyLog {
@@ -38,7 +38,12 @@ export interface LogOptions extends TraceOptions {
 const MAX_REQUESTS = 20_000_000;
 
 /** The reader's other notices are about objects, which a proxy does not know. */
-const OF_LINES: readonly NoticeKind[] = ['fields-unread', 'weights-unread', 'lines-malformed', 'last-line-cut'];
+const LINE_NOTICE_KINDS: readonly NoticeKind[] = [
+  'fields-unread',
+  'weights-unread',
+  'lines-malformed',
+  'last-line-cut',
+];
 
 const HOW_TO_LOG = `accepted: a log of nginx, HAProxy (option httplog), Envoy, Traefik or ALB. For nginx, add:
   log_format upstreams '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent '
@@ -46,7 +51,7 @@ const HOW_TO_LOG = `accepted: a log of nginx, HAProxy (option httplog), Envoy, T
     'ut="$upstream_response_time" pool=$proxy_host msec=$msec';
   access_log /var/log/nginx/access.log upstreams;`;
 
-type Line = Passage & Pick<ProxiedRequest, 'target' | 'client' | 'sentBytes'>;
+type Line = ProxyEntry & Pick<ProxiedRequest, 'target' | 'client' | 'sentBytes'>;
 
 /**
  * Reads a log twice: first to choose a pool and its stretches, then to keep their requests. Of a long log it gives the
@@ -60,19 +65,19 @@ export async function readProxyLog(
   options: LogOptions = {},
 ): Promise<ProxyLog & { readonly usual: ProxyLog | undefined }> {
   const { survey, skipped, members, notices } = await surveyLog(path, { ...options, root });
-  const { whole, stretches } = stretchesOf(() => survey.of(members));
+  const { whole, stretches } = chooseStretches(() => survey.requestsOf(members));
   const kept = stretches.map((period) => ({ period, lines: [] as Line[] }));
-  await scanPassages(path, { ...options, root }, (row, { target, client, sentBytes }, read) => {
+  await scanProxyEntries(path, { ...options, root }, (row, { target, client, sentBytes }, read) => {
     const request = survey.get(row - skipped);
     for (const { period, lines } of kept) {
-      const passage = members.has(request.member) && belongsTo(period, request) ? read() : undefined;
+      const entry = members.has(request.member) && belongsToPeriod(period, request) ? read() : undefined;
       // A part of a line would keep its whole chunk of the file in memory.
-      if (passage !== undefined) lines.push(structuredClone({ ...passage, target, client, sentBytes }));
+      if (entry !== undefined) lines.push(structuredClone({ ...entry, target, client, sentBytes }));
     }
   });
   survey.free();
   const zoneMs = await zoneOf({ path, root });
-  const logOf = (lines: readonly Line[] = []) => ({ ...timed(lines, zoneMs), whole, notices });
+  const logOf = (lines: readonly Line[] = []) => ({ ...withArrivalTimes(lines, zoneMs), whole, notices });
   const [worst, usual] = kept;
   return { ...logOf(worst?.lines), usual: usual && logOf(usual.lines) };
 }
@@ -87,32 +92,32 @@ export function durationOf({ requests }: Pick<ProxyLog, 'requests'>): number {
 }
 
 /** Numbers the requests of a log. Reading a passage is the costly part, so the listener decides on that. */
-function scanPassages(
+function scanProxyEntries(
   path: string,
   options: ScanOptions,
-  listener: (row: number, request: LoggedRequest, read: () => Passage | undefined) => void,
+  listener: (row: number, request: LoggedRequest, read: () => ProxyEntry | undefined) => void,
 ) {
-  const passageOf = passageReader();
+  const readEntry = proxyEntryReader();
   let row = 0;
   const onRequest: ScanOptions['onRequest'] = (format) => (request, line, named) =>
-    listener(row++, request, () => passageOf(format.name, request, line, named));
+    listener(row++, request, () => readEntry(format.name, request, line, named));
   return scanTrace(path, { ...options, onRequest }, () => {});
 }
 
 /** The survey's rows begin after the `skipped` ones before `--from`. */
 async function surveyLog(path: string, options: LogOptions & ScanOptions) {
-  const part = await partOf(path, options);
+  const part = await selectedPeriod(path, options);
   const survey = new Survey();
   const pools = new Pools();
   let skipped: number | undefined;
   let others = 0;
-  const { origin } = await scanPassages(path, options, (row, { timeMs, host, target }, read) => {
-    const passage = read();
-    if (passage === undefined) others += Number(isWithin(part, timeMs));
-    const request = passage && surveyed(passage);
-    if (passage === undefined || request === undefined || !belongsTo(part, request)) return;
+  const { origin } = await scanProxyEntries(path, options, (row, { timeMs, host, target }, read) => {
+    const entry = read();
+    if (entry === undefined) others += Number(isWithin(part, timeMs));
+    const request = entry && toSurveyedRequest(entry);
+    if (entry === undefined || request === undefined || !belongsToPeriod(part, request)) return;
     skipped ??= row;
-    if (row - skipped < MAX_REQUESTS) survey.set(row - skipped, request, pools.add(passage, host, target));
+    if (row - skipped < MAX_REQUESTS) survey.set(row - skipped, request, pools.add(entry, host, target));
     else if (request.ending !== 'socket')
       throw new UserError(`${path}: found over ${MAX_REQUESTS} requests; accepted: a part, by --from and --until`);
   });
@@ -123,30 +128,30 @@ async function surveyLog(path: string, options: LogOptions & ScanOptions) {
     throw new UserError(`${path}: no request has the address of its backend and the time that it took; ${HOW_TO_LOG}`);
   const notices = [
     ...pool.notices,
-    ...origin.notices.filter(({ kind }) => OF_LINES.includes(kind)),
+    ...origin.notices.filter(({ kind }) => LINE_NOTICE_KINDS.includes(kind)),
     ...noticeIf(others > 0, 'left-out-of-replay', { what: 'own', count: others, isStretch: false }),
   ];
   return { survey, skipped: skipped ?? 0, members: pool.ids, notices };
 }
 
 /** By arrival: cut by the times at which lines were written, a part would lose its slowest requests. */
-function belongsTo(period: Period, { atMs, tookMs, ending }: Omit<Surveyed, 'member'>): boolean {
+function belongsToPeriod(period: Period, { atMs, tookMs, ending }: Omit<SurveyedRequest, 'member'>): boolean {
   return ending === 'socket' ? atMs < period.untilMs && atMs + tookMs >= period.fromMs : isWithin(period, atMs);
 }
 
-function timed(lines: readonly Line[], zoneMs: number) {
+function withArrivalTimes(lines: readonly Line[], zoneMs: number) {
   const hasWholeSeconds = lines.every(({ stampMs }) => stampMs % 1_000 === 0);
   const all = (hasWholeSeconds ? spreadOverSeconds(lines) : lines)
     .map(({ stampMs, ageMs, proxy, ...line }) => ({ ...line, atMs: stampMs - ageMs }))
     .sort((a, b) => a.atMs - b.atMs);
-  const requests = all.filter((request) => !isSocket(request));
+  const requests = all.filter((request) => !isWebSocket(request));
   const startMs = requests[0]?.atMs ?? 0;
   for (const request of all) request.atMs -= startMs;
   const proxy = lines[0]?.proxy ?? 'nginx';
-  return { proxy, requests, sockets: all.filter(isSocket), clockMs: startMs + zoneMs, hasWholeSeconds };
+  return { proxy, requests, sockets: all.filter(isWebSocket), clockMs: startMs + zoneMs, hasWholeSeconds };
 }
 
-async function partOf(path: string, { from, until, ...options }: TraceOptions & ScanOptions) {
+async function selectedPeriod(path: string, { from, until, ...options }: TraceOptions & ScanOptions) {
   if (from === undefined && until === undefined) return { fromMs: -Infinity, untilMs: Infinity };
   const recording = { path, root: options.root, ...(await surveyTrace(path, options)) };
   const fromMs = await msFromStart('--from', from ?? 0, recording);

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { mixPair, toUnit } from '../../../traffic/hash.ts';
-import { stretchesOf } from './stretches.ts';
-import type { Surveyed } from './survey.ts';
+import { chooseStretches } from './stretches.ts';
+import type { SurveyedRequest } from './survey.ts';
 
 /** 20 requests a second on four backends. A crawler gets only 404s from 500 to 900 s. */
-function stretches(seconds: number, [fromS, untilS]: readonly [number, number], trouble: Partial<Surveyed>) {
+function stretches(seconds: number, [fromS, untilS]: readonly [number, number], trouble: Partial<SurveyedRequest>) {
   const requests = Array.from(
     { length: 20 * seconds },
-    (_, i): Surveyed => ({
+    (_, i): SurveyedRequest => ({
       atMs: 50 * i,
       member: i % 4,
       tookMs: 50 + 100 * toUnit(mixPair(1, i)),
@@ -15,12 +15,12 @@ function stretches(seconds: number, [fromS, untilS]: readonly [number, number], 
       ...(i % 4 === 1 && i >= 20 * fromS && i < 20 * untilS && trouble),
     }),
   );
-  return stretchesOf(() => requests).stretches;
+  return chooseStretches(() => requests).stretches;
 }
 
 it('a short log is one stretch', () => expect(stretches(1_000, [0, 0], {})).toHaveLength(1));
 
-it.each<[[number, number], Partial<Surveyed>]>([
+it.each<[[number, number], Partial<SurveyedRequest>]>([
   [[3_000, 3_030], { tookMs: 900 }],
   [[3_000, 3_030], { ending: 'failed' }],
   [[3_000, 3_030], { ending: 'refused', tookMs: 1 }],

@@ -3,19 +3,19 @@ import { log2 } from '../../../math.ts';
 import { Column } from '../../../traffic/trace/column.ts';
 import { firstWhere } from '../../../traffic/trace/sorted-order.ts';
 import type { Period } from './period.ts';
-import type { Surveyed } from './survey.ts';
+import type { SurveyedRequest } from './survey.ts';
 
 /** A stretch holds a minute's requests, within these bounds. Every trial replays them all. */
 const MIN_REQUESTS = 12_000;
 const MAX_REQUESTS = 100_000;
 /** A stretch consists of so many blocks, which hold equally many requests. */
-const BLOCKS = 12;
+const BLOCKS_PER_STRETCH = 12;
 /** A slow request scores a point for each doubling of the log's p90, up to the score of an error. */
 const ERROR_SCORE = 5;
 const RETRY_SCORE = 1;
 
 /** The parts of a log to replay: all of it, or its worst stretch and then a usual one. */
-export function stretchesOf(requests: () => Iterable<Surveyed>) {
+export function chooseStretches(requests: () => Iterable<SurveyedRequest>) {
   const column = new Column(Float64Array);
   const sample: number[] = [];
   for (const { atMs, tookMs } of requests()) {
@@ -28,14 +28,22 @@ export function stretchesOf(requests: () => Iterable<Surveyed>) {
   const size = Math.min(MAX_REQUESTS, Math.max(MIN_REQUESTS, (60_000 * whole.requests) / (1 + whole.durationMs)));
   // From three stretches on, a second one always fits beside the worst.
   if (whole.requests <= 3 * size) return { whole, stretches: [{ fromMs: -Infinity, untilMs: Infinity }] };
-  const length = Math.floor((BLOCKS * whole.requests) / size);
+  const length = Math.floor((BLOCKS_PER_STRETCH * whole.requests) / size);
   const starts = Array.from({ length }, (_, i) => times[Math.floor((i * whole.requests) / length)] ?? 0);
-  const scores = scoresOf(requests(), starts, Math.max(1, quantile(sample, 0.9)), median(sample) / 4);
-  const periodAt = (i: number): Period => ({ fromMs: starts[i] ?? 0, untilMs: starts[i + BLOCKS] ?? Infinity });
-  return { whole, stretches: worstAndUsual(scores).map(periodAt) };
+  const scores = scoreBlocks(requests(), starts, Math.max(1, quantile(sample, 0.9)), median(sample) / 4);
+  const periodAt = (i: number): Period => ({
+    fromMs: starts[i] ?? 0,
+    untilMs: starts[i + BLOCKS_PER_STRETCH] ?? Infinity,
+  });
+  return { whole, stretches: findWorstAndUsualStretch(scores).map(periodAt) };
 }
 
-function scoresOf(requests: Iterable<Surveyed>, starts: readonly number[], slowMs: number, quickMs: number): number[] {
+function scoreBlocks(
+  requests: Iterable<SurveyedRequest>,
+  starts: readonly number[],
+  slowMs: number,
+  quickMs: number,
+): number[] {
   const blocks = starts.map(() => ({ score: 0, refusals: new Map<number, number>() }));
   for (const { atMs, tookMs, member, ending } of requests) {
     const block = blocks[firstWhere(0, starts.length, (i) => (starts[i] ?? 0) > atMs) - 1];
@@ -55,18 +63,20 @@ function scoresOf(requests: Iterable<Surveyed>, starts: readonly number[], slowM
 }
 
 /** The first blocks of both stretches. */
-function worstAndUsual(scores: number[]): readonly number[] {
+function findWorstAndUsualStretch(scores: number[]): readonly number[] {
   const usualScore = median(scores);
   const excess = scores.map((score) => score - usualScore);
-  const totals = excess.slice(BLOCKS - 1).map((_, first) => sum(excess.slice(first, first + BLOCKS)));
+  const totals = excess
+    .slice(BLOCKS_PER_STRETCH - 1)
+    .map((_, first) => sum(excess.slice(first, first + BLOCKS_PER_STRETCH)));
   const highest = max(totals);
   const peak = totals.indexOf(highest);
   // A replay starts with empty queues, so the stretch begins before the trouble does, if it stays half as bad.
-  const isCalm = (block: number) => (excess[block] ?? 0) < (0.1 * highest) / BLOCKS;
+  const isCalm = (block: number) => (excess[block] ?? 0) < (0.1 * highest) / BLOCKS_PER_STRETCH;
   let onset = peak;
   while (!isCalm(onset) && (totals[onset - 1] ?? -Infinity) > highest / 2) onset--;
   const worst = isCalm(onset) ? onset : peak;
-  const others = [...totals.entries()].filter(([first]) => Math.abs(first - worst) >= BLOCKS);
+  const others = [...totals.entries()].filter(([first]) => Math.abs(first - worst) >= BLOCKS_PER_STRETCH);
   others.sort(([, a], [, b]) => a - b);
   return [worst, others[others.length >> 1]?.[0] ?? 0];
 }

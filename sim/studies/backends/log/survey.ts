@@ -1,10 +1,10 @@
 import { Column } from '../../../traffic/trace/column.ts';
-import { isRefusal, isServed, isSocket, latencyOf, type Passage } from './proxied-request.ts';
+import { isClientErrorStatus, isServed, isWebSocket, latencyOf, type ProxyEntry } from './proxied-request.ts';
 
 const ENDINGS = ['served', 'refused', 'retried', 'failed', 'socket'] as const;
 
 /** As much of a request as the choice of stretches needs. */
-export interface Surveyed {
+export interface SurveyedRequest {
   readonly atMs: number;
   readonly tookMs: number;
   /** Its backend and pool. */
@@ -19,7 +19,7 @@ export class Survey {
   readonly #members = new Column(Int32Array);
   readonly #endings = new Column(Uint8Array);
 
-  set(row: number, { atMs, tookMs, ending }: Omit<Surveyed, 'member'>, member: number): void {
+  set(row: number, { atMs, tookMs, ending }: Omit<SurveyedRequest, 'member'>, member: number): void {
     this.#atMs.set(row, atMs);
     this.#tookMs.set(row, tookMs);
     this.#members.set(row, member);
@@ -27,13 +27,13 @@ export class Survey {
   }
 
   /** A row that was not set has the member -1. */
-  get(row: number): Surveyed {
+  get(row: number): SurveyedRequest {
     const ending = ENDINGS[this.#endings.get(row)] ?? 'served';
     return { atMs: this.#atMs.get(row), tookMs: this.#tookMs.get(row), member: this.#members.get(row), ending };
   }
 
   /** The requests of these members, without WebSockets. */
-  *of(members: ReadonlySet<number>): Iterable<Surveyed> {
+  *requestsOf(members: ReadonlySet<number>): Iterable<SurveyedRequest> {
     for (let row = 0; row < this.#members.length; row++) {
       const request = this.get(row);
       if (members.has(request.member) && request.ending !== 'socket') yield request;
@@ -45,13 +45,13 @@ export class Survey {
   }
 }
 
-export function surveyed(passage: Passage): Omit<Surveyed, 'member'> {
-  return { atMs: passage.stampMs - passage.ageMs, tookMs: latencyOf(passage), ending: endingOf(passage) };
+export function toSurveyedRequest(entry: ProxyEntry): Omit<SurveyedRequest, 'member'> {
+  return { atMs: entry.stampMs - entry.ageMs, tookMs: latencyOf(entry), ending: endingOf(entry) };
 }
 
-function endingOf(passage: Passage): Surveyed['ending'] {
-  if (isSocket(passage)) return 'socket';
-  if (!isServed(passage)) return 'failed';
-  if (passage.attempts.length > 1 || passage.isRedispatched) return 'retried';
-  return passage.attempts.some(isRefusal) ? 'refused' : 'served';
+function endingOf(entry: ProxyEntry): SurveyedRequest['ending'] {
+  if (isWebSocket(entry)) return 'socket';
+  if (!isServed(entry)) return 'failed';
+  if (entry.attempts.length > 1 || entry.isRedispatched) return 'retried';
+  return entry.attempts.some(isClientErrorStatus) ? 'refused' : 'served';
 }

@@ -12,20 +12,22 @@ export interface UsualAnswer {
 }
 
 /** A rarer route counts with its first folder, and a rarer folder with all others. */
-const MIN_OF_KIND = 20;
-const MIN_ON_BACKEND = 3;
+const MIN_REQUESTS_PER_KIND = 20;
+const MIN_ANSWERS_PER_BACKEND = 3;
 const MAX_BODY_SHARE = 0.5;
 /** These depend on what the client has or asks for. */
-const BY_CLIENT = [206, 304];
+const CLIENT_DEPENDENT_STATUSES = [206, 304];
 
 /** Gives the usual answer to a request of the same kind; undefined if only one backend answers such requests. */
 export function usualAnswers(backends: ByBackend): (visit: Visit) => UsualAnswer | undefined {
-  const answers = backends.flat().filter((visit) => isAnswered(visit) && !BY_CLIENT.includes(visit.status));
+  const answers = backends
+    .flat()
+    .filter((visit) => isAnswered(visit) && !CLIENT_DEPENDENT_STATUSES.includes(visit.status));
   const usual = new Map<Visit, UsualAnswer | undefined>();
-  for (const kind of kindsOf(answers)) {
+  for (const kind of groupByRequestKind(answers)) {
     const slowestFirst = [...groupBy(kind, ({ backend }) => backend).values()]
-      .filter(({ length }) => length >= MIN_ON_BACKEND)
-      .map(usualOf)
+      .filter(({ length }) => length >= MIN_ANSWERS_PER_BACKEND)
+      .map(typicalAnswer)
       .sort((a, b) => b.tookMs - a.tookMs);
     // Most backends may be the ones that answer at once.
     const model = slowestFirst.length < 2 ? undefined : slowestFirst[Math.floor((slowestFirst.length - 1) / 3)];
@@ -34,7 +36,7 @@ export function usualAnswers(backends: ByBackend): (visit: Visit) => UsualAnswer
   return (visit) => usual.get(visit);
 }
 
-export function usualOf(visits: readonly Visit[]): UsualAnswer {
+export function typicalAnswer(visits: readonly Visit[]): UsualAnswer {
   return {
     status: mode(visits.map(({ status }) => status)),
     bytes: median(visits.map(({ request }) => request.sentBytes)),
@@ -43,19 +45,19 @@ export function usualOf(visits: readonly Visit[]): UsualAnswer {
 }
 
 /** Whether an answer has another status or a far smaller body. A 200 in place of a redirect or an error is no fault. */
-export function isUnlike({ status, request: { sentBytes } }: Visit, usual: UsualAnswer | undefined): boolean {
+export function isUnusualAnswer({ status, request: { sentBytes } }: Visit, usual: UsualAnswer | undefined): boolean {
   if (usual === undefined) return false;
   if (status !== usual.status) return status !== 200 || usual.status < 300;
   return sentBytes >= 0 && sentBytes < MAX_BODY_SHARE * usual.bytes;
 }
 
-function kindsOf(visits: readonly Visit[]): (readonly Visit[])[] {
+function groupByRequestKind(visits: readonly Visit[]): (readonly Visit[])[] {
   const kinds: (readonly Visit[])[] = [];
   let rest = visits;
   for (const nameOf of [withoutIds, (path: string) => path.split('/', 2).join(), () => '']) {
     const groups = [...groupBy(rest, ({ request }) => nameOf(request.target.replace(/\?.*/, ''))).values()];
-    kinds.push(...groups.filter(({ length }) => length >= MIN_OF_KIND));
-    rest = groups.filter(({ length }) => length < MIN_OF_KIND).flat();
+    kinds.push(...groups.filter(({ length }) => length >= MIN_REQUESTS_PER_KIND));
+    rest = groups.filter(({ length }) => length < MIN_REQUESTS_PER_KIND).flat();
   }
   return kinds;
 }

@@ -1,7 +1,7 @@
 import { median } from 'simple-statistics';
 import { groupBy } from '../../../collections.ts';
 import type { Sign } from '../../../record/schema.ts';
-import { type ByBackend, openAt, shareOf, withCosts } from './measures.ts';
+import { type ByBackend, openRequestCounter, shareOf, withRelativeLatency } from './measures.ts';
 
 const MIN_FACTOR = 1.5;
 
@@ -11,10 +11,10 @@ const MIN_FACTOR = 1.5;
  */
 export function cacheSign(backends: ByBackend): readonly Sign[] {
   const uses = backends.flatMap((visits) => {
-    const open = openAt(visits);
+    const open = openRequestCounter(visits);
     const usualOpen = median(visits.map(({ atMs }) => open(atMs)));
     const lastUse = new Map<string, number>();
-    return withCosts(visits).map(({ visit: { atMs, request }, cost }, i) => {
+    return withRelativeLatency(visits).map(({ visit: { atMs, request }, cost }, i) => {
       // The backend's requests since it last served the URL; all that the log has, if it never did.
       const last = lastUse.get(request.target);
       lastUse.set(request.target, i);
@@ -33,11 +33,11 @@ export function cacheSign(backends: ByBackend): readonly Sign[] {
   // A small cache shows only in the warmest pairs, and a large one in the coldest.
   const thirds = [pairs.toSorted((a, b) => a.warm - b.warm), pairs.toSorted((a, b) => b.cold - a.cold)];
   const samples = [pairs, ...thirds.map((sorted) => sorted.slice(0, sorted.length / 3))];
-  const factor = Math.max(...samples.map((sample) => sureFactor(sample.map(({ ratio }) => ratio))));
+  const factor = Math.max(...samples.map((sample) => significantMedianRatio(sample.map(({ ratio }) => ratio))));
   return factor >= MIN_FACTOR ? [{ kind: 'cache', factor }] : [];
 }
 
 /** The median ratio, if a sign test puts it four standard errors above 1. */
-function sureFactor(ratios: number[]): number {
+function significantMedianRatio(ratios: number[]): number {
   return (2 * shareOf(ratios, (ratio) => ratio > 1) - 1) * Math.sqrt(ratios.length) > 4 ? median(ratios) : 1;
 }

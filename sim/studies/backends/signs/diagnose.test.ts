@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { readProxyLog } from '../log/read-log.ts';
 import { type Mock, mockLog } from '../testdata/mock-log.ts';
 import { scratchFile } from '../testdata/scratch-file.ts';
-import { diagnose, takesTurns } from './diagnose.ts';
+import { diagnose, looksLikeRoundRobin } from './diagnose.ts';
 
 type Alter = NonNullable<Mock['alter']>;
 
@@ -113,7 +113,7 @@ describe.each(['milliseconds', 'whole seconds'])('a log in %s', (clock) => {
     [true, { alter: workers(3) }],
     [false, { alter: (_, chance) => ({ backend: Math.floor(4 * chance()) }) }],
   ])('shows whether backends take turns: %s', async (isSo, mock) => {
-    expect(takesTurns((await diagnosisOf(mock)).log)).toBe(isSo);
+    expect(looksLikeRoundRobin((await diagnosisOf(mock)).log)).toBe(isSo);
   });
 
   it('names the fields that it lacks', async () => {

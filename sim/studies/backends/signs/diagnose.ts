@@ -2,19 +2,19 @@ import { isHashPolicy } from '../../../../reports/compare/backends/voiding.ts';
 import { groupBy } from '../../../collections.ts';
 import type { LoggedBackends, Sign, Suspect } from '../../../record/schema.ts';
 import { isAnswered, type Visit, visitsByBackend } from '../fit/visits.ts';
-import { weightsOf } from '../fit/weights.ts';
-import { isRefusal, type ProxiedRequest } from '../log/proxied-request.ts';
+import { inferWeights } from '../fit/weights.ts';
+import { isClientErrorStatus, type ProxiedRequest } from '../log/proxied-request.ts';
 import { clockErrorMs, durationOf, type ProxyLog } from '../log/read-log.ts';
 import { cacheSign } from './cache.ts';
 import { failingBackends } from './failing-backend.ts';
 import { markedDownSign } from './marked-down.ts';
 import { type ByBackend, shareOf } from './measures.ts';
-import { ordinaryPart } from './ordinary.ts';
+import { keepOrdinaryRequests } from './ordinary.ts';
 import { droppedConnects, listenQueueSign, sheddingSign } from './overload.ts';
-import { type Picks, picksOf } from './picks.ts';
-import { sharedBottleneck } from './shared-bottleneck.ts';
+import { classifyPicks, type PickPattern } from './picks.ts';
+import { sharedBottleneckSign } from './shared-bottleneck.ts';
 import { suspectsOf } from './suspects.ts';
-import { unseenSigns } from './unseen.ts';
+import { undetectableSigns } from './unseen.ts';
 
 export type Findings = Pick<LoggedBackends, 'signs' | 'suspects' | 'unseen'>;
 
@@ -25,16 +25,16 @@ export interface Diagnosis extends Findings {
   readonly turns: readonly ProxiedRequest[];
 }
 
-const MIN_STICKY = 0.2;
-const MIN_QUEUED = 0.05;
+const MIN_STICKY_SHARE = 0.2;
+const MIN_QUEUED_SHARE = 0.05;
 
 /** Looks for what a replay on plain queues would get wrong. `policy` is the one that the user takes the log for. */
 export function diagnose(whole: ProxyLog, policy: string): Diagnosis {
   const { requests, clockMs } = whole;
-  const picks = picksIn(whole);
+  const picks = pickPatternOfLog(whole);
   const isByUrl = isHashPolicy(policy) || picks.kind === 'by-url';
-  const bypasses = bypassesOf(requests, policy === 'client-hash' ? { kind: 'by-client', share: 1 } : picks);
-  const backends = byBackend(requests);
+  const bypasses = policyBypassSigns(requests, policy === 'client-hash' ? { kind: 'by-client', share: 1 } : picks);
+  const backends = visitListsOf(requests);
   const isPinned = isByUrl || bypasses.some(({ kind }) => kind === 'sticky');
   const shedding = sheddingSign(backends, clockMs);
   // A backend that sheds more than the others is weaker, and taking it out would make things worse.
@@ -42,14 +42,14 @@ export function diagnose(whole: ProxyLog, policy: string): Diagnosis {
     ({ status }) => !shedding.some((sign) => sign.status === status),
   );
   const dropped = droppedConnects(backends);
-  const { log, turns, ...long } = ordinaryPart(whole, backends, failing.length + shedding.length > 0, dropped);
-  const answers = byBackend(log.requests)
-    .map((visits) => visits.filter((visit) => isAnswered(visit) && !isRefusal(visit)))
+  const { log, turns, ...long } = keepOrdinaryRequests(whole, backends, failing.length + shedding.length > 0, dropped);
+  const answers = visitListsOf(log.requests)
+    .map((visits) => visits.filter((visit) => isAnswered(visit) && !isClientErrorStatus(visit)))
     .filter(({ length }) => length > 0);
   const isRoundRobin = policy === 'round-robin';
   // Stickiness and a queue upset the rotation, too.
   const byPolicy = bypasses.length === 0 ? picks : undefined;
-  const suspects = [...contradiction(policy, byPolicy), ...suspectsOf(log, answers)];
+  const suspects = [...wrongPolicySuspects(policy, byPolicy), ...suspectsOf(log, answers)];
   const timed = suspects.some(({ kind }) => kind === 'header-times') ? [] : answers;
   const signs = [
     ...markedDownSign(whole),
@@ -58,56 +58,56 @@ export function diagnose(whole: ProxyLog, policy: string): Diagnosis {
     ...shedding,
     ...long.sockets,
     ...listenQueueSign(dropped, backends),
-    ...sharedBottleneck(timed, whole.hasWholeSeconds),
+    ...sharedBottleneckSign(timed, whole.hasWholeSeconds),
     ...(isByUrl ? [] : cacheSign(timed)),
     ...long.polls,
   ];
   if (isRoundRobin && byPolicy?.kind === 'rotations') signs.push({ kind: 'several-balancers', drift: byPolicy.drift });
-  return { log, turns, signs, suspects, unseen: unseenSigns(whole, isRoundRobin, isByUrl) };
+  return { log, turns, signs, suspects, unseen: undetectableSigns(whole, isRoundRobin, isByUrl) };
 }
 
 /** Whether the backends take turns or are drawn; undefined if the picks show neither. */
-export function takesTurns(log: ProxyLog): boolean | undefined {
-  const picks = picksIn(log);
-  if (bypassesOf(log.requests, picks).length > 0) return undefined;
+export function looksLikeRoundRobin(log: ProxyLog): boolean | undefined {
+  const picks = pickPatternOfLog(log);
+  if (policyBypassSigns(log.requests, picks).length > 0) return undefined;
   if (picks.kind === 'rotation' || picks.kind === 'irregular') return picks.kind === 'rotation';
   if (picks.kind !== 'rotations') return undefined;
   // Two draws that look at the load drift as little as several rotations do, but keep no exact shares.
   const names = visitsByBackend(log.requests).map(([name]) => name);
-  return weightsOf(names, log.requests) !== undefined;
+  return inferWeights(names, log.requests) !== undefined;
 }
 
-function picksIn(log: ProxyLog): Picks {
+function pickPatternOfLog(log: ProxyLog): PickPattern {
   const { requests, sockets } = log;
   const blur = (clockErrorMs(log) * requests.length) / durationOf(log);
-  return picksOf(byBackend([...requests, ...sockets.filter(({ atMs }) => atMs >= 0)]), blur);
+  return classifyPicks(visitListsOf([...requests, ...sockets.filter(({ atMs }) => atMs >= 0)]), blur);
 }
 
 /** What either stretch shows holds for the log. */
-export function findingsOf(worst: Findings, usual: Findings | undefined): Findings {
+export function mergeFindings(worst: Findings, usual: Findings | undefined): Findings {
   const topicOf = (each: Sign | Suspect) =>
     [each.kind, 'backend' in each && [each.backend, each.isReplayed], 'route' in each && each.route === null].join();
-  const signs = firstOfEach([...worst.signs, ...(usual?.signs ?? [])], topicOf);
+  const signs = uniqueBy([...worst.signs, ...(usual?.signs ?? [])], topicOf);
   return {
     signs,
-    suspects: firstOfEach([...worst.suspects, ...(usual?.suspects ?? [])], topicOf),
+    suspects: uniqueBy([...worst.suspects, ...(usual?.suspects ?? [])], topicOf),
     unseen: worst.unseen.filter(({ kind }) => !signs.some((sign) => sign.kind === kind)),
   };
 }
 
 /** What picks a backend in place of the policy. */
-function bypassesOf(requests: readonly ProxiedRequest[], picks: Picks): readonly Sign[] {
+function policyBypassSigns(requests: readonly ProxiedRequest[], picks: PickPattern): readonly Sign[] {
   const sticky = shareOf(requests, ({ isSticky }) => isSticky);
   const queued = shareOf(requests, ({ isQueued }) => isQueued);
   const signs: Sign[] = [];
-  if (sticky >= MIN_STICKY) signs.push({ kind: 'sticky', by: 'cookie', share: sticky });
+  if (sticky >= MIN_STICKY_SHARE) signs.push({ kind: 'sticky', by: 'cookie', share: sticky });
   else if (picks.kind === 'by-client') signs.push({ kind: 'sticky', by: 'address', share: picks.share });
-  if (queued >= MIN_QUEUED) signs.push({ kind: 'proxy-queue', share: queued });
+  if (queued >= MIN_QUEUED_SHARE) signs.push({ kind: 'proxy-queue', share: queued });
   return signs;
 }
 
 /** A replay of the wrong policy may match by luck, so the picks are held against the policy, too. */
-function contradiction(policy: string, picks: Picks | undefined): readonly Suspect[] {
+function wrongPolicySuspects(policy: string, picks: PickPattern | undefined): readonly Suspect[] {
   const other = (seen: string): Suspect[] => [{ kind: 'other-policy', policy: seen }];
   if (picks?.kind === 'by-url' && !isHashPolicy(policy)) return other('hash');
   if (policy === 'round-robin' && picks?.kind === 'least-open') return other('least-conn');
@@ -124,15 +124,15 @@ function contradiction(policy: string, picks: Picks | undefined): readonly Suspe
   return cannotRotate.includes(policy) ? other('round-robin') : [];
 }
 
-function byBackend(requests: readonly ProxiedRequest[]): ByBackend {
+function visitListsOf(requests: readonly ProxiedRequest[]): ByBackend {
   return visitsByBackend(requests).map(([, visits]) => visits);
 }
 
 /** A popular URL that is missing is not the fault of the backend to which it is pinned. */
 function oncePerUrl(visits: readonly Visit[]): readonly Visit[] {
-  return firstOfEach(visits, ({ request, status }) => `${status} ${request.target}`);
+  return uniqueBy(visits, ({ request, status }) => `${status} ${request.target}`);
 }
 
-function firstOfEach<T>(items: readonly T[], keyOf: (item: T) => string): T[] {
+function uniqueBy<T>(items: readonly T[], keyOf: (item: T) => string): T[] {
   return [...groupBy(items, keyOf).values()].flatMap((group) => group.slice(0, 1));
 }

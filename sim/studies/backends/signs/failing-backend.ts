@@ -3,8 +3,8 @@ import type { SignOf } from '../../../record/schema.ts';
 import { changePoints } from '../fit/change-points.ts';
 import type { Visit } from '../fit/visits.ts';
 import { isWithin } from '../log/period.ts';
-import { isRefusal } from '../log/proxied-request.ts';
-import { isUnlike, usualAnswers, usualOf } from './answer-kinds.ts';
+import { isClientErrorStatus } from '../log/proxied-request.ts';
+import { isUnusualAnswer, typicalAnswer, usualAnswers } from './answer-kinds.ts';
 import { type ByBackend, shareOf } from './measures.ts';
 
 /** By so much a backend's share of failures must exceed that of the others, and with this log-likelihood ratio. */
@@ -20,20 +20,20 @@ const MAX_TIME_SHARE = 0.5;
 export function failingBackends(backends: ByBackend, clockMs: number): readonly SignOf<'failing-backend'>[] {
   const isError = ({ outcome, isRetried }: Visit) => outcome === 'failed' && !isRetried;
   const usualFor = usualAnswers(backends);
-  const isOdd = (visit: Visit) => isUnlike(visit, usualFor(visit));
+  const isOdd = (visit: Visit) => isUnusualAnswer(visit, usualFor(visit));
   const isFast = ({ failed }: Run) =>
     shareOf(failed, (visit) => visit.tookMs < MAX_TIME_SHARE * (usualFor(visit)?.tookMs ?? 0)) > 0.5;
   const fastOf = ({ failed, status }: Run) => {
     const answers = failed.filter((visit) => visit.status === status);
     const usual = answers.flatMap((visit) => usualFor(visit) ?? []).sort((a, b) => a.tookMs - b.tookMs);
-    const { bytes, tookMs } = usualOf(answers);
+    const { bytes, tookMs } = typicalAnswer(answers);
     const others = usual[usual.length >> 1];
     return others && { bytes, tookMs, others };
   };
   return backends.flatMap((visits): SignOf<'failing-backend'>[] => {
     const others = backends.filter((each) => each !== visits).flat();
     const lasts = (run: Run) => run.isLast && shareOf(others, ({ atMs }) => atMs > run.untilMs) < 0.05;
-    const refusing = failingRuns(visits, others, isRefusal)[0];
+    const refusing = failingRuns(visits, others, isClientErrorStatus)[0];
     const hollow = refusing === undefined ? failingRuns(visits, others, isOdd).find(isFast) : undefined;
     const run = refusing ?? hollow ?? failingRuns(visits, others, isError).find(lasts);
     if (run === undefined) return [];

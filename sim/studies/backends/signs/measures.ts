@@ -8,27 +8,27 @@ export type ByBackend = readonly (readonly Visit[])[];
 
 const MIN_PAIRS = 50;
 /** So many visits in a row meet about the same queue and the same spell. */
-const NEIGHBOURS = 30;
+const NEIGHBOUR_GROUP_SIZE = 30;
 
 export function shareOf<T>(items: readonly T[], holds: (item: T) => boolean | undefined): number {
   return items.filter(holds).length / Math.max(1, items.length);
 }
 
 /** Gives how many of the values are below a limit. */
-export function countBelow(values: readonly number[]): (limit: number) => number {
+export function counterOfValuesBelow(values: readonly number[]): (limit: number) => number {
   const sorted = Float64Array.from(values).sort();
   return (limit) => firstWhere(0, sorted.length, (i) => (sorted[i] ?? 0) >= limit);
 }
 
 /** Gives how many of the visits were open just before a time. */
-export function openAt(visits: readonly Pick<Visit, 'atMs' | 'tookMs'>[]): (ms: number) => number {
-  const begun = countBelow(visits.map(({ atMs }) => atMs));
-  const ended = countBelow(visits.map(({ atMs, tookMs }) => atMs + tookMs));
+export function openRequestCounter(visits: readonly Pick<Visit, 'atMs' | 'tookMs'>[]): (ms: number) => number {
+  const begun = counterOfValuesBelow(visits.map(({ atMs }) => atMs));
+  const ended = counterOfValuesBelow(visits.map(({ atMs, tookMs }) => atMs + tookMs));
   return (ms) => begun(ms) - ended(ms);
 }
 
 /** 0 where chance could explain it. */
-export function correlationOf(pairs: readonly (readonly [number, number])[]): number {
+export function significantCorrelation(pairs: readonly (readonly [number, number])[]): number {
   if (pairs.length < MIN_PAIRS) return 0;
   const found = sampleCorrelation(
     pairs.map(([x]) => x),
@@ -38,7 +38,11 @@ export function correlationOf(pairs: readonly (readonly [number, number])[]): nu
 }
 
 /** Each pair less the means of its group, which takes the group's own effect out of a correlation. */
-export function centred<T>(items: readonly T[], groupOf: (item: T) => unknown, pairOf: (item: T) => [number, number]) {
+export function centreWithinGroups<T>(
+  items: readonly T[],
+  groupOf: (item: T) => unknown,
+  pairOf: (item: T) => [number, number],
+) {
   return [...groupBy(items, groupOf).values()].flatMap((group) => {
     const pairs = group.map(pairOf);
     const meanX = mean(pairs.map(([x]) => x));
@@ -48,8 +52,8 @@ export function centred<T>(items: readonly T[], groupOf: (item: T) => unknown, p
 }
 
 /** A backend's visits, each with its time over that of its quicker neighbours. A slow spell leaves this cost alone. */
-export function withCosts(visits: readonly Visit[]) {
-  return chunk([...visits], NEIGHBOURS).flatMap((group) => {
+export function withRelativeLatency(visits: readonly Visit[]) {
+  return chunk([...visits], NEIGHBOUR_GROUP_SIZE).flatMap((group) => {
     const quickMs = quantile(
       group.map(({ tookMs }) => tookMs),
       0.25,

@@ -2,13 +2,13 @@ import { sum } from 'simple-statistics';
 import { noticeIf } from '../../../input/notices.ts';
 import type { Sign } from '../../../record/schema.ts';
 import { isAnswered, type Visit } from '../fit/visits.ts';
-import { isRefusal, latencyOf, type ProxiedRequest } from '../log/proxied-request.ts';
+import { isClientErrorStatus, latencyOf, type ProxiedRequest } from '../log/proxied-request.ts';
 import { durationOf, type ProxyLog } from '../log/read-log.ts';
 import { type ByBackend, medianMs } from './measures.ts';
 import { longPolls } from './routes.ts';
 
 /** Long connections mislead a policy from this share of the time that ordinary requests are usually open. */
-const MIN_HELD = 0.4;
+const MIN_LONG_CONNECTION_SHARE = 0.4;
 /** A 4xx in less than this share of the usual time has passed the queue by. */
 const MAX_REFUSAL_COST = 0.2;
 
@@ -18,23 +18,32 @@ const MAX_REFUSAL_COST = 0.2;
  *
  * @param keepsRefusals - True if a backend is to blame for the 4xx.
  */
-export function ordinaryPart(log: ProxyLog, backends: ByBackend, keepsRefusals: boolean, dropped: readonly Visit[]) {
-  const served = backends.map((visits) => visits.filter((visit) => !isRefusal(visit) && visit.outcome !== 'failed'));
+export function keepOrdinaryRequests(
+  log: ProxyLog,
+  backends: ByBackend,
+  keepsRefusals: boolean,
+  dropped: readonly Visit[],
+) {
+  const served = backends.map((visits) =>
+    visits.filter((visit) => !isClientErrorStatus(visit) && visit.outcome !== 'failed'),
+  );
   const routes = longPolls(served);
   const polls = new Set(routes.flatMap(({ visits }) => visits.map(({ request }) => request)));
   const usualMs = medianMs(served.flat().filter((visit) => isAnswered(visit) && !polls.has(visit.request)));
   const isQuickRefusal = (request: ProxiedRequest) =>
-    !keepsRefusals && request.attempts.slice(0, 1).some(isRefusal) && latencyOf(request) < MAX_REFUSAL_COST * usualMs;
+    !keepsRefusals &&
+    request.attempts.slice(0, 1).some(isClientErrorStatus) &&
+    latencyOf(request) < MAX_REFUSAL_COST * usualMs;
   const late = new Set(dropped.map(({ request }) => request));
   const requests = log.requests
     .filter((request) => !polls.has(request) && !isQuickRefusal(request))
-    .map((request) => (late.has(request) ? connectedLate(request) : request));
+    .map((request) => (late.has(request) ? withReconnectAsWait(request) : request));
 
   const endMs = durationOf(log);
   const openMs = (all: readonly ProxiedRequest[]) =>
     sum(all.map((each) => Math.max(0, Math.min(endMs, each.atMs + latencyOf(each)) - Math.max(0, each.atMs))));
   const signOf = (long: readonly ProxiedRequest[], route: string | null): Sign[] => {
-    if (openMs(long) <= MIN_HELD * usualMs * requests.length) return [];
+    if (openMs(long) <= MIN_LONG_CONNECTION_SHARE * usualMs * requests.length) return [];
     const share = openMs(long) / (openMs(log.requests) + openMs(log.sockets));
     return [{ kind: 'long-connections', route, count: long.length, share }];
   };
@@ -62,7 +71,7 @@ export function ordinaryPart(log: ProxyLog, backends: ByBackend, keepsRefusals: 
 }
 
 /** The whole seconds of its last attempt count as a wait in the proxy. */
-function connectedLate(request: ProxiedRequest): ProxiedRequest {
+function withReconnectAsWait(request: ProxiedRequest): ProxiedRequest {
   const { attempts, waitMs = 0 } = request;
   const last = attempts.at(-1);
   if (last === undefined) return request;

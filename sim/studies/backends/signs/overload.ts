@@ -1,14 +1,14 @@
 import { mean, median, mode, quantile } from 'simple-statistics';
 import type { Sign, SignOf } from '../../../record/schema.ts';
 import { isAnswered, type Visit } from '../fit/visits.ts';
-import { type ByBackend, countBelow, medianMs, openAt, shareOf } from './measures.ts';
+import { type ByBackend, counterOfValuesBelow, medianMs, openRequestCounter, shareOf } from './measures.ts';
 
 /** Below this share of all attempts, the replay's own errors and its p99 hold. */
 const MIN_SHARE = 0.005;
 const MIN_COUNT = 10;
-const SHED = [429, 503];
+const SHEDDING_STATUSES = [429, 503];
 /** The chance that a refused request met more open ones than a served request did. It is a half for other errors. */
-const MIN_BUSIER = 0.72;
+const MIN_BUSIER_PROBABILITY = 0.72;
 /** A client that cannot connect tries again after a second. */
 const RECONNECT_MS = 1_000;
 const GAP_MS = 300;
@@ -17,20 +17,20 @@ const MIN_LISTEN_QUEUE = 4;
 /** Whether most backends refuse requests at once when many are open, and how full the others are then. */
 export function sheddingSign(backends: ByBackend, clockMs: number): readonly SignOf<'shedding'>[] {
   const all = backends.flat();
-  const usualMs = medianMs(all.filter((visit) => isAnswered(visit) && !SHED.includes(visit.status)));
-  const isShed = ({ status }: Visit) => SHED.includes(status);
+  const usualMs = medianMs(all.filter((visit) => isAnswered(visit) && !SHEDDING_STATUSES.includes(visit.status)));
+  const isShed = ({ status }: Visit) => SHEDDING_STATUSES.includes(status);
   const shedding = backends.flatMap((visits) => {
     const shed = visits.filter(isShed);
     const taken = visits.filter((visit) => !isShed(visit));
     if (shed.length < 3 || taken.length === 0 || medianMs(shed) > usualMs / 2) return [];
-    const open = openAt(taken);
-    const fewer = countBelow(taken.map(({ atMs }) => open(atMs)));
+    const open = openRequestCounter(taken);
+    const fewer = counterOfValuesBelow(taken.map(({ atMs }) => open(atMs)));
     const met = shed.map(({ atMs }) => open(atMs));
     const busier = mean(met.map((count) => fewer(count) + fewer(count + 1))) / (2 * taken.length);
-    return busier < MIN_BUSIER ? [] : { shed, open, limit: Math.max(1, median(met)) };
+    return busier < MIN_BUSIER_PROBABILITY ? [] : { shed, open, limit: Math.max(1, median(met)) };
   });
   const shed = shedding.flatMap((each) => each.shed);
-  if (shedding.length <= backends.length / 2 || !isTelling(shed, all)) return [];
+  if (shedding.length <= backends.length / 2 || !isSignificantShare(shed, all)) return [];
   const fills = shedding.flatMap((own) =>
     own.shed.map(({ atMs }) =>
       mean(shedding.filter((other) => other !== own).map(({ open, limit }) => Math.min(1, open(atMs) / limit))),
@@ -64,7 +64,7 @@ export function droppedConnects(backends: ByBackend): readonly Visit[] {
       const restMs = tookMs % RECONNECT_MS;
       return { atMs: atMs + tookMs - restMs, tookMs: restMs };
     });
-    const open = openAt([...others, ...connected]);
+    const open = openRequestCounter([...others, ...connected]);
     const many = quantile(
       others.map(({ atMs }) => open(atMs)),
       0.85,
@@ -75,11 +75,11 @@ export function droppedConnects(backends: ByBackend): readonly Visit[] {
 
 export function listenQueueSign(dropped: readonly Visit[], backends: ByBackend): readonly Sign[] {
   const all = backends.flat();
-  if (!isTelling(dropped, all)) return [];
+  if (!isSignificantShare(dropped, all)) return [];
   const names = [...new Set(dropped.map(({ backend }) => backend))];
   return [{ kind: 'listen-queue', backends: names, share: dropped.length / all.length }];
 }
 
-function isTelling(some: readonly Visit[], all: readonly Visit[]): boolean {
+function isSignificantShare(some: readonly Visit[], all: readonly Visit[]): boolean {
   return some.length >= Math.max(MIN_COUNT, MIN_SHARE * all.length);
 }

@@ -1,9 +1,9 @@
 import { mean, min, quantile, sum } from 'simple-statistics';
 import type { Visit } from '../fit/visits.ts';
-import { type ByBackend, openAt, shareOf } from './measures.ts';
+import { type ByBackend, openRequestCounter, shareOf } from './measures.ts';
 
 /** How the proxy picked its backends, as far as their order in the log shows. */
-export type Picks =
+export type PickPattern =
   /** At a low load, least connections rotates, too. */
   | { readonly kind: 'rotation'; readonly mayBeLeastOpen: boolean }
   | { readonly kind: 'rotations'; readonly drift: number }
@@ -13,43 +13,43 @@ export type Picks =
 const MIN_SAMPLES = 50;
 /** From this share of the way between chance and always, repeats stay on their backend. */
 const MIN_AFFINITY = 0.5;
-const MIN_LEAST_OPEN = 0.93;
+const MIN_LEAST_OPEN_SHARE = 0.93;
 /** Turns are counted in windows of about so many requests. */
 const WINDOW = 40;
 const MAX_STRICT_DRIFT = 0.5;
-const MAX_GROWTH = 4.5;
+const MAX_DRIFT_GROWTH = 4.5;
 /** With more blur, the log does not show which requests were open at a pick. */
 const MAX_BLUR = 0.5;
 
 /** @param blur - By how many places a request may be out of order, since the log's times are inexact. */
-export function picksOf(backends: ByBackend, blur: number): Picks {
+export function classifyPicks(backends: ByBackend, blur: number): PickPattern {
   const turns = backends.flatMap((visits, backend) => visits.map((visit) => ({ visit, backend })));
   turns.sort((a, b) => a.visit.atMs - b.visit.atMs);
   const order = turns.map(({ backend }) => backend);
   const count = backends.length;
   // One of these sizes holds whole rounds, whatever the weights are.
   const sizes = Array.from({ length: Math.max(21, count) }, (_, i) => Math.max(WINDOW, 4 * count) + i);
-  const near = min(sizes.map((size) => driftOf(order, count, size, 0.5)));
+  const near = min(sizes.map((size) => pickCountDrift(order, count, size, 0.5)));
   const leastOpen = blur < MAX_BLUR ? leastOpenShare(backends) : undefined;
   const size = Math.floor(order.length / 10);
-  const far = driftOf(order, count, size, 0.3);
+  const far = pickCountDrift(order, count, size, 0.3);
   const chance = sum(backends.map(({ length }) => (length * length) / (order.length * order.length)));
   const byChance = (2 * size * (1 - chance)) / count;
   // Each rotation is off by less than a round, however long the window. Other picks drift ever further.
-  const isBounded = far < Math.min(MAX_GROWTH * near, byChance / 3);
+  const isBounded = far < Math.min(MAX_DRIFT_GROWTH * near, byChance / 3);
   if (near <= MAX_STRICT_DRIFT + (far < byChance / 3 ? (1.25 * blur) / count : 0))
     return { kind: 'rotation', mayBeLeastOpen: (leastOpen ?? 1) > 0.7 };
   const visits = turns.map(({ visit }) => visit);
-  const byUrl = stayingShare(visits, 'target');
-  const byClient = stayingShare(visits, 'client');
+  const byUrl = affinityShare(visits, 'target');
+  const byClient = affinityShare(visits, 'client');
   if (Math.max(byUrl, byClient) >= chance + MIN_AFFINITY * (1 - chance))
     return byUrl >= byClient ? { kind: 'by-url' } : { kind: 'by-client', share: byClient };
-  if ((leastOpen ?? 0) >= MIN_LEAST_OPEN) return { kind: 'least-open' };
+  if ((leastOpen ?? 0) >= MIN_LEAST_OPEN_SHARE) return { kind: 'least-open' };
   return isBounded ? { kind: 'rotations', drift: Math.sqrt(near) } : { kind: 'irregular' };
 }
 
 /** The squared change of a backend's count from one window to the next. A quantile of it passes over outages. */
-function driftOf(order: readonly number[], backends: number, size: number, share: number): number {
+function pickCountDrift(order: readonly number[], backends: number, size: number, share: number): number {
   const windows = Array.from({ length: Math.floor(order.length / size) }, (_, i) => {
     const counts = new Array<number>(backends).fill(0);
     for (const backend of order.slice(i * size, (i + 1) * size)) counts[backend] = (counts[backend] ?? 0) + 1;
@@ -64,7 +64,7 @@ function driftOf(order: readonly number[], backends: number, size: number, share
 
 /** Of the picks at which a fair share of the backends was busier than the idlest, those that went to an idlest. */
 function leastOpenShare(backends: ByBackend): number | undefined {
-  const counters = backends.map(openAt);
+  const counters = backends.map(openRequestCounter);
   const picks = backends.flatMap((visits, own) =>
     visits.flatMap(({ atMs }) => {
       const open = counters.map((at) => at(atMs));
@@ -76,7 +76,7 @@ function leastOpenShare(backends: ByBackend): number | undefined {
 }
 
 /** The share of a URL's or client's requests that went where its previous one did. */
-function stayingShare(visits: readonly Visit[], key: 'target' | 'client'): number {
+function affinityShare(visits: readonly Visit[], key: 'target' | 'client'): number {
   const last = new Map<string, string>();
   const repeats = visits.flatMap(({ request, backend }) => {
     const before = last.get(request[key]);

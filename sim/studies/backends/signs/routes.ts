@@ -2,7 +2,7 @@ import { median, min, quantile, sum } from 'simple-statistics';
 import { groupBy } from '../../../collections.ts';
 import type { Suspect } from '../../../record/schema.ts';
 import type { Visit } from '../fit/visits.ts';
-import { type ByBackend, medianMs, openAt, shareOf, withCosts } from './measures.ts';
+import { type ByBackend, medianMs, openRequestCounter, shareOf, withRelativeLatency } from './measures.ts';
 
 const MIN_VISITS = 5;
 /** A long poll takes at least so long, and so many times as long as the quicker requests beside it. */
@@ -15,12 +15,12 @@ const MIN_COST_RATIO = 3;
 export function longPolls(backends: ByBackend) {
   return routesOf(backends, withoutIds)
     .filter(({ cost, visits }) => cost >= MIN_POLL_COST && medianMs(visits) >= MIN_POLL_MS)
-    .filter(({ visits }) => !delaysOthers(new Set(visits), backends))
+    .filter(({ visits }) => !delaysOtherRequests(new Set(visits), backends))
     .sort((a, b) => b.visits.length - a.visits.length);
 }
 
 /** The dearest route or URL, if costs differ so much that a hash would spread the work unlike the requests. */
-export function costlyRoute(backends: ByBackend): readonly Suspect[] {
+export function costlyRouteSuspects(backends: ByBackend): readonly Suspect[] {
   const all = backends.flat();
   const timeOf = (visits: readonly Visit[]) => sum(visits.map(({ tookMs }) => tookMs));
   const allMs = timeOf(all);
@@ -35,7 +35,9 @@ export function costlyRoute(backends: ByBackend): readonly Suspect[] {
 
 /** Rare paths count as their folder. */
 function routesOf(backends: ByBackend, nameOf: (path: string) => string) {
-  const named = groupBy(backends.flatMap(withCosts), ({ visit }) => nameOf(visit.request.target.replace(/\?.*/, '')));
+  const named = groupBy(backends.flatMap(withRelativeLatency), ({ visit }) =>
+    nameOf(visit.request.target.replace(/\?.*/, '')),
+  );
   const routes = groupBy(named, ([path, { length }]) => (length < MIN_VISITS ? path.replace(/[^/]*\/?$/, '*') : path));
   return Array.from(routes, ([route, paths]) => {
     const all = paths.flatMap(([, each]) => each);
@@ -48,9 +50,9 @@ export function withoutIds(path: string): string {
 }
 
 /** Heavy work does: on most backends, other requests are far slower while most of it is open. */
-function delaysOthers(long: ReadonlySet<Visit>, backends: ByBackend): boolean {
+function delaysOtherRequests(long: ReadonlySet<Visit>, backends: ByBackend): boolean {
   const isDelayed = (visits: readonly Visit[]) => {
-    const open = openAt(visits.filter((visit) => long.has(visit)));
+    const open = openRequestCounter(visits.filter((visit) => long.has(visit)));
     const others = visits.filter((visit) => !long.has(visit));
     if (others.length === 0) return false;
     const many = quantile(

@@ -2,8 +2,15 @@ import { mean, quantile, sum } from 'simple-statistics';
 import type { Suspect } from '../../../record/schema.ts';
 import { CLIENT_LEFT, latencyOf } from '../log/proxied-request.ts';
 import { durationOf, type ProxyLog } from '../log/read-log.ts';
-import { type ByBackend, correlationOf, countBelow, medianMs, openAt, shareOf } from './measures.ts';
-import { costlyRoute } from './routes.ts';
+import {
+  type ByBackend,
+  counterOfValuesBelow,
+  medianMs,
+  openRequestCounter,
+  shareOf,
+  significantCorrelation,
+} from './measures.ts';
+import { costlyRouteSuspects } from './routes.ts';
 
 /** What the replay leaves out and the log hints at, the likeliest cause of a mismatch first. */
 export function suspectsOf(log: ProxyLog, answers: ByBackend): readonly Suspect[] {
@@ -11,19 +18,19 @@ export function suspectsOf(log: ProxyLog, answers: ByBackend): readonly Suspect[
   const unserved = requests.filter(({ attempts }) => attempts.length === 0).length;
   const left = requests.filter(({ attempts }) => attempts.at(-1)?.status === CLIENT_LEFT).length;
   const found: readonly (Suspect | false)[] = [
-    hidesBodies(log) && { kind: 'header-times' },
+    omitsBodyTransferTime(log) && { kind: 'header-times' },
     unserved > 0 && { kind: 'unserved', count: unserved },
     left > 0 && { kind: 'clients-left', count: left },
     !hasWholeSeconds && isClosedLoop(answers, durationOf(log)) && { kind: 'closed-loop' },
-    ...costlyRoute(answers),
+    ...costlyRouteSuspects(answers),
     !hasWholeSeconds && hasStalls(answers) && { kind: 'stalls' },
-    !hasWholeSeconds && hasOtherLoad(answers) && { kind: 'other-load' },
+    !hasWholeSeconds && hasUnloggedLoad(answers) && { kind: 'other-load' },
   ];
   return found.filter((suspect) => suspect !== false);
 }
 
 /** The proxy counted far more open requests than the logged times allow by Little's law. */
-function hidesBodies({ requests }: ProxyLog): boolean {
+function omitsBodyTransferTime({ requests }: ProxyLog): boolean {
   const counted = requests.flatMap(({ openAtHeader }) => openAtHeader ?? []);
   return counted.length > 0 && mean(counted) > 1 + (1.5 * sum(requests.map(latencyOf))) / durationOf({ requests });
 }
@@ -32,10 +39,10 @@ function hidesBodies({ requests }: ProxyLog): boolean {
 function isClosedLoop(backends: ByBackend, durationMs: number): boolean {
   const all = backends.flat();
   const stepMs = Math.max(medianMs(all), durationMs / all.length);
-  const open = openAt(all);
-  const begun = countBelow(all.map(({ atMs }) => atMs));
+  const open = openRequestCounter(all);
+  const begun = counterOfValuesBelow(all.map(({ atMs }) => atMs));
   const times = Array.from({ length: (0.9 * durationMs) / stepMs }, (_, i) => 0.05 * durationMs + i * stepMs);
-  return correlationOf(times.map((ms) => [open(ms), begun(ms + stepMs) - begun(ms)])) < -0.25;
+  return significantCorrelation(times.map((ms) => [open(ms), begun(ms + stepMs) - begun(ms)])) < -0.25;
 }
 
 /** Most of the slowest requests ended in a bunch, after their backend had been silent. */
@@ -48,7 +55,7 @@ function hasStalls(backends: ByBackend): boolean {
     0.98,
   );
   const slowest = backends.flatMap((visits) => {
-    const ended = countBelow(visits.map(({ atMs, tookMs }) => atMs + tookMs));
+    const ended = counterOfValuesBelow(visits.map(({ atMs, tookMs }) => atMs + tookMs));
     return visits
       .filter(({ tookMs }) => tookMs >= slowMs)
       .map(
@@ -61,12 +68,12 @@ function hasStalls(backends: ByBackend): boolean {
 }
 
 /** On a backend that seems idle, a latency follows the previous one more than an older one: there is a hidden queue. */
-function hasOtherLoad(backends: ByBackend): boolean {
-  const rank = countBelow(backends.flat().map(({ tookMs }) => tookMs));
+function hasUnloggedLoad(backends: ByBackend): boolean {
+  const rank = counterOfValuesBelow(backends.flat().map(({ tookMs }) => tookMs));
   const atLag = (lag: number) =>
-    correlationOf(
+    significantCorrelation(
       backends.flatMap((visits) => {
-        const open = openAt(visits);
+        const open = openRequestCounter(visits);
         return visits
           .slice(lag)
           .flatMap(({ atMs, tookMs }, i) =>

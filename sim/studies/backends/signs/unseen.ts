@@ -3,7 +3,7 @@ import type { ProxyLog } from '../log/read-log.ts';
 import { shareOf } from './measures.ts';
 
 /** The signs that a log cannot show, each with the field that would, or else with the place to look. */
-export function unseenSigns(log: ProxyLog, isRoundRobin: boolean, isByUrl: boolean): LoggedBackends['unseen'] {
+export function undetectableSigns(log: ProxyLog, isRoundRobin: boolean, isByUrl: boolean): LoggedBackends['unseen'] {
   const { proxy, requests, hasWholeSeconds } = log;
   const isNginx = proxy === 'nginx' || proxy === 'ingress-nginx';
   const isEnvoy = proxy === 'Envoy' || proxy === 'Istio';

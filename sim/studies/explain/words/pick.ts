@@ -1,13 +1,16 @@
 import { formatMs, formatNumber } from '../../../../reports/answer/format.ts';
 import type { KnownBackend, PickCall } from '../../../experiment/replay/findings.ts';
 import type { ClusterSpec } from '../../../experiment/scenario.ts';
-import { line, nodeName, nodeTable } from './screen.ts';
+import { fitToLine, nodeName, nodeTable } from './screen.ts';
 
-export function pickInBrief({ picked, gateway, eligible }: PickCall): string {
+export function summarizePick({ picked, gateway, eligible }: PickCall): string {
   return `picked ${picked} of ${eligible.length} on ${gateway}`;
 }
 
-export function pickInFull({ request, eligible, backends, picked, atMs }: PickCall, cluster: ClusterSpec): string[] {
+export function describePickInFull(
+  { request, eligible, backends, picked, atMs }: PickCall,
+  cluster: ClusterSpec,
+): string[] {
   const { key, keyHash } = request;
   const lastAnswer = ({ done }: KnownBackend) => {
     if (done === undefined) return 'none yet';
@@ -15,19 +18,19 @@ export function pickInFull({ request, eligible, backends, picked, atMs }: PickCa
     return `${done.outcome} in ${formatMs(done.latencyMs)}, ${age}`;
   };
   return [
-    line(`Given ${eligible.length} eligible of ${backends.length} backends, keyHash ${keyHash}, key ${key}`),
+    fitToLine(`Given ${eligible.length} eligible of ${backends.length} backends, keyHash ${keyHash}, key ${key}`),
     nodeTable(eligible, ({ id, inFlight }) => (id === picked ? Infinity : inFlight), {
       backend: ({ id }) => `${nodeName(id, cluster)}${id === picked ? ', picked' : ''}`,
       zone: ({ zone }) => zone,
       weight: ({ weight }) => formatNumber(weight),
       inFlight: ({ inFlight }) => String(inFlight),
       'last onDone': lastAnswer,
-      ...(eligible.some(({ feedback }) => feedback) && { 'last onFeedback': lastFeedback }),
+      ...(eligible.some(({ feedback }) => feedback) && { 'last onFeedback': formatLastFeedback }),
     }),
   ];
 }
 
-function lastFeedback({ feedback }: KnownBackend): string {
+function formatLastFeedback({ feedback }: KnownBackend): string {
   if (feedback === undefined) return 'none yet';
   return `${feedback.inFlight} open, ${formatMs(feedback.kind === 'probe' ? feedback.latencyMs : feedback.serviceMs)}`;
 }

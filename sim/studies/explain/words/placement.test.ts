@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { scenarioSchema } from '../../../experiment/scenario.ts';
-import { placementInFull } from './placement.ts';
+import { describePlacementInFull } from './placement.ts';
 
 it('gives no shares for a placement that failed half-way', () => {
   const cluster = scenarioSchema.shape.cluster.parse({ zones: ['a'], data: { count: 3 } });
@@ -13,6 +13,6 @@ it('gives no shares for a placement that failed half-way', () => {
     nodes: [{ id: 'data-1', zone: 'a', rack: 'r', host: 'h', weight: 1 }],
     partitions: [{ partition: 0, nodes: ['data-1'], earlier: undefined }],
   };
-  expect(placementInFull(call, cluster).join()).toContain('× share');
-  expect(placementInFull({ ...call, failure: 'threw' }, cluster).join()).not.toMatch(/replicas|× share/);
+  expect(describePlacementInFull(call, cluster).join()).toContain('× share');
+  expect(describePlacementInFull({ ...call, failure: 'threw' }, cluster).join()).not.toMatch(/replicas|× share/);
 });

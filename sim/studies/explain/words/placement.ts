@@ -5,17 +5,17 @@ import type { PlacedPartition, PlacementCall } from '../../../experiment/replay/
 import type { ClusterSpec } from '../../../experiment/scenario.ts';
 import { clusterCode } from '../../../experiment/schema/cluster-code.ts';
 import { effectOfPlacement } from '../effects.ts';
-import { nodeName, nodeTable, someLines } from './screen.ts';
+import { firstLinesIndented, nodeName, nodeTable } from './screen.ts';
 
 const hasChanged = ({ nodes, earlier = nodes }: PlacedPartition) => nodes.some((id) => !earlier.includes(id));
 
-export function placementInBrief({ partitions }: PlacementCall): string {
+export function summarizePlacement({ partitions }: PlacementCall): string {
   const changed = partitions[0]?.earlier === undefined ? '' : `, ${partitions.filter(hasChanged).length} anew`;
   return `placed ${counted(partitions.length, 'partition')}${changed}`;
 }
 
 /** Nodes and partitions have the names of the report. */
-export function placementInFull(call: PlacementCall, cluster: ClusterSpec): string[] {
+export function describePlacementInFull(call: PlacementCall, cluster: ClusterSpec): string[] {
   const { salt, partitions, before } = call;
   const { nodes, limit, refused } = effectOfPlacement(call, clusterCode(cluster));
   const ids = (aliases: readonly string[]) => aliases.map((alias) => unsalted(alias, salt)).join(', ');
@@ -44,7 +44,7 @@ export function placementInFull(call: PlacementCall, cluster: ClusterSpec): stri
         ...(partitions[0]?.earlier && { 'gained, lost': ({ gained, lost }) => `+${gained} −${lost}` }),
       }),
     }),
-    ...someLines(
+    ...firstLinesIndented(
       [...partitions.filter(hasChanged), ...partitions.filter((each) => !hasChanged(each))].map(describe),
       5,
     ),
@@ -54,7 +54,7 @@ export function placementInFull(call: PlacementCall, cluster: ClusterSpec): stri
             `a ${limit.level} holds at most ${counted(limit.maxShards, 'shard')} of a stripe`,
         ]
       : []),
-    ...someLines(
+    ...firstLinesIndented(
       refused.map(({ partition, id }) => `${named(partition)}: ${ids([id])}`),
       3,
     ),

@@ -3,7 +3,7 @@ import { groupBy } from '../../../collections.ts';
 import type { PlanCall } from '../../../experiment/replay/findings.ts';
 import type { ClusterSpec } from '../../../experiment/scenario.ts';
 import { effectOfPlan } from '../effects.ts';
-import { line, nodeName, nodeTable, someLines } from './screen.ts';
+import { firstLinesIndented, fitToLine, nodeName, nodeTable } from './screen.ts';
 
 type Move = PlanCall['moves'][number];
 
@@ -12,7 +12,7 @@ const MAX_ANSWER_LINES = 10;
 const verdictWords = (isDryRun: boolean) =>
   Object.entries({ refused: 'refused', started: isDryRun ? 'would start' : 'started', waits: 'waiting' });
 
-export function planInBrief({ moves, serving, isDryRun }: PlanCall): string {
+export function summarizePlan({ moves, serving, isDryRun }: PlanCall): string {
   const counts = verdictWords(isDryRun).flatMap(([kind, word]) => {
     const { length } = moves.filter(({ verdict }) => verdict.kind === kind);
     return length === 0 ? [] : `${length} ${word}`;
@@ -22,13 +22,13 @@ export function planInBrief({ moves, serving, isDryRun }: PlanCall): string {
   return serving.length === 0 ? planned : `${planned}; ${counted(serving.length, 'change')} of who serves reads`;
 }
 
-export function planInFull(call: PlanCall, cluster: ClusterSpec): string[] {
+export function describePlanInFull(call: PlanCall, cluster: ClusterSpec): string[] {
   const { nodes, partitions, nowMs } = call.view;
   const moving = partitions.filter(({ joining }) => joining.length > 0).length;
   const given = `${counted(nodes.length, 'node')} and ${counted(partitions.length, 'partition')}`;
   return [
     `Given ${given}, ${moving} of them moving; view.nowMs is ${nowMs}${call.isDryRun ? '; a dry run' : ''}`,
-    nodeTable(effectOfPlan(call), furthestFromFair, {
+    nodeTable(effectOfPlan(call), mostUnevenShare, {
       node: ({ id }) => nodeName(id, cluster),
       state: ({ membership, accepts }) => (accepts ? membership : `${membership}, takes none`),
       usedBytes: ({ usedBytes }) => formatBytes(usedBytes),
@@ -38,17 +38,17 @@ export function planInFull(call: PlanCall, cluster: ClusterSpec): string[] {
         ? { 'requests/s': ({ requestsPerS }) => formatNumber(requestsPerS) }
         : {}),
     }),
-    ...answerOf(call),
+    ...describePlannedMoves(call),
   ];
 }
 
 /** A node that the plan overfills matters as much as one that is too full now. */
-function furthestFromFair({ share, shareAfter }: { readonly share: number; readonly shareAfter: number }): number {
+function mostUnevenShare({ share, shareAfter }: { readonly share: number; readonly shareAfter: number }): number {
   return Math.abs(shareAfter - 1) > Math.abs(share - 1) ? shareAfter : share;
 }
 
 /** Every rule gets its line, the refusals first. Examples share the room that is left. */
-function answerOf({ moves, serving, whyNone, view, isDryRun }: PlanCall): string[] {
+function describePlannedMoves({ moves, serving, whyNone, view, isDryRun }: PlanCall): string[] {
   const sizeOf = (partition: number) => formatBytes(view.partitions[partition]?.bytes ?? 0);
   const describe = ({ partition, from, to, cause, why }: Move) =>
     `partition ${partition}, ${sizeOf(partition)}, ${from} → ${to} (${cause}: ${why})`;
@@ -56,7 +56,7 @@ function answerOf({ moves, serving, whyNone, view, isDryRun }: PlanCall): string
     [
       ...groupBy(
         moves.filter(({ verdict }) => verdict.kind === kind),
-        reasonOf,
+        formatVerdictReason,
       ),
     ]
       .sort(([, a], [, b]) => b.length - a.length)
@@ -79,10 +79,10 @@ function answerOf({ moves, serving, whyNone, view, isDryRun }: PlanCall): string
       items: whyNone.nodes.map(({ node, why }) => `${node}: ${why}`),
     });
   const room = Math.floor((MAX_ANSWER_LINES - groups.flatMap(({ head }) => head).length) / groups.length);
-  return groups.flatMap(({ head, items }) => [...head.map(line), ...someLines(items, room)]);
+  return groups.flatMap(({ head, items }) => [...head.map(fitToLine), ...firstLinesIndented(items, room)]);
 }
 
-function reasonOf({ verdict }: Move): string {
+function formatVerdictReason({ verdict }: Move): string {
   if (verdict.kind === 'started') return '';
   return `: ${verdict.kind === 'refused' ? verdict.rule : verdict.why}`;
 }

@@ -5,8 +5,8 @@ import { fittedTable, wrapped } from '../../../../reports/export/terminal.ts';
 import { isLongRun } from '../../../experiment/real-size.ts';
 import type { PickCall, SlowestRequest, Step } from '../../../experiment/replay/findings.ts';
 import type { ClusterSpec } from '../../../experiment/scenario.ts';
-import type { Subject } from '../explain.ts';
-import { line, nodeName, someLines, trialName, when } from './screen.ts';
+import type { ReplayedTrial } from '../explain.ts';
+import { firstLinesIndented, fitToLine, formatMoment, nodeName, trialHeading } from './screen.ts';
 
 const PHASES: Readonly<Record<Step['phase'], string>> = {
   'link-queue': 'queue of a link',
@@ -23,7 +23,7 @@ const PHASES: Readonly<Record<Step['phase'], string>> = {
 };
 
 /** Shared work is not followed, but the kind of node says what it is. */
-function phaseOf({ phase, node, work }: Step): string {
+function describePhase({ phase, node, work }: Step): string {
   if (phase === 'shared' && node.startsWith('metadata')) return 'the Raft log and its quorum';
   if (phase === 'shared' && node.startsWith('gateway')) return 'queue of the gateway, or a new map';
   return phase === 'shared' && work === 'block.add' ? 'a sync that writes share' : PHASES[phase];
@@ -33,7 +33,7 @@ function phaseOf({ phase, node, work }: Step): string {
 const MAX_STEPS = 7;
 const MIN_SHARE = 0.002;
 
-export function requestText(subject: Subject, request: SlowestRequest): string {
+export function describeSlowestRequest(subject: ReplayedTrial, request: SlowestRequest): string {
   const { scenario } = subject.variant;
   const { op, key, client, atMs, latencyMs, status, error, among, unanswered, slowestOkMs, picks, steps } = request;
   const where = isLongRun(scenario) ? " in the report's window" : '';
@@ -45,24 +45,24 @@ export function requestText(subject: Subject, request: SlowestRequest): string {
       : [`It ended as ${status} (${error}). A report's latencies are of successful requests: ${slowestOk}.`]),
   ];
   return [
-    trialName(subject),
+    trialHeading(subject),
     pc.bold(`The slowest of ${counted(among, 'request')}${where} took ${formatMs(latencyMs)}`),
     ...provisos.map((text) => wrapped(text)),
-    line(`${client} sent it ${when(atMs)}: ${op} ${shorten(key)}`),
+    fitToLine(`${client} sent it ${formatMoment(atMs)}: ${op} ${shorten(key)}`),
     fittedTable(
       ['after', 'where', 'what', 'wait', 'service'],
       [
-        ...grouped(steps, latencyMs).map((group) => rowOf(group, scenario.cluster)),
-        ['', '', 'in all', ...times(steps)],
+        ...groupShortSteps(steps, latencyMs).map((group) => stepRow(group, scenario.cluster)),
+        ['', '', 'in all', ...formatWaitAndService(steps)],
       ],
     ),
     picks[0] ? `The balancer ${picks[0].algorithm} saw these open requests:` : 'No balancer picked a replica for it.',
-    ...someLines(picks.map(describePick), 4),
+    ...firstLinesIndented(picks.map(describePick), 4),
   ].join('\n');
 }
 
 /** The longest steps stand alone, and the others together until the next of them. */
-function grouped(steps: readonly Step[], latencyMs: number): Step[][] {
+function groupShortSteps(steps: readonly Step[], latencyMs: number): Step[][] {
   const longest = steps.filter(({ ms }) => ms >= MIN_SHARE * latencyMs).sort((a, b) => b.ms - a.ms);
   const alone = new Set<Step | undefined>(longest.slice(0, MAX_STEPS));
   const groups: Step[][] = [];
@@ -73,15 +73,20 @@ function grouped(steps: readonly Step[], latencyMs: number): Step[][] {
   return groups;
 }
 
-function rowOf(group: readonly Step[], cluster: ClusterSpec): string[] {
+function stepRow(group: readonly Step[], cluster: ClusterSpec): string[] {
   const only = group.length === 1 ? group[0] : undefined;
   const error = group.findLast((step) => step.error !== undefined)?.error;
-  const what = only ? `${only.work}: ${phaseOf(only)}` : `${group.length} shorter steps`;
+  const what = only ? `${only.work}: ${describePhase(only)}` : `${group.length} shorter steps`;
   const after = formatMs(group[0]?.fromMs ?? 0);
-  return [after, only ? nodeName(only.node, cluster) : '', error ? `${what}; ${error}` : what, ...times(group)];
+  return [
+    after,
+    only ? nodeName(only.node, cluster) : '',
+    error ? `${what}; ${error}` : what,
+    ...formatWaitAndService(group),
+  ];
 }
 
-function times(steps: readonly Step[]): string[] {
+function formatWaitAndService(steps: readonly Step[]): string[] {
   return ['wait', 'service'].map((wanted) => {
     const total = sum(steps.filter(({ kind }) => kind === wanted).map(({ ms }) => ms));
     return total === 0 ? '' : formatMs(total);
@@ -90,5 +95,5 @@ function times(steps: readonly Step[]): string[] {
 
 function describePick({ atMs, gateway, picked, eligible }: PickCall): string {
   const open = eligible.map(({ id, inFlight }) => `${id} (${inFlight})`);
-  return `${when(atMs)}, ${gateway} picked ${picked} of ${open.join(', ')}`;
+  return `${formatMoment(atMs)}, ${gateway} picked ${picked} of ${open.join(', ')}`;
 }

@@ -2,26 +2,26 @@ import { formatSome } from '../../../../reports/answer/format.ts';
 import { fittedTable, MAX_COLUMNS } from '../../../../reports/export/terminal.ts';
 import type { ClusterSpec } from '../../../experiment/scenario.ts';
 import { momentWord } from '../../../units.ts';
-import type { Subject } from '../explain.ts';
+import type { ReplayedTrial } from '../explain.ts';
 
 /** What the screens share. Each fits 30 lines of 100 columns, whatever the size of the cluster. */
 
 const MAX_ROWS = 8;
 
-export function when(atMs: number | null): string {
+export function formatMoment(atMs: number | null): string {
   return atMs === null ? 'before 0 s' : `at ${momentWord(atMs, ' ')}`;
 }
 
 /** One line, whatever an author or a log has put into the text. */
-export function line(text: string): string {
+export function fitToLine(text: string): string {
   const flat = text.replace(/\p{Cc}+/gu, ' ');
   return flat.length > MAX_COLUMNS ? `${flat.slice(0, MAX_COLUMNS - 1)}…` : flat;
 }
 
-export function trialName({ session, variant, seed }: Subject): string {
+export function trialHeading({ session, variant, seed }: ReplayedTrial): string {
   const others = session.variants.filter((name) => name !== variant.name);
   const hint = others.length === 0 ? '' : ` (--variant for ${formatSome(others, 5)})`;
-  return line(`${variant.scenario.name}, variant ${variant.name}, seed ${seed}${hint}`);
+  return fitToLine(`${variant.scenario.name}, variant ${variant.name}, seed ${seed}${hint}`);
 }
 
 /** Algorithms see ids. The user's own name stands beside it. */
@@ -49,7 +49,7 @@ export function nodeTable<Node>(
 }
 
 /** At most so many indented lines. */
-export function someLines(texts: readonly string[], most: number): string[] {
+export function firstLinesIndented(texts: readonly string[], most: number): string[] {
   const shown = texts.length <= most ? texts : [...texts.slice(0, most - 1), `… ${texts.length - most + 1} more`];
-  return most < Math.min(2, texts.length) ? [] : shown.map((text) => line(`  ${text}`));
+  return most < Math.min(2, texts.length) ? [] : shown.map((text) => fitToLine(`  ${text}`));
 }

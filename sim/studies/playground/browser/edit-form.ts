@@ -1,31 +1,34 @@
 import { html } from '../../../../reports/page/html.ts';
-import type { AddedFault, Edits, Timing } from '../model/kit.ts';
-import { durationForLoss, isLoss, minReplaceAfterMs } from '../model/repair.ts';
-import { find } from './elements.ts';
+import type { AddedFault, Edits, Timing } from '../model/config.ts';
+import { durationForLoss, isMachineLoss, minReplaceAfterMs } from '../model/repair.ts';
+import { findElement } from './elements.ts';
 
 /** What the reader can do to a node. */
-export interface Action extends Pick<AddedFault, 'kind' | 'mode'> {
+export interface FaultAction extends Pick<AddedFault, 'kind' | 'mode'> {
   readonly verb: string;
   /** The part of the node that is slowed. */
   readonly slowed?: string;
 }
 
-const CRASH: Action = { verb: 'Crash', kind: 'crash' };
-export const ON_DATA_NODES: readonly Action[] = [
+const CRASH: FaultAction = { verb: 'Crash', kind: 'crash' };
+export const DATA_NODE_ACTIONS: readonly FaultAction[] = [
   CRASH,
   { verb: 'Slow', kind: 'slow-disk', slowed: 'disk' },
   { verb: 'Drain', kind: 'drain' },
   { verb: 'Lose', kind: 'crash', mode: 'machine' },
 ];
-export const ON_OTHER_NODES: readonly Action[] = [CRASH, { verb: 'Slow', kind: 'slow-cpu', slowed: 'processor' }];
+export const OTHER_NODE_ACTIONS: readonly FaultAction[] = [
+  CRASH,
+  { verb: 'Slow', kind: 'slow-cpu', slowed: 'processor' },
+];
 
 const SLOW_FACTOR = 10;
 
 /** The reader's choices. They are kept nowhere but in its fields. */
 export class EditForm {
-  readonly #form = find('#edits', HTMLFormElement);
-  readonly #duration = find('[name="duration"]', HTMLInputElement);
-  readonly #replaceAfter = find('[name="replace"]', HTMLInputElement);
+  readonly #form = findElement('#edits', HTMLFormElement);
+  readonly #duration = findElement('[name="duration"]', HTMLInputElement);
+  readonly #replaceAfter = findElement('[name="replace"]', HTMLInputElement);
   readonly #faults = new Map<Element, Pick<AddedFault, 'kind' | 'mode' | 'target'>>();
   readonly #timing: Timing;
   readonly #onChange: () => void;
@@ -46,10 +49,11 @@ export class EditForm {
   /** Undefined if a field is wrong; the browser then says why. */
   read(): Edits | undefined {
     for (const at of this.#form.querySelectorAll('[name="at"]'))
-      at.setAttribute('max', String((msIn(this.#duration) - 1) / 1_000));
+      at.setAttribute('max', String((readFieldMs(this.#duration) - 1) / 1_000));
     if (!this.#form.reportValidity()) return undefined;
     const data = new FormData(this.#form);
-    const ifChanged = (field: HTMLInputElement) => (field.value === field.defaultValue ? undefined : msIn(field));
+    const ifChanged = (field: HTMLInputElement) =>
+      field.value === field.defaultValue ? undefined : readFieldMs(field);
     return {
       sides: [...new Set(data.getAll('side').map(String))],
       seed: Number(data.get('seed')),
@@ -58,22 +62,22 @@ export class EditForm {
       replaceAfterMs: ifChanged(this.#replaceAfter),
       faults: Array.from(this.#faults, ([row, fault]) => {
         const [at = 0, duration] = ['at', 'for']
-          .map((name) => numberIn(row, name))
+          .map((name) => readNumberField(row, name))
           .map((s) => s && Math.round(1_000 * s));
-        return { ...fault, at, duration, factor: numberIn(row, 'factor') };
+        return { ...fault, at, duration, factor: readNumberField(row, 'factor') };
       }),
     };
   }
 
   /** A loss also shortens the wait for its repair, unless the reader has set it, and makes room for the repair. */
-  addFault({ verb, kind, mode, slowed }: Action, node: { id: string; name: string }, atMs: number): void {
-    const seconds = Math.min(Math.round(atMs), msIn(this.#duration) - 1) / 1_000;
+  addFault({ verb, kind, mode, slowed }: FaultAction, node: { id: string; name: string }, atMs: number): void {
+    const seconds = Math.min(Math.round(atMs), readFieldMs(this.#duration) - 1) / 1_000;
     const lasting = html`<input name="for" type="number" min="0.001" max="3600" step="any" placeholder="∞">`;
     const row = document.createElement('li');
     row.innerHTML = html`<b>${verb} ${slowed && `the ${slowed} of `}${node.name}</b>
 ${slowed && html`<label>by ${numberField('factor', SLOW_FACTOR, 1, 10_000)} ×</label>`}
 <label>at ${numberField('at', seconds, 0, seconds)} s</label>
-${isLoss({ mode }) ? html`<span>for good</span>` : html`<label>for ${lasting} s</label>`}
+${isMachineLoss({ mode }) ? html`<span>for good</span>` : html`<label>for ${lasting} s</label>`}
 <button type="button">Remove</button>`.text;
     row.querySelector('button')?.addEventListener('click', () => {
       this.#faults.delete(row);
@@ -81,17 +85,17 @@ ${isLoss({ mode }) ? html`<span>for good</span>` : html`<label>for ${lasting} s<
       this.#onChange();
     });
     this.#faults.set(row, { kind, mode, target: node.id });
-    find('#faults', HTMLElement).append(row);
-    if (isLoss({ mode })) {
+    findElement('#faults', HTMLElement).append(row);
+    if (isMachineLoss({ mode })) {
       const wait = this.#replaceAfter;
       if (wait.value === wait.defaultValue) wait.valueAsNumber = minReplaceAfterMs(this.#timing) / 1_000;
-      this.lengthen(durationForLoss(atMs, { ...this.#timing, replaceAfterMs: msIn(wait) }));
+      this.raiseDuration(durationForLoss(atMs, { ...this.#timing, replaceAfterMs: readFieldMs(wait) }));
     }
     this.#onChange();
   }
 
   /** Raises the duration, as far as its field allows. False if it stays. */
-  lengthen(durationMs: number): boolean {
+  raiseDuration(durationMs: number): boolean {
     const seconds = Math.min(durationMs / 1_000, Number(this.#duration.max));
     if (!(seconds > this.#duration.valueAsNumber)) return false;
     this.#duration.valueAsNumber = seconds;
@@ -114,11 +118,11 @@ function numberField(name: string, value: number, min: number, max: number) {
   return html`<input name="${name}" type="number" min="${min}" max="${max}" step="any" value="${value}" required>`;
 }
 
-function numberIn(row: Element, name: string): number | undefined {
+function readNumberField(row: Element, name: string): number | undefined {
   const input = row.querySelector<HTMLInputElement>(`[name="${name}"]`);
   return input?.value ? input.valueAsNumber : undefined;
 }
 
-function msIn(seconds: HTMLInputElement): number {
+function readFieldMs(seconds: HTMLInputElement): number {
   return Math.round(1_000 * seconds.valueAsNumber);
 }

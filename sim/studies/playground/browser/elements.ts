@@ -1,9 +1,9 @@
-export function find<Kind extends Element>(selector: string, kind: new () => Kind): Kind {
+export function findElement<Kind extends Element>(selector: string, kind: new () => Kind): Kind {
   const element = document.querySelector(selector);
   if (!(element instanceof kind)) throw new Error(`the page has no ${selector}`);
   return element;
 }
 
 export function onClick(id: string, act: () => void): void {
-  find(`#${id}`, HTMLButtonElement).addEventListener('click', act);
+  findElement(`#${id}`, HTMLButtonElement).addEventListener('click', act);
 }

@@ -1,11 +1,11 @@
 import { colourClass } from '../../../../reports/page/colours.ts';
 import { type Html, html } from '../../../../reports/page/html.ts';
 import type { RunRecord } from '../../../record/schema.ts';
-import type { AddedFault } from '../model/kit.ts';
-import { outcomeOf } from '../model/outcome.ts';
+import type { AddedFault } from '../model/config.ts';
+import { summarizeRuns } from '../model/outcome.ts';
 import type { TrialState } from '../model/simulator.ts';
 
-export function trialLine(side: string, state: TrialState, colour: number): Html {
+export function trialStatusLine(side: string, state: TrialState, colour: number): Html {
   return html`<li class="${state.kind} ${colourClass(colour)}"><b>${side}</b> ${describeState(state)}</li>`;
 }
 
@@ -25,12 +25,12 @@ function describeState(state: TrialState): Html | string {
 }
 
 /** @param colourOf - Gives the colour of a side. */
-export function figures(
+export function figuresTable(
   records: readonly RunRecord[],
   added: readonly AddedFault[],
   colourOf: (side: string) => number,
 ): Html {
-  const { warnings, rows } = outcomeOf(records, added);
+  const { warnings, rows } = summarizeRuns(records, added);
   const items = warnings.map((warning) => html`<li>${warning}.</li>`);
   const lines = rows.map(
     ({ label, cells }) => html`<tr><th>${label}</th>${cells.map((cell) => html`<td>${cell}</td>`)}</tr>`,

@@ -5,54 +5,57 @@ import { scenarioWithNumbers } from '../../../experiment/scenario-file/quantitie
 import { valueAt } from '../../../experiment/scenario-file/set-path.ts';
 import { applySettings } from '../../../experiment/variant.ts';
 import { parseDuration } from '../../../units.ts';
-import type { Choice, Edits, Kit } from './kit.ts';
-import { isLoss } from './repair.ts';
+import type { Choice, Edits, PlaygroundConfig } from './config.ts';
+import { isMachineLoss } from './repair.ts';
 import { scaledTraffic } from './scaled-traffic.ts';
-import { toYaml, type Written, type WrittenVariant, withValue } from './written.ts';
+import { toYaml, type WrittenScenario, type WrittenVariant, withValue } from './written.ts';
 
 /** The edited scenario as a file. The page plays this very text, so the command cannot play anything else. */
-export interface Copy {
+export interface EditedScenario {
   readonly file: string;
   readonly yaml: string;
   readonly command: string;
 }
 
-export function copyOf(kit: Kit, edits: Edits): Copy {
-  const choices = edits.sides.flatMap((side) => kit.choices.find(({ name }) => name === side) ?? []);
-  const scenario = edited(kit, choices, edits);
+export function editedScenarioOf(config: PlaygroundConfig, edits: Edits): EditedScenario {
+  const choices = edits.sides.flatMap((side) => config.choices.find(({ name }) => name === side) ?? []);
+  const scenario = applyEdits(config, choices, edits);
   const file = `${scenario.name}.yaml`;
-  const command = `${kit.run} ${file} --variants ${choices.map(({ word }) => word).join()} --seed ${edits.seed}`;
+  const command = `${config.runCommand} ${file} --variants ${choices.map(({ shellWord }) => shellWord).join()} --seed ${edits.seed}`;
   const head = `Save as ${file} in the folder where you ran evenkeel, and run:\n${command}`.replace(/^/gm, '# ');
   return { file, command, yaml: `${head}\n${toYaml(scenario)}` };
 }
 
-function edited(kit: Kit, choices: readonly Choice[], edits: Edits): Written {
+function applyEdits(config: PlaygroundConfig, choices: readonly Choice[], edits: Edits): WrittenScenario {
   const { loadFactor, durationMs, replaceAfterMs, faults } = edits;
   const isAsWritten = loadFactor === 1 && faults.length === 0 && (durationMs ?? replaceAfterMs) === undefined;
-  const original: Written = parse(kit.yaml);
+  const original: WrittenScenario = parse(config.yaml);
   const variantOf = ({ variant, algorithm }: Pick<Choice, 'variant' | 'algorithm'>): WrittenVariant => {
     // What a variant expects holds only for the scenario as its author wrote it.
     const { expect, ...own } = original.variants[variant] ?? {};
     if (algorithm === undefined) return isAsWritten ? { ...own, expect } : own;
     return withValue({ ...own, [algorithm.family]: undefined }, `cluster.${algorithm.family}`, algorithm.name);
   };
-  const kept = kit.scout === undefined ? choices : [{ name: kit.scout, variant: kit.scout }, ...choices];
-  let scenario: Written = {
+  const kept = config.scout === undefined ? choices : [{ name: config.scout, variant: config.scout }, ...choices];
+  let scenario: WrittenScenario = {
     ...original,
     // Under the same name, its run would replace the report and this page.
-    name: `${kit.name}-edited`,
+    name: `${config.name}-edited`,
     variants: Object.fromEntries(kept.map((choice) => [choice.name, variantOf(choice)])),
     baseline: kept[0]?.name,
   };
-  if (loadFactor !== 1) scenario = changed(scenario, 'traffic', (traffic) => scaledTraffic(traffic, loadFactor, kit));
+  if (loadFactor !== 1)
+    scenario = changeField(scenario, 'traffic', (traffic) => scaledTraffic(traffic, loadFactor, config));
   if (durationMs !== undefined) {
-    scenario = changed(scenario, 'duration', () => durationMs);
-    scenario = changed(scenario, 'faults', (own = []) => [own].flat().filter((fault) => startMsOf(fault) < durationMs));
+    scenario = changeField(scenario, 'duration', () => durationMs);
+    scenario = changeField(scenario, 'faults', (own = []) =>
+      [own].flat().filter((fault) => startMsOf(fault) < durationMs),
+    );
   }
-  if (faults.length > 0) scenario = changed(scenario, 'faults', (own = []) => [own, faults].flat());
-  if (replaceAfterMs !== undefined) scenario = inEachVariant(scenario, REPLACE_AFTER, replaceAfterMs);
-  const movesData = faults.some((fault) => fault.kind === 'drain' || isLoss(fault));
-  return kit.hasImportedBytes && movesData ? inEachVariant(scenario, 'cluster.stored', 'none') : scenario;
+  if (faults.length > 0) scenario = changeField(scenario, 'faults', (own = []) => [own, faults].flat());
+  if (replaceAfterMs !== undefined) scenario = setInEachVariant(scenario, REPLACE_AFTER, replaceAfterMs);
+  const movesData = faults.some((fault) => fault.kind === 'drain' || isMachineLoss(fault));
+  return config.hasImportedBytes && movesData ? setInEachVariant(scenario, 'cluster.stored', 'none') : scenario;
 }
 
 const REPLACE_AFTER = 'cluster.settings.metadata.replaceAfterMs';
@@ -62,12 +65,12 @@ function startMsOf(fault: unknown): number {
   return typeof at === 'string' ? (parseDuration(at) ?? 0) : at;
 }
 
-function inEachVariant(scenario: Written, path: string, value: unknown): Written {
+function setInEachVariant(scenario: WrittenScenario, path: string, value: unknown): WrittenScenario {
   return { ...scenario, variants: mapValues(scenario.variants, (variant) => withValue(variant, path, value)) };
 }
 
 /** Changes a field for all variants: at the top, unless one of them sets it. */
-function changed(scenario: Written, field: string, change: (value: unknown) => unknown): Written {
+function changeField(scenario: WrittenScenario, field: string, change: (value: unknown) => unknown): WrittenScenario {
   const settingsOf = ({ set = {} }: WrittenVariant) => Object.entries(set).map(([path, value]) => ({ path, value }));
   const settings = Object.values(scenario.variants).flatMap(settingsOf);
   if (!settings.some((setting) => isAt(setting, field))) return { ...scenario, [field]: change(scenario[field]) };

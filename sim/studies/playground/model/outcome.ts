@@ -12,24 +12,24 @@ import { summariseStandInData } from '../../../../reports/compare/topics/long-ru
 import { summariseProvisos } from '../../../../reports/compare/topics/proviso-lead.ts';
 import { type Comparison, RECORD_VERSION, type RunRecord } from '../../../record/schema.ts';
 import { formatMs } from '../../../units.ts';
-import type { AddedFault } from './kit.ts';
+import type { AddedFault } from './config.ts';
 import { durationForMoves } from './repair.ts';
 
 /** Metadata takes about so long to declare a node down. */
-const LATE_MS = 5_000;
+const FAILURE_DETECTION_MS = 5_000;
 
 /** The figures of the runs on show, with what a report would warn of. It names no winner. */
-export function outcomeOf(records: readonly RunRecord[], added: readonly AddedFault[]) {
+export function summarizeRuns(records: readonly RunRecord[], added: readonly AddedFault[]) {
   const comparison = comparisonOf(records);
   const card = scorecard(comparison, records);
-  const rows = card.rows.filter(isShown).map((row, headline) => ({ ...row, headline }));
+  const rows = card.rows.filter(isRowShown).map((row, headline) => ({ ...row, headline }));
   // Provisos cover only the figures that are asked for.
   const fitness = { ...card.fitness, asked: rows.map(({ figure }) => figure) };
   const compared = { comparison, records, card: { ...card, rows, fitness } };
   const warmupMs = Math.max(...records.map(({ scenario }) => scenario.warmupMs));
   const early = `A fault begins in the warm-up: the figures of requests leave out the first ${formatMs(warmupMs)}`;
   const endMs = Math.min(...records.map(({ scenario }) => scenario.durationMs));
-  const late = `A fault begins in the last ${formatMs(LATE_MS)} of the traffic: move it earlier to see its effect`;
+  const late = `A fault begins in the last ${formatMs(FAILURE_DETECTION_MS)} of the traffic: move it earlier to see its effect`;
   const neededMs = durationForMoves(records);
   return {
     warnings: [
@@ -38,7 +38,7 @@ export function outcomeOf(records: readonly RunRecord[], added: readonly AddedFa
         : `Data still moves after the picture ends: set Duration to ${neededMs / 1_000} s to see it`,
       added.some(({ at }) => at < warmupMs) ? early : [],
       [summariseStandInData(compared) ?? [], summariseProvisos(compared)].flat().flatMap(({ sentences }) => sentences),
-      added.some(({ at }) => at > endMs - LATE_MS) ? late : [],
+      added.some(({ at }) => at > endMs - FAILURE_DETECTION_MS) ? late : [],
       listMalfunctions(card).map(({ sentence }) => sentence),
       closedLoopWarning(records) ?? [],
       [
@@ -58,7 +58,7 @@ export function outcomeOf(records: readonly RunRecord[], added: readonly AddedFa
 }
 
 /** What the scenario asks for, and what the reader's faults may change. */
-function isShown({ headline, figure, cells }: ScorecardRow): boolean {
+function isRowShown({ headline, figure, cells }: ScorecardRow): boolean {
   if (headline !== null || figure === 'availability') return true;
   return (
     ['timeToFullRedundancyMs', 'bytesMoved'].includes(figure) && cells.some(({ mean, atLeast }) => mean || atLeast)

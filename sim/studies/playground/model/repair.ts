@@ -1,15 +1,15 @@
 import type { RunRecord } from '../../../record/schema.ts';
 import { SECOND_MS } from '../../../units.ts';
-import type { AddedFault, Timing } from './kit.ts';
+import type { AddedFault, Timing } from './config.ts';
 
 /** Gives a repair the time that it needs to be seen. */
 
 /** Shown after the start of a repair whose length is not known yet, and after the end of one that is. */
-const FIRST_GUESS_MS = 10 * SECOND_MS;
+const ASSUMED_REPAIR_MS = 10 * SECOND_MS;
 const AFTERMATH_MS = 3 * SECOND_MS;
 
 /** A machine that stays down has lost its data. */
-export function isLoss({ mode }: Pick<AddedFault, 'mode'>): boolean {
+export function isMachineLoss({ mode }: Pick<AddedFault, 'mode'>): boolean {
   return mode === 'machine';
 }
 
@@ -20,7 +20,7 @@ export function minReplaceAfterMs({ downAfterMs }: Timing): number {
 
 /** A duration in which the repair of a node that is lost at this time begins. */
 export function durationForLoss(atMs: number, { downAfterMs, replaceAfterMs }: Timing): number {
-  return wholeSeconds(atMs + downAfterMs + replaceAfterMs + FIRST_GUESS_MS);
+  return roundUpToSeconds(atMs + downAfterMs + replaceAfterMs + ASSUMED_REPAIR_MS);
 }
 
 /** A duration that holds the moves which these runs finished after their traffic; undefined if there were none. */
@@ -31,9 +31,9 @@ export function durationForMoves(records: readonly RunRecord[]): number | undefi
       endMs !== null && endMs > scenario.durationMs ? endMs : [],
     ),
   );
-  return ends.length === 0 ? undefined : wholeSeconds(Math.max(...ends) + AFTERMATH_MS);
+  return ends.length === 0 ? undefined : roundUpToSeconds(Math.max(...ends) + AFTERMATH_MS);
 }
 
-function wholeSeconds(ms: number): number {
+function roundUpToSeconds(ms: number): number {
   return Math.ceil(ms / SECOND_MS) * SECOND_MS;
 }

@@ -1,14 +1,14 @@
 import { mapValues } from '../../../collections.ts';
 import { recordedRate } from '../../../traffic/profile/profile-plan.ts';
 import { type LoadSpec, trafficSchema } from '../../../traffic/schema.ts';
-import { type Kit, profileIn } from './kit.ts';
+import { findProfile, type PlaygroundConfig } from './config.ts';
 
 /** Written traffic with `factor` times the requests at every moment, in each of its loads. */
-export function scaledTraffic(written: unknown, factor: number, kit: Pick<Kit, 'profiles'>): object {
+export function scaledTraffic(written: unknown, factor: number, config: Pick<PlaygroundConfig, 'profiles'>): object {
   const times = (rate: number) => Number((rate * factor).toPrecision(6));
   const changesOf = (load: LoadSpec): object => {
     if ('trace' in load) throw new Error('a playground holds no log');
-    if ('profile' in load) return { rate: times(load.rate ?? recordedRate(profileIn(kit, load.profile), load)) };
+    if ('profile' in load) return { rate: times(load.rate ?? recordedRate(findProfile(config, load.profile), load)) };
     const { rate, arrivals, phases } = load;
     if (arrivals.kind === 'closed-loop')
       return { arrivals: { ...arrivals, users: Math.max(1, Math.round(times(arrivals.users))) } };

@@ -7,13 +7,13 @@ import { runTrialOn } from '../../../experiment/play.ts';
 import { messageOf } from '../../../experiment/user-error.ts';
 import type { Footage, RunRecord } from '../../../record/schema.ts';
 import type { Recordings } from '../../../traffic/plan-traffic.ts';
-import { type Copy, copyOf } from './edit.ts';
-import { type Edits, type Kit, type KitPart, profileIn } from './kit.ts';
-import { courseOf, variantsIn } from './written.ts';
+import { type CustomPartInfo, type Edits, findProfile, type PlaygroundConfig } from './config.ts';
+import { type EditedScenario, editedScenarioOf } from './edit.ts';
+import { trialInputKey, variantResolver } from './written.ts';
 
 /** Asks for the trial of one side. */
-export interface Order {
-  readonly kit: Kit;
+export interface TrialRequest {
+  readonly config: PlaygroundConfig;
   readonly edits: Edits;
   readonly side: string;
   /** The page has no picture yet, and shows the run while it plays. */
@@ -26,40 +26,45 @@ export type TrialState =
   | { readonly kind: 'failed'; readonly why: string }
   | { readonly kind: 'stopped' };
 
-export type News =
+export type WorkerMessage =
   | TrialState
-  | { readonly kind: 'copy'; readonly copy: Copy }
+  | { readonly kind: 'copy'; readonly copy: EditedScenario }
   | { readonly kind: 'footage'; readonly footage: Footage; readonly untilMs: number };
 
 /** The exports of the kit's custom parts, in their order. */
-export type Modules = readonly Readonly<Record<string, unknown>>[];
+export type CustomModules = readonly Readonly<Record<string, unknown>>[];
 
 /** A change of the other side, or a step back, needs no new trial. */
-const played = new LRUCache<string, RunRecord>({ max: 4 });
+const recordCache = new LRUCache<string, RunRecord>({ max: 4 });
 
 /** Plays one side. The copy comes first, so that a trial that fails or hangs can be repeated too. */
-export async function play(order: Order, modules: Modules, tell: (news: News) => void): Promise<void> {
-  const { kit, edits, side } = order;
+export async function runSide(
+  request: TrialRequest,
+  modules: CustomModules,
+  send: (message: WorkerMessage) => void,
+): Promise<void> {
+  const { config, edits, side } = request;
   try {
-    const copy = copyOf(kit, edits);
-    tell({ kind: 'copy', copy });
-    const parts = new Map(kit.parts.map((part, i) => [part.file, loadedPart(part, modules[i])]));
-    const variant = variantsIn(copy.yaml, parts)(side);
+    const copy = editedScenarioOf(config, edits);
+    send({ kind: 'copy', copy });
+    const parts = new Map(config.parts.map((part, i) => [part.file, loadCustomPart(part, modules[i])]));
+    const variant = variantResolver(copy.yaml, parts)(side);
     const { seed } = edits;
-    const key = JSON.stringify([side, seed, courseOf(variant)]);
-    const trial = { root: '', variant, seed, command: copyOf(kit, { ...edits, sides: [side] }).command };
-    const record = played.get(key) ?? (await runTrialOn(recordingsOf(kit), trial, watcherOf(order, tell)));
-    played.set(key, record);
-    tell({ kind: 'done', record });
+    const key = JSON.stringify([side, seed, trialInputKey(variant)]);
+    const trial = { root: '', variant, seed, command: editedScenarioOf(config, { ...edits, sides: [side] }).command };
+    const record =
+      recordCache.get(key) ?? (await runTrialOn(recordingsOf(config), trial, progressWatcher(request, send)));
+    recordCache.set(key, record);
+    send({ kind: 'done', record });
   } catch (error) {
-    tell({ kind: 'failed', why: messageOf(error) });
+    send({ kind: 'failed', why: messageOf(error) });
   }
 }
 
 /** Footage is copied to the page, so it is sent only after each such share of the run. */
-const FOOTAGE_EVERY = 0.04;
+const FOOTAGE_INTERVAL_SHARE = 0.04;
 
-function watcherOf({ wantsFootage }: Order, tell: (news: News) => void): TrialWatcher {
+function progressWatcher({ wantsFootage }: TrialRequest, send: (message: WorkerMessage) => void): TrialWatcher {
   let footage: (() => Footage | undefined) | undefined;
   let sentShare = 0;
   return {
@@ -67,26 +72,27 @@ function watcherOf({ wantsFootage }: Order, tell: (news: News) => void): TrialWa
       if (stage === 'filled' && wantsFootage) footage = state.footage;
     },
     onProgress(activity, share) {
-      tell({ kind: 'running', activity, share });
-      if (activity !== 'playing the traffic' || share === undefined || share < sentShare + FOOTAGE_EVERY) return;
+      send({ kind: 'running', activity, share });
+      if (activity !== 'playing the traffic' || share === undefined || share < sentShare + FOOTAGE_INTERVAL_SHARE)
+        return;
       sentShare = share;
       const soFar = footage?.();
-      if (soFar !== undefined) tell({ kind: 'footage', footage: soFar, untilMs: share * soFar.scenario.durationMs });
+      if (soFar !== undefined) send({ kind: 'footage', footage: soFar, untilMs: share * soFar.scenario.durationMs });
     },
   };
 }
 
 /** The loader has seen to it that the default export is a definition, or else exactly one other. */
-function loadedPart({ namesNodes, ...origin }: KitPart, module: Modules[number] = {}): object {
+function loadCustomPart({ namesNodes, ...origin }: CustomPartInfo, module: CustomModules[number] = {}): object {
   const main = Object(module['default']);
   const definition = [main, main.default, ...Object.values(module), ...Object.values(main)].find(isDefinition);
   if (definition === undefined) throw new Error(`${origin.file} exports no definition in a browser`);
   return { ...partOf(definition, origin), ...(namesNodes && { namesNodes }) };
 }
 
-function recordingsOf(kit: Kit): Recordings {
+function recordingsOf(config: PlaygroundConfig): Recordings {
   return {
-    profile: async (name) => profileIn(kit, name),
+    profile: async (name) => findProfile(config, name),
     hasLog: () => false,
     replay: () => Promise.reject(new Error('a playground holds no log')),
   };

@@ -9,17 +9,17 @@ import { isObject } from '../../../input/fields.ts';
 /** Scenarios as plain data, in which custom parts are paths. */
 
 export type WrittenVariant = ScenarioInput['variants'][string];
-export type Written = Readonly<Record<string, unknown>> & Pick<ScenarioInput, 'name' | 'variants'>;
+export type WrittenScenario = Readonly<Record<string, unknown>> & Pick<ScenarioInput, 'name' | 'variants'>;
 
 /** Loaded custom parts by path. */
-export type Parts = ReadonlyMap<string, object>;
+export type PartsByPath = ReadonlyMap<string, object>;
 
-export function toYaml(scenario: Written): string {
+export function toYaml(scenario: WrittenScenario): string {
   return stringify(scenario, { aliasDuplicateObjects: false, lineWidth: 100 });
 }
 
 /** Resolves the variants of a YAML text as the loader does. @throws UserError */
-export function variantsIn(yaml: string, parts: Parts): (name: string) => ResolvedVariant {
+export function variantResolver(yaml: string, parts: PartsByPath): (name: string) => ResolvedVariant {
   const withParts = (value: unknown): unknown => {
     if (typeof value === 'string') return parts.get(value) ?? value;
     if (Array.isArray(value)) return value.map(withParts);
@@ -39,9 +39,9 @@ export function variantsIn(yaml: string, parts: Parts): (name: string) => Resolv
 }
 
 /** Equal for two variants only if their trials take the same course. */
-export function courseOf({ scenario, defect, scout }: ResolvedVariant): string {
+export function trialInputKey({ scenario, defect, scout }: ResolvedVariant): string {
   const { name, predictions, ...played } = scenario;
-  return JSON.stringify([played, defect?.id, scout && courseOf(scout)]);
+  return JSON.stringify([played, defect?.id, scout && trialInputKey(scout)]);
 }
 
 /** The variant with a value in place of all that it sets at this path and below. */

@@ -4,19 +4,19 @@ import { isAtLeast } from '../../../topology/ceph/osd-map/osd-map.ts';
 import { withEntriesOf } from '../../../topology/ceph/osd-map/pg-mapping.ts';
 import { withGrowth } from '../growth.ts';
 import { type Cluster, remappedPgs } from '../pgs/cluster.ts';
-import { type Loaded, loadCluster } from '../pgs/load.ts';
-import { allMoves, heldBefore, isLost, isTooFull } from '../pgs/moves.ts';
+import { type LoadedCluster, loadCluster } from '../pgs/load.ts';
+import { allMoves, alreadyHoldsShard, isLost, isTooFull } from '../pgs/moves.ts';
 import { outcomeOf } from '../pgs/outcome.ts';
-import { blockedPgs } from '../pgs/room.ts';
+import { countBlockedPgs } from '../pgs/room.ts';
 import { osdsOf } from '../pgs/targets.ts';
-import { balanced } from '../plan/balance.ts';
-import { planFor } from '../plan/plan.ts';
+import { balanceCluster } from '../plan/balance.ts';
+import { planBalance } from '../plan/plan.ts';
 import { scopeOf } from '../plan/scope.ts';
-import { type OnStage, type Question, ratesOf, slowProgress } from '../question.ts';
-import { counting, type Duration, totalsOf, type WhatIf } from '../result.ts';
+import { type OnStage, type Question, ratesOf, throttledProgress } from '../question.ts';
+import { countNotices, type Duration, totalsOf, type WhatIf } from '../result.ts';
 import { playBackfill } from './backfill.ts';
 import { guardNoticesFor } from './guard.ts';
-import { sceneOf } from './scene.ts';
+import { latencySceneOf } from './scene.ts';
 import { settleCeph } from './settle.ts';
 
 const PAUSING_FLAGS = ['nobackfill', 'norebalance', 'norecover'];
@@ -26,7 +26,7 @@ export async function assessCeph(question: Question, root: string, onStage: OnSt
   await onStage('mapping the PGs');
   const loaded = await loadCluster(question, root);
   if (question.balance) await onStage('planning');
-  const planned = question.balance ? planFor(loaded, question) : undefined;
+  const planned = question.balance ? planBalance(loaded, question) : undefined;
   const { cluster, moves } = planned ?? { cluster: loaded.cluster, moves: allMoves(loaded.cluster) };
   await onStage('timing the backfill');
   const rates = ratesOf(question);
@@ -42,14 +42,14 @@ export async function assessCeph(question: Question, root: string, onStage: OnSt
       ...totalsOf(moves.filter(({ pg }) => pg.pool === pool)),
     })),
     duration: fast && slow ? { fast, slow } : null,
-    underWay: underWayIn(loaded),
-    ...(question.drain && { secondWave: secondWaveOf(cluster, question.drain) }),
-    ...(mayHelp && { balanceFits: outcomeOf(balanced(cluster, scopeOf(loaded, question))).fits }),
+    underWay: pendingBackfillTotals(loaded),
+    ...(question.drain && { secondWave: movesAfterLaterRemoval(cluster, question.drain) }),
+    ...(mayHelp && { balanceFits: outcomeOf(balanceCluster(cluster, scopeOf(loaded, question))).fits }),
     plan: planned?.plan ?? null,
     hasRealSizes: loaded.hasRealSizes,
     notices: [
       ...loaded.notices,
-      ...counting('blocked', 'decisive', outcome.fits ? blockedPgs(cluster, moves, loaded.dumped.pgs) : 0),
+      ...countNotices('blocked', 'decisive', outcome.fits ? countBlockedPgs(cluster, moves, loaded.dumped.pgs) : 0),
       ...(slow ? durationNotices(loaded, question, slow) : []),
       ...(planned?.notices ?? []),
       ...(question.lose ? guardNoticesFor(cluster, [[]]) : []),
@@ -61,25 +61,25 @@ export async function assessCeph(question: Question, root: string, onStage: OnSt
     const stage = 'losing each host';
     await onStage(stage);
     const moving = part === question ? cluster : (await loadCluster(part, root)).cluster;
-    return settleCeph(moving, slowProgress(stage, onStage));
+    return settleCeph(moving, throttledProgress(stage, onStage));
   };
   const grown = question.growth ? await withGrowth(result, question, question.growth, settle) : result;
-  return { result: grown, scripts: planned?.scripts ?? {}, scene: () => sceneOf(cluster, moves, rates.fast) };
+  return { result: grown, scripts: planned?.scripts ?? {}, scene: () => latencySceneOf(cluster, moves, rates.fast) };
 }
 
-function underWayIn({ dumped: { pgs, map } }: Loaded) {
+function pendingBackfillTotals({ dumped: { pgs, map } }: LoadedCluster) {
   const pending = pgs
     .filter(({ before }) => before.length > 0)
     .flatMap((pg) =>
       pg.osds
-        .filter((osd, position) => map.osds.get(osd)?.isUp && !heldBefore(pg, position, osd))
+        .filter((osd, position) => map.osds.get(osd)?.isUp && !alreadyHoldsShard(pg, position, osd))
         .map(() => ({ bytes: pg.shardBytes })),
     );
   return { ...totalsOf(pending), tooFull: pgs.filter(isTooFull).length };
 }
 
 /** A drained disk keeps its CRUSH weight. Removing it later lowers that of its host, and shards move once more. */
-function secondWaveOf(cluster: Cluster, drain: readonly string[]) {
+function movesAfterLaterRemoval(cluster: Cluster, drain: readonly string[]) {
   const drained = withEntriesOf(cluster.map, cluster.pgs);
   const map = withoutWeight(
     drained,
@@ -89,7 +89,7 @@ function secondWaveOf(cluster: Cluster, drain: readonly string[]) {
   return totalsOf(allMoves({ ...cluster, map, pgs: remappedPgs(settled, drained, map) }));
 }
 
-function durationNotices({ cluster, osdDump }: Loaded, question: Question, { bottleneck }: Duration) {
+function durationNotices({ cluster, osdDump }: LoadedCluster, question: Question, { bottleneck }: Duration) {
   const notices: Notice[] = [];
   const flags = PAUSING_FLAGS.filter((flag) => osdDump.flags.includes(flag));
   if (flags.length > 0) notices.push(notice('paused', 'decisive', { flags }));

@@ -49,7 +49,7 @@ export function playBackfill(moves: readonly Move[], disks: Cluster['disks'], ra
   const orders = Math.min(MAX_ORDERS, Math.ceil(MAX_BACKFILLS_PLAYED / byPg.size));
   const runs = Array.from({ length: orders }, (_, order) => {
     const drawn = backfills.map(({ pg, backfill }) => ({ ...backfill, turn: rjenkins3(pg.pool.id, pg.seed, order) }));
-    return play(
+    return simulateBackfills(
       drawn.sort((a, b) => Number(b.isDegraded) - Number(a.isDegraded) || a.turn - b.turn),
       rates,
     );
@@ -60,7 +60,7 @@ export function playBackfill(moves: readonly Move[], disks: Cluster['disks'], ra
 }
 
 /** As in Ceph, a PG keeps the reservations that it has while it queues for the next. */
-function play(backfills: readonly Backfill[], { backfillsPerDisk }: Rates) {
+function simulateBackfills(backfills: readonly Backfill[], { backfillsPerDisk }: Rates) {
   let running: Backfill[] = [];
   const proceed = (backfill: Backfill) => {
     for (const channel of backfill.reservations.slice(backfill.held)) {
@@ -74,7 +74,7 @@ function play(backfills: readonly Backfill[], { backfillsPerDisk }: Rates) {
   let first: readonly Backfill[] | undefined;
   let seconds = 0;
   while (running.length > 0) {
-    seconds += advance(running);
+    seconds += advanceBackfills(running);
     first ??= running.map((backfill) => ({ ...backfill }));
     const ended = running.filter(({ bytesLeft }) => bytesLeft < 1);
     running = running.filter(({ bytesLeft }) => bytesLeft >= 1);
@@ -92,7 +92,7 @@ function enqueue({ queue }: Channel, backfill: Backfill): void {
 }
 
 /** The acting primary during the backfill, as Ceph 16 was seen to choose it. */
-function senderOf({ pool, osds }: Pg, holders: readonly Disk[]): Disk | undefined {
+function actingPrimaryOf({ pool, osds }: Pg, holders: readonly Disk[]): Disk | undefined {
   const [old] = holders;
   if (pool.isErasureCoded) return old;
   const staying = holders.filter(({ id }) => osds.includes(id)).sort((a, b) => a.id - b.id);
@@ -100,7 +100,7 @@ function senderOf({ pool, osds }: Pg, holders: readonly Disk[]): Disk | undefine
 }
 
 /** Returns the seconds that pass. */
-function advance(running: readonly Backfill[]): number {
+function advanceBackfills(running: readonly Backfill[]): number {
   const rates = fairRates(running);
   for (const [i, backfill] of running.entries()) backfill.bytesPerS = rates[i]?.bytesPerS ?? 0;
   const ends = Float64Array.from(running, ({ bytesLeft, bytesPerS }) => bytesLeft / bytesPerS).sort();
@@ -112,7 +112,7 @@ function advance(running: readonly Backfill[]): number {
 /** The primary sends all shards. It has a copy itself; a coded shard it fetches, or rebuilds from k others. */
 function backfillOf(pg: Pg, moves: readonly Move[], disks: Cluster['disks'], channels: Channels): Backfill {
   const holders = upDisks(pg.before, disks);
-  const primary = senderOf(pg, holders);
+  const primary = actingPrimaryOf(pg, holders);
   if (primary === undefined) throw new RangeError(`PG ${pg.id} is lost and cannot move`);
   const leaving = moves.flatMap(({ from }) => (from?.isUp ? from : []));
   const isDegraded = leaving.length < moves.length;

@@ -5,7 +5,7 @@ import type { Cluster } from '../pgs/cluster.ts';
 import { loadCluster } from '../pgs/load.ts';
 import { outcomeOf } from '../pgs/outcome.ts';
 import { osdsOf, targetsIn } from '../pgs/targets.ts';
-import { blaming, findNamed, type OnStage, type Question, slowProgress } from '../question.ts';
+import { blameErrorsOn, findNamed, type OnStage, type Question, throttledProgress } from '../question.ts';
 import type { EachLoss, Loss } from '../result.ts';
 import { guardNoticesFor } from './guard.ts';
 
@@ -30,8 +30,8 @@ export async function assessEachLoss(
   const targets = all.filter((target) => target.type === type);
   const stage = `losing each ${type}`;
   await onStage(stage);
-  const onProgress = slowProgress(stage, onStage);
-  const inCluster = blaming('--cluster', question.cluster);
+  const onProgress = throttledProgress(stage, onStage);
+  const inCluster = blameErrorsOn('--cluster', question.cluster);
   const losses = await inCluster(() =>
     targets.map(({ name, osds }, i): Loss => {
       onProgress(i / targets.length);

@@ -3,7 +3,7 @@ import { groupBy } from '../../../collections.ts';
 import { UserError } from '../../../experiment/user-error.ts';
 import { MAX_PARTITIONS } from '../../../store/metadata/config.ts';
 import { nextPowerOfTwo, stableMod } from '../../../topology/ceph/osd-map/pg-mapping.ts';
-import type { Scene } from '../latency.ts';
+import type { LatencyScene } from '../latency.ts';
 import type { Cluster, Pg } from '../pgs/cluster.ts';
 import type { Move } from '../pgs/moves.ts';
 import type { Rates } from '../question.ts';
@@ -12,7 +12,11 @@ import { nodeId } from '../store-trial.ts';
 import { playBackfill } from './backfill.ts';
 
 /** The pool that moves most, with the backfills that start at once. Undefined if nothing moves. */
-export function sceneOf({ disks, pgs }: Cluster, moves: readonly Move[], rates: Rates): Scene | undefined {
+export function latencySceneOf(
+  { disks, pgs }: Cluster,
+  moves: readonly Move[],
+  rates: Rates,
+): LatencyScene | undefined {
   const byPool = [...groupBy(moves, ({ pg }) => pg.pool)];
   const [[pool, own] = []] = byPool.sort(([, a], [, b]) => totalsOf(b).bytesToMove - totalsOf(a).bytesToMove);
   if (pool === undefined || own === undefined) return undefined;

@@ -1,6 +1,6 @@
 import { groupBy } from '../../../collections.ts';
 import { withEntriesOf } from '../../../topology/ceph/osd-map/pg-mapping.ts';
-import type { HostLoss, Settled } from '../growth.ts';
+import type { HostLoss, SettledCluster } from '../growth.ts';
 import { type Cluster, inService } from '../pgs/cluster.ts';
 import { Fills } from '../pgs/fills.ts';
 import { allMoves, healthOf, isLost } from '../pgs/moves.ts';
@@ -8,7 +8,7 @@ import { outcomeOf } from '../pgs/outcome.ts';
 import { withoutDisks } from './each-loss.ts';
 
 /** Lets all shards arrive, and then loses each host as Ceph would remap it. */
-export function settleCeph(cluster: Cluster, onProgress: (share: number) => void): Settled {
+export function settleCeph(cluster: Cluster, onProgress: (share: number) => void): SettledCluster {
   const fills = new Fills(cluster, allMoves(cluster));
   const arrived: Cluster = {
     ...cluster,

@@ -14,10 +14,10 @@ import {
 } from '../../../topology/rules.ts';
 import { OPERATOR_MS, SYSTEMS } from '../../../topology/systems.ts';
 import { withGrowth } from '../growth.ts';
-import { blaming, type OnStage, type Question } from '../question.ts';
+import { blameErrorsOn, type OnStage, type Question } from '../question.ts';
 import type { WhatIf } from '../result.ts';
-import { type Played, playListing } from './play.ts';
-import { roomFor } from './scenario.ts';
+import { type ListingRuns, playListing } from './play.ts';
+import { assumedCapacityBytes } from './scenario.ts';
 import { settleListing } from './settle.ts';
 
 /** Answers the question by long runs on evenkeel's own placement, for a file that lists disks. @throws UserError */
@@ -60,7 +60,7 @@ async function readListing(question: Question, root: string): Promise<Topology> 
     hasCode: question.code !== undefined,
     oneClass: { named, setting: '--class' },
   };
-  const listed = await blaming('--cluster', cluster)(() => readCluster(resolve(root, cluster), choice));
+  const listed = await blameErrorsOn('--cluster', cluster)(() => readCluster(resolve(root, cluster), choice));
   if (question.stored === undefined && !listed.devices.some(storedOn))
     throw new UserError(`--cluster: ${question.cluster} gives no used bytes; accepted: with --stored, such as 70%`);
   if (question.capacity !== undefined && listed.devices.some(({ capacityBytes }) => capacityBytes))
@@ -68,7 +68,7 @@ async function readListing(question: Question, root: string): Promise<Topology> 
   const needsFills = (['growth', 'limit', 'balance'] as const).find(
     (name) => question[name] && question[name] !== true,
   );
-  if (needsFills && roomFor(listed, question) !== undefined)
+  if (needsFills && assumedCapacityBytes(listed, question) !== undefined)
     throw new UserError(`--${needsFills}: ${cluster} gives no capacities; accepted: with --capacity, such as 4TB`);
   if (limit === undefined) return listed;
   if (listed.system.name === SYSTEMS.evenkeel.name)
@@ -76,10 +76,10 @@ async function readListing(question: Question, root: string): Promise<Topology> 
   return { ...listed, system: { ...listed.system, limit: { fill: limit, name: 'your limit' } } };
 }
 
-function readerNotices(topology: Topology, question: Question, { outcome }: Played): readonly Notice[] {
+function readerNotices(topology: Topology, question: Question, { outcome }: ListingRuns): readonly Notice[] {
   const { system, devices, notices } = topology;
   const lacksSizes = question.capacity === undefined && devices.some((each) => !each.capacityBytes);
-  const isRoomAssumed = roomFor(topology, question) !== undefined;
+  const isRoomAssumed = assumedCapacityBytes(topology, question) !== undefined;
   const assumedBytes = isRoomAssumed ? null : meanOf(outcome.disks.map(({ capacityBytes }) => capacityBytes));
   return [
     ...notices,
@@ -88,7 +88,7 @@ function readerNotices(topology: Topology, question: Question, { outcome }: Play
   ];
 }
 
-function ruleNotices({ system, devices }: Topology, question: Question, played: Played): readonly Notice[] {
+function ruleNotices({ system, devices }: Topology, question: Question, played: ListingRuns): readonly Notice[] {
   const { outcome, copies, writeQuorum, lost } = played;
   const { disks, health, listing, bytesToMove } = outcome;
   const { fill, maxFreeBytes } = system.limit;

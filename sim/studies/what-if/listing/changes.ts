@@ -5,7 +5,7 @@ import { findTarget, type Question } from '../question.ts';
 import { nodeId } from '../store-trial.ts';
 
 /** The changes as the faults of a scenario whose data nodes are `devices`: the listed ones, then the new. */
-export function changesOn(listed: readonly Device[], question: Question) {
+export function changesAsFaults(listed: readonly Device[], question: Question) {
   const { drain = [], lose = [], reweight = [] } = question;
   const domains = domainsOf(listed);
   const added = newDevices(domains, question);

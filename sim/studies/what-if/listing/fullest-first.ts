@@ -26,7 +26,7 @@ export function withFullestFirst(start: Start, goalPercent: number): Start {
     weakness: 'Knows capacity, not weight.',
     options: z.strictObject({ holdMs }),
     create: layoutRebalancer(
-      (layout) => level(layout, fillOf, goalPercent),
+      (layout) => relieveFullestDisks(layout, fillOf, goalPercent),
       () => 'no disk can take a shard of the fullest',
       fullBesideMean,
     ),
@@ -34,7 +34,7 @@ export function withFullestFirst(start: Start, goalPercent: number): Start {
   return { ...start, settings: { ...start.settings, rebalancer: { name: definition, options: {} } } };
 }
 
-function level(layout: Layout, fillOf: FillOf, goalPercent: number): void {
+function relieveFullestDisks(layout: Layout, fillOf: FillOf, goalPercent: number): void {
   const nodes = sized(layout);
   const shardBytes = layout.largestBytes();
   for (;;) {

@@ -13,10 +13,18 @@ import { crowdingBetween } from '../../../record/cluster/crowding.ts';
 import type { LongRunRecord, Obstacle } from '../../../record/schema.ts';
 import type { Topology } from '../../../topology/read.ts';
 import { limitOn, SYSTEMS, type System } from '../../../topology/systems.ts';
-import type { Scene } from '../latency.ts';
-import { type OnStage, type Question, type Rates, ratesOf, slowProgress } from '../question.ts';
-import { counting, type DiskFill, type Duration, fitOf, type Health, type ShardMove, type WhatIf } from '../result.ts';
-import { changesOn } from './changes.ts';
+import type { LatencyScene } from '../latency.ts';
+import { type OnStage, type Question, type Rates, ratesOf, throttledProgress } from '../question.ts';
+import {
+  countNotices,
+  type DiskFill,
+  type Duration,
+  fitOf,
+  type Health,
+  type ShardMove,
+  type WhatIf,
+} from '../result.ts';
+import { changesAsFaults } from './changes.ts';
 import { withFullestFirst } from './fullest-first.ts';
 import { longTrial } from './scenario.ts';
 
@@ -24,11 +32,11 @@ import { longTrial } from './scenario.ts';
 const MAX_DISKS_ON_ALL_SEEDS = 200;
 const NEAR_LIMIT_PERCENT = 5;
 
-export type Played = Awaited<ReturnType<typeof playListing>>;
+export type ListingRuns = Awaited<ReturnType<typeof playListing>>;
 
 /** Plays the changes as long runs. The layout is luck, so the outcome is that of the worst seed. @throws UserError */
 export async function playListing(topology: Topology, question: Question, root: string, onStage: OnStage) {
-  const changes = changesOn(topology.devices, question);
+  const changes = changesAsFaults(topology.devices, question);
   const usual = usualSpeed(topology.system, question.drain !== undefined);
   const rates = ratesOf(question.backfillRate ? question : { ...usual, ...question });
   const play = async (pace: 'fast' | 'slow', seed: number) => {
@@ -36,7 +44,9 @@ export async function playListing(topology: Topology, question: Question, root: 
     await onStage(stage);
     const trial = { ...longTrial(topology, changes, question, rates[pace], root), seed };
     const input = longRunInput(trial, await trafficOf(root, trial.variant, seed));
-    const run = new LongRun({ ...input, start: startFor(input.start, question) }).play(slowProgress(stage, onStage));
+    const run = new LongRun({ ...input, start: withBalanceGoal(input.start, question) }).play(
+      throttledProgress(stage, onStage),
+    );
     const summary = summaryOf(run, input);
     const outcome = outcomeOf(run, summary, topology, changes, question);
     return { seed, run, outcome, duration: durationOf(run, summary, rates[pace]) };
@@ -52,7 +62,7 @@ export async function playListing(topology: Topology, question: Question, root: 
     const next = await play('fast', ++seeds);
     times.push(next.duration.ms);
     outcomes.push(next.outcome);
-    if ((byHarm(next.outcome, worst.outcome) || next.duration.ms - worst.duration.ms) > 0) worst = next;
+    if ((compareByHarm(next.outcome, worst.outcome) || next.duration.ms - worst.duration.ms) > 0) worst = next;
   }
   const { seed, run, outcome, duration: fast } = worst;
   const { name: system, avoidsFullDisks } = topology.system;
@@ -66,7 +76,7 @@ export async function playListing(topology: Topology, question: Question, root: 
       ...outcome,
       ...moved,
       pools: outcome.pools.map((pool) => ({ ...pool, ...moved })),
-      listing: { system, limitName: limitOf(run, topology).name, avoidsFullDisks, seeds },
+      listing: { system, limitName: fillLimitOf(run, topology).name, avoidsFullDisks, seeds },
     },
     /** In the order of the outcome's disks. */
     devices: changes.reweighted,
@@ -81,26 +91,26 @@ export async function playListing(topology: Topology, question: Question, root: 
       const scale = outcome.unfinished ? 1 : mean(times) / fast.ms;
       return { fast: { ...fast, ms: scale * fast.ms }, slow: { ...slow, ms: scale * slow.ms } };
     },
-    scene: () => sceneOf(run),
+    scene: () => latencySceneOf(run),
   };
 }
 
 type Outcome = Omit<WhatIf, 'duration'>;
-type Changes = ReturnType<typeof changesOn>;
+type Changes = ReturnType<typeof changesAsFaults>;
 
-function byHarm(a: Outcome, b: Outcome): number {
+function compareByHarm(a: Outcome, b: Outcome): number {
   const stuck = Number(a.unfinished !== undefined) - Number(b.unfinished !== undefined);
   return a.health.lost - b.health.lost || stuck || a.fullest.percent - b.fullest.percent;
 }
 
 /** evenkeel's own store keeps a reserve for repairs. */
-function limitOf({ start, copies }: LongRun, { system }: Topology): System['limit'] {
+function fillLimitOf({ start, copies }: LongRun, { system }: Topology): System['limit'] {
   if (system.name !== SYSTEMS.evenkeel.name) return system.limit;
   const setting = copies.repairedBytes > 0 ? 'repair' : 'noBackfill';
   return { fill: start.settings.capacity[setting], name: `capacity.${setting}` };
 }
 
-function poolOf({ metadata: { state } }: LongRun): string {
+function poolLabel({ metadata: { state } }: LongRun): string {
   return `all data, as ${state.code.name}${state.code.striped ? '' : ' copies'}`;
 }
 
@@ -114,7 +124,7 @@ function outcomeOf(
   const { obstacle, leftBytes, crowded, assumed } = summary;
   const bytesToMove = Math.round(run.copies.writtenBytes);
   const totals = { shardsToMove: Math.round(bytesToMove / assumed.replicaBytes), bytesToMove };
-  const disks = fillsOf(run, summary, changes.remaining, limitOf(run, topology));
+  const disks = fillsOf(run, summary, changes.remaining, fillLimitOf(run, topology));
   const health = healthOf(run, changes);
   const fit = fitOf(disks, health);
   const limit = fit.limitPercent / 100;
@@ -127,30 +137,32 @@ function outcomeOf(
     ...fit,
     ...(assumed.listing?.isRoomAssumed && fit.fits && { fits: null }),
     ...(obstacle &&
-      !isDone && { fits: false, unfinished: { leftBytes, why: whyOf(obstacle, summary, limit, question) } }),
-    pools: [{ name: poolOf(run), ...totals }],
+      !isDone && { fits: false, unfinished: { leftBytes, why: explainObstacle(obstacle, summary, limit, question) } }),
+    pools: [{ name: poolLabel(run), ...totals }],
     health,
     plan: null,
     hasRealSizes: false,
     notices: [
       ...crowdingBetween(run.firstMap, run.metadata.state.map)
-        .flatMap(({ level, partitions }) => counting('crowded-domain', 'decisive', level === 'host' ? 0 : partitions))
+        .flatMap(({ level, partitions }) =>
+          countNotices('crowded-domain', 'decisive', level === 'host' ? 0 : partitions),
+        )
         .slice(0, 1),
-      ...counting('crowded', 'decisive', crowded),
-      ...counting('unmatched', 'decisive', assumed.unmatched.length),
+      ...countNotices('crowded', 'decisive', crowded),
+      ...countNotices('unmatched', 'decisive', assumed.unmatched.length),
     ],
     disks,
     moves: movesOf(run),
   };
 }
 
-function startFor(start: Start, { balance, reweight }: Question): Start {
+function withBalanceGoal(start: Start, { balance, reweight }: Question): Start {
   if (balance === undefined) return start;
   if (reweight) throw new UserError('--balance: on a listing it goes by fill alone; accepted: without --reweight');
   return withFullestFirst(start, balance === true ? 0 : 100 * balance);
 }
 
-function whyOf(obstacle: Obstacle, summary: LongRunRecord, limit: number, { balance }: Question): string {
+function explainObstacle(obstacle: Obstacle, summary: LongRunRecord, limit: number, { balance }: Question): string {
   if (obstacle.kind !== 'space') return describeObstacle(obstacle, summary);
   const { neededFill } = obstacle;
   const advice = neededFill < limit && !balance ? ': try --balance' : '';
@@ -216,10 +228,12 @@ function movesOf({ start, metadata: { state } }: LongRun): readonly ShardMove[] 
   );
 }
 
-function sceneOf(run: LongRun): Scene | undefined {
+function latencySceneOf(run: LongRun): LatencyScene | undefined {
   const { busiest, metadata } = run;
   const { owners, disks } = run.start;
   const hosts = disks.map(({ host }) => host);
   const before = { owners, down: [], transfers: [] };
-  return busiest.moment && { pool: poolOf(run), code: metadata.state.code.name, hosts, before, during: busiest.moment };
+  return (
+    busiest.moment && { pool: poolLabel(run), code: metadata.state.code.name, hosts, before, during: busiest.moment }
+  );
 }

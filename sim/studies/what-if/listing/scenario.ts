@@ -7,18 +7,18 @@ import type { Topology } from '../../../topology/read.ts';
 import { assumedRoom } from '../../../topology/rules.ts';
 import type { Question, Rates } from '../question.ts';
 import { storeTrial } from '../store-trial.ts';
-import type { changesOn } from './changes.ts';
+import type { changesAsFaults } from './changes.ts';
 
-type Changes = ReturnType<typeof changesOn>;
+type Changes = ReturnType<typeof changesAsFaults>;
 
 /** The made-up capacity of a mean disk, if neither the listing nor the question has one. */
-export function roomFor(topology: Topology, { capacity, stored }: Question): number | undefined {
+export function assumedCapacityBytes(topology: Topology, { capacity, stored }: Question): number | undefined {
   return capacity === undefined ? assumedRoom(topology, stored) : undefined;
 }
 
 /** A long run in which only the given rates limit the transfers. */
 export function longTrial(topology: Topology, changes: Changes, question: Question, rates: Rates, root: string): Trial {
-  const room = roomFor(topology, question);
+  const room = assumedCapacityBytes(topology, question);
   const { zones, data } = layOutDevices(changes.devices, { each: 'disk', capacity: room ?? question.capacity });
   const { length: count } = topology.devices;
   const { partitions, ...listed } = topology.settings;

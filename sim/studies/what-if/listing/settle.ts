@@ -2,8 +2,8 @@ import { sumSimple } from 'simple-statistics';
 import { groupBy } from '../../../collections.ts';
 import { type Device, storedOn } from '../../../topology/device.ts';
 import type { Topology } from '../../../topology/read.ts';
-import { firstFull, pooledFactor, type Settled } from '../growth.ts';
-import type { Played } from './play.ts';
+import { firstDiskToFill, pooledGrowthFactor, type SettledCluster } from '../growth.ts';
+import type { ListingRuns } from './play.ts';
 
 /**
  * Plays the loss of one host after the change. Playing each would take too long, so arithmetic picks the host.
@@ -12,9 +12,9 @@ import type { Played } from './play.ts';
  */
 export async function settleListing(
   topology: Topology,
-  { outcome, devices, copies }: Played,
-  play: (topology: Topology, host: string) => Promise<Played>,
-): Promise<Settled> {
+  { outcome, devices, copies }: ListingRuns,
+  play: (topology: Topology, host: string) => Promise<ListingRuns>,
+): Promise<SettledCluster> {
   const { disks } = outcome;
   const settled = devices.flatMap((device, i) => {
     const { isIn = false, capacityBytes = 0, percent = 0 } = disks[i] ?? {};
@@ -22,7 +22,10 @@ export async function settleListing(
     return isIn ? { ...device, capacityBytes, usedBytes } : [];
   });
   const hosts = [...groupBy(settled, ({ host }) => host)];
-  const strains = hosts.map(([host, own]) => ({ host, fill: expectedPeak(own, heirsOf(own, settled, copies)) }));
+  const strains = hosts.map(([host, own]) => ({
+    host,
+    fill: expectedPeakFill(own, disksThatTakeOver(own, settled, copies)),
+  }));
   const [{ host } = { host: '' }] = strains.sort((a, b) => b.fill - a.fill);
   if (hosts.length < 2) return { disks, hostLoss: undefined };
   if (hosts.length <= copies) {
@@ -33,15 +36,16 @@ export async function settleListing(
   const { outcome: after } = await play({ ...topology, devices: settled }, host);
   if (after.unfinished || after.health.lost + after.health.unplaced > 0)
     return { disks, hostLoss: { host, factor: 0 } };
-  if (!topology.system.avoidsFullDisks) return { disks, hostLoss: { host, factor: firstFull(after.disks).factor } };
+  if (!topology.system.avoidsFullDisks)
+    return { disks, hostLoss: { host, factor: firstDiskToFill(after.disks).factor } };
   const heirs = new Set(
-    heirsOf(hosts.find(([name]) => name === host)?.[1] ?? [], settled, copies).map(({ name }) => name),
+    disksThatTakeOver(hosts.find(([name]) => name === host)?.[1] ?? [], settled, copies).map(({ name }) => name),
   );
-  return { disks, hostLoss: { host, factor: pooledFactor(after.disks.filter(({ name }) => heirs.has(name))) } };
+  return { disks, hostLoss: { host, factor: pooledGrowthFactor(after.disks.filter(({ name }) => heirs.has(name))) } };
 }
 
 /** With no more zones or racks than copies, each has its part of every partition, and must rebuild that within. */
-function heirsOf(lost: readonly Device[], all: readonly Device[], copies: number): readonly Device[] {
+function disksThatTakeOver(lost: readonly Device[], all: readonly Device[], copies: number): readonly Device[] {
   let heirs = all.filter((device) => !lost.includes(device));
   for (const domainOf of [({ zone }: Device) => zone, ({ zone, rack }: Device) => `${zone}/${rack}`]) {
     const within = heirs.filter((device) => lost.some((other) => domainOf(other) === domainOf(device)));
@@ -50,7 +54,7 @@ function heirsOf(lost: readonly Device[], all: readonly Device[], copies: number
   return heirs;
 }
 
-function expectedPeak(lost: readonly Device[], heirs: readonly Device[]): number {
+function expectedPeakFill(lost: readonly Device[], heirs: readonly Device[]): number {
   const perWeight = sumSimple(lost.map(storedOn)) / sumSimple(heirs.map(({ weight }) => weight));
   return heirs.reduce(
     (peak, { usedBytes = 0, weight, capacityBytes = 1 }) =>

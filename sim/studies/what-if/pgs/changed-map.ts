@@ -4,7 +4,7 @@ import { withCrush, withHostLike, withNewOsds, withSplitsDone } from '../../../t
 import { locationsIn, type OsdMap, osdMapOf } from '../../../topology/ceph/osd-map/osd-map.ts';
 import { withValidUpmaps } from '../../../topology/ceph/osd-map/pg-mapping.ts';
 import { findTarget, type Question } from '../question.ts';
-import { losing, type Operation, removing, reweighting, splitting } from './operations.ts';
+import { loseOperation, type Operation, removeOperation, reweightOperation, splitOperation } from './operations.ts';
 import { bucketsOf, findPool, osdsOf } from './targets.ts';
 
 /**
@@ -15,21 +15,21 @@ import { bucketsOf, findPool, osdsOf } from './targets.ts';
  */
 export function changedMap(dumped: OsdMap, dumps: Dumps, question: Question) {
   const { reweight = [], remove = [], drain, lose, pgNum = [] } = question;
-  const { map: start, models, commands } = grownMap(dumped, dumps, question);
+  const { map: start, models, commands } = mapWithNewHosts(dumped, dumps, question);
   const osdsIn = (flag: string, targets: readonly string[]) => [
     ...new Set(targets.flatMap((target) => osdsOf(start, flag, target))),
   ];
   const lost = osdsIn('--lose', lose ?? []);
   const operations: readonly Operation[] = [
-    ...reweight.map(({ target, factor }) => reweighting(start, osdsIn('--reweight', [target]), factor)),
-    ...remove.map((target) => removing(start, target)),
-    reweighting(
+    ...reweight.map(({ target, factor }) => reweightOperation(start, osdsIn('--reweight', [target]), factor)),
+    ...remove.map((target) => removeOperation(start, target)),
+    reweightOperation(
       start,
       osdsIn('--drain', drain ?? []).filter((osd) => !lost.includes(osd)),
       0,
     ),
-    losing(lost),
-    ...pgNum.map(({ pool, count }) => splitting(findPool('--pg-num', pool, start), count)),
+    loseOperation(lost),
+    ...pgNum.map(({ pool, count }) => splitOperation(findPool('--pg-num', pool, start), count)),
   ].filter((operation) => operation.commands.length > 0);
   const after = (some: readonly Operation[]) =>
     withSplitsDone(some.reduce((map, operation, i) => operation.apply(i > 0 ? withValidUpmaps(map) : map), start));
@@ -50,7 +50,7 @@ export function changedMap(dumped: OsdMap, dumps: Dumps, question: Question) {
 }
 
 /** No single command makes these changes, so comments stand for them. */
-function grownMap(dumped: OsdMap, dumps: Dumps, { after, add = [] }: Question) {
+function mapWithNewHosts(dumped: OsdMap, dumps: Dumps, { after, add = [] }: Question) {
   let map: OsdMap = { ...osdMapOf(dumps), oldStraws: withCrush(dumped, dumps.crushDump).oldStraws };
   // An edited CRUSH map may bring disks that no OSD map knows yet.
   const known = new Set([...map.osds.keys(), ...locationsIn(dumped.crush).keys()]);

@@ -29,7 +29,7 @@ export function dumpedPgs(dumps: Dumps) {
       const { state = '', bytes = stored * hashShare(pg) } = dumps.pgDump?.get(pg.id) ?? {};
       return { ...pg, state, before: actingOf(pg), shardBytes: Math.round(bytes / pool.dataShards) };
     });
-    const held = sumSimple(sized.map(({ before, shardBytes }) => liveOf(before, map).length * shardBytes));
+    const held = sumSimple(sized.map(({ before, shardBytes }) => upOsds(before, map).length * shardBytes));
     const factor = allocated && held ? allocated / held : 1;
     return sized.map((pg) => ({ ...pg, diskBytes: Math.round(factor * pg.shardBytes) }));
   });
@@ -38,14 +38,14 @@ export function dumpedPgs(dumps: Dumps) {
 
 export type Dumped = ReturnType<typeof dumpedPgs>;
 
-export function liveOf(osds: readonly number[], map: OsdMap): readonly number[] {
+export function upOsds(osds: readonly number[], map: OsdMap): readonly number[] {
   return osds.filter((osd) => map.osds.get(osd)?.isUp);
 }
 
 /** Ceph's lists leave out the OSDs that are down, and the order of copies does not matter. */
 function isMappedTo({ pool, osds }: MappedPg, listed: readonly number[], map: OsdMap): boolean {
   const keyOf = (some: readonly number[]) =>
-    liveOf(some, map)
+    upOsds(some, map)
       .map((osd) => (pool.isErasureCoded ? `${osd}:${some.indexOf(osd)}` : osd))
       .sort()
       .join();
@@ -57,8 +57,8 @@ function bestMapping(dumps: Dumps) {
   const mappingBy = (map: OsdMap) => {
     const mapped = mapPgs(map);
     const misses = mapped.flatMap(({ id, osds }) => {
-      const listed = liveOf(dumps.pgDump?.get(id)?.up ?? osds, map);
-      return liveOf(osds, map).filter((osd, position) => osd !== listed[position]);
+      const listed = upOsds(dumps.pgDump?.get(id)?.up ?? osds, map);
+      return upOsds(osds, map).filter((osd, position) => osd !== listed[position]);
     });
     return { map, mapped, misses: misses.length };
   };

@@ -1,5 +1,5 @@
 import { type Cluster, type Disk, inService } from './cluster.ts';
-import { type Move, movesOf, staysShort } from './moves.ts';
+import { type Move, movesOf, staysUndersized } from './moves.ts';
 
 /** How full each disk is as shards move, as a share of 1. */
 export class Fills {
@@ -14,7 +14,7 @@ export class Fills {
     for (const { id, usedBytes } of disks.values()) this.#usedBytes[id] = usedBytes;
     // A pool whose size was lowered deletes copies that go nowhere.
     for (const pg of pgs.filter(({ before, pool }) => before.length > pool.size)) {
-      if (staysShort(pg, disks)) continue;
+      if (staysUndersized(pg, disks)) continue;
       const needed = [...pg.osds, ...movesOf(pg, disks).map(({ from }) => from?.id)];
       for (const osd of pg.before) if (disks.has(osd) && !needed.includes(osd)) this.#add(osd, -pg.diskBytes);
     }
@@ -30,7 +30,7 @@ export class Fills {
   }
 
   apply({ pg, from, to }: Omit<Move, 'bytes'>): void {
-    if (from && !(from.isUp && staysShort(pg, this.#disks))) this.#add(from.id, -pg.diskBytes);
+    if (from && !(from.isUp && staysUndersized(pg, this.#disks))) this.#add(from.id, -pg.diskBytes);
     this.#add(to.id, pg.diskBytes);
   }
 

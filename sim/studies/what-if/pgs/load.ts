@@ -1,18 +1,18 @@
 import { resolve } from 'node:path';
 import { UserError } from '../../../experiment/user-error.ts';
 import { type Dumps, readChangedDumps, readDumps } from '../../../topology/ceph/osd-map/dumps.ts';
-import { blaming, type Question } from '../question.ts';
+import { blameErrorsOn, type Question } from '../question.ts';
 import { changedMap } from './changed-map.ts';
 import { type Cluster, disksOf, inService, remappedPgs } from './cluster.ts';
 import { dumpedPgs } from './dumped-pgs.ts';
 import { dumpNotices } from './notices.ts';
 
-export type Loaded = Awaited<ReturnType<typeof loadCluster>>;
+export type LoadedCluster = Awaited<ReturnType<typeof loadCluster>>;
 
 /** Reads the dumps and makes the changes. @throws UserError */
 export async function loadCluster(question: Question, root: string) {
-  const inCluster = blaming('--cluster', question.cluster);
-  const inAfter = question.after === undefined ? inCluster : blaming('--after', question.after);
+  const inCluster = blameErrorsOn('--cluster', question.cluster);
+  const inAfter = question.after === undefined ? inCluster : blameErrorsOn('--after', question.after);
   const dumps = await inCluster(() => readDumps(resolve(root, question.cluster)));
   const after: Partial<Dumps> = await inAfter(async () =>
     question.after ? readChangedDumps(resolve(root, question.after)) : {},

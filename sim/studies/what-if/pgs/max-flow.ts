@@ -1,15 +1,15 @@
 interface Arc {
-  readonly to: Junction;
+  readonly to: FlowNode;
   left: number;
   back?: Arc;
 }
 
 /** A node of a network whose capacities are whole numbers. */
-export class Junction {
+export class FlowNode {
   readonly arcs: Arc[] = [];
 
   /** @returns `to` */
-  feed(capacity: number, to = new Junction()): Junction {
+  addArc(capacity: number, to = new FlowNode()): FlowNode {
     const arc: Arc = { to, left: capacity };
     arc.back = { to: this, left: 0, back: arc };
     this.arcs.push(arc);
@@ -19,7 +19,7 @@ export class Junction {
 }
 
 /** Sends as much as fits, by Dinitz's algorithm, and returns what the source has left. */
-export function shortfall(source: Junction, sink: Junction): number {
+export function maxFlowShortfall(source: FlowNode, sink: FlowNode): number {
   for (;;) {
     const depths = new Map([[source, 0]]);
     for (const [{ arcs }, depth] of depths)

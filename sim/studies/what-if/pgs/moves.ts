@@ -10,7 +10,7 @@ export interface Move {
 }
 
 /** A copy moves if its OSD is new to the PG; a shard of an erasure code if the OSD at its position differs. */
-export function heldBefore({ pool, before }: Pg, position: number, osd: number): boolean {
+export function alreadyHoldsShard({ pool, before }: Pg, position: number, osd: number): boolean {
   return pool.isErasureCoded ? before[position] === osd : before.includes(osd);
 }
 
@@ -36,7 +36,7 @@ export function isLost(pg: Pg, disks: Cluster['disks']): boolean {
 }
 
 /** Such a PG never gets clean, so Ceph keeps its old shards beside the new ones. */
-export function staysShort({ osds, pool }: Pg, disks: Cluster['disks']): boolean {
+export function staysUndersized({ osds, pool }: Pg, disks: Cluster['disks']): boolean {
   return osds.length < pool.size || osds.some((osd) => !disks.get(osd)?.isUp);
 }
 
@@ -54,7 +54,7 @@ export function movesOf(pg: Pg, disks: Cluster['disks']): readonly Move[] {
   };
   return osds.flatMap((osd, position) => {
     const to = disks.get(osd);
-    if (!to?.isUp || heldBefore(pg, position, osd)) return [];
+    if (!to?.isUp || alreadyHoldsShard(pg, position, osd)) return [];
     const source = pool.isErasureCoded ? before[position] : copyReplacedBy(osd, position);
     return { pg, from: source === undefined ? undefined : disks.get(source), to, bytes: pg.shardBytes };
   });

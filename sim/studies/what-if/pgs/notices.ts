@@ -4,16 +4,16 @@ import { ambiguousStraws } from '../../../topology/ceph/osd-map/crush-tree.ts';
 import type { Dumps } from '../../../topology/ceph/osd-map/dumps.ts';
 import { isMerging, osdName } from '../../../topology/ceph/osd-map/osd-map.ts';
 import { isStretched } from '../../../topology/ceph/pools.ts';
-import { counting } from '../result.ts';
+import { countNotices } from '../result.ts';
 import { type Cluster, inService } from './cluster.ts';
-import { type Dumped, liveOf } from './dumped-pgs.ts';
+import { type Dumped, upOsds } from './dumped-pgs.ts';
 import { isRecovering } from './moves.ts';
 
 /** Metadata and copies under way explain a difference between pools and disks up to this share. */
 const MAX_SIZE_MISMATCH = 0.1;
 
 /** A disk that uses this much more of its size beyond its shards than its peers do holds something else. */
-const MIN_OLD_SHARE = 0.015;
+const MIN_STRAY_DATA_SHARE = 0.015;
 
 /** Plugins that rebuild a shard from less than k others. */
 const LOCAL_CODES = ['lrc', 'shec', 'clay'];
@@ -25,19 +25,23 @@ export function dumpNotices(dumps: Dumps, dumped: Dumped, changed: Cluster): rea
   const isUnlisted = (osd: number) => map.osds.has(osd) && !osdDf.get(osd)?.capacityBytes;
   return [
     ...(isStretched(dumps.osdDump) ? [notice('stretch-mode', 'decisive', {})] : []),
-    ...counting('mapped-otherwise', 'decisive', mappedOtherwise),
-    ...counting('unsized', 'decisive', pgs.filter(({ id }) => pgDump && pgDump.get(id)?.bytes === undefined).length),
-    ...counting('recovering', 'decisive', pgs.filter(isRecovering).length),
-    ...counting('peering', 'decisive', pgs.filter(({ state }) => state.includes('peering')).length),
-    ...counting('backfilling', 'detail', pgs.filter(({ state }) => state.includes('backfilling')).length),
-    ...counting('no-states', 'decisive', pgDump ? 0 : [...map.osds.values()].filter(({ isUp }) => !isUp).length),
-    ...counting('straws', 'decisive', pgDump ? 0 : ambiguousStraws(crushDump).length),
-    ...counting(
+    ...countNotices('mapped-otherwise', 'decisive', mappedOtherwise),
+    ...countNotices(
+      'unsized',
+      'decisive',
+      pgs.filter(({ id }) => pgDump && pgDump.get(id)?.bytes === undefined).length,
+    ),
+    ...countNotices('recovering', 'decisive', pgs.filter(isRecovering).length),
+    ...countNotices('peering', 'decisive', pgs.filter(({ state }) => state.includes('peering')).length),
+    ...countNotices('backfilling', 'detail', pgs.filter(({ state }) => state.includes('backfilling')).length),
+    ...countNotices('no-states', 'decisive', pgDump ? 0 : [...map.osds.values()].filter(({ isUp }) => !isUp).length),
+    ...countNotices('straws', 'decisive', pgDump ? 0 : ambiguousStraws(crushDump).length),
+    ...countNotices(
       'down',
       'decisive',
       [...changed.map.osds.values()].filter(({ isUp, reweight }) => !isUp && reweight > 0).length,
     ),
-    ...counting('guessed-size', 'decisive', inService(changed).filter(({ id }) => isUnlisted(id)).length),
+    ...countNotices('guessed-size', 'decisive', inService(changed).filter(({ id }) => isUnlisted(id)).length),
     ...sizeNotices(dumps, dumped),
     ...oldCopyNotices(dumps, dumped),
     ...poolNotices(dumps, changed),
@@ -46,7 +50,7 @@ export function dumpNotices(dumps: Dumps, dumped: Dumped, changed: Cluster): rea
 
 function sizeNotices({ osdDf }: Dumps, { map, pgs }: Dumped): readonly Notice[] {
   const listed = (osds: readonly number[]) =>
-    liveOf(osds, map)
+    upOsds(osds, map)
       .flatMap((osd) => osdDf.get(osd) ?? [])
       .filter(({ capacityBytes }) => capacityBytes > 0);
   const poolBytes = sumSimple(pgs.map((pg) => listed(pg.before).length * pg.diskBytes));
@@ -63,12 +67,12 @@ function oldCopyNotices({ osdDf }: Dumps, { map, pgs }: Dumped): readonly Notice
   for (const { before, osds, state, diskBytes } of pgs)
     for (const osd of new Set(state.includes('backfill') ? [...before, ...osds] : before))
       held.set(osd, (held.get(osd) ?? 0) + diskBytes);
-  const beyond = liveOf([...osdDf.keys()], map).flatMap((osd) => {
+  const beyond = upOsds([...osdDf.keys()], map).flatMap((osd) => {
     const { capacityBytes = 0, usedBytes = 0, metadataBytes = 0 } = osdDf.get(osd) ?? {};
     return capacityBytes > 0 ? { osd, share: (usedBytes - metadataBytes - (held.get(osd) ?? 0)) / capacityBytes } : [];
   });
   const usual = median(beyond.map(({ share }) => share));
-  const odd = beyond.filter(({ share }) => share - usual > MIN_OLD_SHARE).sort((a, b) => b.share - a.share);
+  const odd = beyond.filter(({ share }) => share - usual > MIN_STRAY_DATA_SHARE).sort((a, b) => b.share - a.share);
   if (odd[0] === undefined) return [];
   const facts = { disks: odd.map(({ osd }) => osdName(osd)), percent: 100 * (odd[0].share - usual) };
   return [notice('old-copies', 'decisive', facts)];

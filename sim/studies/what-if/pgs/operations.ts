@@ -22,15 +22,15 @@ export interface Operation {
   readonly back?: { readonly osds: readonly number[]; readonly commands: readonly string[] };
 }
 
-function marking(state: 'in' | 'out', osds: readonly number[]): readonly string[] {
+function markCommands(state: 'in' | 'out', osds: readonly number[]): readonly string[] {
   return osds.length > 0 ? [`ceph osd ${state} ${osds.join(' ')}`] : [];
 }
 
-export function reweighting(start: OsdMap, osds: readonly number[], factor: number): Operation {
+export function reweightOperation(start: OsdMap, osds: readonly number[], factor: number): Operation {
   const apply = (map: OsdMap) => withReweight(map, osds, factor);
   if (factor === 0 || osds.length === 0) {
     const wereIn = osds.filter((osd) => start.osds.get(osd)?.reweight);
-    return { apply, commands: marking('out', osds), back: { osds, commands: marking('in', wereIn) } };
+    return { apply, commands: markCommands('out', osds), back: { osds, commands: markCommands('in', wereIn) } };
   }
   const weights = JSON.stringify(Object.fromEntries(osds.map((osd) => [osd, `${Math.trunc(factor * FULL_WEIGHT)}`])));
   return {
@@ -39,22 +39,22 @@ export function reweighting(start: OsdMap, osds: readonly number[], factor: numb
   };
 }
 
-export function losing(osds: readonly number[]): Operation {
-  return { apply: (map) => withLost(map, osds), commands: marking('out', osds) };
+export function loseOperation(osds: readonly number[]): Operation {
+  return { apply: (map) => withLost(map, osds), commands: markCommands('out', osds) };
 }
 
-export function removing(start: OsdMap, target: string): Operation {
+export function removeOperation(start: OsdMap, target: string): Operation {
   const { id, name } = findTarget('--remove', target, targetsIn(start));
   const osds = osdsOf(start, '--remove', target);
   return {
     apply: (map) => withoutWeight(map, osds),
     commands: [`ceph osd crush ${id < 0 ? 'reweight-subtree' : 'reweight'} ${quoted(name)} 0`],
-    back: { osds, commands: osds.flatMap((osd) => restoringWeights(start, osd)) },
+    back: { osds, commands: osds.flatMap((osd) => restoreWeightCommands(start, osd)) },
   };
 }
 
 /** `ceph osd crush reweight` overwrites the OSD's values in weight sets, so these follow it. */
-function restoringWeights({ crush, pools }: OsdMap, osd: number): readonly string[] {
+function restoreWeightCommands({ crush, pools }: OsdMap, osd: number): readonly string[] {
   const host = realBuckets(crush).find(({ items }) => items.some(({ id }) => id === osd));
   if (host === undefined) return [];
   const at = host.items.findIndex(({ id }) => id === osd);
@@ -70,7 +70,7 @@ function restoringWeights({ crush, pools }: OsdMap, osd: number): readonly strin
   return [`ceph osd crush reweight ${osdName(osd)} ${printed(host.items[at]?.weight)}`, ...inSets];
 }
 
-export function splitting(pool: Pool, count: number): Operation {
+export function splitOperation(pool: Pool, count: number): Operation {
   const apply = (map: OsdMap) => {
     const others = map.pools.filter(({ id }) => id !== pool.id);
     const most = others.reduce((left, { pgs, target }) => left - Math.max(pgs, target.pgs), MAX_PGS);

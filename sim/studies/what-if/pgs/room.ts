@@ -3,7 +3,7 @@ import { groupBy } from '../../../collections.ts';
 import { type Block, placesIn } from '../../../topology/ceph/osd-map/pool-rule.ts';
 import { type Cluster, type Disk, inService, type Pg } from './cluster.ts';
 import { Fills } from './fills.ts';
-import { Junction, shortfall } from './max-flow.ts';
+import { FlowNode, maxFlowShortfall } from './max-flow.ts';
 import { isLost, isTooFull, type Move } from './moves.ts';
 
 /**
@@ -13,11 +13,11 @@ import { isLost, isTooFull, type Move } from './moves.ts';
  */
 export function bytesMissing(cluster: Cluster, end: Fills): number {
   const { disks, pgs, limit } = cluster;
-  const source = new Junction();
-  const sink = new Junction();
+  const source = new FlowNode();
+  const sink = new FlowNode();
   const spaceOf = (disk: Disk) => ({
     osd: disk.id,
-    junction: new Junction(),
+    junction: new FlowNode(),
     bytes: Math.round((limit - end.of(disk)) * disk.capacityBytes),
   });
   const spaces = new Map(inService(cluster).map((disk) => [disk.id, spaceOf(disk)]));
@@ -34,31 +34,31 @@ export function bytesMissing(cluster: Cluster, end: Fills): number {
       }
     const oneOfEach = sumSimple(own.map(({ diskBytes }) => diskBytes));
     const branch = (
-      from: Junction,
+      from: FlowNode,
       below: readonly ReturnType<typeof spaceOf>[],
       [level, ...deeper]: Block['levels'],
     ) => {
-      if (level === undefined) for (const { junction } of below) from.feed(oneOfEach, junction);
+      if (level === undefined) for (const { junction } of below) from.addArc(oneOfEach, junction);
       else
         for (const domain of groupBy(below, ({ osd }) => level.domains.get(osd)?.id ?? osd).values())
-          branch(from.feed(oneOfEach * placesIn(deeper)), domain, deeper);
+          branch(from.addArc(oneOfEach * placesIn(deeper)), domain, deeper);
     };
     for (const [{ osds, levels }, bytes] of demands)
       branch(
-        source.feed(bytes),
+        source.addArc(bytes),
         [...spaces.values()].filter(({ osd }) => osds.has(osd)),
         levels,
       );
   }
-  for (const { junction, bytes } of spaces.values()) junction.feed(Math.max(0, bytes), sink);
-  return shortfall(source, sink) + sumSimple(Array.from(spaces.values(), ({ bytes }) => Math.max(0, -bytes)));
+  for (const { junction, bytes } of spaces.values()) junction.addArc(Math.max(0, bytes), sink);
+  return maxFlowShortfall(source, sink) + sumSimple(Array.from(spaces.values(), ({ bytes }) => Math.max(0, -bytes)));
 }
 
 /**
  * The PGs that never find room on all their targets, though every other backfill ends first. Ceph reserves more than a
  * shard's size, so where it has refused a PG, a target must get emptier before that PG counts as free.
  */
-export function blockedPgs(cluster: Cluster, moves: readonly Move[], dumped: readonly Pg[]): number {
+export function countBlockedPgs(cluster: Cluster, moves: readonly Move[], dumped: readonly Pg[]): number {
   const fills = new Fills(cluster);
   const start = new Fills(cluster);
   const refused = new Map(dumped.filter(isTooFull).map(({ id, osds }) => [id, osds.join()]));

@@ -2,7 +2,7 @@ import { sumSimple } from 'simple-statistics';
 import { pairsFor, withUpmap } from '../../../topology/ceph/osd-map/pg-mapping.ts';
 import type { Cluster, Disk, Pg } from '../pgs/cluster.ts';
 import { Fills } from '../pgs/fills.ts';
-import { allMoves, heldBefore } from '../pgs/moves.ts';
+import { allMoves, alreadyHoldsShard } from '../pgs/moves.ts';
 import { canMoveSingly } from './move-order.ts';
 import type { Scope } from './scope.ts';
 
@@ -31,23 +31,25 @@ interface Step {
  * A pool is full when its fullest disk is, so each point off that disk frees a point of its whole group. Without a goal
  * the plan ends where further moves would copy more bytes than they free.
  */
-export function balanced(cluster: Cluster, scope: Scope): Cluster {
+export function balanceCluster(cluster: Cluster, scope: Scope): Cluster {
   const { goal } = scope;
   const planner = new Planner(cluster, scope);
-  planner.untangle([...scope.disks]);
+  planner.avoidShardSwaps([...scope.disks]);
   // A group comes before those within it, whose moves then cannot raise its peak.
-  const groups = groupsOf(scope).sort((a, b) => planner.fills.peak(b) - planner.fills.peak(a) || b.length - a.length);
+  const groups = diskGroupsOf(scope).sort(
+    (a, b) => planner.fills.peak(b) - planner.fills.peak(a) || b.length - a.length,
+  );
   for (const group of groups) {
     const capacityBytes = sumSimple(group.map((disk) => disk.capacityBytes));
-    planner.level(group, goal ?? 0, goal === undefined ? 1 / capacityBytes : 0);
+    planner.lowerPeakFill(group, goal ?? 0, goal === undefined ? 1 / capacityBytes : 0);
     // One disk that cannot be relieved must not leave others above the limit.
-    planner.cap(group, Math.max(cluster.limit, goal ?? 0));
+    planner.bringBelowLimit(group, Math.max(cluster.limit, goal ?? 0));
   }
-  return { ...cluster, pgs: cluster.pgs.map((pg) => planner.planned(pg)) };
+  return { ...cluster, pgs: cluster.pgs.map((pg) => planner.withPlannedUpmap(pg)) };
 }
 
 /** The sets of disks that rules take. A pool of tiny shards, such as the manager's, joins no others into one. */
-function groupsOf({ pgs, disks }: Scope): Disk[][] {
+function diskGroupsOf({ pgs, disks }: Scope): Disk[][] {
   const smallest = Math.min(...disks.map(({ capacityBytes }) => capacityBytes));
   const blocks = new Set(
     pgs.filter((pg) => pg.diskBytes >= MIN_SHARD_SHARE * smallest).flatMap(({ rule }) => rule.blocks),
@@ -81,14 +83,14 @@ class Planner {
   }
 
   /** The PG as Ceph maps it with the planned entry. */
-  planned(pg: Pg): Pg {
+  withPlannedUpmap(pg: Pg): Pg {
     const osds = this.#shardsOf.get(pg)?.[0]?.osds ?? pg.osds;
-    const isSame = osds.every((osd, position) => heldBefore({ ...pg, before: pg.osds }, position, osd));
+    const isSame = osds.every((osd, position) => alreadyHoldsShard({ ...pg, before: pg.osds }, position, osd));
     return isSame ? pg : { ...pg, ...withUpmap(pg, pairsFor(pg.raw, osds) ?? pg.pairs, this.#cluster.map) };
   }
 
   /** Where CRUSH makes shards trade places, keeps all but those that must leave their disks, if pairs can do that. */
-  untangle(usable: Disk[]): void {
+  avoidShardSwaps(usable: Disk[]): void {
     const { disks } = this.#cluster;
     for (const [pg, shards] of this.#shardsOf) {
       if (pg.before.length !== pg.osds.length || canMoveSingly(pg, disks)) continue;
@@ -116,7 +118,7 @@ class Planner {
    *
    * @param price - The drop of the fullest disk that is worth one byte.
    */
-  level(group: Disk[], goal: number, price: number): void {
+  lowerPeakFill(group: Disk[], goal: number, price: number): void {
     let best = this.fills.peak(group);
     let unpaid: Step[] = [];
     for (;;) {
@@ -134,9 +136,10 @@ class Planner {
   }
 
   /** Brings as many disks as possible below `limit`. */
-  cap(group: Disk[], limit: number): void {
+  bringBelowLimit(group: Disk[], limit: number): void {
     for (const disk of this.#emptiestFirst(group).toReversed())
-      while (this.fills.of(disk) > limit) if (!this.#shed(disk, this.#emptiestFirst(group), limit, limit)) break;
+      while (this.fills.of(disk) > limit)
+        if (!this.#moveOneShard(disk, this.#emptiestFirst(group), limit, limit)) break;
   }
 
   #emptiestFirst(group: Disk[]): readonly Disk[] {
@@ -146,13 +149,13 @@ class Planner {
   /** Takes a shard off a disk, and leaves every disk that it touches below the old fill of this one. */
   #relieve(disk: Disk, targets: readonly Disk[], goal: number): readonly Step[] {
     const fill = this.fills.of(disk);
-    const direct = this.#shed(disk, targets, goal, goal) ?? this.#shed(disk, targets, goal, fill);
+    const direct = this.#moveOneShard(disk, targets, goal, goal) ?? this.#moveOneShard(disk, targets, goal, fill);
     if (direct) return [direct];
-    const shards = this.#movable(disk);
-    const detours = targets.filter((to) => shards.some((shard) => this.#allows({ shard, from: disk, to })));
+    const shards = this.#movableShards(disk);
+    const detours = targets.filter((to) => shards.some((shard) => this.#isStepAllowed({ shard, from: disk, to })));
     for (const detour of detours.slice(0, MAX_DETOURS)) {
-      const room = this.#shed(detour, targets, 0, fill);
-      const step = room && this.#shed(disk, [detour], goal, fill);
+      const room = this.#moveOneShard(detour, targets, 0, fill);
+      const step = room && this.#moveOneShard(disk, [detour], goal, fill);
       if (room && step) return [room, step];
       if (room) this.#undo(room);
     }
@@ -160,19 +163,21 @@ class Planner {
   }
 
   /** Moves one shard to a disk that stays below `ceiling`. `targets` has the emptiest first. */
-  #shed(from: Disk, targets: readonly Disk[], goal: number, ceiling: number): Step | undefined {
+  #moveOneShard(from: Disk, targets: readonly Disk[], goal: number, ceiling: number): Step | undefined {
     const excess = (this.fills.of(from) - goal) * from.capacityBytes;
-    const isSettled = ({ pg, position }: Shard) => Number(heldBefore(pg, position, from.id));
+    const isSettled = ({ pg, position }: Shard) => Number(alreadyHoldsShard(pg, position, from.id));
     // Shards that must move anyway cost nothing. Then comes the smallest that reaches the goal, or else the largest.
     const misfit = ({ pg: { diskBytes } }: Shard) => (diskBytes >= excess ? -1 / diskBytes : 1 / diskBytes);
-    for (const shard of this.#movable(from).sort((a, b) => isSettled(a) - isSettled(b) || misfit(a) - misfit(b))) {
+    for (const shard of this.#movableShards(from).sort(
+      (a, b) => isSettled(a) - isSettled(b) || misfit(a) - misfit(b),
+    )) {
       const to = this.#targetOf(shard, from, targets, ceiling);
       if (to) return this.#apply({ shard, from, to });
     }
     return undefined;
   }
 
-  #movable({ id, capacityBytes }: Disk): Shard[] {
+  #movableShards({ id, capacityBytes }: Disk): Shard[] {
     return [...(this.#shardsOn.get(id) ?? [])].filter(({ pg }) => pg.diskBytes >= MIN_SHARD_SHARE * capacityBytes);
   }
 
@@ -180,8 +185,10 @@ class Planner {
   #targetOf(shard: Shard, from: Disk, targets: readonly Disk[], ceiling: number): Disk | undefined {
     const { pg, position } = shard;
     const takes = (to: Disk, below: number) =>
-      this.fills.of(to, pg.diskBytes) < below && this.#allows({ shard, from, to });
-    const holders = pg.before.filter((osd) => heldBefore(pg, position, osd)).map((osd) => this.#cluster.disks.get(osd));
+      this.fills.of(to, pg.diskBytes) < below && this.#isStepAllowed({ shard, from, to });
+    const holders = pg.before
+      .filter((osd) => alreadyHoldsShard(pg, position, osd))
+      .map((osd) => this.#cluster.disks.get(osd));
     const home = holders.find((to) => to && takes(to, ceiling) && targets.includes(to));
     if (home) return home;
     let best: Disk | undefined;
@@ -193,7 +200,7 @@ class Planner {
     return best;
   }
 
-  #allows(step: Step): boolean {
+  #isStepAllowed(step: Step): boolean {
     const { shard, from, to } = step;
     const { pg, osds, position } = shard;
     if (addedBytes(step) > this.#bytesLeft || !pg.rule.keepsSpread(osds, from.id, to.id)) return false;
@@ -223,5 +230,7 @@ class Planner {
 
 /** 0 if the shard moves anyway, and negative if the step lets it stay. */
 function addedBytes({ shard: { pg, position }, from, to }: Step): number {
-  return pg.shardBytes * (Number(heldBefore(pg, position, from.id)) - Number(heldBefore(pg, position, to.id)));
+  return (
+    pg.shardBytes * (Number(alreadyHoldsShard(pg, position, from.id)) - Number(alreadyHoldsShard(pg, position, to.id)))
+  );
 }

@@ -27,7 +27,9 @@ export function crushFacts({ crush, pools }: OsdMap): readonly string[] {
   const rules = crush.rules.filter(({ rule_id }) => pools.some(({ rule }) => rule === rule_id));
   return [
     ...Object.entries(tunables).map(([name, value]) => fact(`tunable ${name}`, value)),
-    ...rules.map(({ rule_id, steps }) => fact(`rule ${rule_id}`, steps.map((step) => stepText(step, crush)).join(' '))),
+    ...rules.map(({ rule_id, steps }) =>
+      fact(`rule ${rule_id}`, steps.map((step) => formatRuleStep(step, crush)).join(' ')),
+    ),
     ...crush.buckets.map(({ id, type_id, alg, items }) =>
       fact(
         `bucket ${id}`,
@@ -43,7 +45,7 @@ export function crushFacts({ crush, pools }: OsdMap): readonly string[] {
   ];
 }
 
-function stepText({ op, item, num, type }: Crush['rules'][number]['steps'][number], { types }: Crush): string {
+function formatRuleStep({ op, item, num, type }: Crush['rules'][number]['steps'][number], { types }: Crush): string {
   return `${op}(${item ?? num},${types.find(({ name }) => name === type)?.type_id ?? 0})`;
 }
 

@@ -5,37 +5,37 @@ import { Fills } from '../pgs/fills.ts';
 import { allMoves, type Move, movesOf } from '../pgs/moves.ts';
 
 /** Where the shards of PGs lie while their moves are made one by one. */
-class Progress {
+class MoveProgress {
   readonly #osds = new Map<Pg, readonly number[]>();
 
   keepsRule(move: Move): boolean {
     const { pg, from, to } = move;
     const { rule, raw } = pg;
-    const osds = this.#now(pg);
+    const osds = this.#currentOsds(pg);
     if (from && rule.keepsSpread(osds, from.id, to.id)) return true;
     if (osds.includes(to.id)) return false;
-    if (osds.length < raw.length) return rule.isNoCloser(this.#after(move), pg.osds);
+    if (osds.length < raw.length) return rule.isNoCloser(this.#osdsAfter(move), pg.osds);
     // An old upmap entry may have broken the rule, which this move restores.
-    return rule.spreadOf(this.#after(move)) === rule.spreadOf(raw);
+    return rule.spreadOf(this.#osdsAfter(move)) === rule.spreadOf(raw);
   }
 
   apply(move: Move): void {
-    this.#osds.set(move.pg, this.#after(move));
+    this.#osds.set(move.pg, this.#osdsAfter(move));
   }
 
-  #now(pg: Pg): readonly number[] {
+  #currentOsds(pg: Pg): readonly number[] {
     return this.#osds.get(pg) ?? pg.before.filter((osd) => osd !== noItem);
   }
 
-  #after({ pg, from, to }: Move): readonly number[] {
-    const osds = this.#now(pg);
+  #osdsAfter({ pg, from, to }: Move): readonly number[] {
+    const osds = this.#currentOsds(pg);
     return from ? osds.with(osds.indexOf(from.id), to.id) : [...osds, to.id];
   }
 }
 
 /** False if only several moves together keep the rule, as when two shards trade hosts. */
 export function canMoveSingly(pg: Pg, disks: Cluster['disks']): boolean {
-  const progress = new Progress();
+  const progress = new MoveProgress();
   const open = new Set(movesOf(pg, disks));
   for (;;) {
     const next = [...open].find((move) => progress.keepsRule(move));
@@ -53,7 +53,7 @@ export function orderedMoves(cluster: Cluster): readonly Move[] {
   const moves = allMoves(cluster);
   const fills = new Fills(cluster);
   const final = new Fills(cluster, moves);
-  const progress = new Progress();
+  const progress = new MoveProgress();
   const batches = [...groupBy(moves, ({ pg }) => pg)].flatMap(([pg, own]) =>
     canMoveSingly(pg, cluster.disks) ? own.map((move) => [move]) : [own],
   );

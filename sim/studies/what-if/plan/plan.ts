@@ -2,11 +2,11 @@ import { notice } from '../../../notices/notice.ts';
 import { isAtLeast } from '../../../topology/ceph/osd-map/osd-map.ts';
 import type { Cluster } from '../pgs/cluster.ts';
 import { Fills } from '../pgs/fills.ts';
-import type { Loaded } from '../pgs/load.ts';
+import type { LoadedCluster } from '../pgs/load.ts';
 import { allMoves, type Move } from '../pgs/moves.ts';
 import type { Question } from '../question.ts';
-import { counting, type Plan, totalsOf } from '../result.ts';
-import { balanced } from './balance.ts';
+import { countNotices, type Plan, totalsOf } from '../result.ts';
+import { balanceCluster } from './balance.ts';
 import { capacitiesOf } from './capacity.ts';
 import { canMoveSingly, orderedMoves } from './move-order.ts';
 import { scopeOf } from './scope.ts';
@@ -15,10 +15,10 @@ import { upmapScripts } from './scripts.ts';
 const MAX_CURVE_POINTS = 400;
 
 /** Plans a balance on top of the other changes. @throws UserError */
-export function planFor(loaded: Loaded, question: Question) {
+export function planBalance(loaded: LoadedCluster, question: Question) {
   const { cluster: changed, osdDump, change } = loaded;
   const scope = scopeOf(loaded, question);
-  const cluster = balanced(changed, scope);
+  const cluster = balanceCluster(changed, scope);
   const moves = orderedMoves(cluster);
   const unplanned = allMoves(changed);
   const turns = new Map(moves.map(({ pg }, turn) => [pg, turn]));
@@ -52,10 +52,10 @@ export function planFor(loaded: Loaded, question: Question) {
       after: pause ? ['ceph osd unset nobackfill'] : [],
       beforeUndo: change.waysBack,
     },
-    curve: curveOf(cluster, moves),
+    curve: peakFillCurve(cluster, moves),
   };
   const notices = [
-    ...counting('unordered', 'detail', cluster.pgs.filter((pg) => !canMoveSingly(pg, cluster.disks)).length),
+    ...countNotices('unordered', 'detail', cluster.pgs.filter((pg) => !canMoveSingly(pg, cluster.disks)).length),
     ...(remapped.length > 0 && osdDump.fsid === undefined ? [notice('no-fsid', 'decisive', {})] : []),
   ];
   return {
@@ -67,7 +67,7 @@ export function planFor(loaded: Loaded, question: Question) {
   };
 }
 
-function curveOf(cluster: Cluster, moves: readonly Move[]): Plan['curve'] {
+function peakFillCurve(cluster: Cluster, moves: readonly Move[]): Plan['curve'] {
   const fills = new Fills(cluster);
   const stride = Math.ceil(moves.length / MAX_CURVE_POINTS);
   const curve = [{ bytes: 0, percent: 100 * fills.peak() }];

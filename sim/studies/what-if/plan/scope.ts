@@ -1,6 +1,6 @@
 import { type Disk, inService, type Pg } from '../pgs/cluster.ts';
-import type { Loaded } from '../pgs/load.ts';
-import { isLost, staysShort } from '../pgs/moves.ts';
+import type { LoadedCluster } from '../pgs/load.ts';
+import { isLost, staysUndersized } from '../pgs/moves.ts';
 import { findPool } from '../pgs/targets.ts';
 import { findNamed, type Question } from '../question.ts';
 
@@ -14,7 +14,7 @@ export interface Scope {
 }
 
 /** @throws UserError */
-export function scopeOf({ cluster, dumped }: Loaded, question: Question): Scope {
+export function scopeOf({ cluster, dumped }: LoadedCluster, question: Question): Scope {
   const { balance, maxBytes = Infinity } = question;
   const pools = question.pool?.map((name) => findPool('--pool', name, cluster.map)) ?? cluster.map.pools;
   const blocks = [
@@ -24,7 +24,7 @@ export function scopeOf({ cluster, dumped }: Loaded, question: Question): Scope 
   const only = question.class && findNamed('--class', question.class, used, (disk) => disk.deviceClass).deviceClass;
   const placed = new Map(dumped.map.pools.map(({ id, placedPgs }) => [id, placedPgs]));
   // A monitor drops the entry of a PG whose place a split is still to change. Moving a short PG would free nothing.
-  const isMovable = (pg: Pg) => pg.seed < (placed.get(pg.pool.id) ?? 0) && !staysShort(pg, cluster.disks);
+  const isMovable = (pg: Pg) => pg.seed < (placed.get(pg.pool.id) ?? 0) && !staysUndersized(pg, cluster.disks);
   return {
     goal: balance === true ? undefined : balance,
     pgs: cluster.pgs.filter(

@@ -1,10 +1,10 @@
 import { type OsdMap, osdName } from '../../../topology/ceph/osd-map/osd-map.ts';
 import { withEntriesOf } from '../../../topology/ceph/osd-map/pg-mapping.ts';
 import type { Cluster, Pg } from '../pgs/cluster.ts';
-import type { Loaded } from '../pgs/load.ts';
+import type { LoadedCluster } from '../pgs/load.ts';
 import { COMPARE_FACTS, crushFacts, fact, PRINT_FACTS, poolFacts, weightFacts } from './facts.ts';
 
-const TOOLS = String.raw`
+const SHELL_FUNCTIONS = String.raw`
 stop() { printf '%s: %s\n' "$0" "$1" >&2; exit 1; }
 warn() { printf '%s: warning: %s\n' "$0" "$1" >&2; }
 ask() { ceph "$@" -f json || stop "ceph $* failed, so the cluster cannot be checked."; }
@@ -14,46 +14,47 @@ expect() { { printf '%s\n--\n' "$facts"; cat; } | LC_ALL=C awk '${COMPARE_FACTS}
 `;
 
 /** Shell scripts by file name. Each checks the cluster, changes its upmap entries, and checks that they were kept. */
-export function upmapScripts(loaded: Loaded, cluster: Cluster, remapped: readonly Pg[]): Record<string, string> {
+export function upmapScripts(loaded: LoadedCluster, cluster: Cluster, remapped: readonly Pg[]): Record<string, string> {
   const planned = withEntriesOf(cluster.map, cluster.pgs);
   return { 'plan.sh': planScript(loaded, planned, remapped), 'undo.sh': undoScript(loaded, planned, remapped) };
 }
 
-function planScript({ osdDump, change, cluster }: Loaded, planned: OsdMap, remapped: readonly Pg[]): string {
+function planScript({ osdDump, change, cluster }: LoadedCluster, planned: OsdMap, remapped: readonly Pg[]): string {
   const changed = withEntriesOf(cluster.map, cluster.pgs);
   const ids = remapped.map(({ id }) => id);
   const targets = new Set(remapped.flatMap(({ osds, before }) => osds.filter((osd) => !before.includes(osd))));
   const advice = change.commands.length > 0 ? 'Run the commands of the answer first, or plan again.' : 'Plan again.';
-  return script(osdDump, 'Sets the upmap entries of a plan', [
-    refusal(`CRUSH is not as planned for. ${advice}`, crushFacts(planned)),
-    refusal(`The weights are not as planned for (65536 is 1). ${advice}`, weightFacts(planned)),
-    refusal(`The pools are not as planned for. ${advice}`, poolFacts(planned)),
-    refusal('Upmap entries have changed since the dump. Plan again.', [
-      ...ids.map((id) => entryFact(id, changed, planned, change.start)),
-      ...ids.map((id) => wholeFact(id, planned)),
+  return assembleScript(osdDump, 'Sets the upmap entries of a plan', [
+    preconditionCheck(`CRUSH is not as planned for. ${advice}`, crushFacts(planned)),
+    preconditionCheck(`The weights are not as planned for (65536 is 1). ${advice}`, weightFacts(planned)),
+    preconditionCheck(`The pools are not as planned for. ${advice}`, poolFacts(planned)),
+    preconditionCheck('Upmap entries have changed since the dump. Plan again.', [
+      ...ids.map((id) => upmapItemsFact(id, changed, planned, change.start)),
+      ...ids.map((id) => pgUpmapFact(id, planned)),
     ]),
-    refusal('Clients may be too old. See ceph features, then run: ceph osd set-require-min-compat-client luminous.', [
-      fact('oldest client allowed', 'luminous or later'),
-    ]),
-    check(
+    preconditionCheck(
+      'Clients may be too old. See ceph features, then run: ceph osd set-require-min-compat-client luminous.',
+      [fact('oldest client allowed', 'luminous or later')],
+    ),
+    factCheck(
       'warn',
       'nothing moves to an OSD while it is down.',
       Array.from(targets, (osd) => fact(`daemon of ${osdName(osd)}`, 'up')),
     ),
     'facts=$(ask balancer status | as_facts)',
-    refusal('The balancer is not off, and would undo the plan. Run: ceph balancer off.', [
+    preconditionCheck('The balancer is not off, and would undo the plan. Run: ceph balancer off.', [
       fact('balancer active', 'false'),
     ]),
     'set -e',
     `trap 'stop "The plan stopped half way. Run it again, or run undo.sh."' EXIT`,
-    ...ids.map((id) => commandFor(id, planned)),
+    ...ids.map((id) => upmapCommand(id, planned)),
     'trap - EXIT\n\nlook',
-    check(
+    factCheck(
       'stop',
       'The monitor dropped or cut these entries. Run undo.sh, or plan again.',
-      ids.map((id) => entryFact(id, planned)),
+      ids.map((id) => upmapItemsFact(id, planned)),
     ),
-    check('warn', 'entries of other PGs have changed since the dump, so the fills will differ from the answer.', [
+    factCheck('warn', 'entries of other PGs have changed since the dump, so the fills will differ from the answer.', [
       fact('upmap pairs', [...planned.upmapItems.values()].flat().length),
     ]),
     `echo 'The monitor kept each entry of the plan (${ids.length}).'`,
@@ -61,78 +62,78 @@ function planScript({ osdDump, change, cluster }: Loaded, planned: OsdMap, remap
 }
 
 /** A command that fails does not end it: the others still help, and the last check names what is left. */
-function undoScript({ osdDump, change, cluster }: Loaded, planned: OsdMap, remapped: readonly Pg[]): string {
+function undoScript({ osdDump, change, cluster }: LoadedCluster, planned: OsdMap, remapped: readonly Pg[]): string {
   const { start, emptied } = change;
   const lasting = change.lasting();
   const all = cluster.pgs.map(({ id }) => id);
-  const dropped = all.filter((id) => pairsOf(id, start) !== pairsOf(id, planned));
+  const dropped = all.filter((id) => formatUpmapPairs(id, start) !== formatUpmapPairs(id, planned));
   const ids = new Set([...remapped.map(({ id }) => id).reverse(), ...dropped]);
   const wholes = all.filter((id) => lasting.upmaps.has(id) && !planned.upmaps.has(id));
   const others = emptied.length > 1 ? all.filter((id) => lasting.upmapItems.has(id) && !ids.has(id)) : [];
-  return script(osdDump, 'Restores the upmap entries of the dump', [
-    refusal(
+  return assembleScript(osdDump, 'Restores the upmap entries of the dump', [
+    preconditionCheck(
       'Bring the drained disks in again first, as the answer says: until then the monitor drops their entries.',
       emptied.map((osd) => fact(osdName(osd), 'in')),
     ),
     // An entry cannot name a lost OSD once that is purged.
-    ...Array.from(ids, (id) => [...new Set([commandFor(id, start), commandFor(id, lasting)])].join(' || ')),
+    ...Array.from(ids, (id) => [...new Set([upmapCommand(id, start), upmapCommand(id, lasting)])].join(' || ')),
     ...wholes.map((id) => `ceph osd pg-upmap ${id} ${lasting.upmaps.get(id)?.join(' ')}`),
     others.length === 0
       ? ''
       : '\n# Disks that leave or return one at a time can make the monitor drop further entries.\n' +
         'has_entry() { case $facts in *"entry of $1:"*) ;; *) return 1 ;; esac; }',
-    ...others.map((id) => `has_entry ${id} || ${commandFor(id, lasting)}`),
+    ...others.map((id) => `has_entry ${id} || ${upmapCommand(id, lasting)}`),
     '\nlook',
-    check('stop', 'These entries are not restored. Bring CRUSH and weights back to the dump, and run this again.', [
-      ...Array.from(ids, (id) => entryFact(id, start, lasting)),
-      ...wholes.map((id) => wholeFact(id, lasting)),
+    factCheck('stop', 'These entries are not restored. Bring CRUSH and weights back to the dump, and run this again.', [
+      ...Array.from(ids, (id) => upmapItemsFact(id, start, lasting)),
+      ...wholes.map((id) => pgUpmapFact(id, lasting)),
     ]),
-    check(
+    factCheck(
       'warn',
       'these entries differ from the dump: another change has altered them, or rules them out.',
-      [...dropped, ...others].map((id) => entryFact(id, start)),
+      [...dropped, ...others].map((id) => upmapItemsFact(id, start)),
     ),
     `echo 'The plan is undone.'`,
   ]);
 }
 
-function script({ epoch, fsid }: Loaded['osdDump'], purpose: string, parts: readonly string[]): string {
+function assembleScript({ epoch, fsid }: LoadedCluster['osdDump'], purpose: string, parts: readonly string[]): string {
   const head = [
     '#!/bin/sh',
     `# ${purpose}, from epoch ${epoch} of the OSD map. It may be run again.`,
     '# It checks the cluster before and after. To see what it changes: grep "ceph osd .*upmap"',
-    TOOLS,
+    SHELL_FUNCTIONS,
     'look',
     fsid === undefined
       ? `warn 'the dump had no fsid, so this may be another cluster.'`
-      : refusal('This is another cluster than that of the dump.', [fact('fsid', fsid)]),
-    refusal('The output of ceph cannot be read.', [fact('OSD map', 'whole')]),
+      : preconditionCheck('This is another cluster than that of the dump.', [fact('fsid', fsid)]),
+    preconditionCheck('The output of ceph cannot be read.', [fact('OSD map', 'whole')]),
   ];
   return `${[...head, ...parts].filter(Boolean).join('\n')}\n`;
 }
 
-function refusal(reason: string, facts: readonly string[]): string {
-  return check('stop', `${reason} Nothing was changed.`, facts);
+function preconditionCheck(reason: string, facts: readonly string[]): string {
+  return factCheck('stop', `${reason} Nothing was changed.`, facts);
 }
 
-function check(otherwise: 'stop' | 'warn', reason: string, facts: readonly string[]): string {
+function factCheck(otherwise: 'stop' | 'warn', reason: string, facts: readonly string[]): string {
   return facts.length === 0 ? '' : `expect <<'END' || ${otherwise} '${reason}'\n${facts.join('\n')}\nEND\n`;
 }
 
-function pairsOf(pg: string, { upmapItems }: OsdMap): string {
+function formatUpmapPairs(pg: string, { upmapItems }: OsdMap): string {
   return (upmapItems.get(pg) ?? []).map(({ from, to }) => `${from} ${to}`).join(' ');
 }
 
-function entryFact(pg: string, ...maps: readonly OsdMap[]): string {
-  return fact(`entry of ${pg}`, ...maps.map((map) => pairsOf(pg, map)));
+function upmapItemsFact(pg: string, ...maps: readonly OsdMap[]): string {
+  return fact(`entry of ${pg}`, ...maps.map((map) => formatUpmapPairs(pg, map)));
 }
 
-function wholeFact(pg: string, { upmaps }: OsdMap): string {
+function pgUpmapFact(pg: string, { upmaps }: OsdMap): string {
   return fact(`pg_upmap of ${pg}`, upmaps.get(pg)?.join(' ') ?? '');
 }
 
 /** The command replaces the whole entry of a PG, so it repeats the pairs that stay. */
-function commandFor(pg: string, map: OsdMap): string {
-  const pairs = pairsOf(pg, map);
+function upmapCommand(pg: string, map: OsdMap): string {
+  const pairs = formatUpmapPairs(pg, map);
   return pairs === '' ? `ceph osd rm-pg-upmap-items ${pg}` : `ceph osd pg-upmap-items ${pg} ${pairs}`;
 }

@@ -15,10 +15,10 @@ import { quoted } from '../../../experiment/runner/command.ts';
 import { type Notice, notice } from '../../../notices/notice.ts';
 import type { Question } from '../question.ts';
 import { type Bottleneck, fullestFirst, type Plan, type WhatIf } from '../result.ts';
-import { failingHosts, growthPicture, growthTable } from './growth.ts';
-import { findingsOf } from './headline.ts';
-import { methodOf } from './method.ts';
-import { changesOf, fill, partitions, timesOf } from './phrases.ts';
+import { describeFailingHosts, growthPicture, growthTable } from './growth.ts';
+import { headlineAndReason } from './headline.ts';
+import { describeMethod } from './method.ts';
+import { describeChanges, formatDurationRange, formatFill, formatPartitionCount } from './phrases.ts';
 import { planPicture } from './pictures.ts';
 
 const MAX_POOL_ROWS = 6;
@@ -27,7 +27,7 @@ const MAX_DISK_ROWS = 8;
 
 /** @param scripts - The paths of the plan and of its undoing, if there is a plan. */
 export function whatIfStudy(result: WhatIf, question: Question, command: string, scripts: readonly string[]): Study {
-  const changes = changesOf(question);
+  const changes = describeChanges(question);
   const { plan, growth, disks, fits, placement } = result;
   const isStill = changes === '' && result.shardsToMove === 0;
   const fullest = { title: 'The fullest disks', ...diskTable(result, isStill) };
@@ -42,12 +42,12 @@ export function whatIfStudy(result: WhatIf, question: Question, command: string,
   return {
     subject: `${basename(question.cluster)}: ${counted(old.length, 'disk')} on ${counted(hosts, 'host')}`,
     question: asked === '' ? `What is the effect of ${changes}?` : `${asked}${changes && ` after ${changes}`}?`,
-    ...findingsOf(result, question),
+    ...headlineAndReason(result, question),
     notices: [...result.notices, ...secondWaveNotices(result)],
     keyFigures: keyFiguresOf(result),
     table,
     ...(table === fullest && { briefRows: fullest.rows.slice(0, BRIEF_DISK_ROWS) }),
-    ...(growth ? { picture: growthPicture(growth) } : fits !== null && { disks: panelsOf(result, changes) }),
+    ...(growth ? { picture: growthPicture(growth) } : fits !== null && { disks: diskPanels(result, changes) }),
     details: [...tables, ...(plan ? [capacityTable(plan), planPicture(plan)] : [])],
     more: [
       ...underWayNotes(result),
@@ -55,9 +55,9 @@ export function whatIfStudy(result: WhatIf, question: Question, command: string,
       healthNote(result),
       ...durationNotes(result),
       ...latencyNotes(result),
-      ...methodOf(result, question),
+      ...describeMethod(result, question),
     ],
-    steps: stepsOf(result, scripts),
+    steps: planSteps(result, scripts),
     command,
   };
 }
@@ -79,20 +79,20 @@ function keyFiguresOf(result: WhatIf): readonly KeyFigure[] {
     return [
       ahead('First disk at the limit', growth.daysToLimit, growth.disk),
       ...(growth.hostLoss
-        ? [ahead('A host’s loss stops fitting', growth.hostLoss.days, failingHosts(growth.hostLoss))]
+        ? [ahead('A host’s loss stops fitting', growth.hostLoss.days, describeFailingHosts(growth.hostLoss))]
         : []),
       ...(shardsToMove > 0 ? [moves] : []),
     ];
-  const peak = { label: 'Fullest disk', value: fill(fullest.percent), note: shorten(fullest.name, 24) };
+  const peak = { label: 'Fullest disk', value: formatFill(fullest.percent), note: shorten(fullest.name, 24) };
   return [
     ...(fits === null ? [] : [{ ...peak, ...(disksOverLimit > 0 && { isBad: true as const }) }]),
     moves,
-    ...(duration ? [{ label: 'Time', value: timesOf(result) }] : []),
+    ...(duration ? [{ label: 'Time', value: formatDurationRange(result) }] : []),
   ];
 }
 
 /** Each group of disks has a panel to itself, the one with the fullest disk first. */
-function panelsOf({ disks }: WhatIf, changes: string): readonly DiskPanel[] {
+function diskPanels({ disks }: WhatIf, changes: string): readonly DiskPanel[] {
   const groups = groupBy(disks, ({ group }) => group);
   return Array.from(new Set(fullestFirst(disks).map(({ group }) => group)), (group) => {
     const own = groups.get(group) ?? [];
@@ -142,7 +142,7 @@ function capacityTable({ pools }: Plan) {
   };
 }
 
-function stepsOf({ plan }: WhatIf, [script, undo]: readonly string[]): NonNullable<Study['steps']> {
+function planSteps({ plan }: WhatIf, [script, undo]: readonly string[]): NonNullable<Study['steps']> {
   if (!plan || !script || !undo) return [];
   const { before, after, beforeUndo } = plan.commands;
   return [
@@ -179,7 +179,7 @@ function diskTable({ disks, fits }: WhatIf, isStill: boolean): Study['table'] {
       shorten(host),
       ...(fits === null ? [] : [formatBytes(capacityBytes)]),
       ...(isStill ? [percent] : [percentBefore, percent]).map((each) =>
-        fits === null ? formatBytes((capacityBytes * each) / 100) : fill(each),
+        fits === null ? formatBytes((capacityBytes * each) / 100) : formatFill(each),
       ),
     ]),
   };
@@ -199,8 +199,10 @@ function planNotes({ plan, fullest }: WhatIf): readonly string[] {
   const moved = without.bytesToMove > 0 ? `, after moving ${formatBytes(without.bytesToMove)}` : '';
   return [
     `The plan remaps ${counted(upmapEntries, 'PG')}. ` +
-      `Without it the fullest disk is at ${fill(without.fullestPercent)}${moved}`,
-    ...(reachedPercent < fullest.percent ? [`The disks that it may use end at ${fill(reachedPercent)} or less`] : []),
+      `Without it the fullest disk is at ${formatFill(without.fullestPercent)}${moved}`,
+    ...(reachedPercent < fullest.percent
+      ? [`The disks that it may use end at ${formatFill(reachedPercent)} or less`]
+      : []),
     'Usable is how much more a pool can store until a disk is full, if no other pool grows',
   ];
 }
@@ -208,7 +210,7 @@ function planNotes({ plan, fullest }: WhatIf): readonly string[] {
 function healthNote(result: WhatIf): string {
   const { degraded, inactive, unplaced } = result.health;
   const blocked = inactive > 0 ? `, ${formatNumber(inactive)} of them with too few shards to serve all requests` : '';
-  return `Degraded: ${partitions(degraded, result)}${blocked}. Without a place: ${partitions(unplaced, result)}`;
+  return `Degraded: ${formatPartitionCount(degraded, result)}${blocked}. Without a place: ${formatPartitionCount(unplaced, result)}`;
 }
 
 function durationNotes({ duration }: WhatIf): readonly string[] {
@@ -218,14 +220,14 @@ function durationNotes({ duration }: WhatIf): readonly string[] {
   return [
     ...cases.map(
       ({ ms, diskBytesPerS, bottleneck }) =>
-        `At ${formatBytes(diskBytesPerS)}/s a disk: ${formatMs(ms)}${bottleneck ? bottleneckText(bottleneck) : ''}`,
+        `At ${formatBytes(diskBytesPerS)}/s a disk: ${formatMs(ms)}${bottleneck ? describeBottleneck(bottleneck) : ''}`,
     ),
     `Assumed: these rates (--backfill-rate), ${counted(fast.backfillsPerDisk, 'backfill')} a disk (--max-backfills), ` +
       `${formatNumber((8 * fast.hostBytesPerS) / 1e9)} Gbit/s a host (--network)`,
   ];
 }
 
-function bottleneckText({ name, kind, work }: Bottleneck): string {
+function describeBottleneck({ name, kind, work }: Bottleneck): string {
   const verb = work?.direction === 'in' ? 'receives' : 'sends';
   const load = work ? ` ${verb} ${formatBytes(work.bytes)} (${formatMs(work.ms)})` : '';
   return `. Bottleneck: ${kind === 'link' ? 'the link of ' : ''}${shorten(name)}${load}`;

@@ -5,7 +5,7 @@ import type { Study } from '../../../../reports/answer/study.ts';
 import { groupBy } from '../../../collections.ts';
 import type { Question } from '../question.ts';
 import { type EachLoss, type Loss, verdictOf } from '../result.ts';
-import { changesOf, fill, isInDoubt } from './phrases.ts';
+import { describeChanges, formatFill, hasDoubtfulInput } from './phrases.ts';
 import { lossPicture } from './pictures.ts';
 
 const MAX_NAMED = 4;
@@ -14,7 +14,7 @@ const BRIEF_ROWS = 8;
 export function eachLossStudy(result: EachLoss, question: Question, command: string): Study {
   const { each, losses, limitPercent, notices } = result;
   const noun = each === 'osd' ? 'OSD' : each;
-  const changes = changesOf(question);
+  const changes = describeChanges(question);
   const count = (verdict: ReturnType<typeof verdictOf>) => losses.filter((loss) => verdictOf(loss) === verdict).length;
   const ofAll = (label: string, some: number, isBad: boolean) => ({
     label,
@@ -25,13 +25,13 @@ export function eachLossStudy(result: EachLoss, question: Question, command: str
     shorten(name),
     ...[lost, inactive, degraded, unplaced].map((pgs) => formatNumber(pgs, 12)),
     formatBytes(bytesToMove),
-    fullest.name === '' ? 'none' : fill(fullest.percent),
+    fullest.name === '' ? 'none' : formatFill(fullest.percent),
     fits ? 'yes' : 'no',
   ]);
   return {
     subject: `${basename(question.cluster)}: ${counted(losses.length, noun)}`,
     question: `Which ${noun} can be lost${changes && ` while ${changes}`}?`,
-    ...findingsOf(result, noun),
+    ...headlineAndReason(result, noun),
     notices,
     keyFigures: [
       ofAll('Can be lost without harm', count('safe'), false),
@@ -50,7 +50,7 @@ export function eachLossStudy(result: EachLoss, question: Question, command: str
   };
 }
 
-function findingsOf({ losses, limitPercent, notices }: EachLoss, noun: string): Pick<Study, 'headline' | 'why'> {
+function headlineAndReason({ losses, limitPercent, notices }: EachLoss, noun: string): Pick<Study, 'headline' | 'why'> {
   const [worst] = losses;
   if (worst === undefined) throw new RangeError(`there is no ${noun}`);
   const groups = groupBy(losses, verdictOf);
@@ -67,7 +67,7 @@ function findingsOf({ losses, limitPercent, notices }: EachLoss, noun: string): 
   };
   const name = shorten(worst.name);
   const { lost, inactive, unplaced } = worst.health;
-  const peak = `${shorten(worst.fullest.name)} would reach ${fill(worst.fullest.percent)}`;
+  const peak = `${shorten(worst.fullest.name)} would reach ${formatFill(worst.fullest.percent)}`;
   const limit = `the limit of ${formatNumber(limitPercent)} %`;
   const harm = unplaced > 0 ? 'would find no place for some shards' : 'would overfill a disk';
   const headlineAbout = (which: string) =>
@@ -75,7 +75,7 @@ function findingsOf({ losses, limitPercent, notices }: EachLoss, noun: string): 
       lost: `Data is lost if you lose ${which}`,
       inactive: `Your data survives, but PGs stop serving if you lose ${which}`,
       'no fit': `Your data survives the loss of ${which}, but its repair ${harm}`,
-      safe: `${isInDoubt({ notices }) ? 'It seems that you' : 'You'} can lose ${which}: the data stays available, and the repair fits`,
+      safe: `${hasDoubtfulInput({ notices }) ? 'It seems that you' : 'You'} can lose ${which}: the data stays available, and the repair fits`,
     })[verdict];
   const cause = {
     lost: `${counted(lost, 'PG')} would be lost`,

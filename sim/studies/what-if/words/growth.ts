@@ -10,37 +10,38 @@ import { firstThatFits } from '../../../../reports/answer/headline.ts';
 import type { Study, StudyPicture } from '../../../../reports/answer/study.ts';
 import { type GrowthRate, PERIOD_DAYS, type Question } from '../question.ts';
 import type { Growth, Stage, WhatIf } from '../result.ts';
-import { changesOf, fill, timesOf } from './phrases.ts';
+import { describeChanges, formatDurationRange, formatFill } from './phrases.ts';
 
 export function growthFindings(result: WhatIf, growth: Growth, question: Question) {
   const { rate, disk, daysToLimit, limitPercent, stages } = growth;
-  const when = `reaches ${formatNumber(limitPercent)} % ${inDays(daysToLimit)}`;
-  const premise = stages.length > 1 ? `, and after ${changesOf(question)},` : ',';
+  const when = `reaches ${formatNumber(limitPercent)} % ${formatDaysAhead(daysToLimit)}`;
+  const premise = stages.length > 1 ? `, and after ${describeChanges(question)},` : ',';
   const headline = firstThatFits(
-    `At ${rateOf(rate)}${premise} the first disk (${disk}) ${when}`,
-    `At ${rateOf(rate)}${premise} the first disk ${when}`,
-    `At ${rateOf(rate)}${stages.length > 1 ? ', and after this change,' : ','} the first disk ${when}`,
+    `At ${formatGrowthRate(rate)}${premise} the first disk (${disk}) ${when}`,
+    `At ${formatGrowthRate(rate)}${premise} the first disk ${when}`,
+    `At ${formatGrowthRate(rate)}${stages.length > 1 ? ', and after this change,' : ','} the first disk ${when}`,
   );
   const gains = stages.slice(1).map(({ name, daysToLimit: days }, i) => {
     const gained = days - (stages[i]?.daysToLimit ?? 0);
-    const subject = name === 'plan' ? 'the plan' : changesOf({ ...question, balance: undefined });
+    const subject = name === 'plan' ? 'the plan' : describeChanges({ ...question, balance: undefined });
     const amount = Math.abs(gained) < 1 ? 'no time' : formatDays(Math.abs(gained));
     return `${subject} ${gained <= -1 ? 'costs' : 'buys'} ${i > 0 && gained >= 1 ? 'another ' : ''}${amount}`;
   });
-  const moves = result.duration === null ? '' : `; ${formatBytes(result.bytesToMove)} move in ${timesOf(result)}`;
+  const moves =
+    result.duration === null ? '' : `; ${formatBytes(result.bytesToMove)} move in ${formatDurationRange(result)}`;
   const advice = growth.daysToAllFull > 1.1 * daysToLimit + 1 && !result.listing?.avoidsFullDisks;
   const hint = advice ? [`Evenly filled disks would last ${formatDays(growth.daysToAllFull)}: try --balance`] : [];
   return {
     headline,
-    why: [...(gains.length > 0 ? [capitalised(gains.join(', and ') + moves)] : hint), ...hostLossOf(growth)],
+    why: [...(gains.length > 0 ? [capitalised(gains.join(', and ') + moves)] : hint), ...describeHostLoss(growth)],
   };
 }
 
-function hostLossOf({ hostLoss }: Growth): readonly string[] {
+function describeHostLoss({ hostLoss }: Growth): readonly string[] {
   if (hostLoss === null) return [];
   const { days, isUnplaced, share } = hostLoss;
   const host = shorten(hostLoss.host);
-  if (days > 0) return [`The loss of a host stops fitting ${inDays(days)}, first that of ${host}`];
+  if (days > 0) return [`The loss of a host stops fitting ${formatDaysAhead(days)}, first that of ${host}`];
   const fails = isUnplaced ? 'cannot be repaired at any fill, since too few hosts are left' : 'does not fit even today';
   if (!share?.failing) return [`The loss of the worst host (${host}) ${fails}`];
   const { failing, hosts } = share;
@@ -49,19 +50,19 @@ function hostLossOf({ hostLoss }: Growth): readonly string[] {
 }
 
 /** The hosts whose loss does not fit today, or else the one whose loss stops fitting first. */
-export function failingHosts({ host, share }: NonNullable<Growth['hostLoss']>): string {
+export function describeFailingHosts({ host, share }: NonNullable<Growth['hostLoss']>): string {
   if (share === null || share.failing < 2) return shorten(host, 24);
   return share.failing === share.hosts ? 'any host' : `${share.failing} of ${share.hosts} hosts`;
 }
 
-function rateOf(rate: GrowthRate): string {
+function formatGrowthRate(rate: GrowthRate): string {
   const [period] = Object.entries(PERIOD_DAYS).find(([, days]) => days === rate.days) ?? [];
   return 'share' in rate
     ? `${formatPercent(rate.share, 4)} a ${period}`
     : `${formatBytes(rate.bytes)} a ${period} on the disks`;
 }
 
-function inDays(days: number): string {
+function formatDaysAhead(days: number): string {
   return days === 0 ? 'already' : `in ${formatDays(days)}`;
 }
 
@@ -73,9 +74,9 @@ export function growthTable({ stages }: Growth): Study['table'] {
     rows: stages.map(({ name, disk, percent, daysToLimit, hostLoss }) => [
       STAGE_NAMES[name],
       shorten(disk),
-      fill(percent),
-      inDays(daysToLimit),
-      hostLoss === null ? 'one host only' : `${inDays(hostLoss.days)} (${failingHosts(hostLoss)})`,
+      formatFill(percent),
+      formatDaysAhead(daysToLimit),
+      hostLoss === null ? 'one host only' : `${formatDaysAhead(hostLoss.days)} (${describeFailingHosts(hostLoss)})`,
     ]),
   };
 }

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { notice } from '../../../notices/notice.ts';
 import type { WhatIf } from '../result.ts';
 import { ask, SMALL } from '../testdata/clusters.ts';
-import { findingsOf } from './headline.ts';
+import { headlineAndReason } from './headline.ts';
 
 const question = { cluster: SMALL, drain: ['host:host03'] };
 const { result } = await ask(question);
@@ -17,5 +17,5 @@ it.each<[Partial<WhatIf>, RegExp]>([
   [{ health: { ...result.health, lost: 2, inactive: 2 } }, /^After draining host03, data is lost: .* 2 PGs$/],
   [{ disks: named('x'.repeat(200)) }, /^After draining host03, the data does not fit$/],
 ])('gives the worst news first, in a short headline: %#', (change, headline) => {
-  expect(findingsOf({ ...result, ...change }, question).headline).toMatch(headline);
+  expect(headlineAndReason({ ...result, ...change }, question).headline).toMatch(headline);
 });

@@ -11,51 +11,57 @@ import { firstThatFits } from '../../../../reports/answer/headline.ts';
 import type { Question } from '../question.ts';
 import { type DiskFill, fullestFirst, type WhatIf } from '../result.ts';
 import { growthFindings } from './growth.ts';
-import { changesOf, fill, isInDoubt, partitions, timesOf } from './phrases.ts';
+import { describeChanges, formatDurationRange, formatFill, formatPartitionCount, hasDoubtfulInput } from './phrases.ts';
 
 /** The answer and its reason. The worst comes first: lost, inactive, does not fit. */
-export function findingsOf(result: WhatIf, question: Question): { headline: string; why: readonly string[] } {
+export function headlineAndReason(result: WhatIf, question: Question): { headline: string; why: readonly string[] } {
   const { health, fits, growth } = result;
-  const changes = changesOf(question);
+  const changes = describeChanges(question);
   const after = (...wordings: string[]) => {
     const premise = changes === '' ? [] : [`after ${changes}, `, 'after this change, '];
     const all = wordings.flatMap((text) => [...premise, ''].map((start) => capitalised(start + text)));
     return firstThatFits(...all);
   };
-  const movement = movementOf(result);
-  const fit = fits === false ? `The data does not fit either: ${misfitOf(result, question)}` : fitOf(result, question);
+  const movement = describeMovement(result);
+  const fit =
+    fits === false
+      ? `The data does not fit either: ${explainWhyNoFit(result, question)}`
+      : describeFullestDisk(result, question);
   const state = result.placement === 'ceph' ? 'be inactive' : 'take no writes';
   if (health.lost > 0) {
-    const headline = after(`data is lost: too few shards are left of ${partitions(health.lost, result)}`);
-    const stopped = health.inactive > 0 ? `Another ${partitions(health.inactive, result)} would ${state}. ` : '';
+    const headline = after(`data is lost: too few shards are left of ${formatPartitionCount(health.lost, result)}`);
+    const stopped =
+      health.inactive > 0 ? `Another ${formatPartitionCount(health.inactive, result)} would ${state}. ` : '';
     return { headline, why: [stopped + (fits ? 'The rest fits' : fit), movement].filter(Boolean) };
   }
   if (health.inactive > 0) {
-    const headline = after(`${partitions(health.inactive, result)} would ${state}, with too few shards`);
+    const headline = after(`${formatPartitionCount(health.inactive, result)} would ${state}, with too few shards`);
     return { headline, why: [fit, movement].filter(Boolean) };
   }
   if (fits === false) {
-    const headline = after(`the data does not fit: ${misfitOf(result, question)}`, 'the data does not fit');
-    return { headline, why: [remedyOf(result, question), movement].filter(Boolean) };
+    const headline = after(`the data does not fit: ${explainWhyNoFit(result, question)}`, 'the data does not fit');
+    return { headline, why: [describeRemedy(result, question), movement].filter(Boolean) };
   }
   const blocked = result.notices.find((each) => each.kind === 'blocked')?.facts.count;
   if (blocked) {
-    const headline = after(`the data would fit, but ${partitions(blocked, result)} may stay in backfill_toofull`);
+    const headline = after(
+      `the data would fit, but ${formatPartitionCount(blocked, result)} may stay in backfill_toofull`,
+    );
     return { headline, why: [fit, movement].filter(Boolean) };
   }
   if (growth) {
     const { headline, why } = growthFindings(result, growth, question);
-    return { headline, why: [...why, latencyOf(result)].filter(Boolean) };
+    return { headline, why: [...why, describeLatency(result)].filter(Boolean) };
   }
-  return { headline: goodNewsOf(result, changes), why: [fit, latencyOf(result)].filter(Boolean) };
+  return { headline: successHeadline(result, changes), why: [fit, describeLatency(result)].filter(Boolean) };
 }
 
-function goodNewsOf(result: WhatIf, changes: string): string {
+function successHeadline(result: WhatIf, changes: string): string {
   const { shardsToMove, bytesToMove, fits, plan, fullest, underWay } = result;
   if (changes === '' && shardsToMove === 0) return 'No backfill is under way';
-  const moves = shardsToMove === 0 ? 'moves nothing' : `moves ${formatBytes(bytesToMove)}${spanOf(result)}`;
+  const moves = shardsToMove === 0 ? 'moves nothing' : `moves ${formatBytes(bytesToMove)}${describeDuration(result)}`;
   if (plan?.upmapEntries && changes === 'balancing' && fullest.percent < plan.without.fullestPercent) {
-    const fills = `from ${plan.without.fullestPercent.toFixed(1)} to ${fill(fullest.percent)}`;
+    const fills = `from ${plan.without.fullestPercent.toFixed(1)} to ${formatFill(fullest.percent)}`;
     const gain = `The plan takes the fullest disk ${fills}`;
     return firstThatFits(`${gain}, and ${moves}`, gain);
   }
@@ -64,25 +70,25 @@ function goodNewsOf(result: WhatIf, changes: string): string {
     changes === ''
       ? ['The backfill under way']
       : [changes, 'this change'].map((each) => capitalised(isMoving ? `${each}, with the backfill under way,` : each));
-  const verdict = fits && shardsToMove > 0 ? `${isInDoubt(result) ? 'seems to fit' : 'fits'}: it ` : '';
+  const verdict = fits && shardsToMove > 0 ? `${hasDoubtfulInput(result) ? 'seems to fit' : 'fits'}: it ` : '';
   return firstThatFits(...[...subjects, 'All together'].map((subject) => `${subject} ${verdict}${moves}`));
 }
 
-function spanOf(result: WhatIf): string {
+function describeDuration(result: WhatIf): string {
   if (result.duration === null) return '';
-  return ` in ${timesOf(result)}${result.notices.some(({ kind }) => kind === 'paused') ? ', once unpaused' : ''}`;
+  return ` in ${formatDurationRange(result)}${result.notices.some(({ kind }) => kind === 'paused') ? ', once unpaused' : ''}`;
 }
 
-function movementOf(result: WhatIf): string {
+function describeMovement(result: WhatIf): string {
   const { bytesToMove, fits, unfinished, placement } = result;
   if (bytesToMove === 0) return '';
   const premise = placement !== 'ceph' ? 'On evenkeel’s own placement, ' : fits ? '' : 'With enough room, ';
   const left = unfinished ? `, and ${formatBytes(unfinished.leftBytes)} are left` : '';
-  const latency = latencyOf(result, '; meanwhile');
-  return `${premise}${formatBytes(bytesToMove)} move${spanOf(result)}${left}${latency}`;
+  const latency = describeLatency(result, '; meanwhile');
+  return `${premise}${formatBytes(bytesToMove)} move${describeDuration(result)}${left}${latency}`;
 }
 
-function latencyOf({ latency }: WhatIf, meanwhile = 'Meanwhile'): string {
+function describeLatency({ latency }: WhatIf, meanwhile = 'Meanwhile'): string {
   if (latency === undefined) return '';
   const { before, during, requestsPerS } = latency;
   const where = `in evenkeel’s store at ${formatNumber(requestsPerS)} requests/s`;
@@ -92,7 +98,7 @@ function latencyOf({ latency }: WhatIf, meanwhile = 'Meanwhile'): string {
   return `${meanwhile} get p99 goes from ${formatMs(before.getP99Ms)} to ${formatMs(during.getP99Ms)}${failed}, ${where}`;
 }
 
-function fitOf(result: WhatIf, question: Question): string {
+function describeFullestDisk(result: WhatIf, question: Question): string {
   const { fits, placement, plan } = result;
   const [disk] = fullestFirst(result.disks);
   if (disk === undefined) return '';
@@ -100,27 +106,27 @@ function fitOf(result: WhatIf, question: Question): string {
   if (fits === null) return `${subject} ends with ${formatBytes((disk.capacityBytes * disk.percent) / 100)}`;
   const { balance, maxBytes } = question;
   const isShort = typeof balance === 'number' && (plan?.reachedPercent ?? disk.percent) > 100 * balance;
-  if (!isShort) return `${subject} ends at ${fill(disk.percent)}, below ${limitOf(result, disk, question)}`;
+  if (!isShort) return `${subject} ends at ${formatFill(disk.percent)}, below ${describeLimit(result, disk, question)}`;
   const within = maxBytes === undefined ? '' : ` within ${formatBytes(maxBytes)}`;
-  return `${subject} ends at ${fill(disk.percent)}: no move was found${within} that gets nearer to the goal of ${formatNumber(100 * balance, 4)} %`;
+  return `${subject} ends at ${formatFill(disk.percent)}: no move was found${within} that gets nearer to the goal of ${formatNumber(100 * balance, 4)} %`;
 }
 
-function limitOf({ listing }: WhatIf, { limitPercent }: Pick<DiskFill, 'limitPercent'>, { limit }: Question) {
+function describeLimit({ listing }: WhatIf, { limitPercent }: Pick<DiskFill, 'limitPercent'>, { limit }: Question) {
   const name = limit === undefined ? (listing?.limitName ?? 'Ceph’s limit') : 'your limit';
   return `${name} of ${formatNumber(limitPercent)} %`;
 }
 
-function misfitOf(result: WhatIf, question: Question): string {
+function explainWhyNoFit(result: WhatIf, question: Question): string {
   const { disks, health, unfinished } = result;
   const over = fullestFirst(disks).find(({ percent, limitPercent }) => percent > limitPercent);
   if (unfinished) return `it stops with ${formatBytes(unfinished.leftBytes)} left`;
   if (health.unplaced > 0 || over === undefined)
-    return `no disk is found for a shard of ${partitions(health.unplaced, result)}`;
-  const limit = result.listing ? `${formatNumber(over.limitPercent)} %` : limitOf(result, over, question);
-  return `${over.name} reaches ${fill(over.percent)}, above ${limit}`;
+    return `no disk is found for a shard of ${formatPartitionCount(health.unplaced, result)}`;
+  const limit = result.listing ? `${formatNumber(over.limitPercent)} %` : describeLimit(result, over, question);
+  return `${over.name} reaches ${formatFill(over.percent)}, above ${limit}`;
 }
 
-function remedyOf(result: WhatIf, question: Question): string {
+function describeRemedy(result: WhatIf, question: Question): string {
   const { disksOverLimit, bytesOverLimit, bytesMissing, health, unfinished, balanceFits, listing } = result;
   if (unfinished) return unfinished.why;
   if (health.unplaced > 0) return 'Too few failure domains with room are left for all shards: add a host';

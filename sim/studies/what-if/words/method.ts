@@ -12,8 +12,8 @@ const GROWTH_METHOD =
   'All data grows alike, so each disk gets the share of new data that it has of the old. A percentage compounds, ' +
   'and a size counts all copies. Days count from now, as if the moves took no time';
 
-export function methodOf(result: WhatIf, question: Question): readonly string[] {
-  const moves = result.placement === 'ceph' ? [...cephMethod(result, question)] : [LISTING_METHOD];
+export function describeMethod(result: WhatIf, question: Question): readonly string[] {
+  const moves = result.placement === 'ceph' ? [...describeCephMethod(result, question)] : [LISTING_METHOD];
   if (question.growth) moves.push(GROWTH_METHOD);
   if (result.latency === undefined) return moves;
   const { pool, windowMs } = result.latency;
@@ -26,7 +26,7 @@ export function methodOf(result: WhatIf, question: Question): readonly string[] 
   ];
 }
 
-function cephMethod({ hasRealSizes }: WhatIf, { add }: Question): readonly string[] {
+function describeCephMethod({ hasRealSizes }: WhatIf, { add }: Question): readonly string[] {
   return [
     'Each PG moves from its acting set to where Ceph maps it. A shard is one copy of a PG, or one of its ' +
       'erasure-coded parts. The data to move counts what is sent. A partly copied shard counts whole',

@@ -4,7 +4,7 @@ import type { Question } from '../question.ts';
 import type { WhatIf } from '../result.ts';
 
 /** Empty if the question names no change. */
-export function changesOf({
+export function describeChanges({
   drain,
   remove,
   lose,
@@ -20,9 +20,9 @@ export function changesOf({
       after && `changing to the maps in ${after}`,
       ...add.map(({ like, count }) => `adding ${counted(count, 'host')} like ${like}`),
       weights.length > 0 && `reweighting ${formatSome(weights)}`,
-      remove && `removing ${formatSome(bare(remove))}`,
-      drain && `draining ${formatSome(bare(drain))}`,
-      lose && `losing ${formatSome(bare(lose))}`,
+      remove && `removing ${formatSome(readableTargets(remove))}`,
+      drain && `draining ${formatSome(readableTargets(drain))}`,
+      lose && `losing ${formatSome(readableTargets(lose))}`,
       ...pgNum.map(({ pool, count }) => `splitting ${pool} into ${counted(count, 'PG')}`),
       balance && 'balancing',
     ].filter((change) => typeof change === 'string'),
@@ -30,7 +30,7 @@ export function changesOf({
 }
 
 /** `host:host03` reads as `host03`, and `rack:2` as `rack 2`. */
-function bare(targets: readonly string[]): string[] {
+function readableTargets(targets: readonly string[]): string[] {
   return targets.map((target) =>
     target.replace(/^(host|rack|zone|osd|disk):(.*)/s, (_, type, name) =>
       name.includes(type) ? name : `${type} ${name}`,
@@ -38,20 +38,20 @@ function bare(targets: readonly string[]): string[] {
   );
 }
 
-export function timesOf({ duration }: WhatIf): string {
+export function formatDurationRange({ duration }: WhatIf): string {
   return [...new Set(duration === null ? [] : [duration.fast.ms, duration.slow.ms].map(formatMs))].join(' to ');
 }
 
-export function partitions(count: number, { placement }: WhatIf): string {
+export function formatPartitionCount(count: number, { placement }: WhatIf): string {
   return counted(count, placement === 'ceph' ? 'PG' : 'partition');
 }
 
-export function fill(percent: number): string {
+export function formatFill(percent: number): string {
   return `${percent.toFixed(1)} %`;
 }
 
 /** These can overturn good news. */
-const DOUBTS: readonly NoticeKind[] = [
+const DOUBT_NOTICE_KINDS: readonly NoticeKind[] = [
   'stretch-mode',
   'mapped-otherwise',
   'peering',
@@ -61,6 +61,6 @@ const DOUBTS: readonly NoticeKind[] = [
   'sizes-disagree',
 ];
 
-export function isInDoubt({ notices }: Pick<WhatIf, 'notices'>): boolean {
-  return notices.some(({ kind }) => DOUBTS.includes(kind));
+export function hasDoubtfulInput({ notices }: Pick<WhatIf, 'notices'>): boolean {
+  return notices.some(({ kind }) => DOUBT_NOTICE_KINDS.includes(kind));
 }

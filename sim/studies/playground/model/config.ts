@@ -3,23 +3,23 @@ import type { Family } from '../../../experiment/scenario.ts';
 import type { Profile } from '../../../traffic/profile/schema.ts';
 
 /** All that a playground holds beside code: inputs of trials as JSON, and no result. */
-export interface Kit {
+export interface PlaygroundConfig {
   readonly name: string;
   /** The scenario as YAML, with the command line's settings, its imported cluster and its outages written out. */
   readonly yaml: string;
   readonly profiles: Readonly<Record<string, Profile>>;
-  readonly parts: readonly KitPart[];
+  readonly parts: readonly CustomPartInfo[];
   readonly choices: readonly Choice[];
   /** The variant that said in the comparison which nodes `hottest` stands for. */
   readonly scout: string | undefined;
   /** Whether a drain would start a long run, which the page does not play. */
   readonly hasImportedBytes: boolean;
-  readonly opening: Edits;
+  readonly initialEdits: Edits;
   readonly timing: Timing;
   /** The figure that decided the comparison, which the picture follows. */
   readonly figure: string;
   /** How `run` is started in the project. */
-  readonly run: string;
+  readonly runCommand: string;
 }
 
 /** The times of the first variant; of `downAfterMs`, the longest of all. */
@@ -31,7 +31,7 @@ export interface Timing {
 }
 
 /** A custom part. Its `file` is the path by which the YAML names it. */
-export interface KitPart extends Pick<PartOrigin, 'kind' | 'name' | 'file' | 'label'> {
+export interface CustomPartInfo extends Pick<PartOrigin, 'kind' | 'name' | 'file' | 'label'> {
   readonly namesNodes: boolean;
 }
 
@@ -39,7 +39,7 @@ export interface KitPart extends Pick<PartOrigin, 'kind' | 'name' | 'file' | 'la
 export interface Choice {
   readonly name: string;
   /** The name, quoted for the shell. */
-  readonly word: string;
+  readonly shellWord: string;
   readonly variant: string;
   readonly algorithm?: { readonly family: Family; readonly name: string; readonly purpose: string };
 }
@@ -66,7 +66,7 @@ export interface AddedFault {
   readonly factor?: number | undefined;
 }
 
-export function profileIn({ profiles }: Pick<Kit, 'profiles'>, name: string): Profile {
+export function findProfile({ profiles }: Pick<PlaygroundConfig, 'profiles'>, name: string): Profile {
   const profile = profiles[name];
   if (profile === undefined) throw new Error(`the playground holds no profile ${name}`);
   return profile;

@@ -1,6 +1,6 @@
 import { meanOf } from '../../collections.ts';
-import { type Case, keyOf } from './cases.ts';
-import { gapIn, MIN_GAP, type Outcome, type Pair } from './duel.ts';
+import { type Case, caseKey } from './cases.ts';
+import { logRatioGap, MIN_GAP, type Outcome, type Pair } from './duel.ts';
 
 /** The case in which a contestant has done worst yet. Further seeds may clear it. */
 export interface WorstSoFar {
@@ -13,7 +13,7 @@ export interface WorstSoFar {
 }
 
 /** Follows a search for its progress display. The search takes nothing from it. */
-export class WorstWatch {
+export class WorstCaseTracker {
   readonly #names: Pair<string>;
   readonly #cases = new Map<string, { readonly ingredients: Case; readonly runs: Pair<Outcome>[] }>();
 
@@ -22,9 +22,9 @@ export class WorstWatch {
   }
 
   add(ingredients: Case, outcomes: Pair<Outcome>): void {
-    const known = this.#cases.get(keyOf(ingredients)) ?? { ingredients, runs: [] };
+    const known = this.#cases.get(caseKey(ingredients)) ?? { ingredients, runs: [] };
     known.runs.push(outcomes);
-    this.#cases.set(keyOf(ingredients), known);
+    this.#cases.set(caseKey(ingredients), known);
   }
 
   /** Of each contestant that has lost a case on all of its seeds. */
@@ -33,7 +33,7 @@ export class WorstWatch {
       const other = side === 0 ? 1 : 0;
       const [worst] = Array.from(this.#cases.values(), (each) => ({
         ...each,
-        score: Math.min(...each.runs.map((run) => gapIn(run, side))),
+        score: Math.min(...each.runs.map((run) => logRatioGap(run, side))),
       })).sort((a, b) => b.score - a.score);
       if (worst === undefined || worst.score < MIN_GAP) return [];
       const meanAt = (of: 0 | 1) => meanOf(worst.runs.map((run) => run[of].figure.value));

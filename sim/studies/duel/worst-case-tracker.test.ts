@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Outcome } from './duel.ts';
-import { WorstWatch } from './so-far.ts';
+import { WorstCaseTracker } from './worst-case-tracker.ts';
 
 const p99 = (value: number): Outcome => ({
   figure: { label: 'p99', unit: 'ms', better: 'lower', value },
@@ -9,7 +9,7 @@ const p99 = (value: number): Outcome => ({
 });
 
 it('names the worst case so far, and drops it when another seed clears it', () => {
-  const watch = new WorstWatch(['a', 'b']);
+  const watch = new WorstCaseTracker(['a', 'b']);
   const add = (text: string, a: number, b: number) => watch.add([{ kind: text, text }], [p99(a), p99(b)]);
   add('calm', 20, 20);
   expect(watch.worst).toEqual([]);
