@@ -25,10 +25,10 @@ import {
 } from './parts/layers.ts';
 
 const PANEL_PX = 62;
-/** The mean character width of the bold captions. */
+/** The mean width of a character in the bold captions. */
 const CHARACTER_PX = 6.6;
 
-/** Moved bytes, client latency and imbalance on one time axis. */
+/** The chart that puts moved bytes, client latency and imbalance on one time axis. */
 export const benefit: Chart = {
   id: 'benefit',
   timed: true,
@@ -103,7 +103,7 @@ function panelSpec(page: PageData, name: string, layers: readonly Layer[]) {
   return { width: 600, height: PANEL_PX, layer };
 }
 
-/** The caption of each panel; the short form in a narrow picture. */
+/** The caption of each panel. A narrow chart gets the short form of each caption. */
 function captionRows({ rebalancing }: VariantData, widthPx: number): Row[] {
   const { movedBytes, isUnfinished, leastBytes, movedBackBytes, p99Ms, stored, requests } = rebalancing;
   const ms = (value: number | null): string => (value === null ? 'no sample' : formatMs(value));

@@ -14,11 +14,11 @@ import {
 } from './parts/layers.ts';
 import { stripData, stripName, stripsSpec } from './parts/strips.ts';
 
-/** A node is named at its lowest point if that is so far below the cluster's median. */
+/** A node gets a label if its lowest hit ratio is at least this far below the cluster's median. */
 const MIN_DIP = 0.3;
-/** Closer names would overlap. */
+/** Node labels that are closer together than this would overlap. */
 const MIN_LABEL_GAP_PX = 60;
-/** Names stand to the right of their point, except near the end of the axis. */
+/** A node's label stands to the right of its point, except near the end of the time axis. */
 const IS_AT_END = 'datum.t > from + 0.85 * (to - from)';
 
 type Hits = NonNullable<VariantData['cacheHits']>;
@@ -105,7 +105,7 @@ function dipLabelRows(page: PageData, hits: Hits, { from, to, widthPx }: Choice)
   return named;
 }
 
-/** The page marks an instant by its own bins, which are finer. */
+/** Rows for the hover text. They use the page's time bins, which are finer than the bins of the hit ratios. */
 function hoverReadoutRows({ time }: PageData, { width, all, nodes }: Hits): Row[] {
   return time.starts.flatMap((_, i) => {
     const t = binMidpoint(time, i);

@@ -12,24 +12,24 @@ export type DataSets = Readonly<Record<string, readonly Row[]>>;
  */
 export interface Chart {
   readonly id: string;
-  /** A question. */
+  /** The title, phrased as the question that the chart answers. */
   title(page: PageData, choice: Choice): string;
-  /** One sentence on what to look for. */
+  /** A sentence that tells the reader what to look for in the chart. */
   look(page: PageData, choice: Choice): string;
   legend?(page: PageData, choice: Choice): readonly LegendEntry[];
-  /** Whether its x axis is virtual time, so that it takes part in zoom and linked hover. */
+  /** Whether the x axis is virtual time. Such charts zoom together and share the hover line. */
   readonly timed: boolean;
-  /** Whether it shows the chosen window of time although its x axis is another. */
+  /** Whether the chart follows the zoomed time window although its x axis is not time. */
   readonly windowed?: true;
   /** The sum of the left and right margins. */
   readonly marginPx: number;
-  /** What long names add to the left margin. */
+  /** The extra left margin that long node names need. */
   extraPx?(page: PageData): number;
-  /** Whether it draws the chosen variant only. */
+  /** Whether the chart draws only the variant that the reader has chosen. */
   readonly ofOneVariant?: true;
-  /** Switches of {@link Choice} that it follows, and what they offer. */
+  /** The rows of buttons above the chart, with their options. */
   switches(page: PageData): readonly Switch[];
-  /** False if the records hold nothing to draw. An empty chart is never shown. */
+  /** False if the records hold no data for this chart. An empty chart is never shown. */
   drawable(page: PageData): boolean;
   /** The note that says why the chart is missing. */
   readonly absent: string;
@@ -39,7 +39,7 @@ export interface Chart {
   readonly table: { readonly from: string; readonly columns: Readonly<Record<string, string>> };
 }
 
-/** `colour` names a CSS custom property, such as `accent`. */
+/** An entry of a chart's legend. `colour` names a CSS custom property, such as `accent`. */
 export type LegendEntry = readonly [
   shape: 'area' | 'shade' | 'line' | 'dashes' | 'dots',
   colour: string,
@@ -53,7 +53,7 @@ export interface Switch {
   readonly options: readonly { readonly value: string; readonly label: string }[];
 }
 
-/** The switch between operations; empty where there is only one. */
+/** The buttons that switch between operations. Empty if the run has only one operation. */
 export function operationSwitch(page: PageData): Switch[] {
   if (page.operations.length < 2) return [];
   return [{ name: 'operation', label: 'Operation', options: page.operations.map((op) => ({ value: op, label: op })) }];
@@ -67,7 +67,7 @@ export function totalMarginPx(chart: Chart, page: PageData): number {
   return chart.marginPx + (chart.extraPx?.(page) ?? 0);
 }
 
-/** The title, with the variant if the chart draws one of several. */
+/** The chart's title, followed by the variant's name if the chart draws one of several variants. */
 export function chartTitle(chart: Chart, page: PageData, choice: Choice): string {
   const name = chart.ofOneVariant && page.variants.length > 1 && page.variants[choice.variant]?.name;
   return `${chart.title(page, choice)}${name ? ` · ${shorten(name)}` : ''}`;

@@ -3,10 +3,10 @@ import type { Chart } from './chart.ts';
 import type { PageData } from './data/model.ts';
 import { CHART_CONFIG, nominalField, quantitativeField, RIGHT_PX } from './parts/layers.ts';
 
-/** Room for the names of variants. */
+/** The width reserved for the names of variants. */
 const NAMES_PX = 120;
 
-/** Ticks far enough apart for a phone, always with 1 among them. */
+/** Axis ticks that are far enough apart for a phone screen. They always include the ratio 1. */
 function ratioTicks({ differences: rows }: PageData): number[] {
   const span = Math.max(1, ...rows.map(({ high }) => high)) / Math.min(1, ...rows.map(({ low }) => low));
   if (span > 100) return [0.0001, 0.001, 0.01, 0.1, 1, 10, 100, 1000];
@@ -20,7 +20,9 @@ function describeStoppedVariants({ stoppedEarly }: PageData): string {
   return ` ${formatSome(stoppedEarly.map((name) => shorten(name)))} stopped early and ${stoppedEarly.length === 1 ? 'is' : 'are'} not drawn.`;
 }
 
-/** Headline figures as ratios to the baseline, with their intervals: what is real and what may be chance. */
+/**
+ * The chart of headline figures as ratios to the baseline. Confidence intervals show which differences are significant.
+ */
 export const differences: Chart = {
   id: 'differences',
   timed: false,

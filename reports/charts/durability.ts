@@ -7,7 +7,7 @@ import { stripData, stripsSpec } from './parts/strips.ts';
 
 const COLOURS = { 'under-replicated': 'warn', unavailable: 'bad', lost: 'ink' };
 
-/** How many partitions lacked redundancy, when, and how badly. */
+/** The chart of under-replicated, unavailable and lost partitions over time. */
 export const durability: Chart = {
   id: 'durability',
   timed: true,
@@ -46,7 +46,10 @@ export const durability: Chart = {
   },
 };
 
-/** Neighbouring bins with the same count as one rectangle, worst level last so that it lies on top. */
+/**
+ * Merges neighbouring bins with the same count into one rectangle. The worst level comes last, so that it is drawn on
+ * top.
+ */
 function durabilityRectangles({ time }: PageData, { name, durability }: VariantData): Row[] {
   return DURABILITY_LEVELS.flatMap((level) =>
     runsOfEqualValues(durability[level])
@@ -60,7 +63,7 @@ function durabilityRectangles({ time }: PageData, { name, durability }: VariantD
   );
 }
 
-/** The caption gives no duration: whole bins would add up to more than the scorecard's figure. */
+/** The caption gives no duration, because a sum of whole bins would exceed the duration in the scorecard. */
 function stripCaption({ name, durability }: VariantData): string {
   const most = Math.max(0, ...durability['under-replicated']);
   return `${shorten(name, 32)}  ·  ${most > 0 ? `up to ${most}` : 'none'}`;

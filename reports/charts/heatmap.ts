@@ -16,7 +16,7 @@ import {
   Y_AXIS,
 } from './parts/layers.ts';
 
-/** Steps of colour. With few steps, a row is a few runs of equal colour and not hundreds of cells. */
+/** The number of colour steps. With few steps, neighbouring cells often share a colour and merge into one rectangle. */
 export const HEAT_STEPS = 9;
 
 const METRIC_DESCRIPTIONS: Readonly<Record<HeatMetric, string>> = {
@@ -25,7 +25,7 @@ const METRIC_DESCRIPTIONS: Readonly<Record<HeatMetric, string>> = {
   requests: 'requests per second',
   bytes: 'wire bytes per second, in and out',
 };
-/** The fill of a node that is not up. */
+/** The fill pattern for each state of a node other than `up`. */
 const STATE_FILL: Readonly<Record<string, string>> = {
   down: 'url(#state-down)',
   paused: 'url(#state-paused)',
@@ -34,9 +34,7 @@ const STATE_FILL: Readonly<Record<string, string>> = {
   left: 'var(--page)',
 };
 
-/**
- * Load of every node over time, the picture that shows where a hotspot sits and what a fault does to its neighbours.
- */
+/** The heatmap of each node's load over time. It shows where a hotspot is, and how a fault affects the other nodes. */
 export const heatmap: Chart = {
   id: 'heatmap',
   timed: true,
@@ -174,22 +172,20 @@ function cellEncoding(page: PageData) {
   return { x: timeEncoding(page, 'from'), x2: { field: 'to' }, y: { ...nominalField('node'), sort: null } };
 }
 
-/** Addresses differ at their ends, so they get the room that they need. */
+/** The width reserved for node names. It grows for long names, because network addresses differ only at their ends. */
 function nodeNamesWidthPx({ variants }: PageData): number {
   const lengths = variants.flatMap(({ heat }) => heat['data']?.rows.map(({ id }) => id.length) ?? []);
   return Math.max(AXIS_PX, Math.min(2 * AXIS_PX, 7 * Math.max(...lengths)));
 }
 
-/** Height of a row, px, by the most rows any variant or role has. */
+/** The height of a heatmap row in pixels, chosen for the variant and role with the most rows. */
 function rowHeight(page: PageData): number {
   const tables = page.variants.flatMap(({ heat }) => Object.values(heat));
   const most = Math.max(...tables.map((heat) => rowsWithZoneHeadings(heat).length));
   return most <= 20 ? 19 : most <= 40 ? 13 : 9;
 }
 
-/**
- * One row for each node, with a heading row before each zone where there is more than one. An en space marks a heading.
- */
+/** One row for each node. With several zones, each zone starts with a heading row, which is marked by an en space. */
 function rowsWithZoneHeadings({ rows }: HeatRows): Row[] {
   const several = new Set(rows.map((row) => row.zone)).size > 1;
   return rows.flatMap((row, i) =>
@@ -198,8 +194,8 @@ function rowsWithZoneHeadings({ rows }: HeatRows): Row[] {
 }
 
 /**
- * Upper ends of the colour steps: a busy share from 0 to 1, queues by doubling, the others up to the highest of any
- * variant.
+ * The upper limit of each colour step. Utilisation is linear from 0 to 1, queue length is logarithmic, and the other
+ * metrics are linear up to the highest value of any variant.
  */
 export function heatSteps(page: PageData, role: string, metric: HeatMetric): number[] {
   const steps = Array.from({ length: HEAT_STEPS }, (_, i) => i + 1);
@@ -213,7 +209,7 @@ export function heatSteps(page: PageData, role: string, metric: HeatMetric): num
   return steps.map((step) => 0.5 * Math.exp(growth * (step - 1)));
 }
 
-/** The ends of the colour scale as text. */
+/** The labels at both ends of the heatmap's colour scale. */
 export function heatScaleLabels(page: PageData, choice: Choice): { low: string; high: string } {
   const highest = heatSteps(page, choice.role, choice.heat).at(-1) ?? 1;
   const print: Readonly<Record<HeatMetric, string>> = {
@@ -225,7 +221,7 @@ export function heatScaleLabels(page: PageData, choice: Choice): { low: string; 
   return { low: '0', high: print[choice.heat] };
 }
 
-/** The loads of one node at one instant, in words; null where there is no such row or bin. */
+/** Describes the load of one node at one time. Null if the heatmap has no row for the node. */
 export function describeNodeLoad(page: PageData, choice: Choice, node: string, time: number): string | null {
   const heat = page.variants[choice.variant]?.heat[choice.role];
   const row = heat?.rows.findIndex(({ id }) => id === node) ?? -1;
@@ -242,7 +238,7 @@ export function heatLevel(value: number, steps: readonly number[]): number {
   return level < 0 ? steps.length - 1 : level;
 }
 
-/** Neighbouring bins of one colour as one rectangle; `value` is their mean. */
+/** Merges neighbouring bins of the same colour into one rectangle, whose `value` is their mean. */
 function cellRectangles(heat: HeatRows, metric: HeatMetric, steps: readonly number[]): Row[] {
   return heat.metrics[metric].flatMap((values, row) => {
     const node = heat.rows[row]?.id ?? '';

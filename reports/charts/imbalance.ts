@@ -48,7 +48,7 @@ const METRICS: Readonly<
   },
 };
 
-/** Imbalance over time, beside what is possible (even) and what chance gives (random). */
+/** The chart of imbalance over time, with reference lines for a perfectly even load and for random choice of nodes. */
 export const imbalance: Chart = {
   id: 'imbalance',
   timed: true,
@@ -100,7 +100,7 @@ export const imbalance: Chart = {
         lineLayer(page, 'base', { ...lineMark('base', 1.2), strokeDash: [1, 0] }),
         lineLayer(page, 'drawn', lineMark(VARIANT_COLOUR, 1.6)),
         {
-          // Filtered and not clipped: a label outside the window would push the axes of the strips aside.
+          // Labels are filtered instead of clipped, because a label outside the time window would push the axes aside.
           transform: [{ filter: "datum.kind === 'over' && datum.t >= from && datum.t <= to" }],
           mark: {
             type: 'text',
@@ -143,8 +143,8 @@ export const imbalance: Chart = {
 };
 
 /**
- * Where the axis ends: a bucket with a handful of requests can be ten times off, and would flatten all others. What is
- * cut off is named by {@link spikeLabelRows}.
+ * The upper end of the y axis. It cuts off outliers, because a bucket with very few requests can be ten times too high
+ * and would flatten the rest of the line. {@link spikeLabelRows} labels the values that are cut off.
  */
 function axisMaximum(page: PageData, metric: ImbalanceMetric): number {
   const values = page.variants
@@ -161,7 +161,7 @@ function clipToMaximum(value: number | null | undefined, top: number): number | 
   return value === null || value === undefined ? null : Math.min(value, top);
 }
 
-/** The highest value of each run of bins above the axis' end. */
+/** Labels for the peaks that lie above the end of the y axis, one for each stretch of neighbouring bins. */
 function spikeLabelRows(page: PageData, metric: ImbalanceMetric, top: number): Row[] {
   return page.variants.flatMap((variant) => {
     const values = variant.imbalance[metric].map((value) => value ?? 0);
@@ -172,7 +172,7 @@ function spikeLabelRows(page: PageData, metric: ImbalanceMetric, top: number): R
         const t = binMidpoint(page.time, values.indexOf(peak, from));
         return { kind: 'over', variant: variant.name, t, drawn: top, peak, label: `▲${formatNumber(peak)}` };
       });
-    // Only the worst few get a label; the table behind the chart has all.
+    // Only the highest peaks get a label. The table below the chart lists every value.
     return rows
       .sort((a, b) => b.peak - a.peak)
       .filter((row, i) => !rows.slice(0, i).some((worse) => Math.abs(worse.t - row.t) < page.time.end * 0.15))

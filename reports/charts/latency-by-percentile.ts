@@ -14,15 +14,16 @@ import { timeoutLegend, timeoutsReached } from './parts/timeouts.ts';
 
 const HEIGHT_PX = 300;
 const LABEL_STEP_PX = 14;
-/** Room for the names at the ends of the lines. */
+/** The width reserved for the variants' names at the ends of the lines. */
 const LABELS_PX = 118;
-/** Three ticks a decade. */
+/** Ticks of a logarithmic axis, three for each power of ten. */
 const FINE_LOG_TICKS = [
   0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1e3, 2e3, 5e3, 1e4, 2e4, 5e4, 1e5, 2e5, 5e5, 1e6,
 ];
 
 /**
- * Latency by percentile on an axis of nines, where the tail has as much room as the middle (after Tene's HDR plots).
+ * The chart of latency by percentile. Each further nine (90 %, 99 %, 99.9 %) gets equal width, so that the tail is
+ * visible, as in Gil Tene's HdrHistogram plots.
  */
 export const latencyByPercentile: Chart = {
   id: 'percentiles',
@@ -137,7 +138,7 @@ function quantileRows(page: PageData, choice: Choice): Row[] {
   );
 }
 
-/** Names at the ends of the lines, pushed apart where they would overlap. */
+/** The variants' names at the ends of their lines, pushed apart where they would overlap. */
 function endLabels(page: PageData, choice: Choice): Row[] {
   const values = page.variants.flatMap((variant) =>
     (variant.quantiles[choice.operation] ?? []).map(([, ms]) => Math.max(ms, 0.01)),

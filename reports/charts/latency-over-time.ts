@@ -91,7 +91,7 @@ export const latencyOverTime: Chart = {
   },
 };
 
-/** Figures that sum up the lines of an operation. */
+/** The names of the scorecard figures that summarise the p50 and p99 lines of an operation. */
 function latencyFigureNames(operation: string): string[] {
   return [`${operation}P50Ms`, `${operation}P99Ms`, ...(operation === 'all' ? ['worstP99Ms'] : [])];
 }

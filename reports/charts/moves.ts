@@ -11,7 +11,7 @@ import { stripData, stripsSpec } from './parts/strips.ts';
 /** The maximum number of columns in a strip: movement is bursty, and a column must stay visible. */
 const MAX_COLUMNS = 150;
 
-/** Bytes that arrived on other nodes, by cause. */
+/** The chart of bytes moved between nodes over time, by cause. */
 export const moves: Chart = {
   id: 'moves',
   timed: true,
@@ -34,7 +34,7 @@ export const moves: Chart = {
   },
 };
 
-/** Draws {@link moveColumns}. */
+/** The stacked bars that draw the rows of {@link moveColumns}. */
 export function moveBars(page: PageData): UnitSpec<Field> {
   return {
     mark: { type: 'bar', clip: true, binSpacing: 0, fill: { expr: 'datum.colour' } },
@@ -51,7 +51,7 @@ export function moveBars(page: PageData): UnitSpec<Field> {
   };
 }
 
-/** Bytes per second that arrived, by cause, in at most {@link MAX_COLUMNS} steps of time. */
+/** The rate of moved bytes by cause, in at most {@link MAX_COLUMNS} time steps. */
 export function moveColumns(page: PageData, variant: VariantData): Row[] {
   const { starts, width, msPerUnit } = page.time;
   const columns = binsFor(starts.length, MAX_COLUMNS);

@@ -15,7 +15,7 @@ import {
 } from './parts/layers.ts';
 import { objectiveLines } from './parts/objective-lines.ts';
 
-/** The whole run at a glance; its window is what all other time charts show. */
+/** The chart of answered and failed requests over the whole run. It never zooms, and frames the zoomed time window. */
 export const overview: Chart = {
   id: 'overview',
   timed: true,

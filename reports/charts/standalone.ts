@@ -1,10 +1,10 @@
-/** What a picture takes from the page around it. */
+/** The parts of the page that a chart's SVG depends on. */
 export interface PageAssets {
-  /** The page's style sheet, where the colours are. */
+  /** The page's style sheet, which defines the colours. */
   readonly style: string;
-  /** Definitions of hatchings, as SVG. */
+  /** The SVG definitions of the hatch patterns. */
   readonly patterns: string;
-  /** A fixed theme; without one the picture follows the viewer's. */
+  /** A fixed theme. Without it, the SVG follows the colour scheme of the viewer's system. */
   readonly theme?: 'light' | 'dark';
 }
 

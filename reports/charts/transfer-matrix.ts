@@ -6,13 +6,13 @@ import { causeColour, causeLegend, moveCausesOf } from './parts/causes.ts';
 import { AXIS_PX, CHART_CONFIG, nominalField } from './parts/layers.ts';
 
 const ROW_PX = 20;
-/** The width of the senders' totals. */
+/** The width of the column that shows each sender's total. */
 const SUMS_PX = 64;
-/** The width that a horizontal label needs. */
+/** Columns narrower than this get rotated labels. */
 const LABEL_PX = 58;
-/** The shortest bar: a pair that exchanged anything must not look as if it had not. */
+/** The minimum length of a bar, as a share of its cell, so that even a tiny transfer is visible. */
 const MIN_BAR = 0.015;
-/** The longest, so that there is room between columns. */
+/** The maximum length of a bar, as a share of its cell, which leaves a gap between columns. */
 const MAX_BAR = 0.9;
 
 /** Bytes moved between nodes: a row for each sender, a column for each receiver. */
@@ -83,7 +83,7 @@ export const transferMatrix: Chart = {
   },
 };
 
-/** Bars begin at the left of their cell, one cause after the other; the longest of all variants fills its cell. */
+/** One bar for each pair of nodes, stacked by cause from the left. All variants share one scale. */
 function barRows(page: PageData, transfers: readonly Transfer[]): Row[] {
   const cell = (one: Transfer): number => one.from * page.receivers.length + one.to;
   let most = 1;
@@ -114,7 +114,7 @@ function barRows(page: PageData, transfers: readonly Transfer[]): Row[] {
     });
 }
 
-/** Names of senders and receivers, with their totals. They are rotated where columns are narrow. */
+/** The names and totals of senders and receivers. The receivers' labels are rotated if columns are narrow. */
 function labelRows(page: PageData, transfers: readonly Transfer[], choice: Choice): Row[] {
   const rows = page.senders.length;
   const columns = page.receivers.length;

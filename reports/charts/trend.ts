@@ -6,14 +6,14 @@ import { variantColour } from './parts/layers.ts';
 export interface TrendPoint {
   readonly step: string;
   readonly line: string;
-  /** Only points of the same stretch are joined. */
+  /** A line joins only points with the same stretch number, and has a gap between stretches. */
   readonly stretch?: number;
   readonly value: number;
   readonly low?: number | null;
   readonly high?: number | null;
   /** The value is a lower bound, drawn as a triangle. */
   readonly atLeast?: boolean;
-  /** That of its variant, if it is not that of its line. */
+  /** The point's own colour, if its variant has a different colour than its line. */
   readonly colour?: string | undefined;
 }
 
@@ -22,7 +22,7 @@ export interface Trend {
   readonly over: string;
   readonly steps: readonly string[];
   readonly lines: readonly string[];
-  /** By line; without them, in turn. */
+  /** The colour of each line. By default the lines take the colours in order. */
   readonly colours?: readonly string[];
   readonly unit: Figure['unit'];
   readonly points: readonly TrendPoint[];
@@ -30,10 +30,12 @@ export interface Trend {
   readonly limits?: readonly number[];
 }
 
-/** Writes 32000000 as 32M. A commit's hash may consist of digits, but hardly ends in so many zeros. */
+/**
+ * Abbreviates the label 32000000 as 32M. It requires five trailing zeros, so that a commit hash of digits stays intact.
+ */
 const SHORT_NUMBERS = "test(/^[0-9]+00000$/, datum.label) ? format(toNumber(datum.label), '~s') : datum.label";
 
-/** The units that an axis may have, ascending, in the figure's own unit. */
+/** The units that an axis can use, in ascending order, each with its size in the figure's own unit. */
 const AXIS_UNITS: Readonly<Record<Figure['unit'], Readonly<Record<string, number>>>> = {
   ms: { ms: 1, s: 1e3, min: 60e3, h: 3_600e3, days: 86_400e3 },
   s: { s: 1, min: 60, h: 3_600, days: 86_400 },
@@ -54,7 +56,7 @@ export function trendSpec(trend: Trend, widthPx: number): TopLevelSpec {
     stretch,
     shape: atLeast ? 'triangle-up' : 'circle',
     value: value / size,
-    // The interval of a few seeds may reach beyond what the figure can be.
+    // A confidence interval over few seeds may reach impossible values, such as a negative time, so it is clipped.
     low: Math.max(low ?? value, value < 0 ? -Infinity : 0) / size,
     high: Math.min(high ?? value, unit === 'fraction' && value <= 1 ? 1 : Infinity) / size,
   }));

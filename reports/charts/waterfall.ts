@@ -3,7 +3,7 @@ import { type Chart, legendEntryIf, type Row } from './chart.ts';
 import type { Choice, FollowedRequest, PageData } from './data/model.ts';
 import { CHART_CONFIG, type Layer, nominalField, pixelField, quantitativeField } from './parts/layers.ts';
 
-/** Requests that are shown: the slowest of the window, and one of the others to compare them with. */
+/** The chart shows this many of the slowest requests in the time window, plus one typical request for comparison. */
 const MAX_SLOWEST = 3;
 const ROW_PX = 15;
 const NAMES_PX = 184;
@@ -12,7 +12,7 @@ const INDENT_PX = 8;
 const NAME_LENGTH = 33;
 const DURATIONS_PX = 64;
 
-/** Where the slowest of the sampled requests spent their time, step by step. */
+/** The waterfall chart, which shows step by step where the slowest sampled requests spent their time. */
 export const waterfall: Chart = {
   id: 'waterfall',
   timed: false,
@@ -97,13 +97,13 @@ const AXIS = {
   offset: 4,
   labelFlush: true,
   labelExpr: "datum.value >= 1000 ? format(datum.value / 1000, '.3~r') + ' s' : datum.label + ' ms'",
-  // Labels such as 950 ms are wider than the steps that suit the scale.
+  // The default ticks are too close together for labels as wide as "950 ms".
   tickCount: { expr: 'max(2, floor(width / 90))' },
   labelOverlap: 'greedy',
   labelSeparation: 12,
 } as const;
 
-/** A bar for each step, from its start to the time in this field. */
+/** Draws a bar for each step of a request, from its start to the time in the field `end`. */
 function barLayer(end: string, look: object): Layer {
   return {
     mark: { type: 'rect', fill: COLOUR, ...look },
@@ -127,7 +127,7 @@ function chooseRequests(page: PageData, choice: Choice): FollowedRequest[] {
   return [...slowest, ...ordinary.slice(Math.floor(ordinary.length / 2), Math.floor(ordinary.length / 2) + 1)];
 }
 
-/** The whole request, then its steps, each after the one that asked for it. */
+/** One row for the whole request, then a row for each step, placed below the step that called it. */
 function stepRows(request: FollowedRequest, { time }: PageData): Row[] {
   const { op, key, at, latencyMs, status, spans } = request;
   const name = `${op} ${key} at ${formatMs(at * time.msPerUnit)}`;

@@ -1,11 +1,10 @@
 import { csvFormatRows } from 'd3-dsv';
 
-/** What a spreadsheet takes for the beginning of a formula, or skips before one. */
+/** The characters that start a formula in a spreadsheet, or that a spreadsheet skips before a formula. */
 const FORMULA_STARTS = '=+-@\t\r\n\0＝＋－＠';
 
 /**
- * Rows as CSV. Users' text, such as a key, stays text: what a spreadsheet would run as a formula gets an apostrophe in
- * front.
+ * Formats rows as CSV. Text that a spreadsheet would run as a formula, such as a user's key, gets a leading apostrophe.
  *
  * @see https://owasp.org/www-community/attacks/CSV_Injection
  */

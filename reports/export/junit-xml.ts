@@ -27,7 +27,7 @@ const builder = new XMLBuilder({
   suppressBooleanAttributes: false,
 });
 
-/** XML 1.0 has no way to write these, not even as references. */
+/** The characters that XML 1.0 forbids, even as character references. */
 const FORBIDDEN = /[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu;
 
 export function junitDocument(name: string, suites: readonly TestSuite[]): string {
@@ -52,7 +52,7 @@ function caseElement({ className, name, failure, error, skipped, output }: TestC
   return {
     $classname: className,
     $name: name,
-    // GitLab wants a time of each case; judging a figure takes none.
+    // GitLab requires a time for each test case, and judging a figure takes no measurable time.
     $time: 0,
     failure: failure && problemElement(failure),
     error: error && problemElement(error),

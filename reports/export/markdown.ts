@@ -58,7 +58,7 @@ export function bold(text: string): Markup {
   return { markup: `**${escapeMarkdown(text)}**` };
 }
 
-/** A line that names a report. Its fence is longer than any run of backticks in the path. */
+/** A line with a report's path as inline code. The delimiter is longer than any run of backticks in the path. */
 export function reportLine(path: string): Markup {
   const fence = '`'.repeat(Math.max(0, ...(path.match(/`+/g) ?? []).map(({ length }) => length)) + 1);
   const space = fence.length > 1 ? ' ' : '';
@@ -66,8 +66,8 @@ export function reportLine(path: string): Markup {
 }
 
 /**
- * Names come from scenario files and may hold anything. They must not break a table, or become emphasis, code, tags or
- * links. GitHub finds mentions and issues after it has read the escapes, so a joiner without width parts those.
+ * Escapes users' text, so that it cannot break a table or become emphasis, code, tags or links. GitHub detects
+ * @mentions and #issues even when they are escaped, so a zero-width joiner is inserted after those signs.
  */
 export function escapeMarkdown(text: string | Markup): string {
   if (typeof text !== 'string') return text.markup;

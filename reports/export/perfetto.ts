@@ -13,12 +13,12 @@ interface TraceEvent {
   readonly args?: Readonly<Record<string, unknown>>;
 }
 
-/** The process that stands for the cluster as a whole; nodes follow. */
+/** The process id of the track for the whole cluster. The nodes get the following ids. */
 const CLUSTER_PID = 1;
 
 /**
- * One run on a time line: a track for each node, with its loads as counters, and spans for its states, moves (with the
- * receiver), requests that were followed, hotspots, faults and reduced redundancy.
+ * Converts one run to a Perfetto trace. Each node gets a track with its load counters, its states and the moves that it
+ * receives. Sampled requests, hotspots, faults and reduced redundancy become spans.
  *
  * @see https://docs.google.com/document/d/1CvAClvFfyA5R-PhYUmn5OOQtYMH4h6I0nSsKchNAySU (Trace Event Format)
  */
@@ -31,7 +31,7 @@ export function perfettoTrace(record: RunRecord): { traceEvents: TraceEvent[]; d
     events.push({ ph: 'M', pid, name: 'process_name', args: { name } });
     events.push({ ph: 'M', pid, name: 'process_sort_index', args: { sort_index: pid } });
   };
-  /** Spans of one category overlap: as asynchronous events each has a line of its own. */
+  /** Spans of one category may overlap, so they are written as asynchronous events, which get a line each. */
   const span = (pid: number, cat: string, name: string, fromMs: number, toMs: number | null, args: object): void => {
     const id = ++spans;
     events.push({ ph: 'b', pid, cat, id, name, ts: toMicroseconds(fromMs), args: { ...args } });

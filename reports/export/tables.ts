@@ -9,16 +9,18 @@ export type Cell = string | number | null;
 /** One table of a comparison. Each row of its file begins with variant and seed. */
 export interface ExportTable {
   readonly name: string;
-  /** What a row is, for the reader of a list. */
+  /** Says what one row stands for. It is printed in the list of exported files. */
   readonly row: string;
   readonly columns: readonly string[];
-  /** Cells in the order of the columns. Times are virtual ms, sizes bytes. */
+  /**
+   * The table's rows for one record, with cells in the order of `columns`. Times are virtual ms, and sizes are bytes.
+   */
   rows(record: RunRecord): Iterable<readonly Cell[]>;
-  /** Rows that the record does not keep. */
+  /** The number of rows that are missing because the record limits the length of its lists. */
   omitted?(record: RunRecord): number;
 }
 
-/** Everything that a record holds, as tables: series have a row for each time bucket. */
+/** The tables that `export` writes. A time series has one row for each time bucket. */
 export const TABLES: readonly ExportTable[] = [
   {
     name: 'trials',
@@ -127,7 +129,7 @@ export const TABLES: readonly ExportTable[] = [
     name: 'durability',
     row: 'a time bucket',
     columns: ['at_ms', 'under_replicated', 'unavailable', 'lost'],
-    // The window of a long run only stages its redundancy.
+    // A long run's short window has artificial redundancy figures. The table `course` has the real ones.
     rows: ({ durability, buckets, longRun }) =>
       longRun
         ? []

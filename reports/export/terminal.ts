@@ -21,10 +21,13 @@ export function compactTable(head: readonly string[], rows: Rows): string {
   return ruledTable(head, rows, { style: { compact: true } });
 }
 
-/** Columns of a terminal that most people have. */
+/** The terminal width that output must fit. */
 export const MAX_COLUMNS = 100;
 
-/** Breaks lines between words, but not between a number and its unit. Further lines are indented like `prefix`. */
+/**
+ * Wraps text between words, but never between a number and its unit. Continuation lines are indented by the width of
+ * `prefix`.
+ */
 export function wrapped(text: string, width = MAX_COLUMNS, prefix = ''): string {
   const lines = wrapAnsi(withWholeQuantities(text), width - widthOf(prefix), { hard: true });
   return prefix + lines.replaceAll('\u00a0', ' ').replaceAll('\n', `\n${' '.repeat(widthOf(prefix))}`);
@@ -41,7 +44,7 @@ export function fitsScreen(head: readonly string[], rows: Cells): boolean {
   return spareColumns(neededWidths(head, rows)) >= 0;
 }
 
-/** A table of at most {@link MAX_COLUMNS}. Its head wraps first, then its widest cells. */
+/** A table that is at most {@link MAX_COLUMNS} wide. To fit, it wraps its headings first, and then its widest cells. */
 export function fittedTable(head: readonly string[], rows: Cells): string {
   const columns = neededWidths(head, rows).map((width, i) => ({ width, wanted: widthOf(head[i] ?? '') }));
   for (let spare = spareColumns(columns.map(({ width }) => width)); spare !== 0; spare -= Math.sign(spare)) {
@@ -58,7 +61,7 @@ function neededWidths(head: readonly string[], rows: Cells): number[] {
   return head.map((title, i) => Math.max(1, ...[...title.split(' '), ...rows.map((row) => row[i] ?? '')].map(widthOf)));
 }
 
-/** Each column takes a rule and two spaces beside its text. */
+/** The terminal columns that a table leaves unused. Each table column needs a border and two spaces beside its text. */
 function spareColumns(widths: readonly number[]): number {
   return widths.reduce((spare, width) => spare - width - 3, MAX_COLUMNS - 1);
 }

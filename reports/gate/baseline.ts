@@ -43,7 +43,10 @@ export type StoredTraits = z.infer<typeof storedTraits>;
 export type Acceptance = z.infer<typeof acceptance>;
 export type Environment = z.infer<typeof environment>;
 
-/** A baseline that can't be used: names the file, the path in it, what was found and what is accepted. */
+/**
+ * The error for an unusable baseline file. Its message names the file, the field, the value found and the values
+ * accepted.
+ */
 export class BaselineError extends Error {
   override readonly name = 'BaselineError';
 }
@@ -70,7 +73,11 @@ export async function readBaseline(
   return baseline;
 }
 
-/** @throws BaselineError as {@link readBaseline} does */
+/**
+ * Parses and validates the text of a baseline file.
+ *
+ * @throws BaselineError if the text is cut off, was edited by hand, or comes from another version.
+ */
 export function parseBaseline(file: string, text: string, hint = acceptHint()): Baseline {
   const value = parseJson(file, text, hint);
   if (typeof value !== 'object' || value === null || !('version' in value))
@@ -105,9 +112,9 @@ function parseJson(file: string, text: string, hint: string): unknown {
 }
 
 /**
- * Reads all baselines of a folder, by scenario; none where the folder is missing.
+ * Reads all baselines in a folder, keyed by scenario. A missing folder has no baselines.
  *
- * @throws BaselineError if any is unusable
+ * @throws BaselineError if any baseline is unusable.
  */
 export async function readBaselines(folder: string, hint?: string): Promise<ReadonlyMap<string, Baseline>> {
   const files = (await readdir(folder).catch((error) => throwUnlessMissing(folder, error))) ?? [];
@@ -120,7 +127,7 @@ export async function readBaselines(folder: string, hint?: string): Promise<Read
   return baselines;
 }
 
-/** Writes a scenario's baseline, atomically, and keeps the earlier reasons. */
+/** Writes a scenario's baseline atomically, and keeps the reasons of earlier acceptances. */
 export async function writeBaseline(
   folder: string,
   { measurement, environment, traits }: Pick<Baseline, 'measurement' | 'environment' | 'traits'>,
@@ -147,7 +154,7 @@ function digestOf({ environment, measurement, accepted, traits }: Omit<Baseline,
     .slice(0, 16);
 }
 
-/** JSON with lists of numbers and words on one line: a figure that moved is one line of a diff. */
+/** Formats JSON with each flat array on one line, so that a changed figure is one line of a diff. */
 function formatJson(value: unknown, indent = ''): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
   const inner = `${indent} `;

@@ -39,7 +39,8 @@ export type MeasuredFigure = z.infer<typeof measuredFigure>;
 export type MeasuredVariant = z.infer<typeof measuredVariant>;
 
 /**
- * The part of a record that the gate reads, so that records of other versions can be measured as long as they have it.
+ * The fields of a record that the gate reads. Records of other versions can be measured as long as they have these
+ * fields.
  */
 export const measuredTrialSchema = z.object({
   scenario: z.object({ name: z.string(), digest: z.string() }),
@@ -52,7 +53,7 @@ export const measuredTrialSchema = z.object({
 
 type MeasuredTrial = z.infer<typeof measuredTrialSchema>;
 
-/** Names the first list that does not hold exactly one entry a seed; undefined where all do. */
+/** Names the first list that does not have exactly one entry for each seed; undefined if all lists do. */
 export function lengthMismatch({ seeds, variants }: Pick<Measurement, 'seeds' | 'variants'>): string | undefined {
   const lists = Object.entries(variants).flatMap(([name, { fingerprints, figures, checks }]) => [
     { path: `${name}.fingerprints`, list: fingerprints },
@@ -67,8 +68,9 @@ export function lengthMismatch({ seeds, variants }: Pick<Measurement, 'seeds' | 
 }
 
 /**
- * Gathers the named figures and all checks of a scenario's records. Seeds ascending; every variant must have run with
- * the same ones. @throws Error otherwise.
+ * Collects the named figures and all checks from a scenario's records, in ascending order of seeds.
+ *
+ * @throws Error if the variants did not all run the same seeds.
  */
 export function measurementOf(
   records: readonly MeasuredTrial[],
@@ -98,7 +100,9 @@ export function measurementOf(
   return { scenario: first.scenario.name, seeds, variants };
 }
 
-/** Nothing for a figure that no trial has: the judge then says that it is missing. */
+/**
+ * Collects a figure's value on each seed. Returns no entry if no trial has the figure, which is then judged as missing.
+ */
 function collectFigure(trials: readonly MeasuredTrial[], figure: string, policy?: Policy): [string, MeasuredFigure][] {
   const known = trials.map((trial) => trial.figures[figure]).find((candidate) => candidate !== undefined);
   if (known === undefined) return [];
@@ -106,7 +110,8 @@ function collectFigure(trials: readonly MeasuredTrial[], figure: string, policy?
   const max = (policy?.kind === 'budget' ? policy.max : undefined) ?? Number.NEGATIVE_INFINITY;
   const values = trials.map((trial) => {
     const { value = null } = trial.figures[figure] ?? {};
-    // A time that the end of the run cut short can break a budget, but cannot show that it is kept.
+    // A duration cut short by the end of the run is a lower bound: it can break a budget, but cannot prove that it is
+    // met.
     return !canKeepMaximum(figure, trial.figures[figure]) && value !== null && value <= max ? null : value;
   });
   const cutShort = trials.filter((trial) => !canKeepMaximum(figure, trial.figures[figure])).map(({ seed }) => seed);
@@ -120,7 +125,10 @@ function collectVerdicts(trials: readonly MeasuredTrial[]): MeasuredVariant['che
   );
 }
 
-/** Each figure of each variant that has a value on every seed: a mean over fewer seeds is another figure. */
+/**
+ * The figures that have a value on every seed. The others are left out, because means over different seeds are not
+ * comparable.
+ */
 export function sampledFigures({ scenario, variants }: Measurement) {
   return Object.entries(variants).flatMap(([variant, { figures }]) =>
     Object.entries(figures).flatMap(([figure, { values, cutShort, ...about }]) =>

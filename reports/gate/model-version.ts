@@ -4,7 +4,7 @@
  */
 export const MODEL_VERSION = 5;
 
-/** The model that measured a baseline. Those of the first model name none. */
+/** The model version that measured a baseline. Baselines of the first model do not store a version. */
 export function modelVersionOf({ model = 1 }: { readonly model?: number | undefined }): number {
   return model;
 }

@@ -1,20 +1,20 @@
-/** How much worse a figure may be than the baseline: the larger of the two counts. */
+/** How much worse than the baseline a figure may be. The larger of the two limits applies. */
 export interface Allowance {
-  /** In % of the baseline's mean over the seeds. */
+  /** The allowance in percent of the baseline's mean over the seeds. */
   readonly worsePercent: number;
-  /** In the figure's unit. */
+  /** The allowance in the figure's own unit. */
   readonly worseAbsolute: number;
 }
 
 /**
- * What a scenario asks of one figure, as it is named in its `gate`.
+ * The rule by which the gate judges one figure, as set in the scenario's `gate`.
  *
- * - `paired`: the seeds are a sample. Regressed only if the difference to the baseline, paired by seed, exceeds the
- *   allowance significantly. For figures that vary with any harmless change.
- * - `band`: these seeds are all that counts: regressed if their mean is worse by more than the allowance.
- * - `exact`: each seed gives what it gave before.
- * - `ratchet`: on no seed worse than before; what got better becomes the measure once it is accepted.
- * - `budget`: within these limits on each seed, whatever the baseline.
+ * - `paired`: regressed only if the difference to the baseline, paired by seed, significantly exceeds the allowance.
+ *   This suits figures that vary with any harmless change.
+ * - `band`: regressed if the mean over the seeds is worse by more than the allowance, without a statistical test.
+ * - `exact`: each seed must give the same value as before.
+ * - `ratchet`: no seed may be worse than before. An accepted improvement becomes the new limit.
+ * - `budget`: each seed must be within fixed limits, whatever the baseline.
  */
 export type Policy = (
   | ({ readonly kind: 'paired' } & Allowance)
@@ -23,9 +23,9 @@ export type Policy = (
   | { readonly kind: 'ratchet' }
   | { readonly kind: 'budget'; readonly max?: number | undefined; readonly min?: number | undefined }
 ) & {
-  /** Overrides the figure's direction. */
+  /** Overrides whether lower or higher values of the figure are better. */
   readonly better?: 'lower' | 'higher' | undefined;
 };
 
-/** By figure. */
+/** The policy of each gated figure, keyed by the figure's name. */
 export type Policies = Readonly<Record<string, Policy>>;

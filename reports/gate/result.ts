@@ -105,7 +105,10 @@ export type Divergence = z.infer<typeof divergence>;
 export type Judgement = z.infer<typeof judgement>;
 export type Violation = z.infer<typeof violation>;
 
-/** Violations come first: a wrong store makes every figure meaningless. */
+/**
+ * Builds the gate's result with its verdict. Violated checks outrank regressions, because an incorrect store makes
+ * every figure meaningless.
+ */
 export function resultOf(parts: Omit<GateResult, 'version' | 'verdict'>): GateResult {
   return { version: RESULT_VERSION, verdict: verdictOf(parts), ...parts };
 }
@@ -120,7 +123,7 @@ function verdictOf({
   if (violated.length > 0) return 'liveness-violated';
   const unjudged = figures.filter((row) => row.judgement === 'cannot-judge');
   if (figures.length === 0 || unjudged.some((row) => !row.isCheck)) return 'cannot-judge';
-  // An algorithm that does less also gives the checks less to judge, which must not hide its regression.
+  // A regression outranks checks without a verdict, because an algorithm that does less work often causes both.
   if ([...figures, ...wallClock, ...traits].some((row) => row.judgement === 'regressed')) return 'regressed';
   return unjudged.length > 0 ? 'cannot-judge' : 'passed';
 }

@@ -1,11 +1,11 @@
 import { z } from 'zod';
 import { formatList } from '../answer/format.ts';
 
-/** By path, everything of a scenario that shapes its runs: `traffic.rate`, `faults.0.at`. */
+/** A scenario's shape: every setting that affects its runs, keyed by a path such as `traffic.rate` or `faults.0.at`. */
 export const shapeSchema = z.record(z.string(), z.union([z.string(), z.number(), z.boolean(), z.null()]));
 type Shape = z.infer<typeof shapeSchema>;
 
-/** The leaves of a value of JSON, by their paths. */
+/** Flattens a JSON value into a map from dotted paths to primitive values. */
 export function flattenJson(value: unknown, path = ''): Shape {
   if (typeof value === 'object' && value !== null)
     return Object.assign(
@@ -20,8 +20,9 @@ export function flattenJson(value: unknown, path = ''): Shape {
 const FILE_DIGEST = /, sha256 [0-9a-f]{16}(?=\))/;
 
 /**
- * The custom algorithms whose files differ, if nothing else does: they are what is judged, and no part of the question.
- * Undefined if the scenarios themselves differ.
+ * The custom algorithms whose files have changed, if the scenarios are otherwise equal. Such a change is what the gate
+ * is meant to judge, so it leaves the runs comparable. Undefined if the scenarios are identical or differ in anything
+ * else.
  */
 export function changedAlgorithms(base: Shape | undefined, head: Shape | undefined): readonly string[] | undefined {
   if (base === undefined || head === undefined) return undefined;
@@ -35,7 +36,7 @@ export function changedAlgorithms(base: Shape | undefined, head: Shape | undefin
 /** The number of changes that a message lists. */
 const MAX_LISTED = 4;
 
-/** What differs between two shapes, in words; '' where nothing does. */
+/** Describes the settings that differ between two scenarios; '' if none do. */
 export function describeChanges(base: Shape, head: Shape): string {
   const paths = [...new Set([...Object.keys(base), ...Object.keys(head)])].filter((path) => base[path] !== head[path]);
   const phrases = paths.slice(0, MAX_LISTED).map((path) => {

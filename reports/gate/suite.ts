@@ -8,24 +8,24 @@ import { failsGate, type JudgedFigure } from './result.ts';
 import { changedAlgorithms } from './shape.ts';
 import { acceptHint } from './words.ts';
 
-/** What a scenario of the suite measured, and what is asked of it. */
+/** The measurement of one scenario of the suite, with the policies by which it is judged. */
 export interface SuiteRun {
   readonly measurement: Measurement;
   readonly policies: Policies;
   readonly environment: Environment;
-  /** Variants whose custom code failed. The measurement does not hold them. */
+  /** The variants whose custom code failed. They are missing from the measurement. */
   readonly failures: readonly { readonly variant: string; readonly failure: string }[];
 }
 
-/** What a scenario measured before. */
+/** The earlier measurement of a scenario, against which this run is judged. */
 export type Base = Pick<Baseline, 'measurement' | 'environment'>;
 
 /**
- * Judges a whole suite: every scenario that ran, and every baseline that there is. A scenario that dropped out of the
- * suite can't be judged, so that a smaller suite never passes in place of the whole.
+ * Judges every scenario that ran, and checks that every baseline still has a scenario. A baseline without one is
+ * `cannot-judge`, so that a smaller suite never passes in place of the whole suite.
  *
- * @param baselines by scenario, all that there are
- * @param suite names of all its scenarios, whether they ran or not
+ * @param baselines - All existing baselines, keyed by scenario.
+ * @param suite - The names of all scenarios in the suite, whether they ran or not.
  */
 export function judgeSuite(
   baselines: ReadonlyMap<string, Base>,
@@ -60,7 +60,8 @@ function describeOlderModels(cases: readonly Case[], hint = acceptHint()): reado
 }
 
 /**
- * What fails even against itself: a broken budget, a figure without a sample, too few seeds. No baseline can mend that.
+ * The figures that fail even when a run is compared with itself: a broken budget, a missing sample, or too few seeds.
+ * Accepting a new baseline cannot fix these.
  */
 export function failuresWithoutBaseline(runs: readonly SuiteRun[]): readonly JudgedFigure[] {
   const cases = runs.map(({ measurement, policies }) => ({ baseline: measurement, head: measurement, policies }));

@@ -10,20 +10,22 @@ import {
   type Violation,
 } from './result.ts';
 
-/** Rows that fail the gate. */
+/** The judged figures that fail the gate. */
 export function failingFigures({ figures }: GateResult): readonly JudgedFigure[] {
   return figures.filter(failsGate);
 }
 
-/** `gate-steady power-of-two`, or as much of it as there is. */
+/** Names a row's scenario and variant, as in `gate-steady power-of-two`. The variant may be empty. */
 export function scenarioAndVariant({ scenario, variant }: Pick<JudgedFigure, 'scenario' | 'variant'>): string {
   return `${scenario} ${variant}`.trim();
 }
 
-/** The change, with its 95 % interval: `worse by 5.2 % [4.1, 6.3]`; in the unit where the baseline is 0. */
+/**
+ * Describes the change with its 95 % interval, as in `worse by 5.2 % [4.1, 6.3]`. It is absolute if the baseline is 0.
+ */
 function describeChange(row: JudgedFigure): string {
   const { worse, interval, baseAtLeast, headAtLeast, policy } = row;
-  // A budget may limit a figure that has no better and worse.
+  // A budget may limit a figure for which neither direction is better, so it gets no "worse" or "better".
   if (worse === null || policy === 'budget') return '';
   if (baseAtLeast && headAtLeast) return 'the difference is unknown';
   if (worse === 0) return 'the same mean';
@@ -40,7 +42,7 @@ export function describeWorse({ worse, base, unit, interval }: JudgedFigure): st
   return `${show(worse)}${base === 0 ? '' : ' %'}${range}`;
 }
 
-/** How much worse it may be: `2 %`; in the unit where the baseline is 0. */
+/** Describes the allowance, such as `2 %`. It is given in the figure's unit if the baseline is 0. */
 function describeAllowed({ allowed, base, unit, policy }: JudgedFigure): string {
   if (allowed === null || base === null || unit === null) return policy === 'budget' ? 'fixed limits' : '';
   if (allowed === 0) return 'nothing';
@@ -53,7 +55,7 @@ function describePValue({ chance, judgement }: JudgedFigure): string {
   return chance < 0.001 ? 'p < 0.001' : `p = ${formatNumber(chance, 2)}`;
 }
 
-/** One sentence for one row: what, where, by how much, how sure, what was allowed. */
+/** Describes a judged figure in one sentence, with its change, its p-value and its allowance. */
 export function describeFigure(row: JudgedFigure): string {
   const label = row.label === row.figure ? row.figure : inSentence(row.label);
   const what = label === '' ? scenarioAndVariant(row) : `${label} of ${scenarioAndVariant(row)}`;
@@ -70,7 +72,9 @@ export function describeViolation(violation: Violation): string {
   return `${id} is violated in ${scenarioAndVariant(violation)}, seed ${seed}: ${statement} (${detail}); ${describeWitness(witness, command)}`;
 }
 
-/** One sentence for a task on the wall clock: how much longer it takes, and how sure that is. */
+/**
+ * Describes a wall-clock benchmark in one sentence, with the ratio of its times and that ratio's confidence interval.
+ */
 export function describeTask({ task, unit, judgement, ratio, interval, note }: JudgedTask): string {
   const [low, high] = interval.map((end) => formatNumber(end));
   return `${task} (${unit}): ${judgement}, ${formatNumber(ratio)} [${low}, ${high}] times as long${note === '' ? '' : `; ${note}`}`;
@@ -86,7 +90,7 @@ export function describeWallClock({ wallClock }: GateResult): readonly string[] 
   ];
 }
 
-/** A heading, and the rows below it with their labels. */
+/** Describes the first divergence of two revisions as a heading and labelled rows. */
 export function describeDivergence(divergence: Divergence) {
   const { seed, base, before, now, command } = divergence;
   const rows = Object.entries({ before, now, replay: command }).map(([label, text]) => `${label.padEnd(8)}${text}`);
@@ -117,7 +121,7 @@ function percentOf(value: number, base: number): string {
   return formatNumber((100 * value) / Math.abs(base), 2);
 }
 
-/** What to do where there is no baseline that can be used; the end of a message. `flags` are quoted for a shell. */
+/** The advice that ends a message about a missing or unusable baseline. `flags` must already be quoted for a shell. */
 export function acceptHint(flags: readonly string[] = []): string {
   return [`accept the current figures: ${commandLine('gate', 'gate')} accept --reason '…'`, ...flags].join(' ');
 }

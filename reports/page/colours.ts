@@ -1,12 +1,12 @@
 /** Indexes of the style sheet's colours `--v0` to `--v7`. */
 export const BLUE = 0;
 export const BLACK = 5;
-/** Of two runs side by side. */
+/** The default colours of two runs that are shown side by side. */
 export const PAIR_COLOURS: readonly number[] = [BLACK, BLUE];
 
 /**
- * The colour of each variant, for the whole page. The pair of the first picture is black and blue, and the others
- * follow in their order. Numbers beyond 7 repeat the colours.
+ * Assigns each variant one colour index for the whole page. The baseline is black, its rival is blue, and the other
+ * variants follow in order. Indexes above 7 repeat the colours.
  */
 export function coloursOf(variants: readonly string[], baseline: string, rival: string | undefined): number[] {
   const others = variants.filter((variant) => variant !== baseline && variant !== rival);
@@ -18,7 +18,7 @@ export function coloursOf(variants: readonly string[], baseline: string, rival: 
   });
 }
 
-/** The class that sets `--side` to a variant's colour. */
+/** The CSS class that sets the property `--side` to a variant's colour. */
 export function colourClass(colour: number): string {
   return `v${colour % 8}`;
 }

@@ -22,8 +22,8 @@ export function escapeHtml(text: string): string {
 }
 
 /**
- * Template tag: whatever is put in is escaped, unless it is {@link Html} itself. Lists are joined; null and false
- * vanish.
+ * A template tag that escapes every inserted value except {@link Html}. Lists are joined, and null, undefined and false
+ * print nothing.
  */
 export function html(strings: TemplateStringsArray, ...values: readonly Value[]): Html {
   return new Html(
@@ -31,7 +31,9 @@ export function html(strings: TemplateStringsArray, ...values: readonly Value[])
   );
 }
 
-/** Marks text as HTML. For what this program wrote itself: pictures, styles, scripts. */
+/**
+ * Marks text as safe HTML. Use it only for markup that evenkeel itself produced, such as charts, styles and scripts.
+ */
 export function rawHtml(text: string): Html {
   return new Html(text);
 }

@@ -21,10 +21,9 @@ const summarySchema = z.object({
 export type ReportSummary = z.infer<typeof summarySchema>;
 
 /**
- * Writes `index.html` over all reports in a folder and the folders in it, newest first. Files that aren't reports are
- * passed over.
+ * Writes an `index.html` that lists all reports in a folder and its subfolders, newest first. Other files are skipped.
  *
- * @returns the path of the index and how many reports it lists
+ * @returns The path of the index, and the number of reports that it lists.
  */
 export async function writeIndex(outDir: string): Promise<{ path: string; reports: number }> {
   const folder = resolve(outDir);
@@ -46,12 +45,15 @@ ${reports.map(
     html`<tr><td class="text"><a href="${file}">${shorten(summary.scenario, 60)}</a></td><td class="long">${shorten(summary.question, 300)}<br><b>${summary.verdict === '' ? '' : `${shorten(summary.verdict, 400)}.`}</b>${summary.failures > 0 ? html` <span class="bad">${counted(summary.failures, 'failure')}.</span>` : null}</td><td>${summary.variants} × ${summary.hasDropped ? 'up to ' : ''}${counted(summary.seeds, 'seed')}</td><td>${mtime.toISOString().slice(0, 16).replace('T', ' ')}</td></tr>`,
 )}</tbody></table></div>`;
   const path = join(folder, 'index.html');
-  // The index is a convenience, so it gives way to a page of the user's.
+  // The index is only a convenience, so it never overwrites an `index.html` of the user's own.
   if (isReplaceable(path, 'page')) await writeWhole(path, await staticPage('Reports', list));
   return { path, reports: reports.length };
 }
 
-/** With `--out .` the folder is a whole project, whose packages and hidden folders hold no reports. */
+/**
+ * Finds all HTML files below a folder. It skips `node_modules` and hidden folders, since with `--out .` the folder is a
+ * whole project.
+ */
 async function pagesIn(top: string, within = ''): Promise<readonly string[]> {
   const pages: string[] = [];
   for (const entry of await readdir(join(top, within), { withFileTypes: true }).catch(() => [])) {

@@ -35,7 +35,10 @@ import { studyTable } from './study.ts';
 
 type Content = Html | null | undefined;
 
-/** The page's body. With scripts it shows one view at a time; without them, and in print, all in turn. */
+/**
+ * The report's body. With scripts it shows one view at a time. Without scripts, and in print, it shows all views in
+ * order.
+ */
 export async function reportBody(parts: PageParts, drawings: ReadonlyMap<string, Drawing>): Promise<Html> {
   const views = Object.entries(await viewsOf(parts, drawings)).filter(([, contents]) => contents.some(Boolean));
   const basis = parts.page.isProxy
@@ -114,7 +117,7 @@ async function viewsOf(parts: PageParts, drawings: ReadonlyMap<string, Drawing>)
   };
 }
 
-/** Null if it has nothing to say. */
+/** Wraps contents in a section. Null if all contents are empty. */
 function section(id: string, ...contents: readonly Content[]): Html | null {
   return contents.some(Boolean) ? html`<section id="${id}">${contents}</section>` : null;
 }

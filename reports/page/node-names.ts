@@ -1,9 +1,9 @@
 import type { RunRecord } from '../../sim/record/schema.ts';
 
-/** A record that calls each node as its user does: `osd.5` for `data-6`. Keys stay as they are, whatever they hold. */
+/** Replaces node ids in a record with the user's names, such as `osd.5` for `data-6`. Object keys are never changed. */
 export function withUserNodeNames(record: RunRecord): RunRecord {
   const names = new Map(record.nodes.map(({ id, name = id }) => [id, name]));
-  // Nodes that share a name need their ids.
+  // If two nodes share a name, the ids are kept, so that the nodes can be told apart.
   if (record.nodes.every(({ name }) => name === undefined) || new Set(names.values()).size < names.size) return record;
   const rename = (text: string) => text.replace(/(?<![\w/.-])data-\d+(?![\w/-])/g, (id) => names.get(id) ?? id);
   const renaming =

@@ -2,7 +2,10 @@ import type { Decision } from '../compare/decision/decide.ts';
 import { TIE_MARGIN } from '../compare/statistics/margins.ts';
 import { cellOf, rankVariants, type Scorecard } from '../compare/statistics/scorecard.ts';
 
-/** The variant to show beside the baseline: the winner, else the best that differs. None if all ran as it did. */
+/**
+ * The variant to show beside the baseline: the winner, or else the best variant that differs from the baseline.
+ * Undefined if all variants ran exactly like the baseline.
+ */
 export function chooseRival(
   { rows, variants, baseline, alike, fitness }: Scorecard,
   decision: Decision,
@@ -17,7 +20,7 @@ export function chooseRival(
   );
 }
 
-/** What a picture calls a variant. Only the decision recommends one. */
+/** The label beside a variant's name in a picture: `baseline`, `recommended`, both, or ''. */
 export function roleLabel(variant: string, { variants, baseline }: Scorecard, { best }: Decision): string {
   const roles = [variants.length > 1 && variant === baseline && 'baseline', best.includes(variant) && 'recommended'];
   return roles.filter(Boolean).join(', ');

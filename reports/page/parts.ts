@@ -14,17 +14,17 @@ import { withUserNodeNames } from './node-names.ts';
 import { chooseRival, roleLabel } from './pair.ts';
 import { asProxyCard, asProxyRecord } from './proxy.ts';
 
-/** What a report is made of: `comparison.json` and the records it names. */
+/** The input of a report: `comparison.json` and the records that it names. */
 export interface ReportInput {
   readonly comparison: Comparison;
   readonly records: readonly RunRecord[];
-  /** The address of the playground beside the report. */
+  /** The URL of the playground page beside the report. */
   readonly playground?: string | undefined;
 }
 
 export type PageParts = ReturnType<typeof choosePageParts>;
 
-/** Decides what a page shows: which variants, seed and moment, and under which names. */
+/** Decides which variants, seed and moment a report shows, and with which node names and colours. */
 export function choosePageParts(input: ReportInput) {
   const judged = judgeComparison(input);
   const { comparison, records, leads, card: whole } = judged;
@@ -48,7 +48,7 @@ export function choosePageParts(input: ReportInput) {
   const colourOf = (variant: string) => colours[trials.variants.indexOf(variant)] ?? BLUE;
   const programme: Playlist = {
     reels: shown.map((each) => ({
-      // The records of two revisions are repeated by `compare`.
+      // A comparison of two revisions is replayed by `compare`, which has no `--at`.
       film: { ...filmOf(each, { films: shown.length, figure }), canStop: comparison.revisions === undefined },
       role: roleLabel(each.variant.name, card, answer),
       colour: colourOf(each.variant.name),
@@ -65,19 +65,19 @@ export function choosePageParts(input: ReportInput) {
     playground: input.playground,
     statement,
     short: shortAnswer(judged),
-    /** As they were written. */
+    /** The original records, without renamed nodes. */
     records,
     card,
     all,
-    /** Set if there are too many variants to draw them all. `drawn` and `trials` then hold some. */
+    /** Set if there are too many variants to draw. `drawn` and `trials` then hold only a selection. */
     standings: ranks,
     drawn,
     trials,
-    /** The run of each drawn variant on the page's seed, and that of the baseline. */
+    /** `shown` has each drawn variant's run on the page's seed, and `record` is the baseline's run. */
     shown,
     record,
     programme,
-    /** By drawn variant. */
+    /** The colour index of each drawn variant. */
     colours,
     colourOf,
     page: pageData(trials, drawn, { worstSeed, restMs, isProxy, colours }),

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 
 export const PLAYGROUND = 'playground.html';
 
-/** A report links to the playground that lies in its folder, if any does. */
+/** The link to the playground in a report's folder; undefined if the folder has no playground. */
 export function playgroundIn(folder: string): string | undefined {
   return existsSync(join(folder, PLAYGROUND)) ? PLAYGROUND : undefined;
 }

@@ -1,16 +1,19 @@
 import type { RunRecord } from '../../sim/record/schema.ts';
 import type { Scorecard } from '../compare/statistics/scorecard.ts';
 
-/** The figures that a proxy has, too. */
+/** The figures that also make sense for a proxy and its backends. */
 const PROXY_FIGURES = /^(getP\d+Ms|worstP99Ms|availability|goodputPerS|failed|(busyP|p)eakToMean|attemptsPerRequest)$/;
-/** The faults that play what a log shows. */
+/** Display names for the faults that reproduce the backend problems found in a proxy's log. */
 const PROXY_FAULT_NAMES: Readonly<Record<string, string>> = {
   'slow-disk': 'slow',
   'fast-errors': 'failing',
   disable: 'left out',
 };
 
-/** A record without the inner life of the store, which only stands in for a proxy's backends. */
+/**
+ * Removes the store's internals, such as moves and replicas, from a record in which data nodes only stand in for a
+ * proxy's backends.
+ */
 export function asProxyRecord(record: RunRecord): RunRecord {
   const { variant, durability, ledger } = record;
   return {
@@ -35,7 +38,7 @@ export function asProxyRecord(record: RunRecord): RunRecord {
   };
 }
 
-/** A violated check stays: it would put the replay in doubt. */
+/** Reduces a scorecard to the figures of a proxy. Violated checks are kept, because they cast doubt on the replay. */
 export function asProxyCard(card: Scorecard): Scorecard {
   return {
     ...card,

@@ -12,11 +12,11 @@ import { reportBody } from './layout.ts';
 import { choosePageParts, type ReportInput } from './parts.ts';
 
 /**
- * Writes the report of a comparison: one HTML file that needs nothing else, not even scripts. Written atomically; its
- * folder is made where it is missing.
+ * Writes the report of a comparison as one self-contained HTML file, which can be read without scripts. The write is
+ * atomic, and creates the folder if necessary.
  *
- * @returns the absolute path and the size in bytes
- * @throws Error where the records are none, or of another comparison
+ * @returns The absolute path, and the size in bytes.
+ * @throws Error if there are no records, or if they belong to another comparison.
  */
 export async function writeReport(input: ReportInput, outFile: string): Promise<{ path: string; bytes: number }> {
   const path = resolve(outFile);
@@ -25,7 +25,7 @@ export async function writeReport(input: ReportInput, outFile: string): Promise<
   return { path, bytes: Buffer.byteLength(page) };
 }
 
-/** The report as text, see {@link writeReport}. */
+/** Renders the HTML of a report without writing it to a file. */
 export async function renderReport(input: ReportInput): Promise<string> {
   const parts = choosePageParts(input);
   const { comparison, records, card, short, page, programme } = parts;

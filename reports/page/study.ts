@@ -12,7 +12,7 @@ const WIDTHS_PX = { desktop: 830, phone: 368 };
 /** A table with more columns does not fit beside the picture. */
 const MAX_COLUMNS_BESIDE = 3;
 
-/** A study as a self-contained page without scripts, in the frame of a report. */
+/** Renders a study as a self-contained page without scripts, in the style of a report. */
 export async function studyPage(study: Study): Promise<string> {
   const sections = Object.entries(await sectionsOf(study)).flatMap(([title, content]) =>
     content === null ? [] : { title, id: title.toLowerCase(), content },
@@ -28,7 +28,7 @@ ${sections.map(({ id, content }) => html`<section id="${id}">${content}</section
   );
 }
 
-/** Question and answer, then the main figures and the notes beside the picture. */
+/** A study's first screen: the question and the answer, then the key figures and notes beside the picture. */
 async function firstScreen(study: Study): Promise<Html> {
   const { question, subject, table, picture, disks = [], ranking } = study;
   const { headline, why, notes } = answerOfStudy(study);
@@ -77,7 +77,7 @@ function commandBlock(title: string, lines: readonly string[]): Html {
   return html`<h2>${title}</h2><pre class="study">${lines.join('\n')}</pre>`;
 }
 
-/** On a phone each row is a list of labelled cells, so that no figure is cut off. */
+/** A study's table. On a phone each row becomes a list of labelled cells, so that no figure is cut off. */
 export function studyTable({ head, rows }: Study['table']): Html {
   const cell = (text: string, i: number) =>
     i === 0 ? html`<th>${text}</th>` : html`<td data-label="${head[i]}">${text}</td>`;

@@ -2,7 +2,7 @@ import { formatBytes, formatMs, formatNumber, formatPercent } from '../answer/fo
 
 export type TraitUnit = 'fraction' | 'ratio' | 'count' | 'ms' | 'bytes';
 
-/** The value of a trait or a cost. */
+/** Formats the value of a trait or of a cost in its unit. */
 export function formatTraitValue(value: number, unit: TraitUnit): string {
   switch (unit) {
     case 'fraction':

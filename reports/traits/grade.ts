@@ -14,7 +14,7 @@ export interface MeasuredTrait {
     readonly isOptional?: true;
   };
   readonly values: TraitValues;
-  /** What happened on a typical seed, or how the algorithm failed. */
+  /** Describes the algorithm's behaviour on a typical seed, or how the algorithm failed. */
   readonly example: string;
 }
 

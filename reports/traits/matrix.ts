@@ -16,7 +16,7 @@ export interface PicturedTrait extends MeasuredTrait {
   };
 }
 
-/** An algorithm. All rows have the same traits in the same order. */
+/** One algorithm's row of the matrix. All rows have the same traits in the same order. */
 export interface MatrixRow {
   readonly name: string;
   readonly isOwn: boolean;
@@ -25,11 +25,11 @@ export interface MatrixRow {
 
 export interface Matrix {
   readonly rows: readonly MatrixRow[];
-  /** The trait of the first row that is selected at first. */
+  /** The trait whose cell in the first row is selected when the page opens. */
   readonly selected: string | undefined;
 }
 
-/** Colour is not the only sign. */
+/** A symbol for each grade, so that the matrix can be read without colour. */
 const SIGNS: Readonly<Record<Grade, string>> = { well: '●', partly: '◐', badly: '○', fails: '×' };
 const LEGEND: Readonly<Record<Grade, string>> = {
   well: 'does well',
@@ -38,7 +38,7 @@ const LEGEND: Readonly<Record<Grade, string>> = {
   fails: 'fails or refuses the run',
 };
 
-/** A page of matrices of algorithms by traits. Selecting a cell shows its run. */
+/** A page with tables of algorithms by traits. Selecting a cell shows the run behind its grade. */
 export async function matrixPage(title: string, above: Html, matrices: readonly Matrix[], below?: Html) {
   const styles = (await pageStyle()) + (await readFile(join(HOME, 'reports/page/document/traits.css'), 'utf8'));
   const policy = `default-src 'none'; style-src ${policyHash(styles)}; script-src ${policyHash(SCRIPT)}`;
@@ -91,7 +91,7 @@ function cellDetails({ scale, values, example, picture }: PicturedTrait) {
   return { figure, example: example && `${seed}.`, of: picture?.of, bars };
 }
 
-/** It sets users' names only as text. */
+/** The script of the traits page. It inserts users' names only as text, never as HTML. */
 const SCRIPT = `
 const add = (parent, tag, text = '') =>
   Object.assign(parent.appendChild(document.createElement(tag)), { textContent: text });

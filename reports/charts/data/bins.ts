@@ -2,15 +2,15 @@ import { meanOf } from '../../../sim/collections.ts';
 import type { SeriesWithGaps } from './model.ts';
 
 /**
- * Bins are groups of `merged` neighbouring buckets of a record. A short burst must stay visible, so a bin keeps its
- * worst value; only rates are averaged.
+ * A bin is a group of `merged` neighbouring time buckets of a record. Most series keep the worst value of each bin, so
+ * that a short burst stays visible. Rates are averaged.
  */
 export interface Bins {
   readonly count: number;
   readonly merged: number;
 }
 
-/** The fewest neighbours to merge so that at most `limit` bins remain. */
+/** Chooses the smallest bins that reduce this many buckets to at most `limit` bins. */
 export function binsFor(buckets: number, limit: number): Bins {
   const merged = Math.max(1, Math.ceil(buckets / Math.max(1, limit)));
   return { count: Math.ceil(buckets / merged), merged };
@@ -22,7 +22,7 @@ export function binStarts({ count, merged }: Bins, bucketMs: number, msPerUnit: 
   return { starts: Array.from({ length: count }, (_, i) => Number((i * width).toPrecision(8))), width };
 }
 
-/** The runs of equal neighbours, each with its first index and the one after its last. */
+/** Splits a list into runs of equal values. `from` is a run's first index, and `to` is the index after its last. */
 export function runsOfEqualValues<T>(values: readonly T[]) {
   const runs: { value: T; from: number; to: number }[] = [];
   for (const [i, value] of values.entries()) {
@@ -37,7 +37,7 @@ export function reduceBins<T, R>(series: readonly T[], bins: Bins, reduce: (grou
   return Array.from({ length: bins.count }, (_, i) => reduce(series.slice(i * bins.merged, (i + 1) * bins.merged)));
 }
 
-/** Largest value of each bin; null where no bucket of it has one. */
+/** The largest value in each bin; null if none of the bin's buckets has a value. */
 export function maxPerBin(series: SeriesWithGaps, bins: Bins): (number | null)[] {
   if (bins.merged === 1 && series.length === bins.count) return [...series];
   return reduceBins(series, bins, (group) =>
@@ -45,7 +45,7 @@ export function maxPerBin(series: SeriesWithGaps, bins: Bins): (number | null)[]
   );
 }
 
-/** Least value of each bin, for measures where low is bad. */
+/** The smallest value in each bin, for metrics in which a low value is bad. */
 export function minPerBin(series: SeriesWithGaps, bins: Bins): (number | null)[] {
   return reduceBins(series, bins, (group) =>
     group.reduce((least, value) => (value === null ? least : least === null ? value : Math.min(least, value)), null),
@@ -65,11 +65,11 @@ export function fillGapsWithZero(series: SeriesWithGaps): number[] {
   return series.map((value) => value ?? 0);
 }
 
-/** Rounds to `digits` significant digits: what a picture can show, at a fraction of the bytes. */
+/** Rounds to `digits` significant digits. A chart cannot show more, and shorter numbers make the page smaller. */
 export function roundSeries(series: readonly number[], digits?: number): number[];
 export function roundSeries(series: SeriesWithGaps, digits?: number): (number | null)[];
 export function roundSeries(series: SeriesWithGaps, digits = 3): (number | null)[] {
-  // Rounding by way of text is slow, and most series repeat a few values.
+  // `toPrecision` is slow and most series repeat a few values, so results are cached.
   const known = new Map<number, number>();
   return series.map((value) => {
     if (value === null) return null;

@@ -3,14 +3,16 @@ import type { NodeRecord, RunRecord } from '../../../sim/record/schema.ts';
 import { binsFor, reduceBins, roundSeries } from './bins.ts';
 
 const MAX_NODES = 48;
-/** The ratio of fewer reads would mostly show chance. */
+/** A hit ratio over fewer reads than this would mostly show noise. */
 const MIN_READS_PER_BIN = 25;
 const BINS = { least: 8, most: 120 };
 
 /**
- * The hit ratios of a record over time: of all data nodes together, and of each. Null if they have no caches.
+ * The cache hit ratios of a run over time, for all data nodes together and for each node. Null if the data nodes have
+ * no caches.
  *
- * @param points - About how many values there may be. Of many nodes, those with the deepest dips are kept.
+ * @param points - The approximate limit on the number of values. If not all nodes fit, the nodes with the lowest hit
+ * ratios are kept.
  */
 export function cacheHits({ nodes, buckets }: RunRecord, points: number, msPerUnit: number) {
   const cached = nodes.filter(({ series }) => series.cacheHitRatio !== undefined);

@@ -2,7 +2,7 @@ import type { RunRecord } from '../../../sim/record/schema.ts';
 import { counted, formatBytes, formatNumber, formatPercent, shorten } from '../../answer/format.ts';
 import { describeCause } from '../../compare/topics/hotspot/words.ts';
 
-/** Something that happened in a run, in words. */
+/** An entry of the page's event list, such as a fault, a move or a decision. */
 export interface RunEvent {
   readonly atMs: number;
   readonly kind: 'fault' | 'move' | 'hotspot' | 'decision' | 'epoch' | 'redundancy' | 'violation';
@@ -10,7 +10,7 @@ export interface RunEvent {
   readonly text: string;
 }
 
-/** Everything that happened, in order of time: at most `most`, and how many more there are in the record. */
+/** Lists at most `most` events of a run in order of time, and counts the events that were left out. */
 export function listRunEvents(record: RunRecord, most: number): { events: RunEvent[]; omitted: number } {
   const ids = new Set(record.nodes.map(({ id }) => id));
   const all: RunEvent[] = [];
@@ -31,7 +31,7 @@ export function listRunEvents(record: RunRecord, most: number): { events: RunEve
   for (const { startMs, level, peakPartitions } of record.durability.spans)
     add(startMs, 'redundancy', [], `${counted(peakPartitions, 'partition')} ${level}`);
   for (const { atMs, epoch, why } of record.epochs) add(atMs, 'epoch', [], `epoch ${epoch}: ${why}`);
-  // The decisions of a long run are on another clock than its window.
+  // A long run's decisions are timed from the start of the whole run, so they do not fit the axis of its short window.
   const decisions = record.longRun === undefined ? record.decisions : { entries: [], omitted: 0 };
   for (const { atMs, by, subject, chose, why } of decisions.entries)
     add(atMs, 'decision', [subject, chose], `${by}${subject === 'balance' ? '' : `, ${subject}`}: ${chose}; ${why}`);
@@ -48,8 +48,8 @@ export function listRunEvents(record: RunRecord, most: number): { events: RunEve
 }
 
 /**
- * Parses a filter of events: `node:data-7`, or `node:7` for short, `kind:move`, and any other word or "quoted
- * words" that the text must contain.
+ * Parses the reader's filter for the event list. It accepts `node:data-7` (or `node:7`), `kind:move`, and any other
+ * word or "quoted words" that the event's text must contain.
  */
 export function parseEventFilter(words: string): (event: RunEvent) => boolean {
   const tests = (words.match(/"[^"]*"|\S+/g) ?? []).map((word) => {

@@ -1,7 +1,7 @@
 import { counted, formatMs, formatPercent, shorten } from '../../answer/format.ts';
 import type { HeatGrid } from './heat-grid.ts';
 
-/** A cell in up to three lines: the node's load, its busiest partitions, its busiest keys. */
+/** Describes a heatmap cell in up to three lines: the node's load, its busiest partitions and its busiest keys. */
 export function describeHeatCell({ variant, rows, windows }: HeatGrid, row: number, column: number): string {
   const node = rows[row];
   const window = windows[column];

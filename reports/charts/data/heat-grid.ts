@@ -5,12 +5,15 @@ import { naturalOrder } from './names.ts';
 
 const MAX_ROWS = 24;
 const MAX_ROWS_IN_ALL = 144;
-/** Over all variants: each cell brings its keys into the page. */
+/** The limit on cells over all variants. Each cell adds its busiest keys to the size of the page. */
 const MAX_CELLS = 1_800;
 
 export type HeatGrid = ReturnType<typeof heatGrids>[number];
 
-/** For each variant, data nodes × windows of time, with each cell's partitions and keys. All have the same rows. */
+/**
+ * For each variant, a grid of data nodes by time windows, with the busiest partitions and keys of each cell. All grids
+ * show the same nodes.
+ */
 export function heatGrids(records: readonly RunRecord[]) {
   const columns = records.flatMap(({ heat = [] }) => heat).length;
   const shown = busiestNodesOfAllVariants(

@@ -21,14 +21,14 @@ const MIN_NODES = 24;
 const QUANTILES = [1, 0.95, 0.75, 0.5, 0.25, 0];
 const MAX_BINS = 300;
 const MIN_BINS = 60;
-/** Cells of one picture: more makes a browser stutter. */
+/** A heatmap with more cells than this makes the browser stutter. */
 const MAX_CELLS = 9600;
 const UP = NODE_STATES.indexOf('up');
 
 /**
- * Rows of the heatmap for the nodes of one role: by zone, then in natural order of their names.
+ * The heatmap's rows for the nodes of one role, sorted by zone and then by name.
  *
- * @param cells about how many cells the picture may have; time is thinned to fit
+ * @param cells - The approximate limit on the number of cells. Time buckets are merged to stay within it.
  */
 export function heatRows(record: RunRecord, role: NodeRecord['role'], cells: number, msPerUnit: number) {
   const most = Math.max(MIN_NODES, Math.min(MAX_NODES, Math.floor(cells / 100)));
@@ -77,7 +77,7 @@ function chooseShownNodes(nodes: readonly NodeRecord[], struck: ReadonlySet<stri
     struck.has(node.id) ? 2 : node.series.state.some((state) => state !== UP) ? 1 : 0;
   const heat = (node: NodeRecord): number =>
     sumSimple(node.series.requests) / Math.max(node.loadWeight ?? node.weight, 1e-9);
-  // A rolling restart touches every node; then being touched must not push the busiest out.
+  // Nodes with faults come first, unless they are many: after a rolling restart they would crowd out the busiest nodes.
   const touched = nodes.filter((node) => eventful(node) > 0).length;
   const rank = (node: NodeRecord): number => (touched <= most / 2 ? eventful(node) : 0);
   return nodes

@@ -5,7 +5,7 @@ import type { pageData, timeAxis } from './page-data.ts';
  * drawn both when the report is written and by the page's script.
  */
 
-/** Loads of a node that the heatmap can show. */
+/** The load metrics that the heatmap can show. */
 export const HEAT_METRICS = ['utilisation', 'queue', 'requests', 'bytes'] as const;
 export type HeatMetric = (typeof HEAT_METRICS)[number];
 
@@ -32,25 +32,25 @@ export type HeatRows = VariantData['heat'][string];
 export type FollowedRequest = VariantData['followed'][number];
 export type Band = VariantData['bands'][number];
 
-/** What the reader has chosen to see. */
+/** The reader's current selection: variant, metrics, operation and time window. */
 export interface Choice {
   readonly variant: number;
   readonly heat: HeatMetric;
   readonly role: string;
   readonly imbalance: ImbalanceMetric;
   readonly operation: string;
-  /** The window of time shown, in the axis' unit. */
+  /** The start and end of the zoomed time window, in the unit of the time axis. */
   readonly from: number;
   readonly to: number;
-  /** The instant at which the cluster is shown, in the axis' unit. */
+  /** The time at which the cluster picture stands, in the unit of the time axis. */
   readonly at: number;
   /** Width of the plotting area, for the placing of labels. */
   readonly widthPx: number;
-  /** A table has the rows of every variant, where a picture draws equal ones once. */
+  /** Set when the data is for a table, which lists every variant. A chart draws variants with equal data only once. */
   readonly isTable?: true;
 }
 
-/** What is shown when the page opens, and in its static pictures. */
+/** The selection with which the page opens, and for which the static charts are drawn. */
 export function defaultChoice(page: PageData, widthPx: number): Choice {
   return {
     variant: page.baseline,

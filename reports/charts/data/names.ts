@@ -1,6 +1,6 @@
 import { byName } from '../../../sim/names.ts';
 
-/** Orders names as people count: `data-2` before `data-10`. */
+/** Compares names by the value of their numbers, so that `data-2` sorts before `data-10`. */
 export function naturalOrder(a: string, b: string): number {
   return byName(padNumbers(a), padNumbers(b));
 }
@@ -9,7 +9,7 @@ function padNumbers(name: string): string {
   return name.replace(/\d+/g, (digits) => digits.padStart(8, '0'));
 }
 
-/** A zone as a reader would call it: `a` becomes `zone a`. */
+/** The display name of a zone: `a` becomes `zone a`. */
 export function zoneName(zone: string): string {
   return /^zone/i.test(zone) || zone.length > 3 ? zone : `zone ${zone}`;
 }

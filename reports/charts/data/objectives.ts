@@ -4,7 +4,7 @@ import type { Scorecard } from '../../compare/statistics/scorecard.ts';
 import { type Bins, reduceBins, runsOfEqualValues } from './bins.ts';
 import type { TimeAxis } from './model.ts';
 
-/** The objectives of the scenario, each once. */
+/** The scenario's objectives, one entry for each figure. */
 export function objectivesOf({ slos }: Scorecard) {
   return slos
     .filter(({ figure }, i) => slos.findIndex((slo) => slo.figure === figure) === i)
@@ -15,7 +15,7 @@ export function objectivesOf({ slos }: Scorecard) {
     }));
 }
 
-/** The spans after warm-up in which some bucket missed the availability objective. */
+/** The time spans after warm-up in which at least one bucket missed the availability objective. */
 export function availabilityShortfalls(record: RunRecord, bins: Bins, time: TimeAxis) {
   const { scenario, operations, buckets } = record;
   const least = scenario.slo.find(({ figure }) => figure === 'availability')?.min ?? 0;

@@ -23,20 +23,20 @@ import { IMBALANCE_METRICS, type TimeAxis } from './model.ts';
 import { availabilityShortfalls, objectivesOf } from './objectives.ts';
 import { matrixAxis, transfersOf } from './transfers.ts';
 
-/** Limits of time bins, and of the points in one set of strips, which a zoom must redraw at once. */
+/** Limits on the time bins of a chart, and on its points over all variants, which each zoom has to redraw. */
 const MAX_BINS = 300;
 const MAX_POINTS = 2160;
-/** Cells of all heatmaps together: what keeps the file under a megabyte. */
+/** The limit on the cells of all heatmaps together, which keeps the report under a megabyte. */
 const MAX_CELLS = 24_000;
 const MAX_CACHE_POINTS = 3_600;
 const MAX_EVENTS = 6_000;
 
 interface PageOptions {
-  /** The worst seed of a long run, which its answer describes. */
+  /** Set for a long run, whose answer describes its worst seed. The charts then show that seed. */
   readonly worstSeed?: number | undefined;
   readonly restMs?: number;
   readonly isProxy?: boolean;
-  /** By variant; without them, in turn. */
+  /** The colour index of each variant. By default the variants take the colours in order. */
   readonly colours?: readonly number[];
 }
 
@@ -62,14 +62,14 @@ export function pageData(trials: Trials, card: Scorecard, options: PageOptions =
     seed,
     isWorstSeed: worstSeed !== undefined,
     seeds: trials.seeds.length,
-    /** The seeds that `seed` was chosen from. They are fewer if a variant stopped early. */
+    /** The number of seeds that every variant ran. It is below `seeds` if a variant stopped early. */
     sharedSeeds: sharedSeeds(trials).length,
     time,
-    /** The instant at which the page opens. */
+    /** The time that the cluster picture shows when the page opens. */
     restMs,
     /** Whether the data nodes stand for the backends of a proxy. */
     isProxy,
-    /** An index of `variants`. */
+    /** The index of the baseline in `variants`. */
     baseline: trials.variants.indexOf(trials.baseline),
     operations: isProxy ? ['get'] : operations,
     roles,
@@ -127,12 +127,12 @@ export function pageData(trials: Trials, card: Scorecard, options: PageOptions =
   };
 }
 
-/** Each variant's record of this seed, or else its first. */
+/** Each variant's record for this seed, or its first record if the variant did not run the seed. */
 export function drawnRecords(trials: Trials, seed: number): RunRecord[] {
   return trials.variants.flatMap((variant) => trials.at(variant, seed) ?? trials.ran(variant)[0] ?? []);
 }
 
-/** The axis that all time charts share. Its times are in `unit`s. */
+/** The time axis that all charts share. Its times are in `unit`, not in milliseconds. */
 export function timeAxis(record: RunRecord, bins: Bins) {
   const { durationMs, warmupMs } = record.scenario;
   const [unit, msPerUnit] =
@@ -200,7 +200,10 @@ function latencyQuantiles(records: readonly RunRecord[]) {
   });
 }
 
-/** Null if most buckets have too few requests for a sample: the mean of the few others would not be that of the run. */
+/**
+ * The mean of each imbalance metric after warm-up. Null if most buckets have too few requests for a value, because the
+ * remaining buckets would not represent the run.
+ */
 function meanImbalance({ imbalance, scenario, buckets }: RunRecord) {
   return recordOf(IMBALANCE_METRICS, (metric) => {
     const values = imbalance[metric].filter((_, i) => i * buckets.widthMs >= scenario.warmupMs);
@@ -212,7 +215,7 @@ function roundToFourDigits(value: number): number {
   return Number(value.toPrecision(4));
 }
 
-/** Ratios to the baseline, for the headline figures in which any variant differs from it beyond chance. */
+/** Ratios to the baseline, for the headline figures in which some variant differs significantly from the baseline. */
 function differenceRows({ rows }: Scorecard) {
   return rows
     .filter(({ headline, cells }) => headline !== null && cells.some(({ judgement }) => judgement !== 'unsure'))

@@ -2,7 +2,7 @@ import { formatBytes, formatList, formatMs } from '../../answer/format.ts';
 import type { Trials } from '../../compare/statistics/trials.ts';
 import type { PageData } from './model.ts';
 
-/** What the page says about thinning and choice of seeds. */
+/** The notes that tell the reader which seed the charts show, and which data they merge or leave out. */
 export function thinningNotes(page: PageData, trials: Trials): string[] {
   const notes: string[] = [];
   if (trials.seeds.length > 1) {

@@ -6,15 +6,15 @@ import { naturalOrder, zoneName } from './names.ts';
 /** With more nodes than this, the busiest are shown singly, and the others are summed by zone, or over all zones. */
 const MAX_LINES = 24;
 const MAX_SINGLE_NODES = 16;
-/** A node with less than this share of the busiest one's bytes gets no line of its own. */
+/** A node that moved less than this share of the busiest node's bytes gets no row or column of its own. */
 const MIN_SHARE = 0.1;
 
-/** Lines of the matrix, and on which of them a node is. */
+/** The rows or the columns of the transfer matrix, and the index of each node among them. */
 type MatrixAxis = ReturnType<typeof matrixAxis>;
 
 /**
- * The senders (`from`) or receivers (`to`) of any variant, sorted by name. If there are many: the busiest, and the
- * others by zone.
+ * The rows (`from`) or columns (`to`) of the transfer matrix over all variants, sorted by name. In a large cluster only
+ * the busiest nodes appear singly, and the others are grouped by zone.
  */
 export function matrixAxis(records: readonly RunRecord[], side: 'from' | 'to') {
   const bytes = new Map<string, number>();
@@ -44,7 +44,7 @@ export function matrixAxis(records: readonly RunRecord[], side: 'from' | 'to') {
   return { names, of: new Map(placed.map((id) => [id, names.indexOf(nameOf(id))])) };
 }
 
-/** What one run moved, between lines of the matrix. */
+/** The bytes that one run moved, summed by cell of the transfer matrix and by cause. */
 export function transfersOf(record: RunRecord, senders: MatrixAxis, receivers: MatrixAxis): Transfer[] {
   const sums = new Map<string, Transfer>();
   for (const { cause, ...flow } of record.ledger.flows) {

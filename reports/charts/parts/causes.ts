@@ -1,10 +1,10 @@
 import type { LegendEntry } from '../chart.ts';
 import type { PageData } from '../data/model.ts';
 
-/** Causes of moves in stacking order. The style sheet has a colour for each. */
+/** The causes of moves, in stacking order. The style sheet has a colour for each cause. */
 const CAUSES = ['repair', 'join', 'leave', 'drain', 'load', 'heat'];
 
-/** The causes for which anything moved under any variant, in their order. */
+/** The causes for which any variant moved data, in stacking order. */
 export function moveCausesOf(page: PageData): string[] {
   return CAUSES.filter((cause) => page.variants.some(({ moved }) => moved[cause]?.some((bytes) => bytes > 0)));
 }

@@ -7,14 +7,14 @@ import type { Row } from '../chart.ts';
 import type { Band, Choice, PageData, TimeAxis } from '../data/model.ts';
 
 /**
- * What all charts share: colours (as CSS custom properties, so that one picture serves dark and light), axes of equal
- * extent (so that the time axes of separate charts stand exactly below each other), the time window, fault bands and
- * the hover rule.
+ * The building blocks of all charts: colours, axes, the time window, fault bands and the hover line. Colours are CSS
+ * custom properties, so that one SVG serves both themes. All y axes are equally wide, so that the time axes of separate
+ * charts line up.
  */
 
 export type Layer = LayerSpec<Field> | UnitSpec<Field>;
 
-/** Width of the static pictures, in px: the text column of the page at its widest. */
+/** The width of the pre-rendered charts, which equals the maximum width of the page's text column. */
 export const STATIC_WIDTH_PX = 1024;
 /** The width of the y axis in every chart. */
 export const AXIS_PX = 74;
@@ -58,11 +58,11 @@ export const MS_AXIS = {
 
 export const quantitativeField = (field: string) => ({ field, type: 'quantitative' }) as const;
 export const nominalField = (field: string) => ({ field, type: 'nominal' }) as const;
-/** A position that the data gives in px. The picture grows with its content. */
+/** Encodes a field that holds a position in pixels. The chart then grows with its content. */
 export const pixelField = (field: string) => ({ ...quantitativeField(field), scale: null, axis: null });
 export const filterByKind = (kind: string) => [{ filter: `datum.kind === '${kind}'` }];
 
-/** The bold line above a strip or panel. */
+/** The bold caption above a strip or panel. */
 export const CAPTION = {
   mark: { type: 'text', align: 'left', baseline: 'bottom', x: 0, y: -4, fontWeight: 600 },
   encoding: { text: nominalField('caption') },
@@ -85,7 +85,7 @@ export function horizontalRuleLayer(name: string, y: PositionDef<Field>, colour:
   return { data: { name }, mark, encoding: { y } };
 }
 
-/** Signals that the page sets: the window of time and the instant under the pointer. */
+/** The Vega signals that the page's script sets: the zoomed time window and the time under the pointer. */
 export function timeParameters(page: PageData): TopLevelParameter[] {
   return [
     { name: 'from', value: 0 },
@@ -95,8 +95,8 @@ export function timeParameters(page: PageData): TopLevelParameter[] {
 }
 
 /**
- * Encodes virtual time on x; `windowed` follows the reader's zoom. Without `labels` a plot leaves them to the one below
- * it.
+ * Encodes virtual time on the x axis. With `windowed`, the axis follows the reader's zoom. Without `labels`, it has no
+ * tick labels, which suits a plot that has another plot below it.
  */
 export function timeEncoding(page: PageData, field: string, windowed = true, labels = true): PositionDef<Field> {
   return {
@@ -115,7 +115,7 @@ export function timeEncoding(page: PageData, field: string, windowed = true, lab
   };
 }
 
-/** Shading of warm-up and fault windows; the data set `bands` holds them. */
+/** Shades the warm-up and the duration of each fault. The rows come from the data set `bands`. */
 export function bandLayer(page: PageData, windowed = true, labels = true): Layer {
   return {
     data: { name: 'bands' },
@@ -124,7 +124,7 @@ export function bandLayer(page: PageData, windowed = true, labels = true): Layer
   };
 }
 
-/** Names of fault windows above the plot, in lanes. Rows come from {@link bandLabels}. */
+/** Writes the names of faults above the plot, on several lines (lanes). The rows come from {@link bandLabels}. */
 export function bandLabelLayer(page: PageData, windowed = true, filter?: string, abovePx = 5): Layer {
   const source = filter === undefined ? { data: { name: 'bandLabels' } } : { transform: [{ filter }] };
   const y = { expr: `-${abovePx} - 13 * datum.lane` };
@@ -135,7 +135,7 @@ export function bandLabelLayer(page: PageData, windowed = true, filter?: string,
   };
 }
 
-/** The instant under the pointer, in every chart at once. */
+/** The vertical line that marks the time under the pointer in every chart at once. */
 export const hoverLayer: Layer = {
   data: { values: [{}] },
   mark: {
@@ -148,12 +148,12 @@ export const hoverLayer: Layer = {
   encoding: { x: { datum: { expr: 'max(hover, from)' }, type: 'quantitative' } },
 };
 
-/** An expression: whether a row's bin holds the marked instant. On the edge between two, only one does. */
+/** A Vega expression that is true if a row's bin contains the hovered time. Exactly one bin matches at a boundary. */
 export function isHoveredExpression({ time }: PageData): string {
   return `floor(datum.t / ${time.width}) === floor(hover / ${time.width})`;
 }
 
-/** Rows for {@link bandLayer}. */
+/** The data rows for {@link bandLayer}: the warm-up and each fault. */
 export function bandRows({ time }: PageData, bands: readonly Band[]): Row[] {
   return [
     ...(time.warmup > 0 ? [{ start: 0, end: time.warmup, fill: 'var(--warmup)' }] : []),
@@ -166,8 +166,8 @@ export const CHARACTER_PX = 5.6;
 const MAX_LANES = 4;
 
 /**
- * Rows for {@link bandLabelLayer}: one for each fault in the window, in the first lane where it fits. The rest are
- * counted.
+ * Places the label of each fault of the time window in the first lane where it fits, for {@link bandLabelLayer}. Faults
+ * whose labels fit nowhere are only counted.
  */
 export function bandLabels(bands: readonly Band[], choice: Choice): Row[] {
   const span = choice.to - choice.from;
@@ -193,7 +193,7 @@ export function bandLabels(bands: readonly Band[], choice: Choice): Row[] {
   return rows;
 }
 
-/** Middle of bin `i`. */
+/** The time at the middle of bin `i`. */
 export function binMidpoint(time: TimeAxis, i: number): number {
   return (time.starts[i] ?? 0) + time.width / 2;
 }
@@ -202,18 +202,18 @@ export function variantColour(i: number): string {
   return `var(--v${i % 8})`;
 }
 
-/** For rows that carry their variant's colour as `own`. */
+/** Takes a mark's colour from the field `own`, in which a row carries the colour of its variant. */
 export const VARIANT_COLOUR = { expr: 'datum.own' } as const;
 
 const LEGEND_PX = { axis: 50, symbol: 40, letter: 7 };
 
-/** As many columns as the longest name leaves room for. */
+/** The number of legend columns that fit into this width, given the longest name. */
 export function legendColumns(names: readonly string[], widthPx: number): number {
   const entryPx = LEGEND_PX.symbol + LEGEND_PX.letter * Math.max(0, ...names.map(({ length }) => length));
   return Math.max(1, Math.floor((widthPx - LEGEND_PX.axis) / entryPx));
 }
 
-/** Vega-Lite gives the width of a faceted chart another name. */
+/** The name of the signal that sets a chart's width. Vega-Lite calls it `child_width` in a faceted chart. */
 export function widthSignalName({ signals }: Spec): string {
   return signals?.some(({ name }) => name === 'child_width') ? 'child_width' : 'width';
 }

@@ -2,15 +2,15 @@ import type { LegendEntry } from '../chart.ts';
 import type { PageData } from '../data/model.ts';
 
 /**
- * The objectives on what a chart draws: rows for the lines at their limits, and their legend.
+ * The data rows and legend entries for the dotted lines that mark objectives in a chart.
  *
- * @param figures - those that sum up a line of the chart in the unit of its axis
+ * @param figures - The scorecard figures that summarise the chart's lines. They must have the unit of its y axis.
  */
 export function objectiveLines(page: PageData, figures: readonly string[]) {
   const found = page.objectives.filter(({ figure }) => figures.includes(figure));
   return {
     rows: found.flatMap(({ limits }) => limits.map((y) => ({ y }))),
-    // A line over time may cross the dots although the run as a whole keeps to them.
+    // The legend says "for the whole run", because a curve may cross the dotted line in a run that meets the objective.
     legend: found.map(({ says }): LegendEntry => ['dots', 'bad', `objective for the whole run: ${says}`]),
   };
 }

@@ -20,13 +20,13 @@ import {
   variantColour,
 } from './layers.ts';
 
-/** In a narrower strip the values at the marked instant would cover its caption. */
+/** In a strip narrower than this, the hover text would cover the caption. */
 const MIN_READOUT_PX = 500;
 
 /**
- * Small multiples: one strip for each variant, with shared axes, each named above its plot, with the fault bands shaded
- * in all and named above the first. Rows of the data set `strips` carry `variant` and a `kind`: 'point' for what a
- * chart draws, 'name' for the strip's caption and 'label' for a fault's name.
+ * A chart with one horizontal strip for each variant, on shared axes. Faults are shaded in every strip and named above
+ * the first. Each row of the data set `strips` has a `variant` and a `kind`: 'point' for plotted data, 'name' for the
+ * strip's caption and 'label' for a fault's name.
  */
 export function stripsSpec(
   page: PageData,
@@ -63,7 +63,10 @@ export function stripsSpec(
   };
 }
 
-/** The data sets of {@link stripsSpec}: these rows, with captions and faults. Equal strips are drawn once. */
+/**
+ * The data sets for {@link stripsSpec}: the given rows, plus captions and faults. Variants with equal data share one
+ * strip.
+ */
 export function stripData(
   page: PageData,
   choice: Choice,
@@ -73,7 +76,7 @@ export function stripData(
   const { name = '', bands = [] } = page.variants[0] ?? {};
   const length = Math.max(16, Math.floor(choice.widthPx / 6.6));
   const rowsOf = groupBy(rows, (row) => row['variant']);
-  // `base` is the baseline's line, which only its own strip lacks, and `own` is the variant's colour.
+  // Two fields do not count when strips are compared: `base` (the baseline's line) and `own` (the variant's colour).
   const lookOf = (each: VariantData) =>
     JSON.stringify([
       caption({ ...each, name: '' }),

@@ -1,6 +1,6 @@
 import { formatMs, formatNumber } from '../../answer/format.ts';
 
-/** Something that a node reported while a trial ran. */
+/** An event that a node reported during a trial. */
 export interface LoggedEvent {
   /** Scenario time, which is negative while the store is filled. */
   readonly atMs: number;
@@ -9,7 +9,7 @@ export interface LoggedEvent {
 }
 
 export interface FirstDivergence {
-  /** The first event that differs, and how: `at 1.2 s, gateway-1: attempt (backend data-3, was data-2; outcome ok)`. */
+  /** Describes the first event that differs, as in `at 1.2 s, gateway-1: attempt (backend data-3, was data-2)`. */
   readonly event: string;
   /** The first decision that differs, ignoring its time; '' if there is none. */
   readonly decision: string;
@@ -55,7 +55,9 @@ function describeDifference({ before, now }: Difference): string {
   return `${describeEvent(now, before)}${shift}`;
 }
 
-/** Lists and maps are left out: too long to read. */
+/**
+ * Describes an event and how it differs from `before`. Fields that hold lists or maps are too long, and are left out.
+ */
 function describeEvent(now: LoggedEvent | undefined, before: LoggedEvent | undefined): string {
   if (now === undefined) return 'nothing more';
   const when = now.atMs < 0 ? `${formatMs(-now.atMs)} before the run` : `at ${formatMs(now.atMs)}`;

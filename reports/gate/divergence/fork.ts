@@ -1,21 +1,21 @@
 import { momentWord } from '../../../sim/units.ts';
 import { firstDifference, type LoggedEvent } from './divergence.ts';
 
-/** Where two revisions part, as one short row for each. */
+/** The first point at which two revisions behave differently, with a short description for each revision. */
 export interface Fork {
-  /** The earlier of both events. Up to it both revisions gave their algorithms the same input. */
+  /** The time of the earlier of the two events. Until then, both revisions gave their algorithms the same input. */
   readonly atMs: number;
   readonly before: string;
   readonly now: string;
-  /** The algorithm that made the choice, if one did. */
+  /** The kind of algorithm whose choice differs; undefined if the event is not an algorithm's choice. */
   readonly family: 'balancer' | 'placement' | 'rebalancer' | undefined;
 }
 
 const MAX_ROW_LENGTH = 90;
-/** They say what an event is about, also where they are equal. */
+/** The fields that identify an event. They are printed even if both revisions agree on them. */
 const SUBJECT_FIELDS = ['subject', 'chose', 'op', 'key', 'partition', 'backend'];
 
-/** Undefined if the logs are equal. */
+/** Finds the first difference between two event logs. Undefined if the logs are equal. */
 export function findFork(base: readonly LoggedEvent[], head: readonly LoggedEvent[]): Fork | undefined {
   const first = firstDifference(base, head, (logged) => logged);
   if (first === undefined) return undefined;
@@ -31,7 +31,10 @@ export function findFork(base: readonly LoggedEvent[], head: readonly LoggedEven
   };
 }
 
-/** A pick leaves no event until its attempt ends, when other events have long differed. */
+/**
+ * Reconstructs when the balancer picked each backend. A pick is logged only when its attempt ends, and by then other
+ * events already differ.
+ */
 function balancerPicks(log: readonly LoggedEvent[]): LoggedEvent[] {
   return log
     .filter(({ event }) => event.kind === 'attempt')
@@ -50,7 +53,7 @@ function algorithmFamilyOf(logged: LoggedEvent | undefined): Fork['family'] {
     : undefined;
 }
 
-/** Its subject, and the first field in which it differs from the other, unless the subject shows a difference. */
+/** Prints an event's identifying fields. If these equal the other event's, it adds the first field that differs. */
 function formatEventRow(logged: LoggedEvent | undefined, other: LoggedEvent | undefined): string {
   if (logged === undefined) return 'nothing more';
   const { atMs, node, event } = logged;
@@ -75,7 +78,7 @@ function differingField(ours: unknown, theirs: unknown, path: readonly string[])
   return undefined;
 }
 
-/** A long text starts a few words before its first difference. */
+/** Formats a field's value. A long text is cut to start three words before its first difference. */
 function formatDifferingValue(ours: unknown, theirs: unknown): string {
   if (typeof ours !== 'string') return JSON.stringify(ours) ?? 'none';
   const words = ours.split(' ');

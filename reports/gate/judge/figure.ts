@@ -7,7 +7,7 @@ import type { MeasuredFigure } from '../measurement.ts';
 import type { Policy } from '../policy.ts';
 import type { JudgedFigure, Judgement } from '../result.ts';
 
-/** How a figure compares with its baseline: the part of a row that its values decide. */
+/** The result of comparing a figure with its baseline, without the names of scenario, variant and figure. */
 export type Comparison = Pick<
   JudgedFigure,
   | 'judgement'
@@ -23,13 +23,13 @@ export type Comparison = Pick<
   | 'worstSeed'
 >;
 
-/** What a policy decides, beside the means. */
+/** The fields of a comparison that depend on the policy. */
 type Verdict = Partial<Comparison> & Pick<Comparison, 'judgement'>;
 
 /**
- * Judges one figure by its policy. A pure function of what was measured.
+ * Judges one figure against its baseline by the given policy.
  *
- * @param level the significance level: see {@link bonferroniLevel}
+ * @param level - The significance level, from {@link bonferroniLevel}.
  */
 export function judgeFigure(
   base: MeasuredFigure,
@@ -56,7 +56,10 @@ export function judgeFigure(
   return { ...cannotJudge(''), ...means, ...applyPolicy(policy, { seeds, before, after, worse }, base.unit, level) };
 }
 
-/** Judges a figure whose baseline is of an older model. Only a budget holds without a baseline. */
+/**
+ * Judges a figure whose baseline was measured by an older model. Only a budget can be judged, since it needs no
+ * baseline.
+ */
 export function judgeAcrossModels(
   base: MeasuredFigure,
   head: MeasuredFigure,
@@ -77,7 +80,7 @@ export function judgeAcrossModels(
   return { ...cannotJudge(note), ...values, ...broken, judgement: hasMoved ? 'different' : judgement };
 }
 
-/** Values seed by seed. `worse` holds the differences, with the sign that makes a regression positive. */
+/** A figure's values, one for each seed. `worse` holds the differences, signed so that a regression is positive. */
 type Samples = Readonly<Record<'seeds' | 'before' | 'after' | 'worse', readonly number[]>>;
 
 function applyPolicy(policy: Policy, samples: Samples, unit: MeasuredFigure['unit'], level: number): Verdict {
@@ -111,20 +114,20 @@ function applyPolicy(policy: Policy, samples: Samples, unit: MeasuredFigure['uni
   };
 }
 
-/** Chance of a false alarm that a whole gate run may have. */
+/** The highest accepted probability of a false alarm in a whole gate run. */
 const MAX_FALSE_ALARM_RATE = 0.01;
 
-/** The level for each of `count` figures at which a whole run stays below 1 % of false alarms (Bonferroni). */
+/** The significance level for each of `count` tests that keeps false alarms of the whole run below 1 % (Bonferroni). */
 export function bonferroniLevel(count: number): number {
   return MAX_FALSE_ALARM_RATE / Math.max(1, count);
 }
 
-/** Fewest seeds with which a paired test can ever reach a level: all differences lean one way with chance 2⁻ⁿ. */
+/** The fewest seeds with which a paired test can reach this level. With n seeds, its smallest p-value is 2⁻ⁿ. */
 export function minSeedsForLevel(level: number): number {
   return Math.ceil(-log2(level));
 }
 
-/** Why a paired test can't judge with so few seeds; undefined if it can. */
+/** Explains that there are too few seeds for a paired test; undefined if there are enough. */
 export function describeTooFewSeeds(seeds: number, level: number): string | undefined {
   if (seeds >= minSeedsForLevel(level)) return undefined;
   return `${seeds} seeds are too few for a significant result; accepted: at least ${minSeedsForLevel(level)}, as the scenario's \`seeds\``;
@@ -160,7 +163,9 @@ export function cannotJudge(note: string): Comparison {
   };
 }
 
-/** Null if any value is missing: a mean over fewer seeds is another figure. */
+/**
+ * A figure's value on each seed. Null if any seed lacks a value, because means over different seeds are not comparable.
+ */
 function samplesOf({ values }: MeasuredFigure): readonly number[] | null {
   const present = values.filter((value): value is number => value !== null && Number.isFinite(value));
   return present.length < values.length || values.length === 0 ? null : present;

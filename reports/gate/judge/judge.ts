@@ -9,24 +9,27 @@ import { bonferroniLevel, cannotJudge, describeTooFewSeeds, judgeAcrossModels } 
 import { failIfMovesAreMissing, judgeWithBounds } from './unfinished-work.ts';
 
 const DEFAULT_HINT = acceptHint();
-/** These checks judge a race that few trials have, so any change may take their verdict away. */
+/**
+ * These checks apply only to a race that few trials contain, so even a harmless change may leave them without a
+ * verdict.
+ */
 const RARELY_JUDGED = ['I8-last-copy'];
 
 export interface Case {
   readonly baseline: Measurement | undefined;
   readonly head: Measurement;
   readonly policies: Policies;
-  /** The model of this run minus that of the baseline; 0 if absent. */
+  /** This run's model version minus the baseline's. The default is 0. */
   readonly modelsAhead?: number;
-  /** From {@link acceptHint}, if the command needs flags. */
+  /** The advice on how to accept new figures, from {@link acceptHint}. Set if the command needs extra flags. */
   readonly hint?: string | undefined;
 }
 
 /**
- * Compares what was measured with the baselines, figure by figure. Knows nothing of how either was run.
+ * Compares measurements with their baselines, figure by figure.
  *
- * Anything missing, extra or without a sample is `cannot-judge`: an empty or partial comparison never passes. So is a
- * check that no longer comes to a verdict. What a check finds violated is not judged here.
+ * A figure that is missing, extra or without a sample is `cannot-judge`, so that an empty or partial comparison never
+ * passes. The same holds for a check that no longer reaches a verdict. Violated checks are reported elsewhere.
  */
 export function judge(cases: readonly Case[]): readonly JudgedFigure[] {
   const level = significanceLevel(cases);
@@ -139,7 +142,10 @@ function lostChecks(
   });
 }
 
-/** Where only some seeds give a check something to judge, chance decides which. */
+/**
+ * Whether a check has lost its verdict. If it applied to only some seeds of the baseline, chance decides which ones, so
+ * it counts as lost only if it applied to most seeds before and to none now.
+ */
 function hasLostVerdict(wasJudged: readonly boolean[], isJudged: readonly boolean[]): boolean {
   if (wasJudged.every(Boolean)) return isJudged.includes(false);
   return wasJudged.filter(Boolean).length > wasJudged.length / 2 && !isJudged.includes(true);
@@ -149,7 +155,7 @@ function hasVerdict(verdict: MeasuredVariant['checks'][string][number] | undefin
   return verdict === 'held' || verdict === 'violated';
 }
 
-/** The row of a baseline whose scenario the suite no longer holds. */
+/** The result row for a baseline whose scenario is no longer in the suite. */
 export function orphanedBaselineRow(scenario: string): JudgedFigure {
   return unjudgedRow(scenario, '', '', 'has a baseline, but is not in the suite; bring it back or delete its baseline');
 }

@@ -3,10 +3,15 @@ import { ln, log1p } from '../../../sim/math.ts';
 import { studentPValue } from '../../statistics/student.ts';
 import { gradeOf, type MeasuredTrait, type TraitValues } from '../../traits/grade.ts';
 
-/** One-sided, for a change of exactly the allowance. An algorithm that has not changed is far below that. */
+/**
+ * The one-sided significance level for a change of exactly the allowance. An unchanged algorithm fails far less often.
+ */
 const SIGNIFICANCE_LEVEL = 0.001;
 
-/** How a trait compares with its values in another version. A trait that this version did not have cannot be lost. */
+/**
+ * Compares a trait with its values in an earlier version. An optional trait that the earlier version lacked cannot
+ * regress.
+ */
 export function judgeTrait(before: TraitValues, now: MeasuredTrait): 'same' | 'improved' | 'regressed' {
   const { scale, values } = now;
   if (before === null) return values === null ? 'same' : 'improved';
@@ -17,8 +22,8 @@ export function judgeTrait(before: TraitValues, now: MeasuredTrait): 'same' | 'i
 }
 
 /**
- * Whether `worse` lies above `better` by more than the allowance, beyond chance. Seeds pair up only while both
- * versions draw and hash alike, so the test for two samples counts as well.
+ * Whether `worse` exceeds `better` by significantly more than the allowance. Either a paired or a two-sample t-test
+ * suffices, because seeds pair up only while both versions use the same random draws and hashes.
  */
 function isSignificantlyWorse(
   worse: readonly number[],

@@ -11,8 +11,8 @@ import { type Comparison, cannotJudge, judgeFigure } from './figure.ts';
  */
 
 /**
- * {@link judgeFigure} for values that may be lower bounds. One in the run cannot show an improvement, one in the
- * baseline no regression.
+ * Like {@link judgeFigure}, but for values that may be lower bounds. A lower bound in this run cannot prove an
+ * improvement, and a lower bound in the baseline cannot prove a regression.
  */
 export function judgeWithBounds(
   base: MeasuredFigure,
@@ -40,7 +40,7 @@ export function judgeWithBounds(
     return { ...bounded, judgement: 'regressed', note: [compared.note, note].filter(Boolean).join('; ') };
   // Old baselines mark no lower bounds, so a seed with the same value counts as unchanged.
   const signs = changed.map((seed) => Number(now.includes(seed)) - Number(before.includes(seed)));
-  // On differences of one size, the signed-rank test is the sign test.
+  // All differences have the same size here, so the signed-rank test acts as a sign test.
   if (policy.kind === 'paired' ? oneSidedSignedRankTest(signs) <= level : signs.includes(1))
     return cannotJudge(`${note}; if that is no fault, try a longer duration or accept the current figures`);
   return now.length > 0 || compared.judgement === 'regressed' ? { ...bounded, judgement: 'unclear' } : bounded;
@@ -50,7 +50,9 @@ function describeBounds(side: string, seeds: readonly number[]): string[] {
   return seeds.length === 0 ? [] : [`${side} did not finish with ${formatSeeds(seeds)}, so its value is a lower bound`];
 }
 
-/** The baseline with each lower bound raised to the run's value, which it may have reached. */
+/**
+ * Raises each lower bound in the baseline to this run's value, since the true baseline value may have been that high.
+ */
 function raiseLowerBounds(head: MeasuredFigure, base: MeasuredFigure, seeds: readonly number[]): MeasuredFigure {
   const values = seeds.map((seed, i) => {
     const value = base.values[i] ?? 0;
@@ -62,8 +64,8 @@ function raiseLowerBounds(head: MeasuredFigure, base: MeasuredFigure, seeds: rea
 const COSTS_OF_MOVING = ['bytesMoved', 'bytesMovedOverLeast', 'timeToBalanceMs'];
 
 /**
- * A cost of moves has regressed, whatever its value, if the run moved clearly less than is needed, and less than the
- * baseline did.
+ * Marks a rebalancing cost as regressed, whatever its value, if this run moved clearly less data than necessary and
+ * less than the baseline did.
  */
 export function failIfMovesAreMissing(
   compared: Comparison,

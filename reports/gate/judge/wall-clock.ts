@@ -3,19 +3,22 @@ import { medianWithInterval } from '../../statistics/median.ts';
 import { mannWhitneyTest } from '../../statistics/rank-tests.ts';
 import type { JudgedTask } from '../result.ts';
 
-/** Wall-clock times of one task on both sides, taken in turns so that a slow spell of the machine hits both. */
+/**
+ * The wall-clock times of one task under both revisions. They are measured alternately, so that a slow phase of the
+ * machine affects both.
+ */
 export interface Timing {
   readonly task: string;
-  /** What one run of it does: `1,000 picks`. */
+  /** The work of one run of the task, such as `1,000 picks`. */
   readonly unit: string;
-  /** In ms, one a round, in the order of the rounds; as many on both sides. */
+  /** The time of each round in milliseconds. `base` and `head` have the same number of rounds. */
   readonly base: readonly number[];
   readonly head: readonly number[];
 }
 
-/** Machines differ from one minute to the next by this much: smaller differences are not reported. */
+/** A machine's speed varies by this share from minute to minute, so smaller differences are not reported. */
 const MIN_EFFECT = 0.15;
-/** Chance that noise alone makes any of all tasks seem to have changed. */
+/** The accepted probability that noise alone makes any task seem to have changed. */
 const SIGNIFICANCE_LEVEL = 0.01;
 
 /**
@@ -27,7 +30,7 @@ export function judgeWallClock(timings: readonly Timing[], minEffect = MIN_EFFEC
   return timings.map((timing, i) => judgeTask(timing, chances[i] ?? 1, minEffect));
 }
 
-/** The first verdicts, of which a regression counts only if it shows again in a second run of its tasks. */
+/** Keeps a regression of the first run only if the second run shows it again. Otherwise the task is inconclusive. */
 export function confirmRegressions(first: readonly JudgedTask[], second: readonly JudgedTask[]): readonly JudgedTask[] {
   return first.map((row) => {
     if (row.judgement !== 'regressed') return row;

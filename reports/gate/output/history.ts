@@ -18,7 +18,10 @@ export interface Revision {
 
 export type History = ReturnType<typeof historyOf>;
 
-/** Each figure of a scenario over its revisions, oldest first. Points of different stretches are not comparable. */
+/**
+ * A scenario's figures over its baselines, oldest first. A new `stretch` begins where a baseline is not comparable with
+ * the one before.
+ */
 export function historyOf(scenario: string, revisions: readonly Revision[]) {
   const stretchOf = (variant: string, until: number) =>
     revisions

@@ -3,7 +3,10 @@ import type { GateResult, JudgedFigure, JudgedTrait } from '../result.ts';
 import { describeFigure, describeTask, describeViolation } from '../words.ts';
 import { describeTrait } from './trait-words.ts';
 
-/** JUnit XML: a suite a scenario, a case a figure. What regressed failed; what can't be judged is an error. */
+/**
+ * The result as JUnit XML, with a suite for each scenario and a test case for each figure. A regression is a failure,
+ * and a figure that cannot be judged is an error.
+ */
 export function junitXml({ figures, violated, wallClock, traits = [] }: GateResult): string {
   const scenarios = new Set([...violated, ...figures].map((row) => row.scenario));
   const suites = [...scenarios].map((name) => ({

@@ -30,7 +30,7 @@ export function gateMarkdown(result: GateResult): string {
     markdownList(unjudged),
     markdownList(describeWallClock(result)),
     markdownList([...traits.shown.map((row) => `${row.judgement}: ${describeTrait(row)}`), ...traits.sentences]),
-    // Indented rows are code, whatever they hold.
+    // Markdown shows indented rows as code, so they need no escaping.
     ...result.divergences
       .map(describeDivergence)
       .flatMap(({ heading, rows }) => [escapeMarkdown(heading), rows.join('\n').replace(/^/gm, '    ')]),

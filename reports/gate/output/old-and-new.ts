@@ -5,13 +5,18 @@ import type { Reel } from '../../page/motion/scene.ts';
 import { withUserNodeNames } from '../../page/node-names.ts';
 import type { JudgedFigure } from '../result.ts';
 
-/** The records of both sides. A committed baseline holds figures only, so it has none. */
+/**
+ * The records of the old and the new revision. `before` is empty for a committed baseline, which stores only figures.
+ */
 export interface Runs {
   readonly before: readonly RunRecord[];
   readonly now: readonly RunRecord[];
 }
 
-/** A regressed variant under both revisions, on the seed with the median change. Undefined without the old records. */
+/**
+ * Films of a regressed variant under both revisions, on the seed with the median change. Undefined without the old
+ * revision's records.
+ */
 export function oldAndNewFilms(
   { variant, figure }: Pick<JudgedFigure, 'variant' | 'figure'>,
   runs: Runs,
@@ -29,7 +34,7 @@ export function oldAndNewFilms(
     film: { ...filmOf(withUserNodeNames(record), { figure }), variant: name, command },
     role: variant,
   });
-  // The old record's command names files of a worktree that is gone.
+  // The old record's own command names files in a temporary worktree, which has been deleted.
   const { command } = pair.now;
   const reels = [
     reel(pair.before, 'before', `# in a checkout of ${revision}\n${command}`),

@@ -16,7 +16,7 @@ import { describeDivergence, describeViolation, type Row, tableRowsOf } from '..
 import { oldAndNewFilms, type Runs } from './old-and-new.ts';
 import { describeTrait, traitsWithJudgement } from './trait-words.ts';
 
-/** What a scenario measured, by the name of its line in a chart. */
+/** A scenario's measurements in the baseline and in this run. The field names also label the lines of the charts. */
 interface Sides {
   readonly baseline: Measurement | undefined;
   readonly now: Measurement;
@@ -26,7 +26,7 @@ interface Sides {
 const MAX_IN_OPENING = 4;
 
 /**
- * The page of a scenario that fails the gate. It compares each variant with its own past; the report that it links
+ * The page of a scenario that fails the gate. It compares each variant with its own baseline, while the linked report
  * compares the variants with each other.
  */
 export async function failurePage(result: GateResult, sides: Sides, reportFile: string): Promise<string> {

@@ -13,7 +13,10 @@ import {
 } from '../words.ts';
 import { describeTrait, describeTraitChange, summariseTraits, traitsWithJudgement } from './trait-words.ts';
 
-/** Each figure that moved by more than its allowance, what can't be judged and why, and the verdict last. */
+/**
+ * The gate's result for a terminal: each figure that changed by more than its allowance, each figure that cannot be
+ * judged, and finally the verdict.
+ */
 export function formatForTerminal(result: GateResult): string {
   const { judged, unjudged } = tableRowsOf(result);
   const traits = summariseTraits(result);
@@ -55,7 +58,7 @@ function colourJudgement(judgement: Row['judgement'] | JudgedTrait['judgement'])
 /** GitHub shows this many errors for a step, and silently drops the rest. */
 const MAX_ANNOTATIONS = 10;
 
-/** Workflow commands that show the failures beside a pull request on GitHub, one a line; none where all is well. */
+/** GitHub workflow commands that show each failure beside a pull request. Empty if the gate passed. */
 export function githubAnnotations(result: GateResult): readonly string[] {
   const slower = result.wallClock.filter(({ judgement }) => judgement === 'regressed');
   const all = [
@@ -71,7 +74,7 @@ export function githubAnnotations(result: GateResult): readonly string[] {
   return shown.map((message) => `::error title=evenkeel gate::${escapeWorkflowData(message)}`);
 }
 
-/** As GitHub's own toolkit escapes the data of a command. */
+/** Escapes the message of a workflow command in the same way as GitHub's own toolkit. */
 function escapeWorkflowData(message: string): string {
   return message.replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A');
 }

@@ -8,7 +8,9 @@ import type { SuiteRun } from '../suite.ts';
 
 type Runs = readonly Pick<SuiteRun, 'measurement' | 'policies'>[];
 
-/** Lower bounds are left out: a tracker would take unfinished work for an improvement. */
+/**
+ * The figures to export. Lower bounds are left out, because a tracker would take unfinished work for an improvement.
+ */
 function trackedFigures(runs: Runs) {
   return runs.flatMap(({ measurement, policies }) =>
     sampledFigures(measurement)
@@ -41,7 +43,9 @@ export function githubBenchmarkJson(runs: Runs): string {
   return JSON.stringify(entries, null, 2);
 }
 
-/** The action knows one direction for a whole file. */
+/**
+ * Inverts figures for which higher is better, because github-action-benchmark accepts only one direction for each file.
+ */
 function convertToSmallerIsBetter({ figure, unit, better, values }: ReturnType<typeof trackedFigures>[number]) {
   if (better !== 'higher') return { figure, unit, values };
   if (unit === 'fraction') return { figure: `1 - ${figure}`, unit, values: values.map((value) => 1 - value) };

@@ -4,15 +4,15 @@ import { counted, formatNumber } from '../../answer/format.ts';
 import { formatTraitValue } from '../../traits/format.ts';
 import { type GateResult, isCost, type JudgedTrait } from '../result.ts';
 
-/** One fault often costs many traits, of which the first few say enough. */
+/** One bug often makes many traits regress, and the first few are enough to find it. */
 const MAX_SHOWN = 4;
 
-/** `83 %` of a trait, or `fails`. */
+/** Formats a trait's value, such as `83 %`, or returns `fails` if the algorithm failed. */
 function formatValueOrFailure(value: number | null, { unit }: JudgedTrait): string {
   return value === null ? 'fails' : formatTraitValue(value, unit);
 }
 
-/** The trait with both values. */
+/** Describes a trait with its old and its new value. */
 export function describeTraitChange(row: JudgedTrait): string {
   const { algorithm, trait, base, head, meaning } = row;
   const factor = isCost(row) && base && head ? `(${formatNumber(head / base, 2)} ×)` : meaning;
@@ -20,7 +20,7 @@ export function describeTraitChange(row: JudgedTrait): string {
   return `${algorithm}: "${trait}": ${values}${head === null || factor === '' ? '' : ` ${factor}`}`;
 }
 
-/** The same with its example, as one sentence. */
+/** Describes a trait's change and an example of it, in one sentence. */
 export function describeTrait(row: JudgedTrait): string {
   return [describeTraitChange(row), row.example].filter(Boolean).join('; ');
 }
@@ -29,7 +29,10 @@ export function traitsWithJudgement({ traits = [] }: Pick<GateResult, 'traits'>,
   return traits.filter((row) => row.judgement === judgement);
 }
 
-/** The rows to print, for each algorithm the first few of each judgement, and sentences about the rest. */
+/**
+ * Picks the traits to print (the first few of each judgement, for each algorithm), and summarises all traits in
+ * sentences.
+ */
 export function summariseTraits(result: Pick<GateResult, 'traits'>) {
   const shown: JudgedTrait[] = [];
   const sentences: string[] = [];

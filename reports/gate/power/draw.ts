@@ -9,12 +9,12 @@ export interface Builds {
   readonly policies: Policies;
 }
 
-/** Uniform on [0, 1). */
+/** Returns a uniform random number in [0, 1). */
 export type Random = () => number;
 
 /**
- * Draws an A/A gate run: on each seed, two different builds take the two sides. Builds with equal fingerprints count
- * once, because they would understate the noise.
+ * Draws an A/A gate run: for each seed, two different builds are picked as baseline and head. Builds with equal
+ * fingerprints count once, because they would understate the noise.
  *
  * @param share - The share of the scenario's seeds to use.
  */
@@ -23,7 +23,7 @@ export function drawHarmlessCase({ builds, policies }: Builds, share: number, ra
   const sides = at.map((position) => {
     const different = distinctBuilds(builds, position);
     const base = randomIndex(different.length, random);
-    // Any but the one that is the base, where there is another.
+    // The head is a different build than the base, unless there is only one.
     const head = (base + 1 + randomIndex(different.length - 1, random)) % different.length;
     return { base: different[base] ?? 0, head: different[head] ?? 0 };
   });
@@ -44,13 +44,13 @@ export function drawRegressedCase(
   return { baseline: assembleMeasurement(builds, at, bases), head: assembleMeasurement([changed], at), policies };
 }
 
-/** A scenario that the change leaves alone. */
+/** The case of a scenario that is unaffected by the change: its head equals its baseline. */
 export function unchangedCase({ builds: [first], policies }: Builds): Case {
   if (first === undefined) throw new RangeError('builds: found none, must be one or more');
   return { baseline: first, head: first, policies };
 }
 
-/** A scenario in which every figure that is judged by its seeds is worse by the same share on each of them. */
+/** Makes every figure with a `paired` policy worse by the same share on each seed. */
 export function worsenFigures({ baseline, head, policies }: Case, share: number): Case {
   const variants = mapValues(head.variants, (variant) => ({
     ...variant,
@@ -64,7 +64,7 @@ export function worsenFigures({ baseline, head, policies }: Case, share: number)
   return { baseline, head: { ...head, variants }, policies };
 }
 
-/** Positions of distinct seeds, ascending: this share of all, rounded up. */
+/** Draws this share of the seeds (rounded up) without replacement, and returns their indexes in ascending order. */
 function drawSeeds([first]: readonly Measurement[], share: number, random: Random): readonly number[] {
   const at = (first?.seeds ?? []).map((_, position) => position);
   const count = Math.ceil(at.length * share);
@@ -82,7 +82,7 @@ function randomIndex(limit: number, random: Random): number {
   return Math.floor(random() * limit);
 }
 
-/** One measurement of several: the seeds at these positions, each as the chosen build gave it. */
+/** Combines several builds into one measurement: the seed at index `at[i]` takes its values from build `chosen[i]`. */
 function assembleMeasurement(
   builds: readonly Measurement[],
   at: readonly number[],

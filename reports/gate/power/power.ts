@@ -4,7 +4,7 @@ import { failsGate, type JudgedFigure } from '../result.ts';
 import { type Builds, unchangedCase } from './draw.ts';
 import { detectionRate, type FigurePlace, resampleErrorRates } from './rates.ts';
 
-/** A real regression that was planted, and the scenario as it measured with it. */
+/** A regression that was planted in the code, and the scenario's measurement with that regression. */
 export interface PlantedRegression extends Omit<FigurePlace, 'label' | 'scenario'> {
   readonly description: string;
   readonly changed: Measurement;
@@ -14,11 +14,11 @@ export interface PlantedRegression extends Omit<FigurePlace, 'label' | 'scenario
 export type GatePower = ReturnType<typeof estimateGatePower>;
 
 /**
- * Estimates the gate's error rates from measurements with harmless changes and with regressions.
+ * Estimates the gate's error rates from measurements with harmless changes and with planted regressions.
  *
- * @param suite every scenario, measured without a change and with each harmless change
- * @param shares of each scenario's seeds, to show whether fewer would be enough
- * @param runs how many gate runs are drawn for each share
+ * @param suite - Every scenario, measured without a change and with each harmless change.
+ * @param shares - The shares of each scenario's seeds to try, which shows whether fewer seeds would be enough.
+ * @param runs - The number of gate runs to draw for each share.
  */
 export function estimateGatePower(
   suite: readonly Builds[],
@@ -38,8 +38,8 @@ export function estimateGatePower(
 }
 
 /**
- * Judges every ordered pair of builds; each failure is a false alarm. The runs share their trials, so there is no
- * interval.
+ * Judges every ordered pair of builds; each failure is a false alarm. The pairs share trials and are not independent,
+ * so the result has no confidence interval.
  */
 function judgeAllBuildPairs(suite: readonly Builds[]) {
   const builds = (suite[0]?.builds ?? []).map((_, i) => i);

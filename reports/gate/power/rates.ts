@@ -5,23 +5,24 @@ import type { Measurement } from '../measurement.ts';
 import { failsGate, type JudgedFigure } from '../result.ts';
 import { type Builds, drawHarmlessCase, drawRegressedCase, unchangedCase, worsenFigures } from './draw.ts';
 
-/** How often something happened, and the 95 % interval of its probability. */
+/** A count of hits in a number of runs, with the 95 % confidence interval of the hit probability. */
 export type Rate = ReturnType<typeof rateOf>;
 
-/** A figure by its place in the suite. */
+/** Identifies a figure in the suite by scenario, variant and name. */
 export type FigurePlace = Pick<JudgedFigure, 'scenario' | 'variant' | 'figure' | 'label'>;
 
-/** How often a gate failed one figure. */
+/** The false alarm rate and the detection rate of one figure. */
 export type FigureRates = ReturnType<typeof resampleErrorRates>['figures'][number];
 
 /** The relative size of the regression that the gate must detect. */
 export const REGRESSION_SIZE = 0.05;
 
 /**
- * Draws gate runs out of builds that are equally good, and judges each twice: unchanged, for false `alarms`, and with
- * every figure worse by {@link REGRESSION_SIZE}, for how often that is `seen`. The same arguments give the same rates.
+ * Resamples gate runs from builds that are equally good, and judges each run twice. Unchanged, it counts false
+ * `alarms`. With every figure made worse by {@link REGRESSION_SIZE}, it counts detections (`seen`). The result is
+ * deterministic.
  *
- * @param suite every scenario, each measured by the same builds
+ * @param suite - Every scenario, each measured by the same builds.
  */
 export function resampleErrorRates(suite: readonly Builds[], share: number, runs: number) {
   const random = seedrandom.alea(`harmless:${share}`);
@@ -57,10 +58,7 @@ export function resampleErrorRates(suite: readonly Builds[], share: number, runs
   return { share, alarms: rateOf(alarms, runs), figures: rows };
 }
 
-/**
- * How often a gate with this share of the seeds fails a figure of a scenario that was measured with a real regression
- * in it.
- */
+/** How often the gate detects a planted regression in one figure, if it uses this share of the seeds. */
 export function detectionRate(
   changed: Measurement,
   suite: readonly Builds[],
@@ -83,7 +81,7 @@ export function detectionRate(
   return rateOf(seen, runs);
 }
 
-/** @param runs at least one */
+/** A rate with its Wilson confidence interval. `runs` must be at least 1. */
 function rateOf(hits: number, runs: number) {
   return { hits, runs, interval: wilsonInterval(hits, runs) };
 }

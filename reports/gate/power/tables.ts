@@ -7,19 +7,19 @@ import type { GatePower } from './power.ts';
 import { type FigureRates, type Rate, REGRESSION_SIZE } from './rates.ts';
 
 interface TitledTable {
-  /** What the numbers are, and how they came about. */
+  /** A sentence that says what the table's numbers are and how they were obtained. */
   readonly title: string;
   readonly head: readonly string[];
   readonly rows: readonly (readonly string[])[];
 }
 
-/** Every figure at every place, for a terminal. */
+/** The gate's error rates as terminal tables, with a row for every figure of every scenario and variant. */
 export function powerForTerminal(power: GatePower): string {
   const sheets = [falseAlarmTable(power), detectionTable(power, pairedFigures(power)), plantedRegressionTable(power)];
   return `${sheets.map((sheet) => `${sheet.title}\n${ruledTable(sheet.head, sheet.rows)}`).join('\n\n')}\n`;
 }
 
-/** The same in Markdown and short: each figure once, where it is seen least. */
+/** The gate's error rates as short Markdown tables. Each figure appears once, with its lowest detection rate. */
 export function powerForReadme(power: GatePower): string {
   const sheets = [
     falseAlarmTable(power),
@@ -83,7 +83,7 @@ function lowestDetectionRates(rates: readonly FigureRates[]): readonly FigureRat
   return groups.map((group) => group.reduce((least, each) => (hits(each) < hits(least) ? each : least)));
 }
 
-/** `99.8 % [98.6, 100]`. */
+/** Formats a rate with its confidence interval, as in `99.8 % [98.6, 100]`. */
 function describeRate(rate: Rate | null): string {
   if (rate === null) return '';
   const { hits, runs, interval } = rate;

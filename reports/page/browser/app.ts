@@ -14,7 +14,7 @@ import { listenToPointer } from './pointer.ts';
 import { saveChart } from './save.ts';
 import { scrollToAnchor, showView, unfoldVariant, viewOf } from './views.ts';
 
-/** Browsers refuse an address that changes too often, as it would while the clock runs. */
+/** Updates of the URL are delayed, because browsers refuse the frequent updates that playback would cause. */
 const ADDRESS_UPDATE_DELAY_MS = 250;
 
 /** Makes the static page interactive: views, zoom with undo, linked hover, switches, theme and deep links. */
@@ -68,7 +68,7 @@ export class Application {
     this.hover(-1);
   }
 
-  /** Shows a window of time in all charts; remembers the one before. */
+  /** Zooms all charts to a time window, and remembers the previous window for undo. */
   zoomTo(from: number, to: number): void {
     if (to - from < this.page.time.width) return;
     this.#undo.push({ from: this.choice.from, to: this.choice.to });
@@ -80,13 +80,13 @@ export class Application {
     if (before) this.#window(before.from, before.to);
   }
 
-  /** Shows the cluster at another instant, and marks that in all time charts. */
+  /** Moves the cluster picture to a time, and marks that time in all time charts. */
   moveTo(at: number): void {
     this.#player?.seek(at * this.page.time.msPerUnit);
     this.#mark(at);
   }
 
-  /** Goes to the picture of the cluster, at this instant. */
+  /** Moves the cluster picture to a time, and scrolls to the picture. */
   showCluster(at: number): void {
     this.moveTo(at);
     location.hash = 'motion';
@@ -101,7 +101,10 @@ export class Application {
     return this.#hover >= 0 ? this.#hover : this.choice.at;
   }
 
-  /** A negative time means that the pointer left, so that the chosen instant is marked again. */
+  /**
+   * Marks the hovered time in all charts. A negative time means that the pointer has left, so the selected time is
+   * marked again.
+   */
   hover(time: number): void {
     this.#hover = time;
     if (this.#hoverQueued) return;
@@ -127,7 +130,7 @@ export class Application {
     this.change({ choice: { ...this.choice, ...change } });
   }
 
-  /** Keeps the address up to date, so that a shared link opens the same view. */
+  /** Changes the view and updates the URL, so that a shared link opens the same view. */
   change(change: Partial<View>): void {
     this.#view = { ...this.#view, ...change };
     clearTimeout(this.#addressing);
@@ -196,7 +199,10 @@ export class Application {
     });
   }
 
-  /** Opens the view that holds an element, with the reader's choices as they are. False if none does. */
+  /**
+   * Opens the view that contains the element with this id, and keeps the reader's selection. False if no view contains
+   * it.
+   */
   #follow(id: string): boolean {
     const name = viewOf(id);
     if (name === undefined) return false;
@@ -280,7 +286,7 @@ async function main(): Promise<void> {
     if (stage) new Player(stage).show(reels, restMs);
   } else {
     const application = new Application(page, programme);
-    // For the browser's console, and for tests that read back what a chart holds.
+    // The application is global for use in the browser's console, and for tests that read a chart's data.
     Object.assign(globalThis, { evenkeel: application });
     await application.start(specs);
   }

@@ -1,8 +1,8 @@
 import { readPackedBlock } from './payload.ts';
 
 /**
- * The only script of the page that is not packed. It sets the theme before the first paint, then unpacks and starts the
- * application, whose digest the content security policy names. Where any of it fails the static page stays as it is.
+ * The page's only uncompressed script. It sets the theme before the first paint, then unpacks and starts the
+ * application, which the content security policy allows by its hash. If a step fails, the static page stays usable.
  */
 
 const root = document.documentElement;

@@ -4,7 +4,7 @@ import type { Application } from './app.ts';
 
 const MAX_ROWS = 200;
 
-/** The events of the chosen variant and window that match the filter. */
+/** The list of events, filtered by the chosen variant, the time window and the reader's search text. */
 export class EventList {
   readonly #app: Application;
   readonly #section: HTMLElement;
@@ -24,7 +24,7 @@ export class EventList {
     });
   }
 
-  /** Null where the page has no such list. */
+  /** Attaches to the page's event list. Null if the page has no event list. */
   static on(app: Application): EventList | null {
     const section = document.querySelector<HTMLElement>('#happened');
     const input = section?.querySelector('input');

@@ -2,19 +2,16 @@ import { type Choice, defaultChoice, HEAT_METRICS, IMBALANCE_METRICS, type PageD
 
 /** The state that a deep link holds. */
 export interface View {
-  /** Such as `latency`; '' for the one with which the page opens. */
+  /** The name of the open view, such as `latency`; '' for the view with which the page opens. */
   readonly name: string;
   readonly choice: Choice;
   /** The filter of the event list. */
   readonly filter: string;
-  /** '' where the reader has chosen none, so that the page follows the system. */
+  /** The chosen theme; '' if the reader has chosen none, so that the page follows the system. */
   readonly theme: string;
 }
 
-/**
- * Writes what differs from the page as it opens, as a URL's fragment: `#window=60-90&variant=p2c`; '' where nothing
- * does.
- */
+/** Encodes the settings that differ from the defaults as a URL fragment, such as `window=60-90&variant=p2c`. */
 export function toFragment(page: PageData, { name, choice, filter, theme }: View): string {
   const usual = defaultChoice(page, choice.widthPx);
   const short = (value: number): string => String(Number(value.toPrecision(5)));
@@ -36,7 +33,7 @@ export function toFragment(page: PageData, { name, choice, filter, theme }: View
   return new URLSearchParams(parameters).toString();
 }
 
-/** Reads {@link toFragment} back. Missing or invalid parameters get their defaults. */
+/** Parses a fragment that {@link toFragment} wrote. Missing or invalid parameters get their defaults. */
 export function fromFragment(page: PageData, fragment: string, widthPx: number): View {
   const parameters = new URLSearchParams(fragment.replace(/^#/, ''));
   const usual = defaultChoice(page, widthPx);

@@ -32,7 +32,7 @@ export class LiveChart {
     this.#choice = choice;
   }
 
-  /** Puts the live picture in the place of the static one. */
+  /** Replaces the static SVG with the interactive view. */
   async mount(): Promise<void> {
     const holder = document.createElement('div');
     holder.setAttribute('role', 'img');
@@ -43,14 +43,14 @@ export class LiveChart {
     this.#describe(this.#choice);
   }
 
-  /** Width that the plotting area has in the page as it is. */
+  /** The width of the plotting area at the page's current size. */
   get widthPx(): number {
     // The plot has no width of its own while its view is hidden.
     const pagePx = document.querySelector('.view.shown')?.clientWidth ?? 0;
     return Math.max(80, Math.floor(pagePx - totalMarginPx(this.chart, this.#page)));
   }
 
-  /** Draws another choice: other data, title and advice. */
+  /** Redraws the chart's data, title and hint for a new selection. */
   async show(choice: Choice): Promise<void> {
     this.#choice = choice;
     this.#fill(choice);
@@ -69,7 +69,7 @@ export class LiveChart {
     if (series) series.innerHTML = legendHtml(this.chart.legend?.(this.#page, choice)).text;
   }
 
-  /** Moves the window of time; only the names of faults have new places, the data stays. */
+  /** Zooms to a new time window. Only labels are placed again; the plotted data stays as it is. */
   async zoom(choice: Choice): Promise<void> {
     this.#choice = choice;
     if (!this.chart.timed) return this.chart.windowed ? this.show(choice) : undefined;
@@ -88,7 +88,7 @@ export class LiveChart {
     await this.view.runAsync();
   }
 
-  /** Shows the instant under the pointer. */
+  /** Marks the time under the pointer. */
   hover(time: number): void {
     if (this.chart.timed) void this.view.signal('hover', time).runAsync();
   }

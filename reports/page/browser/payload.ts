@@ -1,4 +1,4 @@
-/** Text of a gzipped, base64 data block of the page. */
+/** Reads a data block of the page, and decodes it from base64 and gzip. */
 export async function readPackedBlock(id: string): Promise<string> {
   const packed = atob(document.getElementById(id)?.textContent ?? '');
   const bytes = Uint8Array.from(packed, (character) => character.charCodeAt(0));

@@ -4,28 +4,28 @@ import type { Reel } from '../motion/scene.ts';
 import { clusterPlayerHtml, timeDependentParts } from '../motion/stage.ts';
 import { longestDurationMs } from '../motion/timeline.ts';
 
-/** How long a whole run plays. */
+/** The real time that playing a whole run takes. */
 const PLAY_MS = 14_000;
 const ARROWS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1 };
 
-/** A selected node; of a host or rack, its busiest. */
+/** The selected node. If the tile of a host or rack was selected, this is its busiest node. */
 export interface Selection {
-  /** The index of its reel. */
+  /** The index of the panel that shows the node. */
   readonly side: number;
   readonly id: string;
   readonly name: string;
   readonly atMs: number;
 }
 
-/** Hooks report what the reader does, not what the page asks for. */
+/** Callbacks for the reader's actions. They do not fire when the page's own code seeks or selects. */
 export interface PlayerHooks {
   onSelect?(selection: Selection | null): void;
   onTime?(atMs: number): void;
-  /** Controls for the card of the selected node. */
+  /** Returns extra controls for the card of the selected node. */
   actions?(selection: Selection): Node;
 }
 
-/** Plays one or two films on one clock, in an element that it fills. */
+/** Plays the films of one or two runs in step, inside the given element. */
 export class Player {
   readonly #element: HTMLElement;
   readonly #hooks: PlayerHooks;
@@ -41,7 +41,7 @@ export class Player {
     this.#hooks = hooks;
     element.addEventListener('click', ({ target }) => target instanceof Element && this.#press(target));
     element.addEventListener('keydown', (event) => this.#type(event));
-    // What is drawn again between press and release gets no click.
+    // Playback stops on a press, because an element that is redrawn before the release gets no click event.
     element.addEventListener('pointerdown', ({ target }) => {
       if (target instanceof Element && target.closest('.tile, .node-card, input')) this.stop();
     });
@@ -64,7 +64,7 @@ export class Player {
     this.seek(atMs);
   }
 
-  /** Takes longer films of the same runs, and leaves the controls alone. */
+  /** Replaces the films with longer recordings of the same runs, without rebuilding the controls. */
   update(reels: readonly Reel[], atMs: number): void {
     if (this.#reels.length === 0) return this.show(reels, atMs);
     this.#reels = reels;
@@ -108,7 +108,9 @@ export class Player {
     this.#hooks.onTime?.(this.#atMs);
   }
 
-  /** The picture rests near the end of its story, so the first play begins at the start. */
+  /**
+   * Starts or stops playback. The first playback begins at time 0, because the page opens at a moment late in the run.
+   */
   #toggle(): void {
     if (this.#timer !== undefined) return this.stop();
     const { frame, last } = this.#clock;
@@ -156,13 +158,13 @@ export class Player {
   }
 
   #draw(): void {
-    // A hidden element has no width, but may be printed.
+    // A hidden element has no width but may still be printed, so the last known width is kept.
     this.#widthPx = this.#element.clientWidth || this.#widthPx;
     if (this.#reels.length === 0 || this.#widthPx === 0) return;
     const focused = this.#tiles().findIndex((tile) => tile.matches(':focus'));
     for (const [name, part] of Object.entries(timeDependentParts(this.#reels, this.#atMs, this.#widthPx)))
       this.#fill(name, part.text);
-    // All tiles are one stop of the tab key; arrows move among them.
+    // All tiles together are one tab stop. The arrow keys move between them.
     for (const [i, tile] of this.#tiles().entries()) {
       Object.assign(tile, { role: 'button', ariaPressed: 'false', tabIndex: i === Math.max(0, focused) ? 0 : -1 });
       if (i === focused) tile.focus({ preventScroll: true });

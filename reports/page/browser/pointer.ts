@@ -3,10 +3,13 @@ import { describeNodeLoad } from '../../charts/heatmap.ts';
 import type { Application } from './app.ts';
 import type { LiveChart } from './live-chart.ts';
 
-/** Shorter drags are clicks. */
+/** A drag shorter than this counts as a click. */
 const MIN_DRAG_PX = 6;
 
-/** Dragging over a time chart chooses a window, and a click an instant; the pointer is marked in all. */
+/**
+ * Handles the pointer on a time chart: dragging zooms, a click selects a time, and hovering marks the time in all
+ * charts.
+ */
 export function listenToPointer(live: LiveChart, app: Application): void {
   const { plot } = live;
   const selection = document.createElement('div');

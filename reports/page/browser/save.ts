@@ -5,7 +5,7 @@ import type { LiveChart } from './live-chart.ts';
 /** The pixel ratio of a saved PNG. */
 const PIXEL_RATIO = 2;
 
-/** Saves or copies what a chart shows: its data as CSV or JSON, its picture as SVG or PNG. */
+/** Saves or copies a chart: its data as CSV or JSON, or its picture as SVG or PNG. */
 export async function saveChart(live: LiveChart, form: string, name: string): Promise<void> {
   const { rows, columns } = live.table();
   const csv = () => csvOf([columns, ...rows.map((row) => columns.map((column) => row[column] ?? null))]);

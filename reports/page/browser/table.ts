@@ -5,7 +5,7 @@ import type { Choice, PageData } from '../../charts/data/model.ts';
 /** Longer tables slow the browser down. */
 const MAX_ROWS = 1500;
 
-/** What a chart shows as rows: same data, same window. */
+/** A chart's data as a table, limited to the zoomed time window. */
 export interface Table {
   readonly columns: string[];
   readonly rows: Record<string, Cell>[];

@@ -1,4 +1,4 @@
-/** Shows one view of the page; the first if it has none of this name. */
+/** Shows the view with this name, or the first view if there is no such view. */
 export function showView(name: string): void {
   const views = [...document.querySelectorAll('.view')];
   const shown = views.find(({ id }) => id === name) ?? views[0];
@@ -8,12 +8,12 @@ export function showView(name: string): void {
   }
 }
 
-/** The view that holds the element of this id. */
+/** The name of the view that contains the element with this id. */
 export function viewOf(id: string): string | undefined {
   return document.getElementById(id)?.closest('.view')?.id;
 }
 
-/** Goes to where a link leads, and opens the list around it: not every browser does so by itself. */
+/** Scrolls to a link's target and opens the `<details>` around it, which not every browser does by itself. */
 export function scrollToAnchor(id: string): void {
   const place = document.getElementById(id);
   place?.closest('details')?.setAttribute('open', '');
@@ -21,7 +21,7 @@ export function scrollToAnchor(id: string): void {
   else place?.scrollIntoView();
 }
 
-/** Of the lists that each variant has, unfolds those of this one. */
+/** Opens the folded lists of this variant, and closes the lists of the other variants. */
 export function unfoldVariant(variant: number): void {
   for (const list of document.querySelectorAll<HTMLDetailsElement>('details[data-variants]'))
     list.open = list.matches(`[data-variants~="${variant}"]`);

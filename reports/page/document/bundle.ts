@@ -13,18 +13,21 @@ import { policyHash } from './style.ts';
 /** The scripts of a report, minified. */
 export interface PageScripts {
   readonly boot: string;
-  /** Packed in advance: compressing it for each report takes a tenth of a second. */
+  /** The application is compressed once, because compressing it for each report would take a tenth of a second. */
   readonly application: { readonly packed: string; readonly digest: string };
 }
 
-/** A package has these among its packed sources: built, they would hold Vega, which npm installs anyway. */
+/**
+ * The entry points of the page's scripts. The package ships them as sources, because bundles would duplicate Vega,
+ * which npm installs anyway.
+ */
 export const PAGE_SOURCES = { boot: 'reports/page/browser/boot.ts', application: 'reports/page/browser/app.ts' };
 
 let bundled: Promise<PageScripts> | null = null;
 
 const CACHE_FILE = 'page-scripts.json.gz';
 
-/** The scripts are the same for every report, so a built program keeps them. */
+/** The bundled scripts. They are the same for every report, so a built program caches them in a file. */
 export function pageScripts(): Promise<PageScripts> {
   bundled ??= programFolder === undefined ? bundlePageScripts() : cachedScripts(join(programFolder, CACHE_FILE));
   return bundled;
@@ -33,7 +36,7 @@ export function pageScripts(): Promise<PageScripts> {
 async function cachedScripts(file: string): Promise<PageScripts> {
   if (existsSync(file)) return JSON.parse(gunzipSync(await readFile(file)).toString());
   const scripts = await bundlePageScripts();
-  // A read-only installation bundles them in each process.
+  // If the installation is read-only, the write fails and each process bundles the scripts again.
   await writeWhole(file, gzipSync(JSON.stringify(scripts))).catch(() => {});
   return scripts;
 }
@@ -62,9 +65,7 @@ async function bundle(entry: string): Promise<string> {
   return file.text;
 }
 
-/**
- * The parts of Vega that the charts use. All of it is a third larger again: maps, force layouts, word clouds, trees.
- */
+/** The parts of Vega that the charts use. The whole library is a third larger, with maps, force layouts and trees. */
 const SLIM_VEGA = `
 import { extend } from 'vega-util';
 import { changeset, transforms } from 'vega-dataflow';
@@ -89,6 +90,6 @@ const slimVega: Plugin = {
 };
 
 export function gzipBase64(text: string, level = 6): string {
-  // Shorter blocks suit a payload, whose series differ: it gets smaller and is packed sooner.
+  // A lower `memLevel` gives shorter blocks, which compress the payload's varied series better and faster.
   return gzipSync(text, { level, memLevel: 6 }).toString('base64');
 }

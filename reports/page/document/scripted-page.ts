@@ -2,10 +2,13 @@ import { escapeHtml, type Html } from '../html.ts';
 import { gzipBase64, type PageScripts, pageScripts } from './bundle.ts';
 import { pageStyle, policyHash } from './style.ts';
 
-/** An application in place of the report's, with more style. It may start workers, which inherit the page's policy. */
+/**
+ * An application that replaces the report's own, with extra CSS. It may start workers, which inherit the page's
+ * security policy.
+ */
 type OtherApplication = PageScripts['application'] & { readonly style: string };
 
-/** A self-contained page that `browser/app.ts` brings to life with this payload. */
+/** A self-contained page with the bundled scripts, and with the payload that `browser/app.ts` reads. */
 export async function scriptedPage(
   title: string,
   body: Html,
@@ -14,7 +17,8 @@ export async function scriptedPage(
 ): Promise<string> {
   const scripts = { ...(await pageScripts()), ...(other && { application: other }) };
   const style = (await pageStyle()) + (other?.style ?? '');
-  // No eval: Vega runs by its interpreter. No network and no inline styles either, whatever a record's strings hold.
+  // The policy forbids eval (Vega uses its interpreter), network access and inline styles, in case a record's strings
+  // contain markup.
   const policy = [
     "default-src 'none'",
     `script-src ${policyHash(scripts.boot)} ${scripts.application.digest}`,

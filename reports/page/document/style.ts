@@ -8,8 +8,8 @@ import { topBar } from './top-bar.ts';
 const SHEETS = ['document/style.css', 'motion/motion.css', 'first-screen/first-screen.css', 'document/study.css'];
 
 /**
- * The style sheet of all pages. `style.css` defines the dark colours for a chosen theme; they are repeated here for
- * systems that prefer dark and run no scripts. Print keeps the light ones.
+ * The style sheet of all pages. `style.css` defines the dark colours for readers who choose the dark theme. They are
+ * repeated here for readers whose system prefers dark and who run no scripts. Print always uses the light colours.
  */
 export async function pageStyle(): Promise<string> {
   const style = (await Promise.all(SHEETS.map((sheet) => readFile(join(HOME, 'reports/page', sheet), 'utf8')))).join(

@@ -5,12 +5,12 @@ import { type Chart, totalMarginPx } from '../../charts/chart.ts';
 import { defaultChoice, type PageData } from '../../charts/data/model.ts';
 import { CHART_CONFIG, STATIC_WIDTH_PX, widthSignalName } from '../../charts/parts/layers.ts';
 
-/** Vega-Lite warns on the console about harmless merges; errors are thrown and stay visible. */
+/** Silences Vega-Lite's warnings about harmless merges of axes. Errors are still thrown. */
 const SILENT = logger(None);
 
 /**
- * A chart as the page holds it: the compiled specification without data for the script, and a picture for everyone
- * else.
+ * A chart in the two forms that the page holds: a compiled specification without data for the script, and a static SVG
+ * for readers without scripts.
  */
 export interface Drawing {
   readonly chart: Chart;
@@ -28,7 +28,7 @@ export async function drawChart(chart: Chart, page: PageData): Promise<Drawing> 
   return { chart, spec, svg: await renderSvg(view, chart.title(page, choice)) };
 }
 
-/** Draws a specification that holds its data as an SVG of this width, axes and legend included. */
+/** Draws a specification with inline data as an SVG of this total width, including axes and legend. */
 export async function drawAtWidth(given: TopLevelSpec, widthPx: number, title: string): Promise<string> {
   const legend = {
     orient: 'bottom',
@@ -40,11 +40,11 @@ export async function drawAtWidth(given: TopLevelSpec, widthPx: number, title: s
   const { spec } = compile(given, { config: { ...CHART_CONFIG, legend }, logger: SILENT });
   const fitted: Spec = { ...spec, width: widthPx, autosize: { type: 'fit-x', contains: 'padding' } };
   const svg = await renderSvg(new View(parse(fitted), { renderer: 'none' }), title);
-  // Vega numbers clip paths from 1 in each picture, and a page holds one for each width.
+  // Clip path ids must be unique on the page, which holds each picture at two widths, so the width is added to them.
   return svg.replace(/(id="|url\(#)clip/g, `$1clip${widthPx}-`);
 }
 
-/** Screen readers get a chart as one named picture with a table behind it, not as single lines and letters. */
+/** Hides all marks from screen readers, which get the chart as one labelled image and a table instead. */
 function hideFromScreenReaders({ marks = [] }: Pick<Spec, 'marks'>): void {
   for (const mark of marks) {
     mark.aria = false;
@@ -58,7 +58,7 @@ async function renderSvg(view: View, title: string): Promise<string> {
   return shrinkSvg(svg, title);
 }
 
-/** Halves a Vega SVG: a tenth of a pixel is enough, and groups need no names where nothing refers to them. */
+/** Shrinks a Vega SVG to about half its size, by rounding to tenths of a pixel and dropping unused attributes. */
 function shrinkSvg(svg: string, title: string): string {
   const escaped = title.replace(/[&<>"]/g, (c) => `&#${c.charCodeAt(0)};`);
   return svg
@@ -85,7 +85,7 @@ function mergeByFill(cells: string): string {
   return [...paths].map(([fill, path]) => `<path d="${path}" fill="${fill}"/>`).join('');
 }
 
-/** Rewrites a path of straight lines in relative coordinates, with one step for each level stretch. */
+/** Rewrites a path of straight lines in relative coordinates, and merges consecutive horizontal steps. */
 function relativePath(path: string): string {
   if (!/^(?:[ML]-?[\d.]+,-?[\d.]+|Z)+$/.test(path)) return path;
   let x = 0;
@@ -126,7 +126,7 @@ function formatTenths(difference: number): string {
   return String(difference / 10).replace(/^(-?)0\./, '$1.');
 }
 
-/** Moves the style that all of these sibling elements have to a group around them. */
+/** Moves the style attributes that all these sibling elements share to a group around them. */
 function withSharedStyle(elements: string): string {
   const tags = elements.match(/<\w[^>]*>/g) ?? [];
   const styles = tags[0]?.match(/ (?:fill|stroke|font-size|font-weight|text-anchor)="[^"]*"/g) ?? [];

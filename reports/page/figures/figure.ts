@@ -7,7 +7,7 @@ import { type Html, html, rawHtml } from '../html.ts';
 import type { Drawing } from './draw.ts';
 import { legendHtml } from './legend.ts';
 
-/** One chart: its question, what to look for, its switches, its picture, and the table behind it. */
+/** The HTML of one chart, with its title, hint, switches, legend, picture and data table. */
 export function chartFigure({ chart, svg }: Drawing, page: PageData): Html {
   const choice = defaultChoice(page, STATIC_WIDTH_PX);
   return html`<figure id="chart-${chart.id}" data-chart="${chart.id}">
@@ -28,7 +28,7 @@ ${chart.id === 'heatmap' ? heatLegend() : null}
 </figure>`;
 }
 
-/** Rows of buttons that choose what is shown, pressed as when the page opens. */
+/** The rows of buttons above a chart, with the default options pressed. */
 function switchButtons(groups: readonly Switch[], page: PageData): Html | null {
   if (groups.length === 0) return null;
   const choice = defaultChoice(page, STATIC_WIDTH_PX);
@@ -62,7 +62,7 @@ function heatLegend(): Html {
 <p class="readout" aria-live="off"></p><output class="heat-cell"></output>`;
 }
 
-/** Fill patterns for nodes that are not up. A page defines them once. */
+/** The SVG fill patterns for nodes that are not up. A page defines them once. */
 export const PATTERNS = rawHtml(`<svg width="0" height="0" aria-hidden="true" class="patterns"><defs>
 <pattern id="state-down" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect width="6" height="6" fill="var(--page)"/><rect width="2.4" height="6" fill="var(--state)"/></pattern>
 <pattern id="state-draining" width="8" height="8" patternUnits="userSpaceOnUse"><rect width="8" height="1.6" y="3" fill="var(--state)"/></pattern>

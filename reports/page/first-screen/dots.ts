@@ -3,9 +3,13 @@ import type { Figure } from '../../../sim/record/schema.ts';
 import type { SeriesWithGaps } from '../../charts/data/model.ts';
 import { type Html, html } from '../html.ts';
 
-/** Shares above this differ only in their remainder, so their axis does not begin at 0. */
+/**
+ * If all shares are above this value, as availabilities usually are, the axis starts at the lowest share instead of 0.
+ */
 const NEARLY_ALL = 0.9;
-/** With values further apart than this, the good ones would lie on one spot of a linear axis. */
+/**
+ * The axis is logarithmic if values differ by more than this factor, since the small values would otherwise overlap.
+ */
 const MAX_LINEAR_RATIO = 20;
 const HEIGHT_PX = 34;
 
@@ -13,7 +17,7 @@ export type DotAxis = ReturnType<typeof dotAxis>;
 
 export function dotAxis(samples: SeriesWithGaps, unit: Figure['unit'], objective: number | null = null) {
   const values = samples.filter((value) => value !== null);
-  // An objective far away would leave no room for what differs.
+  // An objective far above all values is left out, because it would squeeze the values together.
   const limit = objective !== null && objective <= 4 * Math.max(...values) ? objective : null;
   const ends = limit !== null ? [...values, limit] : values.length > 0 ? values : [0];
   const lowest = Math.min(...ends);
@@ -29,7 +33,10 @@ export function dotAxis(samples: SeriesWithGaps, unit: Figure['unit'], objective
   };
 }
 
-/** A dot for each value, and a stroke at their mean. Each has its own height, so that equal ones stay countable. */
+/**
+ * Draws a dot for each value and a stroke at the mean. Each dot has its own height, so that equal values do not
+ * overlap.
+ */
 export function dotPlot(
   values: SeriesWithGaps,
   axis: DotAxis,

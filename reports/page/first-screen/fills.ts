@@ -6,20 +6,20 @@ import { BLUE, colourClass } from '../colours.ts';
 import { type Html, html } from '../html.ts';
 
 const HEIGHT_PX = 230;
-/** More disks are drawn by host, and more hosts in groups of neighbours. */
+/** With more disks than this, a column stands for a host. With more hosts, it stands for a group of hosts. */
 const MAX_COLUMNS = 120;
-/** The characters of hosts' names that fit below a panel. */
+/** The number of characters of host names that fit below a panel. */
 const LABEL_ROOM = 54;
 
 type Disk = DiskPanel['disks'][number];
 
-/** A panel of a long run belongs to a variant. */
+/** A panel of disks. In a long run it shows one variant, and has that variant's role and colour. */
 interface Panel extends DiskPanel {
   readonly role?: string;
   readonly colour?: number;
 }
 
-/** How full each disk is before and after a change, in one panel or two. */
+/** The picture of how full each disk is before and after a change, in one or two panels. */
 export function diskFillPicture(title: Html, panels: readonly Panel[]): Html {
   const isGrouped = panels.some(({ disks }) => disks.length > MAX_COLUMNS);
   const drawn = panels.map((panel) => {

@@ -7,13 +7,16 @@ import { type Html, html } from '../html.ts';
 import type { PageParts } from '../parts.ts';
 import { rankingTable } from './ranking.ts';
 
-/** What stands beside the ranking, and its seed if it shows one. */
+/** The picture beside the ranking, and the seed that it shows, if any. */
 export interface Picture {
   readonly content: Html;
   readonly seed?: number;
 }
 
-/** The first screen: question, answer, why, what went wrong, the ranking beside a picture, and at most three notes. */
+/**
+ * The report's first screen: the question, the answer and its reason, any failures, the ranking beside a picture, and
+ * at most three notes.
+ */
 export function firstScreen(parts: PageParts, picture?: Picture): Html {
   const { card, drawn, record, statement, short } = parts;
   const { answer } = statement;
@@ -29,7 +32,7 @@ ${rankingTable(drawn, answer, picture?.seed, parts.colours)}${drawn !== card && 
 <ul class="details">${details.map((detail) => html`<li>${detail}</li>`)}</ul></div></header>`;
 }
 
-/** A sentence with its full stop, and its `directives` as code. */
+/** Ends a sentence with a full stop, and formats its `backticked` words as code. */
 function sentenceHtml(sentence: string): Html {
   const pieces = withWholeQuantities(asProse([sentence])).split(/(?<= )`([^`]+)`/);
   return html`${pieces.map((piece, i) => (i % 2 === 0 ? piece : html`<code>${piece}</code>`))}`;
@@ -50,7 +53,10 @@ function shownVariantsNote(shown: Scorecard, { variants, fitness }: Scorecard): 
 <a href="#standings">Standings of all</a></p>`;
 }
 
-/** What the figures hold for, where more is found, and the further findings, folded. */
+/**
+ * The remarks below the ranking: the load for which the results hold, links to details, and a folded list of further
+ * findings.
+ */
 function remarks({ card, page, short, comparison: { live, resemblance, backends } }: PageParts): Html[] {
   const { load, parting } = card;
   const more = [...short.more, ...describeMetastable(card, true), ...short.details.map(({ text }) => text)];
@@ -82,7 +88,7 @@ function failureBox(card: Scorecard): Html | null {
   return html`<div class="failures" role="alert"><h2>${failureTitle(card)}</h2><ul>${items}</ul></div>`;
 }
 
-/** Without the details in brackets, where they are many: the section of the revisions has them. */
+/** Drops the details in brackets from a long description. The section on revisions has the full text. */
 function shortenDivergence(divergence: string): string {
   return divergence.length > 200 ? divergence.replaceAll(/ \([^()]*\)/g, '') : divergence;
 }
@@ -100,7 +106,7 @@ function failureTitle(card: Scorecard): string {
   ]);
 }
 
-/** What was checked and held; silence must not pass for success. */
+/** Says how many checks held, or that no check was judged, so that the reader cannot mistake silence for success. */
 function describeHeldChecks(card: Scorecard): string {
   const shown = new Set(card.checks.filter((check) => check.expectedSeeds.length > 0).map((check) => check.id));
   const checks = new Set(card.checks.filter(({ id, held }) => held > 0 && !shown.has(id)).map((check) => check.id));

@@ -8,10 +8,10 @@ import { type Html, html } from '../html.ts';
 import { axisEndLabels, type DotAxis, dotAxis, dotPlot } from './dots.ts';
 
 /**
- * The variants in the figure that decides, with each seed as a dot.
+ * The table that ranks the variants by the deciding figure, with a dot for each seed.
  *
- * @param shownSeed - The seed of the picture beside it.
- * @param colours - By variant.
+ * @param shownSeed - The seed that the picture beside the table shows.
+ * @param colours - The colour index of each variant.
  */
 export function rankingTable(
   card: Scorecard,
@@ -43,7 +43,7 @@ export function rankingTable(
 <p class="key">${key.filter(Boolean).join('. ')}.</p>`;
 }
 
-/** The best first; after them those that did not do the job. */
+/** Sorts a figure's cells with the best variant first. Disqualified variants come last. */
 export function cellsByRank(row: ScorecardRow, { fitness }: Scorecard): readonly ScorecardCell[] {
   const last = row.cells.length;
   const isUnfit = (cell: ScorecardCell) => fitness.unfit.some(({ variant }) => variant === cell.variant);
@@ -75,7 +75,7 @@ function rankingRow(
 <td class="value">${formatMean(cell, unit)}</td><td class="mark" title="${meaning}">${mark}</td></tr>`;
 }
 
-/** A swept value that breaks in the middle reads as another number. */
+/** Allows a line break after each `=`, because a swept value that breaks in the middle reads as a different number. */
 function withBreakPoints(name: string): Html[] {
   return name.split(/(?<==)/).map((piece, i) => (i === 0 ? html`${piece}` : html`<wbr>${piece}`));
 }

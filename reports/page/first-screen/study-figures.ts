@@ -4,7 +4,7 @@ import { colourClass } from '../colours.ts';
 import { type Html, html } from '../html.ts';
 import { axisEndLabels, dotAxis, dotPlot } from './dots.ts';
 
-/** What stands left of the picture on the first screen of a study. */
+/** The key figures and the ranking that stand left of the picture on a study's first screen. */
 
 export function keyFigures(figures: readonly KeyFigure[] = []): Html | null {
   if (figures.length === 0) return null;
@@ -15,7 +15,7 @@ export function keyFigures(figures: readonly KeyFigure[] = []): Html | null {
   return html`<dl class="key-figures">${items}</dl>`;
 }
 
-/** Looks like the ranking of a comparison. */
+/** A study's ranking table, in the same style as the ranking of a comparison. */
 export function studyRanking({ title, note, unit, rows }: StudyRanking): Html {
   const axis = dotAxis(
     rows.flatMap(({ bySeed }) => bySeed),

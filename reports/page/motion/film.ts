@@ -15,20 +15,25 @@ import { arrangeTiles } from './tiles.ts';
 
 const MAX_FRAMES = 100;
 const MIN_FRAMES = 25;
-/** What all films of a page may hold together. */
+/** Limits for all films of a page together, which keep the page small. */
 const MAX_IN_PAGE = { nodeFrames: 21_000, moves: 6_000, decisions: 1_800, nodesWithKeys: 144 };
-/** Gateways and metadata nodes are drawn if a fault strikes one, or one gets this busy. */
+/** Gateways and metadata nodes are drawn only if one of them has a fault or reaches this utilisation. */
 const MIN_NOTABLE_BUSY = 0.8;
 
 const NO_MOVES = { entries: [], omitted: 0, movedBytes: {} };
 const NO_DECISIONS = { entries: [], omitted: 0 };
 
-/** One run as the picture of the cluster needs it: plain JSON, with one value a frame. Nodes are indexes of `nodes`. */
+/**
+ * A film is one run, reduced for the animated cluster picture. It is plain JSON with one value for each frame, and
+ * refers to nodes by their index in `nodes`.
+ */
 export type Film = ReturnType<typeof filmOf>;
 
 /**
- * @param films - How many films share a page. Time and lists are thinned to fit.
- * @param figure - The one that decides. The latency shown is of its operation, or of gets.
+ * Reduces a record to a film.
+ *
+ * @param films - The number of films on the page. Frames and lists are reduced so that all films fit.
+ * @param figure - The deciding figure. The film shows the latency of that figure's operation, or of gets by default.
  */
 export function filmOf(record: Footage, { films = 2, figure = '' } = {}) {
   const { scenario, buckets, ledger = NO_MOVES, hotspots = [], decisions: log = NO_DECISIONS, longRun } = record;
@@ -42,7 +47,7 @@ export function filmOf(record: Footage, { films = 2, figure = '' } = {}) {
     endMs: Math.round(endMs ?? scenario.durationMs),
   });
   const moves = ledger.entries.slice(0, most('moves'));
-  // The decisions of a long run are on another clock than its window.
+  // A long run's decisions are timed from the start of the whole run, so they do not fit the film of its short window.
   const decisions = longRun === undefined ? log.entries.slice(0, most('decisions')) : [];
   const arrived = Object.values<readonly number[]>(ledger.movedBytes).map((bytes) =>
     fillGapsWithZero(meanPerBin(bytes, bins)),
@@ -51,9 +56,9 @@ export function filmOf(record: Footage, { films = 2, figure = '' } = {}) {
     variant: record.variant.name,
     seed: record.seed,
     command: record.command,
-    /** Whether the command takes `--at`. */
+    /** Whether the replay command accepts `--at`. */
     canStop: true,
-    /** The moment of a long run that the whole film shows. */
+    /** For a long run, the point in the whole run at which the filmed window was taken. */
     windowAtMs: longRun?.windowAtMs ?? null,
     durationMs: scenario.durationMs,
     warmupMs: scenario.warmupMs,
@@ -66,7 +71,7 @@ export function filmOf(record: Footage, { films = 2, figure = '' } = {}) {
       isData: role === 'data',
       busyPercent: fillGapsWithZero(meanPerBin(series.utilisation, bins)).map((share) => Math.round(100 * share)),
       queue: fillGapsWithZero(meanPerBin(series.queueMean, bins)).map(Math.round),
-      // The few bytes that stand in for a real cluster's would mislead.
+      // Stored bytes are left out if a small sample of data stands in for a real cluster's, since they would mislead.
       storedBytes:
         longRun || record.standIn ? [] : roundSeries(fillGapsWithZero(meanPerBin(series.storedBytes, bins)), 2),
     })),
@@ -84,19 +89,19 @@ export function filmOf(record: Footage, { films = 2, figure = '' } = {}) {
       .filter(({ subject }) => subject === 'node')
       .map((spot) => ({ ...spanOf(spot), node: indexOf(spot.id), cause: spot.cause ? describeCause(spot.cause) : '' })),
     moves: moves.map((move) => ({ ...spanOf(move), from: indexOf(move.from), to: indexOf(move.to) })),
-    /** Later moves are missing; null if none is. */
+    /** The time after which moves were left out of the film; null if the film has all moves. */
     movesUntilMs: ledger.entries.length + ledger.omitted > moves.length ? (moves.at(-1)?.startMs ?? 0) : null,
     movedBytesPerS: Array.from({ length: bins.count }, (_, frame) =>
       Math.round((1_000 * arrived.reduce((sum, bytes) => sum + (bytes[frame] ?? 0), 0)) / buckets.widthMs),
     ),
-    /** Partitions that lack a replica. */
+    /** The number of under-replicated partitions in each frame. */
     degraded: fillGapsWithZero(maxPerBin(record.durability?.underReplicated ?? [], bins)),
     decisions: decisions.map(({ atMs, by, subject, chose, why }) => ({
       atMs: Math.round(atMs),
       nodes: `${subject} ${chose}`.split(/,? /).flatMap((word) => indexes.get(word) ?? []),
       text: shorten(`${by}, ${subject}: ${chose}; ${why}`, 200),
     })),
-    /** Later decisions are missing; null if none is. */
+    /** The time after which decisions were left out of the film; null if the film has all decisions. */
     decisionsUntilMs: log.entries.length + log.omitted > decisions.length ? (decisions.at(-1)?.atMs ?? 0) : null,
     keys: busiestKeysByWindow(record, most('nodesWithKeys')),
   };
@@ -119,13 +124,15 @@ function clientSeries({ operations, scenario }: Footage, figure: string, bins: B
   return {
     op,
     p99Ms: roundSeries(maxPerBin(series?.p99Ms ?? [], bins)),
-    /** Of all operations, with those whose outcome is unknown. */
+    /** The requests of all operations that failed or had an unknown outcome, for each frame. */
     failed: sumPerBin(lost, bins),
     objectiveMs: scenario.slo.find((limits) => limits.figure === `${op}P99Ms`)?.max ?? null,
   };
 }
 
-/** For each window of the record, the busiest keys of the hot nodes and of the busiest others. */
+/**
+ * The busiest keys in each time window, for at most `most` nodes. Hot nodes come first, then the busiest other nodes.
+ */
 function busiestKeysByWindow({ heat = [], hotspots = [] }: Footage, most: number) {
   const hot = new Set(hotspots.map(({ id }) => id));
   return heat.map(({ startMs, endMs, nodes }) => ({

@@ -12,7 +12,10 @@ export interface Box {
   readonly height: number;
 }
 
-/** Places blocks and their tiles: of all grids, the one with the largest well-shaped tiles. */
+/**
+ * Lays out the blocks and their tiles. It tries every grid, and picks the grid with the largest well-proportioned
+ * tiles.
+ */
 export function floorPlan(blocks: readonly Block[], widthPx: number, heightPx: number) {
   const largest = Math.max(1, ...blocks.map(({ tiles }) => tiles.length));
   const grids = rangeFromOne(blocks.length).flatMap((across) =>
@@ -36,7 +39,7 @@ export function floorPlan(blocks: readonly Block[], widthPx: number, heightPx: n
   return { blocks: placed, heightPx: topOf(rows.length) };
 }
 
-/** @param across - Blocks side by side on a shelf. */
+/** Sizes and scores one layout, with `across` blocks side by side and `columns` tiles in each row of a block. */
 function candidateGrid(blocks: readonly Block[], widthPx: number, heightPx: number, across: number, columns: number) {
   const blockPx = Math.floor((widthPx + BLOCK_GAP_PX) / across - BLOCK_GAP_PX);
   const width = Math.floor((blockPx + GAP_PX) / columns - GAP_PX);
@@ -48,7 +51,7 @@ function candidateGrid(blocks: readonly Block[], widthPx: number, heightPx: numb
   const allRows = rows.reduce((sum, count) => sum + count, 0);
   const room = Math.min(TILE_PX.maxHeight, Math.floor((heightPx - rows.length * LABEL_PX) / allRows - GAP_PX));
   const filledShare = blocks.flatMap(({ tiles }) => tiles).length / (allRows * across * columns);
-  // Shelves of one block read most easily, and full rows look tidiest.
+  // The score favours a single column of blocks, which is easiest to read, and rows without gaps.
   const score = Math.min(width / TILE_PX.aspect, room) * (across === 1 ? 1.1 : 1) * filledShare;
   return { across, columns, blockPx, width, height: Math.max(TILE_PX.minHeight, room), rows, score };
 }

@@ -12,10 +12,12 @@ const MEASURES = {
   },
 } satisfies Record<string, (film: Film, frame: number) => number | null>;
 
-/** What the picture can show of a figure. */
+/** A quantity of a film that stands for the deciding figure when the opening moment is chosen. */
 export type Measure = keyof typeof MEASURES;
 
-/** The frames on each side that count too, so that one stray request does not choose the moment. */
+/**
+ * Differences are averaged with this many frames on each side, so that one outlier request does not decide the moment.
+ */
 const NEIGHBOURS = 2;
 
 export function measureForFigure(figure: string): Measure {
@@ -25,8 +27,8 @@ export function measureForFigure(figure: string): Measure {
 }
 
 /**
- * The moment after warm-up at which the run with more of the measure is furthest above the other; of one run, its
- * peak. If the measure shows nothing, latency stands in.
+ * The moment after warm-up at which the worse of two runs is furthest above the other in this measure. For a single run
+ * it is the peak. If the measure is zero throughout, latency is used instead.
  */
 export function momentOfLargestDifference(films: readonly Film[], measure: Measure = 'latency'): number {
   const [film, other] = films;
@@ -60,7 +62,7 @@ export function busiestRepairMs(films: readonly Film[], fromMs: number): number 
   return frames.filter(({ atMs, bytes }) => atMs >= fromMs && bytes > 0).sort((a, b) => b.bytes - a.bytes)[0]?.atMs;
 }
 
-/** When faults begin and end, nodes become hot, and the first move begins. */
+/** The times to which the player can step: starts and ends of faults, starts of hotspots, and the first move. */
 export function eventTimes(films: readonly Film[]): number[] {
   return films
     .flatMap(({ faults, hotspots, moves, durationMs }) =>

@@ -6,7 +6,10 @@ import { describeState, type SceneNode, sceneAt } from './scene.ts';
 
 const MAX_DECISIONS = 2;
 
-/** A selected node at an instant: its state, its keys, what was decided about it, and the command that stops there. */
+/**
+ * The card of a selected node at one time: its state, its busiest keys, decisions about it, and the command that
+ * replays the run to that time.
+ */
 export function nodeCard(film: Film, index: number, atMs: number): Html | null {
   const scene = sceneAt(film, atMs);
   const node = scene.nodes[index];

@@ -18,20 +18,20 @@ import {
 const CHARACTER_PX = 6.4;
 const DOT_PX = 6;
 const MAX_ARCS = 40;
-/** A node may be far over its share and still have room. It must not outshine a saturated one. */
+/** A hotspot below this utilisation is drawn paler, so that it does not distract from a saturated node. */
 const MILD_BELOW_PERCENT = 60;
-/** From here on queues grow fast. */
+/** Above this utilisation, queues grow quickly. */
 export const NEARLY_SATURATED_PERCENT = 85;
 
 export interface PanelOptions {
   readonly atMs: number;
   readonly widthPx: number;
   readonly roomPx: number;
-  /** The most that a node of either panel ever stores; infinite to leave the bars out. */
+  /** The most bytes that any node of either panel ever stores. Infinity hides the bars of stored data. */
   readonly maxStoredBytes: number;
 }
 
-/** One variant at one instant: what its clients feel, and its nodes. */
+/** The panel of one variant at one time, with its clients' latency and failures above the picture of its nodes. */
 export function variantPanel(reel: Reel, side: number, options: PanelOptions): Html {
   const { film, role } = reel;
   const isOver = options.atMs > Math.max(film.durationMs, film.frames * film.frameMs);
@@ -93,7 +93,7 @@ ${storedPx > 0 && html`<path class="stored" d="M0,${height + 2.5}h${Math.round(s
 ${loadLabels(lead, box, inset)}${fault !== undefined && faultTag(fault, width)}</g>`;
 }
 
-/** A column for each node, as high as it is busy. */
+/** A bar for each node of a tile, whose height shows the node's utilisation. */
 function utilisationBars(members: readonly SceneNode[], { width, height }: Box): Html[] {
   const step = width / members.length;
   const columnPx = step - (members.length > 1 && step > 4 ? 1 : 0);
@@ -106,7 +106,9 @@ function utilisationBars(members: readonly SceneNode[], { width, height }: Box):
   });
 }
 
-/** Load and queue in numbers where there is room, and a dot for each request in the queue as far as they fit. */
+/**
+ * Writes a node's utilisation and queue length if the tile has room, and draws a dot for each queued request that fits.
+ */
 function loadLabels(node: SceneNode, { width, height }: Box, inset: number): Html {
   const hasLine = height >= 48;
   if (!isRunning(node)) {
@@ -132,13 +134,13 @@ function faultTag(text: string, tilePx: number): Html {
 <text x="${width / 2}" y="10.5">${shown}</text></g>`;
 }
 
-/** A curve from the old owner to the new, with an arrowhead as far along it as the move's time has run. */
+/** Draws a move as a curve from the old owner to the new owner. The arrowhead's position shows the move's progress. */
 function moveArrow(from: Box | undefined, to: Box | undefined, done: number): Html | null {
   if (from === undefined || to === undefined || from === to) return null;
   const portOf = ({ x, y, width, height }: Box) => ({ x: x + 0.75 * width, y: y + 0.58 * height });
   const a = portOf(from);
   const b = portOf(to);
-  // It sags, which keeps it off the tiles' figures.
+  // The curve bends downwards, which keeps it clear of the numbers in the tiles.
   const bend = { x: (a.x + b.x) / 2 + (b.y - a.y) / 6, y: (a.y + b.y) / 2 + Math.abs(b.x - a.x) / 9 };
   const between = (p: typeof a, q: typeof a) => ({ x: p.x + done * (q.x - p.x), y: p.y + done * (q.y - p.y) });
   const tail = between(a, bend);

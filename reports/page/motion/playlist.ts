@@ -4,7 +4,7 @@ import type { Reel } from './scene.ts';
 export interface Playlist {
   readonly reels: readonly Reel[];
   readonly baseline: number;
-  /** What stands beside the baseline until the reader chooses another; -1 for none. */
+  /** The index of the variant that is shown beside the baseline until the reader chooses another; -1 for none. */
   readonly rival: number;
 }
 

@@ -3,11 +3,11 @@ import { BLUE, colourClass, PAIR_COLOURS } from '../colours.ts';
 import type { Film } from './film.ts';
 import type { Tile } from './tiles.ts';
 
-/** A film, and what its variant is to the answer, such as `baseline`. */
+/** A film with the labels of its panel. `role` is the variant's role in the answer, such as `baseline`. */
 export interface Reel {
   readonly film: Film;
   readonly role: string;
-  /** Without one, the first of a pair is black and the second blue. */
+  /** The colour index. By default the first film of a pair is black and the second is blue. */
   readonly colour?: number;
 }
 
@@ -22,7 +22,7 @@ export function frameAt({ frames, frameMs }: Film, atMs: number): number {
   return Math.max(0, Math.min(frames - 1, Math.floor(atMs / frameMs)));
 }
 
-/** The cluster in the frame that holds this instant. */
+/** The state of the cluster in the frame that contains this time. */
 export function sceneAt(film: Film, atMs: number) {
   const frame = frameAt(film, atMs);
   const fromMs = frame * film.frameMs;
@@ -63,7 +63,7 @@ export function nodesOfTile({ nodes }: Tile, scene: Scene): SceneNode[] {
   return nodes.flatMap((index) => scene.nodes[index] ?? []);
 }
 
-/** The node that speaks for a tile. */
+/** The busiest running node. A tile of several nodes shows this node's figures. */
 export function busiestNode(nodes: readonly SceneNode[]): SceneNode | undefined {
   return nodes.toSorted(
     (a, b) => Number(isRunning(b)) - Number(isRunning(a)) || b.busyPercent - a.busyPercent || b.queue - a.queue,
@@ -75,7 +75,7 @@ export function describeState(node: SceneNode): string {
   return `${node.state === 'up' ? '' : `${node.state}, `}${node.busyPercent} % busy, queue ${node.queue}`;
 }
 
-/** `crash data-3`, or `crash (4 nodes)`. */
+/** A short label for a fault, such as `crash data-3` or `crash (4 nodes)`. */
 export function faultLabel({ kind, nodes }: Film['faults'][number], film: Film): string {
   const [first] = nodes;
   if (first === undefined) return kind;

@@ -5,14 +5,16 @@ import { NEARLY_SATURATED_PERCENT, variantPanel } from './panel.ts';
 import { faultLabel, type Reel, sceneAt } from './scene.ts';
 import { timelineSvg } from './timeline.ts';
 
-/** As the style sheet has them. */
+/** These three sizes must match the style sheet. */
 const STATIC_WIDTH_PX = 830;
 const PANEL_GAP_PX = 28;
 const STACKED_BELOW_PX = 560;
-/** The heights of a panel's nodes with which the whole picture fits one screen. */
+/** The height available for a panel's nodes, chosen so that the whole picture fits on one screen. */
 const ROOM_PX = { beside: 306, stacked: 240 };
 
-/** The cluster in motion, at rest. It reads without scripts; `browser/player.ts` moves it. */
+/**
+ * The animated cluster picture, paused at one time. It can be read without scripts; `browser/player.ts` animates it.
+ */
 export function clusterPlayerHtml(reels: readonly Reel[], atMs: number, widthPx = STATIC_WIDTH_PX): Html {
   const parts = timeDependentParts(reels, atMs, widthPx);
   return html`<div class="stage"><div class="clock">
@@ -26,7 +28,7 @@ export function clusterPlayerHtml(reels: readonly Reel[], atMs: number, widthPx 
 ${playerLegend(reels.map(({ film }) => film))}</div>`;
 }
 
-/** What changes with the instant, by the `data-part` of its place. */
+/** The parts of the picture that change with time, keyed by the `data-part` attribute of their elements. */
 export function timeDependentParts(reels: readonly Reel[], atMs: number, widthPx: number) {
   const films = reels.map(({ film }) => film);
   const across = widthPx < STACKED_BELOW_PX ? 1 : reels.length;
@@ -44,7 +46,7 @@ export function timeDependentParts(reels: readonly Reel[], atMs: number, widthPx
   };
 }
 
-/** Whether data moves, or lies differently from the start. */
+/** Stored bytes are worth showing only if data moves, or if the variants start with different layouts. */
 function shouldShowStoredBytes(films: readonly Film[]): boolean {
   if (maxStoredBytes(films) <= 1) return false;
   const layouts = films.map(({ nodes }) => nodes.flatMap(({ isData, storedBytes }) => (isData ? storedBytes[0] : [])));
@@ -55,7 +57,7 @@ function maxStoredBytes(films: readonly Film[]): number {
   return Math.max(1, ...films.flatMap(({ nodes }) => nodes.map(({ storedBytes }) => Math.max(0, ...storedBytes))));
 }
 
-/** Names only the marks that occur. */
+/** The legend of the cluster picture. It lists only the marks that occur in these films. */
 function playerLegend(films: readonly Film[]): Html | null {
   const [first] = films;
   if (first === undefined) return null;

@@ -2,18 +2,18 @@ import { groupBy } from '../../../sim/collections.ts';
 import type { NodeRecord } from '../../../sim/record/schema.ts';
 import { naturalOrder, zoneName } from '../../charts/data/names.ts';
 
-/** More tiles leave no room for their names. */
+/** With more tiles than this, there is no room for their names. */
 const MAX_TILES = 40;
 const MAX_BLOCKS = 12;
 const LEVELS = ['cluster', 'zone', 'rack', 'host', 'node'] as const;
 
-/** A node, or all nodes of a host, rack or zone. */
+/** A box in the cluster picture, which stands for one node, or for all nodes of a host, rack or zone. */
 export interface Tile {
   readonly name: string;
   readonly nodes: readonly number[];
 }
 
-/** The tiles of a failure domain, or of a role. */
+/** A labelled group of tiles: a failure domain, the gateways, or the metadata nodes. */
 export interface Block {
   readonly name: string;
   readonly tiles: readonly Tile[];
@@ -21,11 +21,14 @@ export interface Block {
 
 interface Member {
   readonly index: number;
-  /** Its name on each of the levels. */
+  /** The node's location, with one name for each of {@link LEVELS}. */
   readonly path: readonly string[];
 }
 
-/** Tiles are of the finest level that fits, and blocks of the highest one that divides them. */
+/**
+ * Arranges nodes into tiles and blocks. Tiles use the finest topology level that fits, and blocks use the highest level
+ * that splits the tiles into groups.
+ */
 export function arrangeTiles(nodes: readonly NodeRecord[]): { tileOf: (typeof LEVELS)[number]; blocks: Block[] } {
   const ofRole = (wanted: NodeRecord['role']): Member[] =>
     nodes.flatMap(({ role, id, name = id, zone, rack, host = name }, index) =>
@@ -53,7 +56,7 @@ export function arrangeTiles(nodes: readonly NodeRecord[]): { tileOf: (typeof LE
   };
 }
 
-/** Racks of different zones may share a name, so the whole path tells them apart. */
+/** Groups nodes at one topology level. It compares whole paths, because racks in different zones may share a name. */
 function groupByLevel(all: readonly Member[], level: number) {
   const parts = groupBy(all, ({ path }) => JSON.stringify(path.slice(0, level + 1)));
   return Array.from(parts.values(), (members) => ({ name: members[0]?.path[level] ?? '', members })).sort((a, b) =>

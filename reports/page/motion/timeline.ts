@@ -8,7 +8,7 @@ import { colourClassOf, faultLabel, type Reel } from './scene.ts';
 const TOP_PX = 18;
 const PLOT_PX = 96;
 const BOTTOM_PX = TOP_PX + PLOT_PX;
-/** Lines are drawn this wide, and stretched to the page. */
+/** Curves are drawn in a view box of this width, which the browser stretches to the page. */
 const VIEW_BOX_WIDTH = 1_000;
 const MIN_TICK_PX = 90;
 const TICK_STEPS_MS = [20, SECOND_MS, MINUTE_MS, HOUR_MS].flatMap((ms) => [1, 2, 5, 10, 20].map((n) => n * ms));
@@ -19,7 +19,10 @@ export function longestDurationMs(films: readonly Film[]): number {
   return Math.max(...films.map(({ durationMs }) => durationMs));
 }
 
-/** The clients' p99 of each film on a logarithmic axis, with faults, failures and the shown instant. */
+/**
+ * The timeline below the cluster picture: each film's client p99 on a logarithmic axis, with faults, failures and the
+ * current time.
+ */
 export function timelineSvg(reels: readonly Reel[], atMs: number, widthPx: number): Html {
   const films = reels.map(({ film }) => film);
   const endMs = longestDurationMs(films);
@@ -49,7 +52,7 @@ ${reels.map((reel, side) => latencyAndFailureLines(reel, side, endMs, y))}</svg>
 <circle class="now" cx="${x(atMs)}" cy="${BOTTOM_PX}" r="5"/></svg>`;
 }
 
-/** A bar at the top of the plot for each time in which data moves. */
+/** A bar at the top of the plot for each period in which data moves. */
 function movementBars({ movedBytesPerS, frameMs }: Film, side: number, x: (ms: number) => string): Html[] {
   const runs = runsOfEqualValues(movedBytesPerS.map((bytes) => bytes > 0)).filter(({ value }) => value);
   return runs.map(
@@ -63,7 +66,7 @@ function timeTicks(endMs: number, widthPx: number): number[] {
   return Array.from({ length: Math.floor(endMs / stepMs) + 1 }, (_, i) => i * stepMs);
 }
 
-/** Spans at least a factor of 10, so that noise looks like noise. */
+/** The latency axis. It spans at least a factor of 10, so that small fluctuations do not look dramatic. */
 function latencyAxis(films: readonly Film[]) {
   const logOf = (ms: number) => Math.log10(Math.max(MIN_MS, ms));
   const values = films.flatMap(({ clients }) => [...clients.p99Ms, clients.objectiveMs].filter((ms) => ms !== null));
@@ -92,7 +95,10 @@ function latencyAndFailureLines(reel: Reel, side: number, endMs: number, y: (ms:
 <path class="p99" d="${latency}"/><path class="failed" d="${failures}"/></g>`;
 }
 
-/** The faults of all films. One that only some have names its variant; a label without room is left out. */
+/**
+ * The faults of all films, with labels. A fault that not all films share names its variant. Labels that would overlap
+ * are left out.
+ */
 function labelledFaults(films: readonly Film[], widthPx: number) {
   const endMs = longestDurationMs(films);
   const all = films.flatMap((film, side) =>

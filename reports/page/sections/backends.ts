@@ -4,7 +4,7 @@ import { backendEvents } from '../../compare/backends/events.ts';
 import { type Html, html } from '../html.ts';
 import { studyTable } from '../study.ts';
 
-/** The backends as they were fitted to a proxy's log. */
+/** The section that describes the backends as they were fitted to a proxy's log. */
 export function backendsSection(log: LoggedBackends | undefined): Html | null {
   if (log === undefined) return null;
   const { timeoutMs, retries, failTimeoutMs } = log.rules;

@@ -2,7 +2,7 @@ import type { RunRecord } from '../../../sim/record/schema.ts';
 import type { Scorecard } from '../../compare/statistics/scorecard.ts';
 import { type Html, html } from '../html.ts';
 
-/** The scenario's hypothesis, and what became of it. */
+/** The section with the scenario's hypothesis, and whether its expectations came true. */
 export function expectationSection({ scenario }: RunRecord, card: Scorecard): Html | null {
   const { hypothesis, incident: story } = scenario;
   if (hypothesis === '' && story === undefined && card.expectations.outcomes.length === 0) return null;
@@ -10,7 +10,7 @@ export function expectationSection({ scenario }: RunRecord, card: Scorecard): Ht
 ${outcomeList(card)}${scenario.incident && incidentParagraph(scenario.incident)}`;
 }
 
-/** What was expected, in figures, and whether it came true. */
+/** Lists each expectation of the scenario, and on how many seeds it came true. */
 function outcomeList({ expectations }: Scorecard): Html | null {
   if (expectations.outcomes.length === 0) return null;
   return html`<ul class="outcomes">${expectations.outcomes.map(({ expected, trueOn, seeds }) => {

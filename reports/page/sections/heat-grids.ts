@@ -13,7 +13,7 @@ export function heatGridsFigure(page: PageData): Html | null {
   const steps = heatSteps(page, 'data', 'utilisation');
   const isPart = page.variants.some(({ heat }) => (heat['data']?.nodes ?? 0) > first.rows.length);
   const equals = [...groupBy(page.heatGrids, ({ rows }) => JSON.stringify(rows)).values()];
-  // The heatmap below shows a single one better.
+  // If all variants have the same grid, the larger heatmap below already shows it.
   if (equals.length === 1 && page.heatGrids.length > 1) return null;
   const panels = equals.map((grids) => {
     const [grid = first] = grids;

@@ -28,7 +28,7 @@ export function summariseHotspots(record: RunRecord): string {
   return `hot ${record.hotspots.some(({ subject }) => subject === 'key') ? 'keys' : 'partitions'}, but no hot node`;
 }
 
-/** Overloads and hotspots of one variant. */
+/** The table of one variant's overloads and hotspots. */
 export function hotspotTable(record: RunRecord): Html {
   const overloads = (record.overloads ?? []).slice(0, MAX_HOTSPOTS).map(
     ({ startMs, endMs, busyShare, harm }) => html`<p>No room from ${formatMs(startMs)} to ${formatMs(endMs)}:

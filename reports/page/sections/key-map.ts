@@ -10,11 +10,14 @@ import { type Html, html } from '../html.ts';
 import { studyFigure } from '../study.ts';
 
 const ROW_PX = 14;
-/** A label has one character for so many px of the picture's width, and then takes about a third of it. */
+/**
+ * A key label gets one character for this many pixels of the picture's width, which limits it to about a third of the
+ * width.
+ */
 const WIDTH_PX_PER_CHARACTER = 17;
 const MAX_MAPS = 3;
 
-/** One picture for each distinct traffic among the runs with ordered keys. */
+/** One key map for each distinct traffic pattern, among the runs that recorded a key map. */
 export async function keyMapFigures(records: readonly RunRecord[]): Promise<Html[]> {
   const alike = groupBy(
     records.filter(({ keyMap }) => keyMap?.rows.length),
@@ -32,7 +35,7 @@ export async function keyMapFigures(records: readonly RunRecord[]): Promise<Html
   return [...(await Promise.all(figures)), ...more];
 }
 
-/** Keys in their order against time, after the key visualizers of Bigtable and TiDB. */
+/** A heatmap of the sorted key space over time, modelled on the key visualizers of Bigtable and TiDB. */
 export function keyMapPicture(map: KeyMap, title: string): StudyPicture {
   const caption =
     'A diagonal is a tail of sequential keys, a band a hot key or range. Each row begins at its label and holds ' +
@@ -86,10 +89,15 @@ function keyMapSpec(map: KeyMap, widthPx: number): TopLevelSpec {
   };
 }
 
-/** The scale reaches at least so many times the mean, or even load would look hot everywhere. */
+/**
+ * The colour scale reaches at least this multiple of the mean rate. Otherwise an even load would look hot everywhere.
+ */
 const MIN_SCALE = 10;
 
-/** Colour follows the square root of the rate, so that a tail shows beside a much hotter key. */
+/**
+ * The cells of a key map. Colour follows the square root of the rate, so that moderate load stays visible beside a very
+ * hot key.
+ */
 function keyMapCells({ rows, columnMs, durationMs }: KeyMap) {
   const edgeMs = (column: number) => Math.min(durationMs, column * columnMs);
   const rates = rows.map(({ requests }) => requests.map((count, i) => (1_000 * count) / (edgeMs(i + 1) - edgeMs(i))));

@@ -6,7 +6,7 @@ import { type Html, html } from '../html.ts';
 
 const QUANTILES = [0.5, 0.9, 0.95, 0.99, 0.999];
 
-/** The summary that load testers print: requests, failures and latencies, by variant, and for each operation. */
+/** The table of requests, failures and latency percentiles for each variant and operation, as load testers print it. */
 export function latencyTable(records: readonly RunRecord[], page: PageData): Html | null {
   const [all, ...others] = page.operations;
   if (all === undefined) return null;

@@ -2,7 +2,7 @@ import type { LiveComparison } from '../../../sim/record/schema.ts';
 import { type LiveRow, liveSummary } from '../../compare/topics/live.ts';
 import { type Html, html } from '../html.ts';
 
-/** The simulated figures beside those of the same trials on real processes. */
+/** The section that compares the simulated figures with those of the same trials on real processes. */
 export function liveSection(live: LiveComparison | undefined): Html | null {
   if (live === undefined) return null;
   const { answer, order, tables, notes } = liveSummary(live);

@@ -16,7 +16,10 @@ import { chooseRival, roleLabel } from '../pair.ts';
 import type { PageParts } from '../parts.ts';
 import { studyFigure, studyTable } from '../study.ts';
 
-/** A long run on the seed that the answer describes: its picture for the first screen, and the rest. Else null. */
+/**
+ * The first screen's picture and the further sections for a long run, on the seed that the answer describes. Null for
+ * other runs.
+ */
 export async function longRunParts(parts: PageParts) {
   const { records, card, colourOf } = parts;
   const { variants } = parts.drawn;
@@ -61,7 +64,7 @@ ${shown.length > 1 && html`<h3>Each variant on seed ${lead.seed}</h3><ul>${shown
   return { picture: { content: html`${disks}${course}`, seed: lead.seed }, rest };
 }
 
-/** The limit that the answer names. Only evenkeel's own repair may fill a disk beyond `noBackfill`. */
+/** The disk fill limit that the answer names. Only evenkeel's own repair may fill a disk beyond `noBackfill`. */
 function diskFillLimit({ disks, obstacle, assumed: { capacity, listing } }: LongRunRecord): number {
   if (listing?.limitName) return capacity.noBackfill;
   if (obstacle?.kind === 'space') return obstacle.limit;

@@ -12,20 +12,23 @@ import {
 import { cellsByRank } from '../first-screen/ranking.ts';
 import { type Html, html } from '../html.ts';
 
-/** Columns that a reader takes in at a glance. */
+/** More columns than this cannot be read at a glance. */
 const MAX_OTHER_FIGURES = 3;
 
-/** Who met which objective, in the order of the deciding figure; without objectives, the other figures asked for. */
+/**
+ * The table of which variant met which objective, in the order of the ranking. Without objectives, it shows the other
+ * headline figures.
+ */
 export function objectivesTable(card: Scorecard, figure: string | null): Html | null {
   const row = card.rows.find((each) => each.figure === figure);
   if (row === undefined) return null;
   return (card.slos.length > 0 ? objectiveOutcomesTable : otherFiguresTable)(row, cellsByRank(row, card), card);
 }
 
-/** Objectives × variants: met or missed, with the figure of the worst seed. */
+/** A table of variants by objectives. Each cell says met or missed, with the value of the worst seed. */
 function objectiveOutcomesTable(shown: ScorecardRow, order: readonly ScorecardCell[], card: Scorecard): Html {
   const columns = card.slos.filter((slo, i) => card.slos.findIndex((other) => sloKey(other) === sloKey(slo)) === i);
-  // What the ranking shows comes first.
+  // The objective on the ranked figure comes first.
   columns.sort((a, b) => Number(b.figure === shown.figure) - Number(a.figure === shown.figure));
   const shareMissed = ({ failedSeeds, metSeeds }: SloOutcome): string =>
     `${failedSeeds.length}/${failedSeeds.length + metSeeds}`;

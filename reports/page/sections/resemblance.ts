@@ -3,8 +3,8 @@ import { formatMs, formatNumber, quantileName } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
 
 /**
- * Times of the user's own log beside the simulated ones, and beside those that other settings of the machines would
- * give.
+ * The section that compares the latencies in the user's log with the simulated ones, also under suggested machine
+ * settings.
  */
 export function resemblanceSection(found: Resemblance | undefined): Html | null {
   if (found === undefined) return null;

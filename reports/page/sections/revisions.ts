@@ -3,8 +3,8 @@ import { describeFirstDivergence, divergingSeeds } from '../../compare/statistic
 import { type Html, html } from '../html.ts';
 
 /**
- * The first event and the first decision in which two revisions differ, and on which seeds. Null for any other
- * comparison.
+ * The section on the first event and the first decision in which two revisions differ. Null unless revisions are
+ * compared.
  */
 export function revisionsSection(comparison: Comparison): Html | null {
   const { revisions, baseline, seeds, environment } = comparison;

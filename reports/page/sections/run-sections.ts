@@ -14,7 +14,7 @@ import { heatGridsFigure } from './heat-grids.ts';
 import { describeHotspotRule, hasHotspotOrOverload, hotspotTable, summariseHotspots } from './hotspot-table.ts';
 import { decisionTable, movesTable, phaseMatrix, phaseTable, standstillTable } from './run-tables.ts';
 
-/** `charts` is null if nothing moved. */
+/** The section on moved data, and on why no more was moved. `charts` is null if nothing moved. */
 export function movesSection(shown: readonly RunRecord[], page: PageData, charts: Html | null): Html | null {
   const isIdle = shown.some((record) => lastIdleDecision(record) !== null);
   if (charts === null && !isIdle) return null;
@@ -37,7 +37,7 @@ export function movesSection(shown: readonly RunRecord[], page: PageData, charts
   return html`${parts}`;
 }
 
-/** How many moves a list shows: fewer where there are many variants. */
+/** The number of moves that each variant's table lists. It shrinks as the number of variants grows. */
 function maxListedMoves(shown: readonly RunRecord[]): number {
   return Math.max(12, Math.floor(90 / shown.length));
 }
@@ -71,7 +71,9 @@ ${foldedListPerVariant(
 )}`;
 }
 
-/** What the figures don't cover, and in one line each what the page leaves out because there is nothing to show. */
+/**
+ * The section that says what the figures do not cover, and which charts are missing because there is no data for them.
+ */
 export function limitationsSection(
   shown: readonly RunRecord[],
   page: PageData,
@@ -112,7 +114,10 @@ export function faultButtons(page: PageData): Html | null {
   })}</div></div>`;
 }
 
-/** A folded list for each variant; equal ones are merged. `open` is the index of the one that starts unfolded. */
+/**
+ * A folded list for each variant. Variants with equal lists share one. `open` is the index of the variant that starts
+ * unfolded.
+ */
 function foldedListPerVariant(
   shown: readonly RunRecord[],
   summary: (record: RunRecord) => string,
@@ -131,7 +136,7 @@ function foldedListPerVariant(
   })}`;
 }
 
-/** A list of everything that happened, which the page's script fills and filters. */
+/** The empty frame of the event list, which the page's script fills and filters. */
 export function eventList(page: PageData): Html | null {
   if (page.variants.every(({ events }) => events.events.length === 0)) return null;
   return html`<h2>What happened to a node, and when?</h2>

@@ -4,12 +4,11 @@ import type { PageData } from '../../charts/data/model.ts';
 import { lastIdleDecision } from '../../compare/topics/explanations.ts';
 import { type Html, html } from '../html.ts';
 
-/** What a list shows at most; the page says how many more there are. */
+/** The number of decisions that a table samples. The page says how many more there are. */
 const MAX_DECISIONS = 30;
 
 /**
- * Moves of the page's n-th variant, `most` of them: what, from where to where, why, and whether disk usage became more
- * even.
+ * A table of at most `most` moves of one variant, with their nodes, their reasons and their effect on data imbalance.
  */
 export function movesTable(record: RunRecord, variant: number, most: number): Html {
   const { entries, omitted } = record.ledger;
@@ -23,7 +22,7 @@ ${shown.map(
 )}</tbody></table></div>${hidden > 0 ? html`<p class="muted">${hidden} more moves are in the record or counted there; the totals above take all.</p>` : null}`;
 }
 
-/** For each node, the rule that kept the rebalancer from moving more. */
+/** Explains why the rebalancer stopped, with the rule that blocked further moves for each node. */
 export function standstillTable(record: RunRecord): Html {
   const rest = lastIdleDecision(record);
   if (rest === null) return html`<p class="muted">The rebalancer was still at work, or the record does not say.</p>`;
@@ -34,7 +33,7 @@ export function standstillTable(record: RunRecord): Html {
 ${rest.rejected.map(({ option, why }) => html`<tr><th class="text name" scope="row">${shorten(option, 40)}</th><td class="long">${shorten(why, 300)}</td></tr>`)}</tbody></table></div>`;
 }
 
-/** Links to the decision, with its expected effect and the rejected options. */
+/** A link from a move to the decision that caused it. */
 function decisionLink({ decisions }: RunRecord, variant: number, move: LedgerEntry): Html | null {
   const decision = findDecisionForMove(move, decisions);
   if (decision === undefined) return null;
@@ -45,7 +44,10 @@ function decisionId({ entries }: RunRecord['decisions'], variant: number, decisi
   return `decision-${variant}-${entries.indexOf(decision)}`;
 }
 
-/** Only a join or a move for load aims at even disks, so a repair that leaves them less even has not failed. */
+/**
+ * Shows data imbalance before and after a move. An increase is marked as bad only for joins and load moves, since other
+ * moves do not aim at balance.
+ */
 function describeImbalanceChange({ helped, bytes, cause }: LedgerEntry): Html {
   if (helped === null || bytes === 0) return html`<span class="muted">–</span>`;
   const before = formatNumber(helped.before);
@@ -66,8 +68,8 @@ ${record.phases.map(
 }
 
 /**
- * All answers to operators' queries; then the decisions with their rejected options: a sample, and all that
- * {@link movesTable} links to when it lists `mostMoves`.
+ * Tables of all answers to operators' queries, and of a sample of decisions with their rejected options. The sample
+ * includes every decision that {@link movesTable} links to when it lists `mostMoves` moves.
  */
 export function decisionTable(record: RunRecord, variant: number, mostMoves: number): Html {
   const { entries, omitted } = record.decisions;
@@ -106,7 +108,9 @@ function sampleEvenly<T>(entries: readonly T[], limit: number): readonly T[] {
   return entries.filter((_, i) => picked.has(i));
 }
 
-/** Phases × variants: p99, and below it the share of requests that were not answered well. */
+/**
+ * A table of phases by variants. Each cell has the p99 and the share of requests that failed or had an unknown outcome.
+ */
 export function phaseMatrix(records: readonly RunRecord[], page: PageData): Html {
   const names = [...new Set(records.flatMap((record) => record.phases.map((phase) => phase.name)))];
   if (names.length === 0) return html`<p class="muted">The records hold no phases.</p>`;
@@ -123,7 +127,7 @@ ${names.map(
 )}</tbody></table></div>`;
 }
 
-/** A move starts as soon as its decision is committed, so an older decision belongs to another move. */
+/** A move starts as soon as its decision is committed, so a decision older than this belongs to another move. */
 const MAX_LAG_MS = 10_000;
 
 /**
@@ -143,7 +147,7 @@ function isDecisionForMove(decision: Decision, entry: LedgerEntry): boolean {
   return move.partition === entry.partition && move.from === entry.from && move.to === entry.to;
 }
 
-/** Older records name the move only in words. */
+/** Older records have no `move` field in a decision, so the decision's text is matched instead. */
 function isDecisionForMoveInOlderRecord(
   { by, subject, chose }: Decision,
   { partition, from, to }: LedgerEntry,

@@ -18,7 +18,7 @@ import { type Html, html } from '../html.ts';
 /** The number of figures that are shown unfolded; those that answer the question come first. */
 const OPEN_FIGURES = 5;
 
-/** The verdict speaks of all variants; the tables show only `columns`. */
+/** The scorecard section. Its verdict covers all variants, while its tables show only the variants in `columns`. */
 export function scorecardSection(
   whole: Scorecard,
   answer: string,
@@ -61,7 +61,10 @@ function explainScorecard(card: Scorecard): string {
   return `Mean over ${card.dropped.length > 0 ? 'up to ' : ''}${n} seeds; below it the difference to ${shorten(card.baseline)} with its 95 % interval (Student’s t on the pairs of a seed), and on how many seeds it was better or worse. Significant differences are coloured. A grey one may be chance even if its interval excludes 0, given the number of comparisons. A star marks a variant that did its job and beats every other.`;
 }
 
-/** Whether a row of its own says more than a line of text: some variant has a value that another has not. */
+/**
+ * Whether a figure gets a table row. Figures that are equal for all variants, or have no sample, are summarised in a
+ * sentence.
+ */
 function isInformative(row: ScorecardRow): boolean {
   const means = row.cells.map((cell) => cell.mean);
   if (means.every((mean) => mean === null)) return false;
@@ -124,7 +127,7 @@ function seedTally(cell: ScorecardCell, row: ScorecardRow): Html | null {
   return html`<span class="delta tally">${count} of ${difference.pairs} seeds</span>`;
 }
 
-/** Violated checks are shown; passed ones are folded. */
+/** The tables of checks. Violated checks are shown, and the other checks are folded away. */
 function checksSection(card: Scorecard): Html | null {
   if (card.checks.length === 0) return null;
   const outcomes = [...groupBy(card.checks, ({ id }) => id).values()];

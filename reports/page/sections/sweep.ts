@@ -7,11 +7,14 @@ import { drawAtWidth } from '../figures/draw.ts';
 import { html, rawHtml } from '../html.ts';
 import type { PageParts } from '../parts.ts';
 
-/** Fits a phone; a wide page has several side by side. */
+/** The width of one sweep chart. It fits a phone, and a wide page shows several charts side by side. */
 const WIDTH_PX = 400;
 const MAX_LEADING = 4;
 
-/** Each figure over the swept setting: the leading ones for the first screen, and the rest; null without a sweep. */
+/**
+ * Charts of each figure against the swept setting: the leading figures for the first screen, and the rest. Null without
+ * a sweep.
+ */
 export async function sweepParts(parts: PageParts) {
   const { card } = parts;
   const { sweep } = parts.comparison;
@@ -36,7 +39,8 @@ A triangle is a lower bound.</p></div>`;
 
 function trendOf(sweep: NonNullable<Comparison['sweep']>, row: ScorecardRow, { card, page }: PageParts): Trend {
   const colourOf = (variant: string | undefined) => page.variants.find(({ name }) => name === variant)?.colour;
-  // A single line joins variants, which keep their colours. One of several has the colour of its leading variant.
+  // With one line, each point keeps its variant's colour. With several, each line takes the colour of its leading
+  // variant.
   const colourOfLine = (variants: readonly string[], i: number) => {
     const own = variants.flatMap((variant) => colourOf(variant) ?? []);
     return variantColour(own.length === 0 ? i : Math.min(...own));
