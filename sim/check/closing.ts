@@ -67,7 +67,7 @@ function whyNoRoom(checks: CheckSet, input: CheckerInput, { nodes, partitions }:
       !others.some(({ id }) => fits(checks, input, id, partition))
     );
   };
-  const incomplete = checks.truth.notWhole(partitions.length);
+  const incomplete = checks.truth.degradedPartitions(partitions.length);
   return incomplete.length > 0 && incomplete.every(isStuck)
     ? `the cluster is full: no node has room for the ${incomplete.length} partitions that lack replicas`
     : undefined;

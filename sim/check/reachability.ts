@@ -1,6 +1,6 @@
 import type { ClusterMap } from '../algorithms/cluster-map.ts';
 import type { NodeId } from '../host.ts';
-import { type FaultRecord, HINDRANCES } from '../record/schema.ts';
+import { type FaultRecord, GRAY_FAULTS } from '../record/schema.ts';
 
 /** The nodes without which the store cannot answer. */
 export interface Services {
@@ -44,7 +44,7 @@ export class Reachability {
     );
     this.#services = services;
     this.divided = forGood.some(({ kind }) => kind !== 'isolate');
-    this.hindrance = faults.find(({ kind, endMs }) => endMs === null && HINDRANCES.has(kind))?.kind;
+    this.hindrance = faults.find(({ kind, endMs }) => endMs === null && GRAY_FAULTS.has(kind))?.kind;
   }
 
   has(id: NodeId): boolean {

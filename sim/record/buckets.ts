@@ -38,12 +38,12 @@ export class Buckets {
    * warm-up. Gives the index of the first bucket after each.
    */
   windowEnds(minBuckets: number, warmupMs: number): ReadonlySet<number> {
-    const measured = Math.min(this.count, Math.ceil(warmupMs / this.widthMs));
-    const divide = (from: number, to: number) => {
+    const firstMeasured = Math.min(this.count, Math.ceil(warmupMs / this.widthMs));
+    const splitEvenly = (from: number, to: number) => {
       const length = Math.max(1, Math.floor((to - from) / Math.max(1, Math.ceil(minBuckets))));
       return Array.from({ length }, (_, i) => from + Math.round(((i + 1) * (to - from)) / length));
     };
-    return new Set([...divide(0, measured), ...divide(measured, this.count)]);
+    return new Set([...splitEvenly(0, firstMeasured), ...splitEvenly(firstMeasured, this.count)]);
   }
 
   zeros(): number[] {

@@ -1,4 +1,4 @@
-import { sampled } from './reading.ts';
+import { exactOrAbsent } from './reading.ts';
 import type { Figure } from './schema.ts';
 
 /** Only the runs of a scenario that sets `cacheBytes` for data nodes have these figures. */
@@ -17,6 +17,6 @@ export function cacheFigures(nodes: readonly CacheReads[]): Record<string, Figur
   if (!nodes.some(({ hasCache }) => hasCache)) return {};
   const all = nodes.reduce((sum, node) => sum + node.all, 0);
   const cached = nodes.reduce((sum, node) => sum + node.cached, 0);
-  const ratio = sampled(all === 0 ? null : cached / all, 'no block was read');
+  const ratio = exactOrAbsent(all === 0 ? null : cached / all, 'no block was read');
   return { cacheHitRatio: { ...CACHE_FIGURES.cacheHitRatio, ...ratio } };
 }

@@ -1,6 +1,6 @@
 import type { Code } from '../algorithms/codes/code.ts';
-import { type Reading, sampled } from './reading.ts';
-import { roundGap } from './round.ts';
+import { exactOrAbsent, type Reading } from './reading.ts';
+import { roundNullable } from './round.ts';
 import type { Figure } from './schema.ts';
 
 /** What a redundancy code costs. Only the runs of a scenario that names a code have these figures. */
@@ -21,8 +21,8 @@ export function codeFigures(code: Code, costs: CodeCosts): Record<keyof typeof C
   const { all, degraded } = costs.stripeReads;
   const degradedShare = all === 0 ? null : degraded / all;
   return {
-    storageOverhead: { ...storageOverhead, value: roundGap(code.overhead) },
+    storageOverhead: { ...storageOverhead, value: roundNullable(code.overhead) },
     repairBytesRead: { ...repairBytesRead, ...costs.repairBytesRead },
-    degradedReads: { ...degradedReads, ...sampled(code.striped ? degradedShare : 0, 'no block was read') },
+    degradedReads: { ...degradedReads, ...exactOrAbsent(code.striped ? degradedShare : 0, 'no block was read') },
   };
 }

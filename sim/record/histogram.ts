@@ -20,7 +20,7 @@ export interface HistogramOptions {
 
 /** Values of 2^44 units (203 days in µs) and more share the last bucket. */
 const RANGE_BITS = 44;
-const WORD = 2147483648;
+const INT32_LIMIT = 2147483648;
 /** Values that don't fit 31 bits are scaled by 2^16 before the bit tricks; the index grows by as many octaves. */
 const WIDE_BITS = 16;
 /** Above the number of any bucket. */
@@ -85,7 +85,7 @@ export class Histogram {
   /** Counts one duration. Throws a RangeError if it is negative or NaN. */
   record(valueMs: number): void {
     const scaled = valueMs * this.#perMs + 0.5;
-    if (scaled < WORD && scaled >= 0.5) {
+    if (scaled < INT32_LIMIT && scaled >= 0.5) {
       const units = scaled | 0;
       const octave = Math.max(0, this.#linearBits - Math.clz32(units));
       const index = (octave << this.subBucketBits) + (units >>> octave);
@@ -94,19 +94,19 @@ export class Histogram {
       if (index > this.#highest) this.#highest = index;
       this.#sum += units;
     } else {
-      this.#recordWide(scaled, valueMs);
+      this.#recordLarge(scaled, valueMs);
     }
     this.#count++;
     if (valueMs < this.#minMs) this.#minMs = valueMs;
     if (valueMs > this.#maxMs) this.#maxMs = valueMs;
   }
 
-  #recordWide(scaled: number, valueMs: number): void {
-    if (!(scaled >= WORD && scaled < Number.POSITIVE_INFINITY))
+  #recordLarge(scaled: number, valueMs: number): void {
+    if (!(scaled >= INT32_LIMIT && scaled < Number.POSITIVE_INFINITY))
       throw new RangeError(`histogram: recorded ${valueMs} ms; a finite duration, 0 or more, is accepted`);
-    const index = Math.min(this.#indexOf(Math.floor(scaled)), this.#buckets.length - 1);
+    const index = Math.min(this.#bucketIndexOf(Math.floor(scaled)), this.#buckets.length - 1);
     this.#buckets[index] = (this.#buckets[index] ?? 0) + 1;
-    this.#widen(index, index);
+    this.#extendUsedRange(index, index);
     this.#sum += Math.floor(scaled);
   }
 
@@ -124,7 +124,7 @@ export class Histogram {
     let below = 0;
     for (let index = this.#lowest; index <= this.#highest; index++) {
       below += this.#buckets[index] ?? 0;
-      if (below >= rank) return Math.min(this.#maxMs, Math.max(this.#minMs, this.#middleOf(index) * this.unitMs));
+      if (below >= rank) return Math.min(this.#maxMs, Math.max(this.#minMs, this.#bucketMidpoint(index) * this.unitMs));
     }
     return this.#maxMs;
   }
@@ -139,7 +139,7 @@ export class Histogram {
     for (let index = other.#lowest; index <= other.#highest; index++) {
       this.#buckets[index] = (this.#buckets[index] ?? 0) + (other.#buckets[index] ?? 0);
     }
-    this.#widen(other.#lowest, other.#highest);
+    this.#extendUsedRange(other.#lowest, other.#highest);
     this.#count += other.#count;
     this.#sum += other.#sum;
     this.#minMs = Math.min(this.#minMs, other.#minMs);
@@ -204,9 +204,9 @@ export class Histogram {
         throw new RangeError(`histogram: count[${i}] is ${values}; a whole number, 0 or more, is accepted`);
       }
       if (values === 0) continue;
-      const middle = this.#middleOf(index);
+      const middle = this.#bucketMidpoint(index);
       this.#buckets[index] = (this.#buckets[index] ?? 0) + values;
-      this.#widen(index, index);
+      this.#extendUsedRange(index, index);
       this.#count += values;
       this.#sum += middle * values;
       this.#minMs = Math.min(this.#minMs, middle * this.unitMs);
@@ -214,20 +214,21 @@ export class Histogram {
     }
   }
 
-  #widen(lowest: number, highest: number): void {
+  #extendUsedRange(lowest: number, highest: number): void {
     if (lowest < this.#lowest) this.#lowest = lowest;
     if (highest > this.#highest) this.#highest = highest;
   }
 
   /** Bucket of a whole number of units of any size. */
-  #indexOf(units: number): number {
-    if (units >= WORD) return this.#indexOf(Math.floor(units / (1 << WIDE_BITS))) + (WIDE_BITS << this.subBucketBits);
+  #bucketIndexOf(units: number): number {
+    if (units >= INT32_LIMIT)
+      return this.#bucketIndexOf(Math.floor(units / (1 << WIDE_BITS))) + (WIDE_BITS << this.subBucketBits);
     const octave = Math.max(0, this.#linearBits - Math.clz32(units));
     return (octave << this.subBucketBits) + (units >>> octave);
   }
 
   /** Middle of a bucket, in units. */
-  #middleOf(index: number): number {
+  #bucketMidpoint(index: number): number {
     const octave = Math.max(0, (index >>> this.subBucketBits) - 1);
     let width = 1;
     for (let i = 0; i < octave; i++) width *= 2;

@@ -2,15 +2,15 @@ import type { Buckets } from './buckets.ts';
 import { Histogram, type SparseHistogram } from './histogram.ts';
 
 /** With fewer samples the p99 would be the maximum. */
-export const SAMPLES_OF_P99 = 100;
+export const MIN_P99_SAMPLES = 100;
 
-type Answers = Omit<AnswersInSpan, 'latency'> & { readonly latency: SparseHistogram };
+type BucketResults = Omit<SpanResults, 'latency'> & { readonly latency: SparseHistogram };
 
 /** Results of client operations over several consecutive buckets. */
-export interface AnswersInSpan {
+export interface SpanResults {
   readonly requests: number;
   /** Failed, or of unknown outcome. */
-  readonly bad: number;
+  readonly notOk: number;
   /** Only operations that ended `ok` count. */
   readonly latency: Histogram;
 }
@@ -21,30 +21,30 @@ export interface AnswersInSpan {
  */
 export class LatencyTrack {
   readonly #buckets: Buckets;
-  readonly #answers: (Answers | undefined)[] = [];
+  readonly #results: (BucketResults | undefined)[] = [];
 
   constructor(buckets: Buckets) {
     this.#buckets = buckets;
   }
 
   /** Takes the results of bucket `index`. Copies `latency`. */
-  closeBucket(index: number, requests: number, bad: number, latency: Histogram): void {
-    this.#answers[index] = { requests, bad, latency: latency.toSparse() };
+  closeBucket(index: number, requests: number, notOk: number, latency: Histogram): void {
+    this.#results[index] = { requests, notOk, latency: latency.toSparse() };
   }
 
   /**
-   * Cuts the buckets from `from` on into spans of at least {@link SAMPLES_OF_P99} requests each. Yields them in order,
+   * Cuts the buckets from `from` on into spans of at least {@link MIN_P99_SAMPLES} requests each. Yields them in order,
    * each with the index of the next bucket; the last one may be short of requests.
    */
-  *spans(from: number): Generator<AnswersInSpan & { readonly next: number }> {
+  *spans(from: number): Generator<SpanResults & { readonly next: number }> {
     for (let next = from; next < this.#buckets.count; ) {
-      const span = { requests: 0, bad: 0, latency: new Histogram() };
-      while (span.requests < SAMPLES_OF_P99 && next < this.#buckets.count) {
-        const answers = this.#answers[next++];
-        if (answers === undefined) continue;
-        span.requests += answers.requests;
-        span.bad += answers.bad;
-        span.latency.addSparse(answers.latency);
+      const span = { requests: 0, notOk: 0, latency: new Histogram() };
+      while (span.requests < MIN_P99_SAMPLES && next < this.#buckets.count) {
+        const results = this.#results[next++];
+        if (results === undefined) continue;
+        span.requests += results.requests;
+        span.notOk += results.notOk;
+        span.latency.addSparse(results.latency);
       }
       yield { ...span, next };
     }

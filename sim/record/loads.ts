@@ -1,18 +1,18 @@
 import type { Buckets } from './buckets.ts';
 import { CACHE_FIGURES } from './cache-figures.ts';
 import { CODE_FIGURES } from './code-figures.ts';
-import { FIGURES, figuresOf, type Measured } from './figures.ts';
+import { FIGURES, type FigureInputs, figuresOf } from './figures.ts';
 import { LONG_RUN_FIGURES } from './long-run-figures.ts';
 import { type EndedOperation, Operations } from './operations.ts';
 import type { Figure } from './schema.ts';
 
 /** Figures that are also computed for each load. */
-const PER_LOAD = ['goodputPerS', 'availability', 'getP50Ms', 'getP99Ms', 'putP99Ms'];
+const PER_LOAD_FIGURES = ['goodputPerS', 'availability', 'getP50Ms', 'getP99Ms', 'putP99Ms'];
 
 /** Names and labels of all figures of a run with these loads, for objectives and policies. */
 export function figureLabels(loads: readonly string[]): ReadonlyMap<string, string> {
   const ofLoads = loads.flatMap((load) =>
-    FIGURES.filter(({ name }) => PER_LOAD.includes(name)).map(
+    FIGURES.filter(({ name }) => PER_LOAD_FIGURES.includes(name)).map(
       ({ name, label }) => [`${load}.${name}`, `${label} (${load})`] as const,
     ),
   );
@@ -51,11 +51,11 @@ export class LoadFigures {
   }
 
   /** @param open - Operations that were never answered, by load: they count as unknown. */
-  finish(run: Measured, open: ReadonlyMap<string, number>): Record<string, Figure> {
+  finish(run: FigureInputs, open: ReadonlyMap<string, number>): Record<string, Figure> {
     const figures: Record<string, Figure> = {};
     for (const [load, operations] of this.#operations) {
       operations.addUnanswered({ clientEnded: 0, stillOpen: open.get(load) ?? 0, byOp: {} });
-      const all = figuresOf({ ...run, operations: operations.finish() }, PER_LOAD);
+      const all = figuresOf({ ...run, operations: operations.finish() }, PER_LOAD_FIGURES);
       for (const [name, figure] of Object.entries(all))
         figures[`${load}.${name}`] = { ...figure, label: `${figure.label} (${load})` };
     }

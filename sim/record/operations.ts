@@ -3,7 +3,7 @@ import type { StoreEvent } from '../store/events.ts';
 import type { Buckets } from './buckets.ts';
 import { Histogram } from './histogram.ts';
 import { LatencyTrack } from './latency-track.ts';
-import { roundGap } from './round.ts';
+import { roundNullable } from './round.ts';
 import type { LoggedTimes, OperationRecord } from './schema.ts';
 import { WorstP99 } from './worst-p99.ts';
 
@@ -33,8 +33,8 @@ export interface Unanswered {
  * answer. Operations that end after the last bucket are in the totals only.
  */
 export class Operations {
-  readonly #all: OneOperation;
-  readonly #byOp: Record<OperationEvent['op'], OneOperation>;
+  readonly #all: OperationStats;
+  readonly #byOp: Record<OperationEvent['op'], OperationStats>;
   /** Operations that ended after the time axis. */
   late = 0;
   /** Latencies of all kinds together. */
@@ -43,21 +43,21 @@ export class Operations {
 
   constructor(buckets: Buckets) {
     this.track = new LatencyTrack(buckets);
-    this.#all = new OneOperation(buckets);
-    this.#byOp = recordOf(OPS, () => new OneOperation(buckets));
+    this.#all = new OperationStats(buckets);
+    this.#byOp = recordOf(OPS, () => new OperationStats(buckets));
   }
 
   /** `measured`: called after warm-up. `inAxis`: ended within the time axis. */
   record(event: EndedOperation, measured: boolean, inAxis: boolean): void {
-    const one = this.#byOp[event.op];
-    if (measured) one.total.record(event);
+    const stats = this.#byOp[event.op];
+    if (measured) stats.total.record(event);
     if (measured && event.status === 'ok') this.worstP99.record(event.latencyMs);
-    if (inAxis) one.bucket.record(event);
+    if (inAxis) stats.bucket.record(event);
     else this.late++;
   }
 
   /** Requests of unknown kind and outcome, for the series alone: {@link addUnanswered} adds them to the totals. */
-  addToBucket(unknown: number): void {
+  addUnknownToBucket(unknown: number): void {
     this.#all.bucket.unknown += unknown;
   }
 
@@ -86,11 +86,11 @@ export class Operations {
   /** 'all' first, then each kind that was called at all. */
   finish(): OperationRecord[] {
     for (const op of OPS) this.#all.total.merge(this.#byOp[op].total);
-    return this.soFar();
+    return this.toRecords();
   }
 
   /** The same while the run goes on, except that the totals of 'all' are still empty. */
-  soFar(): OperationRecord[] {
+  toRecords(): OperationRecord[] {
     const isUsed = ({ requests, series }: OperationRecord) => requests > 0 || series.requests.some(Boolean);
     return [this.#all.toRecord('all'), ...OPS.map((op) => this.#byOp[op].toRecord(op)).filter(isUsed)];
   }
@@ -131,14 +131,14 @@ export class Outcomes {
   latencies() {
     const { latency } = this;
     return {
-      p50Ms: roundGap(latency.quantileMs(0.5)),
-      p99Ms: roundGap(latency.quantileMs(0.99)),
-      maxMs: roundGap(latency.maxMs),
+      p50Ms: roundNullable(latency.quantileMs(0.5)),
+      p99Ms: roundNullable(latency.quantileMs(0.99)),
+      maxMs: roundNullable(latency.maxMs),
     };
   }
 }
 
-class OneOperation {
+class OperationStats {
   readonly total = new Outcomes();
   readonly bucket = new Outcomes();
   readonly #series: OperationRecord['series'];
@@ -176,9 +176,9 @@ export function latencyRecord(histogram: Histogram): OperationRecord['latency'] 
   const reachable = QUANTILES.filter((quantile) => count * (1 - quantile) >= 0.999_999);
   return {
     count,
-    meanMs: roundGap(histogram.meanMs),
-    maxMs: roundGap(histogram.maxMs),
-    percentiles: reachable.map((quantile) => [quantile, roundGap(histogram.quantileMs(quantile)) ?? 0]),
+    meanMs: roundNullable(histogram.meanMs),
+    maxMs: roundNullable(histogram.maxMs),
+    percentiles: reachable.map((quantile) => [quantile, roundNullable(histogram.quantileMs(quantile)) ?? 0]),
     histogram: { subBucketBits, unitMs, index: [...index], count: [...counts] },
   };
 }

@@ -3,7 +3,7 @@ import { LoadSpan } from './cluster/load-span.ts';
 import type { TrackedNode } from './cluster/node-table.ts';
 import type { PlannedFault } from './moves/timeline.ts';
 import { type OperationEvent, Outcomes } from './operations.ts';
-import { roundGap, roundValue } from './round.ts';
+import { roundNullable, roundValue } from './round.ts';
 import type { PhaseRecord } from './schema.ts';
 
 export interface PhaseSpan {
@@ -23,14 +23,14 @@ export function planPhases(durationMs: number, warmupMs: number, faults: readonl
   const spans = faults
     .map((fault) => ({ ...fault, endMs: Math.min(fault.endMs ?? durationMs, durationMs) }))
     .filter((fault) => fault.startMs < fault.endMs);
-  const phases = cut(durationMs, warmupMs, spans);
+  const phases = splitIntoPhases(durationMs, warmupMs, spans);
   if (phases.length <= MAX_PHASES) return phases;
   const startMs = Math.min(...spans.map((span) => span.startMs));
   const endMs = Math.max(...spans.map((span) => span.endMs));
-  return cut(durationMs, warmupMs, [{ name: `${spans.length} faults`, startMs, endMs }]);
+  return splitIntoPhases(durationMs, warmupMs, [{ name: `${spans.length} faults`, startMs, endMs }]);
 }
 
-function cut(durationMs: number, warmupMs: number, faults: readonly PhaseSpan[]): PhaseSpan[] {
+function splitIntoPhases(durationMs: number, warmupMs: number, faults: readonly PhaseSpan[]): PhaseSpan[] {
   const phases: PhaseSpan[] = [];
   if (warmupMs > 0) phases.push({ name: 'warm-up', startMs: 0, endMs: Math.min(warmupMs, durationMs) });
   const inside = faults
@@ -40,7 +40,7 @@ function cut(durationMs: number, warmupMs: number, faults: readonly PhaseSpan[])
   for (const [i, startMs] of cuts.entries()) {
     const endMs = cuts[i + 1];
     if (endMs === undefined || endMs <= startMs) continue;
-    const name = nameAt(startMs, faults);
+    const name = phaseNameAt(startMs, faults);
     const last = phases.at(-1);
     if (last !== undefined && last.name === name) phases[phases.length - 1] = { ...last, endMs };
     else phases.push({ name, startMs, endMs });
@@ -48,8 +48,8 @@ function cut(durationMs: number, warmupMs: number, faults: readonly PhaseSpan[])
   return phases;
 }
 
-function nameAt(atMs: number, faults: readonly PhaseSpan[]): string {
-  const active = faults.filter((fault) => holds(fault, atMs)).map((fault) => fault.name);
+function phaseNameAt(atMs: number, faults: readonly PhaseSpan[]): string {
+  const active = faults.filter((fault) => containsTime(fault, atMs)).map((fault) => fault.name);
   const [first, second, ...more] = active;
   if (first !== undefined) {
     if (second === undefined) return `during ${first}`;
@@ -63,7 +63,7 @@ function nameAt(atMs: number, faults: readonly PhaseSpan[]): string {
 }
 
 /** Faults that last until their data has moved. */
-const MIGRATIONS: readonly unknown[] = ['add-nodes', 'drain'];
+const MIGRATION_FAULTS: readonly unknown[] = ['add-nodes', 'drain'];
 
 interface RunSpan {
   readonly durationMs: number;
@@ -76,8 +76,8 @@ export class Phases {
   #faults: readonly PlannedFault[];
   readonly #run: RunSpan;
   readonly #span: LoadSpan;
-  #recent = 0;
-  #open = 0;
+  #lastUsedIndex = 0;
+  #currentIndex = 0;
 
   constructor(run: RunSpan, faults: readonly PlannedFault[], dataNodes: readonly TrackedNode[]) {
     this.#run = run;
@@ -88,26 +88,26 @@ export class Phases {
 
   /** End of the current phase; infinite after the last. */
   get nextEndMs(): number {
-    return this.#phases[this.#open]?.span.endMs ?? Number.POSITIVE_INFINITY;
+    return this.#phases[this.#currentIndex]?.span.endMs ?? Number.POSITIVE_INFINITY;
   }
 
   record(event: OperationEvent, calledMs: number): void {
-    let phase = this.#phases[this.#recent];
-    if (phase === undefined || !holds(phase.span, calledMs)) {
-      this.#recent = this.#phases.findIndex(({ span }) => holds(span, calledMs));
-      phase = this.#phases[this.#recent];
+    let phase = this.#phases[this.#lastUsedIndex];
+    if (phase === undefined || !containsTime(phase.span, calledMs)) {
+      this.#lastUsedIndex = this.#phases.findIndex(({ span }) => containsTime(span, calledMs));
+      phase = this.#phases[this.#lastUsedIndex];
     }
     phase?.outcomes.record(event);
   }
 
   /** Requests that were lost in the current phase, without a report of their client. */
   addUnknown(requests: number): void {
-    const phase = this.#phases[this.#open];
+    const phase = this.#phases[this.#currentIndex];
     if (phase !== undefined) phase.outcomes.unknown += requests;
   }
 
   closePhase(nowMs: number): void {
-    const phase = this.#phases[this.#open++];
+    const phase = this.#phases[this.#currentIndex++];
     if (phase === undefined) return;
     const loads = this.#span.loads(nowMs, 0.1).map(({ requests, weight }) => ({ load: requests, weight }));
     phase.peakToMean = evenness(loads)?.peakToMean ?? null;
@@ -117,7 +117,7 @@ export class Phases {
   /** The joins and drains so far are complete, which no plan could know: the rest of the run is cut anew. */
   endMigrations(nowMs: number): void {
     const isOver = ({ kind, startMs, endMs }: PlannedFault) =>
-      MIGRATIONS.includes(kind) && startMs < nowMs && endMs === null;
+      MIGRATION_FAULTS.includes(kind) && startMs < nowMs && endMs === null;
     this.#faults = this.#faults.map((fault) => (isOver(fault) ? { ...fault, endMs: nowMs } : fault));
     const spans = planPhases(this.#run.durationMs, this.#run.warmupMs, this.#faults);
     const begun = this.#phases.filter(({ span }) => span.startMs < nowMs);
@@ -132,7 +132,7 @@ export class Phases {
       ...outcomes.counts(),
       goodputPerS: roundValue((outcomes.latency.count * 1000) / (span.endMs - span.startMs)),
       ...outcomes.latencies(),
-      peakToMean: roundGap(peakToMean),
+      peakToMean: roundNullable(peakToMean),
     }));
   }
 }
@@ -141,6 +141,6 @@ function emptyPhase(span: PhaseSpan) {
   return { span, outcomes: new Outcomes(), peakToMean: null };
 }
 
-function holds({ startMs, endMs }: PhaseSpan, atMs: number): boolean {
+function containsTime({ startMs, endMs }: PhaseSpan, atMs: number): boolean {
   return startMs <= atMs && atMs < endMs;
 }

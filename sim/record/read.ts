@@ -27,12 +27,12 @@ export async function readOwnRecord<Own = RunRecord>(file: string): Promise<Own>
 /** Content of a JSON file. @throws RecordError with what is `accepted` if there is none */
 export async function readJson(file: string, accepted: string): Promise<unknown> {
   const text = await readFile(file, 'utf8').catch((error: unknown) => {
-    throw new RecordError(`${file}: can't be read (${reason(error)}); accepted: ${accepted}`);
+    throw new RecordError(`${file}: can't be read (${errorMessage(error)}); accepted: ${accepted}`);
   });
   try {
     return JSON.parse(text);
   } catch (error) {
-    throw new RecordError(`${file}: no JSON (${reason(error)}); accepted: ${accepted}`);
+    throw new RecordError(`${file}: no JSON (${errorMessage(error)}); accepted: ${accepted}`);
   }
 }
 
@@ -42,17 +42,17 @@ export async function readJson(file: string, accepted: string): Promise<unknown>
  * @throws RecordError as {@link readRecord} does.
  */
 export function checkRecord(value: unknown, where: string): RunRecord {
-  const version = at(value, ['version']);
+  const version = valueAt(value, ['version']);
   if (version !== undefined && version !== RECORD_VERSION) {
     throw new RecordError(
-      `${where}: version: found ${shown(version)}, accepted ${RECORD_VERSION}. The record was written by another version of evenkeel; run its scenario again (its "command" says how), or read it with that version`,
+      `${where}: version: found ${formatValue(version)}, accepted ${RECORD_VERSION}. The record was written by another version of evenkeel; run its scenario again (its "command" says how), or read it with that version`,
     );
   }
   const parsed = recordSchema.safeParse(value);
   if (parsed.success) return parsed.data;
   const lines = parsed.error.issues.slice(0, MAX_ISSUES).map((issue) => {
     const path = issue.code === 'unrecognized_keys' ? [...issue.path, ...issue.keys.slice(0, 1)] : issue.path;
-    return `${where}: ${z.core.toDotPath(path) || 'the whole file'}: found ${shown(at(value, path))}; accepted: ${accepted(issue)}`;
+    return `${where}: ${z.core.toDotPath(path) || 'the whole file'}: found ${formatValue(valueAt(value, path))}; accepted: ${accepted(issue)}`;
   });
   const more = parsed.error.issues.length - lines.length;
   if (more > 0) lines.push(`${where}: and ${more} more of the kind`);
@@ -72,7 +72,7 @@ function accepted(issue: z.core.$ZodIssue): string {
   }
 }
 
-function at(value: unknown, path: readonly PropertyKey[]): unknown {
+function valueAt(value: unknown, path: readonly PropertyKey[]): unknown {
   let here = value;
   for (const part of path) {
     if (typeof here !== 'object' || here === null) return undefined;
@@ -81,11 +81,11 @@ function at(value: unknown, path: readonly PropertyKey[]): unknown {
   return here;
 }
 
-function shown(value: unknown): string {
+function formatValue(value: unknown): string {
   const text = value === undefined ? 'nothing' : JSON.stringify(value);
   return text.length > 60 ? `${text.slice(0, 57)}…` : text;
 }
 
-function reason(error: unknown): string {
+function errorMessage(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }

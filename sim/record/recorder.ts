@@ -12,7 +12,7 @@ import { Ledger } from './cluster/ledger.ts';
 import { NodeSeries } from './cluster/node-series.ts';
 import { type NodeInfo, NodeTable, type ProcessState } from './cluster/node-table.ts';
 import type { ReplicaTruth } from './cluster/replica-truth.ts';
-import { wholeRun } from './cluster/whole-run.ts';
+import { wholeRunEvenness } from './cluster/whole-run.ts';
 import { codeFigures } from './code-figures.ts';
 import { figuresOf } from './figures.ts';
 import { Heat } from './hotspots/heat.ts';
@@ -106,12 +106,12 @@ export class Recorder {
   #wasMigrating = false;
   #nextRestCheckMs = 0;
   #bucket = 0;
-  #nextMs = Number.POSITIVE_INFINITY;
+  #nextBoundaryMs = Number.POSITIVE_INFINITY;
   readonly #warmupMs: number;
   readonly #endMs: number;
   /** Counted after warm-up by their end: an attempt does not say when its operation started. */
   #attempts = 0;
-  #attempted = 0;
+  #endedOperations = 0;
   readonly #lookups = { reads: 0, cached: 0 };
   readonly #stripeReads = { all: 0, degraded: 0 };
 
@@ -136,7 +136,7 @@ export class Recorder {
     this.#hotspots = new Hotspots(input.scenario, data, this.buckets, input.keys);
     this.#ledger = new Ledger(this.buckets, () => ownedPeakToMean(data, gauges, this.#history.partitions));
     this.#history = new ClusterHistory(this.#table, this.#ledger, this.timeline, this.buckets, input.scenario);
-    this.#scheduleNext();
+    this.#findNextBoundary();
   }
 
   /** When the next tick is due; infinite when the run's time is over. */
@@ -150,7 +150,7 @@ export class Recorder {
 
   /** An event of a node. The three frequent kinds come first. */
   onEvent(nodeId: NodeId, event: StoreEvent, nowMs: number): void {
-    if (nowMs >= this.#nextMs) this.#roll(nowMs);
+    if (nowMs >= this.#nextBoundaryMs) this.#advanceTo(nowMs);
     switch (event.kind) {
       case 'served':
         if (nowMs < this.#endMs) this.#onServed(nodeId, event);
@@ -163,11 +163,11 @@ export class Recorder {
         this.causes.harmed.onAttempt(event, nowMs);
         return;
       case 'operation':
-        if (nowMs >= this.#nextRestCheckMs) this.#checkRest(nowMs);
+        if (nowMs >= this.#nextRestCheckMs) this.#checkAtRest(nowMs);
         this.#onOperation(nodeId, event, nowMs);
         return;
       case 'lease':
-        if (nowMs >= this.#nextRestCheckMs) this.#checkRest(nowMs);
+        if (nowMs >= this.#nextRestCheckMs) this.#checkAtRest(nowMs);
         return;
       case 'stripe-read':
         if (nowMs < this.#warmupMs || nowMs >= this.#endMs) return;
@@ -183,39 +183,39 @@ export class Recorder {
 
   /** Call it at the end of each bucket ({@link nextTickMs}): gauges are read then. */
   onTick(nowMs: number): void {
-    if (nowMs >= this.#nextMs) this.#roll(nowMs);
+    if (nowMs >= this.#nextBoundaryMs) this.#advanceTo(nowMs);
   }
 
   /** An operation of a named load ended. Its client reports it as a store event, too. */
-  loadOperation(load: string, ended: EndedOperation, nowMs: number): void {
+  onLoadOperation(load: string, ended: EndedOperation, nowMs: number): void {
     this.#loads.record(load, ended, nowMs);
     this.causes.harmed.onLoad(load);
   }
 
   /** A client that is down has lost these requests since the last tick. The totals get them at the end. */
-  lostByClient(id: NodeId, requests: number, nowMs: number): void {
+  onLostByClient(id: NodeId, requests: number, nowMs: number): void {
     this.causes.harmed.onClientDown(id, requests, nowMs);
     if (this.#bucket === this.buckets.count) return;
-    this.#operations.addToBucket(requests);
+    this.#operations.addUnknownToBucket(requests);
     this.#phases.addUnknown(requests);
   }
 
   /** A process started, stopped, was paused or resumed: its actual state, without delay. */
   nodeState(id: NodeId, state: ProcessState, nowMs: number): void {
-    if (nowMs >= this.#nextMs) this.#roll(nowMs);
+    if (nowMs >= this.#nextBoundaryMs) this.#advanceTo(nowMs);
     this.#history.nodeState(id, state, nowMs);
   }
 
   /** The data nodes that the network keeps from the clients from now on. */
   setCutOff(nodes: ReadonlySet<NodeId>, nowMs: number): void {
-    if (nowMs >= this.#nextMs) this.#roll(nowMs);
+    if (nowMs >= this.#nextBoundaryMs) this.#advanceTo(nowMs);
     this.#history.setCutOff(nodes, nowMs);
     this.causes.cutOff = nodes;
   }
 
   /** A node's disk was destroyed or replaced by an empty one. */
   diskDestroyed(id: NodeId, nowMs: number): void {
-    if (nowMs >= this.#nextMs) this.#roll(nowMs);
+    if (nowMs >= this.#nextBoundaryMs) this.#advanceTo(nowMs);
     this.#history.diskDestroyed(id, nowMs);
   }
 
@@ -224,12 +224,12 @@ export class Recorder {
     const { scenario, variant, seed, command } = this.#input;
     const buckets = { widthMs: this.buckets.widthMs, count: this.buckets.count };
     const nodes = this.#nodeSeries.map((series) => series.toRecord());
-    return { scenario, variant, seed, command, buckets, nodes, operations: this.#operations.soFar(), faults };
+    return { scenario, variant, seed, command, buckets, nodes, operations: this.#operations.toRecords(), faults };
   }
 
   /** Ends the run and returns its record. Call it once. */
   finish(end: RecorderEnd): RunRecord {
-    this.#roll(this.#endMs);
+    this.#advanceTo(this.#endMs);
     const { scenario, variant, seed, command } = this.#input;
     this.#operations.addUnanswered(end.unanswered);
     const operations = this.#operations.finish();
@@ -270,14 +270,14 @@ export class Recorder {
       redundancy,
       elections,
       track: this.#operations.track,
-      wholeRun: wholeRun(this.#nodeSeries.map((series) => series.total(this.#endMs - measuredFromMs))),
+      wholeRun: wholeRunEvenness(this.#nodeSeries.map((series) => series.total(this.#endMs - measuredFromMs))),
       ownedPeakToMean: this.#ownedPeakToMean,
       worstP99Ms: this.#operations.worstP99.finish(),
       timeToRepair: timeToRepair({ ...span, redundancy, workLeft, timeline, nodes, wasThrottled, hasRaced }),
       hotNodeMs,
       refusedMoves: this.#refusals.count,
       attempts: this.#attempts,
-      attempted: this.#attempted,
+      attempted: this.#endedOperations,
       lookups: this.#lookups,
     };
     const figures = {
@@ -329,7 +329,7 @@ export class Recorder {
   }
 
   /** Operations and heartbeats set the pace, since the ticks of buckets would differ in a longer run. */
-  #checkRest(nowMs: number): void {
+  #checkAtRest(nowMs: number): void {
     this.#nextRestCheckMs = nowMs + REST_CHECK_MS;
     const isRebalancing = this.#gauges.isRebalancing ? this.#gauges.isRebalancing() : this.#history.isMigrating;
     if (isRebalancing !== undefined) this.timeline.setAtRest(!isRebalancing && !this.#history.isCopying, nowMs);
@@ -359,7 +359,7 @@ export class Recorder {
     const measured = calledMs >= this.#warmupMs;
     if (nowMs >= this.#warmupMs) {
       this.#attempts += Math.max(1, event.attempts, event.metadataAttempts);
-      this.#attempted++;
+      this.#endedOperations++;
       if (event.op === 'get' || event.op === 'head') {
         this.#lookups.reads++;
         if (event.metadataAttempts === 0) this.#lookups.cached++;
@@ -370,14 +370,14 @@ export class Recorder {
   }
 
   /** Closes every window, bucket and phase that ends by now, in order of time. */
-  #roll(nowMs: number): void {
-    while (this.#nextMs <= nowMs && this.#nextMs <= this.#endMs) {
-      const atMs = this.#nextMs;
+  #advanceTo(nowMs: number): void {
+    while (this.#nextBoundaryMs <= nowMs && this.#nextBoundaryMs <= this.#endMs) {
+      const atMs = this.#nextBoundaryMs;
       const { overShare } = this.#hotspots;
       while (overShare.nextEndMs <= atMs) overShare.closeWindow(overShare.nextEndMs);
       while (this.#phases.nextEndMs <= atMs) this.#phases.closePhase(atMs);
       if (this.#bucket < this.buckets.count && this.#bucketEndMs() <= atMs) this.#closeBucket(atMs);
-      this.#scheduleNext();
+      this.#findNextBoundary();
     }
   }
 
@@ -398,9 +398,9 @@ export class Recorder {
     this.#history.startBucket(this.#bucket);
   }
 
-  #scheduleNext(): void {
-    this.#nextMs = Math.min(this.nextTickMs, this.#hotspots.overShare.nextEndMs, this.#phases.nextEndMs);
-    if (this.#nextMs > this.#endMs) this.#nextMs = Number.POSITIVE_INFINITY;
+  #findNextBoundary(): void {
+    this.#nextBoundaryMs = Math.min(this.nextTickMs, this.#hotspots.overShare.nextEndMs, this.#phases.nextEndMs);
+    if (this.#nextBoundaryMs > this.#endMs) this.#nextBoundaryMs = Number.POSITIVE_INFINITY;
   }
 
   #notices({ clientEnded, stillOpen }: Unanswered, omitted: number): Notice[] {

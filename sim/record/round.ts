@@ -20,6 +20,6 @@ export function roundTime(ms: number): number {
 }
 
 /** {@link roundValue}, where a value may be missing. */
-export function roundGap(value: number | null): number | null {
+export function roundNullable(value: number | null): number | null {
   return value === null || !Number.isFinite(value) ? null : roundValue(value);
 }

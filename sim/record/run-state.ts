@@ -1,14 +1,14 @@
-import type { Measured } from './figures.ts';
+import type { FigureInputs } from './figures.ts';
 import type { OperationRecord, RunState } from './schema.ts';
 
 /** Goodput counts as low below this share of its level before the first fault. */
-const LOW = 0.9;
+const MIN_GOODPUT_RATIO = 0.9;
 /** The load counts as unchanged up to this multiple of its level before the first fault. */
-const UNCHANGED = 1.1;
+const MAX_LOAD_RATIO = 1.1;
 /** With fewer operations a share means nothing. */
 const MIN_OPERATIONS = 100;
 
-export interface RunStateInput extends Pick<Measured, 'faults' | 'buckets' | 'durationMs' | 'warmupMs'> {
+export interface RunStateInput extends Pick<FigureInputs, 'faults' | 'buckets' | 'durationMs' | 'warmupMs'> {
   /** All kinds of operations together. */
   readonly all: OperationRecord | undefined;
   /** How long an operation may take. */
@@ -39,28 +39,28 @@ export function runStateOf(run: RunStateInput): RunState | null {
   const firstMs = Math.min(...faults.map(({ startMs }) => startMs));
   const settledMs = Math.max(...faults.map(({ startMs, endMs }) => endMs ?? startMs)) + deadlineMs;
   if (settledMs + deadlineMs > durationMs) return null;
-  const before = answersIn(run, warmupMs, firstMs);
+  const before = resultsBetween(run, warmupMs, firstMs);
   const after = {
-    ...answersIn(run, settledMs, settledMs + deadlineMs),
+    ...resultsBetween(run, settledMs, settledMs + deadlineMs),
     // Operations that a fault delayed end in a burst, so the load is averaged since its start.
-    perMs: answersIn(run, firstMs, settledMs + deadlineMs).perMs,
+    perMs: resultsBetween(run, firstMs, settledMs + deadlineMs).perMs,
   };
-  const last = answersIn(run, durationMs - deadlineMs, durationMs);
+  const last = resultsBetween(run, durationMs - deadlineMs, durationMs);
   if ([before, after, last].some(({ count }) => count < MIN_OPERATIONS)) return null;
-  const low = [after, last].filter(({ okShare }) => okShare < LOW * before.okShare);
+  const low = [after, last].filter(({ okShare }) => okShare < MIN_GOODPUT_RATIO * before.okShare);
   const hasReason =
-    faults.some(({ endMs }) => endMs === null) || low.some(({ perMs }) => perMs > UNCHANGED * before.perMs);
+    faults.some(({ endMs }) => endMs === null) || low.some(({ perMs }) => perMs > MAX_LOAD_RATIO * before.perMs);
   if (low.length === 0) return 'stable';
   if (hasReason) return null;
   return low.includes(last) ? 'metastable' : 'vulnerable';
 }
 
 /** Operations that ended in the buckets within a span. */
-function answersIn({ all, buckets }: RunStateInput, fromMs: number, toMs: number) {
+function resultsBetween({ all, buckets }: RunStateInput, fromMs: number, toMs: number) {
   const first = Math.ceil(fromMs / buckets.widthMs);
   const end = Math.floor(toMs / buckets.widthMs);
   const sum = (series: readonly number[] = []) => series.slice(first, end).reduce((total, value) => total + value, 0);
   const count = sum(all?.series.requests);
-  const bad = sum(all?.series.failed) + sum(all?.series.unknown);
-  return { count, perMs: count / ((end - first) * buckets.widthMs), okShare: (count - bad) / count };
+  const notOk = sum(all?.series.failed) + sum(all?.series.unknown);
+  return { count, perMs: count / ((end - first) * buckets.widthMs), okShare: (count - notOk) / count };
 }

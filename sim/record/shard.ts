@@ -4,6 +4,6 @@ import type { Comparison } from './schema.ts';
 export type Shard = Pick<NonNullable<Comparison['shard']>, 'number' | 'of'>;
 
 /** The trials of a shard. They are assigned round-robin, so that all shards take equally long. */
-export function dealt<T>(trials: readonly T[], { number, of }: Shard): readonly T[] {
+export function trialsOfShard<T>(trials: readonly T[], { number, of }: Shard): readonly T[] {
   return trials.filter((_trial, position) => position % of === number - 1);
 }

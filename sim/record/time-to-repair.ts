@@ -3,10 +3,10 @@ import type { Buckets } from './buckets.ts';
 import type { ReducedTimes } from './cluster/durability.ts';
 import { BEFORE_A_RACE } from './moves/late-race.ts';
 import type { MoveTimeline } from './moves/timeline.ts';
-import { absent, type Reading, soFar } from './reading.ts';
+import { absent, exactOrLowerBound, type Reading } from './reading.ts';
 import type { FaultRecord, NodeRecord, WorkLeft } from './schema.ts';
 
-interface Repair {
+interface RepairFacts {
   readonly redundancy: ReducedTimes;
   readonly workLeft: WorkLeft | undefined;
   readonly timeline: MoveTimeline;
@@ -20,39 +20,40 @@ interface Repair {
 }
 
 /** A time counts as exact if clients could have added no more than this share. */
-const MAX_STRETCH = 0.05;
+const MAX_CLIENT_DELAY_SHARE = 0.05;
 
 /** The time to repair of an ordinary trial. */
-export function timeToRepair(repair: Repair): Reading {
+export function timeToRepair(repair: RepairFacts): Reading {
   const { longestUnderReplicatedMs, longestInTrafficMs, endedUnderReplicated } = repair.redundancy;
   if (longestUnderReplicatedMs === null) return absent('no partition was under-replicated');
-  const late = endedUnderReplicated ? lateFaultOfMetadata(repair) : undefined;
-  if (late !== undefined) return soFar(longestInTrafficMs, `both the repair and "${late.line}" outlasted the traffic`);
-  if (endedUnderReplicated && repair.hasRaced) return soFar(longestInTrafficMs, BEFORE_A_RACE);
-  return soFar(longestUnderReplicatedMs, whyOpen(repair));
+  const late = endedUnderReplicated ? metadataFaultAfterTraffic(repair) : undefined;
+  if (late !== undefined)
+    return exactOrLowerBound(longestInTrafficMs, `both the repair and "${late.line}" outlasted the traffic`);
+  if (endedUnderReplicated && repair.hasRaced) return exactOrLowerBound(longestInTrafficMs, BEFORE_A_RACE);
+  return exactOrLowerBound(longestUnderReplicatedMs, lowerBoundReason(repair));
 }
 
 /** An election is a race, which may go either way with more traffic. */
-function lateFaultOfMetadata({ faults, nodes, durationMs }: Repair): FaultRecord | undefined {
+function metadataFaultAfterTraffic({ faults, nodes, durationMs }: RepairFacts): FaultRecord | undefined {
   const isMetadata = (target: string) => nodes.some(({ id, role }) => id === target && role === 'metadata');
   return faults.find(({ endMs, targets }) => (endMs ?? 0) > durationMs && targets.some(isMetadata));
 }
 
-function whyOpen(repair: Repair): string | undefined {
+function lowerBoundReason(repair: RepairFacts): string | undefined {
   const { redundancy, workLeft, timeline, durationMs, wasThrottled } = repair;
   if (redundancy.stillUnderReplicated) return workLeft?.why ?? 'replicas were still missing when the run ended';
   const isLate = redundancy.endedUnderReplicated && timeline.steps.totalMs(durationMs) > 0;
   if (!isLate) return undefined;
   // With clients, the copies after the traffic would have had only the rest of the disks' time.
-  const busy = clientsShare(repair);
-  const stretchMs = (timeline.copying.totalMs(durationMs) * busy) / (1 - busy);
-  return wasThrottled || stretchMs > MAX_STRETCH * (redundancy.longestUnderReplicatedMs ?? 0)
+  const busy = clientUtilisation(repair);
+  const clientDelayMs = (timeline.copying.totalMs(durationMs) * busy) / (1 - busy);
+  return wasThrottled || clientDelayMs > MAX_CLIENT_DELAY_SHARE * (redundancy.longestUnderReplicatedMs ?? 0)
     ? 'the repair ended after the traffic, which would have slowed it'
     : undefined;
 }
 
 /** The mean utilisation of the data nodes in use, before anything was copied. */
-function clientsShare({ nodes, buckets, timeline }: Repair): number {
+function clientUtilisation({ nodes, buckets, timeline }: RepairFacts): number {
   const quiet = Math.max(1, buckets.at(timeline.copying.all[0]?.startMs ?? 0));
   const shares = nodes.map(
     ({ role, series }) => (role === 'data' && meanOf(series.utilisation.slice(0, quiet))) || null,

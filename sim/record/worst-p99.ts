@@ -1,5 +1,5 @@
 import { Histogram } from './histogram.ts';
-import { SAMPLES_OF_P99 } from './latency-track.ts';
+import { MIN_P99_SAMPLES } from './latency-track.ts';
 
 /** The highest p99 over stretches of time buckets. Each stretch has enough answers for one, and none is left out. */
 export class WorstP99 {
@@ -12,7 +12,7 @@ export class WorstP99 {
   }
 
   closeBucket(): void {
-    if (this.#current.count < SAMPLES_OF_P99) return;
+    if (this.#current.count < MIN_P99_SAMPLES) return;
     this.#worstMs = Math.max(this.#worstMs, this.#current.quantileMs(0.99) ?? 0);
     [this.#previous, this.#current] = [this.#current, this.#previous];
     this.#current.clear();
@@ -20,7 +20,7 @@ export class WorstP99 {
 
   /** The last answers join the stretch before them if they are too few. 0 if all are. Call it once. */
   finish(): number {
-    if (this.#current.count < SAMPLES_OF_P99) this.#current.merge(this.#previous);
+    if (this.#current.count < MIN_P99_SAMPLES) this.#current.merge(this.#previous);
     this.closeBucket();
     return this.#worstMs;
   }

@@ -13,7 +13,9 @@ const MAX_STEM_BYTES = 210;
  */
 export function recordFileName(variant: string, seed: number, variants: readonly string[]): string {
   const stem = stemOf(variant);
-  const isAmbiguous = variants.some((other) => other !== variant && folded(stemOf(other)) === folded(stem));
+  const isAmbiguous = variants.some(
+    (other) => other !== variant && foldCaseAndAccents(stemOf(other)) === foldCaseAndAccents(stem),
+  );
   if (!isAmbiguous && Buffer.byteLength(stem) <= MAX_STEM_BYTES) return `${stem}-seed-${seed}.json`;
   const digest = createHash('sha256').update(variant, 'utf16le').digest('hex').slice(0, 12);
   // No stem holds a `~`, so this name is no other variant's plain one.
@@ -25,7 +27,7 @@ function stemOf(variant: string): string {
 }
 
 /** The file systems of macOS and Windows ignore case, and some the way in which a letter is composed. */
-function folded(stem: string): string {
+function foldCaseAndAccents(stem: string): string {
   return stem.toLowerCase().toUpperCase().normalize('NFD');
 }
 

@@ -2,12 +2,15 @@ import type { ScenarioInput } from '../experiment/scenario.ts';
 import { Draws } from './draws.ts';
 import { withCluster } from './focus-shapes.ts';
 
-const SHARE = 0.2;
+const CACHED_TRIAL_SHARE = 0.2;
 
 /** Gives the data nodes of some trials a read cache, from smaller than one block to larger than all of them. */
 export function withReadCache(input: ScenarioInput, seed: number): ScenarioInput {
   const draws = new Draws(seed, 'read cache');
-  if (!draws.coin(SHARE)) return input;
-  const cache = { cacheBytes: draws.scaled(4_096, 16_777_216), ...(draws.coin() && { cacheSurvivesRestart: true }) };
+  if (!draws.flipCoin(CACHED_TRIAL_SHARE)) return input;
+  const cache = {
+    cacheBytes: draws.logUniform(4_096, 16_777_216),
+    ...(draws.flipCoin() && { cacheSurvivesRestart: true }),
+  };
   return withCluster(input, { data: { ...input.cluster.data, ...cache } });
 }

@@ -2,7 +2,7 @@ import { balancers } from '../algorithms/balancers/registry.ts';
 import { placements } from '../algorithms/placements/registry.ts';
 import { rebalancers } from '../algorithms/rebalancers/registry.ts';
 import type { ScenarioInput } from '../experiment/scenario.ts';
-import { drawSettings, SETTINGS } from './draw-settings.ts';
+import { drawSettings, SETTINGS_GROUPS } from './draw-settings.ts';
 import { Draws } from './draws.ts';
 
 type ClusterInput = ScenarioInput['cluster'];
@@ -18,7 +18,7 @@ const FEATURES = [
   'loss',
   'slow-network',
   'deep-disk',
-  ...SETTINGS,
+  ...SETTINGS_GROUPS,
 ] as const;
 type Feature = (typeof FEATURES)[number];
 
@@ -28,8 +28,8 @@ type Feature = (typeof FEATURES)[number];
  */
 export function drawCluster(seed: number): ClusterInput {
   const draws = new Draws(seed, 'cluster');
-  const features = new Set<Feature>(draws.some(FEATURES));
-  const on = <T extends object>(feature: Feature, part: () => T): T | Record<string, never> =>
+  const features = new Set<Feature>(draws.subset(FEATURES));
+  const ifEnabled = <T extends object>(feature: Feature, part: () => T): T | Record<string, never> =>
     features.has(feature) ? part() : {};
   const zones = draws.pick([
     ['a', 'b', 'c'],
@@ -38,25 +38,28 @@ export function drawCluster(seed: number): ClusterInput {
     ['a', 'b', 'c', 'd'],
   ]);
   const replication = draws.pick([3, 3, 3, 2, 1]);
-  const count = draws.whole(Math.max(3, replication), draws.pick([5, 8, 12]));
+  const count = draws.integer(Math.max(3, replication), draws.pick([5, 8, 12]));
   const writeQuorum = draws.pick([Math.min(2, replication), Math.min(2, replication), replication, 1]);
   return {
     zones: [...zones],
-    ...on('racks', () => ({ racksPerZone: draws.whole(2, 3) })),
+    ...ifEnabled('racks', () => ({ racksPerZone: draws.integer(2, 3) })),
     data: {
       count,
-      disk: { capacity: 4 * 1024 * 1024 * 1024, ...on('deep-disk', () => ({ queueDepth: draws.pick([4, 16]) })) },
-      ...on('standby', () => ({ standby: draws.whole(1, 3) })),
-      ...overrides(draws, count, features),
+      disk: {
+        capacity: 4 * 1024 * 1024 * 1024,
+        ...ifEnabled('deep-disk', () => ({ queueDepth: draws.pick([4, 16]) })),
+      },
+      ...ifEnabled('standby', () => ({ standby: draws.integer(1, 3) })),
+      ...drawWeights(draws, count, features),
     },
-    gateways: { count: draws.whole(1, 3) },
+    gateways: { count: draws.integer(1, 3) },
     metadata: { count: draws.pick([1, 3, 3, 3, 5]) },
-    clients: { count: draws.whole(1, 4) },
+    clients: { count: draws.integer(1, 4) },
     ...(features.has('loss') || features.has('slow-network')
       ? {
           network: {
-            ...on('loss', () => ({ lossRate: draws.pick([0.0005, 0.005, 0.02]) })),
-            ...on('slow-network', () => ({
+            ...ifEnabled('loss', () => ({ lossRate: draws.pick([0.0005, 0.005, 0.02]) })),
+            ...ifEnabled('slow-network', () => ({
               latency: { 'cross-zone': { kind: 'lognormal' as const, meanMs: draws.pick([3, 15]), sigma: 1 } },
             })),
           },
@@ -67,27 +70,27 @@ export function drawCluster(seed: number): ClusterInput {
     partitions: draws.pick([4, 8, 16, 32]),
     // Drawn clusters differ anyway, and recorded seeds must replay the same trial.
     layout: 'fixed',
-    ...on('balancer', () => ({ balancer: draws.pick(namesOf(balancers)) })),
-    ...on('placement', () => ({ placement: placement(draws.pick(namesOf(placements))) })),
-    ...on('rebalancer', () => ({ rebalancer: draws.pick(namesOf(rebalancers)) })),
+    ...ifEnabled('balancer', () => ({ balancer: draws.pick(namesOf(balancers)) })),
+    ...ifEnabled('placement', () => ({ placement: placementIgnoringWeights(draws.pick(namesOf(placements))) })),
+    ...ifEnabled('rebalancer', () => ({ rebalancer: draws.pick(namesOf(rebalancers)) })),
     settings: drawSettings(draws, features),
   };
 }
 
-function overrides(
+function drawWeights(
   draws: Draws,
   count: number,
   features: ReadonlySet<Feature>,
 ): Pick<ClusterInput['data'], 'overrides'> {
   const odd: Record<string, { weight: number }> = {};
   if (features.has('weights')) {
-    for (let i = 1; i <= count; i++) if (draws.coin()) odd[`data-${i}`] = { weight: draws.pick([0.5, 2, 3]) };
+    for (let i = 1; i <= count; i++) if (draws.flipCoin()) odd[`data-${i}`] = { weight: draws.pick([0.5, 2, 3]) };
   }
   return Object.keys(odd).length === 0 ? {} : { overrides: odd };
 }
 
 /** Weights are drawn independently of the placement, so placements that ignore weights meet them too. */
-function placement(name: string): NonNullable<ClusterInput['placement']> {
+function placementIgnoringWeights(name: string): NonNullable<ClusterInput['placement']> {
   const options = { unequalWeights: 'ignore' };
   return placements.get(name)?.options.safeParse(options).success ? { name, options } : name;
 }

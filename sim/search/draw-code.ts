@@ -2,7 +2,7 @@ import type { ScenarioInput } from '../experiment/scenario.ts';
 import { shardRebalancers } from '../experiment/scenario-file/code-mistakes.ts';
 import { drawBlockWrites } from './draw-traffic.ts';
 import { Draws } from './draws.ts';
-import { withBlocksOf, withCluster, withMix, withSettings, withTraffic } from './focus-shapes.ts';
+import { withBlockSize, withCluster, withMix, withSettings, withTraffic } from './focus-shapes.ts';
 
 /** Requests times the width of the code: a wide code makes no trial dearer than one with copies. */
 const MAX_SHARD_REQUESTS = 4_000;
@@ -17,17 +17,17 @@ export function withDrawnCode(input: ScenarioInput, seed: number): ScenarioInput
   const coded = withCluster(input, {
     code: `${dataShards}+${parityShards}`,
     replication: width,
-    writeQuorum: dataShards + draws.whole(1, parityShards),
-    data: { ...data, count: Math.max(data.count, width + draws.whole(0, 3)) },
+    writeQuorum: dataShards + draws.integer(1, parityShards),
+    data: { ...data, count: Math.max(data.count, width + draws.integer(0, 3)) },
     rebalancer: shardRebalancers().find((name) => name === rebalancer) ?? 'placement-target',
     // A write loses as many messages as with three copies, or a client that never retries could not fill the store.
     network: { ...network, lossRate: (Number(network?.lossRate ?? 0) * 3) / width },
-    ...(draws.coin(0.25) && { zones: ['a'] }),
+    ...(draws.flipCoin(0.25) && { zones: ['a'] }),
   });
   const shardReads = draws.pick([{}, {}, { extra: 1 }, { hedgeAfterMs: 20 }]);
-  const requests = draws.scaled(150, Math.floor(MAX_SHARD_REQUESTS / width));
+  const requests = draws.logUniform(150, Math.floor(MAX_SHARD_REQUESTS / width));
   const rate = Math.ceil((1_000 * requests) / Number(input.duration));
   const paced = withTraffic(withSettings(coded, 'gateway', { shardReads }), { rate });
   const blockWrites = drawBlockWrites(seed);
-  return blockWrites === undefined ? paced : withBlocksOf(blockWrites.blockBytes, withMix(paced, blockWrites.mix));
+  return blockWrites === undefined ? paced : withBlockSize(blockWrites.blockBytes, withMix(paced, blockWrites.mix));
 }

@@ -7,10 +7,10 @@ import { Tolerance } from './tolerance.ts';
 
 const MAX_FAULTS = 12;
 /** Share of the trial in which faults start. Temporary faults end within the trial. */
-const FIRST = 0.05;
-const LAST = 0.75;
+const MIN_START_SHARE = 0.05;
+const MAX_START_SHARE = 0.75;
 /** These apply to trials without a focus. */
-const WEIGHED_SHARE = 0.4;
+const WEIGHT_CHANGE_SHARE = 0.4;
 const OLDER_DISK_SHARE = 0.2;
 
 /**
@@ -27,28 +27,33 @@ export function drawFaults(
   only?: readonly FaultSource[],
 ): FaultInput[] {
   const draws = new Draws(seed, 'faults');
-  const sources = only ?? draws.some(FAULT_SOURCES);
-  const mayLast = mode === 'safety' && draws.coin();
-  const tolerance = new Tolerance(cluster, mode === 'all' ? 'promise' : mayLast ? 'nothing' : 'no limit');
-  const count = draws.coin(0.1) ? 0 : draws.whole(1, MAX_FAULTS);
+  const sources = only ?? draws.subset(FAULT_SOURCES);
+  const mayBePermanent = mode === 'safety' && draws.flipCoin();
+  const tolerance = new Tolerance(cluster, mode === 'all' ? 'promise' : mayBePermanent ? 'nothing' : 'no limit');
+  const count = draws.flipCoin(0.1) ? 0 : draws.integer(1, MAX_FAULTS);
   const times = Array.from({ length: count }, () =>
-    Math.round((draws.whole(0, 1_000) / 1_000) * (LAST - FIRST) * durationMs + FIRST * durationMs),
+    Math.round(
+      (draws.integer(0, 1_000) / 1_000) * (MAX_START_SHARE - MIN_START_SHARE) * durationMs +
+        MIN_START_SHARE * durationMs,
+    ),
   );
   const faults: FaultInput[] = [];
-  const context = { draws, cluster, tolerance, mayLast };
+  const context = { draws, cluster, tolerance, mayBePermanent };
   // Few faults cause rebalancing, but a change of weight does.
-  const weighed =
-    only === undefined && draws.coin(WEIGHED_SHARE) ? CHANGED_WEIGHT.draw({ ...context, leftMs: durationMs }) : [];
-  for (const fault of [weighed ?? []].flat()) faults.push({ ...fault, at: 0 });
+  const weightChange =
+    only === undefined && draws.flipCoin(WEIGHT_CHANGE_SHARE)
+      ? CHANGED_WEIGHT.draw({ ...context, leftMs: durationMs })
+      : [];
+  for (const fault of [weightChange ?? []].flat()) faults.push({ ...fault, at: 0 });
   for (const at of times.sort((a, b) => a - b)) {
-    const [source] = draws.take(sources, 1);
+    const [source] = draws.sample(sources, 1);
     const drawn = source?.draw({ ...context, leftMs: durationMs - at }) ?? [];
     for (const fault of [drawn].flat())
-      faults.push({ ...endingForData(fault, durationMs - at), at: at + Number(fault['at'] ?? 0) });
+      faults.push({ ...withEndOnDataNodes(fault, durationMs - at), at: at + Number(fault['at'] ?? 0) });
   }
   // Drawn last, so that seeds which once failed keep their other faults.
-  if (only === undefined && draws.coin(OLDER_DISK_SHARE)) {
-    const at = draws.whole(0, Math.floor(LAST * durationMs));
+  if (only === undefined && draws.flipCoin(OLDER_DISK_SHARE)) {
+    const at = draws.integer(0, Math.floor(MAX_START_SHARE * durationMs));
     for (const fault of [OLDER_DISK.draw({ ...context, leftMs: durationMs - at }) ?? []].flat())
       faults.push({ ...fault, at });
   }
@@ -59,7 +64,7 @@ export function drawFaults(
  * Faults on data nodes always end. If W replicas stay unreachable, the store must give them up, and the checks cannot
  * distinguish that from data loss.
  */
-function endingForData(fault: FaultInput, leftMs: number): FaultInput {
+function withEndOnDataNodes(fault: FaultInput, leftMs: number): FaultInput {
   if (!('duration' in fault) || fault['duration'] !== undefined) return fault;
   const targets: readonly unknown[] = [fault['target'], fault['other']].flat();
   const isService = (target: unknown) => /^(role:)?(metadata|gateway)|^leader$/.test(String(target ?? 'leader'));

@@ -2,29 +2,29 @@ import type { ScenarioInput } from '../experiment/scenario.ts';
 import { Draws } from './draws.ts';
 import { withCluster, withSettings, withTraffic } from './focus-shapes.ts';
 
-const SHARE = 0.15;
+const HOTSPOT_TRIAL_SHARE = 0.15;
 
 /** Gives some trials ordered or salted keys, lasting primaries or connections, or a tenant with its own processes. */
 export function withHotspotSettings(input: ScenarioInput, seed: number): ScenarioInput {
   const draws = new Draws(seed, 'keys');
-  if (!draws.coin(SHARE)) return input;
+  if (!draws.flipCoin(HOTSPOT_TRIAL_SHARE)) return input;
   const changes: readonly ((each: ScenarioInput) => ScenarioInput)[] = [
-    ordered,
-    sequential,
-    (each) => withTraffic(each, { salt: draws.whole(2, 4) }),
+    withOrderedKeys,
+    withSequentialKeys,
+    (each) => withTraffic(each, { salt: draws.integer(2, 4) }),
     (each) => withSettings(each, 'metadata', { primaries: 'stay' }),
-    (each) => withSettings(each, 'client', { connectionMs: draws.scaled(100, 60_000) }),
-    ...(draws.coin() ? [withTenant] : []),
+    (each) => withSettings(each, 'client', { connectionMs: draws.logUniform(100, 60_000) }),
+    ...(draws.flipCoin() ? [withTenant] : []),
   ];
-  return draws.some(changes).reduce((each, change) => change(each), input);
+  return draws.subset(changes).reduce((each, change) => change(each), input);
 }
 
-function ordered(input: ScenarioInput): ScenarioInput {
+function withOrderedKeys(input: ScenarioInput): ScenarioInput {
   const { traffic } = input;
   return 'mix' in traffic && traffic.mix?.putMultipart ? input : withCluster(input, { keyLayout: 'ordered' });
 }
 
-function sequential(input: ScenarioInput): ScenarioInput {
+function withSequentialKeys(input: ScenarioInput): ScenarioInput {
   const { traffic } = input;
   return 'keys' in traffic ? withTraffic(input, { keys: { ...traffic.keys, names: 'sequential' } }) : input;
 }

@@ -2,10 +2,10 @@ import type { ScenarioInput } from '../experiment/scenario.ts';
 import type { Draws } from './draws.ts';
 
 type Settings = NonNullable<ScenarioInput['cluster']['settings']>;
-type Part = Readonly<Record<string, unknown>>;
+type SettingValues = Readonly<Record<string, unknown>>;
 
 /** Groups of settings of the components, each of which a trial may leave at its defaults. */
-export const SETTINGS = [
+export const SETTINGS_GROUPS = [
   'client-limits',
   'client-cache',
   'client-hedging',
@@ -22,7 +22,7 @@ export const SETTINGS = [
   'transfers',
   'health',
 ] as const;
-type SettingsGroup = (typeof SETTINGS)[number];
+type SettingsGroup = (typeof SETTINGS_GROUPS)[number];
 
 /** Times of the failure detector: short, so that what takes minutes in production fits in a short trial. */
 const DETECTION = [
@@ -36,63 +36,64 @@ const MAX_DEADLINE_MS = 5_000;
 
 /** Settings of the components; those of groups that are not among the `features` stay at their defaults. */
 export function drawSettings(draws: Draws, features: ReadonlySet<string>): Settings {
-  const on = (group: SettingsGroup, part: (draws: Draws) => Part): Part => (features.has(group) ? part(draws) : {});
+  const ifEnabled = (group: SettingsGroup, part: (draws: Draws) => SettingValues): SettingValues =>
+    features.has(group) ? part(draws) : {};
   return {
     client: {
-      ...on('client-limits', clientLimits),
-      ...on('client-cache', clientCache),
-      ...on('client-hedging', hedging),
-      ...on('client-reads', () => ({ metadataReads: 'any' })),
+      ...ifEnabled('client-limits', drawClientLimits),
+      ...ifEnabled('client-cache', drawClientCache),
+      ...ifEnabled('client-hedging', drawHedging),
+      ...ifEnabled('client-reads', () => ({ metadataReads: 'any' })),
     },
     gateway: {
-      ...on('gateway-limits', gatewayLimits),
-      ...on('gateway-policies', policies),
-      ...on('gateway-layers', layers),
+      ...ifEnabled('gateway-limits', drawGatewayLimits),
+      ...ifEnabled('gateway-policies', drawHealthPolicies),
+      ...ifEnabled('gateway-layers', drawLayers),
     },
     dataNode: {
-      ...on('disk-layout', diskLayout),
-      ...on('scrub', scrub),
-      ...on('leases', () => ({ leaseGuards: 'reads-and-writes' })),
+      ...ifEnabled('disk-layout', drawDiskLayout),
+      ...ifEnabled('scrub', drawScrub),
+      ...ifEnabled('leases', () => ({ leaseGuards: 'reads-and-writes' })),
     },
     metadata: {
       ...draws.pick(DETECTION),
       garbageGraceMs: draws.pick([MAX_DEADLINE_MS + 1_000, 10_000, 20_000]),
       tombstoneMs: draws.pick([20_000, 60_000]),
       dropGraceMs: draws.pick([500, 3_000]),
-      ...on('log', log),
-      ...on('history', history),
-      ...on('collection', collection),
-      ...on('transfers', transfers),
-      ...on('health', health),
+      ...ifEnabled('log', drawMetadataLog),
+      ...ifEnabled('history', drawListHistory),
+      ...ifEnabled('collection', drawGarbageCollection),
+      ...ifEnabled('transfers', drawTransfers),
+      ...ifEnabled('health', drawFailureDetection),
     },
   };
 }
 
-function clientLimits(draws: Draws): Part {
+function drawClientLimits(draws: Draws): SettingValues {
   return {
     blockBytes: draws.pick([16_384, 65_536]),
-    parallelBlocks: draws.whole(2, 4),
+    parallelBlocks: draws.integer(2, 4),
     deadlineMs: draws.pick([3_000, MAX_DEADLINE_MS]),
     gatewayTimeoutMs: draws.pick([400, 1_200]),
-    maxAttempts: draws.whole(1, 6),
+    maxAttempts: draws.integer(1, 6),
     retryBudget: { ratio: draws.pick([0.1, 1]), burst: draws.pick([10, 100]) },
     metadataTimeoutMs: draws.pick([100, 500]),
   };
 }
 
-function clientCache(draws: Draws): Part {
-  return { cacheBytes: draws.scaled(1_000, 1_000_000), cachedBodyBytes: draws.scaled(100, 262_144) };
+function drawClientCache(draws: Draws): SettingValues {
+  return { cacheBytes: draws.logUniform(1_000, 1_000_000), cachedBodyBytes: draws.logUniform(100, 262_144) };
 }
 
-function hedging(draws: Draws): Part {
+function drawHedging(draws: Draws): SettingValues {
   return { hedge: { quantile: draws.pick([0.5, 0.9]), maxExtra: draws.pick([0.05, 1]), burst: draws.pick([1, 20]) } };
 }
 
-function gatewayLimits(draws: Draws): Part {
+function drawGatewayLimits(draws: Draws): SettingValues {
   return {
     attemptTimeoutMs: draws.pick([50, 250, 1_000]),
     writeTimeoutMs: draws.pick([150, 1_000]),
-    maxAttempts: draws.whole(1, 4),
+    maxAttempts: draws.integer(1, 4),
     retryBudget: { ratio: draws.pick([0.2, 1]), burst: draws.pick([10, 100]) },
     retryBackoff: { baseMs: draws.pick([0, 5]) },
     confirmEveryMs: draws.pick([50, 500]),
@@ -101,8 +102,8 @@ function gatewayLimits(draws: Draws): Part {
 }
 
 /** Health policies of the gateway, with short intervals because a trial is short. */
-function policies(draws: Draws): Part {
-  const all: Part = {
+function drawHealthPolicies(draws: Draws): SettingValues {
+  const all: SettingValues = {
     outlierEjection: {
       intervalMs: draws.pick([500, 2_000]),
       baseEjectionMs: draws.pick([500, 5_000]),
@@ -115,24 +116,24 @@ function policies(draws: Draws): Part {
       failureShare: draws.pick([0.2, 1]),
       minimumCalls: draws.pick([2, 20]),
       openMs: draws.pick([200, 3_000]),
-      probes: draws.whole(1, 3),
+      probes: draws.integer(1, 3),
     },
     backendLimits: { maxRequests: draws.pick([8, 1_024]), maxRetries: draws.pick([0, 3]) },
     slowStart: { windowMs: draws.pick([500, 5_000]), aggression: draws.pick([0.5, 2]) },
     panicShare: draws.pick([0.3, 0.7]),
     passiveHealth: {
-      maxFails: draws.whole(0, 3),
+      maxFails: draws.integer(0, 3),
       failTimeoutMs: draws.pick([500, 10_000]),
-      countTimeouts: draws.coin(),
+      countTimeouts: draws.flipCoin(),
     },
   };
-  return Object.fromEntries(draws.some(Object.entries(all)));
+  return Object.fromEntries(draws.subset(Object.entries(all)));
 }
 
-function layers(draws: Draws): Part {
+function drawLayers(draws: Draws): SettingValues {
   const names = ['access-log', 'deadline', 'max-body', 'max-per-client', 'max-in-flight', 'adaptive-concurrency'];
   return {
-    middleware: draws.take(names, draws.whole(0, names.length)),
+    middleware: draws.sample(names, draws.integer(0, names.length)),
     deadlineMarginMs: draws.pick([0, 50]),
     maxInFlightPerClient: draws.pick([16, 256]),
     adaptiveConcurrency: { initialLimit: draws.pick([16, 100]), minLimit: 4, windowRequests: draws.pick([5, 50]) },
@@ -140,25 +141,25 @@ function layers(draws: Draws): Part {
   };
 }
 
-function diskLayout(draws: Draws): Part {
+function drawDiskLayout(draws: Draws): SettingValues {
   return {
-    segmentBytes: draws.scaled(65_536, 4_194_304),
+    segmentBytes: draws.logUniform(65_536, 4_194_304),
     compactionLiveShare: draws.pick([0, 0.5, 0.9]),
     compactionPatienceMs: draws.pick([5, 50]),
     scanWindowBytes: draws.pick([4_096, 262_144]),
-    transferWindow: draws.whole(1, 4),
+    transferWindow: draws.integer(1, 4),
     transferTimeoutMs: draws.pick([500, 5_000]),
-    transferRounds: draws.whole(1, 3),
+    transferRounds: draws.integer(1, 3),
     maxCopiesOut: draws.pick([1, 16]),
     unreachableMs: draws.pick([1_000, 10_000]),
   };
 }
 
 /** Scrub passes that finish within a trial. */
-function scrub(draws: Draws): Part {
+function drawScrub(draws: Draws): SettingValues {
   return {
     scrubPassMs: draws.pick([1_000, 5_000]),
-    scrubBytesPerSecond: draws.scaled(100_000, 100_000_000),
+    scrubBytesPerSecond: draws.logUniform(100_000, 100_000_000),
     scrubWindowBytes: draws.pick([4_096, 262_144]),
     scrubCheckpointMs: draws.pick([200, 3_000]),
     scrubPatienceMs: draws.pick([20, 1_000]),
@@ -167,37 +168,37 @@ function scrub(draws: Draws): Part {
 }
 
 /** An idempotency token stays valid while a client may retry, however few revisions are kept. */
-function log(draws: Draws): Part {
-  return { snapshotBytes: draws.scaled(2_048, 65_536), tokenRevisions: draws.scaled(50, 8_192) };
+function drawMetadataLog(draws: Draws): SettingValues {
+  return { snapshotBytes: draws.logUniform(2_048, 65_536), tokenRevisions: draws.logUniform(50, 8_192) };
 }
 
 /** Keeps so few revisions that listings of several pages run into compaction. */
-function history(draws: Draws): Part {
+function drawListHistory(draws: Draws): SettingValues {
   return { listHistory: { versions: draws.pick([0, 5, 100]), ms: draws.pick([500, 10_000]) } };
 }
 
 /** Garbage collection that runs within a trial. */
-function collection(draws: Draws): Part {
+function drawGarbageCollection(draws: Draws): SettingValues {
   return {
     orphans: {
       graceMs: draws.pick([MAX_DEADLINE_MS + 1_000, 10_000]),
       mismatchMs: draws.pick([500, 3_000]),
       everyMs: draws.pick([1_000, 5_000]),
-      perRound: draws.whole(1, 4),
+      perRound: draws.integer(1, 4),
     },
     tombstoneMs: 20_000,
     garbageGraceMs: MAX_DEADLINE_MS + 1_000,
   };
 }
 
-function transfers(draws: Draws): Part {
+function drawTransfers(draws: Draws): SettingValues {
   return {
     transfers: {
-      repairs: draws.whole(1, 8),
-      moves: draws.whole(1, 4),
-      perNode: draws.whole(1, 3),
-      bytesPerSecond: draws.scaled(1_000_000, 100_000_000),
-      attempts: draws.whole(1, 3),
+      repairs: draws.integer(1, 8),
+      moves: draws.integer(1, 4),
+      perNode: draws.integer(1, 3),
+      bytesPerSecond: draws.logUniform(1_000_000, 100_000_000),
+      attempts: draws.integer(1, 3),
       silenceMs: draws.pick([3_000, 10_000]),
       backoffMs: draws.pick([500, 3_000]),
       clientP99LimitMs: draws.pick([5, 250]),
@@ -207,17 +208,17 @@ function transfers(draws: Draws): Part {
   };
 }
 
-function health(draws: Draws): Part {
+function drawFailureDetection(draws: Draws): SettingValues {
   return {
     flapHoldMs: draws.pick([500, 5_000]),
     safeMode: { share: draws.pick([0.5, 1]), limitMs: draws.pick([3_000, 30_000]) },
-    suspicion: { peers: draws.whole(1, 3), windowMs: draws.pick([1_000, 5_000]), holdMs: draws.pick([500, 5_000]) },
+    suspicion: { peers: draws.integer(1, 3), windowMs: draws.pick([1_000, 5_000]), holdMs: draws.pick([500, 5_000]) },
     gray: {
       slowFactor: draws.pick([1.5, 4]),
       slowLeastMs: draws.pick([2, 20]),
       errorShare: draws.pick([0.1, 0.5]),
       leastAttempts: draws.pick([2, 8]),
-      windows: draws.whole(1, 3),
+      windows: draws.integer(1, 3),
       holdMs: draws.pick([500, 10_000]),
     },
   };

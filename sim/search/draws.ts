@@ -10,21 +10,21 @@ export class Draws {
   }
 
   /** True with the given probability. */
-  coin(probability = 0.5): boolean {
+  flipCoin(probability = 0.5): boolean {
     return this.#stream.next() < probability;
   }
 
   /** A whole number, both ends included. */
-  whole(least: number, most: number): number {
-    return least + this.#stream.below(most - least + 1);
+  integer(min: number, max: number): number {
+    return min + this.#stream.below(max - min + 1);
   }
 
   /**
    * A whole number spread evenly over orders of magnitude, both ends included: small ones are as likely as large ones.
    */
-  scaled(least: number, most: number): number {
-    const at = ln(least) + this.#stream.next() * (ln(most) - ln(least));
-    return Math.min(most, Math.max(least, Math.round(exp(at))));
+  logUniform(min: number, max: number): number {
+    const at = ln(min) + this.#stream.next() * (ln(max) - ln(min));
+    return Math.min(max, Math.max(min, Math.round(exp(at))));
   }
 
   pick<const C extends readonly [unknown, ...unknown[]]>(choices: C): C[number] {
@@ -32,12 +32,12 @@ export class Draws {
   }
 
   /** Each item with the given probability, in their order. */
-  some<T>(items: readonly T[], probability = 0.5): T[] {
-    return items.filter(() => this.coin(probability));
+  subset<T>(items: readonly T[], probability = 0.5): T[] {
+    return items.filter(() => this.flipCoin(probability));
   }
 
   /** A sample of distinct items in the order drawn; all of them if there are too few. */
-  take<T>(items: readonly T[], count: number): T[] {
+  sample<T>(items: readonly T[], count: number): T[] {
     const left = [...items];
     const taken: T[] = [];
     while (taken.length < count && left.length > 0) taken.push(...left.splice(this.#stream.below(left.length), 1));

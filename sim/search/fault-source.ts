@@ -16,7 +16,7 @@ export interface DrawContext {
   /** Time from the start of the fault to the end of the trial. */
   readonly leftMs: number;
   /** Whether the fault may be permanent. */
-  readonly mayLast: boolean;
+  readonly mayBePermanent: boolean;
 }
 
 /**
@@ -29,14 +29,14 @@ export interface FaultSource {
 }
 
 /** How long a fault lasts: from a moment to most of what is left of the trial. Undefined: it never ends. */
-export function lasting({ draws, leftMs, mayLast }: DrawContext): number | undefined {
-  if (mayLast && draws.coin(0.3)) return undefined;
-  return draws.scaled(20, Math.max(20, Math.floor(leftMs * 0.8)));
+export function drawDurationOrForever({ draws, leftMs, mayBePermanent }: DrawContext): number | undefined {
+  if (mayBePermanent && draws.flipCoin(0.3)) return undefined;
+  return draws.logUniform(20, Math.max(20, Math.floor(leftMs * 0.8)));
 }
 
-/** Like {@link lasting}, for faults that must end. */
-export function ending(context: DrawContext): number {
-  return lasting(context) ?? context.leftMs;
+/** Like {@link drawDurationOrForever}, for faults that must end. */
+export function drawDuration(context: DrawContext): number {
+  return drawDurationOrForever(context) ?? context.leftMs;
 }
 
 /** A source of faults of one kind that have a duration. It draws in this order: target, duration, parameters. */
@@ -58,18 +58,18 @@ export function timedFault(
 }
 
 /** Nodes of one role, or some of any. */
-export function anyTargets(context: DrawContext): string | string[] {
+export function drawAnyTargets(context: DrawContext): string | string[] {
   const { draws, cluster } = context;
-  const all = members(context);
-  const [group] = draws.take<() => string | string[]>(
+  const all = serverNodes(context);
+  const [group] = draws.sample<() => string | string[]>(
     [
-      () => draws.take(context.tolerance.dataNodes, draws.whole(1, 2)),
-      () => draws.take(named('metadata', cluster.metadata.count), 1),
-      () => draws.take(named('metadata', cluster.metadata.count), draws.whole(1, cluster.metadata.count)),
-      () => draws.take(named('gateway', cluster.gateways.count), 1),
-      () => draws.take(all, draws.whole(1, 3)),
+      () => draws.sample(context.tolerance.dataNodes, draws.integer(1, 2)),
+      () => draws.sample(nodeIds('metadata', cluster.metadata.count), 1),
+      () => draws.sample(nodeIds('metadata', cluster.metadata.count), draws.integer(1, cluster.metadata.count)),
+      () => draws.sample(nodeIds('gateway', cluster.gateways.count), 1),
+      () => draws.sample(all, draws.integer(1, 3)),
       // Zones are filled in turn: there may be more of them than nodes.
-      () => `zone:${draws.take(cluster.zones.slice(0, cluster.data.count), 1)[0] ?? ''}`,
+      () => `zone:${draws.sample(cluster.zones.slice(0, cluster.data.count), 1)[0] ?? ''}`,
       () => draws.pick(['role:data', 'role:metadata', 'role:gateway']),
       () => 'leader',
       () => 'leader',
@@ -80,12 +80,12 @@ export function anyTargets(context: DrawContext): string | string[] {
   return drawn.length === 0 ? 'metadata-1' : drawn;
 }
 
-export function storage(context: DrawContext): string | string[] {
+export function drawNodesWithDisks(context: DrawContext): string | string[] {
   const { draws, cluster } = context;
   const nodes = context.tolerance.dataNodes;
-  return draws.coin(0.7) && nodes.length > 0
-    ? draws.take(nodes, draws.whole(1, 3))
-    : draws.take(named('metadata', cluster.metadata.count), draws.whole(1, cluster.metadata.count));
+  return draws.flipCoin(0.7) && nodes.length > 0
+    ? draws.sample(nodes, draws.integer(1, 3))
+    : draws.sample(nodeIds('metadata', cluster.metadata.count), draws.integer(1, cluster.metadata.count));
 }
 
 /**
@@ -95,16 +95,16 @@ export function storage(context: DrawContext): string | string[] {
 export function permanentFault(
   kind: string,
   share: number,
-  ofMember: 'forget' | 'replace',
-  ofDataNode: 'destroy' | 'rot',
+  ofMember: 'tryLoseLog' | 'tryReplaceMember',
+  ofDataNode: 'tryDestroyDisk' | 'tryCorruptDisk',
   parameters: (context: DrawContext) => Readonly<Record<string, unknown>>,
 ): FaultSource {
   return {
     kind,
     draw: (context) => {
       const { draws, tolerance } = context;
-      const isMember = draws.coin(share);
-      const [target] = draws.take(isMember ? tolerance.members : tolerance.dataNodes, 1);
+      const isMember = draws.flipCoin(share);
+      const [target] = draws.sample(isMember ? tolerance.members : tolerance.dataNodes, 1);
       if (target === undefined || !tolerance[isMember ? ofMember : ofDataNode](target)) return undefined;
       return { kind, target, ...parameters(context) };
     },
@@ -112,29 +112,29 @@ export function permanentFault(
 }
 
 /** Two groups without a common node. */
-export function sides(context: DrawContext): [string[], string[]] {
+export function drawPartitionSides(context: DrawContext): [string[], string[]] {
   const { draws } = context;
-  const all = draws.take([...members(context), ...clients(context)], 1_000);
-  const here = draws.whole(1, Math.max(1, all.length - 1));
-  const there = draws.coin() ? all.length : Math.min(all.length, here + draws.whole(1, 3));
+  const all = draws.sample([...serverNodes(context), ...clientNodes(context)], 1_000);
+  const here = draws.integer(1, Math.max(1, all.length - 1));
+  const there = draws.flipCoin() ? all.length : Math.min(all.length, here + draws.integer(1, 3));
   return [all.slice(0, here), all.slice(here, Math.max(here + 1, there))];
 }
 
 /** All nodes but the clients. A crashed client would lose the history that the checks need. */
-export function members(context: DrawContext): string[] {
+export function serverNodes(context: DrawContext): string[] {
   const { cluster } = context;
   return [
     ...context.tolerance.dataNodes,
-    ...named('metadata', cluster.metadata.count),
-    ...named('gateway', cluster.gateways.count),
+    ...nodeIds('metadata', cluster.metadata.count),
+    ...nodeIds('gateway', cluster.gateways.count),
   ];
 }
 
-export function clients({ cluster }: DrawContext): string[] {
-  return named('client', cluster.clients.count);
+export function clientNodes({ cluster }: DrawContext): string[] {
+  return nodeIds('client', cluster.clients.count);
 }
 
 /** All nodes of a role that a trial begins with. */
-export function named(role: string, count: number): string[] {
+export function nodeIds(role: string, count: number): string[] {
   return Array.from({ length: count }, (_, i) => `${role}-${i + 1}`);
 }

@@ -1,10 +1,10 @@
 import type { FaultInput } from '../experiment/scenario.ts';
 import type { FaultSource } from './fault-source.ts';
-import { named } from './fault-source.ts';
+import { nodeIds } from './fault-source.ts';
 import { FAULT_SOURCES } from './fault-sources.ts';
 
 /** Operators' actions only, without faults. */
-export const OPERATIONS = kinds('add-nodes', 'drain', 'set-weight', 'pause-moves', 'transfer-leader');
+export const OPERATIONS = sourcesOfKinds('add-nodes', 'drain', 'set-weight', 'pause-moves', 'transfer-leader');
 
 /** Machines lose power, one after another or all of them, and come back. */
 export const POWER_CUT: FaultSource = {
@@ -14,38 +14,38 @@ export const POWER_CUT: FaultSource = {
       ['role:data'],
       ['role:metadata'],
       ['role:metadata', 'role:data'],
-      draws.take(named('data', cluster.data.count), draws.whole(1, cluster.data.count)),
-      draws.take(named('metadata', cluster.metadata.count), draws.whole(1, cluster.metadata.count)),
+      draws.sample(nodeIds('data', cluster.data.count), draws.integer(1, cluster.data.count)),
+      draws.sample(nodeIds('metadata', cluster.metadata.count), draws.integer(1, cluster.metadata.count)),
     ]);
-    return { kind: 'crash', target, duration: draws.scaled(20, Math.max(20, leftMs >> 1)), mode: 'machine' };
+    return { kind: 'crash', target, duration: draws.logUniform(20, Math.max(20, leftMs >> 1)), mode: 'machine' };
   },
 };
 
 /** All metadata nodes lose power for a moment. */
 export const FLICKERING_POWER: FaultSource = {
   kind: 'crash',
-  draw: ({ draws }) => ({ kind: 'crash', target: 'role:metadata', duration: draws.whole(5, 20), mode: 'machine' }),
+  draw: ({ draws }) => ({ kind: 'crash', target: 'role:metadata', duration: draws.integer(5, 20), mode: 'machine' }),
 };
 
 /** Data nodes restart and recover from their disks. */
 export const RESTARTED_NODES: FaultSource = {
   kind: 'crash',
   draw: ({ draws, cluster }) => {
-    const target = draws.take(named('data', cluster.data.count), draws.whole(1, 2));
-    return { kind: 'crash', target, duration: draws.scaled(20, 500), mode: draws.pick(['process', 'machine']) };
+    const target = draws.sample(nodeIds('data', cluster.data.count), draws.integer(1, 2));
+    return { kind: 'crash', target, duration: draws.logUniform(20, 500), mode: draws.pick(['process', 'machine']) };
   },
 };
 
 /** All data nodes but one are unreachable, and then that one loses its disk, with every block that only it had. */
-export const LOST_ALONE: FaultSource = {
+export const LOST_SOLE_REPLICA: FaultSource = {
   kind: 'wipe-disk',
   draw: ({ draws, cluster, tolerance }) => {
-    const [alone, ...others] = draws.take(named('data', cluster.data.count), cluster.data.count);
-    if (alone === undefined || !tolerance.destroy(alone)) return undefined;
-    const awayMs = draws.scaled(500, 3_000);
+    const [alone, ...others] = draws.sample(nodeIds('data', cluster.data.count), cluster.data.count);
+    if (alone === undefined || !tolerance.tryDestroyDisk(alone)) return undefined;
+    const awayMs = draws.logUniform(500, 3_000);
     return [
       { kind: draws.pick(['isolate', 'crash']), target: others, duration: awayMs },
-      { kind: 'wipe-disk', target: alone, duration: draws.scaled(20, 500), at: draws.whole(0, awayMs) },
+      { kind: 'wipe-disk', target: alone, duration: draws.logUniform(20, 500), at: draws.integer(0, awayMs) },
     ];
   },
 };
@@ -54,16 +54,16 @@ export const LOST_ALONE: FaultSource = {
 export const LOST_DISK: FaultSource = {
   kind: 'wipe-disk',
   draw: ({ draws, tolerance }) => {
-    const [victim] = draws.take(tolerance.dataNodes, 1);
-    if (victim === undefined || !tolerance.destroy(victim)) return undefined;
-    return { kind: 'wipe-disk', target: victim, duration: draws.scaled(20, 500) };
+    const [victim] = draws.sample(tolerance.dataNodes, 1);
+    if (victim === undefined || !tolerance.tryDestroyDisk(victim)) return undefined;
+    return { kind: 'wipe-disk', target: victim, duration: draws.logUniform(20, 500) };
   },
 };
 
 /** Syncs of all data nodes fail for a while. */
 export const FAILING_SYNCS: FaultSource = {
   kind: 'sync-failure',
-  draw: ({ draws }) => ({ kind: 'sync-failure', target: 'role:data', duration: draws.scaled(100, 4_000) }),
+  draw: ({ draws }) => ({ kind: 'sync-failure', target: 'role:data', duration: draws.logUniform(100, 4_000) }),
 };
 
 /** Disks are full, and meanwhile their syncs or writes fail too. */
@@ -71,11 +71,11 @@ export const FULL_AND_FAILING: FaultSource = {
   kind: 'full-disk',
   draw: ({ draws }) => {
     const target = draws.pick(['role:metadata', 'role:data']);
-    const fullMs = draws.scaled(200, 1_000);
-    const error = draws.coin() ? { kind: 'sync-failure' } : { kind: 'write-errors', rate: 0.5 };
+    const fullMs = draws.logUniform(200, 1_000);
+    const error = draws.flipCoin() ? { kind: 'sync-failure' } : { kind: 'write-errors', rate: 0.5 };
     return [
       { kind: 'full-disk', target, duration: fullMs, freeBytes: draws.pick([0, 500, 20_000]) },
-      { ...error, target, duration: draws.scaled(20, 200), at: draws.whole(0, fullMs) },
+      { ...error, target, duration: draws.logUniform(20, 200), at: draws.integer(0, fullMs) },
     ];
   },
 };
@@ -85,19 +85,19 @@ export const RESTARTED_MEMBERS: FaultSource = {
   kind: 'crash',
   draw: ({ draws }) => {
     const target = draws.pick(['leader', 'leader', 'role:metadata']);
-    return { kind: 'crash', target, duration: draws.scaled(20, 800), mode: draws.pick(['process', 'machine']) };
+    return { kind: 'crash', target, duration: draws.logUniform(20, 800), mode: draws.pick(['process', 'machine']) };
   },
 };
 
 /** Members of the metadata group stop, stand still or are cut off, the leader above all. */
-export const STRUCK_MEMBERS: FaultSource = {
+export const DISRUPTED_MEMBERS: FaultSource = {
   kind: 'pause',
   draw: ({ draws, cluster, leftMs }) => {
-    const members = draws.take(named('metadata', cluster.metadata.count), cluster.metadata.count);
-    const target: FaultInput[string] = draws.coin(0.6)
+    const members = draws.sample(nodeIds('metadata', cluster.metadata.count), cluster.metadata.count);
+    const target: FaultInput[string] = draws.flipCoin(0.6)
       ? 'leader'
-      : draws.take(members, draws.whole(1, members.length - 1));
-    const duration = draws.scaled(300, Math.max(300, leftMs >> 1));
+      : draws.sample(members, draws.integer(1, members.length - 1));
+    const duration = draws.logUniform(300, Math.max(300, leftMs >> 1));
     const kind = draws.pick(['pause', 'isolate', 'crash', 'packet-loss', 'partition', 'partition']);
     // Clients still reach both sides, so a deposed leader that has not noticed goes on answering.
     if (kind === 'partition') return { kind, target: members.slice(0, 1), other: members.slice(1), duration };
@@ -112,8 +112,8 @@ export const HUNG_LEADER: FaultSource = {
   draw: ({ draws }) => ({
     kind: 'slow-disk',
     target: 'leader',
-    factor: draws.whole(20_000, 40_000),
-    duration: draws.whole(4_000, 7_000),
+    factor: draws.integer(20_000, 40_000),
+    duration: draws.integer(4_000, 7_000),
   }),
 };
 
@@ -121,11 +121,11 @@ export const HUNG_LEADER: FaultSource = {
 export const CUT_OFF: FaultSource = {
   kind: 'partition',
   draw: ({ draws, cluster, leftMs }) => {
-    const target = draws.coin()
-      ? draws.take(named('data', cluster.data.count), draws.whole(1, 2))
-      : draws.take(named('gateway', cluster.gateways.count), draws.whole(1, 2));
-    const other = named('metadata', cluster.metadata.count);
-    return { kind: 'partition', target, other, duration: draws.scaled(1_000, Math.max(1_000, leftMs)) };
+    const target = draws.flipCoin()
+      ? draws.sample(nodeIds('data', cluster.data.count), draws.integer(1, 2))
+      : draws.sample(nodeIds('gateway', cluster.gateways.count), draws.integer(1, 2));
+    const other = nodeIds('metadata', cluster.metadata.count);
+    return { kind: 'partition', target, other, duration: draws.logUniform(1_000, Math.max(1_000, leftMs)) };
   },
 };
 
@@ -133,9 +133,9 @@ export const CUT_OFF: FaultSource = {
 export const ROTTEN_DISK: FaultSource = {
   kind: 'bit-rot',
   draw: ({ draws, tolerance }) => {
-    const [victim] = draws.take(tolerance.dataNodes, 1);
-    if (victim === undefined || !tolerance.rot(victim)) return undefined;
-    return { kind: 'bit-rot', target: victim, flips: draws.scaled(200, 2_000) };
+    const [victim] = draws.sample(tolerance.dataNodes, 1);
+    if (victim === undefined || !tolerance.tryCorruptDisk(victim)) return undefined;
+    return { kind: 'bit-rot', target: victim, flips: draws.logUniform(200, 2_000) };
   },
 };
 
@@ -143,14 +143,14 @@ export const ROTTEN_DISK: FaultSource = {
 export const LOST_MEMBER: FaultSource = {
   kind: 'wipe-disk',
   draw: ({ draws, tolerance, leftMs }) => {
-    const [victim] = draws.take(tolerance.members, 1);
-    if (victim === undefined || !tolerance.forget()) return undefined;
-    return { kind: 'wipe-disk', target: victim, duration: draws.scaled(20, Math.max(20, leftMs >> 2)) };
+    const [victim] = draws.sample(tolerance.members, 1);
+    if (victim === undefined || !tolerance.tryLoseLog()) return undefined;
+    return { kind: 'wipe-disk', target: victim, duration: draws.logUniform(20, Math.max(20, leftMs >> 2)) };
   },
 };
 
 /** The ordinary sources of the given kinds of faults. */
-export function kinds(...wanted: string[]): FaultSource[] {
+export function sourcesOfKinds(...wanted: string[]): FaultSource[] {
   return wanted.map((kind) => {
     const source = FAULT_SOURCES.find((other) => other.kind === kind);
     if (source === undefined) throw new Error(`kind of fault: found ${kind}, which nothing draws`);

@@ -4,7 +4,7 @@ type ClusterInput = ScenarioInput['cluster'];
 type Component = keyof NonNullable<ClusterInput['settings']>;
 
 /** Few nodes, keys and bytes, and a short time: many such trials take as long as one large one. */
-export function quick(input: ScenarioInput): ScenarioInput {
+export function asSmallTrial(input: ScenarioInput): ScenarioInput {
   const small = withCluster(input, {
     partitions: 4,
     replication: 3,
@@ -18,20 +18,20 @@ export function quick(input: ScenarioInput): ScenarioInput {
 }
 
 /** Many keys that are seldom written, so that a lost write is not overwritten before it is read. */
-export function manyKeys(input: ScenarioInput): ScenarioInput {
+export function withManyKeys(input: ScenarioInput): ScenarioInput {
   return withTraffic(input, { keys: { count: 200 }, rate: 100, mix: { get: 1, put: 6 } });
 }
 
 /**
  * Data nodes with slow syncs, so that a power cut nearly always hits unsynced writes. Reads do not wait for the syncs.
  */
-export function onSlowDisks(input: ScenarioInput): ScenarioInput {
+export function withSlowDisks(input: ScenarioInput): ScenarioInput {
   return withCluster(input, { data: { ...input.cluster.data, disk: { sync: 50, queueDepth: 16 } } });
 }
 
 /** Replicas follow placement and nothing is written, so the bytes that must move are known exactly. */
-export function readOnly(input: ScenarioInput): ScenarioInput {
-  const still = withCluster(withNodes(input, 6, 3), {
+export function asReadOnly(input: ScenarioInput): ScenarioInput {
+  const still = withCluster(withMinNodes(input, 6, 3), {
     partitions: 32,
     network: {},
     placement: 'weighted-rendezvous',
@@ -46,7 +46,7 @@ export function withCluster(input: ScenarioInput, change: Partial<ClusterInput>)
 }
 
 /** A minimum of data nodes in three zones, plus standby nodes. */
-export function withNodes(input: ScenarioInput, least: number, standby: number): ScenarioInput {
+export function withMinNodes(input: ScenarioInput, least: number, standby: number): ScenarioInput {
   const { data } = input.cluster;
   return withCluster(input, { zones: ['a', 'b', 'c'], data: { ...data, count: Math.max(least, data.count), standby } });
 }
@@ -72,6 +72,6 @@ export function withTraffic(input: ScenarioInput, change: object): ScenarioInput
 }
 
 /** The parts of uploads are keys too, and would push others out of a sample. */
-export function withBlocksOf(blockBytes: number, input: ScenarioInput): ScenarioInput {
+export function withBlockSize(blockBytes: number, input: ScenarioInput): ScenarioInput {
   return { ...withSettings(input, 'client', { blockBytes }), checks: { ...input.checks, linearizability: 'all' } };
 }

@@ -6,30 +6,30 @@ import type { FaultSource, Mode } from './fault-source.ts';
 import { NUDGED_WEIGHT } from './fault-sources.ts';
 import {
   CUT_OFF,
+  DISRUPTED_MEMBERS,
   FAILING_SYNCS,
   FLICKERING_POWER,
   FULL_AND_FAILING,
   HUNG_LEADER,
-  kinds,
-  LOST_ALONE,
   LOST_DISK,
   LOST_MEMBER,
+  LOST_SOLE_REPLICA,
   OPERATIONS,
   POWER_CUT,
   RESTARTED_MEMBERS,
   RESTARTED_NODES,
   ROTTEN_DISK,
-  STRUCK_MEMBERS,
+  sourcesOfKinds,
 } from './focus-faults.ts';
 import {
-  manyKeys,
-  onSlowDisks,
-  quick,
-  readOnly,
+  asReadOnly,
+  asSmallTrial,
   withCluster,
+  withManyKeys,
+  withMinNodes,
   withMix,
-  withNodes,
   withSettings,
+  withSlowDisks,
   withTraffic,
 } from './focus-shapes.ts';
 
@@ -59,7 +59,7 @@ const LONG_LEASES = {
 };
 
 /** Metadata compacts as early as it may, so members that were down find their entries gone. */
-const SHORT_MEMORY = {
+const EARLY_COMPACTION = {
   heartbeatMs: 200,
   garbageGraceMs: 1_000,
   tombstoneMs: 1_000,
@@ -68,56 +68,57 @@ const SHORT_MEMORY = {
   snapshotBytes: 1_024,
 };
 
-const threeMembers = (input: ScenarioInput) => quick(withCluster(input, { metadata: { count: 3 }, network: {} }));
+const withThreeMembers = (input: ScenarioInput) =>
+  asSmallTrial(withCluster(input, { metadata: { count: 3 }, network: {} }));
 
 /** By name, as `evenkeel fuzz --focus` takes it. */
 export const FOCI: Readonly<Record<FocusName, Focus>> = {
   elections: {
     about: 'metadata members, mostly the leader, stop or are cut off during conflicting writes',
-    faults: [STRUCK_MEMBERS],
-    shape: threeMembers,
+    faults: [DISRUPTED_MEMBERS],
+    shape: withThreeMembers,
   },
   'hung-leaders': {
     about: 'a metadata group whose leader waits for its disk for longer than a lease lasts',
     faults: [HUNG_LEADER],
-    shape: (input) => withSettings(threeMembers(input), 'metadata', LONG_LEASES),
+    shape: (input) => withSettings(withThreeMembers(input), 'metadata', LONG_LEASES),
   },
   watches: {
     about: 'the map changes while metadata members are cut off, and clients ask any member for it',
-    faults: [STRUCK_MEMBERS, ...kinds('set-weight', 'add-nodes')],
+    faults: [DISRUPTED_MEMBERS, ...sourcesOfKinds('set-weight', 'add-nodes')],
     shape: (input) => {
-      const spread = withNodes(withCluster(quick(input), { metadata: { count: 3 }, network: {} }), 5, 3);
+      const spread = withMinNodes(withCluster(asSmallTrial(input), { metadata: { count: 3 }, network: {} }), 5, 3);
       return withSettings(spread, 'client', { metadataReads: 'any', mapPollMs: 300 });
     },
   },
   operations: {
     about: 'nodes that join and leave, weights that change, leaders that hand over; no faults',
     faults: OPERATIONS,
-    shape: (input) => withNodes(input, 6, 3),
+    shape: (input) => withMinNodes(input, 6, 3),
   },
   'lossy-operations': {
     about: 'the same on a network that loses one message in ten, and a quiet time in which every process must catch up',
     faults: OPERATIONS,
     shape: (input) => {
-      const lossy = withCluster(withNodes(quick(input), 6, 3), { network: { lossRate: 0.1 } });
+      const lossy = withCluster(withMinNodes(asSmallTrial(input), 6, 3), { network: { lossRate: 0.1 } });
       return { ...lossy, checks: { rest: 60_000 } };
     },
   },
   joins: {
     about: 'nodes join or leave under a read-only load, so the bytes that must move are known',
-    faults: kinds('add-nodes', 'drain'),
-    shape: readOnly,
+    faults: sourcesOfKinds('add-nodes', 'drain'),
+    shape: asReadOnly,
   },
   weights: {
     about: 'small changes of weight under a read-only load',
     faults: [NUDGED_WEIGHT],
-    shape: readOnly,
+    shape: asReadOnly,
   },
   'ignored-weights': {
     about: 'nodes of unequal weight under a rebalancer that evens out their numbers of partitions',
     faults: [NUDGED_WEIGHT],
     shape: (input) => {
-      const still = readOnly(input);
+      const still = asReadOnly(input);
       const data = { ...still.cluster.data, overrides: { 'data-1': { weight: 4 } } };
       // Moves during the fill can't be judged, so they wait.
       return withSettings(withCluster(still, { data, rebalancer: 'watermarks' }), 'metadata', { settleMs: 5_000 });
@@ -125,67 +126,72 @@ export const FOCI: Readonly<Record<FocusName, Focus>> = {
   },
   moves: {
     about: 'a single copy of everything, which moves all the time, between nodes that are slow or cut off',
-    faults: kinds('add-nodes', 'drain', 'set-weight', 'isolate', 'slow-disk', 'partition'),
-    shape: (input) => withNodes(withCluster(quick(input), { partitions: 16, replication: 1, writeQuorum: 1 }), 6, 3),
+    faults: sourcesOfKinds('add-nodes', 'drain', 'set-weight', 'isolate', 'slow-disk', 'partition'),
+    shape: (input) =>
+      withMinNodes(withCluster(asSmallTrial(input), { partitions: 16, replication: 1, writeQuorum: 1 }), 6, 3),
   },
   'cut-off': {
     about: 'nodes and gateways that reach each other, but no metadata, while the map changes',
-    faults: [CUT_OFF, CUT_OFF, ...kinds('add-nodes', 'set-weight', 'pause')],
-    shape: (input) => withCluster(withNodes(quick(input), 5, 3), { gateways: { count: 3 }, network: {} }),
+    faults: [CUT_OFF, CUT_OFF, ...sourcesOfKinds('add-nodes', 'set-weight', 'pause')],
+    shape: (input) => withCluster(withMinNodes(asSmallTrial(input), 5, 3), { gateways: { count: 3 }, network: {} }),
   },
   'lost-disks': {
     about: 'disks that are lost, and crashes',
-    faults: kinds('wipe-disk', 'crash', 'slow-disk'),
+    faults: sourcesOfKinds('wipe-disk', 'crash', 'slow-disk'),
     shape: (input) => withCluster(input, { replication: 3, writeQuorum: 2 }),
   },
   'scarce-retries': {
     about: 'reads from nodes that crash or turn slow, through gateways with a small retry budget',
-    faults: kinds('crash', 'crash', 'slow-disk', 'pause'),
+    faults: sourcesOfKinds('crash', 'crash', 'slow-disk', 'pause'),
     shape: (input) => {
       const retryBudget = { ratio: 0.1, burst: 1 };
-      const scarce = withSettings(quick(input), 'gateway', { retryBudget, maxAttempts: 4, attemptTimeoutMs: 50 });
+      const scarce = withSettings(asSmallTrial(input), 'gateway', {
+        retryBudget,
+        maxAttempts: 4,
+        attemptTimeoutMs: 50,
+      });
       return withMix(scarce, { get: 10, put: 1 });
     },
   },
   'lost-members': {
     about: 'metadata nodes that come back with empty disks',
-    faults: [LOST_MEMBER, ...kinds('slow-disk', 'delay', 'packet-loss')],
-    shape: (input) => quick(withCluster(input, { metadata: { count: 5 } })),
+    faults: [LOST_MEMBER, ...sourcesOfKinds('slow-disk', 'delay', 'packet-loss')],
+    shape: (input) => asSmallTrial(withCluster(input, { metadata: { count: 5 } })),
   },
   'new-machines': {
     about: 'metadata nodes that are replaced by blank machines, while others restart',
-    faults: [...kinds('replace-machine', 'replace-machine'), RESTARTED_MEMBERS, STRUCK_MEMBERS],
-    shape: threeMembers,
+    faults: [...sourcesOfKinds('replace-machine', 'replace-machine'), RESTARTED_MEMBERS, DISRUPTED_MEMBERS],
+    shape: withThreeMembers,
   },
   'lone-member': {
     about: 'the only metadata node comes back with an empty disk, and so do data nodes',
     mode: 'safety',
-    faults: [LOST_MEMBER, ...kinds('wipe-disk', 'crash')],
-    shape: (input) => quick(withCluster(input, { metadata: { count: 1 } })),
+    faults: [LOST_MEMBER, ...sourcesOfKinds('wipe-disk', 'crash')],
+    shape: (input) => asSmallTrial(withCluster(input, { metadata: { count: 1 } })),
   },
   'power-cuts': {
     about: 'power cuts, failing syncs and slow disks',
-    faults: [POWER_CUT, ...kinds('sync-failure', 'slow-disk')],
-    shape: (input) => quick(withCluster(input, { metadata: { count: 3 } })),
+    faults: [POWER_CUT, ...sourcesOfKinds('sync-failure', 'slow-disk')],
+    shape: (input) => asSmallTrial(withCluster(input, { metadata: { count: 3 } })),
   },
   'failing-syncs': {
     about: 'a single copy of everything, on disks whose syncs take long, and fail before the power does',
     faults: [FAILING_SYNCS, POWER_CUT],
-    shape: (input) => onSlowDisks(manyKeys(withCluster(quick(input), { replication: 1, writeQuorum: 1 }))),
+    shape: (input) => withSlowDisks(withManyKeys(withCluster(asSmallTrial(input), { replication: 1, writeQuorum: 1 }))),
   },
   'full-and-failing': {
     about: 'syncs and writes fail on disks that are full, between frequent snapshots and power cuts',
     faults: [FULL_AND_FAILING, FULL_AND_FAILING, POWER_CUT],
     shape: (input, seed) => {
-      const small = quick(withCluster(input, { metadata: { count: seed % 2 === 0 ? 1 : 3 } }));
+      const small = asSmallTrial(withCluster(input, { metadata: { count: seed % 2 === 0 ? 1 : 3 } }));
       return withSettings(small, 'metadata', { snapshotBytes: 1_024 });
     },
   },
   snapshots: {
     about: 'metadata restarts from frequent snapshots while conditional writes are retried',
-    faults: [RESTARTED_MEMBERS, RESTARTED_MEMBERS, STRUCK_MEMBERS, ...kinds('wipe-disk')],
+    faults: [RESTARTED_MEMBERS, RESTARTED_MEMBERS, DISRUPTED_MEMBERS, ...sourcesOfKinds('wipe-disk')],
     shape: (input) => {
-      const small = threeMembers(input);
+      const small = withThreeMembers(input);
       const cut = withSettings(small, 'metadata', { snapshotBytes: 1_024 });
       const mix = { get: 2, put: 2, putIfAbsent: 3, putIfMatch: 2, delete: 3, list: 1, head: 1 };
       return withTraffic(withMix(cut, mix), { rate: 120, keys: { count: 4 } });
@@ -195,7 +201,7 @@ export const FOCI: Readonly<Record<FocusName, Focus>> = {
     about: 'metadata loses power again and again while slow disks write its frequent snapshots',
     faults: [FLICKERING_POWER],
     shape: (input) => {
-      const slow = withCluster(threeMembers(input), { metadata: { count: 3, disk: { sync: 20 } } });
+      const slow = withCluster(withThreeMembers(input), { metadata: { count: 3, disk: { sync: 20 } } });
       const cut = withSettings(slow, 'metadata', {
         snapshotBytes: 1_024,
         tokenRevisions: 16,
@@ -210,25 +216,27 @@ export const FOCI: Readonly<Record<FocusName, Focus>> = {
     about: 'reads from nodes that have lost their disks, with a small retry budget',
     faults: [LOST_DISK],
     shape: (input) => {
-      const replicated = withCluster(quick(input), { replication: 3, writeQuorum: 3 });
+      const replicated = withCluster(asSmallTrial(input), { replication: 3, writeQuorum: 3 });
       return withMix(withSettings(replicated, 'gateway', { retryBudget: { ratio: 0, burst: 1 } }), { get: 10, put: 1 });
     },
   },
   'forgotten-deletes': {
     about: 'members miss deletes whose tombstones expire before they return; any member answers reads',
-    faults: [STRUCK_MEMBERS],
+    faults: [DISRUPTED_MEMBERS],
     shape: (input) => {
-      const small = threeMembers(input);
-      const forgetful = withSettings(withSettings(small, 'metadata', SHORT_MEMORY), 'client', { metadataReads: 'any' });
+      const small = withThreeMembers(input);
+      const forgetful = withSettings(withSettings(small, 'metadata', EARLY_COMPACTION), 'client', {
+        metadataReads: 'any',
+      });
       return withTraffic(forgetful, { rate: 400, keys: { count: 400 }, mix: { put: 1, delete: 1, head: 1 } });
     },
   },
   listings: {
     about: 'listings of several pages while keys come and go',
-    faults: [STRUCK_MEMBERS],
+    faults: [DISRUPTED_MEMBERS],
     shape: (input) =>
       withTraffic(
-        withMix(quick(withCluster(input, { metadata: { count: 3 } })), { put: 4, delete: 4, listFolders: 6 }),
+        withMix(asSmallTrial(withCluster(input, { metadata: { count: 3 } })), { put: 4, delete: 4, listFolders: 6 }),
         { keys: { count: 240 }, rate: 100 },
       ),
   },
@@ -236,10 +244,10 @@ export const FOCI: Readonly<Record<FocusName, Focus>> = {
     about: 'a single copy of everything in small segments that are rewritten all the time, slow syncs, and power cuts',
     faults: [POWER_CUT],
     shape: (input) => {
-      const slow = onSlowDisks(withCluster(quick(input), { replication: 1, writeQuorum: 1 }));
+      const slow = withSlowDisks(withCluster(asSmallTrial(input), { replication: 1, writeQuorum: 1 }));
       const metadata = { garbageGraceMs: 1_000 };
       const small = withSettings(withSettings(slow, 'metadata', metadata), 'dataNode', SMALL_SEGMENTS);
-      return withMix(manyKeys(small), { delete: 1 });
+      return withMix(withManyKeys(small), { delete: 1 });
     },
   },
   tombstones: {
@@ -247,7 +255,7 @@ export const FOCI: Readonly<Record<FocusName, Focus>> = {
     faults: [RESTARTED_NODES],
     shape: (input) => {
       const metadata = { garbageGraceMs: 1_000 };
-      const small = withSettings(withSettings(quick(input), 'metadata', metadata), 'dataNode', {
+      const small = withSettings(withSettings(asSmallTrial(input), 'metadata', metadata), 'dataNode', {
         segmentBytes: 16_384,
         compactionLiveShare: 0.5,
       });
@@ -257,25 +265,28 @@ export const FOCI: Readonly<Record<FocusName, Focus>> = {
   },
   'lone-replicas': {
     about: 'writes while all data nodes but one are out of reach, and then its disk is lost',
-    faults: [LOST_ALONE],
+    faults: [LOST_SOLE_REPLICA],
     shape: (input) => {
       const { data } = input.cluster;
-      const few = withCluster(quick(input), { network: {}, data: { ...data, count: 3, standby: 0, overrides: {} } });
-      return manyKeys(few);
+      const few = withCluster(asSmallTrial(input), {
+        network: {},
+        data: { ...data, count: 3, standby: 0, overrides: {} },
+      });
+      return withManyKeys(few);
     },
   },
   orphans: {
     about: 'uploads that fail half-way, and a quick collection of what they leave',
-    faults: kinds('packet-loss', 'slow-disk', 'delay', 'isolate', 'pause'),
+    faults: sourcesOfKinds('packet-loss', 'slow-disk', 'delay', 'isolate', 'pause'),
     shape: (input) =>
       withSettings(input, 'metadata', { orphans: { graceMs: 12_000, mismatchMs: 300, everyMs: 500, perRound: 32 } }),
   },
   leftovers: {
     about: 'a long idle time after the traffic, in which all garbage must be collected',
-    faults: kinds('crash', 'drain', 'isolate'),
+    faults: sourcesOfKinds('crash', 'drain', 'isolate'),
     shape: (input) => {
       const metadata = { garbageGraceMs: 2_000, orphans: { graceMs: 10_000, mismatchMs: 500, everyMs: 1_000 } };
-      const small = withSettings(withSettings(quick(input), 'metadata', metadata), 'dataNode', SMALL_SEGMENTS);
+      const small = withSettings(withSettings(asSmallTrial(input), 'metadata', metadata), 'dataNode', SMALL_SEGMENTS);
       return { ...withMix(small, { put: 4, delete: 3 }), convergeWithin: 20_000, checks: { rest: 120_000 } };
     },
   },
@@ -283,7 +294,7 @@ export const FOCI: Readonly<Record<FocusName, Focus>> = {
     about: 'bit rot on disks, a frequent scrub, and time enough for it',
     faults: [ROTTEN_DISK],
     shape: (input) => {
-      const copies = withCluster(quick(input), { replication: 3, writeQuorum: 3, network: {} });
+      const copies = withCluster(asSmallTrial(input), { replication: 3, writeQuorum: 3, network: {} });
       const scrubbed = withSettings(copies, 'dataNode', {
         scrub: 'on',
         scrubPassMs: 2_000,
@@ -296,18 +307,18 @@ export const FOCI: Readonly<Record<FocusName, Focus>> = {
   },
   'rot-and-moves': {
     about: 'a rotten disk that is never scrubbed, while replicas move between two copies of everything',
-    faults: [ROTTEN_DISK, ROTTEN_DISK, ...kinds('add-nodes', 'drain', 'set-weight')],
+    faults: [ROTTEN_DISK, ROTTEN_DISK, ...sourcesOfKinds('add-nodes', 'drain', 'set-weight')],
     shape: (input) => {
-      const copies = withCluster(quick(input), { partitions: 16, replication: 2, writeQuorum: 2, network: {} });
-      const moving = withSettings(withNodes(copies, 6, 3), 'dataNode', { scrub: 'off' });
+      const copies = withCluster(asSmallTrial(input), { partitions: 16, replication: 2, writeQuorum: 2, network: {} });
+      const moving = withSettings(withMinNodes(copies, 6, 3), 'dataNode', { scrub: 'off' });
       return withTraffic(moving, { keys: { count: 120 } });
     },
   },
   'small-disks': {
     about: 'disks that are nearly full, and weights that ask for more than fits',
-    faults: [...kinds('set-weight', 'set-weight', 'drain', 'add-nodes')],
+    faults: [...sourcesOfKinds('set-weight', 'set-weight', 'drain', 'add-nodes')],
     shape: (input) => {
-      const roomy = withNodes(withCluster(quick(input), { partitions: 32, network: {} }), 6, 1);
+      const roomy = withMinNodes(withCluster(asSmallTrial(input), { partitions: 32, network: {} }), 6, 1);
       const { data } = roomy.cluster;
       const full = withCluster(roomy, { data: { ...data, disk: { capacity: 8_000_000 } } });
       const sizes = { kind: 'fixed', bytes: 65_536 };
@@ -318,7 +329,7 @@ export const FOCI: Readonly<Record<FocusName, Focus>> = {
     about: 'large objects in many blocks, with time-outs that only a lightly loaded store meets; no faults',
     faults: [],
     shape: (input) => {
-      const narrow = withCluster(quick(input), { gateways: { count: 1 }, network: {} });
+      const narrow = withCluster(asSmallTrial(input), { gateways: { count: 1 }, network: {} });
       const hasty = withSettings(narrow, 'gateway', { attemptTimeoutMs: 50, maxAttempts: 1 });
       const cut = withSettings(hasty, 'client', { blockBytes: 16_384, parallelBlocks: 4, maxAttempts: 1 });
       return withTraffic(cut, { rate: 5, keys: { count: 60 }, sizes: { kind: 'fixed', bytes: 262_144 } });
@@ -326,10 +337,14 @@ export const FOCI: Readonly<Record<FocusName, Focus>> = {
   },
   'slow-metadata': {
     about: 'a network on which metadata takes longer to answer than data nodes wait between two heartbeats',
-    faults: kinds('set-weight', 'add-nodes', 'pause'),
+    faults: sourcesOfKinds('set-weight', 'add-nodes', 'pause'),
     shape: (input) => {
       const latency = { 'cross-zone': { kind: 'fixed' as const, meanMs: 60 } };
-      const far = withCluster(quick(input), { zones: ['a', 'b', 'c'], metadata: { count: 3 }, network: { latency } });
+      const far = withCluster(asSmallTrial(input), {
+        zones: ['a', 'b', 'c'],
+        metadata: { count: 3 },
+        network: { latency },
+      });
       // No read can succeed in less than a round trip.
       const reachable = withSettings(far, 'gateway', { attemptTimeoutMs: 250 });
       return withSettings(withSettings(reachable, 'metadata', LONG_LEASES), 'client', { metadataTimeoutMs: 1_000 });
@@ -340,16 +355,20 @@ export const FOCI: Readonly<Record<FocusName, Focus>> = {
     mode: 'safety',
     faults: [LOST_DISK],
     shape: (input) => {
-      const single = withCluster(quick(input), { partitions: 16, replication: 1, writeQuorum: 1 });
+      const single = withCluster(asSmallTrial(input), { partitions: 16, replication: 1, writeQuorum: 1 });
       const cut = withSettings(single, 'client', { blockBytes: 16_384 });
       return withTraffic(cut, { rate: 20, keys: { count: 120 }, sizes: { kind: 'fixed', bytes: 65_536 } });
     },
   },
   'late-moves': {
     about: 'moves that outlast the traffic, and copies that are dropped soon after',
-    faults: kinds('set-weight', 'add-nodes', 'drain'),
+    faults: sourcesOfKinds('set-weight', 'add-nodes', 'drain'),
     shape: (input) => {
-      const spread = withCluster(withNodes(quick(input), 6, 3), { partitions: 32, replication: 2, network: {} });
+      const spread = withCluster(withMinNodes(asSmallTrial(input), 6, 3), {
+        partitions: 32,
+        replication: 2,
+        network: {},
+      });
       const slow = withSettings(spread, 'metadata', {
         dropGraceMs: 200,
         garbageGraceMs: 1_000,
@@ -366,16 +385,16 @@ export const FOCI: Readonly<Record<FocusName, Focus>> = {
     faults: [ROTTEN_DISK, LOST_DISK],
     mode: 'all',
     shape: (input) => {
-      const coded = withCluster(quick(input), { code: '2+2', writeQuorum: 4, rebalancer: 'none', network: {} });
+      const coded = withCluster(asSmallTrial(input), { code: '2+2', writeQuorum: 4, rebalancer: 'none', network: {} });
       return withTraffic(withSettings(coded, 'dataNode', { scrub: 'off' }), { keys: { count: 200 }, rate: 20 });
     },
   },
   'older-metadata': {
     about: 'all members of metadata run on older disks for longer than the grace of orphans, then on the right ones',
-    faults: [RESTARTED_NODES, POWER_CUT, ...kinds('pause', 'isolate', 'duplicate', 'reorder')],
+    faults: [RESTARTED_NODES, POWER_CUT, ...sourcesOfKinds('pause', 'isolate', 'duplicate', 'reorder')],
     mode: 'all',
     shape: (input) => {
-      const small = withCluster({ ...quick(input), duration: 22_000 }, { network: {} });
+      const small = withCluster({ ...asSmallTrial(input), duration: 22_000 }, { network: {} });
       const eager = withSettings(small, 'metadata', { orphans: { graceMs: 3_500, mismatchMs: 300, everyMs: 300 } });
       return withTraffic(withSettings(eager, 'client', { deadlineMs: 3_000 }), { keys: { count: 200 }, rate: 40 });
     },
@@ -383,8 +402,8 @@ export const FOCI: Readonly<Record<FocusName, Focus>> = {
   },
   'older-disks': {
     about: 'a data node goes on from an older copy of its disk, among restarts, elections and moves',
-    faults: [OLDER_DISK, OLDER_DISK, RESTARTED_NODES, STRUCK_MEMBERS, ...kinds('set-weight')],
-    shape: (input) => manyKeys(threeMembers(input)),
+    faults: [OLDER_DISK, OLDER_DISK, RESTARTED_NODES, DISRUPTED_MEMBERS, ...sourcesOfKinds('set-weight')],
+    shape: (input) => withManyKeys(withThreeMembers(input)),
   },
   'played-twice': {
     about: 'trials of any kind, each played again: both runs must be identical',

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { checkTrial } from '../experiment/trial.ts';
-import { drawSettings, SETTINGS } from './draw-settings.ts';
+import { drawSettings, SETTINGS_GROUPS } from './draw-settings.ts';
 import { drawBlockWrites } from './draw-traffic.ts';
 import { Draws } from './draws.ts';
 import { FAILED_TRIALS } from './failed-trials.ts';
@@ -18,7 +18,7 @@ const trials = SEEDS.map((seed) => drawTrial(seed));
 describe('drawn trials', () => {
   it('are scenarios that can be run, with settings that their components take', async () => {
     for (const trial of trials.slice(0, 10)) await checkTrial(process.cwd(), resolveTrial(trial));
-    for (const group of SETTINGS) {
+    for (const group of SETTINGS_GROUPS) {
       const drawn = drawSettings(new Draws(1, 'settings'), new Set([group]));
       expect(drawn, group).not.toEqual(drawSettings(new Draws(1, 'settings'), new Set()));
     }

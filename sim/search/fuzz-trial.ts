@@ -10,7 +10,7 @@ import { drawBlockWrites, drawTraffic } from './draw-traffic.ts';
 import { Draws } from './draws.ts';
 import type { Mode } from './fault-source.ts';
 import { FOCI } from './focus.ts';
-import { withBlocksOf } from './focus-shapes.ts';
+import { withBlockSize } from './focus-shapes.ts';
 
 export interface TrialKey {
   readonly seed: number;
@@ -34,7 +34,7 @@ const REPEATED_SHARE = 0.05;
 export function drawTrial(seed: number, focus?: FocusName): FuzzTrial {
   const { faults: sources, mode: only, shape, script } = focus === undefined ? {} : FOCI[focus];
   const draws = new Draws(seed, 'trial');
-  const drawnMode: Mode = draws.coin(SAFETY_SHARE) ? 'safety' : 'all';
+  const drawnMode: Mode = draws.flipCoin(SAFETY_SHARE) ? 'safety' : 'all';
   const mode = only ?? drawnMode;
   const duration = draws.pick([8_000, 15_000, 25_000]);
   const blockWrites = focus === undefined ? drawBlockWrites(seed) : undefined;
@@ -51,10 +51,10 @@ export function drawTrial(seed: number, focus?: FocusName): FuzzTrial {
     variants: { [mode]: {} },
     seeds: 1,
     convergeWithin: 120_000,
-    ...(draws.coin(REPEATED_SHARE) ? { checks: { determinism: true } } : {}),
+    ...(draws.flipCoin(REPEATED_SHARE) ? { checks: { determinism: true } } : {}),
   };
   const shaped =
-    shape?.(drawn, seed) ?? (blockWrites === undefined ? drawn : withBlocksOf(blockWrites.blockBytes, drawn));
+    shape?.(drawn, seed) ?? (blockWrites === undefined ? drawn : withBlockSize(blockWrites.blockBytes, drawn));
   const bare = focus === undefined ? withReadCache(withHotspotSettings(shaped, seed), seed) : shaped;
   const { cluster, duration: durationMs } = scenarioSchema.parse(bare);
   const faults = drawFaults(seed, cluster, durationMs, mode, sources);

@@ -40,17 +40,18 @@ export async function judgeTrial(root: string, trial: FuzzTrial): Promise<Verdic
   try {
     return verdictOf(await runTrial({ root, variant, seed: trial.seed, command: '' }), trial);
   } catch (error) {
-    if (error instanceof UserError) return failed(trial, { check: 'start', kind: 'liveness', detail: error.message });
-    return failed(trial, { check: 'exception', kind: 'correctness', detail: placeOf(error) });
+    if (error instanceof UserError)
+      return abortedVerdict(trial, { check: 'start', kind: 'liveness', detail: error.message });
+    return abortedVerdict(trial, { check: 'exception', kind: 'correctness', detail: describeError(error) });
   }
 }
 
-function failed({ mode }: FuzzTrial, failure: Failure): Verdict {
-  return withoutRecord(mode === 'all' || failure.kind === 'correctness' ? [failure] : []);
+function abortedVerdict({ mode }: FuzzTrial, failure: Failure): Verdict {
+  return verdictWithoutRecord(mode === 'all' || failure.kind === 'correctness' ? [failure] : []);
 }
 
 /** The verdict on a trial that did not run to its end. */
-export function withoutRecord(failures: readonly Failure[]): Verdict {
+export function verdictWithoutRecord(failures: readonly Failure[]): Verdict {
   return { failures, requests: 0, faults: {}, checks: {}, fingerprint: '' };
 }
 
@@ -70,7 +71,7 @@ function verdictOf({ checks, faults, operations, fingerprint }: RunRecord, { mod
 }
 
 /** The error's message and the innermost stack frame within the project. */
-function placeOf(error: unknown): string {
+function describeError(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const place = /\(?[^\s(]*\/(sim\/[^)\n]+)\)?/.exec(error.stack ?? '')?.[1];
   return place === undefined ? error.message : `${error.message} at ${place}`;

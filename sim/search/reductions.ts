@@ -1,13 +1,13 @@
 import type { FaultInput, ScenarioInput } from '../experiment/scenario.ts';
 import type { FuzzTrial } from './fuzz-trial.ts';
 import type { Failure, Verdict } from './judge.ts';
-import { parts, type Reducer, type ShrinkLimits, type Shrunk, shrink, smallerNumbers } from './shrink.ts';
+import { chunkRemovals, type Reducer, type ShrinkLimits, type Shrunk, shrink, smallerNumbers } from './shrink.ts';
 import { withinTolerance } from './tolerance.ts';
 
-type Plain = Readonly<Record<string, unknown>>;
+type PlainObject = Readonly<Record<string, unknown>>;
 
 /** The shortest trial whose report is still readable. */
-const MIN_MS = 500;
+const MIN_DURATION_MS = 500;
 
 type Change = readonly [change: string, input: ScenarioInput];
 
@@ -16,32 +16,38 @@ type Change = readonly [change: string, input: ScenarioInput];
  * simpler.
  */
 export const REDUCERS: readonly Reducer<FuzzTrial>[] = [
-  reducer('duration', function* (input) {
+  scenarioReducer('duration', function* (input) {
     const { duration } = input;
     if (typeof duration !== 'number') return;
-    for (const shorter of smallerNumbers(duration, MIN_MS)) yield [`${shorter}`, cutTo(input, shorter)];
+    for (const shorter of smallerNumbers(duration, MIN_DURATION_MS)) yield [`${shorter}`, withDuration(input, shorter)];
   }),
-  reducer('loads', function* (input) {
+  scenarioReducer('loads', function* (input) {
     if (!('loads' in input.traffic)) return;
     for (const [name, traffic] of Object.entries(input.traffic.loads)) yield [name, { ...input, traffic }];
   }),
-  numbers('requests', ['traffic.rate', 'traffic.keys.count', 'traffic.clients', 'cluster.partitions']),
-  numbers('nodes', ['cluster.data.standby', 'cluster.data.count', 'cluster.gateways.count', 'cluster.clients.count']),
-  reducer('metadata', function* (input) {
+  numberReducer('requests', ['traffic.rate', 'traffic.keys.count', 'traffic.clients', 'cluster.partitions']),
+  numberReducer('nodes', [
+    'cluster.data.standby',
+    'cluster.data.count',
+    'cluster.gateways.count',
+    'cluster.clients.count',
+  ]),
+  scenarioReducer('metadata', function* (input) {
     for (const count of [1, 3] as const) {
       if (count < (input.cluster.metadata?.count ?? 1))
         yield [`${count}`, { ...input, cluster: { ...input.cluster, metadata: { count } } }];
     }
   }),
-  reducer('faults', function* (input) {
-    for (const [faults, without] of parts(input.faults ?? [])) yield [JSON.stringify(without), { ...input, faults }];
+  scenarioReducer('faults', function* (input) {
+    for (const [faults, without] of chunkRemovals(input.faults ?? []))
+      yield [JSON.stringify(without), { ...input, faults }];
   }),
-  reducer('targets', function* (input) {
+  scenarioReducer('targets', function* (input) {
     for (const [position, fault] of (input.faults ?? []).entries()) {
       for (const field of ['target', 'other']) {
         const targets = fault[field];
         if (!Array.isArray(targets)) continue;
-        for (const [fewer, without] of parts(targets)) {
+        for (const [fewer, without] of chunkRemovals(targets)) {
           if (fewer.length > 0)
             yield [
               `${fault.kind} at ${fault['at']} ${field} ${without}`,
@@ -51,19 +57,22 @@ export const REDUCERS: readonly Reducer<FuzzTrial>[] = [
       }
     }
   }),
-  reducer('operations', function* (input) {
-    const mix = at(input, ['traffic', 'mix']);
-    if (!isPlain(mix)) return;
-    for (const [kept, without] of parts(Object.keys(mix))) {
+  scenarioReducer('operations', function* (input) {
+    const mix = valueAt(input, ['traffic', 'mix']);
+    if (!isPlainObject(mix)) return;
+    for (const [kept, without] of chunkRemovals(Object.keys(mix))) {
       if (kept.length > 0)
-        yield [without.join(), put(input, ['traffic', 'mix'], Object.fromEntries(kept.map((op) => [op, mix[op]])))];
+        yield [
+          without.join(),
+          withValueAt(input, ['traffic', 'mix'], Object.fromEntries(kept.map((op) => [op, mix[op]]))),
+        ];
     }
   }),
-  reducer('settings', function* (input) {
+  scenarioReducer('settings', function* (input) {
     for (const path of optionalPaths(input))
-      if (at(input, path) !== undefined) yield [path.join('.'), put(input, path, undefined)];
+      if (valueAt(input, path) !== undefined) yield [path.join('.'), withValueAt(input, path, undefined)];
   }),
-  reducer('times', function* (input) {
+  scenarioReducer('times', function* (input) {
     for (const [position, fault] of (input.faults ?? []).entries()) {
       const { duration } = fault;
       if (typeof duration !== 'number') continue;
@@ -92,29 +101,29 @@ function* optionalPaths(input: ScenarioInput): Generator<string[]> {
   for (const component of Object.keys(input.cluster.settings ?? {})) {
     const place = ['cluster', 'settings', component];
     yield place;
-    const settings = at(input, place);
-    if (isPlain(settings)) for (const key of Object.keys(settings)) yield [...place, key];
+    const settings = valueAt(input, place);
+    if (isPlainObject(settings)) for (const key of Object.keys(settings)) yield [...place, key];
   }
 }
 
 /** Whole numbers that may be as small as 1, or 0 for nodes that stand by; a power of two stays one. */
-function numbers(name: string, places: readonly string[]): Reducer<FuzzTrial> {
-  return reducer(name, function* (input) {
+function numberReducer(name: string, places: readonly string[]): Reducer<FuzzTrial> {
+  return scenarioReducer(name, function* (input) {
     for (const place of places) {
       const path = place.split('.');
-      const found = at(input, path);
+      const found = valueAt(input, path);
       if (typeof found !== 'number') continue;
       if (place.endsWith('partitions')) {
-        for (let fewer = 1; fewer < found; fewer *= 2) yield [`${place} ${fewer}`, put(input, path, fewer)];
+        for (let fewer = 1; fewer < found; fewer *= 2) yield [`${place} ${fewer}`, withValueAt(input, path, fewer)];
       } else
         for (const smaller of smallerNumbers(found, place.endsWith('standby') ? 0 : 1))
-          yield [`${place} ${smaller}`, put(input, path, smaller)];
+          yield [`${place} ${smaller}`, withValueAt(input, path, smaller)];
     }
   });
 }
 
 /** A reducer of the scenario that only yields trials within the tolerance of their mode. */
-function reducer(name: string, changes: (input: ScenarioInput) => Iterable<Change>): Reducer<FuzzTrial> {
+function scenarioReducer(name: string, changes: (input: ScenarioInput) => Iterable<Change>): Reducer<FuzzTrial> {
   return {
     name,
     *steps(trial) {
@@ -126,7 +135,7 @@ function reducer(name: string, changes: (input: ScenarioInput) => Iterable<Chang
 }
 
 /** Shortens the trial and drops the faults after its new end. */
-function cutTo(input: ScenarioInput, duration: number): ScenarioInput {
+function withDuration(input: ScenarioInput, duration: number): ScenarioInput {
   const faults = (input.faults ?? []).filter(({ at: strikes }) => typeof strikes === 'number' && strikes < duration);
   return { ...input, duration, faults };
 }
@@ -135,25 +144,25 @@ function withFault(input: ScenarioInput, position: number, fault: FaultInput): S
   return { ...input, faults: (input.faults ?? []).with(position, fault) };
 }
 
-function at(value: unknown, path: readonly string[]): unknown {
-  return path.reduce<unknown>((inner, key) => (isPlain(inner) ? inner[key] : undefined), value);
+function valueAt(value: unknown, path: readonly string[]): unknown {
+  return path.reduce<unknown>((inner, key) => (isPlainObject(inner) ? inner[key] : undefined), value);
 }
 
 /** A copy with another value at a path; undefined takes it away. */
-function put<T>(value: T, path: readonly string[], wanted: unknown): T;
-function put(value: unknown, [key, ...rest]: readonly string[], wanted: unknown): unknown {
-  if (key === undefined || !isPlain(value)) return value;
-  if (rest.length > 0) return key in value ? { ...value, [key]: put(value[key], rest, wanted) } : value;
+function withValueAt<T>(value: T, path: readonly string[], wanted: unknown): T;
+function withValueAt(value: unknown, [key, ...rest]: readonly string[], wanted: unknown): unknown {
+  if (key === undefined || !isPlainObject(value)) return value;
+  if (rest.length > 0) return key in value ? { ...value, [key]: withValueAt(value[key], rest, wanted) } : value;
   const { [key]: _removed, ...others } = value;
   return wanted === undefined ? others : { ...value, [key]: wanted };
 }
 
-function isPlain(value: unknown): value is Plain {
+function isPlainObject(value: unknown): value is PlainObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** Whether a trial has a failure of the same check and kind. */
-export function failsAlike(failures: readonly Failure[], { check, kind }: Failure): boolean {
+export function hasSameFailure(failures: readonly Failure[], { check, kind }: Failure): boolean {
   return failures.some((other) => other.check === check && other.kind === kind);
 }
 
@@ -172,7 +181,7 @@ export function shrinkTrial(
     trial,
     REDUCERS,
     ({ input }) => JSON.stringify(input),
-    async (candidate) => failsAlike((await judge(candidate))?.failures ?? [], failure),
+    async (candidate) => hasSameFailure((await judge(candidate))?.failures ?? [], failure),
     limits,
   );
 }

@@ -2,8 +2,8 @@ import { setMaxListeners } from 'node:events';
 import { WorkerPool } from '../experiment/runner/worker-pool.ts';
 import { byName } from '../names.ts';
 import { drawTrial, type FuzzTrial, type TrialKey } from './fuzz-trial.ts';
-import { type Failure, type Verdict, withoutRecord } from './judge.ts';
-import { failsAlike, shrinkTrial } from './reductions.ts';
+import { type Failure, type Verdict, verdictWithoutRecord } from './judge.ts';
+import { hasSameFailure, shrinkTrial } from './reductions.ts';
 import { writeScenario } from './scenario-file.ts';
 import { TrialLimit } from './trial-limit.ts';
 import type { FuzzTask, Unrunnable } from './worker.ts';
@@ -80,22 +80,22 @@ export async function search(
     } catch (error) {
       if (interrupt.aborted || !limit.signal.aborted) throw error;
       const detail = `the trial had not ended after ${plan.trialLimitMs / 1_000} s`;
-      return withoutRecord([{ check: 'hang', kind: 'liveness', detail }]);
+      return verdictWithoutRecord([{ check: 'hang', kind: 'liveness', detail }]);
     } finally {
-      limit.lift();
+      limit.cancel();
     }
   };
   try {
     const { tallies, failed, complete } = await runTrials(plan, run, progress, interrupt);
     const findings: Finding[] = [];
     // Only the first failure of each kind is shrunk.
-    for (const [first, ...others] of byKind(failed)) {
+    for (const [first, ...others] of groupByFailure(failed)) {
       if (interrupt.aborted) break;
       const failure = first?.failures[0];
       if (first === undefined || failure === undefined) continue;
       progress.onShrink(first.key.seed, failure);
       const alike = others.map(({ key }) => key);
-      findings.push({ key: first.key, alike, ...(await reduce(plan, run, first, failure)) });
+      findings.push({ key: first.key, alike, ...(await shrinkAndSave(plan, run, first, failure)) });
     }
     progress.onEnd();
     return { tallies, findings, complete };
@@ -106,7 +106,7 @@ export async function search(
 
 type RunTrial = (trial: FuzzTrial) => Promise<Verdict | Unrunnable>;
 
-interface Failed {
+interface FailedTrial {
   readonly key: TrialKey;
   readonly trial: FuzzTrial;
   readonly failures: readonly Failure[];
@@ -114,7 +114,7 @@ interface Failed {
 
 async function runTrials(plan: SearchPlan, run: RunTrial, progress: SearchProgress, interrupt: AbortSignal) {
   const tallies = new Tallies();
-  const failed: Failed[] = [];
+  const failed: FailedTrial[] = [];
   const endMs = Date.now() + plan.timeLimitMs;
   let next = 0;
   const work = async (): Promise<void> => {
@@ -141,20 +141,22 @@ async function runTrials(plan: SearchPlan, run: RunTrial, progress: SearchProgre
 }
 
 /** Groups the trials that failed in the same way. */
-function byKind(failed: readonly Failed[]): Failed[][] {
-  const kinds: Failed[][] = [];
+function groupByFailure(failed: readonly FailedTrial[]): FailedTrial[][] {
+  const kinds: FailedTrial[][] = [];
   for (const trial of failed) {
-    const kind = kinds.find(([first]) => trial.failures.some((failure) => failsAlike(first?.failures ?? [], failure)));
+    const kind = kinds.find(([first]) =>
+      trial.failures.some((failure) => hasSameFailure(first?.failures ?? [], failure)),
+    );
     if (kind === undefined) kinds.push([trial]);
     else kind.push(trial);
   }
   return kinds;
 }
 
-async function reduce(
+async function shrinkAndSave(
   plan: SearchPlan,
   run: RunTrial,
-  { trial, failures }: Failed,
+  { trial, failures }: FailedTrial,
   failure: Failure,
 ): Promise<Omit<Finding, 'key' | 'alike'>> {
   // Candidates run side by side, so the last one to fail need not be the one that is kept.
@@ -197,17 +199,17 @@ export class Tallies {
 
   /** Faults that took effect, by kind. */
   get faults(): Counts {
-    return sorted(this.#faults);
+    return sortedByName(this.#faults);
   }
 
   /** Trials in which a check had something to judge, by id. */
   get judged(): Counts {
-    return sorted(this.#judged);
+    return sortedByName(this.#judged);
   }
 
   /** Trials in which a check was violated, by id; `exception`, `start` and `hang` among them. */
   get violated(): Counts {
-    return sorted(this.#violated);
+    return sortedByName(this.#violated);
   }
 }
 
@@ -215,6 +217,6 @@ function increment(counts: Map<string, number>, name: string, by: number): void 
   counts.set(name, (counts.get(name) ?? 0) + by);
 }
 
-function sorted(counts: Counts): Counts {
+function sortedByName(counts: Counts): Counts {
   return new Map([...counts].sort(([a], [b]) => byName(a, b)));
 }

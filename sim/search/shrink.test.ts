@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { parts, type Reducer, shrink, smallerNumbers } from './shrink.ts';
+import { chunkRemovals, type Reducer, shrink, smallerNumbers } from './shrink.ts';
 
 /** A made-up failing input: it fails when it holds all `needed` items and its number is at least `least`. */
 interface Input {
@@ -12,7 +12,8 @@ const reducers: readonly Reducer<Input>[] = [
   {
     name: 'items',
     *steps(input) {
-      for (const [items, without] of parts(input.items)) yield { change: `${without}`, value: { ...input, items } };
+      for (const [items, without] of chunkRemovals(input.items))
+        yield { change: `${without}`, value: { ...input, items } };
     },
   },
   {

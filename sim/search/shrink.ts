@@ -46,7 +46,7 @@ export async function shrink<T>(
   fails: (candidate: T) => Promise<boolean>,
   { budget, jobs = 1 }: ShrinkLimits,
 ): Promise<Shrunk<T>> {
-  const test = once(identity, fails);
+  const test = memoizeTest(identity, fails);
   const tested = new Set([identity(value)]);
   const futile = new Set<string>();
   let smallest = value;
@@ -77,7 +77,7 @@ export async function shrink<T>(
 }
 
 /** Memoizes the test, so that values can be tested ahead of need and none runs twice. */
-function once<T>(
+function memoizeTest<T>(
   identity: (value: T) => string,
   fails: (candidate: T) => Promise<boolean>,
 ): (candidate: T) => Promise<boolean> {
@@ -95,7 +95,7 @@ function once<T>(
 }
 
 /** A list without a part of it, and that part: halves first, then quarters, down to single items. */
-export function* parts<T>(list: readonly T[]): Generator<readonly [fewer: T[], without: readonly T[]]> {
+export function* chunkRemovals<T>(list: readonly T[]): Generator<readonly [fewer: T[], without: readonly T[]]> {
   for (let size = list.length; size >= 1; size = size > 1 ? Math.ceil(size / 2) : 0) {
     for (let from = 0; from < list.length; from += size)
       yield [[...list.slice(0, from), ...list.slice(from + size)], list.slice(from, from + size)];

@@ -16,7 +16,7 @@ export class Tolerance {
   readonly #gone = new Set<string>();
   readonly #rotten = new Set<string>();
   readonly #damaged = new Set<string>();
-  readonly #mostDamaged: number;
+  readonly #maxDamaged: number;
   readonly #members: readonly string[];
   /** Members of the metadata group that may still lose their logs. */
   #logLossesLeft: number;
@@ -30,7 +30,7 @@ export class Tolerance {
     this.#replication = replication;
     this.#zoneOf = new Map(ids.slice(0, data.count).map((id, i) => [id, i % zones.length]));
     this.#standby = ids.slice(data.count);
-    this.#mostDamaged = allowance === 'nothing' ? 0 : writeQuorum - clusterCode(cluster).dataShards;
+    this.#maxDamaged = allowance === 'nothing' ? 0 : writeQuorum - clusterCode(cluster).dataShards;
     this.#members = Array.from({ length: metadata.count }, (_, i) => `metadata-${i + 1}`);
     // A member that lost its disk rejoins as a new one. Until then the others must be a majority.
     this.#logLossesLeft = (metadata.count - 1) >> 1;
@@ -54,19 +54,19 @@ export class Tolerance {
   }
 
   /** A node loses its disk and keeps running. False if that exceeds the tolerance. */
-  destroy(id: string): boolean {
-    return this.#damage(id, this.#allowance === 'no limit' && this.#rotten.size === 0);
+  tryDestroyDisk(id: string): boolean {
+    return this.#tryDamage(id, this.#allowance === 'no limit' && this.#rotten.size === 0);
   }
 
   /** Some blocks of a node are corrupted. Always limited, since no check knows which blocks they were. */
-  rot(id: string): boolean {
-    if (!this.#damage(id, false)) return false;
+  tryCorruptDisk(id: string): boolean {
+    if (!this.#tryDamage(id, false)) return false;
     this.#rotten.add(id);
     return true;
   }
 
   /** A member of the metadata group loses all or part of its log. If a majority does, the group stops answering. */
-  forget(): boolean {
+  tryLoseLog(): boolean {
     if (this.#logLossesLeft < 1) return this.#allowance === 'no limit';
     this.#logLossesLeft -= 1;
     return true;
@@ -76,23 +76,23 @@ export class Tolerance {
    * A blank machine replaces a member. If a majority is lost too, it cannot learn of the old group and bootstraps a new
    * one.
    */
-  replace(): boolean {
-    return this.#allowance === 'promise' && this.forget();
+  tryReplaceMember(): boolean {
+    return this.#allowance === 'promise' && this.tryLoseLog();
   }
 
   /** A node is lost permanently, with its data. */
-  lose(id: string): boolean {
-    if (this.#allowance !== 'promise' || !this.#mayLeave(id) || !this.destroy(id)) return false;
-    return this.#leave(id);
+  tryLoseNode(id: string): boolean {
+    if (this.#allowance !== 'promise' || !this.#mayLeave(id) || !this.tryDestroyDisk(id)) return false;
+    return this.#markGone(id);
   }
 
   /** A node is drained and leaves. */
-  drain(id: string): boolean {
-    return this.#mayLeave(id) && this.#leave(id);
+  tryDrain(id: string): boolean {
+    return this.#mayLeave(id) && this.#markGone(id);
   }
 
-  #damage(id: string, unlimited: boolean): boolean {
-    if (!this.#damaged.has(id) && !unlimited && this.#damaged.size >= this.#mostDamaged) return false;
+  #tryDamage(id: string, unlimited: boolean): boolean {
+    if (!this.#damaged.has(id) && !unlimited && this.#damaged.size >= this.#maxDamaged) return false;
     this.#damaged.add(id);
     return true;
   }
@@ -103,7 +103,7 @@ export class Tolerance {
     return this.#leavesLeft > 0 && neighbours.length > 0 && this.dataNodes.length > this.#replication;
   }
 
-  #leave(id: string): boolean {
+  #markGone(id: string): boolean {
     this.#leavesLeft -= 1;
     this.#gone.add(id);
     return true;
@@ -117,35 +117,35 @@ export function withinTolerance(input: ScenarioInput): boolean {
   const { cluster, faults } = parsed.data;
   const tolerance = new Tolerance(cluster, 'promise');
   return faults.every(({ kind, target, duration }) => {
-    const taken = take(tolerance, kind, duration === undefined);
-    if (taken === undefined) return true;
+    const charge = chargeFor(tolerance, kind, duration === undefined);
+    if (charge === undefined) return true;
     const targets: readonly unknown[] = Array.isArray(target) ? target : [target];
-    return targets.every((id) => typeof id === 'string' && taken(id));
+    return targets.every((id) => typeof id === 'string' && charge(id));
   });
 }
 
 /** Charges a fault against the tolerance; undefined if it costs nothing. */
-function take(tolerance: Tolerance, kind: string, isPermanent: boolean): ((id: string) => boolean) | undefined {
+function chargeFor(tolerance: Tolerance, kind: string, isPermanent: boolean): ((id: string) => boolean) | undefined {
   const isData = (id: string) => tolerance.dataNodes.includes(id);
   const isMember = (id: string) => tolerance.members.includes(id);
   switch (kind) {
     case 'crash':
-      return isPermanent ? (id) => isData(id) && tolerance.lose(id) : undefined;
+      return isPermanent ? (id) => isData(id) && tolerance.tryLoseNode(id) : undefined;
     case 'drain':
     case 'leave':
-      return (id) => isData(id) && tolerance.drain(id);
+      return (id) => isData(id) && tolerance.tryDrain(id);
     case 'replace-machine':
-      return (id) => (isMember(id) ? tolerance.replace() : isData(id) && tolerance.destroy(id));
+      return (id) => (isMember(id) ? tolerance.tryReplaceMember() : isData(id) && tolerance.tryDestroyDisk(id));
     case 'wipe-disk':
     case 'foreign-disk':
-      return (id) => (isMember(id) ? tolerance.forget() : isData(id) && tolerance.destroy(id));
+      return (id) => (isMember(id) ? tolerance.tryLoseLog() : isData(id) && tolerance.tryDestroyDisk(id));
     case 'bit-rot':
     case 'misdirected-write':
-      return (id) => (isMember(id) ? tolerance.forget() : isData(id) && tolerance.rot(id));
+      return (id) => (isMember(id) ? tolerance.tryLoseLog() : isData(id) && tolerance.tryCorruptDisk(id));
     case 'roll-back-disk':
-      return (id) => (id === 'role:metadata' ? !isPermanent : isData(id) && tolerance.destroy(id));
+      return (id) => (id === 'role:metadata' ? !isPermanent : isData(id) && tolerance.tryDestroyDisk(id));
     case 'lying-sync':
-      return (id) => isData(id) && tolerance.rot(id);
+      return (id) => isData(id) && tolerance.tryCorruptDisk(id);
     default:
       return undefined;
   }

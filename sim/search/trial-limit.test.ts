@@ -9,7 +9,7 @@ function hangsAfterS(share: number): number {
     vi.advanceTimersByTime(1_000);
     if (limit.signal.aborted) return second;
   }
-  limit.lift();
+  limit.cancel();
   return 0;
 }
 
@@ -28,7 +28,7 @@ describe('the limit of a trial', () => {
 
   it('does not fire after it is lifted', () => {
     const limit = new TrialLimit(60_000, () => Date.now());
-    limit.lift();
+    limit.cancel();
     vi.advanceTimersByTime(600_000);
     expect(limit.signal.aborted).toBe(false);
   });

@@ -13,25 +13,25 @@ function processorMs(): number {
  * machine does not count against the store.
  */
 export class TrialLimit {
-  readonly #passed = new AbortController();
+  readonly #expired = new AbortController();
   readonly #timer: NodeJS.Timeout;
 
-  /** @param workedMs - Processor time of this process, over all threads. */
-  constructor(limitMs: number, workedMs: () => number = processorMs) {
-    const startMs = workedMs();
+  /** @param readProcessorMs - Processor time of this process, over all threads. */
+  constructor(limitMs: number, readProcessorMs: () => number = processorMs) {
+    const startMs = readProcessorMs();
     let rounds = 0;
     this.#timer = setInterval(() => {
       rounds += 1;
-      if (workedMs() - startMs >= limitMs / 2 || rounds === MAX_ROUNDS) this.#passed.abort();
+      if (readProcessorMs() - startMs >= limitMs / 2 || rounds === MAX_ROUNDS) this.#expired.abort();
     }, limitMs);
   }
 
   /** Aborted when the trial is taken to hang. */
   get signal(): AbortSignal {
-    return this.#passed.signal;
+    return this.#expired.signal;
   }
 
-  lift(): void {
+  cancel(): void {
     clearInterval(this.#timer);
   }
 }

@@ -91,7 +91,7 @@ export class WatchedKeys {
     if (this.#hot.size >= this.#choice.hottest) return undefined;
     this.#unwatched += 1;
     if (history === undefined) this.#counts.add(key);
-    const operations = history === undefined ? this.#counts.guaranteed(key) : ++history.unsampledOperations;
+    const operations = history === undefined ? this.#counts.minWeightOf(key) : ++history.unsampledOperations;
     if (operations < HOT_SHARE * Math.max(MIN_COUNT, this.#unwatched)) return undefined;
     const watch = new KeyWatch(key, this.#listener, undefined, { kind: 'anything', generation: 0 }, nowMs);
     this.#hot.set(key, watch);

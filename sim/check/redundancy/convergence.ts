@@ -82,10 +82,10 @@ export class ConvergenceCheck extends Check {
         { timeMs: this.#wholeSinceMs, event: 'replica' },
       );
     } else {
-      const some = this.#truth.notWhole(5).join(', ');
+      const some = this.#truth.degradedPartitions(5).join(', ');
       this.tally.fail(
         `${this.#truth.underReplicated} partitions lack replicas ${seconds(nowMs - lastMs)} after the last fault and the end of traffic (${some} …); ${seconds(this.#graceMs)} are accepted (convergeWithin)`,
-        { timeMs: dueMs, key: `partition ${this.#truth.notWhole(1).join()}`, event: 'replica' },
+        { timeMs: dueMs, key: `partition ${this.#truth.degradedPartitions(1).join()}`, event: 'replica' },
       );
     }
   }

@@ -6,9 +6,9 @@ import type { Mutant } from '../../mutants/mutant.ts';
 import { MUTANTS } from '../../mutants/mutants.ts';
 import { mutantProgram } from '../../mutants/mutate.ts';
 import { type HuntLimits, hunt, TRIAL_LIMIT_MS } from '../../search/mutation/hunt.ts';
-import { Ledger } from '../../search/mutation/ledger.ts';
+import { HuntCache } from '../../search/mutation/hunt-cache.ts';
 import { MutantProcess } from '../../search/mutation/mutant-process.ts';
-import { type Row, tableOf, writeTable } from '../../search/mutation/report.ts';
+import { formatResultTable, type Row, writeTable } from '../../search/mutation/report.ts';
 import { setExitCode } from '../failure.ts';
 import { parseNames, parseTime, parseTrials, parseWhole, requireKnown } from '../options.ts';
 
@@ -44,7 +44,7 @@ export function mutantsCommand(): Command {
       const chosen = MUTANTS.filter(({ id }) => only?.includes(id) ?? true);
       const rows = await huntAll(root, chosen, limits, { fresh, quiet });
       printTable(rows, trials);
-      if (write) await writeTable(join(root, README), tableOf(rows, limits));
+      if (write) await writeTable(join(root, README), formatResultTable(rows, limits));
       setExitCode({ hasSurvivingMutant: rows.some(({ hunt: { violated } }) => violated.length === 0) });
     });
 }
@@ -55,7 +55,7 @@ async function huntAll(
   limits: HuntLimits,
   options: { readonly fresh: true | undefined; readonly quiet: true | undefined },
 ): Promise<Row[]> {
-  const ledger = await Ledger.open(root, join(root, LEDGER), options.fresh === true);
+  const ledger = await HuntCache.open(root, join(root, LEDGER), options.fresh === true);
   const program = await mutantProgram(root);
   const healthy = new MutantProcess(root, program.script, TRIAL_LIMIT_MS);
   const rows: Row[] = [];
@@ -63,7 +63,7 @@ async function huntAll(
     for (const mutant of mutants) {
       const known = await ledger.find(mutant, limits);
       const result = known ?? (await hunt(root, healthy, mutant, limits));
-      if (known === undefined) await ledger.note(mutant, limits, result);
+      if (known === undefined) await ledger.save(mutant, limits, result);
       rows.push({ mutant, hunt: result });
       if (!options.quiet)
         process.stderr.write(`mutants: ${rows.length}/${mutants.length} ${mutant.id}: ${describeHunt(result)}\n`);

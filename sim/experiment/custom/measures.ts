@@ -2,7 +2,7 @@ import { completed, parseOptions } from '../../algorithms/algorithm.ts';
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import { Tally, type Witness } from '../../check/check.ts';
 import type { NodeId } from '../../host.ts';
-import { roundGap } from '../../record/round.ts';
+import { roundNullable } from '../../record/round.ts';
 import type { CheckResult, Figure, RunRecord } from '../../record/schema.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { TrialScenario } from '../scenario.ts';
@@ -76,7 +76,7 @@ function figureOf(definition: CustomFigure, given: unknown, context: TrialContex
     onEvent: (event, node, nowMs) => watch.run('onEvent', () => inner.onEvent?.(event, node, nowMs)),
     finish(record) {
       const value = watch.run('value', () => inner.value(record));
-      if (value === null || Number.isFinite(value)) return { label, unit, better, value: roundGap(value) };
+      if (value === null || Number.isFinite(value)) return { label, unit, better, value: roundNullable(value) };
       throw watch.failure('value', `returned ${shown(value)}; accepted: a finite number, or null without a sample`);
     },
   };

@@ -4,7 +4,7 @@ import { mapValues } from '../../collections.ts';
 import { forcedSpreadIn } from '../../record/causes/forced-spread.ts';
 import { crowdingBetween } from '../../record/cluster/crowding.ts';
 import { LONG_RUN_FIGURES } from '../../record/long-run-figures.ts';
-import { type Reading, sampled } from '../../record/reading.ts';
+import { exactOrAbsent, type Reading } from '../../record/reading.ts';
 import { roundTime, roundValue } from '../../record/round.ts';
 import type { CheckResult, Figure, LongRunRecord, RunRecord } from '../../record/schema.ts';
 import type { Kernel } from '../../simulator/kernel/kernel.ts';
@@ -129,7 +129,7 @@ export function playLongTrial(trial: Trial, plan: TrafficPlan, watcher: LongRunW
 }
 
 function readingIn(window: RunRecord['figures'], name: string): Reading {
-  return sampled(window[name]?.value, window[name]?.why ?? 'nothing was measured');
+  return exactOrAbsent(window[name]?.value, window[name]?.why ?? 'nothing was measured');
 }
 
 /** Names Ceph's rule where it has kept an outage of a log from being repaired. */

@@ -73,7 +73,9 @@ export class Observation implements KernelObserver {
   readonly #membership: MembershipBytes;
   readonly #checker: Checker;
   readonly #reports = new LeaderReports((node, event) => this.#onStoreEvent(node, event));
-  readonly #downClients = new DownClients((id, requests) => this.#recorder?.lostByClient(id, requests, this.#nowMs()));
+  readonly #downClients = new DownClients((id, requests) =>
+    this.#recorder?.onLostByClient(id, requests, this.#nowMs()),
+  );
   #recorder: Recorder | undefined;
   #faults: FaultInjector | undefined;
   #custom: CustomMeasures | undefined;
@@ -162,7 +164,7 @@ export class Observation implements KernelObserver {
 
   /** Records the end of an operation of a named load. */
   onLoadOperation(load: string, ended: EndedOperation): void {
-    if (this.#stage === 'recording') this.#recorder?.loadOperation(load, ended, this.#nowMs());
+    if (this.#stage === 'recording') this.#recorder?.onLoadOperation(load, ended, this.#nowMs());
   }
 
   /** From now on, `originMs` of the kernel and 0 of the scenario, everything is recorded. */

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { writeWhole } from '../../files.ts';
 import { hasComparison, readComparison } from '../../record/comparison-file.ts';
 import type { Comparison, RunRecord } from '../../record/schema.ts';
-import { dealt } from '../../record/shard.ts';
+import { trialsOfShard } from '../../record/shard.ts';
 import { UserError } from '../user-error.ts';
 import { StagedFolder } from './staged-folder.ts';
 import { nothingMeasured, reportOf } from './trial-report.ts';
@@ -136,7 +136,7 @@ function refuseOtherRun(first: Part, part: Part): void {
 }
 
 function refuseGaps({ folder, comparison, shard }: Part): void {
-  const gap = dealt(planned(comparison), shard).find(
+  const gap = trialsOfShard(planned(comparison), shard).find(
     ({ variant, seed }) => !comparison.trials.some((trial) => trial.variant === variant && trial.seed === seed),
   );
   if (gap !== undefined)

@@ -6,7 +6,7 @@ import { version } from '../../installation.ts';
 import { readOwnRecord } from '../../record/read.ts';
 import type { Comparison, RunRecord } from '../../record/schema.ts';
 import { RECORD_VERSION } from '../../record/schema.ts';
-import { dealt } from '../../record/shard.ts';
+import { trialsOfShard } from '../../record/shard.ts';
 import { hasCustomAlgorithms } from '../custom/parts.ts';
 import { resolveVariant } from '../load.ts';
 import { UserError } from '../user-error.ts';
@@ -115,7 +115,9 @@ export async function runBatch(plan: BatchPlan, progress: BatchProgress, interru
       const open = plannedTrials(plan, round).filter(
         ({ variant, seed }) => !tasks.some((task) => task.variant === variant && task.seed === seed),
       );
-      const added = (shard === undefined ? open : dealt(open, shard)).map((trial) => taskOf(plan, trial, place));
+      const added = (shard === undefined ? open : trialsOfShard(open, shard)).map((trial) =>
+        taskOf(plan, trial, place),
+      );
       tasks.push(...added);
       progress.onStart(tasks.length, plan.nextRound !== undefined);
       const earlier = fresh.length;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { OperationEvent } from '../operations.ts';
-import { blameOf, type Setback } from './blame.ts';
+import { type BadAttempt, blameOf } from './blame.ts';
 
 const operation = (latencyMs: number, error = '', metadataMs = 0): OperationEvent => ({
   kind: 'operation',
@@ -19,7 +19,7 @@ const operation = (latencyMs: number, error = '', metadataMs = 0): OperationEven
   error,
 });
 
-const at = (node: string, how: Setback['how'], fromMs: number, toMs: number): Setback => ({
+const at = (node: string, how: BadAttempt['how'], fromMs: number, toMs: number): BadAttempt => ({
   role: node.startsWith('data') ? 'data' : 'gateway',
   how,
   node,
@@ -27,7 +27,7 @@ const at = (node: string, how: Setback['how'], fromMs: number, toMs: number): Se
   toMs,
 });
 
-it.each<[string, OperationEvent, Setback[], string]>([
+it.each<[string, OperationEvent, BadAttempt[], string]>([
   [
     'the node that timed out, not the one that served',
     operation(1_050),

@@ -3,7 +3,7 @@ import type { OperationEvent } from '../operations.ts';
 import type { HarmCause } from '../schema.ts';
 
 /** An attempt at a data node or a gateway that was slow or failed. */
-export interface Setback {
+export interface BadAttempt {
   readonly role: 'data' | 'gateway';
   readonly how: 'slow' | 'timeout' | 'error';
   readonly node: NodeId;
@@ -17,7 +17,7 @@ export interface Blame extends Pick<HarmCause, 'role' | 'how'> {
 }
 
 /** A step explains an operation's latency if it took at least this share of it. */
-const MIN_SHARE = 1 / 3;
+const MIN_LATENCY_SHARE = 1 / 3;
 const METADATA_ERRORS = ['metadata-unavailable', 'commit-unanswered', 'unanswered', 'no-map'];
 const REFUSALS = new Map<string, Blame>([
   ['overloaded', { role: 'gateway', how: 'overloaded', node: '' }],
@@ -28,14 +28,14 @@ const REFUSALS = new Map<string, Blame>([
 /**
  * The step at which an operation was lost, or that took most of its time.
  *
- * @param setbacks - Those of its key that began and ended while it was open, in the order of their ends.
+ * @param attempts - Those of its key that began and ended while it was open, in the order of their ends.
  */
-export function blameOf(operation: OperationEvent, setbacks: readonly Setback[]): Blame {
+export function blameOf(operation: OperationEvent, attempts: readonly BadAttempt[]): Blame {
   const { status, error } = operation;
   const isLate = status === 'ok' || error === 'timeout' || METADATA_ERRORS.includes(error);
-  const longest = isLate ? longestStep(operation, setbacks) : undefined;
+  const longest = isLate ? longestStep(operation, attempts) : undefined;
   if (longest !== undefined) return { ...longest, how: status === 'ok' ? 'slow' : 'timeout' };
-  const failure = setbacks.findLast(({ how }) => how !== 'slow');
+  const failure = attempts.findLast(({ how }) => how !== 'slow');
   if (METADATA_ERRORS.includes(error)) return { role: 'metadata', how: 'timeout', node: '' };
   const refusal = REFUSALS.get(error);
   if (failure === undefined) return refusal ?? { role: 'none', how: isLate ? 'slow' : 'error', node: '' };
@@ -45,27 +45,27 @@ export function blameOf(operation: OperationEvent, setbacks: readonly Setback[])
   return isPassedOn ? { ...failure, how: refusal.how } : refusal;
 }
 
-function longestStep(operation: OperationEvent, setbacks: readonly Setback[]): Omit<Blame, 'how'> | undefined {
+function longestStep(operation: OperationEvent, attempts: readonly BadAttempt[]): Omit<Blame, 'how'> | undefined {
   const { latencyMs, metadataMs = 0, gatewayMs = 0, slowestGateway = '' } = operation;
-  const attemptsMs = coveredMs(setbacks);
+  const attemptsMs = coveredMs(attempts);
   // A gateway's answer includes its wait for data nodes.
-  const ownMs = gatewayMs - coveredMs(setbacks.filter(({ role }) => role === 'data'));
+  const ownMs = gatewayMs - coveredMs(attempts.filter(({ role }) => role === 'data'));
   const mostMs = Math.max(attemptsMs, metadataMs, ownMs);
-  if (mostMs < MIN_SHARE * latencyMs) return undefined;
+  if (mostMs < MIN_LATENCY_SHARE * latencyMs) return undefined;
   if (mostMs === metadataMs) return { role: 'metadata', node: '' };
   if (mostMs === ownMs) return { role: 'gateway', node: slowestGateway };
-  return setbacks.reduce((a, b) => (lasted(a) >= lasted(b) ? a : b));
+  return attempts.reduce((a, b) => (durationOf(a) >= durationOf(b) ? a : b));
 }
 
-function lasted({ fromMs, toMs }: Setback): number {
+function durationOf({ fromMs, toMs }: BadAttempt): number {
   return toMs - fromMs;
 }
 
 /** Attempts may run side by side, so their times cannot be added. */
-function coveredMs(setbacks: readonly Setback[]): number {
+function coveredMs(attempts: readonly BadAttempt[]): number {
   let covered = 0;
   let earliestMs = Number.POSITIVE_INFINITY;
-  for (const { fromMs, toMs } of setbacks.toReversed()) {
+  for (const { fromMs, toMs } of attempts.toReversed()) {
     covered += Math.max(0, Math.min(toMs, earliestMs) - fromMs);
     earliestMs = Math.min(earliestMs, fromMs);
   }

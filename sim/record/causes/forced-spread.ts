@@ -14,7 +14,7 @@ export function forcedSpreadIn({ nodes, partitions, replication }: ClusterMap): 
   const members = nodes.filter(({ membership }) => membership === 'active' || membership === 'joining');
   const level = DOMAIN_LEVELS.find((each) => groupBy(members, (node) => node[each]).size > 1);
   if (level === undefined || replication === 1) return undefined;
-  const domains = sharesOf(level, members, partitions);
+  const domains = domainShares(level, members, partitions);
   const least = domains.map(({ size }) =>
     Math.min(size, level === 'zone' ? Math.floor(replication / domains.length) : Number(domains.length <= replication)),
   );
@@ -34,7 +34,7 @@ export function forcedSpreadIn({ nodes, partitions, replication }: ClusterMap): 
   return { level, replicas, domain, weightShare: roundValue(weightShare), replicaShare: roundValue(replicaShare) };
 }
 
-function sharesOf(level: DomainLevel, members: readonly MapNode[], partitions: ClusterMap['partitions']) {
+function domainShares(level: DomainLevel, members: readonly MapNode[], partitions: ClusterMap['partitions']) {
   const held = new Map<string, number>();
   for (const { replicas } of partitions) for (const id of replicas) held.set(id, (held.get(id) ?? 0) + 1);
   const weightOf = (some: readonly MapNode[]) => sumSimple(some.map(({ weight }) => weight));

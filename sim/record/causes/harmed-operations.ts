@@ -4,23 +4,23 @@ import type { ExplainingEvent } from '../../store/interventions.ts';
 import type { Buckets } from '../buckets.ts';
 import type { OperationEvent } from '../operations.ts';
 import { type HarmCause, type Harmed, isLatency, type RunRecord } from '../schema.ts';
-import { type Blame, blameOf, type Setback } from './blame.ts';
-import { Tally } from './tally.ts';
+import { type BadAttempt, type Blame, blameOf } from './blame.ts';
+import { CountsByNode } from './counts-by-node.ts';
 
-const LOST = 'availability';
+const AVAILABILITY = 'availability';
 /** Shorter attempts explain no time-out. */
 const LONG_ATTEMPT_MS = 250;
 /** An attempt is remembered from this share of the strictest limit on: several may add up. */
 const LONG_SHARE_OF_LIMIT = 1 / 8;
 /** These bound the memory of setbacks. */
 const MAX_KEYS = 10_000;
-const MAX_PER_KEY = 32;
+const MAX_ATTEMPTS_PER_KEY = 32;
 const MAX_CAUSES = 4;
 const SPAN_SHARE = 0.9;
 /** Absorbs the rounding of times that were computed from latencies. */
 const SLACK_MS = 1e-6;
 
-interface Limit {
+interface LatencyLimit {
   readonly figure: string;
   /** '' for all loads. */
   readonly load: string;
@@ -29,7 +29,7 @@ interface Limit {
 }
 
 interface CauseCount extends Pick<HarmCause, 'role' | 'how'> {
-  readonly tally: Tally;
+  readonly tally: CountsByNode;
   readonly byBucket: number[];
 }
 
@@ -39,11 +39,11 @@ interface CauseCount extends Pick<HarmCause, 'role' | 'how'> {
  */
 export class HarmedOperations {
   readonly #buckets: Buckets;
-  readonly #limits: readonly Limit[];
+  readonly #limits: readonly LatencyLimit[];
   readonly #strictestMs: number;
   readonly #longMs: number;
-  #setbacks = new Map<string, Setback[]>();
-  #olderSetbacks = new Map<string, Setback[]>();
+  #badAttempts = new Map<string, BadAttempt[]>();
+  #olderBadAttempts = new Map<string, BadAttempt[]>();
   /** By figure, then by cause. */
   readonly #counts = new Map<string, Map<string, CauseCount>>();
   /** The operation that ended last, if it was harmed: the name of its load arrives next. */
@@ -66,12 +66,12 @@ export class HarmedOperations {
     const { key = '', backend, outcome, latencyMs } = event;
     const how = outcome === 'failed' ? 'error' : outcome === 'timeout' ? 'timeout' : 'slow';
     if (how === 'slow' && latencyMs < this.#longMs) return;
-    this.#remember(key, { role: 'data', how, node: backend, fromMs: nowMs - latencyMs, toMs: nowMs });
+    this.#rememberAttempt(key, { role: 'data', how, node: backend, fromMs: nowMs - latencyMs, toMs: nowMs });
   }
 
   onGatewaySilent(event: Extract<ExplainingEvent, { kind: 'gateway-silent' }>, nowMs: number): void {
     const how = event.isTimeout ? 'timeout' : 'error';
-    this.#remember(event.key, {
+    this.#rememberAttempt(event.key, {
       role: 'gateway',
       how,
       node: event.gateway,
@@ -85,8 +85,8 @@ export class HarmedOperations {
     this.#last = undefined;
     if (!isMeasured || (event.status === 'ok' && event.latencyMs <= this.#strictestMs)) return;
     const calledMs = nowMs - event.latencyMs;
-    const setbacks = this.#setbacksOf(event.key).filter(({ fromMs }) => fromMs >= calledMs - SLACK_MS);
-    this.#last = { event, blame: blameOf(event, setbacks), calledMs };
+    const attempts = this.#badAttemptsOf(event.key).filter(({ fromMs }) => fromMs >= calledMs - SLACK_MS);
+    this.#last = { event, blame: blameOf(event, attempts), calledMs };
     this.onLoad('');
   }
 
@@ -94,15 +94,16 @@ export class HarmedOperations {
   onLoad(load: string): void {
     if (this.#last === undefined) return;
     const { event, blame, calledMs } = this.#last;
-    if (event.status !== 'ok') return this.#add(load === '' ? LOST : `${load}.${LOST}`, blame, calledMs);
+    if (event.status !== 'ok')
+      return this.#countHarm(load === '' ? AVAILABILITY : `${load}.${AVAILABILITY}`, blame, calledMs);
     for (const limit of this.#limits)
       if (limit.load === load && event.latencyMs > limit.maxMs && (limit.op === 'all' || limit.op === event.op))
-        this.#add(limit.figure, blame, calledMs);
+        this.#countHarm(limit.figure, blame, calledMs);
   }
 
   /** These requests were open in a client when it ended, or fell to it while it was down. */
   onClientDown(client: NodeId, requests: number, nowMs: number): void {
-    this.#add(LOST, { role: 'client', how: 'down', node: client }, nowMs, requests);
+    this.#countHarm(AVAILABILITY, { role: 'client', how: 'down', node: client }, nowMs, requests);
   }
 
   finish(): Harmed[] {
@@ -122,21 +123,21 @@ export class HarmedOperations {
     });
   }
 
-  #setbacksOf(key: string): Setback[] {
-    return this.#setbacks.get(key) ?? this.#olderSetbacks.get(key) ?? [];
+  #badAttemptsOf(key: string): BadAttempt[] {
+    return this.#badAttempts.get(key) ?? this.#olderBadAttempts.get(key) ?? [];
   }
 
-  #remember(key: string, setback: Setback): void {
-    const setbacks = this.#setbacksOf(key);
-    if (setbacks.push(setback) > MAX_PER_KEY) setbacks.shift();
-    if (this.#setbacks.set(key, setbacks).size < MAX_KEYS) return;
-    this.#olderSetbacks = this.#setbacks;
-    this.#setbacks = new Map();
+  #rememberAttempt(key: string, attempt: BadAttempt): void {
+    const attempts = this.#badAttemptsOf(key);
+    if (attempts.push(attempt) > MAX_ATTEMPTS_PER_KEY) attempts.shift();
+    if (this.#badAttempts.set(key, attempts).size < MAX_KEYS) return;
+    this.#olderBadAttempts = this.#badAttempts;
+    this.#badAttempts = new Map();
   }
 
-  #add(figure: string, { role, how, node }: Blame, atMs: number, requests = 1): void {
+  #countHarm(figure: string, { role, how, node }: Blame, atMs: number, requests = 1): void {
     const byCause = this.#counts.get(figure) ?? new Map<string, CauseCount>();
-    const cause = byCause.get(role + how) ?? { role, how, tally: new Tally(), byBucket: this.#buckets.zeros() };
+    const cause = byCause.get(role + how) ?? { role, how, tally: new CountsByNode(), byBucket: this.#buckets.zeros() };
     this.#counts.set(figure, byCause.set(role + how, cause));
     cause.tally.add(node, requests);
     const bucket = this.#buckets.at(atMs);

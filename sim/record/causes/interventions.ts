@@ -2,16 +2,19 @@ import type { NodeId } from '../../host.ts';
 import type { Intervention } from '../../store/interventions.ts';
 import { roundTime } from '../round.ts';
 import type { InterventionRecord } from '../schema.ts';
-import { Tally } from './tally.ts';
+import { CountsByNode } from './counts-by-node.ts';
 
-const OF_PASSIVE_HEALTH: readonly Intervention[] = ['passive-health', 'tried-anyway', 'all-out', 'error-ignored'];
+const PASSIVE_HEALTH_KINDS: readonly Intervention[] = ['passive-health', 'tried-anyway', 'all-out', 'error-ignored'];
 
 /** Counts the store's interventions by kind. */
 export class Interventions {
-  readonly #byKind = new Map<Intervention, { readonly tally: Tally; readonly firstMs: number; lastMs: number }>();
+  readonly #byKind = new Map<
+    Intervention,
+    { readonly tally: CountsByNode; readonly firstMs: number; lastMs: number }
+  >();
 
   add(kind: Intervention, node: NodeId, nowMs: number): void {
-    const found = this.#byKind.get(kind) ?? { tally: new Tally(), firstMs: nowMs, lastMs: nowMs };
+    const found = this.#byKind.get(kind) ?? { tally: new CountsByNode(), firstMs: nowMs, lastMs: nowMs };
     this.#byKind.set(kind, found);
     found.tally.add(node);
     found.lastMs = nowMs;
@@ -24,7 +27,7 @@ export class Interventions {
       firstMs: roundTime(firstMs),
       lastMs: roundTime(lastMs),
       ...tally.nodes(),
-      ...(isPassiveHealthConfigured && OF_PASSIVE_HEALTH.includes(kind) && { isConfigured: true as const }),
+      ...(isPassiveHealthConfigured && PASSIVE_HEALTH_KINDS.includes(kind) && { isConfigured: true as const }),
     }));
   }
 }

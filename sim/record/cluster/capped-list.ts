@@ -2,15 +2,15 @@
 export class CappedList<T> {
   readonly entries: T[] = [];
   omitted = 0;
-  readonly #most: number;
+  readonly #capacity: number;
 
-  constructor(most: number) {
-    this.#most = most;
+  constructor(capacity: number) {
+    this.#capacity = capacity;
   }
 
   /** Returns whether the entry is kept. */
   add(entry: T, isExempt = false): boolean {
-    const isKept = isExempt || this.entries.length < this.#most;
+    const isKept = isExempt || this.entries.length < this.#capacity;
     if (isKept) this.entries.push(entry);
     else this.omitted++;
     return isKept;

@@ -118,7 +118,7 @@ export class ClusterHistory {
       case 'copied': {
         // Blocks that were on their way still arrive after a transfer is cancelled.
         const transfer = this.#transfers.get(event.transferId) ?? this.#timeline.begin({ ...event, to: id }, nowMs);
-        this.#timeline.carry(transfer, event.sizeBytes, nowMs);
+        this.#timeline.addBytes(transfer, event.sizeBytes, nowMs);
         this.lateRace.onTransfer(transfer, !this.#transfers.has(event.transferId), nowMs);
         return this.#ledger.copied(event, id, nowMs);
       }
@@ -133,13 +133,13 @@ export class ClusterHistory {
       }
       case 'decision':
         this.wasThrottled ||= event.by === 'throttle';
-        return this.#decide(event, nowMs);
+        return this.#addDecision(event, nowMs);
       case 'election':
-        return this.#elected(event.term, event.leader, nowMs);
+        return this.#onElection(event.term, event.leader, nowMs);
       default:
         return;
     }
-    this.#durability.note(nowMs);
+    this.#durability.update(nowMs);
   }
 
   nodeState(id: NodeId, state: ProcessState, nowMs: number): void {
@@ -149,7 +149,7 @@ export class ClusterHistory {
     node.setProcess(state, nowMs);
     this.truth.setRunning(id, state === 'up');
     this.#timeline.setRunning(id, state === 'up', nowMs);
-    this.#durability.note(nowMs);
+    this.#durability.update(nowMs);
     const came = before === 'absent' ? 'joined' : 'came back';
     const verbs = { absent: 'went away', up: came, paused: 'was paused', down: 'went down' };
     this.changes.add({ node: id, atMs: nowMs, text: `${id} ${verbs[state]}` });
@@ -157,12 +157,12 @@ export class ClusterHistory {
 
   setCutOff(nodes: ReadonlySet<NodeId>, nowMs: number): void {
     this.truth.setCutOff(nodes);
-    this.#durability.note(nowMs);
+    this.#durability.update(nowMs);
   }
 
   diskDestroyed(id: NodeId, nowMs: number): void {
     this.truth.destroy(id);
-    this.#durability.note(nowMs);
+    this.#durability.update(nowMs);
   }
 
   startBucket(index: number): void {
@@ -194,17 +194,17 @@ export class ClusterHistory {
     ].filter((each) => each !== false);
   }
 
-  #elected(term: number, leader: NodeId, nowMs: number): void {
+  #onElection(term: number, leader: NodeId, nowMs: number): void {
     // The first leader is reported at time 0.
     if (nowMs > this.#run.warmupMs && nowMs < this.#run.durationMs) this.#elections++;
-    this.#decide(
+    this.#addDecision(
       { by: 'metadata', subject: `term ${term}`, chose: leader, why: 'elected leader', rejected: [] },
       nowMs,
     );
   }
 
   /** Answers to an operator are always kept. */
-  #decide(
+  #addDecision(
     { by, subject, chose, why, move, rejected }: Omit<Extract<StoreEvent, { kind: 'decision' }>, 'kind'>,
     nowMs: number,
   ): void {

@@ -10,11 +10,13 @@ import type { Crowding } from '../schema.ts';
 export function crowdingBetween(first: ClusterMap, last: ClusterMap): Crowding[] {
   if (first.partitions === last.partitions) return [];
   const { striped, parityShards } = codeIn(last);
-  const greatest = (sizes: readonly number[]) => sizes.reduce((a, b) => Math.max(a, b), 1);
+  const maxOf = (sizes: readonly number[]) => sizes.reduce((a, b) => Math.max(a, b), 1);
   return DOMAIN_LEVELS.flatMap((level) => {
-    const before = greatest(mostInOne(first, level));
-    const crowded = mostInOne(last, level).filter((most) => most > Math.max(before, striped ? parityShards : 0));
-    const most = greatest(crowded);
+    const before = maxOf(maxReplicasPerDomain(first, level));
+    const crowded = maxReplicasPerDomain(last, level).filter(
+      (most) => most > Math.max(before, striped ? parityShards : 0),
+    );
+    const most = maxOf(crowded);
     return crowded.length === 0
       ? []
       : { level, partitions: crowded.length, most, before, isFatal: most > parityShards };
@@ -22,7 +24,7 @@ export function crowdingBetween(first: ClusterMap, last: ClusterMap): Crowding[]
 }
 
 /** By partition. */
-function mostInOne({ nodes, partitions }: ClusterMap, level: DomainLevel): number[] {
+function maxReplicasPerDomain({ nodes, partitions }: ClusterMap, level: DomainLevel): number[] {
   const places = new Map(nodes.map((node) => [node.id, node]));
   return partitions.map(({ replicas }) => {
     const owners = replicas.flatMap((id) => places.get(id) ?? []);

@@ -52,23 +52,23 @@ export class Durability {
   }
 
   /** Replicas may have changed. */
-  note(nowMs: number): void {
+  update(nowMs: number): void {
     const inAxis = nowMs < this.#buckets.count * this.#buckets.widthMs;
     for (const level of LEVELS) {
-      const one = this.#levels[level];
+      const track = this.#levels[level];
       const partitions = this.#truth[level];
       if (inAxis) {
         const bucket = this.#buckets.at(nowMs);
-        one.series[bucket] = Math.max(one.series[bucket] ?? 0, partitions);
+        track.series[bucket] = Math.max(track.series[bucket] ?? 0, partitions);
       }
       if (partitions > 0) {
-        one.open ??= this.#openSpan(one, level === 'underReplicated' ? 'under-replicated' : level, nowMs);
-        one.open.peakPartitions = Math.max(one.open.peakPartitions, partitions);
-      } else if (one.open !== null) {
-        one.open.endMs = roundTime(nowMs);
-        one.closed = one.open;
-        one.open = null;
-        this.#closeSpan(one, nowMs);
+        track.open ??= this.#openSpan(track, level === 'underReplicated' ? 'under-replicated' : level, nowMs);
+        track.open.peakPartitions = Math.max(track.open.peakPartitions, partitions);
+      } else if (track.open !== null) {
+        track.open.endMs = roundTime(nowMs);
+        track.closed = track.open;
+        track.open = null;
+        this.#closeSpan(track, nowMs);
       }
     }
   }
@@ -84,7 +84,7 @@ export class Durability {
 
   /** Open spans count for as long as the cluster was observed. Call it once. */
   finish(observedUntilMs: number) {
-    for (const one of Object.values(this.#levels)) if (one.open !== null) this.#closeSpan(one, observedUntilMs);
+    for (const track of Object.values(this.#levels)) if (track.open !== null) this.#closeSpan(track, observedUntilMs);
     const { underReplicated, unavailable } = this.#levels;
     return {
       durability: { ...recordOf(LEVELS, (level) => this.#levels[level].series), spans: this.spans.entries },
@@ -103,27 +103,27 @@ export class Durability {
     };
   }
 
-  #openSpan(one: LevelTrack, level: Span['level'], nowMs: number): Span {
+  #openSpan(track: LevelTrack, level: Span['level'], nowMs: number): Span {
     // One partition recovered in the instant in which another fell behind: that is no break.
-    if (one.closed !== null && one.closedMs === nowMs) {
-      one.closed.endMs = null;
-      return one.closed;
+    if (track.closed !== null && track.closedMs === nowMs) {
+      track.closed.endMs = null;
+      return track.closed;
     }
-    one.openSinceMs = nowMs;
-    one.outlastsTraffic ||= nowMs >= this.#durationMs && this.#truth.hasOwnerOut;
+    track.openSinceMs = nowMs;
+    track.outlastsTraffic ||= nowMs >= this.#durationMs && this.#truth.hasUnreachableOwner;
     const span: Span = { level, startMs: roundTime(nowMs), endMs: null, peakPartitions: 0 };
     this.spans.add(span);
     return span;
   }
 
-  #closeSpan(one: LevelTrack, endMs: number): void {
-    const startMs = one.openSinceMs;
-    one.reducedMs += Math.max(0, Math.min(this.#durationMs, endMs) - Math.max(startMs, one.closedMs));
-    one.closedMs = endMs;
+  #closeSpan(track: LevelTrack, endMs: number): void {
+    const startMs = track.openSinceMs;
+    track.reducedMs += Math.max(0, Math.min(this.#durationMs, endMs) - Math.max(startMs, track.closedMs));
+    track.closedMs = endMs;
     // The last write can leave a replica behind after the traffic, without any fault.
-    const isLateWrite = one === this.#levels.underReplicated && one.openSinceMs >= this.#durationMs;
-    one.outlastsTraffic ||= !isLateWrite && endMs >= this.#durationMs;
-    one.longestInTrafficMs = Math.max(one.longestInTrafficMs, Math.min(this.#durationMs, endMs) - startMs);
-    one.longestMs = Math.max(one.longestMs ?? 0, endMs - startMs);
+    const isLateWrite = track === this.#levels.underReplicated && track.openSinceMs >= this.#durationMs;
+    track.outlastsTraffic ||= !isLateWrite && endMs >= this.#durationMs;
+    track.longestInTrafficMs = Math.max(track.longestInTrafficMs, Math.min(this.#durationMs, endMs) - startMs);
+    track.longestMs = Math.max(track.longestMs ?? 0, endMs - startMs);
   }
 }

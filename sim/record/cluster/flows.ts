@@ -12,13 +12,13 @@ const MAX_FLOWS = 2_000;
 export class Flows {
   readonly #flows = new Map<string, Flow>();
   /** Former owners, by partition. */
-  readonly #former = new Map<number, Set<NodeId>>();
+  readonly #formerOwners = new Map<number, Set<NodeId>>();
   #partitions: readonly PartitionEntry[] = [];
   #epoch = -1;
   #movedBackBytes = 0;
   /** Bytes that moves brought to each node, and took from it. */
-  readonly #received = new Map<NodeId, number>();
-  readonly #given = new Map<NodeId, number>();
+  readonly #receivedBytes = new Map<NodeId, number>();
+  readonly #givenBytes = new Map<NodeId, number>();
   /** By partition: bytes that arrived on each node, until the replica that they replace is removed. */
   readonly #arrived = new Map<number, Map<NodeId, number>>();
 
@@ -31,10 +31,10 @@ export class Flows {
       if (now === before || now === undefined) continue;
       const leaving = before.replicas.filter((node) => !now.replicas.includes(node));
       for (const node of leaving) {
-        const former = this.#former.get(partition) ?? new Set();
-        this.#former.set(partition, former.add(node));
+        const former = this.#formerOwners.get(partition) ?? new Set();
+        this.#formerOwners.set(partition, former.add(node));
       }
-      this.#leave(partition, leaving, before.readers ?? [], now.readers ?? []);
+      this.#countGivenBytes(partition, leaving, before.readers ?? [], now.readers ?? []);
     }
     this.#partitions = map.partitions;
   }
@@ -43,13 +43,18 @@ export class Flows {
    * Replicas that leave give away the bytes that arrived at their successors; a removed read replica, those that it
    * received.
    */
-  #leave(partition: number, leaving: readonly NodeId[], before: readonly NodeId[], readers: readonly NodeId[]): void {
+  #countGivenBytes(
+    partition: number,
+    leaving: readonly NodeId[],
+    before: readonly NodeId[],
+    readers: readonly NodeId[],
+  ): void {
     const arrived = this.#arrived.get(partition);
     if (arrived === undefined) return;
     for (const [node, bytes] of arrived) {
       if (readers.includes(node)) continue;
       const givers = before.includes(node) ? [node] : leaving;
-      for (const giver of givers) add(this.#given, giver, bytes / givers.length);
+      for (const giver of givers) addTo(this.#givenBytes, giver, bytes / givers.length);
       if (givers.length > 0) arrived.delete(node);
     }
   }
@@ -60,26 +65,26 @@ export class Flows {
     const flow = this.#flows.get(pair) ?? { cause, from, to, bytes: 0 };
     flow.bytes += sizeBytes;
     this.#flows.set(pair, flow);
-    add(this.#received, to, sizeBytes);
+    addTo(this.#receivedBytes, to, sizeBytes);
     const arrived = this.#arrived.get(partition) ?? new Map<NodeId, number>();
     this.#arrived.set(partition, arrived);
-    add(arrived, to, sizeBytes);
-    if (this.#former.get(partition)?.has(to) === true) this.#movedBackBytes += sizeBytes;
+    addTo(arrived, to, sizeBytes);
+    if (this.#formerOwners.get(partition)?.has(to) === true) this.#movedBackBytes += sizeBytes;
   }
 
   finish(): Pick<RunRecord['ledger'], 'flows' | 'movedBackBytes' | 'toAndFroBytes'> {
     const flows = [...this.#flows.values()].sort((a, b) => b.bytes - a.bytes).slice(0, MAX_FLOWS);
-    return { flows, movedBackBytes: this.#movedBackBytes, toAndFroBytes: Math.round(this.#toAndFro()) };
+    return { flows, movedBackBytes: this.#movedBackBytes, toAndFroBytes: Math.round(this.#toAndFroBytes()) };
   }
 
   /** Gross minus net movement. */
-  #toAndFro(): number {
+  #toAndFroBytes(): number {
     let bytes = 0;
-    for (const [node, received] of this.#received) bytes += Math.min(received, this.#given.get(node) ?? 0);
+    for (const [node, received] of this.#receivedBytes) bytes += Math.min(received, this.#givenBytes.get(node) ?? 0);
     return bytes;
   }
 }
 
-function add<Key>(sums: Map<Key, number>, key: Key, more: number): void {
+function addTo<Key>(sums: Map<Key, number>, key: Key, more: number): void {
   sums.set(key, (sums.get(key) ?? 0) + more);
 }

@@ -1,7 +1,7 @@
 import type { PartitionEntry } from '../../algorithms/cluster-map.ts';
 import { recordOf } from '../../collections.ts';
 import type { Buckets } from '../buckets.ts';
-import { roundGap } from '../round.ts';
+import { roundNullable } from '../round.ts';
 import type { RunRecord } from '../schema.ts';
 import { evenness } from './evenness.ts';
 import type { GaugeSource } from './gauges.ts';
@@ -68,7 +68,7 @@ export class Imbalance {
   }
 
   closeBucket(index: number, nowMs: number): void {
-    this.#series.storedPeakToMean[index] = roundGap(storedPeakToMean(this.#nodes, this.#gauges));
+    this.#series.storedPeakToMean[index] = roundNullable(storedPeakToMean(this.#nodes, this.#gauges));
     if (!this.#windowEnds.has(index + 1)) return;
     const from = this.#windowStart;
     const to = index + 1;
@@ -78,9 +78,9 @@ export class Imbalance {
     const requests = loads.reduce((sum, { load }) => sum + load, 0);
     const result = requests < MIN_REQUESTS_PER_NODE * loads.length ? null : evenness(loads);
     if (result === null) return;
-    for (const measure of MEASURES) this.#series[measure].fill(roundGap(result[measure]), from, to);
+    for (const measure of MEASURES) this.#series[measure].fill(roundNullable(result[measure]), from, to);
     const weights = loads.map(({ weight }) => weight);
-    this.#series.random.fill(roundGap(randomPeakToMean(requests, weights)), from, to);
+    this.#series.random.fill(roundNullable(randomPeakToMean(requests, weights)), from, to);
   }
 
   finish(): RunRecord['imbalance'] {

@@ -3,7 +3,7 @@ import type { NodeId } from '../../host.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { Buckets } from '../buckets.ts';
 import { BEFORE_A_RACE } from '../moves/late-race.ts';
-import { type Reading, soFar } from '../reading.ts';
+import { exactOrLowerBound, type Reading } from '../reading.ts';
 import { roundTime, roundValue } from '../round.ts';
 import { type LedgerEntry, MOVE_CAUSES, type MoveCause, type RunRecord } from '../schema.ts';
 import { CappedList } from './capped-list.ts';
@@ -56,12 +56,15 @@ export class Ledger {
     this.#flows.setMap(map);
     this.#imbalance = undefined;
     // Metadata announces the end of a move before the map that shows it.
-    for (const move of this.#justDone.splice(0)) if (move.entry.endMs === roundTime(nowMs)) this.#judge(move, nowMs);
+    for (const move of this.#justDone.splice(0))
+      if (move.entry.endMs === roundTime(nowMs)) this.#recordImbalanceChange(move, nowMs);
   }
 
-  repairBytesRead(whyMore: string | undefined, hasRaced: boolean): Reading {
+  repairBytesRead(lowerBoundReason: string | undefined, hasRaced: boolean): Reading {
     const { inTraffic, later } = this.#repairReads;
-    return hasRaced ? soFar(inTraffic, BEFORE_A_RACE) : soFar(inTraffic + later, whyMore);
+    return hasRaced
+      ? exactOrLowerBound(inTraffic, BEFORE_A_RACE)
+      : exactOrLowerBound(inTraffic + later, lowerBoundReason);
   }
 
   /** Body bytes arrived at node `to`. */
@@ -90,7 +93,7 @@ export class Ledger {
     entry.outcome = event.outcome;
     if (event.why !== '') entry.why = `${entry.why}; ${event.why}`;
     if (event.outcome !== 'done') return;
-    this.#judge(open, nowMs);
+    this.#recordImbalanceChange(open, nowMs);
     this.#justDone.push(open);
   }
 
@@ -101,7 +104,7 @@ export class Ledger {
     return this.#imbalance.value;
   }
 
-  #judge({ entry, before }: Move, nowMs: number): void {
+  #recordImbalanceChange({ entry, before }: Move, nowMs: number): void {
     const after = this.#imbalanceAt(nowMs);
     if (before !== null && after !== null) entry.helped = { before: roundValue(before), after: roundValue(after) };
   }

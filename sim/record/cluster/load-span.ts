@@ -34,13 +34,13 @@ export class LoadSpan {
   }
 
   /** The nodes that were live for at least `leastLive` (0 to 1) of the time since the span began. */
-  loads(nowMs: number, leastLive = 0.5): NodeLoad[] {
+  loads(nowMs: number, minLiveShare = 0.5): NodeLoad[] {
     const lengthMs = nowMs - this.#startMs;
     const loads: NodeLoad[] = [];
     if (lengthMs <= 0) return loads;
     for (const [i, node] of this.#nodes.entries()) {
       const liveShare = (node.liveMs(nowMs) - (this.#liveMs[i] ?? 0)) / lengthMs;
-      if (liveShare < leastLive || liveShare <= 0) continue;
+      if (liveShare < minLiveShare || liveShare <= 0) continue;
       loads.push({
         node,
         requests: node.requests - (this.#requests[i] ?? 0),

@@ -7,7 +7,7 @@ import type { GaugeSource, NodeGauges } from './gauges.ts';
 import type { TrackedNode } from './node-table.ts';
 import type { NodeTotal } from './whole-run.ts';
 
-const EVERY_NODES_SERIES = nodeSchema.shape.series.omit({ cacheHitRatio: true }).keyof().options;
+const COMMON_SERIES = nodeSchema.shape.series.omit({ cacheHitRatio: true }).keyof().options;
 
 /** The series of one node, from its gauges at the end of each bucket. */
 export class NodeSeries {
@@ -30,7 +30,7 @@ export class NodeSeries {
     this.#node = node;
     this.#gauges = gauges;
     this.cacheReads = { hasCache: node.info.cacheBytes !== undefined, all: 0, cached: 0 };
-    this.#series = recordOf(EVERY_NODES_SERIES, () => buckets.zeros());
+    this.#series = recordOf(COMMON_SERIES, () => buckets.zeros());
     if (node.info.cacheBytes !== undefined) this.#series.cacheHitRatio = buckets.zeros().map(() => null);
     if (node.process === 'absent') return;
     // What the gauges counted before the run is excluded.
@@ -63,7 +63,7 @@ export class NodeSeries {
       ? this.#node.requests - this.#lastRequests
       : gauges.workDone - (last?.workDone ?? 0);
     this.#series.errors[index] = this.#node.errors - this.#lastErrors;
-    this.#closeReads(index, isMeasured);
+    this.#closeCacheReads(index, isMeasured);
     const liveMs = this.#node.liveMs(nowMs);
     if (isMeasured) {
       this.#sum.requests += this.#series.requests[index] ?? 0;
@@ -78,7 +78,7 @@ export class NodeSeries {
     this.#lastErrors = this.#node.errors;
   }
 
-  #closeReads(index: number, isMeasured: boolean): void {
+  #closeCacheReads(index: number, isMeasured: boolean): void {
     const all = this.#node.reads - this.#lastReads;
     const cached = this.#node.cachedReads - this.#lastCachedReads;
     this.#lastReads += all;

@@ -85,18 +85,18 @@ export class TrackedNode {
   }
 
   setProcess(process: ProcessState, nowMs: number): void {
-    this.#settle(nowMs);
+    this.#accrueLiveTime(nowMs);
     if (process !== 'absent') this.#presentSinceMs = Math.min(this.#presentSinceMs, nowMs);
     this.#process = process;
-    this.#noteWorst();
+    this.#updateWorstState();
   }
 
   /** Returns true if the membership changed. */
   setMembership(membership: 'active' | 'draining' | 'left', nowMs: number): boolean {
     if (membership === this.#membership) return false;
-    this.#settle(nowMs);
+    this.#accrueLiveTime(nowMs);
     this.#membership = membership;
-    this.#noteWorst();
+    this.#updateWorstState();
     return true;
   }
 
@@ -112,12 +112,12 @@ export class TrackedNode {
     return worst;
   }
 
-  #settle(nowMs: number): void {
+  #accrueLiveTime(nowMs: number): void {
     if (this.live) this.#liveMs += nowMs - this.#liveSinceMs;
     this.#liveSinceMs = nowMs;
   }
 
-  #noteWorst(): void {
+  #updateWorstState(): void {
     this.#worst = Math.max(this.#worst, NODE_STATES.indexOf(this.state));
   }
 }

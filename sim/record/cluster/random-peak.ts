@@ -2,7 +2,7 @@ import { errorFunction } from 'simple-statistics';
 import { cbrt, exp, ln } from '../../math.ts';
 
 /** Points of the integral per weight: enough for 0.5 %. */
-const STEPS = 240;
+const INTEGRATION_STEPS = 240;
 
 /**
  * Expected peak-to-mean of the load per weight when each of `requests` goes to a random node in proportion to its
@@ -23,11 +23,13 @@ export function randomPeakToMean(requests: number, weights: readonly number[]): 
   if (!(requests > 0) || totalWeight === 0) return null;
   const mean = requests / totalWeight;
   const only = groups.size === 1 ? [...groups.keys()][0] : undefined;
-  return only === undefined ? unevenWeights(mean, [...groups]) : evenWeights(mean * only, groups.get(only) ?? 1);
+  return only === undefined
+    ? peakWithUnequalWeights(mean, [...groups])
+    : peakWithEqualWeights(mean * only, groups.get(only) ?? 1);
 }
 
 /** Sum of the upper tail over the whole numbers, in strides where the mean is large. */
-function evenWeights(mean: number, nodes: number): number {
+function peakWithEqualWeights(mean: number, nodes: number): number {
   const stride = Math.max(1, Math.floor(Math.sqrt(mean) / 16));
   const least = Math.max(0, Math.floor(mean - 6 * Math.sqrt(mean)));
   let greatest = least;
@@ -39,13 +41,13 @@ function evenWeights(mean: number, nodes: number): number {
 }
 
 /** The same as an integral over load per weight: the counts' steps fall in different places there. */
-function unevenWeights(mean: number, groups: readonly (readonly [weight: number, nodes: number])[]): number {
+function peakWithUnequalWeights(mean: number, groups: readonly (readonly [weight: number, nodes: number])[]): number {
   const lightest = Math.min(...groups.map(([weight]) => weight));
   const deviation = Math.sqrt(mean / lightest);
   const least = Math.max(0, mean - 6 * deviation);
-  const step = (mean + 9 * deviation + 9 / lightest - least) / STEPS;
+  const step = (mean + 9 * deviation + 9 / lightest - least) / INTEGRATION_STEPS;
   let greatest = least;
-  for (let i = 0; i < STEPS; i++) {
+  for (let i = 0; i < INTEGRATION_STEPS; i++) {
     const relative = least + (i + 0.5) * step;
     let logAtMost = 0;
     for (const [weight, nodes] of groups) {

@@ -44,8 +44,8 @@ export class ReplicaTruth {
   }
 
   /** Whether a node that is stopped or cut off owns a replica. */
-  get hasOwnerOut(): boolean {
-    return this.#partitions.some(({ replicas }) => replicas.some((node) => this.#isOut(node)));
+  get hasUnreachableOwner(): boolean {
+    return this.#partitions.some(({ replicas }) => replicas.some((node) => this.#isUnreachable(node)));
   }
 
   get partitions(): readonly PartitionEntry[] {
@@ -76,13 +76,13 @@ export class ReplicaTruth {
       }
       if (flaws.size === 0) this.#flaws.delete(partition);
     }
-    this.#judgeAll();
+    this.#updateAllLevels();
   }
 
   setComplete(partition: number, node: NodeId, complete: boolean): void {
     if (complete) this.#flaws.get(partition)?.delete(node);
-    else this.#flaw(partition, node, 'incomplete');
-    this.#judge(partition);
+    else this.#addFlaw(partition, node, 'incomplete');
+    this.#updateLevel(partition);
   }
 
   /** `running`: the actual state. Crashed and paused nodes are not running, even if the cluster has not noticed. */
@@ -90,32 +90,32 @@ export class ReplicaTruth {
     if (running === !this.#down.has(node)) return;
     if (running) this.#down.delete(node);
     else this.#down.add(node);
-    this.#judgeAll();
+    this.#updateAllLevels();
   }
 
   /** These nodes count as stopped, since clients cannot reach them. */
   setCutOff(nodes: ReadonlySet<NodeId>): void {
     this.#cutOff = nodes;
-    this.#judgeAll();
+    this.#updateAllLevels();
   }
 
   /** The node's disk is gone, and all replicas on it. */
   destroy(node: NodeId): void {
     for (const [partition, entry] of this.#partitions.entries()) {
-      if (entry.replicas.includes(node)) this.#flaw(partition, node, 'destroyed');
+      if (entry.replicas.includes(node)) this.#addFlaw(partition, node, 'destroyed');
     }
-    this.#judgeAll();
+    this.#updateAllLevels();
   }
 
   /** The cluster reported that blocks of this partition are lost. */
   reportLost(partition: number): void {
     this.#reportedLost.add(partition);
-    this.#judge(partition);
+    this.#updateLevel(partition);
   }
 
   retractLost(partition: number): void {
     this.#reportedLost.delete(partition);
-    this.#judge(partition);
+    this.#updateLevel(partition);
   }
 
   isComplete(partition: number, node: NodeId): boolean {
@@ -131,7 +131,7 @@ export class ReplicaTruth {
   }
 
   /** Up to `limit` partitions that are not whole, ascending. */
-  notWhole(limit: number): number[] {
+  degradedPartitions(limit: number): number[] {
     const found: number[] = [];
     for (const [partition, level] of this.#levels.entries()) {
       if (level === 0) continue;
@@ -140,26 +140,26 @@ export class ReplicaTruth {
     return found;
   }
 
-  #isOut(node: NodeId): boolean {
+  #isUnreachable(node: NodeId): boolean {
     return this.#down.has(node) || this.#cutOff.has(node);
   }
 
-  #flaw(partition: number, node: NodeId, flaw: Flaw): void {
+  #addFlaw(partition: number, node: NodeId, flaw: Flaw): void {
     const flaws = this.#flaws.get(partition) ?? new Map<NodeId, Flaw>();
     if (flaws.get(node) !== 'destroyed') flaws.set(node, flaw);
     this.#flaws.set(partition, flaws);
   }
 
-  #judgeAll(): void {
+  #updateAllLevels(): void {
     if (this.#levels.length !== this.#partitions.length) {
       this.#levels = new Uint8Array(this.#partitions.length);
       this.#counts.fill(0);
       this.#counts[0] = this.#partitions.length;
     }
-    for (let partition = 0; partition < this.#levels.length; partition++) this.#judge(partition);
+    for (let partition = 0; partition < this.#levels.length; partition++) this.#updateLevel(partition);
   }
 
-  #judge(partition: number): void {
+  #updateLevel(partition: number): void {
     const before = this.#levels[partition];
     if (before === undefined) return;
     const after = this.#levelOf(partition);
@@ -179,7 +179,7 @@ export class ReplicaTruth {
     for (const node of replicas) {
       const flaw = flaws?.get(node);
       if (flaw === 'destroyed') destroyed++;
-      else if (flaw === undefined && !this.#isOut(node)) whole++;
+      else if (flaw === undefined && !this.#isUnreachable(node)) whole++;
     }
     if (whole >= this.#replication) return 0;
     if (whole >= this.#dataShards) return 1;

@@ -28,7 +28,7 @@ describe('TopK', () => {
           expect(error).toBeLessThanOrEqual(bound);
         }
         for (const [key, truth] of exact) {
-          expect(topK.guaranteed(key)).toBeLessThanOrEqual(truth);
+          expect(topK.minWeightOf(key)).toBeLessThanOrEqual(truth);
           if (truth > bound) expect(found.map((heavy) => heavy.key)).toContain(key);
         }
         expect(found.reduce((sum, heavy) => sum + heavy.weight, 0)).toBe(topK.total);
@@ -68,7 +68,7 @@ describe('TopK', () => {
     topK.add('d', 3);
     expect(topK.top(2)).toEqual([{ key: 'd', weight: 3, error: 0 }]);
     expect(topK.total).toBe(3);
-    expect(topK.guaranteed('a')).toBe(0);
+    expect(topK.minWeightOf('a')).toBe(0);
   });
 
   it('refuses a capacity of 0', () => {

@@ -24,7 +24,7 @@ export class TopK {
   /** Slots in heap order. */
   readonly #heap: Int32Array;
   /** Position of each slot in the heap. */
-  readonly #place: Int32Array;
+  readonly #position: Int32Array;
   #size = 0;
   #total = 0;
 
@@ -36,7 +36,7 @@ export class TopK {
     this.#weights = new Float64Array(capacity);
     this.#errors = new Float64Array(capacity);
     this.#heap = new Int32Array(capacity);
-    this.#place = new Int32Array(capacity);
+    this.#position = new Int32Array(capacity);
   }
 
   /** Weight of the whole stream, exact. */
@@ -48,13 +48,13 @@ export class TopK {
   add(key: string, weight = 1): void {
     this.#total += weight;
     let slot = this.#slotOf.get(key);
-    if (slot === undefined) slot = this.#size < this.capacity ? this.#open(key) : this.#takeOver(key);
+    if (slot === undefined) slot = this.#size < this.capacity ? this.#addCounter(key) : this.#replaceLightest(key);
     this.#weights[slot] = (this.#weights[slot] ?? 0) + weight;
-    this.#sink(this.#place[slot] ?? 0);
+    this.#siftDown(this.#position[slot] ?? 0);
   }
 
   /** Lower bound of an item's weight: 0 when it has no counter. */
-  guaranteed(key: string): number {
+  minWeightOf(key: string): number {
     const slot = this.#slotOf.get(key);
     return slot === undefined ? 0 : (this.#weights[slot] ?? 0) - (this.#errors[slot] ?? 0);
   }
@@ -79,19 +79,19 @@ export class TopK {
     this.#total = 0;
   }
 
-  #open(key: string): number {
+  #addCounter(key: string): number {
     const slot = this.#size++;
     this.#weights[slot] = 0;
     this.#errors[slot] = 0;
     this.#heap[slot] = slot;
-    this.#place[slot] = slot;
+    this.#position[slot] = slot;
     this.#keys[slot] = key;
     this.#slotOf.set(key, slot);
-    this.#rise(slot);
+    this.#siftUp(slot);
     return slot;
   }
 
-  #takeOver(key: string): number {
+  #replaceLightest(key: string): number {
     const slot = this.#heap[0] ?? 0;
     this.#slotOf.delete(this.#keys[slot] ?? '');
     this.#errors[slot] = this.#weights[slot] ?? 0;
@@ -100,8 +100,8 @@ export class TopK {
     return slot;
   }
 
-  #weightAt(place: number): number {
-    return this.#weights[this.#heap[place] ?? 0] ?? 0;
+  #weightAt(position: number): number {
+    return this.#weights[this.#heap[position] ?? 0] ?? 0;
   }
 
   #swap(a: number, b: number): void {
@@ -109,29 +109,29 @@ export class TopK {
     const slotB = this.#heap[b] ?? 0;
     this.#heap[a] = slotB;
     this.#heap[b] = slotA;
-    this.#place[slotA] = b;
-    this.#place[slotB] = a;
+    this.#position[slotA] = b;
+    this.#position[slotB] = a;
   }
 
-  #rise(from: number): void {
-    let place = from;
-    while (place > 0) {
-      const parent = (place - 1) >> 1;
-      if (this.#weightAt(parent) <= this.#weightAt(place)) return;
-      this.#swap(parent, place);
-      place = parent;
+  #siftUp(from: number): void {
+    let position = from;
+    while (position > 0) {
+      const parent = (position - 1) >> 1;
+      if (this.#weightAt(parent) <= this.#weightAt(position)) return;
+      this.#swap(parent, position);
+      position = parent;
     }
   }
 
-  #sink(from: number): void {
-    let place = from;
+  #siftDown(from: number): void {
+    let position = from;
     for (;;) {
-      let lightest = 2 * place + 1;
+      let lightest = 2 * position + 1;
       if (lightest >= this.#size) return;
       if (lightest + 1 < this.#size && this.#weightAt(lightest + 1) < this.#weightAt(lightest)) lightest++;
-      if (this.#weightAt(place) <= this.#weightAt(lightest)) return;
-      this.#swap(place, lightest);
-      place = lightest;
+      if (this.#weightAt(position) <= this.#weightAt(lightest)) return;
+      this.#swap(position, lightest);
+      position = lightest;
     }
   }
 }

@@ -7,7 +7,7 @@ const MIN_REQUESTS_PER_NODE = 10;
 /**
  * Nodes that were live for a smaller share of the run are ignored: they had no time to take their share of the load.
  */
-const MIN_LIVE = 0.1;
+const MIN_LIVE_SHARE = 0.1;
 
 /** Load of one node in the buckets that begin after warm-up. */
 export interface NodeTotal extends NonNullable<NodeRecord['total']> {
@@ -17,7 +17,7 @@ export interface NodeTotal extends NonNullable<NodeRecord['total']> {
 }
 
 /** Evenness of the data nodes' load over the whole run, after warm-up. Null with too few requests. */
-export interface WholeRun {
+export interface WholeRunEvenness {
   readonly bytes: Evenness | null;
   readonly busy: Evenness | null;
   /** Of the requests that the gateways forwarded. */
@@ -25,9 +25,9 @@ export interface WholeRun {
 }
 
 /** Bytes are relative to weight. Busy time is not: a node of twice the weight is as busy with twice the load. */
-export function wholeRun(totals: readonly NodeTotal[]): WholeRun {
+export function wholeRunEvenness(totals: readonly NodeTotal[]): WholeRunEvenness {
   const live = (role: string) =>
-    totals.filter(({ node, liveShare }) => node.info.role === role && liveShare >= MIN_LIVE);
+    totals.filter(({ node, liveShare }) => node.info.role === role && liveShare >= MIN_LIVE_SHARE);
   const nodes = live('data');
   const requests = nodes.reduce((sum, total) => sum + total.requests, 0);
   if (requests < MIN_REQUESTS_PER_NODE * nodes.length) return { bytes: null, busy: null, gateways: null };

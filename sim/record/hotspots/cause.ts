@@ -19,7 +19,7 @@ export interface Evidence {
 }
 
 /** A cause explains at least this share of what a node does more than its peers. */
-const EXPLAINED = 0.5;
+const MIN_EXPLAINED_SHARE = 0.5;
 const MIN_SLOWNESS = 1.5;
 const MIN_DATA_SURPLUS = 0.2;
 /** Of the work, for a key or range to be named, for a tenant, and for a cold cache. */
@@ -37,53 +37,54 @@ export function causeOfNode(evidence: Evidence, rangeLength: number | undefined)
   // Busy time is load times slowness: the greater factor is the cause.
   const slowness = readTimeRatio * (hasDeviceFault ? busyShare / work : 1);
   if (slowness >= Math.max(MIN_SLOWNESS, work / readTimeRatio / peersWork || 0)) return { kind: 'slow-device' };
-  if (!hasDeviceFault && work < EXPLAINED * busyShare) return { kind: 'unknown' };
-  const needed = EXPLAINED * Math.max(0, work - peersWork);
+  if (!hasDeviceFault && work < MIN_EXPLAINED_SHARE * busyShare) return { kind: 'unknown' };
+  const needed = MIN_EXPLAINED_SHARE * Math.max(0, work - peersWork);
   if (copyWork.own - copyWork.peers > needed) return { kind: 'repair' };
-  const keys = keysBehind(items, Math.max(MIN_SHARE.keys, needed / clientWork.own), rangeLength);
+  const keys = dominantKeys(items, Math.max(MIN_SHARE.keys, needed / clientWork.own), rangeLength);
   if (keys !== undefined) return keys;
   if (coldWork > Math.max(needed, MIN_SHARE.cold * work)) return { kind: 'cold-cache' };
   const surplus = dataRatio * readTimeRatio - 1;
   if (surplus >= MIN_DATA_SURPLUS && surplus * clientWork.peers > needed) return { kind: 'data' };
-  const { tenant } = tenantBehind(items);
-  const shareIn = (all: readonly WorkItem[]) => workOf(all.filter((item) => item.tenant === tenant)) / workOf(all) || 0;
+  const { tenant } = dominantTenant(items);
+  const shareIn = (all: readonly WorkItem[]) =>
+    totalWorkMs(all.filter((item) => item.tenant === tenant)) / totalWorkMs(all) || 0;
   const isTenant = tenant !== undefined && shareIn(items) - shareIn(evidence.peersItems()) >= MIN_TENANT_EXCESS;
   return isTenant ? { kind: 'tenant', tenant } : { kind: 'requests' };
 }
 
 export function causeOfPartition(items: readonly WorkItem[], rangeLength: number | undefined): HotspotCause {
-  return keysBehind(items, EXPLAINED, rangeLength) ?? { kind: 'requests', ...tenantBehind(items) };
+  return dominantKeys(items, MIN_EXPLAINED_SHARE, rangeLength) ?? { kind: 'requests', ...dominantTenant(items) };
 }
 
-export function tenantBehind(items: readonly WorkItem[]): Pick<HotspotCause, 'tenant'> {
-  const tenant = heaviest(items, (item) => item.tenant, MIN_SHARE.tenant)[0]?.tenant;
+export function dominantTenant(items: readonly WorkItem[]): Pick<HotspotCause, 'tenant'> {
+  const tenant = dominantGroup(items, (item) => item.tenant, MIN_SHARE.tenant)[0]?.tenant;
   return tenant === undefined ? {} : { tenant };
 }
 
-function keysBehind(
+function dominantKeys(
   items: readonly WorkItem[],
   minShare: number,
   rangeLength: number | undefined,
 ): HotspotCause | undefined {
-  const ofKey = heaviest(items, ({ key }) => key, minShare);
-  if (ofKey[0] !== undefined) return { kind: 'key', firstKey: ofKey[0].key, ...tenantBehind(ofKey) };
+  const ofKey = dominantGroup(items, ({ key }) => key, minShare);
+  if (ofKey[0] !== undefined) return { kind: 'key', firstKey: ofKey[0].key, ...dominantTenant(ofKey) };
   if (rangeLength === undefined) return undefined;
   const [ofRange = []] = [1, rangeLength]
-    .map((length) => heaviest(items, ({ partition }) => Math.floor(partition / length), minShare))
+    .map((length) => dominantGroup(items, ({ partition }) => Math.floor(partition / length), minShare))
     .filter((group) => group.length > 0);
   const keys = ofRange.map(({ key }) => key).sort();
   return keys.length === 0
     ? undefined
-    : { kind: 'range', firstKey: keys[0], lastKey: keys.at(-1), ...tenantBehind(ofRange) };
+    : { kind: 'range', firstKey: keys[0], lastKey: keys.at(-1), ...dominantTenant(ofRange) };
 }
 
 /** The group with most work; empty if it has less than this share. */
-function heaviest(items: readonly WorkItem[], groupOf: (item: WorkItem) => unknown, minShare: number): WorkItem[] {
-  const groups = Array.from(groupBy(items, groupOf).values(), (group) => ({ group, workMs: workOf(group) }));
+function dominantGroup(items: readonly WorkItem[], groupOf: (item: WorkItem) => unknown, minShare: number): WorkItem[] {
+  const groups = Array.from(groupBy(items, groupOf).values(), (group) => ({ group, workMs: totalWorkMs(group) }));
   const [most] = groups.sort((a, b) => b.workMs - a.workMs);
-  return most && most.group.length >= MIN_ITEMS && most.workMs >= minShare * workOf(items) ? most.group : [];
+  return most && most.group.length >= MIN_ITEMS && most.workMs >= minShare * totalWorkMs(items) ? most.group : [];
 }
 
-function workOf(items: readonly WorkItem[]): number {
+function totalWorkMs(items: readonly WorkItem[]): number {
   return sumSimple(items.map(({ workMs }) => workMs));
 }

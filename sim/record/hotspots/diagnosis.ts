@@ -4,7 +4,7 @@ import { roundValue } from '../round.ts';
 import { type FaultRecord, type HotspotCause, NODE_STATES, type NodeRecord } from '../schema.ts';
 import { causeOfNode, causeOfPartition, type Evidence } from './cause.ts';
 import type { NodeWork, WorkItem } from './node-work.ts';
-import { amongPeers, type BucketSpan, type Comparer, sumOver } from './peers.ts';
+import { type BucketSpan, type Comparer, peerComparer, sumOver } from './peers.ts';
 
 const DEVICE_FAULTS = ['slow-disk', 'slow-cpu', 'disk-stalls', 'iops-limit', 'disk-bandwidth-limit'];
 const DOWN = NODE_STATES.indexOf('down');
@@ -22,15 +22,15 @@ interface FinishedRun {
 
 /** Gathers the evidence about the hotspots of a finished run. */
 export function diagnosisOf({ nodes, work, faults, buckets, rangeLength }: FinishedRun) {
-  const busy = amongPeers(nodes, ({ series }) => series.utilisation);
-  const stored = amongPeers(nodes, ({ series }) => series.storedBytes);
-  const clientMs = amongPeers(nodes, ({ id }) => work.get(id)?.clientMs ?? []);
-  const copyMs = amongPeers(nodes, ({ id }) => work.get(id)?.copyMs ?? []);
-  const diskReadMs = amongPeers(nodes, ({ id }) => work.get(id)?.diskReadMs ?? []);
-  const missMs = amongPeers(nodes, ({ id }) => work.get(id)?.missMs ?? []);
+  const busy = peerComparer(nodes, ({ series }) => series.utilisation);
+  const stored = peerComparer(nodes, ({ series }) => series.storedBytes);
+  const clientMs = peerComparer(nodes, ({ id }) => work.get(id)?.clientMs ?? []);
+  const copyMs = peerComparer(nodes, ({ id }) => work.get(id)?.copyMs ?? []);
+  const diskReadMs = peerComparer(nodes, ({ id }) => work.get(id)?.diskReadMs ?? []);
+  const missMs = peerComparer(nodes, ({ id }) => work.get(id)?.missMs ?? []);
   const readMs = ({ id }: NodeRecord) => work.get(id)?.workMs('read', TYPICAL_BYTES) ?? 1;
-  const sampled = (some: readonly NodeRecord[], span: BucketSpan, partition?: number): WorkItem[] =>
-    some.flatMap(({ id }) => work.get(id)?.sampled(span, partition) ?? []);
+  const sampledRequests = (some: readonly NodeRecord[], span: BucketSpan, partition?: number): WorkItem[] =>
+    some.flatMap(({ id }) => work.get(id)?.sampledRequests(span, partition) ?? []);
   const evidenceOf = (node: NodeRecord, span: BucketSpan): Evidence => {
     const others = nodes.filter((other) => other !== node);
     const compared = (compare: Comparer, unit = 1) => {
@@ -53,16 +53,16 @@ export function diagnosisOf({ nodes, work, faults, buckets, rangeLength }: Finis
       hasDeviceFault: faults.some(
         (fault) => DEVICE_FAULTS.includes(fault.kind) && fault.targets.includes(node.id) && isDuring(fault),
       ),
-      items: sampled([node], span),
-      peersItems: () => sampled(others, span),
+      items: sampledRequests([node], span),
+      peersItems: () => sampledRequests(others, span),
     };
   };
   return {
-    sampled,
+    sampledRequests,
     /**
      * Whether most of the nodes' work in a span goes to misses that they did not have before the first of them stopped.
      */
-    areCold(span: BucketSpan): boolean {
+    hasColdCaches(span: BucketSpan): boolean {
       const total = (series: 'missMs' | 'diskReadMs' | 'clientMs', within: BucketSpan) =>
         sumSimple(Array.from(work.values(), (each) => sumOver(each[series], within)));
       const stops = nodes.map(({ series }) => series.state.indexOf(DOWN)).filter((i) => i >= 0 && i < span.to);
@@ -71,9 +71,9 @@ export function diagnosisOf({ nodes, work, faults, buckets, rangeLength }: Finis
       const usualMs = (total('diskReadMs', span) * total('missMs', start)) / total('diskReadMs', start);
       return total('missMs', span) - usualMs > total('clientMs', span) / 2;
     },
-    ofPartition: (partition: number, span: BucketSpan): HotspotCause =>
-      causeOfPartition(sampled(nodes, span, partition), rangeLength),
-    ofNode(node: NodeRecord, span: BucketSpan, isSaturated: boolean) {
+    diagnosePartition: (partition: number, span: BucketSpan): HotspotCause =>
+      causeOfPartition(sampledRequests(nodes, span, partition), rangeLength),
+    diagnoseNode(node: NodeRecord, span: BucketSpan, isSaturated: boolean) {
       const { own, peers } = busy(node, span);
       const overall = causeOfNode(evidenceOf(node, span), rangeLength);
       // A node that has collapsed works off a backlog and answers nothing. Its cause shows at the onset.

@@ -5,13 +5,13 @@ import { DEFAULT_SLOW_MS, type Harm, type RunRecord } from '../schema.ts';
 import type { BucketSpan } from './peers.ts';
 
 /** A node's id, a partition's number, or null for the whole cluster. */
-type Place = string | number | null;
+type HarmScope = string | number | null;
 
 /** Counts the requests to data nodes that were slow or failed, by where they went and when they were sent. */
 export class HarmedRequests {
   readonly #scenario: RunRecord['scenario'];
   readonly #buckets: Buckets;
-  readonly #counts = new Map<Place, Map<number, number>>();
+  readonly #counts = new Map<HarmScope, Map<number, number>>();
   #total = 0;
 
   constructor(scenario: RunRecord['scenario'], buckets: Buckets) {
@@ -32,7 +32,7 @@ export class HarmedRequests {
     }
   }
 
-  at(place: Place, { from, to }: BucketSpan): Harm {
+  at(place: HarmScope, { from, to }: BucketSpan): Harm {
     let requests = 0;
     for (const [bucket, count] of this.#counts.get(place) ?? []) if (bucket >= from && bucket < to) requests += count;
     return { requests, share: roundValue(requests / Math.max(1, this.#total)) };

@@ -6,36 +6,36 @@ import type { HeatWindow } from '../schema.ts';
 const MAX_WINDOWS = 12;
 /** Nodes × windows: a larger cluster gets fewer windows. */
 const MAX_CELLS = 600;
-const KEYS_TRACKED = 64;
-const NAMED = 3;
-const MAX_ENTRIES = 4_096;
+const MAX_TRACKED_KEYS = 64;
+const MAX_LISTED = 3;
+const MAX_CACHED_KEYS = 4_096;
 
 /** The busiest partitions and keys of each data node, in a few windows of time, whether or not anything is hot. */
 export class Heat {
   readonly windows: HeatWindow[] = [];
   readonly #windowEnds: ReadonlySet<number>;
   readonly #counts = new Map<TrackedNode, { readonly partitions: Map<number, number>; readonly keys: TopK }>();
-  readonly #entries = new Map<string, { readonly partition: number; readonly entry: string }>();
+  readonly #counterKeys = new Map<string, { readonly partition: number; readonly entry: string }>();
 
   constructor(dataNodes: readonly TrackedNode[], buckets: Buckets, warmupMs: number) {
     const windows = Math.min(MAX_WINDOWS, MAX_CELLS / dataNodes.length);
     this.#windowEnds = buckets.windowEnds(buckets.count / windows, warmupMs);
-    for (const node of dataNodes) this.#counts.set(node, { partitions: new Map(), keys: new TopK(KEYS_TRACKED) });
+    for (const node of dataNodes) this.#counts.set(node, { partitions: new Map(), keys: new TopK(MAX_TRACKED_KEYS) });
   }
 
   served(node: TrackedNode, key: string, partition: number): void {
     const counts = this.#counts.get(node);
     counts?.partitions.set(partition, (counts.partitions.get(partition) ?? 0) + 1);
-    counts?.keys.add(this.#entryOf(key, partition));
+    counts?.keys.add(this.#counterKeyOf(key, partition));
   }
 
   /** A new string for each request would have to be flattened, hashed and compared letter by letter. */
-  #entryOf(key: string, partition: number): string {
-    const known = this.#entries.get(key);
+  #counterKeyOf(key: string, partition: number): string {
+    const known = this.#counterKeys.get(key);
     if (known?.partition === partition) return known.entry;
-    if (this.#entries.size >= MAX_ENTRIES) this.#entries.clear();
+    if (this.#counterKeys.size >= MAX_CACHED_KEYS) this.#counterKeys.clear();
     const entry = `${partition} ${key}`;
-    this.#entries.set(key, { partition, entry });
+    this.#counterKeys.set(key, { partition, entry });
     return entry;
   }
 
@@ -45,7 +45,7 @@ export class Heat {
     for (const [node, { partitions, keys }] of this.#counts) {
       if (keys.total === 0) continue;
       const byPartition = Array.from(partitions, ([partition, requests]) => ({ partition, requests }));
-      const byKey = keys.top(KEYS_TRACKED).map(({ key: entry, weight, error }) => ({
+      const byKey = keys.top(MAX_TRACKED_KEYS).map(({ key: entry, weight, error }) => ({
         key: entry.slice(entry.indexOf(' ') + 1),
         partition: Number.parseInt(entry, 10),
         requests: weight - error,
@@ -59,5 +59,5 @@ export class Heat {
 }
 
 function busiest<T extends { readonly requests: number }>(all: T[]): T[] {
-  return all.sort((a, b) => b.requests - a.requests).slice(0, NAMED);
+  return all.sort((a, b) => b.requests - a.requests).slice(0, MAX_LISTED);
 }

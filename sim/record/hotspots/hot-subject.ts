@@ -5,13 +5,13 @@ import type { FaultRecord, Hotspot } from '../schema.ts';
 import { type Episode, type HotRule, HotTrack } from './hot-track.ts';
 
 /** Keys that are counted per hot subject. */
-const KEYS_TRACKED = 64;
+const MAX_TRACKED_KEYS = 64;
 /** Keys that the record names. */
-const KEYS_NAMED = 5;
+const MAX_LISTED_KEYS = 5;
 /** A key with less of the load is not "behind" the hotspot. */
-const MIN_SHARE = 0.01;
+const MIN_LISTED_SHARE = 0.01;
 /** A key with at least this share can end an episode by cooling. */
-const LEADING_SHARE = 0.3;
+const MIN_TOP_KEY_SHARE = 0.3;
 
 /** A finished episode with what is known of its end; {@link endReason} puts it into words. */
 export interface HotEpisode extends Omit<Hotspot, 'ended'> {
@@ -31,11 +31,11 @@ export class HotSubject {
   readonly keys: TopK | null;
   readonly #partition: number | undefined;
   readonly #track: HotTrack;
-  #named: Hotspot['keys'];
-  #leaderRate = 0;
+  #topKeys: Hotspot['keys'];
+  #topKeyRate = 0;
   #hotTotal = 0;
   #hotWindows = 0;
-  #leaderAfter = 0;
+  #topKeyLoadAfter = 0;
   #totalAfter = 0;
   #windowsAfter = 0;
 
@@ -44,67 +44,67 @@ export class HotSubject {
     this.subject = subject;
     this.id = id;
     this.#track = new HotTrack(rule);
-    this.keys = subject === 'key' ? null : new TopK(KEYS_TRACKED);
-    this.#named = subject === 'key' ? [{ key: id, share: 1 }] : [];
+    this.keys = subject === 'key' ? null : new TopK(MAX_TRACKED_KEYS);
+    this.#topKeys = subject === 'key' ? [{ key: id, share: 1 }] : [];
   }
 
-  get idle(): boolean {
-    return this.#track.idle;
+  get isIdle(): boolean {
+    return this.#track.isIdle;
   }
 
   /** The key with most load of an open episode; it is also counted over the whole cluster. */
-  get leader(): string | null {
-    return this.#track.episode === null ? null : (this.#named[0]?.key ?? null);
+  get topKey(): string | null {
+    return this.#track.episode === null ? null : (this.#topKeys[0]?.key ?? null);
   }
 
   /**
    * A window has ended: its load, its fair share, the whole cluster's load and, over the whole cluster, the
    * leader's. Returns the episode that ended with it.
    */
-  push(load: number, fair: number, total: number, leaderLoad: number, endMs: number): HotEpisode | null {
+  push(load: number, fair: number, total: number, topKeyLoad: number, endMs: number): HotEpisode | null {
     const ended = this.#track.push(load, fair, endMs);
     const episode = ended ?? this.#track.episode;
     if (episode === null) return null;
-    if (episode.hotUntilMs === endMs) this.#noteHot(total, leaderLoad);
-    else this.#noteAfter(total, leaderLoad);
-    return ended === null ? null : this.#finish(ended, ended.hotUntilMs);
+    if (episode.hotUntilMs === endMs) this.#onHotWindow(total, topKeyLoad);
+    else this.#onCoolWindow(total, topKeyLoad);
+    return ended === null ? null : this.#summarise(ended, ended.hotUntilMs);
   }
 
   /** The run ends: the open episode, if any. */
   close(): HotEpisode | null {
     const episode = this.#track.episode;
-    return episode === null ? null : this.#finish(episode, this.#track.isCooling ? episode.hotUntilMs : null);
+    return episode === null ? null : this.#summarise(episode, this.#track.isCooling ? episode.hotUntilMs : null);
   }
 
-  #noteHot(total: number, leaderLoad: number): void {
-    const before = this.#named[0]?.key;
+  #onHotWindow(total: number, topKeyLoad: number): void {
+    const before = this.#topKeys[0]?.key;
     if (this.keys !== null) {
       const all = this.keys.total;
-      this.#named = this.keys
-        .top(KEYS_NAMED)
+      this.#topKeys = this.keys
+        .top(MAX_LISTED_KEYS)
         .map(({ key, weight, error }) => ({ key, share: Math.round(((weight - error) / all) * 1e4) / 1e4 }))
-        .filter(({ share }) => share >= MIN_SHARE);
+        .filter(({ share }) => share >= MIN_LISTED_SHARE);
     }
-    const kept = this.#named[0]?.key === before && this.#leaderRate > 0;
-    this.#leaderRate = kept ? (this.#leaderRate + leaderLoad) / 2 : leaderLoad;
+    const kept = this.#topKeys[0]?.key === before && this.#topKeyRate > 0;
+    this.#topKeyRate = kept ? (this.#topKeyRate + topKeyLoad) / 2 : topKeyLoad;
     this.#hotTotal += total;
     this.#hotWindows++;
-    this.#leaderAfter = 0;
+    this.#topKeyLoadAfter = 0;
     this.#totalAfter = 0;
     this.#windowsAfter = 0;
   }
 
-  #noteAfter(total: number, leaderLoad: number): void {
-    this.#leaderAfter += leaderLoad;
+  #onCoolWindow(total: number, topKeyLoad: number): void {
+    this.#topKeyLoadAfter += topKeyLoad;
     this.#totalAfter += total;
     this.#windowsAfter++;
   }
 
-  #finish(episode: Episode, endMs: number | null): HotEpisode {
+  #summarise(episode: Episode, endMs: number | null): HotEpisode {
     const after = Math.max(1, this.#windowsAfter);
-    const leader = this.#named[0];
+    const topKey = this.#topKeys[0];
     const cooled =
-      leader !== undefined && leader.share >= LEADING_SHARE && this.#leaderAfter / after < this.#leaderRate / 2;
+      topKey !== undefined && topKey.share >= MIN_TOP_KEY_SHARE && this.#topKeyLoadAfter / after < this.#topKeyRate / 2;
     const fell = this.#totalAfter / after < 0.7 * (this.#hotTotal / Math.max(1, this.#hotWindows));
     this.#hotTotal = 0;
     this.#hotWindows = 0;
@@ -116,8 +116,8 @@ export class HotSubject {
       endMs,
       peakFactor: episode.peakFactor,
       meanFactor: episode.load / episode.fair,
-      keys: this.#named,
-      cooledKey: cooled ? leader.key : null,
+      keys: this.#topKeys,
+      cooledKey: cooled ? topKey.key : null,
       totalFell: fell,
     };
   }

@@ -20,18 +20,18 @@ export interface Episode {
 }
 
 /** The share of windows that must exceed the factor for an episode to begin; noise may hide the others. */
-const HOT_SHARE = 0.75;
+const MIN_HOT_WINDOW_SHARE = 0.75;
 /** Once hot, it stays so until its mean falls to this share of the factor: the hysteresis against flapping. */
-const EXIT = 0.85;
+const EXIT_RATIO = 0.85;
 /** Standard deviations by which a load must exceed its fair share to be significant. */
-const SIGNIFICANT = 4;
+const MIN_Z_SCORE = 4;
 
 /**
  * True if chance does not explain the load. Counts of requests are Poisson; their square root has a standard deviation
  * of 1/2 for any mean (Bartlett 1936), which also works for small counts.
  */
-function significant(load: number, fair: number): boolean {
-  return 2 * (Math.sqrt(load) - Math.sqrt(fair)) > SIGNIFICANT;
+function isSignificant(load: number, fair: number): boolean {
+  return 2 * (Math.sqrt(load) - Math.sqrt(fair)) > MIN_Z_SCORE;
 }
 
 /**
@@ -43,7 +43,7 @@ function significant(load: number, fair: number): boolean {
 export class HotTrack {
   readonly #rule: HotRule;
   readonly #loads: number[] = [];
-  readonly #fairs: number[] = [];
+  readonly #fairShares: number[] = [];
   #pendingLoad = 0;
   #pendingFair = 0;
   /** Sums since the load fell below the exit level without making up for it. */
@@ -59,38 +59,38 @@ export class HotTrack {
   }
 
   /** True if neither the episode nor any recent window is hot: the track can be dropped. */
-  get idle(): boolean {
-    return this.#episode === null && !this.#loads.some((load, i) => this.#hot(load, this.#fairs[i] ?? 0));
+  get isIdle(): boolean {
+    return this.#episode === null && !this.#loads.some((load, i) => this.#isHot(load, this.#fairShares[i] ?? 0));
   }
 
   /** Whether the load has been clearly below the factor, if not yet clearly below the exit level. */
   get isCooling(): boolean {
-    return significant(this.#rule.factor * this.#dip.fair, this.#dip.load);
+    return isSignificant(this.#rule.factor * this.#dip.fair, this.#dip.load);
   }
 
   /** One more window has ended. Returns the episode that ended with it. */
   push(load: number, fair: number, endMs: number): Episode | null {
     this.#loads.push(load);
-    this.#fairs.push(fair);
+    this.#fairShares.push(fair);
     if (this.#loads.length > this.#rule.windows) {
       this.#loads.shift();
-      this.#fairs.shift();
+      this.#fairShares.shift();
     }
     if (this.#episode === null) {
-      this.#begin(endMs);
+      this.#beginEpisodeIfHot(endMs);
       return null;
     }
-    return this.#continue(this.#episode, load, fair, endMs);
+    return this.#continueEpisode(this.#episode, load, fair, endMs);
   }
 
-  #begin(endMs: number): void {
+  #beginEpisodeIfHot(endMs: number): void {
     const { windows, windowMs, factor } = this.#rule;
-    if (this.#loads.length < windows || !this.#hotAt(0) || !this.#hotAt(windows - 1)) return;
+    if (this.#loads.length < windows || !this.#isHotAt(0) || !this.#isHotAt(windows - 1)) return;
     const load = sumSimple(this.#loads);
-    const fair = sumSimple(this.#fairs);
-    const hotWindows = this.#loads.filter((_, i) => this.#hotAt(i)).length;
-    if (hotWindows < HOT_SHARE * windows || load <= factor * fair || !significant(load, fair)) return;
-    const peaks = this.#loads.map((each, i) => this.#peakOf(each, this.#fairs[i] ?? 0));
+    const fair = sumSimple(this.#fairShares);
+    const hotWindows = this.#loads.filter((_, i) => this.#isHotAt(i)).length;
+    if (hotWindows < MIN_HOT_WINDOW_SHARE * windows || load <= factor * fair || !isSignificant(load, fair)) return;
+    const peaks = this.#loads.map((each, i) => this.#significantFactor(each, this.#fairShares[i] ?? 0));
     this.#episode = {
       startMs: Math.max(0, endMs - windows * windowMs),
       hotUntilMs: endMs,
@@ -103,14 +103,14 @@ export class HotTrack {
     this.#pendingFair = 0;
   }
 
-  #continue(episode: Episode, load: number, fair: number, endMs: number): Episode | null {
+  #continueEpisode(episode: Episode, load: number, fair: number, endMs: number): Episode | null {
     this.#pendingLoad += load;
     this.#pendingFair += fair;
-    const exit = EXIT * this.#rule.factor;
+    const exit = EXIT_RATIO * this.#rule.factor;
     const dip = { load: this.#dip.load + load, fair: this.#dip.fair + fair };
     const isInDip = dip.load < exit * dip.fair;
     this.#dip = isInDip ? dip : { load: 0, fair: 0 };
-    if (!isInDip && this.#hot(load, fair)) {
+    if (!isInDip && this.#isHot(load, fair)) {
       episode.load += this.#pendingLoad;
       episode.fair += this.#pendingFair;
       episode.hotUntilMs = endMs;
@@ -118,26 +118,26 @@ export class HotTrack {
       this.#pendingFair = 0;
     }
     const recentLoad = sumSimple(this.#loads);
-    const recentFair = sumSimple(this.#fairs);
+    const recentFair = sumSimple(this.#fairShares);
     if (recentFair > 0) {
-      episode.peakFactor = Math.max(episode.peakFactor, recentLoad / recentFair, this.#peakOf(load, fair));
+      episode.peakFactor = Math.max(episode.peakFactor, recentLoad / recentFair, this.#significantFactor(load, fair));
     }
-    const hasCooled = recentLoad < exit * recentFair && significant(exit * dip.fair, dip.load);
+    const hasCooled = recentLoad < exit * recentFair && isSignificant(exit * dip.fair, dip.load);
     if (fair > 0 && !hasCooled) return null;
     this.#episode = null;
     return episode;
   }
 
-  #hotAt(i: number): boolean {
-    return this.#hot(this.#loads[i] ?? 0, this.#fairs[i] ?? 0);
+  #isHotAt(i: number): boolean {
+    return this.#isHot(this.#loads[i] ?? 0, this.#fairShares[i] ?? 0);
   }
 
-  #hot(load: number, fair: number): boolean {
+  #isHot(load: number, fair: number): boolean {
     return fair > 0 && load > this.#rule.factor * fair;
   }
 
   /** The factor of a single window counts as a peak only if it is significant by itself. */
-  #peakOf(load: number, fair: number): number {
-    return fair > 0 && significant(load, fair) ? load / fair : 0;
+  #significantFactor(load: number, fair: number): number {
+    return fair > 0 && isSignificant(load, fair) ? load / fair : 0;
   }
 }

@@ -6,11 +6,11 @@ import type { Buckets } from '../buckets.ts';
 import type { TrackedNode } from '../cluster/node-table.ts';
 import { roundValue } from '../round.ts';
 import type { Hotspot, NodeRecord, Overload, RunRecord } from '../schema.ts';
-import { tenantBehind } from './cause.ts';
+import { dominantTenant } from './cause.ts';
 import { diagnosisOf } from './diagnosis.ts';
 import { HarmedRequests } from './harm.ts';
 import { type HotEpisode, type RunContext, toHotspot } from './hot-subject.ts';
-import { joined, saturatedEpisode } from './node-episodes.ts';
+import { mergeOverlapping, saturatedEpisode } from './node-episodes.ts';
 import { type KeyFacts, NodeWork, type Served } from './node-work.ts';
 import { OverShare } from './over-share.ts';
 import { type BucketSpan, runningBuckets } from './peers.ts';
@@ -18,7 +18,7 @@ import { findSaturation } from './saturation.ts';
 
 const MAX_HOTSPOTS = 1_000;
 /** Requests that are kept to find causes: in the whole cluster, and at least of each node. */
-const SAMPLED = { cluster: 32_768, node: 256 };
+const SAMPLE_SIZE = { cluster: 32_768, node: 256 };
 
 /** Finds what is saturated or far over its share, why, and whom it hurts. */
 export class Hotspots {
@@ -36,7 +36,7 @@ export class Hotspots {
     this.#scenario = scenario;
     this.#buckets = buckets;
     this.#keys = keys;
-    const sampleSize = Math.max(SAMPLED.node, SAMPLED.cluster / data.length);
+    const sampleSize = Math.max(SAMPLE_SIZE.node, SAMPLE_SIZE.cluster / data.length);
     this.#work = new Map(data.map(({ info }) => [info.id, new NodeWork(info, buckets, keys, sampleSize)]));
   }
 
@@ -67,17 +67,19 @@ export class Hotspots {
     const { hot, overloaded } = findSaturation(nodes, buckets);
     const ofNodes = hot.flatMap(({ node, spans }) => {
       const saturated = spans.map((span) => saturatedEpisode(node, span, nodes, buckets));
-      return joined([...overShare.filter(({ id }) => id === node.id), ...saturated], durationMs).map((episode) => {
-        const span = this.#spanOf(episode);
-        const found = diagnosis.ofNode(node, span, episode.isSaturated === true);
-        return { ...toHotspot(episode, context), ...found, harm: this.harmed.at(node.id, span) };
-      });
+      return mergeOverlapping([...overShare.filter(({ id }) => id === node.id), ...saturated], durationMs).map(
+        (episode) => {
+          const span = this.#spanOf(episode);
+          const found = diagnosis.diagnoseNode(node, span, episode.isSaturated === true);
+          return { ...toHotspot(episode, context), ...found, harm: this.harmed.at(node.id, span) };
+        },
+      );
     });
     const ofKeys = episodes.flatMap((episode) => {
       const { subject, id, partition } = episode;
       const span = this.#spanOf(episode);
       if (partition === undefined) return [];
-      const cause = subject === 'key' ? { kind: subject, firstKey: id } : diagnosis.ofPartition(partition, span);
+      const cause = subject === 'key' ? { kind: subject, firstKey: id } : diagnosis.diagnosePartition(partition, span);
       return { ...toHotspot(episode, context), cause, harm: this.harmed.at(partition, span) };
     });
     const ranked: Hotspot[] = [...ofNodes, ...ofKeys].sort(
@@ -88,14 +90,14 @@ export class Hotspots {
       omitted: this.overShare.omitted + Math.max(0, ranked.length - MAX_HOTSPOTS),
       hotNodeMs: this.overShare.hotNodeMs - this.#measuredMs(overShare) + this.#measuredMs(ofNodes),
       overloads: overloaded.map((span) => ({
-        ...this.#overload(span, nodes),
-        ...tenantBehind(diagnosis.sampled(nodes, span)),
-        ...(diagnosis.areCold(span) && { hasColdCaches: true as const }),
+        ...this.#overloadOf(span, nodes),
+        ...dominantTenant(diagnosis.sampledRequests(nodes, span)),
+        ...(diagnosis.hasColdCaches(span) && { hasColdCaches: true as const }),
       })),
     };
   }
 
-  #overload(span: BucketSpan, nodes: readonly NodeRecord[]): Overload {
+  #overloadOf(span: BucketSpan, nodes: readonly NodeRecord[]): Overload {
     const shares = nodes.flatMap((node) => runningBuckets(node, span).map((i) => node.series.utilisation[i] ?? null));
     return {
       startMs: this.#buckets.startMs(span.from),

@@ -33,7 +33,7 @@ export function saturatedEpisode(
 }
 
 /** Joins the episodes of one node that overlap, so that no time and no harm counts twice. */
-export function joined(episodes: readonly NodeEpisode[], durationMs: number): NodeEpisode[] {
+export function mergeOverlapping(episodes: readonly NodeEpisode[], durationMs: number): NodeEpisode[] {
   const endOf = ({ endMs }: NodeEpisode) => endMs ?? durationMs;
   const all: NodeEpisode[] = [];
   for (const next of episodes.toSorted((a, b) => a.startMs - b.startMs)) {

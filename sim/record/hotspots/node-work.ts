@@ -63,7 +63,7 @@ export class NodeWork {
   }
 
   /** A sample of the clients' requests. Each also has the work of those that it stands for. */
-  sampled({ from, to }: BucketSpan, only?: number): WorkItem[] {
+  sampledRequests({ from, to }: BucketSpan, only?: number): WorkItem[] {
     const { items, share } = this.#sample;
     return items
       .filter(({ bucket, partition }) => bucket >= from && bucket < to && partition === (only ?? partition))

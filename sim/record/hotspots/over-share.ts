@@ -7,12 +7,12 @@ import { type HotEpisode, HotSubject } from './hot-subject.ts';
 import type { HotRule } from './hot-track.ts';
 
 /** Windows in the time for which a hotspot must last. */
-const WINDOWS = 8;
+const WINDOWS_PER_MIN_DURATION = 8;
 const MIN_WINDOW_MS = 10;
-const MAX_WINDOWS_A_RUN = 100_000;
-const KEYS_TRACKED = 64;
+const MAX_WINDOWS_PER_RUN = 100_000;
+const MAX_TRACKED_KEYS = 64;
 /** Keys of one hot partition that are looked at in a window. */
-const KEYS_JUDGED = 8;
+const MAX_CANDIDATE_KEYS = 8;
 
 /**
  * Finds hotspots among data nodes, partitions and keys by the requests that data nodes answered, in windows of an
@@ -32,7 +32,7 @@ export class OverShare {
   readonly #partitions = new Map<number, { readonly subject: HotSubject; readonly window: TopK }>();
   readonly #keys = new Map<string, { readonly subject: HotSubject; readonly partition: number }>();
   /** Requests of the leading keys of open episodes in this window, over all nodes. */
-  #leaders = new Map<string, number>();
+  #topKeyRequests = new Map<string, number>();
   readonly #counts: Uint32Array;
   /** Partitions with requests in this window. */
   readonly #touched: number[] = [];
@@ -51,7 +51,11 @@ export class OverShare {
   ) {
     this.#warmupMs = warmupMs;
     this.#durationMs = durationMs;
-    const windowMs = Math.max(hotspot.forMs / WINDOWS, MIN_WINDOW_MS, durationMs / MAX_WINDOWS_A_RUN);
+    const windowMs = Math.max(
+      hotspot.forMs / WINDOWS_PER_MIN_DURATION,
+      MIN_WINDOW_MS,
+      durationMs / MAX_WINDOWS_PER_RUN,
+    );
     this.#rule = { factor: hotspot.factor, windowMs, windows: Math.max(1, Math.ceil(hotspot.forMs / windowMs)) };
     this.#counts = new Uint32Array(partitions);
     this.#span = new LoadSpan(dataNodes);
@@ -89,9 +93,9 @@ export class OverShare {
         hot.window.add(key);
       }
     }
-    if (this.#leaders.size > 0) {
-      const count = this.#leaders.get(key);
-      if (count !== undefined) this.#leaders.set(key, count + 1);
+    if (this.#topKeyRequests.size > 0) {
+      const count = this.#topKeyRequests.get(key);
+      if (count !== undefined) this.#topKeyRequests.set(key, count + 1);
     }
   }
 
@@ -102,12 +106,12 @@ export class OverShare {
     const fair = loads.length === 0 ? 0 : total / loads.length;
     this.#closePartitions(fair, total, nowMs);
     this.#closeKeys(fair, total, nowMs);
-    this.#restart(nowMs);
+    this.#startWindow(nowMs);
   }
 
   /** All episodes in order of their start. */
   finish(): HotEpisode[] {
-    for (const subject of this.#subjects()) this.#keep(subject.close());
+    for (const subject of this.#subjects()) this.#addEpisode(subject.close());
     return this.#episodes.entries.toSorted((a, b) => a.startMs - b.startMs || byName(a.id, b.id));
   }
 
@@ -123,8 +127,8 @@ export class OverShare {
       if (subject === undefined) continue;
       const load = live.get(index);
       const fair = load === undefined ? 0 : (total * load.weight) / weight;
-      this.#push(subject, load?.requests ?? 0, fair, total, nowMs);
-      if (subject.idle) this.#nodes[index] = undefined;
+      this.#pushWindow(subject, load?.requests ?? 0, fair, total, nowMs);
+      if (subject.isIdle) this.#nodes[index] = undefined;
     }
   }
 
@@ -133,34 +137,34 @@ export class OverShare {
       const load = this.#counts[partition] ?? 0;
       if (load > this.#rule.factor * fair && !this.#partitions.has(partition)) {
         const subject = new HotSubject('partition', String(partition), this.#rule, partition);
-        this.#partitions.set(partition, { subject, window: new TopK(KEYS_TRACKED) });
+        this.#partitions.set(partition, { subject, window: new TopK(MAX_TRACKED_KEYS) });
       }
     }
     for (const [partition, { subject }] of this.#partitions) {
-      this.#push(subject, this.#counts[partition] ?? 0, fair, total, nowMs);
+      this.#pushWindow(subject, this.#counts[partition] ?? 0, fair, total, nowMs);
     }
   }
 
   #closeKeys(fair: number, total: number, nowMs: number): void {
     for (const [partition, { window }] of this.#partitions) {
-      for (const { key, weight, error } of window.top(KEYS_JUDGED)) {
+      for (const { key, weight, error } of window.top(MAX_CANDIDATE_KEYS)) {
         if (weight - error <= this.#rule.factor * fair || this.#keys.has(key)) continue;
         this.#keys.set(key, { subject: new HotSubject('key', key, this.#rule, partition), partition });
       }
     }
     for (const [key, { subject, partition }] of this.#keys) {
-      this.#push(subject, this.#partitions.get(partition)?.window.guaranteed(key) ?? 0, fair, total, nowMs);
-      if (subject.idle) this.#keys.delete(key);
+      this.#pushWindow(subject, this.#partitions.get(partition)?.window.minWeightOf(key) ?? 0, fair, total, nowMs);
+      if (subject.isIdle) this.#keys.delete(key);
     }
   }
 
-  #push(subject: HotSubject, load: number, fair: number, total: number, nowMs: number): void {
-    const leader = subject.leader;
-    const leaderLoad = leader === null ? 0 : (this.#leaders.get(leader) ?? 0);
-    this.#keep(subject.push(load, fair, total, leaderLoad, nowMs));
+  #pushWindow(subject: HotSubject, load: number, fair: number, total: number, nowMs: number): void {
+    const topKey = subject.topKey;
+    const topKeyLoad = topKey === null ? 0 : (this.#topKeyRequests.get(topKey) ?? 0);
+    this.#addEpisode(subject.push(load, fair, total, topKeyLoad, nowMs));
   }
 
-  #keep(episode: HotEpisode | null): void {
+  #addEpisode(episode: HotEpisode | null): void {
     if (episode === null) return;
     if (episode.subject === 'node') {
       const endMs = Math.min(this.#durationMs, episode.endMs ?? this.#durationMs);
@@ -169,15 +173,15 @@ export class OverShare {
     this.#episodes.add(episode);
   }
 
-  #restart(nowMs: number): void {
+  #startWindow(nowMs: number): void {
     for (const partition of this.#touched) this.#counts[partition] = 0;
     this.#touched.length = 0;
     for (const [partition, { subject, window }] of this.#partitions) {
       window.clear();
-      if (subject.idle) this.#partitions.delete(partition);
+      if (subject.isIdle) this.#partitions.delete(partition);
     }
-    this.#leaders = new Map();
-    for (const { leader } of this.#subjects()) if (leader !== null) this.#leaders.set(leader, 0);
+    this.#topKeyRequests = new Map();
+    for (const { topKey } of this.#subjects()) if (topKey !== null) this.#topKeyRequests.set(topKey, 0);
     this.#span.restart(nowMs);
     while (this.nextEndMs <= nowMs) this.#window++;
   }

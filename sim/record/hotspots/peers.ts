@@ -17,7 +17,10 @@ export function sumOver(series: readonly number[], { from, to }: BucketSpan): nu
 }
 
 /** Compares a series among data nodes. A peer counts only while it runs. */
-export function amongPeers(nodes: readonly NodeRecord[], seriesOf: (node: NodeRecord) => readonly number[]): Comparer {
+export function peerComparer(
+  nodes: readonly NodeRecord[],
+  seriesOf: (node: NodeRecord) => readonly number[],
+): Comparer {
   const runs = (node: NodeRecord, bucket: number) => Number(RUNNING.includes(node.series.state[bucket] ?? 0));
   const sums: number[] = [];
   const counts: number[] = [];

@@ -1,21 +1,21 @@
 import type { Buckets } from '../buckets.ts';
 import type { NodeRecord } from '../schema.ts';
-import { amongPeers, type BucketSpan } from './peers.ts';
+import { type BucketSpan, peerComparer } from './peers.ts';
 
 const SATURATED = 0.95;
 /** Chance keeps a moderately loaded node busy for a shorter time. */
-const SATURATED_MS = 2_000;
+const MIN_SATURATED_MS = 2_000;
 /** Peers have room below the first share, and none above the second. Between them, chance decides: see `roomBelow`. */
-const ROOM = { sure: 0.7, most: 0.85 };
+const HEADROOM_LIMIT = { min: 0.7, max: 0.85 };
 /** A node whose queue is so many times theirs stands out among any peers that are not saturated. */
-const LONG_QUEUE = 10;
+const LONG_QUEUE_RATIO = 10;
 
 /** Each time for which a data node is saturated is a hotspot if its peers have room, and else an overload. */
 export function findSaturation(nodes: readonly NodeRecord[], buckets: Buckets) {
-  const length = Math.ceil(SATURATED_MS / buckets.widthMs);
-  const busy = amongPeers(nodes, ({ series }) => series.utilisation);
-  const queue = amongPeers(nodes, ({ series }) => series.queueMean);
-  const served = amongPeers(nodes, ({ series }) => series.requests);
+  const length = Math.ceil(MIN_SATURATED_MS / buckets.widthMs);
+  const busy = peerComparer(nodes, ({ series }) => series.utilisation);
+  const queue = peerComparer(nodes, ({ series }) => series.queueMean);
+  const served = peerComparer(nodes, ({ series }) => series.requests);
   const overloaded = buckets.zeros();
   const hot = nodes.map((node) => {
     const marks = buckets.zeros();
@@ -25,21 +25,21 @@ export function findSaturation(nodes: readonly NodeRecord[], buckets: Buckets) {
       if (own <= SATURATED) continue;
       const waiting = queue(node, span);
       const limit =
-        waiting.own > LONG_QUEUE * (waiting.peers ?? 0)
+        waiting.own > LONG_QUEUE_RATIO * (waiting.peers ?? 0)
           ? SATURATED
-          : roomBelow(length * (served(node, span).peers ?? 0));
+          : headroomLimit(length * (served(node, span).peers ?? 0));
       (peers !== null && peers < limit ? marks : overloaded).fill(1, span.from, span.to);
     }
-    return { node, spans: spansOf(marks) };
+    return { node, spans: markedSpans(marks) };
   });
-  return { hot, overloaded: spansOf(overloaded) };
+  return { hot, overloaded: markedSpans(overloaded) };
 }
 
 /** The utilisation from which three standard deviations of so many requests saturate one node or another. */
-function roomBelow(requests: number): number {
-  return Math.min(ROOM.most, Math.max(ROOM.sure, SATURATED / (1 + 3 / Math.sqrt(requests))));
+function headroomLimit(requests: number): number {
+  return Math.min(HEADROOM_LIMIT.max, Math.max(HEADROOM_LIMIT.min, SATURATED / (1 + 3 / Math.sqrt(requests))));
 }
 
-function spansOf(marks: readonly number[]): BucketSpan[] {
+function markedSpans(marks: readonly number[]): BucketSpan[] {
   return marks.flatMap((mark, from) => (mark && !marks[from - 1] ? { from, to: [...marks, 0].indexOf(0, from) } : []));
 }

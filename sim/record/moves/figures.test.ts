@@ -19,7 +19,7 @@ function stage(...faults: ReturnType<typeof fault>[]) {
     timeline.setMap({ nodes, partitions: [{ replicas: ['a', 'b'] }] } as never, atMs);
   };
   const copy = (startMs: number, endMs: number, how = {}) =>
-    timeline.carry(timeline.begin({ cause: 'load', partition: 0, from: 'a', to: 'c', ...how }, startMs), 10, endMs);
+    timeline.addBytes(timeline.begin({ cause: 'load', partition: 0, from: 'a', to: 'c', ...how }, startMs), 10, endMs);
   const figures = (kind?: WorkLeft['kind']) =>
     moveFigures({ timeline, workLeft: kind && { kind, why: kind }, untilMs: 100, leastBytes: 10, isDegraded: false });
   const times = () =>

@@ -1,4 +1,4 @@
-import { absent, exact, type Reading, soFar } from '../reading.ts';
+import { absent, exact, exactOrLowerBound, type Reading } from '../reading.ts';
 import type { WorkLeft } from '../schema.ts';
 import type { Race } from './late-race.ts';
 import type { MoveTimeline } from './timeline.ts';
@@ -19,36 +19,36 @@ export interface MovesEnd {
 /** The figures of repair and rebalancing, for ordinary, long and live runs alike. */
 export function moveFigures(end: MovesEnd) {
   const { timeline, workLeft, race, untilMs } = end;
-  const whyMore = joined(workLeft?.kind === 'impossible' ? undefined : workLeft?.why, race?.why);
+  const lowerBoundReason = joinReasons(workLeft?.kind === 'impossible' ? undefined : workLeft?.why, race?.why);
   const isLevelling = timeline.latestCauseMs(untilMs) === undefined;
-  const { chargedBytes, unchargedBytes } = race?.sureBytes ?? timeline;
+  const { chargedBytes, unchargedBytes } = race?.bytesInTraffic ?? timeline;
   const mayLevelMore = isLevelling || unchargedBytes < timeline.unchargedBytes;
   return {
-    bytesMoved: soFar(Math.round(chargedBytes + unchargedBytes), whyMore),
-    bytesMovedWithoutFault: soFar(Math.round(unchargedBytes), mayLevelMore ? whyMore : undefined),
-    bytesMovedOverLeast: overLeast(end),
-    ...times(end),
+    bytesMoved: exactOrLowerBound(Math.round(chargedBytes + unchargedBytes), lowerBoundReason),
+    bytesMovedWithoutFault: exactOrLowerBound(Math.round(unchargedBytes), mayLevelMore ? lowerBoundReason : undefined),
+    bytesMovedOverLeast: bytesOverMinimum(end),
+    ...balanceTimes(end),
   };
 }
 
-function joined(...reasons: readonly (string | undefined)[]): string | undefined {
+function joinReasons(...reasons: readonly (string | undefined)[]): string | undefined {
   return reasons.filter(Boolean).join('; ') || undefined;
 }
 
-function overLeast({ timeline, leastBytes, workLeft, race, isDegraded }: MovesEnd): Reading {
+function bytesOverMinimum({ timeline, leastBytes, workLeft, race, isDegraded }: MovesEnd): Reading {
   if (isDegraded) return absent('replicas are lost or still missing, so the minimum is not known');
   if (leastBytes === null) return absent('no change of members or weights had to move data');
   if (workLeft?.kind === 'possible') return absent(`the minimum is not known yet: ${workLeft.why}`);
   // Otherwise a variant that never rebalances would win.
   if (timeline.relocatedBytes === 0) return absent('nothing moved for the change');
-  const { relocatedBytes } = race?.sureBytes ?? timeline;
-  return soFar(Math.round(relocatedBytes) / leastBytes, joined(workLeft?.why, race?.why));
+  const { relocatedBytes } = race?.bytesInTraffic ?? timeline;
+  return exactOrLowerBound(Math.round(relocatedBytes) / leastBytes, joinReasons(workLeft?.why, race?.why));
 }
 
-function times({ timeline, workLeft, race, untilMs }: MovesEnd) {
+function balanceTimes({ timeline, workLeft, race, untilMs }: MovesEnd) {
   const { hasFaults, levelledMs, copying } = timeline;
   const levelling = levelledMs === undefined ? [] : [{ startMs: 0, endMs: levelledMs }];
-  const steps = hasFaults ? [...(race?.sureSteps ?? timeline.steps.all)] : levelling;
+  const steps = hasFaults ? [...(race?.stepsInTraffic ?? timeline.steps.all)] : levelling;
   const hasCause = timeline.chargedBytes > 0 || timeline.latestCauseMs(untilMs) !== undefined;
   const isLate = steps.some(({ endMs }) => endMs > untilMs) || (race !== undefined && hasCause);
   const why = workLeft?.why ?? (isLate ? 'data was still moving when the traffic ended' : undefined);
@@ -64,16 +64,16 @@ function times({ timeline, workLeft, race, untilMs }: MovesEnd) {
   const totalMs = lengthOf(firstMs, steps.at(-1)?.endMs ?? 0);
   const copyingMs = copying.totalMs(firstMs, firstMs + totalMs);
   const longestMs = steps.reduce((ms, { startMs, endMs }) => Math.max(ms, lengthOf(startMs, endMs)), 0);
-  const read = (ms: number): Reading => {
+  const toReading = (ms: number): Reading => {
     if (!hasFaults && steps.length === 0) return absent('no fault struck, and the rebalancer moved nothing');
     // Levelling that is still to come is charged to no fault.
     const isUncharged = workLeft?.kind === 'planned' && steps.length === 0;
-    return isUncharged && !hasCause ? exact(ms) : soFar(ms, why);
+    return isUncharged && !hasCause ? exact(ms) : exactOrLowerBound(ms, why);
   };
   return {
-    timeToBalanceMs: read(totalMs),
-    balanceLongestStepMs: read(longestMs),
-    balanceCopyingMs: read(copyingMs),
-    balanceWaitingMs: read(Math.max(0, totalMs - copyingMs)),
+    timeToBalanceMs: toReading(totalMs),
+    balanceLongestStepMs: toReading(longestMs),
+    balanceCopyingMs: toReading(copyingMs),
+    balanceWaitingMs: toReading(Math.max(0, totalMs - copyingMs)),
   };
 }

@@ -24,5 +24,5 @@ it.each([
   ['"drain"', [drain], [fault('drain', 120)], []],
   ['the wait before a repair', [{ ...drain, faultMs: 10 }], [], undefined],
 ])('finds transfers that race with %s', (rival, transfers, faults, sureSteps) => {
-  expect(raceOf(transfers, faults)).toMatchObject({ why: expect.stringContaining(rival), sureSteps });
+  expect(raceOf(transfers, faults)).toMatchObject({ why: expect.stringContaining(rival), stepsInTraffic: sureSteps });
 });

@@ -1,6 +1,6 @@
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
-import { type FaultRecord, HINDRANCES } from '../schema.ts';
+import { type FaultRecord, GRAY_FAULTS } from '../schema.ts';
 import type { Span } from './spans.ts';
 import type { MoveTimeline, Transfer } from './timeline.ts';
 
@@ -13,9 +13,9 @@ export type MovedBytes = Pick<MoveTimeline, 'chargedBytes' | 'unchargedBytes' | 
 export interface Race {
   readonly why: string;
   /** What had moved when the traffic ended. A longer run moves that too, but may move none of the rest. */
-  readonly sureBytes: MovedBytes;
+  readonly bytesInTraffic: MovedBytes;
   /** If a fault's end could have made the late transfers needless: the steps without them. */
-  readonly sureSteps: readonly Span[] | undefined;
+  readonly stepsInTraffic: readonly Span[] | undefined;
 }
 
 /**
@@ -29,10 +29,10 @@ export class LateRace {
   #down: readonly NodeId[] = [];
   #stepsInTraffic: readonly Span[] = [];
   #bytesInTraffic: MovedBytes = { chargedBytes: 0, unchargedBytes: 0, relocatedBytes: 0 };
-  #hasReturn = false;
+  #hasNodeReturned = false;
   #hasCancelled = false;
   /** Whether a move did the work of a repair. Clients can pause the first, but not the second. */
-  #hasStandIn = false;
+  #hasMoveRepaired = false;
 
   /** @param untilMs - The end of the traffic. */
   constructor(untilMs: number) {
@@ -41,7 +41,7 @@ export class LateRace {
 
   setMap({ nodes }: ClusterMap, nowMs: number): void {
     const down = nodes.filter(({ liveness }) => liveness === 'down').map(({ id }) => id);
-    this.#hasReturn ||= nowMs > this.#untilMs && this.#down.some((id) => !down.includes(id));
+    this.#hasNodeReturned ||= nowMs > this.#untilMs && this.#down.some((id) => !down.includes(id));
     this.#down = down;
   }
 
@@ -49,7 +49,7 @@ export class LateRace {
   onTransfer({ faultMs, cause }: Transfer, isCancelled: boolean, nowMs: number): void {
     if (nowMs <= this.#untilMs) return;
     this.#causes.add(faultMs);
-    this.#hasStandIn ||= cause !== 'repair' && faultMs !== undefined;
+    this.#hasMoveRepaired ||= cause !== 'repair' && faultMs !== undefined;
     this.#hasCancelled ||= isCancelled;
   }
 
@@ -59,23 +59,23 @@ export class LateRace {
   }
 
   finish(faults: readonly FaultRecord[]): Race | undefined {
-    const rival = this.#causes.size === 0 ? undefined : this.#rival(faults);
+    const rival = this.#causes.size === 0 ? undefined : this.#describeRival(faults);
     if (rival === undefined) return undefined;
     const mayUndo =
-      this.#hasReturn || faults.some(({ kind, endMs }) => (endMs ?? 0) > this.#untilMs && !HINDRANCES.has(kind));
+      this.#hasNodeReturned || faults.some(({ kind, endMs }) => (endMs ?? 0) > this.#untilMs && !GRAY_FAULTS.has(kind));
     return {
       why: `it counts only until the traffic ended, since later transfers raced with ${rival}`,
-      sureBytes: this.#bytesInTraffic,
-      sureSteps: mayUndo ? this.#stepsInTraffic : undefined,
+      bytesInTraffic: this.#bytesInTraffic,
+      stepsInTraffic: mayUndo ? this.#stepsInTraffic : undefined,
     };
   }
 
-  #rival(faults: readonly FaultRecord[]): string | undefined {
-    const late = faults.find(({ kind, endMs }) => (endMs === null ? HINDRANCES.has(kind) : endMs > this.#untilMs));
+  #describeRival(faults: readonly FaultRecord[]): string | undefined {
+    const late = faults.find(({ kind, endMs }) => (endMs === null ? GRAY_FAULTS.has(kind) : endMs > this.#untilMs));
     if (late !== undefined) return `"${late.line}"`;
-    if (this.#hasReturn) return "a node's return";
+    if (this.#hasNodeReturned) return "a node's return";
     if (this.#hasCancelled) return 'their cancellation';
-    if (this.#hasStandIn) return 'the wait before a repair';
+    if (this.#hasMoveRepaired) return 'the wait before a repair';
     return this.#causes.size > 1 ? 'each other' : undefined;
   }
 }

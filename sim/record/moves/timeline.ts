@@ -41,7 +41,7 @@ export interface Transfer {
 }
 
 /** Faults that change where data belongs: members, weights or free space. */
-const CHANGES: readonly unknown[] = [
+const LAYOUT_CHANGES: readonly unknown[] = [
   'add-nodes',
   'drain',
   'leave',
@@ -74,7 +74,7 @@ export class MoveTimeline {
   levelledMs: number | undefined;
   readonly #script: FaultScript;
   /** The latest first. */
-  readonly #comingChangesMs: number[];
+  readonly #pendingChangesMs: number[];
   readonly #liveness = new Map<NodeId, Liveness>();
   readonly #stopped = new Set<NodeId>();
   /** By node: the fault behind its latest outage. */
@@ -96,35 +96,35 @@ export class MoveTimeline {
     const faults = script.planned().filter((fault) => !isQuestion(fault));
     this.#script = script;
     this.hasFaults = faults.length > 0;
-    this.#comingChangesMs = faults
-      .filter(({ kind }) => CHANGES.includes(kind))
+    this.#pendingChangesMs = faults
+      .filter(({ kind }) => LAYOUT_CHANGES.includes(kind))
       .flatMap(({ startMs, endMs }) => (endMs === null ? startMs : [startMs, endMs]))
       .sort((a, b) => b - a);
   }
 
   /** Whether the cluster was at rest when that was last known, and has not changed since. */
   isAtRest(nowMs: number): boolean {
-    this.#passTo(nowMs);
+    this.#applyChangesBefore(nowMs);
     return this.#isAtRest;
   }
 
   /** At rest, no transfer is open and no move is planned. */
   setAtRest(isAtRest: boolean, nowMs: number): void {
     // The cluster has had no time to react to a change since the last call.
-    if (this.#passTo(nowMs)) return;
+    if (this.#applyChangesBefore(nowMs)) return;
     this.#isAtRest = isAtRest;
     this.#hasRested ||= isAtRest;
   }
 
   /** A fault strikes a cluster in which nothing else could start a move. It then counts as a change of any kind. */
   endRest(nowMs: number): void {
-    if (this.isAtRest(nowMs)) this.#change(nowMs, nowMs);
+    if (this.isAtRest(nowMs)) this.#registerChange(nowMs, nowMs);
   }
 
   /** The latest fault for which data may still move. Work that is left began no later. */
   latestCauseMs(nowMs: number): number | undefined {
-    this.#passTo(nowMs);
-    const outages = [...this.#outages].filter(([node]) => this.#isOut(node)).map(([, faultMs]) => faultMs);
+    this.#applyChangesBefore(nowMs);
+    const outages = [...this.#outages].filter(([node]) => this.#isOutOfService(node)).map(([, faultMs]) => faultMs);
     const causes = [this.#changeMs, ...outages, ...new Set(this.#incomplete.values())].flatMap((ms) => ms ?? []);
     return causes.length === 0 ? undefined : Math.max(...causes);
   }
@@ -138,7 +138,7 @@ export class MoveTimeline {
       if (liveness !== 'up') this.#onOutage(id, nowMs);
       this.#liveness.set(id, liveness);
       if (liveness !== 'down' && this.#replaced.delete(id))
-        this.#change(Math.min(nowMs, this.#faultOn(id, nowMs)?.endMs ?? nowMs), nowMs);
+        this.#registerChange(Math.min(nowMs, this.#latestFaultOn(id, nowMs)?.endMs ?? nowMs), nowMs);
     }
   }
 
@@ -154,14 +154,14 @@ export class MoveTimeline {
   setComplete(partition: number, node: NodeId, isComplete: boolean, nowMs: number): void {
     const replica = `${partition} ${node}`;
     if (isComplete) this.#incomplete.delete(replica);
-    else this.#incomplete.set(replica, this.#whyIncomplete(partition, node, nowMs));
+    else this.#incomplete.set(replica, this.#incompleteFaultMs(partition, node, nowMs));
   }
 
   begin({ cause, partition, from, to }: TransferStart, nowMs: number): Transfer {
     const transfer = { cause, replica: `${partition} ${to}`, startMs: nowMs, bytes: 0 };
     const isOwnerIn = (map: ClusterMap | undefined) => map?.partitions[partition]?.replicas.includes(to) === true;
     if (cause === 'repair' && isOwnerIn(this.#map)) {
-      const faultMs = this.#whyIncomplete(partition, to, nowMs);
+      const faultMs = this.#incompleteFaultMs(partition, to, nowMs);
       if (isOwnerIn(this.#firstMap ?? this.#map) || this.#moved.has(transfer.replica))
         return { ...transfer, isRefill: true, faultMs };
       // A partition without a source changes its owners at once, and their copies follow when a source returns.
@@ -169,15 +169,15 @@ export class MoveTimeline {
     }
     if (this.#liveness.get(from) === 'down') {
       this.#replaced.add(from);
-      this.#change(this.#outages.get(from) ?? nowMs, nowMs);
+      this.#registerChange(this.#outages.get(from) ?? nowMs, nowMs);
       return { ...transfer, faultMs: this.#changeMs };
     }
     return { ...transfer, faultMs: this.#incomplete.get(`${partition} ${from}`) ?? undefined };
   }
 
-  carry(transfer: Transfer, bytes: number, nowMs: number): void {
+  addBytes(transfer: Transfer, bytes: number, nowMs: number): void {
     if (bytes === 0) return;
-    this.#passTo(nowMs);
+    this.#applyChangesBefore(nowMs);
     transfer.bytes += bytes;
     this.copying.add(transfer.startMs, nowMs);
     const { faultMs = this.#changeMs } = transfer;
@@ -199,38 +199,40 @@ export class MoveTimeline {
   }
 
   /** Takes in the scheduled changes before this time. @returns Whether there were any. */
-  #passTo(nowMs: number): boolean {
-    const coming = this.#comingChangesMs;
-    const { length } = coming;
-    for (let atMs = coming.at(-1); atMs !== undefined && atMs < nowMs; atMs = coming.at(-1)) {
-      coming.pop();
-      this.#change(atMs, atMs);
+  #applyChangesBefore(nowMs: number): boolean {
+    const pending = this.#pendingChangesMs;
+    const { length } = pending;
+    for (let atMs = pending.at(-1); atMs !== undefined && atMs < nowMs; atMs = pending.at(-1)) {
+      pending.pop();
+      this.#registerChange(atMs, atMs);
     }
-    return coming.length < length;
+    return pending.length < length;
   }
 
-  #change(faultMs: number, nowMs: number): void {
-    this.#passTo(nowMs);
+  #registerChange(faultMs: number, nowMs: number): void {
+    this.#applyChangesBefore(nowMs);
     this.#changeMs = this.#hasRested ? faultMs : Math.min(faultMs, this.#changeMs ?? faultMs);
     this.#isAtRest = false;
     this.#hasRested = false;
   }
 
-  #isOut(node: NodeId): boolean {
+  #isOutOfService(node: NodeId): boolean {
     return this.#stopped.has(node) || (this.#liveness.get(node) ?? 'up') !== 'up';
   }
 
   #onOutage(node: NodeId, nowMs: number): void {
-    if (!this.#isOut(node)) this.#outages.set(node, this.#faultOn(node, nowMs)?.startMs ?? null);
+    if (!this.#isOutOfService(node)) this.#outages.set(node, this.#latestFaultOn(node, nowMs)?.startMs ?? null);
   }
 
-  #whyIncomplete(partition: number, node: NodeId, nowMs: number): number | null {
-    const outageMs = this.#isOut(node) ? this.#outages.get(node) : undefined;
-    return this.#incomplete.get(`${partition} ${node}`) ?? outageMs ?? this.#faultOn(node, nowMs)?.startMs ?? null;
+  #incompleteFaultMs(partition: number, node: NodeId, nowMs: number): number | null {
+    const outageMs = this.#isOutOfService(node) ? this.#outages.get(node) : undefined;
+    return (
+      this.#incomplete.get(`${partition} ${node}`) ?? outageMs ?? this.#latestFaultOn(node, nowMs)?.startMs ?? null
+    );
   }
 
   /** The latest fault on a data node, or else on gateways or metadata: their faults can leave any replica behind. */
-  #faultOn(node: NodeId, nowMs: number): StruckFault | undefined {
+  #latestFaultOn(node: NodeId, nowMs: number): StruckFault | undefined {
     const struck = this.#script
       .windows()
       .filter(({ startMs }) => startMs <= Math.ceil(nowMs))

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { count, gappySeries, ms, series } from './fields.ts';
+import { count, ms, series, seriesWithGaps } from './fields.ts';
 
 const latency = z.strictObject({
   count,
@@ -25,9 +25,9 @@ export const operationSchema = z.strictObject({
     requests: series,
     failed: series,
     unknown: series,
-    p50Ms: gappySeries,
-    p99Ms: gappySeries,
-    maxMs: gappySeries,
+    p50Ms: seriesWithGaps,
+    p99Ms: seriesWithGaps,
+    maxMs: seriesWithGaps,
   }),
 });
 

@@ -22,7 +22,7 @@ export function isRefusedDeparture({ kind, refused }: Pick<FaultRecord, 'kind' |
 }
 
 /** Faults under which a node takes part, but may fail requests or never answer them. */
-export const HINDRANCES: ReadonlySet<string> = new Set([
+export const GRAY_FAULTS: ReadonlySet<string> = new Set([
   'packet-loss',
   'delay',
   'reorder',

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { count, gappySeries, ms, series } from './fields.ts';
+import { count, ms, series, seriesWithGaps } from './fields.ts';
 
 /** State of a node in a time bucket: the worst it was in that bucket. */
 export const NODE_STATES = ['absent', 'up', 'draining', 'paused', 'down', 'left'] as const;
@@ -29,19 +29,19 @@ export const nodeSchema = z.strictObject({
     queueMean: series.describe('time-weighted mean of the longer queue, CPU or disk, including work in service'),
     queueMax: series.describe('maximum length of the longer queue'),
     storedBytes: series,
-    cacheHitRatio: gappySeries.optional().describe('of clients’ reads; only on data nodes with `cacheBytes`'),
+    cacheHitRatio: seriesWithGaps.optional().describe('of clients’ reads; only on data nodes with `cacheBytes`'),
     state: z.array(count).describe(`index into ${NODE_STATES.join(', ')}`),
   }),
 });
 
 /** How uneven the load of data nodes was. For requests, each bucket holds the value of its window. */
 export const imbalanceSchema = z.strictObject({
-  peakToMean: gappySeries.describe('requests per load weight of data nodes; null below 2 requests per node'),
-  cov: gappySeries.describe('coefficient of variation'),
-  jain: gappySeries,
-  gini: gappySeries,
-  random: gappySeries.describe('expected peak-to-mean if each request went to a random node: the null model'),
-  storedPeakToMean: gappySeries.describe('stored bytes per weight of data nodes'),
+  peakToMean: seriesWithGaps.describe('requests per load weight of data nodes; null below 2 requests per node'),
+  cov: seriesWithGaps.describe('coefficient of variation'),
+  jain: seriesWithGaps,
+  gini: seriesWithGaps,
+  random: seriesWithGaps.describe('expected peak-to-mean if each request went to a random node: the null model'),
+  storedPeakToMean: seriesWithGaps.describe('stored bytes per weight of data nodes'),
 });
 
 const causeSchema = z.strictObject({

@@ -19,7 +19,7 @@ export async function audit({ seed, input }: FuzzTrial, laws: readonly Law[], pl
       shown = { ...input, variants: { drawn: {}, twin: { set } } };
       return play(shown, 'twin');
     };
-    const found = draws.coin(share) ? await judge({ ...run, input, draws, twin }) : undefined;
+    const found = draws.flipCoin(share) ? await judge({ ...run, input, draws, twin }) : undefined;
     const detail = found?.filter(Boolean).slice(0, 3).join('; ');
     checks[name] = detail === undefined ? 'not-judged' : detail === '' ? 'held' : 'violated';
     if (detail) failures.push({ check: name, kind: 'correctness', detail, input: shown });

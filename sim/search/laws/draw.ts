@@ -6,14 +6,20 @@ import { Draws } from '../draws.ts';
 import type { FuzzTrial } from '../fuzz-trial.ts';
 
 /** Short timers let a node be replaced within a run of seconds. */
-const QUICK = { heartbeatMs: 500, leaseMs: 1_500, suspectAfterMs: 1_200, downAfterMs: 1_500, replaceAfterMs: 3_000 };
+const SHORT_TIMERS = {
+  heartbeatMs: 500,
+  leaseMs: 1_500,
+  suspectAfterMs: 1_200,
+  downAfterMs: 1_500,
+  replaceAfterMs: 3_000,
+};
 const HOUR_MS = 3_600_000;
 export const DAY_MS = 24 * HOUR_MS;
 
 /** A small scenario for the audit of figures. It favours edges: faults at 0 and at the end, and barely enough nodes. */
 export function drawAudit(seed: number): FuzzTrial {
   const draws = new Draws(seed, 'audit');
-  const isLong = draws.coin(0.4);
+  const isLong = draws.flipCoin(0.4);
   const duration = isLong ? 2_000 : draws.pick([6_000, 12_000, 20_000]);
   const { cluster, count, racks } = drawCluster(draws, isLong);
   const input: ScenarioInput = {
@@ -28,7 +34,7 @@ export function drawAudit(seed: number): FuzzTrial {
       rate: 30,
       keys: { count: 80 },
       sizes: { kind: 'fixed', bytes: 65_536 },
-      mix: draws.coin(0.8) ? { get: 1 } : { get: 0.7, put: 0.3 },
+      mix: draws.flipCoin(0.8) ? { get: 1 } : { get: 0.7, put: 0.3 },
     },
     faults: drawFaults(draws, { count, racks, duration, isLong }),
     variants: { drawn: {} },
@@ -44,7 +50,7 @@ export function drawRebalancer(draws: Draws, code = ''): string {
 }
 
 /** A table of disks, as a user would import it. They go round the racks. */
-export function listing(racks: readonly string[], terabytes: readonly number[]): string {
+export function diskTableCsv(racks: readonly string[], terabytes: readonly number[]): string {
   const rows = terabytes.map((size, i) => `d${i + 1},h${i + 1},${racks[i % racks.length]},${size} TB,${size / 4} TB`);
   return ['name,host,rack,capacity,used', ...rows, ''].join('\n');
 }
@@ -60,11 +66,11 @@ function drawCluster(draws: Draws, isLong: boolean) {
   ]);
   const count = width + draws.pick([0, 1, 2, 3, 5, 7]);
   const sizes = Array.from({ length: count }, () => draws.pick([4, 4, 8]));
-  const { devices } = readTopology(listing(['r1', 'r2', 'r3'], sizes), {});
-  const imported = draws.coin(0.25) ? layOutDevices(devices, { each: 'disk' }) : undefined;
+  const { devices } = readTopology(diskTableCsv(['r1', 'r2', 'r3'], sizes), {});
+  const imported = draws.flipCoin(0.25) ? layOutDevices(devices, { each: 'disk' }) : undefined;
   const zones = imported?.zones ?? [...draws.pick([['a'], ['a', 'b', 'c']])];
   // Unequal zones or racks could not keep this much apart.
-  const isFull = isLong && zones.length === 1 && draws.coin(0.4);
+  const isFull = isLong && zones.length === 1 && draws.flipCoin(0.4);
   const cluster: ScenarioInput['cluster'] = {
     zones,
     racksPerZone: isFull ? 1 : draws.pick([1, 3]),
@@ -75,52 +81,59 @@ function drawCluster(draws: Draws, isLong: boolean) {
     code,
     stored: isLong ? (imported ? 'imported' : count * (isFull ? 2.8e12 : 0.4e12)) : 'none',
     placement: draws.pick(['weighted-rendezvous', 'weighted-rendezvous', 'ring', 'crush']),
-    rebalancer: draws.coin() ? 'placement-target' : drawRebalancer(draws, code),
-    settings: { metadata: draws.coin(0.9) ? QUICK : {} },
+    rebalancer: draws.flipCoin() ? 'placement-target' : drawRebalancer(draws, code),
+    settings: { metadata: draws.flipCoin(0.9) ? SHORT_TIMERS : {} },
   };
   return { cluster, count, racks: imported ? ['all/r1', 'all/r2'] : zones.slice(0, count).map((zone) => `${zone}/r1`) };
 }
 
-interface Stage {
+interface FaultSetting {
   readonly count: number;
   readonly racks: readonly string[];
   readonly duration: number;
   readonly isLong: boolean;
 }
 
-function drawFaults(draws: Draws, { count, racks, duration, isLong }: Stage): FaultInput[] {
-  const node = () => `data-${draws.whole(1, count)}`;
-  const lasting = () => ({ duration: isLong ? draws.pick([2_000, HOUR_MS, 3 * DAY_MS]) : draws.whole(300, 8_000) });
-  const perhapsLasting = () => (draws.coin() ? lasting() : {});
+function drawFaults(draws: Draws, { count, racks, duration, isLong }: FaultSetting): FaultInput[] {
+  const node = () => `data-${draws.integer(1, count)}`;
+  const drawDuration = () => ({
+    duration: isLong ? draws.pick([2_000, HOUR_MS, 3 * DAY_MS]) : draws.integer(300, 8_000),
+  });
+  const drawOptionalDuration = () => (draws.flipCoin() ? drawDuration() : {});
   const crash = (target: string) => ({
     kind: 'crash',
     target,
     mode: draws.pick(['machine', 'process']),
-    ...perhapsLasting(),
+    ...drawOptionalDuration(),
   });
-  const join = () => ({ kind: 'add-nodes', target: `data-${count + draws.whole(1, 2)}` });
+  const join = () => ({ kind: 'add-nodes', target: `data-${count + draws.integer(1, 2)}` });
   const drain = () => ({ kind: draws.pick(['drain', 'drain', 'leave']), target: node() });
   const onData = [
     () => crash(node()),
     () => crash(node()),
     () => crash('hottest'),
-    () => crash(`rack:${draws.take(racks, 1)[0]}`),
+    () => crash(`rack:${draws.sample(racks, 1)[0]}`),
     join,
     drain,
-    () => ({ kind: 'drain', target: node(), ...perhapsLasting() }),
+    () => ({ kind: 'drain', target: node(), ...drawOptionalDuration() }),
     () => ({ kind: 'set-weight', target: node(), weight: draws.pick([0.5, 2]) }),
-    () => ({ kind: 'wipe-disk', target: node(), ...lasting() }),
-    () => ({ kind: 'pause-moves', ...lasting() }),
+    () => ({ kind: 'wipe-disk', target: node(), ...drawDuration() }),
+    () => ({ kind: 'pause-moves', ...drawDuration() }),
   ] as const;
   const others = [
-    () => ({ kind: draws.pick(['slow-disk', 'slow-cpu']), target: node(), factor: 20, ...perhapsLasting() }),
-    () => ({ kind: 'slow-disk', target: draws.pick([node(), node(), 'role:data']), factor: 150, ...lasting() }),
-    () => ({ kind: draws.pick(['crash', 'pause']), target: 'leader', ...lasting() }),
-    () => ({ kind: 'isolate', target: node(), ...perhapsLasting() }),
-    () => ({ kind: 'partition', target: node(), other: draws.pick(['role:metadata', 'role:gateway']), ...lasting() }),
-    () => ({ kind: 'packet-loss', target: node(), rate: 0.1, ...lasting() }),
+    () => ({ kind: draws.pick(['slow-disk', 'slow-cpu']), target: node(), factor: 20, ...drawOptionalDuration() }),
+    () => ({ kind: 'slow-disk', target: draws.pick([node(), node(), 'role:data']), factor: 150, ...drawDuration() }),
+    () => ({ kind: draws.pick(['crash', 'pause']), target: 'leader', ...drawDuration() }),
+    () => ({ kind: 'isolate', target: node(), ...drawOptionalDuration() }),
+    () => ({
+      kind: 'partition',
+      target: node(),
+      other: draws.pick(['role:metadata', 'role:gateway']),
+      ...drawDuration(),
+    }),
+    () => ({ kind: 'packet-loss', target: node(), rate: 0.1, ...drawDuration() }),
   ];
-  const faults = draws.coin(0.06)
+  const faults = draws.flipCoin(0.06)
     ? [join(), drain(), crash(node())]
     : Array.from({ length: draws.pick([0, 1, 1, 1, 1, 2, 2, 3]) }, () =>
         draws.pick([...onData, ...(isLong ? [] : others)])(),
@@ -131,9 +144,9 @@ function drawFaults(draws: Draws, { count, racks, duration, isLong }: Stage): Fa
       : draws.pick([
           0,
           1_000,
-          draws.whole(0, duration / 2),
-          draws.whole(0, duration / 2),
-          duration - draws.whole(10, 1_000),
+          draws.integer(0, duration / 2),
+          draws.integer(0, duration / 2),
+          duration - draws.integer(10, 1_000),
         ]);
   const times = faults.map(time).sort((a, b) => a - b);
   // Faults of the same instant strike in the order of the list, which one law changes.

@@ -31,7 +31,7 @@ export interface Law {
   judge(subject: Subject): Findings | Promise<Findings>;
 }
 
-export async function play(root: string, input: ScenarioInput, name: string, seed: number): Promise<Run> {
+export async function playWithTruth(root: string, input: ScenarioInput, name: string, seed: number): Promise<Run> {
   const scenario = scenarioSchema.parse(input);
   const variant = resolveVariant({ file: scenario.name, scenario, raw: input, overrides: [] }, name);
   const watcher = new TruthWatcher();
@@ -40,32 +40,32 @@ export async function play(root: string, input: ScenarioInput, name: string, see
 }
 
 /** What a figure claims. Its explanation is left out, so that no wording can excuse it from a law. */
-export function figure({ record }: Pick<Run, 'record'>, name: string): Omit<Reading, 'why'> {
+export function readingOf({ record }: Pick<Run, 'record'>, name: string): Omit<Reading, 'why'> {
   return record.figures[name] ?? { value: null };
 }
 
 /** NaN if there is none, which no comparison passes. */
-export function valueIn(run: Pick<Run, 'record'>, name: string): number {
-  return figure(run, name).value ?? Number.NaN;
+export function figureValue(run: Pick<Run, 'record'>, name: string): number {
+  return readingOf(run, name).value ?? Number.NaN;
 }
 
 export function isExact(run: Run, name: string): boolean {
-  return figure(run, name).value !== null && !figure(run, name).atLeast;
+  return readingOf(run, name).value !== null && !readingOf(run, name).atLeast;
 }
 
 /** Records keep six digits. */
-const ROUNDING = 2e-5;
+const ROUNDING_TOLERANCE = 2e-5;
 
-export function atLeast(what: string, found: number, least: number, slack = 0): string | false {
-  return !(found >= least - ROUNDING * Math.abs(least) - slack) && `${what}: ${found} is less than ${least}`;
+export function checkAtLeast(what: string, found: number, least: number, slack = 0): string | false {
+  return !(found >= least - ROUNDING_TOLERANCE * Math.abs(least) - slack) && `${what}: ${found} is less than ${least}`;
 }
 
-export function equal(what: string, found: number, expected: number, slack = 0): string | false {
-  const isNear = Math.abs(found - expected) <= ROUNDING * Math.abs(expected) + slack;
+export function checkEqual(what: string, found: number, expected: number, slack = 0): string | false {
+  const isNear = Math.abs(found - expected) <= ROUNDING_TOLERANCE * Math.abs(expected) + slack;
   return !isNear && `${what}: found ${found}, expected ${expected}`;
 }
 
-export function same(what: string, one: unknown, other: unknown): string | false {
+export function checkSame(what: string, one: unknown, other: unknown): string | false {
   const a = JSON.stringify(one) ?? '';
   const b = JSON.stringify(other) ?? '';
   return a !== b && `${what}: ${a.slice(0, 200)} against ${b.slice(0, 200)}`;

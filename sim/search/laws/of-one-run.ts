@@ -4,43 +4,47 @@ import { blockName, partitionOf } from '../../algorithms/hashes/hash.ts';
 import { machineOf } from '../../experiment/cluster/machines.ts';
 import { meanOf } from '../../simulator/queueing/sampler.ts';
 import {
-  atLeast,
-  equal,
-  figure,
+  checkAtLeast,
+  checkEqual,
+  checkSame,
+  figureValue,
   followsPlacement,
   hasWrites,
   isExact,
   type Law,
   type Run,
-  same,
-  valueIn,
+  readingOf,
 } from './law.ts';
 
 const DISK = machineOf('data').disk;
 /** The resolution of a histogram of latencies. */
-const BIN = 0.02;
+const HISTOGRAM_TOLERANCE = 0.02;
 
 /** Laws that hold one record against what happened in its run. */
 export const LAWS_OF_ONE_RUN: readonly Law[] = [
   {
     name: 'bytes-moved',
     judge(run) {
-      const moved = valueIn(run, 'bytesMoved');
+      const moved = figureValue(run, 'bytesMoved');
       const arrived = run.truth.bytesAfter(-1);
       const late = run.record.longRun ? 0 : run.truth.bytesAfter(run.scenario.duration);
       // A partition that is lost or has no running source changes its owners without a copy.
-      const isCopied = !hasWrites(run) && valueIn(run, 'lostPartitions') + run.truth.unreadable.length === 0;
+      const isCopied = !hasWrites(run) && figureValue(run, 'lostPartitions') + run.truth.unreadable.length === 0;
       return [
         // A bound may leave out what arrived after the traffic, and nothing else.
-        equal('bytesMoved against the bytes that arrived', moved, arrived, 1) &&
-          equal(
+        checkEqual('bytesMoved against the bytes that arrived', moved, arrived, 1) &&
+          checkEqual(
             'bytesMoved, as a bound, against the bytes in the traffic',
             moved,
-            figure(run, 'bytesMoved').atLeast ? arrived - late : arrived,
+            readingOf(run, 'bytesMoved').atLeast ? arrived - late : arrived,
             1,
           ),
         isCopied &&
-          atLeast('the bytes that arrived against the new owners', arrived, sum([...run.truth.gainedBytes.values()])),
+          checkAtLeast(
+            'the bytes that arrived against the new owners',
+            arrived,
+            sum([...run.truth.gainedBytes.values()]),
+          ),
       ];
     },
   },
@@ -50,25 +54,27 @@ export const LAWS_OF_ONE_RUN: readonly Law[] = [
       // The minimum of a join or a new weight is an even share, which a hash layout may miss by luck.
       const isShare = run.scenario.faults.some(({ kind }) => kind === 'add-nodes' || kind === 'set-weight');
       if (isShare || hasWrites(run) || !isExact(run, 'bytesMovedOverLeast')) return undefined;
-      return [atLeast('bytesMovedOverLeast', valueIn(run, 'bytesMovedOverLeast'), 1)];
+      return [checkAtLeast('bytesMovedOverLeast', figureValue(run, 'bytesMovedOverLeast'), 1)];
     },
   },
   {
     name: 'sums',
     judge(run) {
       const { operations, phases, ledger, longRun } = run.record;
-      const read = (name: string) => figure(run, name).value ?? 0;
+      const read = (name: string) => readingOf(run, name).value ?? 0;
       const { ok = 0, failed = 0, unknown = 0, requests = 0 } = operations[0] ?? {};
       const listed = longRun?.moves?.entries ?? ledger.flows;
       const total = read('timeToBalanceMs');
-      const answered = measured(run).filter(({ isOk }) => isOk).length;
+      const answered = measuredRequests(run).filter(({ isOk }) => isOk).length;
       return [
-        equal('outcomes against requests', ok + failed + unknown, requests),
-        equal('answers by phase', sum(phases.map((phase) => (phase.name === 'warm-up' ? 0 : phase.ok))), ok),
-        !longRun && requests > 0 && equal('availability', read('availability'), answered / measured(run).length),
-        equal('listed bytes', sum(listed.map(({ bytes }) => bytes)), run.truth.bytesAfter(-1), 1),
-        equal('copying and waiting', read('balanceCopyingMs') + read('balanceWaitingMs'), total),
-        atLeast('timeToBalanceMs against its longest step', total, read('balanceLongestStepMs')),
+        checkEqual('outcomes against requests', ok + failed + unknown, requests),
+        checkEqual('answers by phase', sum(phases.map((phase) => (phase.name === 'warm-up' ? 0 : phase.ok))), ok),
+        !longRun &&
+          requests > 0 &&
+          checkEqual('availability', read('availability'), answered / measuredRequests(run).length),
+        checkEqual('listed bytes', sum(listed.map(({ bytes }) => bytes)), run.truth.bytesAfter(-1), 1),
+        checkEqual('copying and waiting', read('balanceCopyingMs') + read('balanceWaitingMs'), total),
+        checkAtLeast('timeToBalanceMs against its longest step', total, read('balanceLongestStepMs')),
       ];
     },
   },
@@ -79,7 +85,8 @@ export const LAWS_OF_ONE_RUN: readonly Law[] = [
       if (longRun === undefined || cluster.stored === 'imported') return undefined;
       const share = longRun.assumed.replicaBytes / machineOf('data', cluster.data).disk.capacityBytes;
       return longRun.disks.map(
-        ({ id, after }) => after !== null && equal(`fill of ${id}`, after, (truth.held.get(id)?.size ?? 0) * share),
+        ({ id, after }) =>
+          after !== null && checkEqual(`fill of ${id}`, after, (truth.held.get(id)?.size ?? 0) * share),
       );
     },
   },
@@ -90,8 +97,8 @@ export const LAWS_OF_ONE_RUN: readonly Law[] = [
       return nodes.flatMap(({ id, series: { utilisation, queueMean } }) => {
         const reads = truth.reads.filter(({ node, atMs }) => node === id && atMs < scenario.durationMs).length;
         return [
-          atLeast(`busy time of ${id}`, sum(utilisation) * buckets.widthMs, reads * meanOf(DISK.seekMs)),
-          atLeast(`queue of ${id} against its utilisation`, sum(queueMean), sum(utilisation)),
+          checkAtLeast(`busy time of ${id}`, sum(utilisation) * buckets.widthMs, reads * meanOf(DISK.seekMs)),
+          checkAtLeast(`queue of ${id} against its utilisation`, sum(queueMean), sum(utilisation)),
         ];
       });
     },
@@ -99,15 +106,20 @@ export const LAWS_OF_ONE_RUN: readonly Law[] = [
   {
     name: 'worst-p99',
     judge(run) {
-      const latencies = measured(run).flatMap(({ isOk, latencyMs }) => (isOk ? latencyMs : []));
+      const latencies = measuredRequests(run).flatMap(({ isOk, latencyMs }) => (isOk ? latencyMs : []));
       if (latencies.length < 100) return undefined;
       const p99 = (some: number[]) => some.toSorted((a, b) => a - b)[Math.ceil(0.99 * some.length) - 1] ?? 0;
-      const worst = valueIn(run, 'worstP99Ms');
+      const worst = figureValue(run, 'worstP99Ms');
       const whole = p99(latencies);
       return [
-        equal('allP99Ms', valueIn(run, 'allP99Ms'), whole, BIN * whole),
-        atLeast('worstP99Ms against allP99Ms', worst, valueIn(run, 'allP99Ms')),
-        atLeast('the slowest answer against worstP99Ms', Math.max(...latencies), worst, BIN * worst),
+        checkEqual('allP99Ms', figureValue(run, 'allP99Ms'), whole, HISTOGRAM_TOLERANCE * whole),
+        checkAtLeast('worstP99Ms against allP99Ms', worst, figureValue(run, 'allP99Ms')),
+        checkAtLeast(
+          'the slowest answer against worstP99Ms',
+          Math.max(...latencies),
+          worst,
+          HISTOGRAM_TOLERANCE * worst,
+        ),
       ];
     },
   },
@@ -117,7 +129,9 @@ export const LAWS_OF_ONE_RUN: readonly Law[] = [
       // Levelling is no part of the time, and lost data changes its owners without a copy.
       if (!followsPlacement(run) || hasWrites(run) || !isExact(run, 'timeToBalanceMs')) return undefined;
       const leastMs = (1_000 * Math.max(0, ...run.truth.gainedBytes.values())) / DISK.bandwidthBytesPerS;
-      return [atLeast("balanceCopyingMs against a disk's new bytes", valueIn(run, 'balanceCopyingMs'), leastMs)];
+      return [
+        checkAtLeast("balanceCopyingMs against a disk's new bytes", figureValue(run, 'balanceCopyingMs'), leastMs),
+      ];
     },
   },
   {
@@ -127,18 +141,20 @@ export const LAWS_OF_ONE_RUN: readonly Law[] = [
       const starts = scenario.faults.map(({ at }) => Number(at));
       if (!isExact(run, 'timeToBalanceMs') || starts.length === 0) return undefined;
       const firstMs = Math.min(...starts);
-      const time = valueIn(run, 'timeToBalanceMs');
+      const time = figureValue(run, 'timeToBalanceMs');
       const lastMs = Math.max(firstMs, truth.copies.at(-1)?.atMs ?? 0);
-      const charged = valueIn(run, 'bytesMoved') - valueIn(run, 'bytesMovedWithoutFault');
+      const charged = figureValue(run, 'bytesMoved') - figureValue(run, 'bytesMovedWithoutFault');
       const isHarmless = scenario.faults.every(({ kind }) => /^(slow-|pause-moves)/.test(kind)) && !hasWrites(run);
       // Other rebalancers, and writes that miss a replica, move data without any fault.
       const isAllCharged = followsPlacement(run) && !hasWrites(run) && truth.copies.length > 0;
       const causes = scenario.faults.flatMap(({ at, duration = 0 }) => [Number(at), Number(at) + Number(duration)]);
-      const isFromFault = (starts.length === 1 ? starts : causes).some((ms) => !equal('', time, lastMs - ms, 0.01));
+      const isFromFault = (starts.length === 1 ? starts : causes).some(
+        (ms) => !checkEqual('', time, lastMs - ms, 0.01),
+      );
       return [
-        atLeast('the time from the first fault to the last byte', lastMs - firstMs, time),
-        atLeast('the bytes after the first fault', truth.bytesAfter(firstMs), charged, 2),
-        isHarmless && equal('timeToBalanceMs of a harmless fault', time, 0),
+        checkAtLeast('the time from the first fault to the last byte', lastMs - firstMs, time),
+        checkAtLeast('the bytes after the first fault', truth.bytesAfter(firstMs), charged, 2),
+        isHarmless && checkEqual('timeToBalanceMs of a harmless fault', time, 0),
         isAllCharged && !isFromFault && `no fault struck ${time} ms before the last byte, at ${lastMs} ms`,
       ];
     },
@@ -147,10 +163,11 @@ export const LAWS_OF_ONE_RUN: readonly Law[] = [
     name: 'reasons',
     judge: (run) => [
       run.scenario.faults.length > 0 &&
-        figure(run, 'timeToBalanceMs').value === null &&
+        readingOf(run, 'timeToBalanceMs').value === null &&
         'a fault has no time to balance',
       ...Object.entries(run.record.figures).map(
-        ([name, { value, atLeast, why }]) => (value === null || atLeast === true) && !why && `${name} gives no reason`,
+        ([name, { value, atLeast: checkAtLeast, why }]) =>
+          (value === null || checkAtLeast === true) && !why && `${name} gives no reason`,
       ),
     ],
   },
@@ -165,17 +182,18 @@ export const LAWS_OF_ONE_RUN: readonly Law[] = [
         unreadable.includes(partitionOf(blockName(key, 0), record.scenario.partitions));
       // An ordinary run counts its own requests, which may miss these partitions or write them anew.
       const isAsked =
-        !hasWrites(run) && measured(run).some(({ key, calledMs }) => calledMs > lastFaultMs && isUnreadable(key));
-      const availability = valueIn(run, 'availability');
-      const seconds = valueIn(run, 'unavailableSeconds');
+        !hasWrites(run) &&
+        measuredRequests(run).some(({ key, calledMs }) => calledMs > lastFaultMs && isUnreadable(key));
+      const availability = figureValue(run, 'availability');
+      const seconds = figureValue(run, 'unavailableSeconds');
       const isLong = record.longRun !== undefined;
       return [
         (isLong || isAsked) && !(availability < 1) && `availability is ${availability}, though data was out of reach`,
         !(seconds > 0) && `unavailableSeconds is ${seconds}`,
-        isLong && atLeast('availability against its worst', availability, valueIn(run, 'worstAvailability')),
+        isLong && checkAtLeast('availability against its worst', availability, figureValue(run, 'worstAvailability')),
         unreadable.length > 0
           ? isExact(run, 'unavailableSeconds') && 'unavailableSeconds is exact, though it never ends'
-          : atLeast('unavailableSeconds', seconds, Math.max(...outageMs.values()) / 1_000),
+          : checkAtLeast('unavailableSeconds', seconds, Math.max(...outageMs.values()) / 1_000),
       ];
     },
   },
@@ -187,8 +205,8 @@ export const LAWS_OF_ONE_RUN: readonly Law[] = [
       const untilMs = run.record.longRun?.servedMs ?? run.scenario.duration;
       const lengths = run.truth.degraded.map(({ startMs, endMs }) => Math.max(0, Math.min(endMs, untilMs) - startMs));
       return [
-        atLeast('timeToFullRedundancyMs', valueIn(run, 'timeToFullRedundancyMs'), Math.max(...lengths), 1),
-        atLeast('underReplicatedSeconds', valueIn(run, 'underReplicatedSeconds'), sum(lengths) / 1_000, 0.001),
+        checkAtLeast('timeToFullRedundancyMs', figureValue(run, 'timeToFullRedundancyMs'), Math.max(...lengths), 1),
+        checkAtLeast('underReplicatedSeconds', figureValue(run, 'underReplicatedSeconds'), sum(lengths) / 1_000, 0.001),
       ];
     },
   },
@@ -211,7 +229,7 @@ export const LAWS_OF_ONE_RUN: readonly Law[] = [
       // No byte is left to move of a partition that has no source.
       const names = ['timeToBalanceMs', ...(owed.some((at) => !truth.unreadable.includes(at)) ? ['bytesMoved'] : [])];
       return names.map(
-        (name) => !figure(run, name).atLeast && `${name} is no lower bound, though a node that is gone owns data`,
+        (name) => !readingOf(run, name).atLeast && `${name} is no lower bound, though a node that is gone owns data`,
       );
     },
   },
@@ -220,13 +238,13 @@ export const LAWS_OF_ONE_RUN: readonly Law[] = [
     judge({ record, truth: { maps } }) {
       const { dataShards = 1, replication } = maps.last;
       // A stripe survives the loss of as many shards as it has parity.
-      const harmless = Math.max(mostInZone(maps.start), dataShards > 1 ? replication - dataShards : 0);
-      if (mostInZone(maps.last) <= harmless) return undefined;
+      const harmless = Math.max(maxReplicasInZone(maps.start), dataShards > 1 ? replication - dataShards : 0);
+      if (maxReplicasInZone(maps.last) <= harmless) return undefined;
       return [
-        same(
+        checkSame(
           'replicas in one zone',
           record.crowding?.find(({ level }) => level === 'zone')?.most,
-          mostInZone(maps.last),
+          maxReplicasInZone(maps.last),
         ),
       ];
     },
@@ -254,11 +272,11 @@ export const LAWS_OF_ONE_RUN: readonly Law[] = [
             const isSteady = busy.every(
               ({ atMs, diskMs }) => atMs < from.atMs || atMs > to.atMs || diskMs.size === peers.length + 1,
             );
-            const isTold =
+            const isReported =
               isSteady && areAllBusy
                 ? isOverload
                 : isHot || (isOverload && (!isSteady || sum(peers) > peers.length / 2));
-            return !isTold && `${id} is saturated at ${middleMs} ms; hotspot: ${isHot}, overload: ${isOverload}`;
+            return !isReported && `${id} is saturated at ${middleMs} ms; hotspot: ${isHot}, overload: ${isOverload}`;
           });
       });
       return findings.length === 0 ? undefined : findings;
@@ -276,11 +294,11 @@ export const LAWS_OF_ONE_RUN: readonly Law[] = [
   },
 ];
 
-function measured({ truth, scenario: { warmup, duration } }: Run) {
+function measuredRequests({ truth, scenario: { warmup, duration } }: Run) {
   return truth.requests.filter(({ calledMs }) => calledMs >= warmup && calledMs < duration);
 }
 
-function mostInZone({ nodes, partitions }: ClusterMap): number {
+function maxReplicasInZone({ nodes, partitions }: ClusterMap): number {
   const zones = partitions.map(({ replicas }) => replicas.map((owner) => nodes.find(({ id }) => id === owner)?.zone));
   return Math.max(...zones.flatMap((all) => all.map((zone) => all.filter((other) => other === zone).length)));
 }

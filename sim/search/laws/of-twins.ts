@@ -1,25 +1,37 @@
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import { DAY_MS, drawRebalancer } from './draw.ts';
 import {
-  atLeast,
-  equal,
-  figure,
+  checkAtLeast,
+  checkEqual,
+  checkSame,
+  figureValue,
   followsPlacement,
   hasWrites,
   isExact,
   type Law,
   type Run,
-  same,
-  valueIn,
+  readingOf,
 } from './law.ts';
 
-const BYTES = ['bytesMoved', 'bytesMovedOverLeast', 'repairBytesRead'];
-const TIMES = ['timeToBalanceMs', 'balanceLongestStepMs', 'timeToFullRedundancyMs'];
-const OF_MOVES = [...BYTES, ...TIMES, 'underReplicatedSeconds', 'unavailableSeconds', 'lostPartitions'];
+const BYTE_FIGURES = ['bytesMoved', 'bytesMovedOverLeast', 'repairBytesRead'];
+const TIME_FIGURES = ['timeToBalanceMs', 'balanceLongestStepMs', 'timeToFullRedundancyMs'];
+const MOVE_FIGURES = [
+  ...BYTE_FIGURES,
+  ...TIME_FIGURES,
+  'underReplicatedSeconds',
+  'unavailableSeconds',
+  'lostPartitions',
+];
 /** These must be exact once the cluster has come to rest. Otherwise a recorder could pass any law with bounds. */
 const MUST_SETTLE = ['bytesMoved', 'timeToBalanceMs', 'timeToFullRedundancyMs'];
 /** These rebalancers follow the requests, so more traffic gives them other work. */
-const FOLLOW_HEAT: readonly unknown[] = ['goals', 'heat-split', 'hot-keys', 'leaseholders', 'weighted-move'];
+const TRAFFIC_DRIVEN_REBALANCERS: readonly unknown[] = [
+  'goals',
+  'heat-split',
+  'hot-keys',
+  'leaseholders',
+  'weighted-move',
+];
 
 /** Laws that hold a run against a twin, which differs in something that must not matter. */
 export const LAWS_OF_TWINS: readonly Law[] = [
@@ -36,10 +48,10 @@ export const LAWS_OF_TWINS: readonly Law[] = [
         truth.requests.map(({ key, calledMs }) => `${calledMs.toFixed(1)} ${key}`).sort();
       return [
         ...[run, twin].map(({ truth }) =>
-          same('owners at time 0', owners(truth.maps.start), owners(run.truth.maps.first)),
+          checkSame('owners at time 0', owners(truth.maps.start), owners(run.truth.maps.first)),
         ),
-        same('arrivals', arrivals(run), arrivals(twin)),
-        same('stopped nodes', run.truth.stops, twin.truth.stops),
+        checkSame('arrivals', arrivals(run), arrivals(twin)),
+        checkSame('stopped nodes', run.truth.stops, twin.truth.stops),
       ];
     },
   },
@@ -59,9 +71,9 @@ export const LAWS_OF_TWINS: readonly Law[] = [
       const { draws, scenario } = run;
       const question = {
         kind: draws.pick(['ask-status', 'ask-plan']),
-        at: draws.pick([0, draws.whole(0, scenario.duration - 1)]),
+        at: draws.pick([0, draws.integer(0, scenario.duration - 1)]),
       };
-      return sameFigures(run, await run.twin({ faults: [question, ...scenario.faults] }));
+      return checkSameFigures(run, await run.twin({ faults: [question, ...scenario.faults] }));
     },
   },
   {
@@ -79,7 +91,7 @@ export const LAWS_OF_TWINS: readonly Law[] = [
       const set = { 'cluster.data.overrides': cluster.data.overrides, faults: faults.toReversed() };
       // Each fault draws from the stream of its place in the list, so another order is other luck.
       if (faults.some(({ kind }) => kind === 'packet-loss')) set.faults = faults;
-      return sameFigures(run, await run.twin(hasJoin ? set : Object(renamed(set))));
+      return checkSameFigures(run, await run.twin(hasJoin ? set : Object(renamed(set))));
     },
   },
   {
@@ -88,20 +100,22 @@ export const LAWS_OF_TWINS: readonly Law[] = [
     async judge(run) {
       const { duration, cluster } = run.scenario;
       // A long run has no end but that of its work.
-      if (run.record.longRun || hasWrites(run) || FOLLOW_HEAT.includes(cluster.rebalancer.name)) return undefined;
+      if (run.record.longRun || hasWrites(run) || TRAFFIC_DRIVEN_REBALANCERS.includes(cluster.rebalancer.name))
+        return undefined;
       const twin = await run.twin({ duration: duration + run.draws.pick([15_000, 30_000, 80_000]) });
-      return OF_MOVES.map((name) => {
-        const short = figure(run, name);
-        const long = figure(twin, name);
+      return MOVE_FIGURES.map((name) => {
+        const short = readingOf(run, name);
+        const long = readingOf(twin, name);
         if (hasSettled(twin) && MUST_SETTLE.includes(name) && long.atLeast)
           return `${name} is a lower bound, though the cluster had come to rest: ${twin.record.figures[name]?.why}`;
         if (short.value === null || (short.atLeast && !isExact(twin, name))) return false;
         // A repair after the traffic may end a heartbeat sooner or later than one beside it.
         const slack = name === 'timeToFullRedundancyMs' ? 1_000 + 0.05 * short.value : 0;
-        if (short.atLeast) return atLeast(`${name} of the longer run`, valueIn(twin, name), short.value, slack);
+        if (short.atLeast)
+          return checkAtLeast(`${name} of the longer run`, figureValue(twin, name), short.value, slack);
         if (long.atLeast)
           return `${name} is exact, but a lower bound in the longer run: ${twin.record.figures[name]?.why}`;
-        return equal(`${name} of the longer run`, valueIn(twin, name), short.value, slack);
+        return checkEqual(`${name} of the longer run`, figureValue(twin, name), short.value, slack);
       });
     },
   },
@@ -110,7 +124,7 @@ export const LAWS_OF_TWINS: readonly Law[] = [
     share: 0.15,
     async judge(run) {
       const twin = await run.twin({ warmup: run.scenario.duration / 2 });
-      return sameFigures(run, twin, OF_MOVES);
+      return checkSameFigures(run, twin, MOVE_FIGURES);
     },
   },
   {
@@ -122,14 +136,18 @@ export const LAWS_OF_TWINS: readonly Law[] = [
         'cluster.stored': 2 * stored,
         'cluster.data.disk.capacity': 2 * (data.disk?.capacity ?? 0),
       });
-      return scaled(run, twin, 2);
+      return checkScaled(run, twin, 2);
     },
   },
   {
     name: 'days-later',
     async judge(run) {
       if (!isOneChange(run)) return undefined;
-      return scaled(run, await run.twin({ 'faults.0.at': Number(run.scenario.faults[0]?.['at']) + 10 * DAY_MS }), 1);
+      return checkScaled(
+        run,
+        await run.twin({ 'faults.0.at': Number(run.scenario.faults[0]?.['at']) + 10 * DAY_MS }),
+        1,
+      );
     },
   },
   {
@@ -140,7 +158,9 @@ export const LAWS_OF_TWINS: readonly Law[] = [
       if (run.record.longRun === undefined || firstMs < DAY_MS || firstMs === Infinity) return undefined;
       const twin = await run.twin({ faults: [] });
       if (!isExact(twin, 'bytesMoved') || twin.truth.bytesAfter(firstMs / 2) > 0) return undefined;
-      return [equal('bytesMovedWithoutFault', valueIn(run, 'bytesMovedWithoutFault'), twin.truth.bytesAfter(-1), 1)];
+      return [
+        checkEqual('bytesMovedWithoutFault', figureValue(run, 'bytesMovedWithoutFault'), twin.truth.bytesAfter(-1), 1),
+      ];
     },
   },
   {
@@ -155,19 +175,23 @@ export const LAWS_OF_TWINS: readonly Law[] = [
         faults: faults.flatMap((each) => [each, { ...each, at: Number(each['at']) + gapMs }]),
       });
       return [
-        atLeast('the time between two faults against the longest step', gapMs, valueIn(twin, 'balanceLongestStepMs')),
+        checkAtLeast(
+          'the time between two faults against the longest step',
+          gapMs,
+          figureValue(twin, 'balanceLongestStepMs'),
+        ),
       ];
     },
   },
 ];
 
-export function sameFigures(
+export function checkSameFigures(
   one: Pick<Run, 'record'>,
   other: Pick<Run, 'record'>,
   names = Object.keys(one.record.figures),
 ) {
-  const read = (run: typeof one, name: string) => [figure(run, name).value, figure(run, name).atLeast];
-  return names.map((name) => same(name, read(one, name), read(other, name)));
+  const read = (run: typeof one, name: string) => [readingOf(run, name).value, readingOf(run, name).atLeast];
+  return names.map((name) => checkSame(name, read(one, name), read(other, name)));
 }
 
 /** A second fault, a return or levelling would meet the moves at another stage. */
@@ -177,12 +201,12 @@ function isOneChange(run: Run): boolean {
   return run.record.longRun !== undefined && isLasting && followsPlacement(run) && isExact(run, 'timeToBalanceMs');
 }
 
-function scaled(run: Run, twin: Run, factor: number) {
-  const copyingMs = factor * valueIn(run, 'balanceCopyingMs');
+function checkScaled(run: Run, twin: Run, factor: number) {
+  const copyingMs = factor * figureValue(run, 'balanceCopyingMs');
   return [
-    equal('bytesMoved', valueIn(twin, 'bytesMoved'), factor * valueIn(run, 'bytesMoved')),
+    checkEqual('bytesMoved', figureValue(twin, 'bytesMoved'), factor * figureValue(run, 'bytesMoved')),
     // Timers neither scale nor keep their phase, so transfers may start in another order.
-    equal('balanceCopyingMs', valueIn(twin, 'balanceCopyingMs'), copyingMs, 0.05 * copyingMs),
+    checkEqual('balanceCopyingMs', figureValue(twin, 'balanceCopyingMs'), copyingMs, 0.05 * copyingMs),
   ];
 }
 

@@ -30,7 +30,7 @@ export class Truth {
   partitionBytes: readonly number[] = [];
   held = new Map<NodeId, ReadonlySet<number>>();
 
-  noteOwners(lacks: (node: NodeId, partition: number) => boolean, atMs: number): void {
+  updateDegraded(lacks: (node: NodeId, partition: number) => boolean, atMs: number): void {
     const isDegraded = this.maps.last.partitions.some(
       ({ replicas }, at) => this.partitionBytes[at] && replicas.some((id) => lacks(id, at)),
     );
@@ -81,7 +81,7 @@ export class TruthWatcher implements LongRunWatcher {
       if (!maps.first.partitions[0]?.replicas.length) maps.first = event.map;
     }
     if (atMs < 0) return;
-    this.#followOwners(node, event, atMs);
+    this.#trackOwners(node, event, atMs);
     if (event.kind === 'copied') copies.push({ atMs, bytes: event.sizeBytes });
     if (event.kind === 'process-ended' && node.startsWith('data')) stops.push(`${node} at ${Math.round(atMs)}`);
     if (event.kind === 'served' && event.op === 'read' && event.ok) reads.push({ node, atMs });
@@ -91,13 +91,13 @@ export class TruthWatcher implements LongRunWatcher {
     }
   }
 
-  #followOwners(node: NodeId, event: StoreEvent | WorldEvent | DiskEvent, atMs: number): void {
+  #trackOwners(node: NodeId, event: StoreEvent | WorldEvent | DiskEvent, atMs: number): void {
     if (event.kind === 'process-ended') this.#stopped.add(node);
     else if (event.kind === 'process-started') this.#stopped.delete(node);
     else if (event.kind === 'disk-wiped') this.#refilled.set(node, new Set());
     else if (event.kind === 'copied') this.#refilled.get(node)?.add(event.partition);
     else if (event.kind !== 'epoch') return;
-    this.truth.noteOwners((id, at) => this.#stopped.has(id) || this.#refilled.get(id)?.has(at) === false, atMs);
+    this.truth.updateDegraded((id, at) => this.#stopped.has(id) || this.#refilled.get(id)?.has(at) === false, atMs);
   }
 
   onProgress(activity: TrialActivity): void {
@@ -148,7 +148,7 @@ export class TruthWatcher implements LongRunWatcher {
       else if (truth.held.delete(id)) truth.stops.push(`${id} at ${Math.round(now.atMs)}`);
     }
     truth.maps.last = map;
-    truth.noteOwners((id, at) => !truth.held.get(id)?.has(at), now.atMs);
+    truth.updateDegraded((id, at) => !truth.held.get(id)?.has(at), now.atMs);
     this.#long = now;
   }
 }

@@ -62,11 +62,13 @@ export async function hunt(root: string, healthy: MutantProcess, mutant: Mutant,
       const found = failures.filter(({ check }) => mutant.expects.includes(check));
       for (const { check } of failures) if (!mutant.expects.includes(check)) others.add(check);
       if (found.length === 0) continue;
-      const violated = without(found, (await healthy.judge(trial)) ?? []);
+      const violated = withoutChecksOf(found, (await healthy.judge(trial)) ?? []);
       const [first] = violated;
       if (first !== undefined) {
         const result = { trials, seed: trial.seed, violated, ...summary() };
-        return limits.shrinkRuns === 0 ? result : { ...result, shrunk: await shrunk(mutated, trial, first, limits) };
+        return limits.shrinkRuns === 0
+          ? result
+          : { ...result, shrunk: await shrinkFinding(mutated, trial, first, limits) };
       }
       unsound.push(trial.seed);
     }
@@ -77,7 +79,7 @@ export async function hunt(root: string, healthy: MutantProcess, mutant: Mutant,
   }
 }
 
-async function shrunk(
+async function shrinkFinding(
   mutated: MutantProcess,
   trial: FuzzTrial,
   failure: Failure,
@@ -91,7 +93,7 @@ async function shrunk(
   return { before: sizeOf(trial), after: sizeOf(value), runs };
 }
 
-function without(found: readonly Failure[], own: readonly Failure[]): Failure[] {
+function withoutChecksOf(found: readonly Failure[], own: readonly Failure[]): Failure[] {
   return found.filter(({ check }) => !own.some((other) => other.check === check));
 }
 
@@ -106,6 +108,6 @@ function sizeOf({ input }: FuzzTrial): TrialSize {
 }
 
 /** "3 faults, 12 nodes, 600 requests" */
-export function inWords({ faults, nodes, requests }: TrialSize): string {
+export function formatTrialSize({ faults, nodes, requests }: TrialSize): string {
   return `${faults} faults, ${nodes} nodes, ${requests} requests`;
 }

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { writeWhole } from '../../files.ts';
 import type { Mutant } from '../../mutants/mutant.ts';
 import type { Hunt, HuntLimits } from './hunt.ts';
-import { inWords } from './hunt.ts';
+import { formatTrialSize } from './hunt.ts';
 
 const BEGIN = '<!-- written by npm run mutants -- --write -->';
 const END = '<!-- end -->';
@@ -13,7 +13,7 @@ export interface Row {
 }
 
 /** The results as a table of Markdown. */
-export function tableOf(rows: readonly Row[], { firstSeed, trials }: HuntLimits): string {
+export function formatResultTable(rows: readonly Row[], { firstSeed, trials }: HuntLimits): string {
   const found = rows.filter(({ hunt }) => hunt.violated.length > 0).length;
   const lines = rows.map(({ mutant, hunt }) => {
     const by = hunt.violated.map(({ check }) => check).join(', ');
@@ -29,7 +29,9 @@ export function tableOf(rows: readonly Row[], { firstSeed, trials }: HuntLimits)
   const shrunk = rows.flatMap(({ mutant: { id }, hunt }) => {
     if (hunt.shrunk === undefined) return [];
     const { before, after, runs } = hunt.shrunk;
-    return [`| ${id} | ${hunt.violated[0]?.check} | ${inWords(before)} | ${inWords(after)} | ${runs} |`];
+    return [
+      `| ${id} | ${hunt.violated[0]?.check} | ${formatTrialSize(before)} | ${formatTrialSize(after)} | ${runs} |`,
+    ];
   });
   const proof = [
     '',

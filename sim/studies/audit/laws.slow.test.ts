@@ -9,7 +9,7 @@ import * as workLeft from '../../experiment/observation/work-left.ts';
 import { MoveTimeline } from '../../record/moves/timeline.ts';
 import { audit } from '../../search/laws/audit.ts';
 import { drawAudit } from '../../search/laws/draw.ts';
-import { play, type Run } from '../../search/laws/law.ts';
+import { playWithTruth, type Run } from '../../search/laws/law.ts';
 import { Repairs } from '../../store/metadata/moves/repairs.ts';
 import { ROOT, smallScenario } from '../../testdata/trials.ts';
 import * as designs from '../durability/designs.ts';
@@ -119,7 +119,7 @@ it.each(LAWS)('$name holds, and finds its planted defect', { timeout: 240_000 },
   });
   const verdict = (distort?: (run: Run) => unknown) =>
     audit({ seed: 1, mode: 'safety', input }, [{ ...law, share: 1 }], async (scenario, variant) => {
-      const run = await play(ROOT, scenario, variant, 1);
+      const run = await playWithTruth(ROOT, scenario, variant, 1);
       distort?.(run);
       return run;
     });
@@ -162,6 +162,6 @@ it.each([
   ['a late return beside an unfinished join', 1_209_117, 'longer-run'],
 ])('keeps the figures of %s lawful', async (_, seed, law) => {
   const laws = LAWS.map((each) => (each.name === law ? { ...each, share: 1 } : each));
-  const verdict = await audit(drawAudit(seed), laws, (input, variant) => play(ROOT, input, variant, seed));
+  const verdict = await audit(drawAudit(seed), laws, (input, variant) => playWithTruth(ROOT, input, variant, seed));
   expect(verdict).toMatchObject({ failures: [], checks: { [law]: 'held' } });
 });

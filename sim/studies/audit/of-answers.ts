@@ -7,9 +7,9 @@ import { loadScenario } from '../../experiment/load.ts';
 import { firstSeeds } from '../../experiment/runner/batch-plan.ts';
 import { withScratchFolder, writeWhole } from '../../files.ts';
 import type { RunRecord } from '../../record/schema.ts';
-import { listing } from '../../search/laws/draw.ts';
-import { atLeast, equal, type Law, type Subject, same } from '../../search/laws/law.ts';
-import { sameFigures } from '../../search/laws/of-twins.ts';
+import { diskTableCsv } from '../../search/laws/draw.ts';
+import { checkAtLeast, checkEqual, checkSame, type Law, type Subject } from '../../search/laws/law.ts';
+import { checkSameFigures } from '../../search/laws/of-twins.ts';
 import { planCapacity } from '../capacity/plan.ts';
 import { searchCapacity } from '../capacity/search.ts';
 import { assessDurability } from '../durability/durability.ts';
@@ -38,7 +38,11 @@ export const LAWS_OF_ANSWERS: readonly Law[] = [
       const gated = judgeGate([{ baseline: head, head, policies: { availability: band, bytesMoved: band } }]);
       return [
         ...inconsistencies(first, records),
-        same('under other names', [first.kind, first.best.map(name).sort()], [second.kind, second.best.toSorted()]),
+        checkSame(
+          'under other names',
+          [first.kind, first.best.map(name).sort()],
+          [second.kind, second.best.toSorted()],
+        ),
         ...gated.map(
           ({ figure, judgement }) => /regressed|improved/.test(judgement) && `equal ${figure} has ${judgement}`,
         ),
@@ -58,7 +62,7 @@ export const LAWS_OF_ANSWERS: readonly Law[] = [
       const alone = await subject.twin({ [path]: value });
       return [
         ...inconsistencies(statementForRecords(records, records[0]?.variant.name ?? '', axis).answer, records),
-        ...(point === undefined ? ['the sweep lacks a value'] : sameFigures({ record: point }, alone)),
+        ...(point === undefined ? ['the sweep lacks a value'] : checkSameFigures({ record: point }, alone)),
       ];
     },
   },
@@ -77,7 +81,7 @@ export const LAWS_OF_ANSWERS: readonly Law[] = [
         traffic: { rate: 50, keys: { count: 400, popularity: { kind: 'uniform' } }, mix: { get: 1 } },
       };
       return withFiles(
-        { 'disks.csv': listing(RACKS, EQUAL_DISKS), 'a.json': JSON.stringify(scenario) },
+        { 'disks.csv': diskTableCsv(RACKS, EQUAL_DISKS), 'a.json': JSON.stringify(scenario) },
         async (root) => {
           const rateWithout = async (rack: string) => {
             const slo = [{ figure: 'getP99Ms', limit: 10 * seekMs }];
@@ -91,8 +95,8 @@ export const LAWS_OF_ANSWERS: readonly Law[] = [
           const ofDisks = (0.75 * EQUAL_DISKS.length * 1_000) / seekMs;
           // Other disks hold other keys, and a short run can carry a little more than its disks by queueing it.
           return [
-            equal('capacity without r1', first, other, 0.25 * other),
-            equal('capacity', other, ofDisks, 0.4 * ofDisks),
+            checkEqual('capacity without r1', first, other, 0.25 * other),
+            checkEqual('capacity', other, ofDisks, 0.4 * ofDisks),
           ];
         },
       );
@@ -104,18 +108,18 @@ export const LAWS_OF_ANSWERS: readonly Law[] = [
     async judge({ draws, record: { seed } }) {
       const code = [codeOf(1, draws.pick([1, 2]))];
       const risksWith = (racks: readonly string[]) =>
-        withFiles({ 'disks.csv': listing(racks, EQUAL_DISKS) }, async (root) => {
+        withFiles({ 'disks.csv': diskTableCsv(racks, EQUAL_DISKS) }, async (root) => {
           const options = { cluster: 'disks.csv', code, placements: 'weighted-rendezvous', repairTime: [4e6, 4e8] };
           const question = await questionOf(options, root);
           return (await assessDurability(question, { years: 20_000, seed }, root, async () => {})).result.durability;
         });
       const [first, slower] = await risksWith(RACKS);
-      const [other] = await risksWith(draws.take([...RACKS, 'x', 'y'], 4));
+      const [other] = await risksWith(draws.sample([...RACKS, 'x', 'y'], 4));
       // Each is an estimate with a 95 % interval. Chance does not part two intervals by a whole width.
       const width = first.high - (first.low ?? 0);
       return [
-        equal('risk under other names of racks', other.high, first.high, 2 * width),
-        atLeast('risk under a slower repair', slower?.high ?? 0, first.low ?? 0, width),
+        checkEqual('risk under other names of racks', other.high, first.high, 2 * width),
+        checkAtLeast('risk under a slower repair', slower?.high ?? 0, first.low ?? 0, width),
       ];
     },
   },

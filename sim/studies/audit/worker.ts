@@ -2,7 +2,7 @@ import { ZodError } from 'zod';
 import { isUserError } from '../../experiment/user-error.ts';
 import type { Verdict } from '../../search/judge.ts';
 import { audit } from '../../search/laws/audit.ts';
-import { play } from '../../search/laws/law.ts';
+import { playWithTruth } from '../../search/laws/law.ts';
 import { LAWS_OF_ONE_RUN } from '../../search/laws/of-one-run.ts';
 import { LAWS_OF_TWINS } from '../../search/laws/of-twins.ts';
 import type { FuzzTask, Unrunnable } from '../../search/worker.ts';
@@ -13,7 +13,7 @@ export const LAWS = [...LAWS_OF_ONE_RUN, ...LAWS_OF_TWINS, ...LAWS_OF_ANSWERS];
 /** Entry point of a thread that audits figures. It stands here because some laws judge the answers of studies. */
 export default async function auditTask({ root, trial }: FuzzTask): Promise<Verdict | Unrunnable> {
   try {
-    return await audit(trial, LAWS, (input, variant) => play(root, input, variant, trial.seed));
+    return await audit(trial, LAWS, (input, variant) => playWithTruth(root, input, variant, trial.seed));
   } catch (error) {
     // Shrinking tries scenarios that are not valid.
     if (isUserError(error) || error instanceof ZodError) return { mistake: error.message };

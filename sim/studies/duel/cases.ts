@@ -86,7 +86,7 @@ function drawForNodes(draws: Draws, { nodes }: Base, values: readonly number[]) 
     ['zones', 3],
     ['nodes', nodes],
   ]);
-  const drawn = draws.take(values, count);
+  const drawn = draws.sample(values, count);
   const set = (field: string, of: (value: number) => unknown = Number): Setting[] =>
     Array.from({ length: nodes }, (_, i) => ({
       path: `cluster.data.overrides.data-${i + 1}.${field}`,
@@ -108,7 +108,8 @@ const CONDITIONS: Readonly<Record<string, (draws: Draws, base: Base) => DrawnIng
     return settingIngredient(`skewed keys (Zipf ${exponent})`, 'traffic.keys.popularity', { kind: 'zipf', exponent });
   },
   arrivals(draws) {
-    if (draws.coin(0.4)) return settingIngredient('evenly paced requests', 'traffic.arrivals', { kind: 'constant' });
+    if (draws.flipCoin(0.4))
+      return settingIngredient('evenly paced requests', 'traffic.arrivals', { kind: 'constant' });
     const factor = draws.pick([3, 8]);
     return settingIngredient(`bursts of ${factor} × the rate`, 'traffic.arrivals', {
       kind: 'mmpp',
@@ -127,7 +128,7 @@ const CONDITIONS: Readonly<Record<string, (draws: Draws, base: Base) => DrawnIng
   },
   'hot-key'(draws, { seconds }) {
     const percent = draws.pick([20, 40, 70]);
-    const moves = draws.coin(0.3);
+    const moves = draws.flipCoin(0.3);
     return {
       text: `${percent} % of requests for one ${moves ? 'changing ' : ''}key`,
       phase: { kind: 'hot-key', at: 0, share: percent / 100, ...(moves ? { moveEvery: seconds * 200 } : {}) },
@@ -172,11 +173,11 @@ function drawFault(draws: Draws, family: Family, kind: string): DrawnIngredient 
   const { nodes, seconds } = BASES[family];
   const cluster = scenarioSchema.shape.cluster.parse({ data: { count: nodes, standby: 1 } });
   const source = FAULT_SOURCES.find((each) => each.kind === kind);
-  const at = draws.whole(1, Math.floor(seconds / 3));
-  const lasts = draws.whole(1, seconds - at - 1);
+  const at = draws.integer(1, Math.floor(seconds / 3));
+  const lasts = draws.integer(1, seconds - at - 1);
   for (let attempt = 0; attempt < 20; attempt++) {
     const context = { draws, cluster, tolerance: new Tolerance(cluster, 'promise'), leftMs: lasts * 1_000 };
-    const [fault, next] = [source?.draw({ ...context, mayLast: false }) ?? []].flat();
+    const [fault, next] = [source?.draw({ ...context, mayBePermanent: false }) ?? []].flat();
     if (fault === undefined || next !== undefined) continue;
     const { kind: _kind, target, duration, ...fields } = fault;
     const targets = [target].flat().map(String);
@@ -197,8 +198,8 @@ function describeField(field: string, value: unknown): string {
 }
 
 function drawKind(draws: Draws, family: Family): string {
-  const faults = draws.coin() ? BASES[family].favoured : FAULT_SOURCES.map(({ kind }) => kind);
-  return draws.take(draws.coin(0.55) ? Object.keys(CONDITIONS) : faults, 1).join();
+  const faults = draws.flipCoin() ? BASES[family].favoured : FAULT_SOURCES.map(({ kind }) => kind);
+  return draws.sample(draws.flipCoin(0.55) ? Object.keys(CONDITIONS) : faults, 1).join();
 }
 
 /** The case with an ingredient in place of any of its kind; unchanged if the store need not survive the result. */
@@ -219,25 +220,25 @@ function withRandomIngredient(draws: Draws, family: Family, ingredients: Case, k
 /** Each condition and each favoured fault alone. Most weaknesses show under one, and then need no shrinking. */
 export function singleIngredientCases(draws: Draws, family: Family): Case[] {
   const kinds = [...Object.keys(CONDITIONS), ...BASES[family].favoured];
-  return draws.take(kinds, kinds.length).map((kind) => withRandomIngredient(draws, family, [], kind));
+  return draws.sample(kinds, kinds.length).map((kind) => withRandomIngredient(draws, family, [], kind));
 }
 
 /** Up to four ingredients: more would mask each other. */
 export function drawCase(draws: Draws, family: Family): Case {
   let ingredients: Case = [];
-  for (let left = draws.whole(2, 4); left > 0; left--) ingredients = withRandomIngredient(draws, family, ingredients);
+  for (let left = draws.integer(2, 4); left > 0; left--) ingredients = withRandomIngredient(draws, family, ingredients);
   return ingredients;
 }
 
 /** A neighbour of a case: one ingredient is added, drawn again, or taken from another good case. */
 export function mutateCase(draws: Draws, family: Family, ingredients: Case, other: Case): Case {
-  const [borrowed] = draws.take(other, 1);
-  if (borrowed !== undefined && draws.coin(0.3)) return withIngredient(family, ingredients, borrowed);
+  const [borrowed] = draws.sample(other, 1);
+  if (borrowed !== undefined && draws.flipCoin(0.3)) return withIngredient(family, ingredients, borrowed);
   return withRandomIngredient(
     draws,
     family,
     ingredients,
-    draws.coin(0.4) ? draws.take(ingredients, 1)[0]?.kind : undefined,
+    draws.flipCoin(0.4) ? draws.sample(ingredients, 1)[0]?.kind : undefined,
   );
 }
 

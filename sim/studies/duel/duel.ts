@@ -4,7 +4,7 @@ import type { Family } from '../../experiment/scenario.ts';
 import { ln } from '../../math.ts';
 import type { Figure } from '../../record/schema.ts';
 import { Draws } from '../../search/draws.ts';
-import { parts, type Reducer, shrink } from '../../search/shrink.ts';
+import { chunkRemovals, type Reducer, shrink } from '../../search/shrink.ts';
 import { type Case, caseKey, drawCase, mutateCase, singleIngredientCases } from './cases.ts';
 
 /** What a duel needs of one trial. */
@@ -71,7 +71,8 @@ const RATIO_OFFSETS: Readonly<Record<Figure['unit'], number>> = {
 
 const INGREDIENT_REDUCER: Reducer<Case> = {
   name: 'ingredients',
-  steps: (ingredients) => [...parts(ingredients)].map(([value, without]) => ({ change: caseKey(without), value })),
+  steps: (ingredients) =>
+    [...chunkRemovals(ingredients)].map(([value, without]) => ({ change: caseKey(without), value })),
 };
 
 /**
@@ -101,7 +102,7 @@ export async function duel(plan: DuelPlan, playOnce: Play, onStage: (text: strin
   while (tried.size < cases) {
     for (const [first = [], second = []] of leading.map((side) => side.map(({ ingredients }) => ingredients)))
       add(MUTATIONS_PER_GENERATION, () =>
-        draws.coin(0.7) ? mutateCase(draws, family, first, second) : mutateCase(draws, family, second, first),
+        draws.flipCoin(0.7) ? mutateCase(draws, family, first, second) : mutateCase(draws, family, second, first),
       );
     leading = await rank();
   }

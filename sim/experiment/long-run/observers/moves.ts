@@ -33,7 +33,7 @@ export class Moves {
     const open = this.#open.get(order);
     if (open === undefined) return;
     const { move, transfer } = open;
-    this.timeline.carry(transfer, bytes, nowMs);
+    this.timeline.addBytes(transfer, bytes, nowMs);
     move.bytes = Math.round(transfer.bytes);
     move.endMs = roundTime(nowMs);
     move.isDone = leftBytes <= 0;

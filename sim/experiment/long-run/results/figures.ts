@@ -1,7 +1,7 @@
 import { sum } from 'simple-statistics';
 import { evenness } from '../../../record/cluster/evenness.ts';
 import { moveFigures } from '../../../record/moves/figures.ts';
-import { exact, type Reading, sampled, soFar } from '../../../record/reading.ts';
+import { exact, exactOrAbsent, exactOrLowerBound, type Reading } from '../../../record/reading.ts';
 import { type LongRunRecord, NEARLY_FULL } from '../../../record/schema.ts';
 import { isMember } from '../../../store/metadata/state/node-table.ts';
 import type { LongRun } from '../long-run.ts';
@@ -9,7 +9,7 @@ import type { ModelNode } from '../model/model-node.ts';
 import { workLeftOf } from './leftover.ts';
 
 const NO_DISK = 'no disk is in service';
-const NO_CAPACITIES = sampled(null, 'the file gives no capacities');
+const NO_CAPACITIES = exactOrAbsent(null, 'the file gives no capacities');
 
 /** The figures of moves, redundancy and fill, under the names that they have in ordinary trials. */
 export function longRunValues(run: LongRun, { obstacle, endMs, disks, assumed }: LongRunRecord) {
@@ -21,26 +21,28 @@ export function longRunValues(run: LongRun, { obstacle, endMs, disks, assumed }:
   const untilMs = Math.max(endMs, servedMs);
   const secondsIn = (spell: typeof lost): Reading => {
     const seconds = sum(spell.lengthsMs(servedMs)) / 1_000;
-    return spell.partitions.size > 0 ? { ...soFar(seconds, 'it never ends'), isEndless: true } : exact(seconds);
+    return spell.partitions.size > 0
+      ? { ...exactOrLowerBound(seconds, 'it never ends'), isEndless: true }
+      : exact(seconds);
   };
   const fills = disks.flatMap(({ after }) => after ?? []);
   return {
     ...moveFigures({ timeline: moves.timeline, workLeft, untilMs, leastBytes: membership.least(), isDegraded }),
-    repairBytesRead: soFar(Math.round(copies.repairReadBytes), obstacle && whyDegraded),
-    timeToFullRedundancyMs: soFar(Math.max(...underReplicated.lengthsMs(untilMs)), whyDegraded),
+    repairBytesRead: exactOrLowerBound(Math.round(copies.repairReadBytes), obstacle && whyDegraded),
+    timeToFullRedundancyMs: exactOrLowerBound(Math.max(...underReplicated.lengthsMs(untilMs)), whyDegraded),
     underReplicatedSeconds: secondsIn(underReplicated),
     unavailableSeconds: secondsIn(unavailable),
     refusedMoves: exact(run.refusals.count),
     lostPartitions: exact(lost.partitions.size),
-    storedPeakToMean: sampled(
+    storedPeakToMean: exactOrAbsent(
       peakToMean(run, ({ usedBytes }) => usedBytes),
       NO_DISK,
     ),
-    ownedPeakToMean: sampled(
+    ownedPeakToMean: exactOrAbsent(
       peakToMean(run, (node) => ownedReplicas(run, node)),
       NO_DISK,
     ),
-    fullestDisk: sampled(fills.length === 0 ? null : Math.max(...fills), NO_DISK),
+    fullestDisk: exactOrAbsent(fills.length === 0 ? null : Math.max(...fills), NO_DISK),
     nearlyFullDisks: exact(fills.filter((fill) => fill > NEARLY_FULL).length),
     ...(assumed.listing?.isRoomAssumed && { fullestDisk: NO_CAPACITIES, nearlyFullDisks: NO_CAPACITIES }),
   };

@@ -10,26 +10,26 @@ import { type Hunt, type HuntLimits, huntSchema } from './hunt.ts';
 /** How many trials are hashed to detect that seeds draw other trials than before. */
 const TRIALS_HASHED = 5;
 
-const ledgerSchema = z.record(z.string(), z.object({ digest: z.string(), hunt: huntSchema }));
+const cacheSchema = z.record(z.string(), z.object({ digest: z.string(), hunt: huntSchema }));
 
 /**
  * Saves results per mutant in a file, so that an interrupted run resumes. A result stays valid while the mutant, the
  * files that it changes and the drawn trials are unchanged. `fresh` discards all results.
  */
-export class Ledger {
+export class HuntCache {
   readonly #root: string;
   readonly #path: string;
-  #entries: z.output<typeof ledgerSchema> = {};
+  #entries: z.output<typeof cacheSchema> = {};
 
   private constructor(root: string, path: string) {
     this.#root = root;
     this.#path = path;
   }
 
-  static async open(root: string, path: string, fresh: boolean): Promise<Ledger> {
-    const ledger = new Ledger(root, path);
-    if (!fresh) ledger.#entries = await read(path);
-    return ledger;
+  static async open(root: string, path: string, fresh: boolean): Promise<HuntCache> {
+    const cache = new HuntCache(root, path);
+    if (!fresh) cache.#entries = await readEntries(path);
+    return cache;
   }
 
   async find(mutant: Mutant, limits: HuntLimits): Promise<Hunt | undefined> {
@@ -41,7 +41,7 @@ export class Ledger {
     return isEnough ? hunt : undefined;
   }
 
-  async note(mutant: Mutant, limits: HuntLimits, hunt: Hunt): Promise<void> {
+  async save(mutant: Mutant, limits: HuntLimits, hunt: Hunt): Promise<void> {
     this.#entries = { ...this.#entries, [mutant.id]: { digest: await this.#digest(mutant, limits), hunt } };
     await writeWhole(this.#path, JSON.stringify(this.#entries, null, 1));
   }
@@ -53,9 +53,9 @@ export class Ledger {
   }
 }
 
-async function read(path: string): Promise<z.output<typeof ledgerSchema>> {
+async function readEntries(path: string): Promise<z.output<typeof cacheSchema>> {
   try {
-    return ledgerSchema.parse(JSON.parse(await readFile(path, 'utf8')));
+    return cacheSchema.parse(JSON.parse(await readFile(path, 'utf8')));
   } catch {
     // The file is missing or has another format, so start over.
     return {};

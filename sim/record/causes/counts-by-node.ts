@@ -4,7 +4,7 @@ import { byName } from '../../names.ts';
 const MAX_NODES = 4;
 
 /** Counts something by node. */
-export class Tally {
+export class CountsByNode {
   count = 0;
   readonly #byNode = new Map<NodeId, number>();
 
