@@ -17,8 +17,9 @@ const SUITES = {
   programs: { ...SHARED, include: files('programs.test'), testTimeout: 180_000 },
   theory: { include: files('theory') },
   pages: { include: files('pages'), testTimeout: 180_000, hookTimeout: 180_000 },
-  live: { ...ALONE, include: files('suite'), exclude: [...INSTALLED, ...files('ceph.suite')] },
+  live: { ...ALONE, include: files('suite'), exclude: [...INSTALLED, ...files('{ceph,docs}.suite')] },
   ceph: { ...ALONE, include: files('ceph.suite') },
+  docs: { ...ALONE, include: files('docs.suite') },
   installed: { ...ALONE, include: INSTALLED },
 };
 
