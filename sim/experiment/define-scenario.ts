@@ -37,9 +37,9 @@ export type ScenarioDefinition = ScenarioInput | ImportingScenario;
  * ```
  */
 export function defineScenario(scenario: Hinted<ScenarioDefinition>): ScenarioDefinition;
-/** The same with texts such as `'1s'` where the definition has numbers. */
+/** Also accepts texts with units, such as `'1s'`, in place of numbers. */
 export function defineScenario(scenario: Hinted<WithUnits<ScenarioDefinition>>): WithUnits<ScenarioDefinition>;
-/** The same for a short one: a cluster and traffic are enough. */
+/** Also accepts a short scenario, which needs only a cluster and traffic. */
 export function defineScenario(
   scenario: Hinted<WithUnits<Short<ScenarioDefinition>>>,
 ): WithUnits<Short<ScenarioDefinition>>;

@@ -70,7 +70,7 @@ const SHORT_CYCLES: Scenario['cluster']['settings'] = {
 
 export interface FullStackRun {
   readonly requests: number;
-  /** Kernel events. */
+  /** The number of events that the kernel processed. */
   readonly events: number;
   /** Covers only the traffic, without start-up, filling and read-back. */
   readonly wallMs: number;
@@ -86,7 +86,7 @@ export class FullStack {
     this.#plan = plan;
   }
 
-  /** @param requests - How many to send, about. */
+  /** @param requests - The approximate number of requests to send. */
   static async prepare(
     cluster: FullStackCluster,
     requests: number,
@@ -99,7 +99,7 @@ export class FullStack {
   /**
    * Runs a trial as `run` and `compare` do, with recorder and checks.
    *
-   * @param onRequest - Called at the end of each request of the traffic, with how many have ended.
+   * @param onRequest - Called after each request of the traffic, with the number of requests that have ended so far.
    */
   observed(onRequest?: (ended: number) => void): FullStackRun {
     const requests = Math.round(this.#plan.expectedRequests);
@@ -121,7 +121,7 @@ export class FullStack {
     return run;
   }
 
-  /** The same run without recorder and checks. */
+  /** Plays the traffic without recorder and checks, to measure the store and the simulator alone. */
   bare(): FullStackRun {
     const { scenario } = this.#variant;
     const kernel = new Kernel(String(SEED));
@@ -147,10 +147,10 @@ export class FullStack {
 export interface FullStackFigures {
   readonly cluster: FullStackCluster;
   readonly eventsPerRequest: number;
-  /** Requests per second of wall-clock time. */
+  /** Throughput of the fastest round, in requests per second of wall-clock time. */
   readonly best: number;
   readonly median: number;
-  /** Without recorder and checks, median. */
+  /** Median throughput without recorder and checks. */
   readonly bareMedian: number;
   /** Overhead of the observers in processor time, median of the rounds. */
   readonly observers: number;
@@ -182,9 +182,9 @@ export async function fullStack(
 
 /** Processor time of writes, with recorder and checks. */
 export interface WriteFigures {
-  /** Median of the rounds. */
+  /** Processor time per put, as the median of the rounds. */
   readonly microsecondsPerPut: number;
-  /** From the start of a trial until its first request has ended. */
+  /** Processor time from the start of a trial until its first request has ended. */
   readonly fillSeconds: number;
 }
 
@@ -205,9 +205,9 @@ export interface MemoryFigure {
   /** Processor time since the trial began, without the forced garbage collections. */
   readonly seconds: number;
   readonly retainedBytes: number;
-  /** The part of it that is in byte buffers, nearly all of them the content of simulated disks. */
+  /** The part of the retained memory that is in byte buffers, which mostly hold the content of simulated disks. */
   readonly bufferBytes: number;
-  /** Since the row before, per million requests; null in the first. */
+  /** Growth of retained memory since the previous measurement, per million requests; null for the first measurement. */
   readonly bytesPerMillion: number | null;
 }
 
@@ -229,7 +229,7 @@ export async function memory(
   stack.observed((ended) => {
     if (!marks.includes(ended)) return;
     const seconds = cpuSeconds() - start;
-    // The second collection frees what the first has only marked.
+    // The second garbage collection frees objects that the first has only marked.
     collect();
     collect();
     const { heapUsed, external } = process.memoryUsage();
@@ -250,7 +250,7 @@ const WARM_UP_ROUNDS = 2;
 const START_MS = 60_000;
 const SETTLE_MS = 3_000;
 
-/** A stretch of wall-clock and processor time. */
+/** Measures the wall-clock time, processor time and kernel events between its creation and `end`. */
 class Span {
   readonly #events: number;
   readonly #wallMs = now();

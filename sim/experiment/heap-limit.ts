@@ -4,14 +4,14 @@ import { keyCounts } from './scenario-file/limits.ts';
 import { UserError } from './user-error.ts';
 
 /**
- * Heap that a key takes in metadata and checks, and that each replica of its first block takes. Both are a little below
- * what was measured.
+ * Heap bytes per key (in metadata and checks) and per replica of a key's first block. Both are slightly below the
+ * measured values, so that no store that fits is refused.
  */
 const KEY_BYTES = 250;
 const REPLICA_BYTES = 230;
 
 /**
- * Refuses a store that surely does not fit into the heap. The fill would run for minutes before it failed.
+ * Refuses a key space that surely does not fit into the heap. Otherwise the fill would run for minutes and then fail.
  *
  * @throws UserError
  */
@@ -30,7 +30,10 @@ export function checkHeap(
   }
 }
 
-/** The part of that check which needs no traffic, and so no time. @throws UserError */
+/**
+ * Refuses key counts that are too large for the heap, without opening the traffic, which takes time.
+ * @throws UserError
+ */
 export function checkKeyCounts(place: string, scenario: unknown): void {
   const limitBytes = heapLimitBytes();
   for (const [path, count] of keyCounts(scenario))
@@ -44,7 +47,7 @@ function tooManyKeys(place: string, count: number, bytesOfKey: number, limitByte
   return new UserError(`${place}: found ${count} keys, too many for ${limit}`);
 }
 
-/** Explains the error of a thread that ran out of memory; undefined for any other. */
+/** Explains the error of a thread that ran out of memory; returns undefined for other errors. */
 export function describeOutOfMemory(error: unknown): string | undefined {
   if (!(error instanceof Error && 'code' in error && error.code === 'ERR_WORKER_OUT_OF_MEMORY')) return undefined;
   const limitBytes = heapLimitBytes();

@@ -15,8 +15,8 @@ type Exports = Readonly<Record<string, unknown>>;
 export const inputFiles = channel('evenkeel:input-file');
 
 /**
- * Imports a user's module. In a folder that is no package a file counts as CommonJS, and Node returns its exports as
- * the default export; this returns them as they were written.
+ * Imports a user's module and returns its exports as written. Outside a package Node treats the file as CommonJS and
+ * wraps the exports in a default export, which is unwrapped here.
  */
 export async function importModule(path: string): Promise<Exports> {
   inputFiles.publish(path);
@@ -29,20 +29,20 @@ export async function importModule(path: string): Promise<Exports> {
 
 /**
  * Imports a module that usually exports plain data and imports only `evenkeel`, as a scenario does. Such a module is
- * evaluated directly, since the TypeScript loaders cost each thread half a second. Any other, and one that fails, goes
- * through {@link importModule}.
+ * evaluated directly, since the TypeScript loaders cost each thread half a second. All other modules, and modules whose
+ * evaluation fails, go through {@link importModule}.
  */
 export async function importData(path: string): Promise<Exports> {
-  const exported = await evaluated(path).catch(() => undefined);
+  const exported = await evaluateDirectly(path).catch(() => undefined);
   return exported === undefined || holdsCode(exported) ? importModule(path) : exported;
 }
 
 /** Like {@link importData}, for callers that run none of the module's functions and so need no source maps. */
-export async function importToList(path: string): Promise<Exports> {
-  return (await evaluated(path).catch(() => undefined)) ?? importModule(path);
+export async function importForListing(path: string): Promise<Exports> {
+  return (await evaluateDirectly(path).catch(() => undefined)) ?? importModule(path);
 }
 
-async function evaluated(path: string): Promise<Exports | undefined> {
+async function evaluateDirectly(path: string): Promise<Exports | undefined> {
   const source = await readFile(path, 'utf8');
   if (/\bimport\s*[.(]/.test(source)) return undefined;
   const { transform }: typeof import('esbuild') = createRequire(TYPESCRIPT_LOADERS)('esbuild');

@@ -25,15 +25,15 @@ import type { Warning } from './warning.ts';
 
 /** A scenario file with the settings of the command line, before a variant is chosen. */
 export interface LoadedScenario {
-  /** Its name in errors: relative to the root if inside it. */
+  /** The file's name in error messages: relative to the root if the file is inside the root. */
   readonly file: string;
   readonly scenario: Scenario;
   readonly raw: unknown;
-  /** As they were given: a list of algorithms or a machine file is one override. */
+  /** The command line's overrides, unexpanded: a list of algorithms or a machine file counts as one override. */
   readonly overrides: readonly Override[];
-  /** The variants in the order of a YAML or JSON file; an object puts names that are numbers first. */
+  /** The variants' names in the order of the YAML or JSON file. A JavaScript object would put numeric names first. */
   readonly writtenOrder?: readonly string[] | undefined;
-  /** With a `sweep`: the variants that it made, and which value each has. */
+  /** Set if the scenario has a `sweep`: the generated variants, and the swept value of each. */
   readonly sweep?: { readonly axis: SweepAxis; readonly variants: ReadonlyMap<string, ResolvedVariant> };
   /** Warnings about an imported cluster or a failure log. */
   readonly warnings?: readonly Warning[];
@@ -41,26 +41,29 @@ export interface LoadedScenario {
   readonly clusterReading?: string | undefined;
 }
 
-/** One variant of a scenario: what one trial runs. */
+/** A scenario with one variant's settings applied, ready for a trial. */
 export interface ResolvedVariant {
   readonly name: string;
   readonly scenario: TrialScenario;
   /** Differences from the scenario, for display. */
   readonly settings: Readonly<Record<string, string>>;
-  /** The planted defect in the copy of the store that runs. */
+  /** The defect that is planted in this variant's copy of the store. */
   readonly defect?: Mutant;
   readonly expect?: Expectation;
-  /** The other variant whose run says which nodes `hottest` stands for, so that all lose the same ones. */
+  /**
+   * The variant whose run decides which nodes the fault target `hottest` means, so that all variants lose the same
+   * nodes.
+   */
   readonly scout?: ResolvedVariant;
-  /** Covers cluster, traffic, faults and times, but not prose, seeds, SLOs or budgets. */
+  /** A hash of cluster, traffic, faults and times. It leaves out prose, seeds, SLOs and budgets. */
   readonly digest: string;
 }
 
 /**
- * Loads a scenario by its name in the catalogue or by the path of its file, and checks it.
+ * Loads a scenario by its name in the catalogue or by the path of its file, and validates it.
  *
- * @param shownAs - Its name in errors, for a generated file that the user never sees.
- * @throws UserError on an unknown name, a file without a scenario, or any mistake in it: file, path, found, accepted.
+ * @param shownAs - The name to use in errors, for a generated file that the user never sees.
+ * @throws UserError on an unknown name, a file without a scenario, or an invalid scenario.
  */
 export async function loadScenario(
   root: string,
@@ -78,8 +81,8 @@ export async function loadScenario(
     withLines(written, settings, async (): Promise<LoadedScenario> => {
       for (const part of [written.raw, ...settings.map(({ path, value }) => ({ [path]: value }))])
         checkNesting(file, part);
-      const unexpected = isShipped(found) ? voidExpectations(written.raw, settings) : [];
-      const wanted = applySettings(withFilesBeside(whole, found, root), [...unexpected, ...settings]);
+      const droppedExpectations = isShipped(found) ? dropExpectationsIfReplaced(written.raw, settings) : [];
+      const wanted = applySettings(withFilesBeside(whole, found, root), [...droppedExpectations, ...settings]);
       checkSizes(file, wanted);
       checkKeyCounts(file, wanted);
       checkLimitedFigures(file, wanted);
@@ -113,22 +116,22 @@ export async function loadScenario(
 }
 
 /**
- * The scenario as one variant runs it.
+ * Applies the named variant's settings to the scenario.
  *
  * @throws UserError if there is no such variant, or its settings make the scenario wrong.
  */
 export function resolveVariant(loaded: LoadedScenario, name: string): ResolvedVariant {
-  return withScout(loaded, name, (each) => parsedOnce(loaded, each));
+  return withScout(loaded, name, (each) => cachedVariant(loaded, each));
 }
 
-function parsedOnce(loaded: LoadedScenario, name: string): ResolvedVariant {
+function cachedVariant(loaded: LoadedScenario, name: string): ResolvedVariant {
   const byName = resolved.get(loaded) ?? new Map(loaded.sweep?.variants);
   const variant = byName.get(name) ?? variantOf(loaded, name);
   resolved.set(loaded, byName.set(name, variant));
   return variant;
 }
 
-/** A comparison asks for each variant some twenty times. */
+/** Caches resolved variants, because a comparison asks for each variant about twenty times. */
 const resolved = new WeakMap<LoadedScenario, Map<string, ResolvedVariant>>();
 
 function variantOf(...which: Parameters<typeof parseVariant>): ResolvedVariant {
@@ -138,8 +141,11 @@ function variantOf(...which: Parameters<typeof parseVariant>): ResolvedVariant {
   return { ...variant, digest: createHash('sha256').update(shape).digest('hex').slice(0, 16) };
 }
 
-/** What a ready question expects holds for its own traffic and cluster, and must not fail a run on the user's. */
-function voidExpectations(raw: unknown, settings: readonly Setting[]): Setting[] {
+/**
+ * Removes a shipped scenario's expected outcomes if the user has replaced its traffic or cluster. The expectations hold
+ * only for the original, and must not fail the user's run.
+ */
+function dropExpectationsIfReplaced(raw: unknown, settings: readonly Setting[]): Setting[] {
   const isReplaced = settings.some(({ path }) => path === 'traffic' || path === 'cluster.import');
   const variants = valueAt(raw, 'variants');
   if (!isReplaced || valueAt(raw, 'incident') !== undefined || !isObject(variants)) return [];

@@ -1,15 +1,17 @@
 import { UserError } from './user-error.ts';
 
-/** What depends on the operating system or on the version of Node. */
+/** Code that depends on the operating system or on the version of Node. */
 
 const LAST_MEASURED_NODE = 26;
 
-/** V8 refuses a flag that it no longer has, so later versions of Node keep their defaults. */
+/**
+ * Returns the flags only on versions of Node where they were measured, because V8 refuses a flag that it has dropped.
+ */
 export function measuredV8Flags(flags: readonly string[], node = process.versions.node): readonly string[] {
   return Number.parseInt(node, 10) <= LAST_MEASURED_NODE ? flags : [];
 }
 
-/** @throws UserError on Windows */
+/** Refuses a feature that does not work on Windows. @throws UserError */
 export function refuseWindows(feature: string, reason: string, platform = process.platform): void {
   if (platform !== 'win32') return;
   throw new UserError(

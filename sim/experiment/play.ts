@@ -8,7 +8,7 @@ import { Cluster } from './cluster/cluster.ts';
 import { HottestNodes, strikesHottest } from './cluster/hottest.ts';
 import { keyLayoutOf } from './cluster/key-ranges.ts';
 import { LiveRoles } from './cluster/live-roles.ts';
-import { tapped } from './cluster/tap.ts';
+import { tappedCluster } from './cluster/tap.ts';
 import { installAmbient } from './custom/ambient.ts';
 import { withFreshPrograms } from './custom/fresh-programs.ts';
 import { PartFailure } from './custom/part-failure.ts';
@@ -40,14 +40,17 @@ import { tracedHost } from './workload/traced-host.ts';
 
 /** Plays trials. Nothing that this file imports needs Node, so a browser can play them too. */
 
-/** Virtual time that a cluster may take to come up, and to store what must be there before traffic begins. */
+/** Virtual time that a cluster may take to start. */
 const START_LIMIT_MS = 60_000;
-/** Pause between the filling and time 0, in which stragglers end. */
+/** Pause between filling the store and time 0, in which the last writes finish. */
 const SETTLE_MS = 3_000;
-/** Time 0 is a round time of the kernel. It does not depend on `duration`, so a longer run begins as a shorter one. */
+/**
+ * Time 0 is rounded up to a multiple of this interval. It does not depend on `duration`, so a longer run begins exactly
+ * like a shorter one.
+ */
 const ORIGIN_GRID_MS = 200;
 const FILL_LIMIT_MS = 3_600_000;
-/** If no answers come, reading on would only cost time. What is not read by then counts as unanswered. */
+/** Time limit for reading back the acknowledged keys. Keys that are still unread then count as unanswered. */
 const READ_BACK_LIMIT_MS = 3_600_000;
 
 /** How long requests may linger after the traffic has ended, unless the clients' deadline is longer. */
@@ -61,10 +64,10 @@ const LINGER_MS = 15_000;
  *
  * @throws UserError or TrafficError if something in the scenario can't be run.
  */
-export async function runTrialOn(recordings: Recordings, given: Trial, watcher?: TrialWatcher): Promise<RunRecord> {
-  const { trial, plan } = await prepare(recordings, given);
+export async function runTrialOn(recordings: Recordings, requested: Trial, watcher?: TrialWatcher): Promise<RunRecord> {
+  const { trial, plan } = await prepare(recordings, requested);
   const record = playTrial(trial, plan, watcher);
-  return withExpected(
+  return markExpectedViolations(
     trial.variant.scenario.checks.determinism ? withDeterminism(record, trial, plan, playTrial) : record,
   );
 }
@@ -72,42 +75,47 @@ export async function runTrialOn(recordings: Recordings, given: Trial, watcher?:
 /** Plays an ordinary trial for its clients' figures alone: without recorder, checks and read-back. */
 export async function runProbeOn(
   recordings: Recordings,
-  given: Trial,
+  requested: Trial,
   stops: readonly ProbeStop[],
   watcher: TrialWatcher = {},
 ): Promise<ProbeRecord> {
-  const { trial, plan } = await prepare(recordings, given);
+  const { trial, plan } = await prepare(recordings, requested);
   const probe = new Probe(trial, plan, stops);
   return withFreshPrograms(trial.variant.scenario.cluster, () =>
     new TrialRun(trial, plan, watcher, probe).probe(probe),
   );
 }
 
-async function prepare(recordings: Recordings, given: Trial): Promise<{ trial: Trial; plan: TrafficPlan }> {
-  const { name, defect } = given.variant;
+async function prepare(recordings: Recordings, requested: Trial): Promise<{ trial: Trial; plan: TrafficPlan }> {
+  const { name, defect } = requested.variant;
   if ((defect?.id ?? '') !== PLANTED)
     throw new UserError(
       `variant ${name}: its defect is not in this copy of the store; run it with evenkeel run or compare`,
     );
-  if (customParts(given.variant.scenario).length > 0) installAmbient();
-  const trial = { ...given, hottest: await hottestOfScout(recordings, given) };
+  if (customParts(requested.variant.scenario).length > 0) installAmbient();
+  const trial = { ...requested, hottest: await hottestOfScout(recordings, requested) };
   return { trial, plan: await trafficOn(recordings, trial.variant, trial.seed) };
 }
 
-/** By scout and seed. The variants that a thread runs share one run of their scout. */
-const scouted = new WeakMap<ResolvedVariant, Map<number, HottestNodes['chosen']>>();
+/**
+ * Caches the hottest nodes by scout variant and seed, so that all variants on a thread share one run of their scout.
+ */
+const hottestByScout = new WeakMap<ResolvedVariant, Map<number, HottestNodes['chosen']>>();
 
-/** The nodes that `hottest` stood for in a variant's scout: at the same times if it has them, or else in order. */
+/**
+ * The nodes that the fault target `hottest` meant in the variant's scout. They are matched to this variant's faults by
+ * time if the scout has faults at all those times, and otherwise by order.
+ */
 async function hottestOfScout(
   recordings: Recordings,
   { root, seed, variant: { scout, scenario } }: Trial,
 ): Promise<HottestNodes['chosen']> {
   if (scout === undefined) return [];
-  const ours = timesOfHottest(scenario);
-  const theirs = timesOfHottest(scout.scenario);
+  const ownTimes = timesOfHottest(scenario);
+  const scoutTimes = timesOfHottest(scout.scenario);
   const chosen = await playScout(recordings, { root, seed, variant: scout, command: '' });
-  const isPart = ours.length < theirs.length && ours.every((atMs) => theirs.includes(atMs));
-  return isPart ? ours.map((atMs) => chosen[theirs.indexOf(atMs)]) : chosen;
+  const isSubset = ownTimes.length < scoutTimes.length && ownTimes.every((atMs) => scoutTimes.includes(atMs));
+  return isSubset ? ownTimes.map((atMs) => chosen[scoutTimes.indexOf(atMs)]) : chosen;
 }
 
 function timesOfHottest({ faults }: ResolvedVariant['scenario']): number[] {
@@ -116,10 +124,10 @@ function timesOfHottest({ faults }: ResolvedVariant['scenario']): number[] {
     .sort((a, b) => a - b);
 }
 
-/** Plays a scout only until its last fault on `hottest`. */
+/** Plays the scout variant up to its last fault on `hottest`, and returns the nodes that those faults hit. */
 async function playScout(recordings: Recordings, trial: Trial): Promise<HottestNodes['chosen']> {
   const { variant: scout, seed } = trial;
-  const known = scouted.get(scout)?.get(seed);
+  const known = hottestByScout.get(scout)?.get(seed);
   if (known !== undefined) return known;
   const plan = await trafficOn(recordings, scout, seed);
   const lastMs = Math.max(...timesOfHottest(scout.scenario));
@@ -134,12 +142,12 @@ async function playScout(recordings: Recordings, trial: Trial): Promise<HottestN
     if (!(error instanceof PartFailure)) throw error;
   }
   const chosen = run?.hottest.chosen ?? [];
-  scouted.set(scout, (scouted.get(scout) ?? new Map()).set(seed, chosen));
+  hottestByScout.set(scout, (hottestByScout.get(scout) ?? new Map()).set(seed, chosen));
   return chosen;
 }
 
 /** Marks the violations that the variant expects. A store that never recovers violates all liveness checks. */
-function withExpected(record: RunRecord): RunRecord {
+function markExpectedViolations(record: RunRecord): RunRecord {
   const { violates = [], runState } = record.variant.expected ?? {};
   const staysDown = runState === 'metastable' && record.runState === runState;
   const checks = record.checks.map((check) =>
@@ -150,7 +158,7 @@ function withExpected(record: RunRecord): RunRecord {
   return { ...record, checks };
 }
 
-/** The part of {@link runTrialOn} that is virtual time only, on traffic that {@link trafficOn} has opened. */
+/** Plays a trial synchronously, on traffic that {@link trafficOn} has already opened. */
 export function playTrial(trial: Trial, plan: TrafficPlan, watcher: TrialWatcher = {}): RunRecord {
   const { scenario } = trial.variant;
   return withFreshPrograms(scenario.cluster, () =>
@@ -160,12 +168,12 @@ export function playTrial(trial: Trial, plan: TrafficPlan, watcher: TrialWatcher
   );
 }
 
-/** Builds the cluster and starts it, so that settings and targets that it refuses show. */
+/** Builds and starts the cluster, so that invalid settings and fault targets are reported before any trial runs. */
 export function checkStart(trial: Trial, plan: TrafficPlan): void {
   const { variant } = trial;
   if (isLongRun(variant.scenario)) replicaBytesOf(variant.scenario.cluster);
   const run = new TrialRun(trial, plan, {});
-  // Only workers run a custom layer: they can be ended if it hangs.
+  // A custom layer may hang, so it runs only on worker threads, which can be terminated.
   if (!hasCustomLayer(variant.scenario)) run.boot();
 }
 
@@ -190,7 +198,7 @@ export async function trafficOn(
   );
 }
 
-/** The fill reports its progress once for so many keys. */
+/** The fill reports its progress after every batch of this many keys. */
 const PROGRESS_KEYS = 100;
 
 class TrialRun {
@@ -203,12 +211,12 @@ class TrialRun {
   readonly #sampler: RequestSampler | undefined;
   readonly #faults: FaultInjector;
   readonly #watcher: TrialWatcher;
-  /** Takes the place of the observation. */
+  /** If set, the probe receives the events in place of the recorder and the checks. */
   readonly #probe: Probe | undefined;
 
-  constructor({ variant, ...given }: Trial, plan: TrafficPlan, watcher: TrialWatcher, probe?: Probe) {
+  constructor({ variant, ...requested }: Trial, plan: TrafficPlan, watcher: TrialWatcher, probe?: Probe) {
     const scenario = withCacheSizes(scaledToOutages(variant.scenario, plan.keySpace), plan);
-    const trial = { ...given, variant: { ...variant, scenario } };
+    const trial = { ...requested, variant: { ...variant, scenario } };
     this.#trial = trial;
     this.#plan = plan;
     this.#watcher = watcher;
@@ -223,7 +231,7 @@ class TrialRun {
       this.#sampler = new RequestSampler(causality, plan.expectedRequests / followRequests);
     this.#cluster = new Cluster(
       this.#kernel,
-      { ...scenario, cluster: tapped(scenario.cluster, trial.seed, watcher.tap) },
+      { ...scenario, cluster: tappedCluster(scenario.cluster, trial.seed, watcher.tap) },
       (node, event) => {
         roles.onEvent(node, event);
         if (probe === undefined) this.#observation.onEvent(node, event);
@@ -235,12 +243,12 @@ class TrialRun {
     );
     this.#observation = new Observation(trial, this.#kernel, this.#cluster, plan);
     const registry = faultRegistry(() => this.#cluster);
-    this.#faults = explained(
+    this.#faults = withUserErrors(
       () => new FaultInjector(this.#cluster.world, registry, faultSpecs(scenario.faults, registry), { dynamic: roles }),
     );
   }
 
-  /** Starts all processes: configuration that a component refuses shows here. */
+  /** Starts all processes, which throws if a component refuses its configuration. */
   boot(): void {
     this.#cluster.start();
   }
@@ -253,11 +261,12 @@ class TrialRun {
   #begin() {
     const { scenario } = this.#trial.variant;
     const kernel = this.#kernel;
-    this.#pass('built');
+    this.#reportStage('built');
     this.boot();
     const releaseRebalancer = this.#cluster.holdRebalancer();
-    this.#await(() => this.#cluster.ready, START_LIMIT_MS, 'the cluster did not come up');
-    const runUntil = (isDone: () => boolean) => this.#await(isDone, FILL_LIMIT_MS, 'the store could not be filled');
+    this.#runUntilOrFail(() => this.#cluster.ready, START_LIMIT_MS, 'the cluster did not come up');
+    const runUntil = (isDone: () => boolean) =>
+      this.#runUntilOrFail(isDone, FILL_LIMIT_MS, 'the store could not be filled');
     const keys = { keySpace: this.#keySpaceWithProgress(), keyCount: this.#plan.keyCount };
     fill(this.#cluster, scenario, keys, runUntil, (object) => this.#observation.preload(object));
 
@@ -266,7 +275,7 @@ class TrialRun {
     kernel.run(originMs);
     warmCaches(this.#cluster, scenario.cluster, this.#plan, this.#trial.seed);
     releaseRebalancer();
-    this.#pass('filled');
+    this.#reportStage('filled');
     if (this.#probe === undefined) this.#observation.begin(originMs, this.#faults);
     else this.#probe.begin(originMs, this.#cluster.world);
     const driver = new TrafficDriver(
@@ -311,7 +320,7 @@ class TrialRun {
     const kernel = this.#kernel;
     const { originMs, driver } = this.#playTraffic();
     this.#observation.end();
-    this.#pass('ended');
+    this.#reportStage('ended');
 
     this.#watcher.onProgress?.('waiting for the cluster to settle');
     this.#awaitAnswers(driver);
@@ -323,10 +332,10 @@ class TrialRun {
     this.#watcher.onProgress?.('checking the data');
     this.#watcher.onAct?.(undefined);
     this.#observation.close();
-    this.#pass('settled');
+    this.#reportStage('settled');
     if (this.#cluster.stopRefusingReads()) kernel.run(kernel.nowMs + SETTLE_MS);
     const read = this.#readBack(this.#observation.acknowledged());
-    this.#pass('read-back', read);
+    this.#reportStage('read-back', read);
     return this.#observation.record({
       faults: this.#faults,
       sent: driver.sent,
@@ -339,7 +348,7 @@ class TrialRun {
     });
   }
 
-  /** If keys that are out of reach use up the time, the unread keys within reach get a turn of their own. */
+  /** Reads the keys back. If unreachable keys use up the time limit, the remaining reachable keys get a second pass. */
   #readBack(keys: Iterable<string>): ReadBack[] {
     const kernel = this.#kernel;
     const { run, found } = readBack(this.#cluster.livingClients, keys);
@@ -369,7 +378,7 @@ class TrialRun {
     return this.#faults.planned().reduce((last, { endMs }) => Math.max(last, endMs ?? 0), 0);
   }
 
-  #pass(stage: TrialStage, readBack: readonly ReadBack[] = []): void {
+  #reportStage(stage: TrialStage, readBack: readonly ReadBack[] = []): void {
     const state = {
       kernel: this.#kernel,
       cluster: this.#cluster,
@@ -380,7 +389,7 @@ class TrialRun {
     this.#watcher.onStation?.(stage, state);
   }
 
-  #await(condition: () => boolean, limitMs: number, failure: string): void {
+  #runUntilOrFail(condition: () => boolean, limitMs: number, failure: string): void {
     const { kernel } = this.#cluster.world;
     if (!kernel.runUntil(condition, kernel.nowMs + limitMs)) {
       throw new UserError(
@@ -390,7 +399,7 @@ class TrialRun {
   }
 }
 
-function explained<T>(build: () => T): T {
+function withUserErrors<T>(build: () => T): T {
   try {
     return build();
   } catch (error) {

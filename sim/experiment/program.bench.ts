@@ -8,7 +8,10 @@ import { runTrial } from './trial.ts';
 
 const TWIN = 'scenarios/examples/twins/fewest-open';
 
-/** Processor time of a trial with a program, its processes included, over that with its twin. Needs Linux. */
+/**
+ * Compares the processor time of a trial that uses an external program, child processes included, with that of the same
+ * algorithm in TypeScript. Needs Linux.
+ */
 export async function runProgramBench(): Promise<string> {
   const loaded = await loadScenario(HOME, 'web-day', [parseOverride(`balancers=${TWIN}.ts,${TWIN}.py`)]);
   const bench = new Bench({
@@ -24,7 +27,7 @@ export async function runProgramBench(): Promise<string> {
     bench.add(name, async () => {
       const record = await runTrial({ root: HOME, variant: resolveVariant(loaded, name), seed: 1, command: '' });
       fingerprints.add(record.fingerprint);
-      // A child's time counts once the event loop has reaped it.
+      // A child process's time is counted only after the event loop has reaped the process.
       await setTimeout(50);
     });
   const [twinMs = NaN, programMs = NaN] = (await bench.run()).map(({ result }) =>

@@ -30,12 +30,14 @@ export const MEMBERSHIP_FAULTS = ['drain', 'leave', 'add-nodes', 'set-weight'];
 const LONG_RUN_FAULTS = ['crash', 'wipe-disk', ...MEMBERSHIP_FAULTS, 'pause-moves', 'ask-status', 'ask-plan'];
 const NO_DATA_NODE = /^(rack-of:)?(all|leader|role:(?!data$).*|(gateway|metadata|client)-\d+)$/;
 
-/** A window of the full store costs its length times the number of nodes. */
+/**
+ * Limits a window's length times its number of nodes, since the cost of playing the real store grows with that product.
+ */
 const MAX_WINDOW_NODE_MS = 12_000_000;
 const MAX_WINDOW_MS = 60_000;
 const MIN_WINDOW_MS = 8_000;
 
-/** As Ceph aims for. One replica is then about a hundredth of a disk's data. */
+/** Ceph's target for replicas per disk. One replica is then about a hundredth of a disk's data. */
 const REPLICAS_PER_DISK = 100;
 
 type Question = Pick<TrialScenario, 'answeredBy' | 'faults'>;
@@ -47,7 +49,7 @@ export function asksAboutMoves({ answeredBy = [], faults }: Question): boolean {
   );
 }
 
-/** The bytes in use on imported disks, which are those with a name. */
+/** The store's used bytes on imported disks. Only imported disks have a `name`. */
 export function importedBytes({ data }: ClusterSpec): number {
   return Object.values(data.overrides).reduce(
     (sum, { name, disk, otherBytes = 0 }) => sum + (name ? (disk?.used ?? 0) - otherBytes : 0),
@@ -55,7 +57,7 @@ export function importedBytes({ data }: ClusterSpec): number {
   );
 }
 
-/** What a long run cannot play of this scenario; undefined if it can play all. */
+/** Describes the first fault or setting that a long run cannot play; undefined if there is none. */
 export function unplayablePart({ faults, outages }: Pick<TrialScenario, 'faults' | 'outages'>): string | undefined {
   if (outages !== undefined && outages.timeScale !== 1) return 'outages at a timeScale other than 1';
   for (const fault of faults) {
@@ -66,7 +68,10 @@ export function unplayablePart({ faults, outages }: Pick<TrialScenario, 'faults'
   return undefined;
 }
 
-/** Leaves out the failure logs that become crashes at their real times. In a long run, a log fits as it is. */
+/**
+ * Drops the failure logs that a long run plays as crashes at their real times. `timeScale: fit` needs no speed-up
+ * there.
+ */
 export function withoutRealTimeLogs(faults: readonly FaultInput[]): FaultInput[] {
   return faults.filter(
     ({ kind, timeScale = 1, repairTime }) =>
@@ -80,7 +85,10 @@ export function isLongRun(scenario: Question & Pick<TrialScenario, 'cluster' | '
   return importedBytes(cluster) > 0 && asksAboutMoves(scenario) && unplayablePart(scenario) === undefined;
 }
 
-/** An explicit `cluster.stored` is refused where the default would fall back to an ordinary trial. */
+/**
+ * Lists the reasons why an explicit `cluster.stored` cannot be played. Without that setting, the scenario falls back to
+ * an ordinary trial instead.
+ */
 export function realSizeMistakes(scenario: TrialScenario): string[] {
   const { stored = 'none' } = scenario.cluster;
   if (stored === 'none') return [];
@@ -92,7 +100,7 @@ export function realSizeMistakes(scenario: TrialScenario): string[] {
   return [`cluster.stored: a long run cannot play ${part}; accepted: ${accepted}`];
 }
 
-/** For how long the full store plays the traffic: in a long run, each of its windows. */
+/** The duration and warm-up for which the real store plays the traffic. In a long run, they apply to each window. */
 export function playedSpan(scenario: TrialScenario): Pick<TrialScenario, 'duration' | 'warmup'> {
   const { duration, warmup, cluster } = scenario;
   const affordableMs = 1_000 * Math.floor(MAX_WINDOW_NODE_MS / cluster.data.count / 1_000);

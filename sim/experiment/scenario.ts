@@ -33,9 +33,12 @@ import { gatePolicySchema } from './schema/gate-policy.ts';
 
 /** The schema of a scenario: cluster, traffic, faults, variants and checks. */
 
-/** A part by name, by the path of a file or as a custom definition; alone or with options. */
+/**
+ * The schema of a field that selects an algorithm or other part: by name, by file path or as a custom definition, with
+ * or without options.
+ */
 function part<Definition extends { readonly name: string; readonly options?: z.ZodType }>() {
-  // An author may omit `options`. The loader adds them before it parses.
+  // A custom definition may omit `options`; the loader adds an empty schema before it parses the scenario.
   const choice: z.ZodType<string | Definition, string | Definition | Custom<Definition>> =
     algorithmChoice<Definition>();
   const options = z.record(z.string(), z.unknown());

@@ -10,9 +10,9 @@ import { type Setting, valueAt } from './scenario-file/set-path.ts';
 import { UserError } from './user-error.ts';
 
 interface Loader {
-  /** Loads the scenario as with one more `--set`, since the value may name a file that must be read. */
+  /** Reloads the scenario as if with one more `--set`, since the value may name a file that must be read. */
   load(setting: Setting): Promise<LoadedScenario>;
-  /** Resolves a variant with settings that override its own. */
+  /** Resolves a variant, with extra settings that override the variant's own. */
   resolve(loaded: LoadedScenario, name: string, overrides: readonly Setting[]): ResolvedVariant;
 }
 
@@ -36,25 +36,30 @@ const SHIPPED: Readonly<Record<Family, AlgorithmRegistry<never, unknown>>> = {
 export async function withSweptVariants(base: LoadedScenario, loader: Loader): Promise<LoadedScenario> {
   const [swept] = Object.entries(base.scenario.sweep ?? {});
   if (swept === undefined) return base;
-  const [path, given] = swept;
+  const [path, written] = swept;
   const refusal = (problem: string) => new UserError(`${base.file}: sweep: ${problem}`);
-  const values = given.map((value) => (typeof value === 'string' ? value : JSON.stringify(value)).replaceAll(',', ' '));
-  const labels = values.map((text, i) => quantityText({ path, value: given[i] }) ?? text);
+  const values = written.map((value) =>
+    (typeof value === 'string' ? value : JSON.stringify(value)).replaceAll(',', ' '),
+  );
+  const labels = values.map((text, i) => quantityText({ path, value: written[i] }) ?? text);
   const repeated = labels.find((label, i) => labels.indexOf(label) < i);
   if (repeated !== undefined) throw refusal(`found ${repeated} twice; accepted: distinct values`);
   if (['name', 'variants', ...families.map((family) => `${family}s`)].includes(path))
     throw refusal(`found '${path}'; accepted: a setting, such as cluster.partitions or cluster.balancer`);
 
   const family = families.find((each) => path.startsWith(`cluster.${each}.options.`));
-  const settings = given.map((value) => ({ path, value }));
-  const all = family ? overOption(base, family, settings, loader) : await overSetting(base, settings, loader);
-  if (all.every(isFlat)) throw refusal(`found '${path}', whose values all give the same trials; accepted: a setting`);
+  const settings = written.map((value) => ({ path, value }));
+  const all = family ? sweepOption(base, family, settings, loader) : await sweepSetting(base, settings, loader);
+  if (all.every(isUnaffected))
+    throw refusal(`found '${path}', whose values all give the same trials; accepted: a setting`);
   // Variants that differ only in the swept setting have become the same.
   const lines = [...groupBy(all, ({ points }) => points.map(identityOf).join()).values()].flatMap(([one]) => one ?? []);
 
   const setting = path.split('.').findLast((step) => !/^\d+$/.test(step)) ?? path;
   const nameOf = (line: Line, value: string) =>
-    isFlat(line) ? `${line.name} (any ${setting})` : `${lines.length > 1 ? `${line.name} ` : ''}${setting}=${value}`;
+    isUnaffected(line)
+      ? `${line.name} (any ${setting})`
+      : `${lines.length > 1 ? `${line.name} ` : ''}${setting}=${value}`;
   const named = lines.map((line) => ({ ...line, variants: values.map((value) => nameOf(line, value)) }));
   const variants = named.flatMap(({ name: line, points, variants }) =>
     points.map((point, i) => ({ line, resolved: { ...point, name: variants[i] ?? '' } })),
@@ -76,11 +81,12 @@ export async function withSweptVariants(base: LoadedScenario, loader: Loader): P
   };
 }
 
-async function overSetting(base: LoadedScenario, settings: readonly Setting[], loader: Loader): Promise<Line[]> {
+async function sweepSetting(base: LoadedScenario, settings: readonly Setting[], loader: Loader): Promise<Line[]> {
   const steps: { loaded: LoadedScenario; overrides: Setting[] }[] = [];
   for (const setting of settings) {
     const loaded = await loader.load(setting);
-    // Loading turns the path of an algorithm into its code, and dissolves settings such as `cluster.import`.
+    // Loading replaces an algorithm's path with its code and expands settings such as `cluster.import`, so the loaded
+    // value is used instead of the written value.
     const value = setting.path.startsWith('variants.') ? undefined : valueAt(loaded.raw, setting.path);
     steps.push({ loaded, overrides: value === undefined ? [] : [{ ...setting, value }] });
   }
@@ -90,8 +96,11 @@ async function overSetting(base: LoadedScenario, settings: readonly Setting[], l
   }));
 }
 
-/** An algorithm that lacks the option runs as it is. If all lack it, resolving them says which options they have. */
-function overOption(base: LoadedScenario, family: Family, settings: readonly Setting[], loader: Loader): Line[] {
+/**
+ * Sweeps an algorithm's option. A variant whose algorithm lacks the option runs unchanged. If all variants lack it,
+ * resolving them throws an error that lists the accepted options.
+ */
+function sweepOption(base: LoadedScenario, family: Family, settings: readonly Setting[], loader: Loader): Line[] {
   const option = settings[0]?.path.split('.')[3] ?? '';
   const variants = Object.keys(base.scenario.variants).map((name) => loader.resolve(base, name, []));
   const lacksOption = ({ scenario }: ResolvedVariant) =>
@@ -113,11 +122,11 @@ function identityOf({ scenario, defect }: ResolvedVariant): string {
   return JSON.stringify([scenario, defect?.id]);
 }
 
-function isFlat({ points }: Line): boolean {
+function isUnaffected({ points }: Line): boolean {
   return new Set(points.map(identityOf)).size === 1;
 }
 
-/** Predictions name the variants that the sweep replaces. */
+/** Drops the predictions, because they name variants that the sweep has replaced. */
 function withoutPredictions({ scenario: { predictions, ...scenario }, ...variant }: ResolvedVariant): ResolvedVariant {
   return { ...variant, scenario };
 }

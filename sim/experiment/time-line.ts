@@ -5,9 +5,9 @@ import type { OperationKind } from './faults/operations.ts';
 import type { WithUnits } from './schema/with-units.ts';
 
 /**
- * A builder for faults: `at('60s').cut(gateways, dataNodes).for('10s')`. Each line gives the plain value that `faults`
- * takes. The verbs are the kinds of fault in camel case. They follow from the types alone, so a new kind has its verb
- * at once.
+ * A builder for faults: `at('60s').cut(gateways, dataNodes).for('10s')`. Each expression yields a plain entry of
+ * `faults`. The methods are the kinds of fault in camel case. They are derived from the types, so a new kind of fault
+ * needs no change here.
  */
 
 /**
@@ -53,25 +53,27 @@ export function some(random: number, of: string | string[]): TargetSelector {
  * @example `at('60s').cut(gateways, dataNodes).for('10s')`
  */
 export function at(time: string | number): Verbs {
-  const strike =
+  const faultBuilder =
     (verb: string) =>
-    (...words: unknown[]) => {
-      const [target, other] = words.filter(isGroup);
+    (...args: unknown[]) => {
+      const [target, other] = args.filter(isGroup);
       const fault = {
         kind: verb === 'cut' ? 'partition' : verb.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`),
         ...(target === undefined ? {} : { target }),
         ...(other === undefined ? {} : { other }),
-        ...(words.find((word) => !isGroup(word)) as object | undefined),
+        ...(args.find((arg) => !isGroup(arg)) as object | undefined),
         at: time,
       };
       // `for` is not enumerable, so the fault stays plain data.
       return Object.defineProperty(fault, 'for', { value: (duration: unknown) => ({ ...fault, duration }) });
     };
-  return new Proxy({} as Verbs, { get: (_, verb) => (typeof verb === 'string' ? strike(verb) : undefined) });
+  return new Proxy({} as Verbs, { get: (_, verb) => (typeof verb === 'string' ? faultBuilder(verb) : undefined) });
 }
 
 type Kind = WorldFault | OperationKind;
-type VerbsOfKinds = { readonly [K in Kind as CamelCase<K['kind']>]: (...words: Words<K>) => Line<K['duration']> };
+type VerbsOfKinds = {
+  readonly [K in Kind as CamelCase<K['kind']>]: (...args: FaultArguments<K>) => BuiltFault<K['duration']>;
+};
 
 /** One verb for each kind; `cut` is an alias of the network partition. */
 export interface Verbs extends VerbsOfKinds {
@@ -83,17 +85,23 @@ interface Fault {
   readonly [field: string]: unknown;
 }
 
-interface Lasting {
-  /** How long it lasts: ms, or a text such as `'10s'`. */
+interface TakesDuration {
+  /** Sets the fault's duration: ms, or a text such as `'10s'`. */
   for(duration: string | number): Fault;
 }
 
-type Line<Duration> = Duration extends 'none' ? Fault : Duration extends 'required' ? Lasting : Fault & Lasting;
+type BuiltFault<Duration> = Duration extends 'none'
+  ? Fault
+  : Duration extends 'required'
+    ? TakesDuration
+    : Fault & TakesDuration;
 
 type Fields<K extends Kind> = Pick<z.input<K['params']>, keyof K['params']['shape']>;
 
-/** The target, the other group where the kind needs one, and the kind's further fields where it has any. */
-type Words<K extends Kind> = K['target'] extends 'none'
+/**
+ * The arguments of a fault's method: the target, a second group of nodes if the fault needs one, and its other fields.
+ */
+type FaultArguments<K extends Kind> = K['target'] extends 'none'
   ? Settings<Fields<K>>
   : Fields<K> extends { other: TargetSelector }
     ? [target: TargetSelector, other: TargetSelector, ...Settings<Omit<Fields<K>, 'other'>>]
@@ -109,6 +117,6 @@ type CamelCase<Name extends string> = Name extends `${infer Head}-${infer Tail}`
   ? `${Head}${Capitalize<CamelCase<Tail>>}`
   : Name;
 
-function isGroup(word: unknown): word is TargetSelector {
-  return typeof word === 'string' || Array.isArray(word) || (typeof word === 'object' && word !== null && 'of' in word);
+function isGroup(arg: unknown): arg is TargetSelector {
+  return typeof arg === 'string' || Array.isArray(arg) || (typeof arg === 'object' && arg !== null && 'of' in arg);
 }

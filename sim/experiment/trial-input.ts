@@ -10,8 +10,11 @@ export interface Trial {
   readonly seed: number;
   /** The command that reproduces the trial, for its record. */
   readonly command: string;
-  /** The nodes that `hottest` stands for, in the order of the strikes. By default the trial finds its own. */
+  /**
+   * The nodes that the fault target `hottest` means, in the order of the faults. By default the trial chooses them
+   * itself.
+   */
   readonly hottest?: readonly (NodeId | undefined)[];
-  /** Where the long runs of one comparison keep the windows that they share. */
+  /** Figures of the fault-free windows, cached so that the long runs of one comparison share them. */
   readonly calmWindows?: Map<string, RunRecord['figures']>;
 }

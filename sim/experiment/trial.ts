@@ -10,7 +10,7 @@ import { UserError } from './user-error.ts';
 
 export { playTrial } from './play.ts';
 
-/** Trials whose logs and profiles are files. play.ts plays them. */
+/** Runs trials whose logs and profiles are read from files. The simulation itself is in play.ts. */
 
 /** A lower rate per second is assumed to be a mistake, such as a typo or an unscaled trace. */
 const MIN_RATE = 1;

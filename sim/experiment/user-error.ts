@@ -17,7 +17,9 @@ export interface Mistake {
   readonly problem: string;
 }
 
-/** Mistakes with their paths, so that a caller whose input has another shape can name them its own way. */
+/**
+ * A user error that keeps each mistake's path, so that a caller can report the path in terms of its own input format.
+ */
 export class FieldError extends UserError {
   readonly mistakes: readonly Mistake[];
 
@@ -27,7 +29,7 @@ export class FieldError extends UserError {
   }
 }
 
-/** These are known by name, because their modules need Node. */
+/** These errors are recognised by name, because importing their classes would pull in Node's modules. */
 const FILE_ERRORS: readonly (WriteError | RecordError)['name'][] = ['WriteError', 'RecordError'];
 
 /** Whether the error comes from bad input, not from a defect in evenkeel. */

@@ -17,7 +17,7 @@ import { checkScenario } from './scenario-file/validate.ts';
 import { clusterCode } from './schema/cluster-code.ts';
 import { UserError } from './user-error.ts';
 
-/** From a scenario whose files have been read to what one trial runs. It needs no Node. */
+/** Turns a loaded scenario into the variant that a trial runs. This file needs no Node, so it runs in a browser too. */
 
 export function parseVariant(
   loaded: LoadedScenario,
@@ -44,7 +44,7 @@ export function parseVariant(
   const alone = [...settings, { path: 'variants', value: { [name]: {} } }, { path: 'baseline', value: undefined }];
   const raw = applySettings(loaded.raw, alone);
   const whole = parseScenario(place, raw, settings);
-  // The default is sized for copies, and a repair under a code reads k times as much.
+  // The default `convergeWithin` is sized for replication; a repair under an erasure code reads k times as much.
   if (isObject(raw) && raw['convergeWithin'] === undefined)
     whole.convergeWithin *= clusterCode(whole.cluster).dataShards;
   checkScenario(place, whole);
@@ -55,13 +55,16 @@ export function parseVariant(
   return {
     name,
     scenario,
-    settings: Object.fromEntries(settings.map(({ path, value }) => [path, readable(value)])),
+    settings: Object.fromEntries(settings.map(({ path, value }) => [path, formatSetting(value)])),
     ...(defect === undefined ? {} : { defect }),
     ...(variant.expect === undefined ? {} : { expect: variant.expect }),
   };
 }
 
-/** Copies get the figures of codes too, if they are compared with a code or judged by such a figure. */
+/**
+ * Whether replicated variants need the figures of erasure codes: they are compared with a code, or judged by such a
+ * figure.
+ */
 function needsCodeFigures(scenario: Scenario): boolean {
   return (
     Object.values(scenario.variants).some(({ code, set }) => code !== undefined || 'cluster.code' in set) ||
@@ -69,7 +72,10 @@ function needsCodeFigures(scenario: Scenario): boolean {
   );
 }
 
-/** Likewise, nodes without a cache get a hit ratio of 0. */
+/**
+ * Whether variants without a read cache need cache figures (a hit ratio of 0): another variant has a cache, or the
+ * scenario is judged by such a figure.
+ */
 function needsCacheFigures(scenario: Scenario): boolean {
   const setsCache = ([path, value]: [string, unknown]) =>
     path.startsWith('cluster.data') && JSON.stringify({ [path]: value }).includes('cacheBytes"');
@@ -85,7 +91,10 @@ function namedFigures({ variants, answeredBy = [], predictions = [], slo, gate }
   return [...answeredBy, ...predictions.map(({ figure }) => figure), ...limits.flatMap(Object.keys)];
 }
 
-/** A variant with its scout, if it needs one. `variantOf` must give the same object whenever it gets the same name. */
+/**
+ * Resolves a variant, and attaches its scout if it has faults on `hottest`. `variantOf` must return the same object for
+ * the same name.
+ */
 export function withScout(
   loaded: LoadedScenario,
   name: string,
@@ -97,8 +106,8 @@ export function withScout(
 }
 
 /**
- * The baseline, unless another variant has more faults on `hottest`, or less code under test: an edit of that code
- * must not change what the others suffer.
+ * Chooses the variant that decides which nodes are `hottest`. That is the baseline, unless another variant has more
+ * faults on `hottest` or less custom code. Editing the code under test must not change the faults of other variants.
  */
 function scoutOf(loaded: LoadedScenario, variantOf: (name: string) => ResolvedVariant): ResolvedVariant | undefined {
   const { baseline, variants } = loaded.scenario;
@@ -115,32 +124,35 @@ export function applySettings(raw: unknown, settings: readonly Setting[]): unkno
 }
 
 export function parseScenario(place: string, raw: unknown, settings: readonly (Setting | Override)[]): Scenario {
-  // Imported files and variants bring sizes of their own.
+  // Sizes are checked again, because imported files and variants may have changed them.
   checkSizes(place, raw);
   const parsed = scenarioSchema.safeParse(scenarioWithNumbers(place, raw), { reportInput: true });
   if (parsed.success) return withNamesResolved(withWrittenQuorum(parsed.data, raw), place);
   const lines = parsed.error.issues.map((issue) => {
     const path = issue.path.join('.');
     const setting = settings.findLast((each) => isAt(each, path) || isAt({ path }, each.path));
-    return `${[place, ...blameOf(setting, path)].join(': ')}: ${path === '' ? 'scenario' : path}: ${issueText(issue)}`;
+    return `${[place, ...sourceOfValue(setting, path)].join(': ')}: ${path === '' ? 'scenario' : path}: ${issueText(issue)}`;
   });
   throw new UserError([...new Set(lines)].join('\n'));
 }
 
-/** Names the option or the setting that brought a wrong value, unless the path says it already. */
-function blameOf(setting: Setting | Override | undefined, path: string): readonly string[] {
+/** Names the option or setting that supplied an invalid value, unless the error's path already names it. */
+function sourceOfValue(setting: Setting | Override | undefined, path: string): readonly string[] {
   if (setting === undefined) return [];
   if ('origin' in setting && !['--set', 'study'].includes(setting.origin)) return [setting.origin];
   return setting.path === path ? [] : [`set ${setting.path}`];
 }
 
-/** The schema cannot tell a written quorum of 2 from the default, which alone follows the code. */
+/**
+ * Restores an explicit write quorum. The schema cannot tell an explicit 2 from the default, and only the default may be
+ * adapted to the erasure code.
+ */
 function withWrittenQuorum(scenario: Scenario, raw: unknown): Scenario {
   const writeQuorum = valueAt(raw, 'cluster.writeQuorum');
   return typeof writeQuorum === 'number' ? { ...scenario, cluster: { ...scenario.cluster, writeQuorum } } : scenario;
 }
 
-function readable(value: unknown): string {
+function formatSetting(value: unknown): string {
   if (typeof value !== 'object' || value === null || !('name' in value))
     return typeof value === 'string' ? value : JSON.stringify(value);
   const { name: choice, options } = value as { name: unknown; options?: object };

@@ -1,7 +1,7 @@
 import { Argument, Command } from 'commander';
 import { z } from 'zod';
 import { ruledTable } from '../../../reports/export/terminal.ts';
-import { importToList } from '../../experiment/import-module.ts';
+import { importForListing } from '../../experiment/import-module.ts';
 import { withDefaults } from '../../experiment/scenario-file/defaults.ts';
 import { findScenario, placeOf, scenarioFolders, scenarioNames } from '../../experiment/scenario-file/find.ts';
 import { readScenario, unlessOtherModule } from '../../experiment/scenario-file/read.ts';
@@ -43,7 +43,7 @@ const listed = z.object({ question: z.string(), variants: z.record(z.string(), z
 async function rowOf(root: string, name: string): Promise<string[] | undefined> {
   try {
     const path = await findScenario(root, name);
-    const written = await readScenario(path, placeOf(root, path), importToList).catch(unlessOtherModule);
+    const written = await readScenario(path, placeOf(root, path), importForListing).catch(unlessOtherModule);
     if (written === undefined) return undefined;
     const { data } = listed.safeParse(withDefaults(written.raw, path));
     if (data === undefined) return [name, `${written.file}: found no scenario`, ''];

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { formatList } from '../../../reports/answer/format.ts';
 import { customParts } from '../../experiment/custom/parts.ts';
-import { importToList } from '../../experiment/import-module.ts';
+import { importForListing } from '../../experiment/import-module.ts';
 import { resolveVariant } from '../../experiment/load.ts';
 import { customCode } from '../../experiment/runner/program.ts';
 import { withDefaults } from '../../experiment/scenario-file/defaults.ts';
@@ -32,7 +32,7 @@ export async function baseScenarios(tree: Worktree, folder: string): Promise<rea
   const found: BaseScenario[] = [];
   for (const entry of await scenarioFiles(join(tree.root, folder)).catch(() => [])) {
     const file = join(folder, entry);
-    const written = await readScenario(join(tree.root, file), file, importToList).catch((error: unknown) =>
+    const written = await readScenario(join(tree.root, file), file, importForListing).catch((error: unknown) =>
       // A scenario that can't be read is still missed if its file is gone.
       error instanceof NoScenario ? undefined : { raw: { name: entry, variants: {} } },
     );

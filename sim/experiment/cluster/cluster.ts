@@ -21,7 +21,7 @@ export class Cluster {
   readonly world: World;
   readonly keyLayout: KeyLayout;
   readonly nodes: readonly ClusterNode[];
-  /** The members that bootstrap the metadata service; operations may add and remove members. */
+  /** The members that bootstrap the metadata service. Operations may add and remove members later. */
   readonly metadataIds: readonly NodeId[];
   readonly gatewayIds: readonly NodeId[];
   /** The clients' current processes, by position; replaced when a client restarts. */
@@ -68,10 +68,10 @@ export class Cluster {
   }
 
   /**
-   * Keeps the rebalancer of a cluster that has just started from acting, so that all variants begin with the
-   * placement's map and every move is counted.
+   * Pauses the rebalancer of a cluster that has just started, so that all variants begin with the placement's map and
+   * every move is counted.
    *
-   * @returns What lets it act.
+   * @returns A function that resumes the rebalancer.
    */
   holdRebalancer(): () => void {
     const configure = (change: Partial<MetadataSettings>) => {
@@ -82,7 +82,9 @@ export class Cluster {
     return () => configure({});
   }
 
-  /** The running member of metadata that leads; if several claim to, the one that has applied most. */
+  /**
+   * The running leader of the metadata service. If several members claim to lead, the one with the highest revision.
+   */
   get leader(): { readonly node: NodeId; readonly view: MetadataView } | undefined {
     return Array.from(this.metadataViews, ([node, view]) => ({ node, view }))
       .filter(({ node, view }) => view.leads && this.world.node(node).state === 'up')
@@ -105,10 +107,10 @@ export class Cluster {
   }
 
   /**
-   * Reloads the gateways that refuse reads while all replicas are left out, with that rule off. It says nothing about
-   * whether the data is there.
+   * Reloads gateways that fail reads when all replicas are ejected, so that they try the replicas instead. Such a
+   * failure would not show whether the data still exists.
    *
-   * @returns Whether there were any.
+   * @returns Whether any gateway was reloaded.
    */
   stopRefusingReads(): boolean {
     const refusing = Array.from(this.gatewayViews.values(), (views) => views.slice(-1))

@@ -23,7 +23,7 @@ export interface ClusterNode {
   readonly zone: string;
   readonly rack: string;
   readonly weight: number;
-  /** Not started until an operation does so. */
+  /** A standby node stays switched off until an operation starts it. */
   readonly standby: boolean;
 }
 
@@ -46,7 +46,7 @@ export function componentOf(node: ClusterNode, nodes: readonly ClusterNode[], cl
   const { id, role, zone, rack, weight } = node;
   const { settings, writeQuorum } = cluster;
   const all = (wanted: Role) => nodes.filter((other) => other.role === wanted);
-  // All possible members are known to every node from the start.
+  // Every node knows all possible metadata members from the start, including those on standby.
   const metadata = all('metadata').map((other) => other.id);
   switch (role) {
     case 'data':
@@ -121,7 +121,7 @@ function clientSettings({ client = {}, settings }: ClusterSpec): Readonly<Record
   return { ...rest, staleWithinMs: staleWithin, metadataReads: reads, ...settings.client };
 }
 
-/** A listing names only disks, so the other nodes of an imported cluster stand apart from its racks. */
+/** The rack of gateways, metadata nodes and clients in an imported cluster, whose listing names only disks. */
 const SERVICE_RACK = '(services)';
 
 /**

@@ -15,7 +15,7 @@ import { UserError } from '../user-error.ts';
 import { type Rewritten, type Warning, warning, warningsAt } from '../warning.ts';
 import { targetsIn } from './fault-targets.ts';
 import { importedPartitions, lacksBytes, willRunLong } from './imported-size.ts';
-import { withSystemOf } from './imported-system.ts';
+import { withSystemRules } from './imported-system.ts';
 import { layOutDevices } from './layout.ts';
 import { withStandIns } from './stand-ins.ts';
 
@@ -27,15 +27,15 @@ const NO_BYTES = warning('cluster.stored', 'no-used-bytes', {});
  * precedence.
  *
  * @param file - The scenario's file.
- * @param started - The working directory. The import is relative to it, or else to the scenario.
+ * @param workingDir - The import's path is relative to this folder, or else to the scenario.
  * @param place - The scenario's name in errors.
- * @param setPaths - What the command line has set. That is meant for this cluster, and is not fitted to it.
+ * @param setPaths - The paths set on the command line. Their values are meant for this cluster and are not adapted.
  * @throws UserError if the file is missing or describes no cluster.
  */
 export async function withImportedCluster(
   raw: unknown,
   file: string,
-  started: string,
+  workingDir: string,
   place: string,
   setPaths: readonly string[] = [],
 ): Promise<Rewritten & { readonly reading?: string; readonly topology?: Topology }> {
@@ -51,7 +51,7 @@ export async function withImportedCluster(
     throw new UserError(mistakes.join('\n'));
   }
   const { file: name, ...options } = parsed.data;
-  const path = resolve(started, name);
+  const path = resolve(workingDir, name);
   try {
     const found = existsSync(path) ? path : resolve(dirname(file), name);
     const isGuest = setPaths.includes('cluster.import');
@@ -66,11 +66,11 @@ export async function withImportedCluster(
     const layout = layOutDevices(topology.devices, { ...options, capacity: room ?? options.capacity });
     const { zones, data } = layout;
     const settings = listedSettings(topology, isChosen);
-    const replicas = replicasOn(data.count, { ...cluster, ...settings });
+    const replicas = cappedReplicas(data.count, { ...cluster, ...settings });
     const own = isObject(cluster['data']) ? cluster['data'] : {};
     const overrides = { ...data.overrides, ...standbyNodes(layout, own) };
     for (const [node, override] of Object.entries(isObject(own['overrides']) ? own['overrides'] : {}))
-      overrides[node] = overridden(overrides[node], override);
+      overrides[node] = withOverride(overrides[node], override);
     const imported = {
       ...cluster,
       ...(setPaths.includes('cluster.partitions')
@@ -82,14 +82,14 @@ export async function withImportedCluster(
       data: { weight: data.weight, ...own, count: data.count, overrides },
     };
     const keepsFaults = setPaths.some((set) => set.split('.')[0] === 'faults');
-    const { faults, warnings } = keepsFaults ? { faults: {}, warnings: [] } : faultsOn(data.count, raw, own);
+    const { faults, warnings } = keepsFaults ? { faults: {}, warnings: [] } : retargetFaults(data.count, raw, own);
     const expanded = { ...raw, ...faults, cluster: imported };
     const isGuessed = options.capacity === undefined && isFillGuessed(topology, isLong);
     const assumedBytes = room === undefined ? layout.meanDiskBytes : null;
-    // A long run says this in its answer.
+    // A long run names the placement in its answer, so it needs no such remark.
     const placed = topology.system.name === SYSTEMS.ceph.name && !isLong ? NOT_CRUSH : '';
     const isRoomAssumed = room !== undefined;
-    const ruled = isLong ? withSystemOf(expanded, topology, { isGuest, isRoomAssumed }) : undefined;
+    const ruled = isLong ? withSystemRules(expanded, topology, { isGuest, isRoomAssumed }) : undefined;
     return {
       raw: ruled?.raw ?? expanded,
       warnings: [
@@ -107,9 +107,9 @@ export async function withImportedCluster(
   }
 }
 
-/** The file's settings replace those of a scenario for another cluster, but none that were chosen for this one. */
+/** The imported file's settings, without those that the user has chosen for this cluster. */
 function listedSettings({ settings }: Topology, isChosen: (field: string) => boolean): object {
-  // A quorum fits only its own redundancy.
+  // The file's write quorum holds only for the file's replication or code.
   const hasOtherRedundancy = isChosen('replication') || isChosen('code');
   const applies = (field: string) => !isChosen(field) && (field === 'partitions' || !hasOtherRedundancy);
   // The default quorum stays unwritten, so that it follows the code of a variant.
@@ -117,8 +117,8 @@ function listedSettings({ settings }: Topology, isChosen: (field: string) => boo
   return Object.fromEntries(Object.entries(listed).filter(([field]) => applies(field)));
 }
 
-/** An override of one field of a disk keeps its other fields. */
-function overridden(imported: unknown, own: unknown): object {
+/** Merges the scenario's override into an imported node. Overriding one field of the disk keeps its other fields. */
+function withOverride(imported: unknown, own: unknown): object {
   const base = isObject(imported) ? imported : {};
   const change = isObject(own) ? own : {};
   const disk =
@@ -127,7 +127,7 @@ function overridden(imported: unknown, own: unknown): object {
 }
 
 function standbyNodes({ data, standby }: ReturnType<typeof layOutDevices>, written: object): Record<string, object> {
-  // The check of the whole scenario reports mistakes.
+  // Invalid input is ignored here; validating the whole scenario reports it later.
   const own = scenarioSchema.shape.cluster.shape.data.safeParse({ weight: data.weight, ...written, count: 1 }).data;
   if (own === undefined) return {};
   const nodes = Array.from({ length: own.standby }, (_, position) => {
@@ -143,7 +143,11 @@ function faultsIn(raw: Readonly<Record<string, unknown>>) {
 }
 
 /** Retargets faults that name nodes of the scenario's synthetic cluster. */
-function faultsOn(count: number, raw: Readonly<Record<string, unknown>>, synthetic: Readonly<Record<string, unknown>>) {
+function retargetFaults(
+  count: number,
+  raw: Readonly<Record<string, unknown>>,
+  synthetic: Readonly<Record<string, unknown>>,
+) {
   const before = z.object({ count: z.number(), standby: z.number().default(0) }).safeParse(synthetic).data;
   const written = faultsIn(raw);
   if (before === undefined || written === undefined) return { faults: {}, warnings: [] };
@@ -157,7 +161,7 @@ interface Replicas {
 }
 
 /** Caps replication at the number of nodes; undefined if no cap is needed. */
-function replicasOn(count: number, cluster: Readonly<Record<string, unknown>>): Replicas | undefined {
+function cappedReplicas(count: number, cluster: Readonly<Record<string, unknown>>): Replicas | undefined {
   const { replication, writeQuorum } = scenarioSchema.shape.cluster.shape;
   const asked = replication.safeParse(cluster['replication']).data ?? 0;
   if (asked <= count || cluster['code'] !== undefined) return undefined;
@@ -168,7 +172,7 @@ function replicasOn(count: number, cluster: Readonly<Record<string, unknown>>): 
 }
 
 function isFillGuessed({ devices, system }: Topology, isLong: boolean): boolean {
-  // A long run fills the disks, and only Ceph's weights are TiB by custom.
+  // A long run fills every disk, so it needs all capacities. Only Ceph's weights conventionally give them, in TiB.
   const areAllFilled = isLong && system.name !== SYSTEMS.ceph.name;
   return devices.some(
     ({ usedBytes, capacityBytes }) => (areAllFilled || usedBytes !== undefined) && capacityBytes === undefined,

@@ -10,7 +10,7 @@ type Fault = Readonly<Record<string, unknown>>;
 /** Fields of a fault that name nodes. */
 const GROUPS = ['target', 'other'];
 
-/** Replaces each name in the targets of the faults. `path` is its place in the scenario. */
+/** Applies `rename` to each node name in the faults' targets. `path` is the name's place in the scenario. */
 export function withTargets<T extends Fault>(
   faults: readonly T[],
   rename: (name: string, path: string) => string,
@@ -44,7 +44,7 @@ const GENERIC = new RegExp(
 /**
  * Translates the user's names of disks, hosts and racks in the faults: `osd.5` to `data-6`, `n2:9100` to `host:n2`.
  *
- * @throws UserError if the disks have names, and a fault names none of the cluster.
+ * @throws UserError if the disks have names, and a fault's target is not in the cluster.
  */
 export function withNamesResolved(scenario: Scenario, place: string): Scenario {
   const nodes = Object.entries(scenario.cluster.data.overrides).map(([id, node]) => ({ id, ...node }));
@@ -72,7 +72,7 @@ export function withNamesResolved(scenario: Scenario, place: string): Scenario {
   return { ...scenario, faults: withTargets(scenario.faults, resolved) };
 }
 
-/** Replaces the ids in a sentence of the store with the names that imported disks have. */
+/** Replaces node ids such as `data-6` in a message of the store with the names of the imported disks. */
 export function withUsersNames(text: string, { data }: Scenario['cluster']): string {
   return text.replace(/\bdata-\d+\b/g, (id) => data.overrides[id]?.name ?? id);
 }

@@ -1,26 +1,28 @@
 import type { NodeId } from '../../host.ts';
 import type { FaultInput } from '../scenario.ts';
 
-/** Whether a fault's nodes depend on the load. */
+/** Whether a fault targets the `hottest` node, which is known only while the trial runs. */
 export function strikesHottest({ target, other }: FaultInput): boolean {
   return /"(rack-of:)*hottest"/.test(JSON.stringify([target, other]));
 }
 
-/** Chooses the nodes that `hottest` stands for, one strike after the other. */
+/** Chooses the node that the target `hottest` means, for each such fault in turn. */
 export class HottestNodes {
   readonly chosen: (NodeId | undefined)[] = [];
-  readonly #given: readonly (NodeId | undefined)[];
+  readonly #preset: readonly (NodeId | undefined)[];
 
-  /** @param given - What another variant chose on this seed. A node that does not run here is passed over. */
-  constructor(given: readonly (NodeId | undefined)[] = []) {
-    this.#given = given;
+  /**
+   * @param preset - The nodes that another variant chose on this seed. A preset node that is not running is ignored.
+   */
+  constructor(preset: readonly (NodeId | undefined)[] = []) {
+    this.#preset = preset;
   }
 
-  /** @param loads - Of each running data node. */
+  /** @param loads - The recent load of each running data node. */
   next(loads: ReadonlyMap<NodeId, number>): readonly NodeId[] {
-    const given = this.#given[this.chosen.length];
+    const preset = this.#preset[this.chosen.length];
     const [own] = [...loads].sort((a, b) => b[1] - a[1])[0] ?? [];
-    const node = given !== undefined && loads.has(given) ? given : own;
+    const node = preset !== undefined && loads.has(preset) ? preset : own;
     this.chosen.push(node);
     return node === undefined ? [] : [node];
   }

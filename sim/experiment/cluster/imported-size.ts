@@ -5,9 +5,12 @@ import type { Topology } from '../../topology/read.ts';
 import { asksAboutMoves, partitionsFor, unplayablePart, withoutRealTimeLogs } from '../real-size.ts';
 import { scenarioSchema } from '../scenario.ts';
 
-/** Fits a scenario, as it is written, to the cluster that it imports. The check of the whole reports its mistakes. */
+/**
+ * Adapts an unvalidated scenario to the size of the cluster that it imports. Invalid input is ignored here and reported
+ * when the whole scenario is validated.
+ */
 
-/** Enough to give every disk some of an ordinary trial's load. */
+/** With this many replicas per disk, every disk gets some of an ordinary trial's load. */
 const MIN_REPLICAS_PER_DISK = 16;
 
 const { answeredBy, faults, cluster } = scenarioSchema.shape;
@@ -33,7 +36,7 @@ export function willRunLong(raw: unknown, { devices }: Topology): boolean {
   return hasBytes && asksAboutMoves(written) && unplayablePart({ faults: others }) === undefined;
 }
 
-/** Whether the scenario would run long, had the listing said what the disks hold. */
+/** Whether the scenario would be a long run if the listing had the disks' used bytes. */
 export function lacksBytes(raw: unknown, { devices }: Topology): boolean {
   const written = writtenSchema.safeParse(raw).data;
   return (
@@ -41,7 +44,7 @@ export function lacksBytes(raw: unknown, { devices }: Topology): boolean {
   );
 }
 
-/** A number of partitions that was chosen for the scenario's own nodes does not hold for those that replace them. */
+/** Chooses the number of partitions for the imported disks, since the scenario's number was meant for its own nodes. */
 export function importedPartitions(raw: unknown, topology: Topology): { partitions?: number } {
   const { devices } = topology;
   const written = writtenSchema.safeParse(raw).data?.cluster;

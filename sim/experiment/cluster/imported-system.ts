@@ -24,11 +24,13 @@ import {
 import type { Scenario } from '../scenario.ts';
 import { DEFAULT_WRITE_QUORUM } from '../schema/cluster-code.ts';
 
-const OWN = metadataConfigSchema.parse({ members: ['-'] });
+const METADATA_DEFAULTS = metadataConfigSchema.parse({ members: ['-'] });
 
 const fields = <Shape extends z.core.$ZodShape>(shape: Shape) => z.looseObject(shape).partial();
 
-/** The part of a scenario that matters here. The check of the whole reports mistakes. */
+/**
+ * The fields of an unvalidated scenario that the imported system's rules depend on. Invalid input is reported later.
+ */
 const writtenSchema = z.object({
   faults: z.array(fields({ kind: z.string(), target: z.unknown() })).default([]),
   variants: z.record(z.string(), fields({ set: fields({}), code: z.unknown() })).default({}),
@@ -42,24 +44,31 @@ const writtenSchema = z.object({
 
 type Written = z.output<typeof writtenSchema>;
 
-/** How the system moves data unless the user gives a rate: a disk's slow and fast rate, and its transfers at once. */
+/** The system's default speed of moving data: a disk's slow and fast rate, and its number of concurrent transfers. */
 export function usualSpeed(system: System, isDraining: boolean) {
   const [slow, fast] = USUAL_BACKFILL_RATES;
   if (system.name !== SYSTEMS.evenkeel.name)
     return { backfillRate: [slow, throttleOf(system, isDraining) ?? fast] as const, maxBackfills: 1 };
-  const { perNode, bytesPerSecond } = OWN.transfers;
+  const { perNode, bytesPerSecond } = METADATA_DEFAULTS.transfers;
   return { backfillRate: [perNode * bytesPerSecond, perNode * bytesPerSecond] as const, maxBackfills: perNode };
 }
 
-interface Use {
-  /** The scenario was written for another cluster, so it takes the system's speed too. */
+interface ImportContext {
+  /** The scenario was written for another cluster, so the listed system's speed replaces the scenario's. */
   readonly isGuest: boolean;
-  /** The disks have made-up capacities that never bind. */
+  /** The disks' capacities are assumed, and so large that no disk fills up. */
   readonly isRoomAssumed: boolean;
 }
 
-/** Gives a long run the rules of the listed system, wherever the scenario sets none, and names those that it uses. */
-export function withSystemOf(raw: object, { system, devices, pools }: Topology, { isGuest, isRoomAssumed }: Use) {
+/**
+ * Applies the listed system's rules to a long run wherever the scenario sets none, and returns notices for the rules
+ * that were applied.
+ */
+export function withSystemRules(
+  raw: object,
+  { system, devices, pools }: Topology,
+  { isGuest, isRoomAssumed }: ImportContext,
+) {
   const listing: Scenario['listing'] = {
     system: system.name,
     ...(isRoomAssumed && { isRoomAssumed }),
@@ -71,28 +80,28 @@ export function withSystemOf(raw: object, { system, devices, pools }: Topology, 
   const own = cluster.settings?.metadata ?? {};
   const has = (...kinds: string[]) => faults.some(({ kind = '' }) => kinds.includes(kind));
   const isDraining = has('drain', 'leave');
-  const takesRate = isGuest && !setsPace(written) && cluster['backfillRate'] === undefined;
+  const takesRate = isGuest && !needsDefaultPace(written) && cluster['backfillRate'] === undefined;
   const backfillRate = takesRate ? usualSpeed(system, isDraining).backfillRate[1] : cluster['backfillRate'];
   const perNode = Math.round(devices.length / (cluster.data?.count ?? devices.length));
   const ownLimit = own.capacity?.['noBackfill'];
   const limits = devices.map(({ capacityBytes = 0 }) => limitOn(system.limit, capacityBytes || 1));
   const limit = limits.reduce((a, b) => Math.max(a, b));
-  const capacity = capacityOf(typeof ownLimit === 'number' ? ownLimit : limit, system.avoidsFullDisks);
+  const capacity = capacityThresholds(typeof ownLimit === 'number' ? ownLimit : limit, system.avoidsFullDisks);
   const { fill, maxFreeBytes } = system.limit;
   const isUneven = own.capacity === undefined && maxFreeBytes !== undefined && limits.some((each) => each < limit);
-  const replay = has('failure-log') ? replayOn(system, own['replaceAfterMs'] !== undefined) : undefined;
+  const replay = has('failure-log') ? replayRules(system, own['replaceAfterMs'] !== undefined) : undefined;
   const transfers = {
     ...(backfillRate !== undefined && perNode > 1 && { perNode }),
-    ...(system.sender !== OWN.transfers.sender && { sender: system.sender }),
+    ...(system.sender !== METADATA_DEFAULTS.transfers.sender && { sender: system.sender }),
     ...own.transfers,
   };
   const metadata = {
     ...replay?.wait,
     ...own,
-    // The levels must stay in order, so a scenario that sets others keeps all of its own.
+    // The capacity thresholds must stay in order, so a scenario that sets any but `noBackfill` keeps all its own.
     ...(capacity && Object.keys(own.capacity ?? {}).every((level) => level === 'noBackfill') && { capacity }),
     ...(Object.keys(transfers).length > 0 && { transfers }),
-    // Only evenkeel guards zones.
+    // Only evenkeel holds back repairs when much of a zone is down, so that guard is relaxed for other systems.
     ...((isGuest || replay) && { zoneGuard: { wholeZone: true, maxFraction: 1, ...replay?.guard, ...own.zoneGuard } }),
   };
   const rules: Notice[] = [
@@ -103,7 +112,7 @@ export function withSystemOf(raw: object, { system, devices, pools }: Topology, 
       : []),
     ...(replay?.rules ??
       (has('crash')
-        ? guardNotices(system, 'operator', losesGuarded(written, system, devices) ? 'decisive' : 'detail')
+        ? guardNotices(system, 'operator', losesGuardedRack(written, system, devices) ? 'decisive' : 'detail')
         : [])),
   ];
   return {
@@ -125,8 +134,11 @@ export function withSystemOf(raw: object, { system, devices, pools }: Topology, 
   };
 }
 
-/** Nobody steps in while a list of outages is played, except where the store never repairs by itself. */
-function replayOn(system: System, hasWait: boolean) {
+/**
+ * The repair delays and guards for replaying a failure log. No operator intervenes during the replay, unless the system
+ * never repairs by itself.
+ */
+function replayRules(system: System, hasWait: boolean) {
   const { wait, guard } = system;
   return {
     wait: { replaceAfterMs: wait.diskMs },
@@ -138,14 +150,19 @@ function replayOn(system: System, hasWait: boolean) {
   };
 }
 
-/** Which rack a run loses may differ by seed, so any counts. In a cluster without racks a host stands in for one. */
-function losesGuarded({ faults }: Written, system: System, devices: Topology['devices']): boolean {
+/**
+ * Whether a fault may take down a rack that the system does not repair by itself. The lost rack may differ by seed, so
+ * all racks are checked. In a cluster without racks, hosts take their place.
+ */
+function losesGuardedRack({ faults }: Written, system: System, devices: Topology['devices']): boolean {
   const losesRack = faults.some(({ kind, target }) => kind === 'crash' && /\b(rack|zone)(-of)?:/.test(String(target)));
   const domains = groupBy(devices, ({ zone, rack, host }) => (zone || rack ? `${zone}/${rack}` : host));
   return losesRack && [...domains.values()].some((down) => isGuarded(system, devices, new Set(down)));
 }
 
-/** A quorum fits only its own number of copies, so it is left out where a variant changes that. */
+/**
+ * The system's write quorum. It holds for one number of replicas, so it is left out if a variant changes that number.
+ */
 function quorumIn({ cluster, variants }: Written, system: System): { writeQuorum?: number } {
   const code = parseCode(cluster.code ?? cluster.replication ?? 3);
   const isVaried = Object.values(variants).some(
@@ -156,16 +173,22 @@ function quorumIn({ cluster, variants }: Written, system: System): { writeQuorum
   return system.name === SYSTEMS.any.name || writeQuorum === DEFAULT_WRITE_QUORUM ? {} : { writeQuorum };
 }
 
-/** A store that places by hash gets room to pass its limit, so that the run shows the excess instead of avoiding it. */
-function capacityOf(fill: number, avoidsFullDisks: boolean) {
-  const { nearFull, noBackfill } = OWN.capacity;
+/**
+ * The capacity thresholds for a system's fill limit. A store that places by hash may exceed its limit, so that the run
+ * shows the excess instead of avoiding it.
+ */
+function capacityThresholds(fill: number, avoidsFullDisks: boolean) {
+  const { nearFull, noBackfill } = METADATA_DEFAULTS.capacity;
   if (fill === noBackfill && !avoidsFullDisks) return undefined;
-  const repair = avoidsFullDisks ? fill : Math.min(1, fill + OWN.capacity.repair - noBackfill);
+  const repair = avoidsFullDisks ? fill : Math.min(1, fill + METADATA_DEFAULTS.capacity.repair - noBackfill);
   return { nearFull: Math.min(nearFull, fill), noBackfill: fill, readOnly: repair, repair };
 }
 
-/** A variant may change the rate or the transfers of a disk. Other settings of transfers need evenkeel's own pace. */
-function setsPace({ cluster, variants }: Written): boolean {
+/**
+ * Whether the scenario configures transfers in a way that needs evenkeel's own speed instead of the listed system's. A
+ * variant that changes only the rate or the concurrency does not count.
+ */
+function needsDefaultPace({ cluster, variants }: Written): boolean {
   const paths = Object.values(variants).flatMap(({ set = {} }) => Object.keys(set));
   return (
     cluster.settings?.metadata?.transfers !== undefined ||

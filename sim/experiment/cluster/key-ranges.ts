@@ -9,15 +9,18 @@ import { surveyStream } from '../../traffic/survey-stream.ts';
 import type { ClusterSpec } from '../scenario.ts';
 import { UserError } from '../user-error.ts';
 
-/** New keys shape the ranges if they are among this share of the first writes. Later ones only join a range. */
-const EARLY = 0.1;
-/** What a key without requests weighs, so that a cold range is cut evenly. */
-const COLD = 0.001;
-/** All keys are sorted in memory. */
+/** New keys influence the range bounds only if they are created within this first share of the new keys. */
+const EARLY_KEY_SHARE = 0.1;
+/** The weight of a key without requests. It is above 0, so that a range without requests is cut evenly. */
+const COLD_KEY_WEIGHT = 0.001;
+/** The limit exists because all keys are sorted in memory. */
 const MAX_KEYS = 4_000_000;
 
-/** What no bound divides: one key, or a tail. A cut through a tail would let it change nodes without a move. */
-interface Unit {
+/**
+ * Keys that always stay in one partition: a single key, or a tail of ascending new keys. Cutting through a tail would
+ * let its writes change nodes without a move.
+ */
+interface KeyGroup {
   readonly firstKey: string;
   readonly requests: number;
   readonly isEarly: boolean;
@@ -25,7 +28,7 @@ interface Unit {
 
 export interface KeyPartition extends KeyBound {
   requests: number;
-  /** Whether it holds more than one key or tail. */
+  /** Whether the partition holds more than one key or tail, so that it could be split. */
   isDivisible: boolean;
 }
 
@@ -45,10 +48,11 @@ export function rangeLengthOf({ placement }: ClusterSpec): number {
 }
 
 /**
- * Ranges get equally many keys. The partitions of a range get equally many requests: they are where a split by load
- * would cut. They start on the same nodes, so this foresight spreads nothing until a move is paid for.
+ * Cuts the sorted keys into ranges with equal numbers of keys, and each range into partitions with equal numbers of
+ * requests, as a split by load would. A range's partitions start on the same nodes, so knowing the load in advance
+ * spreads none of it until a partition is moved.
  *
- * @throws UserError if the keys are too many.
+ * @throws UserError if there are too many keys.
  */
 export function cutKeySpace(cluster: ClusterSpec, plan: TrafficPlan): KeyPartition[] {
   const { partitions } = cluster;
@@ -56,7 +60,7 @@ export function cutKeySpace(cluster: ClusterSpec, plan: TrafficPlan): KeyPartiti
   const units = Array.from(groupTails(sortedKeys(plan)), (keys) => ({
     firstKey: keys[0].key,
     requests: sumSimple(keys.map(({ requests }) => requests)),
-    isEarly: keys.some(({ birth }) => Number.isNaN(birth) || birth <= EARLY),
+    isEarly: keys.some(({ birth }) => Number.isNaN(birth) || birth <= EARLY_KEY_SHARE),
   }));
   const early = units.flatMap(({ isEarly }, i) => (isEarly ? i : []));
   const startOf = (partition: number) =>
@@ -67,7 +71,7 @@ export function cutKeySpace(cluster: ClusterSpec, plan: TrafficPlan): KeyPartiti
   });
 }
 
-function cutRange(units: readonly Unit[], first: number, parts: number): KeyPartition[] {
+function cutRange(units: readonly KeyGroup[], first: number, parts: number): KeyPartition[] {
   const cut: KeyPartition[] = [];
   let left = sumSimple(units.map(({ requests }) => requests));
   let aim = 0;
@@ -94,7 +98,7 @@ function sortedKeys(plan: TrafficPlan): SurveyedKey[] {
     return added;
   };
   checkCount(plan.keyCount);
-  for (const { key } of plan.keySpace) add(key, COLD);
+  for (const { key } of plan.keySpace) add(key, COLD_KEY_WEIGHT);
   for (const { source } of plan.loads(surveyStream)) {
     const born: SurveyedKey[] = [];
     for (let request = source.next(); request !== undefined; request = source.next()) {

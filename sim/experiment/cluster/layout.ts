@@ -28,7 +28,7 @@ export function layOutDevices(devices: readonly Device[], { each, capacity }: Pi
         `data-${i + 1}`,
         {
           name,
-          weight: rounded(weight),
+          weight: roundWeight(weight),
           zone: zone || 'all',
           rack: rack || 'all',
           host,
@@ -36,19 +36,19 @@ export function layOutDevices(devices: readonly Device[], { each, capacity }: Pi
           disk: {
             capacity: capacityBytes ?? Math.round(weight * unitBytes),
             ...(usedBytes === undefined ? {} : { used: usedBytes }),
-            ...inParallel(disks),
+            ...parallelDiskSettings(disks),
           },
         },
       ] as const,
   );
   const places = overrides.map(([, place]) => place);
   const zones = [...new Set(places.map(({ zone }) => zone))];
-  const weight = rounded(meanWeight(machines));
+  const weight = roundWeight(meanWeight(machines));
   return {
     zones,
     meanDiskBytes: meanWeight(devices) * unitBytes,
     data: { count: machines.length, weight, overrides: Object.fromEntries<object>(overrides) },
-    /** A standby node is like the others, on a host of its own. Such nodes go round the zones, then their racks. */
+    /** Places a standby node: average hardware, on a host of its own, round robin over zones and then their racks. */
     standby(position: number, wanted: { readonly zone?: string | undefined; readonly weight?: number | undefined }) {
       const zone = wanted.zone ?? zones[(machines.length + position) % zones.length];
       const racks = [...new Set(places.filter((place) => place.zone === zone).map(({ rack }) => rack))];
@@ -56,14 +56,14 @@ export function layOutDevices(devices: readonly Device[], { each, capacity }: Pi
       return {
         zone,
         rack: racks[Math.floor(position / zones.length) % racks.length],
-        disk: { capacity: Math.round((wanted.weight ?? weight) * unitBytes), ...inParallel(disks) },
+        disk: { capacity: Math.round((wanted.weight ?? weight) * unitBytes), ...parallelDiskSettings(disks) },
       };
     },
   };
 }
 
 /** The disks of a host work in parallel. */
-function inParallel(disks: number) {
+function parallelDiskSettings(disks: number) {
   return disks === 1 ? {} : { queueDepth: disks, bandwidthPerS: disks * machineOf('data').disk.bandwidthBytesPerS };
 }
 
@@ -71,7 +71,7 @@ function meanWeight(devices: readonly Device[]): number {
   return meanOf(devices.map(({ weight }) => weight)) ?? 1;
 }
 
-function rounded(weight: number): number {
+function roundWeight(weight: number): number {
   return Number(weight.toPrecision(6));
 }
 

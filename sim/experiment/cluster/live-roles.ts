@@ -6,8 +6,8 @@ import type { DynamicTargets } from '../../simulator/faults/targets.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import { HottestNodes } from './hottest.ts';
 
-/** Counts are halved after this many answers, so old heat decays without a clock. */
-const MEMORY_ANSWERS = 1_000;
+/** The counts of answers per node are halved after this many answers, so that old load decays without a clock. */
+const DECAY_EVERY_ANSWERS = 1_000;
 
 /**
  * Roles that change during a run, such as `leader` and `hottest`, for faults that strike the node that has the role at
@@ -37,11 +37,10 @@ export class LiveRoles implements DynamicTargets {
   }
 
   /**
-   * Notes the leader of the metadata service (of two, the one with the higher term), the newest map, and the nodes that
-   * answer clients.
+   * Tracks the metadata leader with the highest term, the newest cluster map, and how many requests each node answers.
    */
   onEvent(node: NodeId, event: TraceEvent): void {
-    if (!isAboutRoles(event)) return;
+    if (!isRoleEvent(event)) return;
     if (event.kind === 'served') this.#count(node);
     else if (event.kind === 'epoch') {
       if (event.map.epoch < this.#epoch) return;
@@ -89,14 +88,14 @@ export class LiveRoles implements DynamicTargets {
     if (served === undefined) this.#answersBy.set(node, { answers: 1 });
     else served.answers++;
     this.#answers++;
-    if (this.#answers < MEMORY_ANSWERS) return;
+    if (this.#answers < DECAY_EVERY_ANSWERS) return;
     this.#answers = 0;
     for (const other of this.#answersBy.values()) other.answers /= 2;
   }
 }
 
-type AboutRoles = Extract<StoreEvent, { kind: 'election' | 'epoch' | 'served' }>;
+type RoleEvent = Extract<StoreEvent, { kind: 'election' | 'epoch' | 'served' }>;
 
-function isAboutRoles(event: TraceEvent): event is AboutRoles {
+function isRoleEvent(event: TraceEvent): event is RoleEvent {
   return event.kind === 'served' || event.kind === 'election' || event.kind === 'epoch';
 }

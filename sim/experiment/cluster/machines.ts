@@ -16,7 +16,12 @@ export interface Machine {
 
 const GIB = 1024 * 1024 * 1024;
 
-const work = (meanMs: number, perKiBMs = 0): ServiceTime => ({ kind: 'lognormal', meanMs, sigma: 0.4, perKiBMs });
+const lognormalCost = (meanMs: number, perKiBMs = 0): ServiceTime => ({
+  kind: 'lognormal',
+  meanMs,
+  sigma: 0.4,
+  perKiBMs,
+});
 const free: ServiceTime = { kind: 'fixed', meanMs: 0 };
 
 const MACHINES = {
@@ -25,11 +30,11 @@ const MACHINES = {
       cores: 2,
       speed: 1,
       costs: {
-        default: work(0.05),
-        'block.read': work(0.15, 0.0005),
-        'block.add': work(0.2, 0.001),
-        'block.update': work(0.35, 0.001),
-        'block.copy': work(0.1, 0.0005),
+        default: lognormalCost(0.05),
+        'block.read': lognormalCost(0.15, 0.0005),
+        'block.add': lognormalCost(0.2, 0.001),
+        'block.update': lognormalCost(0.35, 0.001),
+        'block.copy': lognormalCost(0.1, 0.0005),
       },
     },
     disk: {
@@ -44,7 +49,12 @@ const MACHINES = {
     cpu: {
       cores: 4,
       speed: 1,
-      costs: { default: work(0.02), 'gateway.get': work(0.04), 'gateway.put': work(0.06, 0.0005), 'map.changed': free },
+      costs: {
+        default: lognormalCost(0.02),
+        'gateway.get': lognormalCost(0.04),
+        'gateway.put': lognormalCost(0.06, 0.0005),
+        'map.changed': free,
+      },
     },
     disk: { capacityBytes: GIB, seekMs: 0.1, bandwidthBytesPerS: 500e6, syncMs: 0.5, queueDepth: 8 },
   },
@@ -53,10 +63,10 @@ const MACHINES = {
       cores: 8,
       speed: 1,
       costs: {
-        default: work(0.02),
-        'object.lookup': work(0.02),
-        'object.commit': work(0.04),
-        'node.heartbeat': work(0.05),
+        default: lognormalCost(0.02),
+        'object.lookup': lognormalCost(0.02),
+        'object.commit': lognormalCost(0.04),
+        'node.heartbeat': lognormalCost(0.05),
       },
     },
     disk: { capacityBytes: 16 * GIB, seekMs: 0.08, bandwidthBytesPerS: 1e9, syncMs: 0.2, queueDepth: 16 },
@@ -74,11 +84,11 @@ export function machineOf(role: Role, ...wanted: readonly MachineInput[]): Machi
   let { cpu, disk }: Machine = MACHINES[role];
   for (const want of wanted) {
     const { costs, ...rest } = want.cpu ?? {};
-    cpu = { ...cpu, ...defined(rest), costs: { ...cpu.costs, ...costs } };
+    cpu = { ...cpu, ...withoutUndefined(rest), costs: { ...cpu.costs, ...costs } };
     const { capacity, used, seek, append, bandwidthPerS, sync, queueDepth, serialWrites } = want.disk ?? {};
     disk = {
       ...disk,
-      ...defined({
+      ...withoutUndefined({
         capacityBytes: capacity,
         foreignBytes: used,
         seekMs: seek,
@@ -87,7 +97,7 @@ export function machineOf(role: Role, ...wanted: readonly MachineInput[]): Machi
         syncMs: sync,
         queueDepth,
         serialWrites,
-        // A percentage has no size until the traffic is known: see `withCacheSizes`.
+        // A cache size in percent can be converted only once the traffic is known: see `withCacheSizes`.
         cacheBytes: typeof want.cacheBytes === 'number' ? want.cacheBytes : undefined,
         cacheSurvivesRestart: want.cacheSurvivesRestart,
       }),
@@ -107,7 +117,7 @@ export function hasReadCache({ data }: Pick<ClusterSpec, 'data'>): boolean {
 }
 
 /** Drops undefined fields, so that spreading the result does not erase defaults. */
-function defined<T extends object>(fields: T): { [K in keyof T]?: Exclude<T[K], undefined> } {
+function withoutUndefined<T extends object>(fields: T): { [K in keyof T]?: Exclude<T[K], undefined> } {
   const entries = Object.entries(fields).filter(([, value]) => value !== undefined);
   return Object.fromEntries(entries) as { [K in keyof T]?: Exclude<T[K], undefined> };
 }

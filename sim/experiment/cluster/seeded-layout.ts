@@ -6,28 +6,28 @@ import { layOut } from './components.ts';
 
 type Definition = PlacementDefinition<unknown>;
 
-/** Changes the two inputs that a placement can hash. */
+/** Per-seed changes to the two inputs that a placement can hash: node ids and partition numbers. */
 export interface Salt {
-  /** Digits before the number of each node, which keep the order of the ids: data-7 becomes data-0007. */
+  /** Digits inserted before each node's number, which keeps the order of the ids: data-7 becomes data-0007. */
   readonly ids: string;
-  /** Added to each partition's number. */
+  /** An offset that is added to each partition's number. */
   readonly partitions: number;
 }
 
-/** Layouts repeat after so many seeds, so that the numbers of partitions stay small. */
+/** Layouts repeat after this many seeds, so that the salted partition numbers stay small. */
 const MAX_LAYOUTS = 1024;
 const MAX_LEADING_ZEROS = 128;
 const MAX_PROBED_PARTITIONS = 64;
 const NO_SALT: Salt = { ids: '', partitions: 0 };
 const LEVELS = ['zone', 'rack', 'host', 'id'] as const;
-/** These placements deal partitions out in turn, and are meant to start at 0. */
-const DEALT_IN_TURN = ['modulo', 'kafka', 'directory'];
+/** These placements assign partitions round robin from partition 0, so their partition numbers are not salted. */
+const ROUND_ROBIN_PLACEMENTS = ['modulo', 'kafka', 'directory'];
 
 /**
- * The scenario with the layout of one seed. Which node a hash favours is luck, so a comparison must sample it like the
- * traffic. Seed 1 has the placement's own layout, as every seed has under `cluster.layout: fixed`.
+ * Salts the scenario's placement for one seed. Which node a hash favours is luck, so a comparison must sample layouts
+ * as it samples traffic. Seed 1 keeps the unsalted layout, as do all seeds under `cluster.layout: fixed`.
  *
- * @param tap - Stands between the salt and the placement, so that it sees what the placement is given.
+ * @param tap - Wraps the placement inside the salt, so that it sees the salted input.
  */
 export function withSeededLayout<Scenario extends { readonly cluster: ClusterSpec }>(
   scenario: Scenario,
@@ -41,20 +41,20 @@ export function withSeededLayout<Scenario extends { readonly cluster: ClusterSpe
   const definition = findAlgorithm('placement', placements, cluster.placement.name);
   const saltOf = typeof cluster.placement.name === 'string' ? shippedSalt : customSalt;
   const salt = isOwn ? NO_SALT : saltOf(layout, definition, cluster);
-  const name = salted(tap ? { ...definition, create: tap(definition, salt) } : definition, salt);
+  const name = saltedPlacement(tap ? { ...definition, create: tap(definition, salt) } : definition, salt);
   return { ...scenario, cluster: { ...cluster, placement: { ...cluster.placement, name } } };
 }
 
 function shippedSalt(layout: number, definition: Definition, cluster: ClusterSpec): Salt {
   return {
     ids: namesNodes(definition, cluster) ? '' : `${layout}000`,
-    partitions: DEALT_IN_TURN.includes(definition.name) ? 0 : layout * cluster.partitions,
+    partitions: ROUND_ROBIN_PLACEMENTS.includes(definition.name) ? 0 : layout * cluster.partitions,
   };
 }
 
 /**
- * Ids and partitions may have a meaning in custom code, so it gets the smallest change that varies its layout. Leading
- * zeros change the hash of an id but not its number. Partitions change only where that is not enough.
+ * Custom code may give ids and partition numbers a meaning, so it gets the smallest salt that varies its layout.
+ * Leading zeros change an id's hash but not its number. Partition numbers are salted only if that is not enough.
  */
 function customSalt(layout: number, definition: Definition, cluster: ClusterSpec): Salt {
   if (namesNodes(definition, cluster)) return NO_SALT;
@@ -65,17 +65,20 @@ function customSalt(layout: number, definition: Definition, cluster: ClusterSpec
   return { ...NO_SALT, ...(byIds.length > 0 && ids(layout)), ...(needsPartitions && partitions(layout)) };
 }
 
-/** Whether a node's id stands in the options, or the loader has found one in the code. */
+/** Whether the placement refers to specific nodes by id, in its options or in its code. */
 function namesNodes(definition: Definition, { placement }: ClusterSpec): boolean {
   const options = JSON.stringify(parseOptions('placement', definition, placement.options));
   return 'namesNodes' in definition || /data-\d/.test(options);
 }
 
-/** The levels at which a salt changes which replicas lie together. To swap whole nodes is no change. */
+/**
+ * The levels (zone, rack, host, node) at which a salt changes which replicas are placed together. Merely swapping whole
+ * nodes does not count.
+ */
 function levelsVariedBy(salt: (layout: number) => Partial<Salt>, definition: Definition, cluster: ClusterSpec) {
   try {
     const samples = [1, MAX_LAYOUTS - 1].map((layout) =>
-      sampleOwners(salted(definition, { ...NO_SALT, ...salt(layout) }), cluster),
+      sampleOwners(saltedPlacement(definition, { ...NO_SALT, ...salt(layout) }), cluster),
     );
     return LEVELS.filter((level) => {
       const domains = samples.map((owners) => owners.map((node) => node[level]));
@@ -83,7 +86,7 @@ function levelsVariedBy(salt: (layout: number) => Partial<Salt>, definition: Def
       return first !== last;
     });
   } catch {
-    // It needs the real input. If it fails with that too, the trial reports it.
+    // The placement fails on salted input, so it gets none. If it also fails on the real input, the trial reports that.
     return [];
   }
 }
@@ -99,12 +102,12 @@ function sampleOwners(definition: Definition, cluster: ClusterSpec): PlacementNo
     .flatMap((owner) => nodes.find(({ id }) => id === owner) ?? []);
 }
 
-/** The id of the node that a placement knows by this alias. */
-export function unsalted(alias: string, { ids }: Salt): string {
+/** Turns a salted node id back into the real id. */
+export function unsaltedId(alias: string, { ids }: Salt): string {
   return alias.replace(/\d+$/, (number) => (number.startsWith(ids) && number.slice(ids.length)) || number);
 }
 
-function salted(definition: Definition, salt: Salt): Definition {
+function saltedPlacement(definition: Definition, salt: Salt): Definition {
   const aliasOf = (node: PlacementNode): PlacementNode => {
     const id = node.id.replace(/\d+$/, (number) => `${salt.ids}${number}`);
     return { ...node, id, host: node.host === node.id ? id : node.host };
@@ -113,7 +116,7 @@ function salted(definition: Definition, salt: Salt): Definition {
     try {
       return definition.create(nodes.map(aliasOf), options, before);
     } catch (error) {
-      // A refusal should name the real nodes.
+      // Repeats the call with the real ids, so that the error message names the real nodes.
       definition.create(nodes, options);
       throw error;
     }

@@ -32,7 +32,7 @@ export function parseSettings<Settings>(
   );
 }
 
-/** Undefined if the settings are invalid; building the cluster reports that. */
+/** The metadata service's parsed settings. Undefined if they are invalid, which building the cluster reports. */
 export function metadataSettings({ settings }: ClusterSpec): MetadataSettings | undefined {
   return metadataConfigSchema.safeParse({ ...settings.metadata, members: ['-'] }).data;
 }

@@ -10,7 +10,9 @@ export interface SyntheticNodes {
 /** Faults as a scenario's author writes them. */
 type Faults = readonly Readonly<Record<string, unknown>>[];
 
-/** In a cluster this many times as large as its own, a scenario's traffic may hardly reach a given node. */
+/**
+ * If the imported cluster is this many times as large as the scenario's own, the traffic may hardly reach a given node.
+ */
 const MIN_GROWTH = 2;
 
 /**
@@ -46,13 +48,13 @@ export function withStandIns(
   return { faults: renamed, warnings };
 }
 
-/** The only node that is slowed, unless other faults name it too. */
+/** The node that the faults slow down, if there is exactly one and no other fault names it. */
 function soleSlowNode(faults: Faults): string | undefined {
   const [slowed, ...others] = targetsIn(faults.filter(({ kind }) => kind === 'slow-disk' || kind === 'slow-cpu'));
   return others.length === 0 && targetsIn(faults).filter((name) => name === slowed).length === 1 ? slowed : undefined;
 }
 
-/** 8 for `data-8`; NaN for other selectors. */
+/** The number in a data node's id, such as 8 for `data-8`; NaN for other selectors. */
 function numberOf(name: string): number {
   return Number(/^data-(\d+)$/.exec(name)?.[1]);
 }

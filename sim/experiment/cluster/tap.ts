@@ -9,7 +9,10 @@ import type { StoreClient } from '../../store/client/client.ts';
 import type { ClusterSpec } from '../scenario.ts';
 import { type Salt, withSeededLayout } from './seeded-layout.ts';
 
-/** Wraps parts of a cluster at their interfaces, to see what passes there. A wrapper must behave like its part. */
+/**
+ * Wrappers with which an observer sees the calls to a cluster's algorithms, hosts and clients. A wrapper must behave
+ * exactly like the part that it wraps.
+ */
 export interface Tap {
   balancer?(definition: BalancerDefinition<unknown>): BalancerDefinition<unknown>['create'];
   placement?(definition: PlacementDefinition<unknown>, salt: Salt): PlacementDefinition<unknown>['create'];
@@ -18,22 +21,25 @@ export interface Tap {
   client?(client: StoreClient): StoreClient;
 }
 
-/** The cluster as one seed builds it, with its algorithms behind the tap. */
-export function tapped(given: ClusterSpec, seed: number, tap: Tap = {}): ClusterSpec {
-  const { cluster } = withSeededLayout({ cluster: given }, seed, tap.placement);
+/** The cluster with the layout of one seed, and with its algorithms wrapped by the tap. */
+export function tappedCluster(spec: ClusterSpec, seed: number, tap: Tap = {}): ClusterSpec {
+  const { cluster } = withSeededLayout({ cluster: spec }, seed, tap.placement);
   const balancer = findAlgorithm('balancer', balancers, cluster.balancer.name);
   const rebalancer = findAlgorithm('rebalancer', rebalancers, cluster.rebalancer.name);
   return {
     ...cluster,
-    ...(tap.balancer && { balancer: { ...cluster.balancer, name: builtBy(tap.balancer(balancer), balancer) } }),
+    ...(tap.balancer && { balancer: { ...cluster.balancer, name: withCreate(tap.balancer(balancer), balancer) } }),
     ...(tap.rebalancer && {
-      rebalancer: { ...cluster.rebalancer, name: builtBy(tap.rebalancer(rebalancer), rebalancer) },
+      rebalancer: { ...cluster.rebalancer, name: withCreate(tap.rebalancer(rebalancer), rebalancer) },
     }),
   };
 }
 
-/** The name of a shipped algorithm is reserved, and settings are compared by their JSON. */
-function builtBy<Definition extends { readonly name: string; readonly create: unknown }>(
+/**
+ * Copies an algorithm's definition with another `create`. The copy needs a new name, since shipped names are reserved,
+ * but serialises as the original, since settings are compared as JSON.
+ */
+function withCreate<Definition extends { readonly name: string; readonly create: unknown }>(
   create: Definition['create'],
   definition: Definition,
 ): Definition {

@@ -3,7 +3,10 @@ import type { ServiceTime } from '../../simulator/spec.ts';
 import { SECOND_MS } from '../../units.ts';
 import type { Machine } from './machines.ts';
 
-/** For how long one request keeps the busiest part of a healthy machine busy. A write is given a sync of its own. */
+/**
+ * Returns a function that estimates how long one request occupies the bottleneck of a healthy machine. Each write is
+ * charged a whole sync.
+ */
 export function workMsOn({ cpu, disk }: Machine): (op: 'read' | 'write', bytes: number, isCached?: boolean) => number {
   const costOf = (kind: string, accessMs: number) => {
     const [fixedMs = 0, withByteMs = 0] = [0, 1].map(

@@ -4,10 +4,13 @@ import type { PlacementNode } from '../../algorithms/placements/placement.ts';
 import type { RebalanceView } from '../../algorithms/rebalancers/rebalancer.ts';
 import type { RandomStream } from '../../host.ts';
 
-/** Real libraries take chance and time from globals. While custom code runs, those globals answer from its ambient. */
+/**
+ * The random stream and clock behind `Math.random`, `Date` and `performance.now` while custom code runs. Real libraries
+ * use those globals, which must be deterministic in a trial.
+ */
 export interface Ambient {
   readonly random: Pick<RandomStream, 'next'>;
-  /** @param reader - The global that asks, for a message. */
+  /** @param reader - The name of the global that reads the clock, for error messages. */
   nowMs(reader: string): number;
 }
 
@@ -17,7 +20,10 @@ export const EPOCH_MS = Date.UTC(2025, 0, 1);
 let current: Ambient | undefined;
 let isInstalled = false;
 
-/** Returns the ambient that was in force, which the caller restores. Undefined gives the machine's own. */
+/**
+ * Switches the source of randomness and time, and returns the previous source for the caller to restore. Undefined
+ * selects the machine's real randomness and clock.
+ */
 export function swapAmbient(ambient: Ambient | undefined): Ambient | undefined {
   const before = current;
   current = ambient;
@@ -28,7 +34,7 @@ export function hasAmbient(): boolean {
   return isInstalled && current !== undefined;
 }
 
-/** Runs synchronous `work` with the chance and time of `ambient`. */
+/** Runs synchronous `work` with the random stream and clock of `ambient`. */
 export function withAmbient<Result>(ambient: Ambient, work: () => Result): Result {
   installAmbient();
   const before = swapAmbient(ambient);
@@ -40,8 +46,9 @@ export function withAmbient<Result>(ambient: Ambient, work: () => Result): Resul
 }
 
 /**
- * Replaces `Math.random`, `Date` and `performance.now` on this thread for good. Outside an ambient they behave as
- * before. Call it before custom code loads, since a library may keep the functions. Real clusters never call it.
+ * Permanently replaces `Math.random`, `Date` and `performance.now` on this thread. They behave as before while no
+ * custom code runs. Call this before loading custom code, since a library may keep references to the functions. Real
+ * clusters never call it.
  */
 export function installAmbient(): void {
   if (isInstalled) return;
@@ -50,27 +57,30 @@ export function installAmbient(): void {
   const { now } = Date;
   const elapsedMs = performance.now.bind(performance);
   const dateMs = (reader: string) => (current === undefined ? now() : EPOCH_MS + Math.floor(current.nowMs(reader)));
-  replace(Math, 'random', () => (current === undefined ? random() : current.random.next()));
-  replace(performance, 'now', () => (current === undefined ? elapsedMs() : current.nowMs('performance.now')));
-  replace(Date, 'now', () => dateMs('Date.now'));
+  replaceProperty(Math, 'random', () => (current === undefined ? random() : current.random.next()));
+  replaceProperty(performance, 'now', () => (current === undefined ? elapsedMs() : current.nowMs('performance.now')));
+  replaceProperty(Date, 'now', () => dateMs('Date.now'));
   const ambientDate = new Proxy(Date, {
     construct: (target, args, newTarget) =>
       Reflect.construct(target, args.length === 0 ? [dateMs('new Date()')] : args, newTarget),
     apply: (target) => String(new target(dateMs('Date()'))),
   });
-  replace(Date.prototype, 'constructor', ambientDate);
-  replace(globalThis, 'Date', ambientDate);
+  replaceProperty(Date.prototype, 'constructor', ambientDate);
+  replaceProperty(globalThis, 'Date', ambientDate);
 }
 
-/** Returns a function that undoes the replacement. */
-export function replace(holder: object, name: string, value: unknown): () => void {
+/** Replaces a property of an object, and returns a function that restores it. */
+export function replaceProperty(holder: object, name: string, value: unknown): () => void {
   const original = Reflect.getOwnPropertyDescriptor(holder, name);
   Reflect.defineProperty(holder, name, { value, configurable: true, writable: true });
   return () =>
     original === undefined ? Reflect.deleteProperty(holder, name) : Reflect.defineProperty(holder, name, original);
 }
 
-/** For code without a stream of its own. The seed is computed at the first draw, which most code never makes. */
+/**
+ * Randomness and time for code that has no random stream of its own. The seed is a hash of `input`, computed at the
+ * first draw, since most code never draws.
+ */
 export function ambientSeededBy(input: () => unknown, nowMs: () => number): Ambient {
   let stream: RandomStream | undefined;
   const next = () => {
@@ -81,8 +91,8 @@ export function ambientSeededBy(input: () => unknown, nowMs: () => number): Ambi
 }
 
 /**
- * A placement is a function of its input, so the input seeds it and its time stands still. Other nodes give other
- * draws: a ring with random points is reshuffled by a join, as it would be in production.
+ * Randomness and time for a placement. A placement must be a pure function, so its input is the seed and the clock
+ * stands still. Different nodes give different draws: a join reshuffles a ring with random points, as in production.
  */
 export function placementAmbient(nodes: readonly PlacementNode[], partition?: number): Ambient {
   return ambientSeededBy(
@@ -91,7 +101,9 @@ export function placementAmbient(nodes: readonly PlacementNode[], partition?: nu
   );
 }
 
-/** A rebalancer is a function of its view. It has none while it is created. */
+/**
+ * Randomness and time for a rebalancer, both derived from its view of the cluster. There is no view during `create`.
+ */
 export function rebalancerAmbient(view?: RebalanceView): Ambient {
   return ambientSeededBy(
     () => [view?.nowMs, view?.partitions.map(({ replicas }) => replicas)],

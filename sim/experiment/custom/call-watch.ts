@@ -28,28 +28,30 @@ export const calls = [
 export type Call = (typeof calls)[number];
 
 /**
- * Slots of the pulse, the memory that a worker shares with its watchdog: a counter of outermost calls, and the
- * innermost call.
+ * Indexes into the pulse, the memory that a worker shares with its watchdog. The pulse holds a counter of the outermost
+ * calls' starts and ends, and the method of the innermost call.
  */
-const COUNT = 0;
-const LATEST = 1;
+const COUNT_SLOT = 0;
+const CALL_SLOT = 1;
 
 export function createPulse(): Int32Array<SharedArrayBuffer> {
   return new Int32Array(new SharedArrayBuffer(2 * Int32Array.BYTES_PER_ELEMENT));
 }
 
-/** `count` changes whenever a call begins or ends. */
+/** Reads which method of custom code a worker is running. `count` changes whenever a call begins or ends. */
 export function readPulse(pulse: Int32Array): { readonly count: number; readonly running: Call | undefined } {
-  const count = Atomics.load(pulse, COUNT);
-  return { count, running: count % 2 === 0 ? undefined : calls[Atomics.load(pulse, LATEST)] };
+  const count = Atomics.load(pulse, COUNT_SLOT);
+  return { count, running: count % 2 === 0 ? undefined : calls[Atomics.load(pulse, CALL_SLOT)] };
 }
 
 let pulse: Int32Array = new Int32Array(2);
-/** The running call's contract violation. It is kept because the part may catch the error. */
+/** The contract violation of the running call. It is stored here because custom code may catch the thrown error. */
 let violation: string | undefined;
 /** The violation of the last finished call. */
 let lastViolation: string | undefined;
-/** Calls nest: a layer passes a request on, and a balancer picks. For each running call, the state of its caller. */
+/**
+ * The saved state of each running call's caller. Calls nest, for example when a layer passes a request to a balancer.
+ */
 const callers: Caller[] = [];
 
 interface Caller {
@@ -58,17 +60,21 @@ interface Caller {
   readonly ambient: Ambient | undefined;
 }
 
-/** Publishes this thread's calls in `shared`. */
+/** Makes this thread report its calls of custom code in `shared`, which the watchdog reads. */
 export function publishPulseTo(shared: Int32Array): void {
   pulse = shared;
 }
 
-/** Keeps the watchdog off a call that has a time limit of its own. */
+/** Signals progress to the watchdog, during a call that has its own time limit. */
 export function beatPulse(): void {
-  Atomics.add(pulse, COUNT, 2);
+  Atomics.add(pulse, COUNT_SLOT, 2);
 }
 
-/** Called by forbidden globals. @throws Error if a custom part is running. */
+/**
+ * Throws if custom code is running. The wrappers of forbidden globals call this.
+ *
+ * @throws Error if a custom part is running.
+ */
 export function refuseInCall(what: string): void {
   if (callers.length > 0) refuse(what);
 }
@@ -78,21 +84,21 @@ function refuse(what: string): never {
   throw new Error(violation);
 }
 
-/** For code that runs outside virtual time, such as a log format: any date or number would be made up. */
+/** Refuses randomness and clocks to code that runs outside virtual time, such as a log format. */
 const NO_AMBIENT: Ambient = { random: { next: () => refuse('Math.random') }, nowMs: refuse };
 
 /** Resets the state after a call was terminated. */
 export function leaveAllCalls(): void {
-  if (callers.length > 0) Atomics.add(pulse, COUNT, 1);
+  if (callers.length > 0) Atomics.add(pulse, COUNT_SLOT, 1);
   callers.length = 0;
   swapAmbient(undefined);
 }
 
 /** Formats a returned value on one short line. */
-export function shown(value: unknown): string {
-  if (typeof value !== 'object' || value === null) return outline(value);
+export function formatValue(value: unknown): string {
+  if (typeof value !== 'object' || value === null) return formatShallow(value);
   const isList = Array.isArray(value);
-  const items = Object.entries(value).map(([key, inner]) => `${isList ? '' : `${key}: `}${outline(inner)}`);
+  const items = Object.entries(value).map(([key, inner]) => `${isList ? '' : `${key}: `}${formatShallow(inner)}`);
   const more = items.length > MAX_ITEMS ? [`${items.length - MAX_ITEMS} more`] : [];
   const inside = items.length === 0 ? '' : ` ${[...items.slice(0, MAX_ITEMS), ...more].join(', ')} `;
   const kind = value.constructor?.name ?? 'Object';
@@ -102,14 +108,14 @@ export function shown(value: unknown): string {
 const MAX_ITEMS = 4;
 const MAX_CHARACTERS = 60;
 
-function outline(value: unknown): string {
+function formatShallow(value: unknown): string {
   if (typeof value === 'string') return `'${JSON.stringify(value.slice(0, MAX_CHARACTERS)).slice(1, -1)}'`;
   if (typeof value === 'bigint') return `${value}n`;
   return value instanceof Object || isObject(value) ? `[${value.constructor?.name ?? 'Object'}]` : String(value);
 }
 
 /** Names the allowed alternatives to the forbidden globals. */
-function allowedFor(kind: PartKind): string {
+function allowedAlternatives(kind: PartKind): string {
   if (kind === 'layer') return 'random, clock and timers that create is given';
   if (kind === 'log format') return 'only what the lines say';
   if (kind === 'figure' || kind === 'check') return 'only events, their times and the record';
@@ -128,12 +134,12 @@ export class CallWatch {
     this.#ambient = ambient;
   }
 
-  /** Must be paired with {@link leave}. */
+  /** Marks the start of a call into custom code. Must be paired with {@link leave}. */
   enter(call: Call, ambient = this.#ambient): void {
-    callers.push({ call: Atomics.load(pulse, LATEST), violation, ambient: swapAmbient(ambient) });
+    callers.push({ call: Atomics.load(pulse, CALL_SLOT), violation, ambient: swapAmbient(ambient) });
     violation = undefined;
-    Atomics.store(pulse, LATEST, calls.indexOf(call));
-    if (callers.length === 1) Atomics.add(pulse, COUNT, 1);
+    Atomics.store(pulse, CALL_SLOT, calls.indexOf(call));
+    if (callers.length === 1) Atomics.add(pulse, COUNT_SLOT, 1);
   }
 
   leave(): void {
@@ -141,19 +147,22 @@ export class CallWatch {
     lastViolation = violation;
     violation = caller?.violation;
     swapAmbient(caller?.ambient);
-    Atomics.store(pulse, LATEST, caller?.call ?? 0);
-    if (callers.length === 0) Atomics.add(pulse, COUNT, 1);
+    Atomics.store(pulse, CALL_SLOT, caller?.call ?? 0);
+    if (callers.length === 0) Atomics.add(pulse, COUNT_SLOT, 1);
   }
 
-  /** Ends a call that returned. @throws PartFailure if it used a forbidden global. */
+  /** Checks a call that returned normally. @throws PartFailure if the call used a forbidden global. */
   settle(call: Call): void {
-    if (lastViolation !== undefined) throw this.failure(call, `${lastViolation}; accepted: ${allowedFor(this.#kind)}`);
+    if (lastViolation !== undefined)
+      throw this.failure(call, `${lastViolation}; accepted: ${allowedAlternatives(this.#kind)}`);
   }
 
   thrown(call: Call, error: unknown): PartFailure {
     if (error instanceof PartFailure) return error;
     const what =
-      violation === undefined ? `threw: ${messageOf(error)}` : `${violation}; accepted: ${allowedFor(this.#kind)}`;
+      violation === undefined
+        ? `threw: ${messageOf(error)}`
+        : `${violation}; accepted: ${allowedAlternatives(this.#kind)}`;
     return this.failure(call, what, error);
   }
 
@@ -161,7 +170,7 @@ export class CallWatch {
     return new PartFailure(this.#kind, this.#name, `${call} ${what}`, cause);
   }
 
-  /** Builds the part. @throws PartFailure if it lacks one of these methods. */
+  /** Builds the custom part. @throws PartFailure if the part lacks any of `methods`. */
   create<Instance extends object>(build: () => Instance, methods: readonly (keyof Instance & string)[]): Instance {
     const built = this.run('create', build);
     const has = (name: keyof Instance & string) => typeof built === 'object' && typeof built?.[name] === 'function';
@@ -176,10 +185,10 @@ export class CallWatch {
   createAny<Instance extends object>(build: () => Instance, methods: readonly (keyof Instance & string)[]): Instance {
     const built = this.run('create', build);
     if (methods.some((name) => typeof built?.[name] === 'function')) return built;
-    throw this.failure('create', `returned ${shown(built)}; accepted: an object with ${methods.join(' or ')}`);
+    throw this.failure('create', `returned ${formatValue(built)}; accepted: an object with ${methods.join(' or ')}`);
   }
 
-  /** Runs a call off the hot path. */
+  /** Runs a call into custom code with all checks. Hot paths use `enter` and `leave` instead, which need no closure. */
   run<Result>(call: Call, work: () => Result, ambient?: Ambient): Result {
     this.enter(call, ambient);
     let result: Result;
@@ -191,7 +200,7 @@ export class CallWatch {
       this.leave();
     }
     if (result instanceof Promise) {
-      // Unhandled, its rejection would end the thread and hide this message.
+      // An unhandled rejection of the promise would end the thread and hide the error below.
       result.catch(() => {});
       throw this.failure(call, 'returned a promise; accepted: a function that is not async');
     }

@@ -1,11 +1,11 @@
-import { hasAmbient, installAmbient, replace } from './ambient.ts';
+import { hasAmbient, installAmbient, replaceProperty } from './ambient.ts';
 import { refuseInCall } from './call-watch.ts';
 
-/** Undo functions of the replaced globals, to be called last first. */
+/** Functions that restore the replaced globals, to be called in reverse order. */
 const replaced: (() => void)[] = [];
 
 /** Wraps a function so that it throws while a custom part runs. */
-function refuse(holder: object, name: string, what: string): void {
+function forbidInCustomCode(holder: object, name: string, what: string): void {
   const original: unknown = Reflect.get(holder, name);
   if (typeof original !== 'function') throw new Error(`there is no ${what}`);
   const refusing = new Proxy(original, {
@@ -14,21 +14,22 @@ function refuse(holder: object, name: string, what: string): void {
       return Reflect.apply(target, self, args);
     },
   });
-  replaced.push(replace(holder, name, refusing));
+  replaced.push(replaceProperty(holder, name, refusing));
 }
 
 /**
- * From now on, a custom part on this thread fails its variant if it uses timers, or a source of chance or time that
- * has no seeded stand-in. All other code may use them. To be called on worker threads before a custom part is loaded.
+ * From now on, a custom part on this thread fails its variant if it uses timers, or randomness or a clock that has no
+ * deterministic replacement. All other code may use them. Worker threads call this before they load custom code.
  */
 export function forbidNondeterminism(): void {
   if (replaced.length > 0) return;
   installAmbient();
-  refuse(process.hrtime, 'bigint', 'process.hrtime.bigint');
-  refuse(crypto, 'getRandomValues', 'crypto.getRandomValues');
+  forbidInCustomCode(process.hrtime, 'bigint', 'process.hrtime.bigint');
+  forbidInCustomCode(crypto, 'getRandomValues', 'crypto.getRandomValues');
   // A trial runs in virtual time without yielding, so these callbacks would never run in it.
-  for (const name of ['setTimeout', 'setInterval', 'setImmediate', 'queueMicrotask']) refuse(globalThis, name, name);
-  refuse(process, 'exit', 'process.exit');
+  for (const name of ['setTimeout', 'setInterval', 'setImmediate', 'queueMicrotask'])
+    forbidInCustomCode(globalThis, name, name);
+  forbidInCustomCode(process, 'exit', 'process.exit');
 }
 
 /** Runs `work` under {@link forbidNondeterminism}, and lifts the ban afterwards. */
@@ -48,12 +49,13 @@ export function allowNondeterminism(): void {
 }
 
 /**
- * Loads a custom module. If it kept a random number or a time from loading, each thread would run different code.
+ * Loads a custom module, and forbids randomness and clocks meanwhile. If the module kept such a value from loading,
+ * each thread would run different code.
  *
- * @throws Error if it reads one
+ * @throws Error if the module reads a random number or the time while it loads
  */
 export async function loadDeterministically<Module>(file: string, load: () => Promise<Module>): Promise<Module> {
-  // Workers load it a second time, and their built-ins can't be replaced: see freezeBuiltIns.
+  // Workers cannot replace their frozen built-ins (see freezeBuiltIns), but the main thread has checked the module.
   if (Object.isFrozen(Math)) return load();
   const watched = [
     [Math, 'random', 'Math.random'],
@@ -65,15 +67,16 @@ export async function loadDeterministically<Module>(file: string, load: () => Pr
   const restore = watched.map(([holder, name, what]) => {
     const inner: (...args: readonly unknown[]) => unknown = Reflect.get(holder, name);
     const watching = (...args: readonly unknown[]) => {
-      // The module has kept this function, perhaps from before the globals were replaced.
+      // The module kept a reference to this wrapper. During a custom call, forward to the current, deterministic
+      // global.
       if (!isLoading) return Reflect.apply(hasAmbient() ? Reflect.get(holder, name) : inner, holder, args);
-      // The compiler uses them too, for this module and for those that it imports.
+      // The TypeScript compiler also uses these globals, so only calls from the module itself are refused.
       const [callers] = String(new Error().stack).split('node:internal/modules');
       if (callers?.includes(file))
         throw new Error(`it uses ${what} while it is loaded; accepted: using it inside create or a method`);
       return Reflect.apply(inner, holder, args);
     };
-    return replace(holder, name, watching);
+    return replaceProperty(holder, name, watching);
   });
   try {
     return await load();
@@ -97,12 +100,14 @@ export function freezeBuiltIns(): void {
 }
 
 /**
- * Leaves out `constructor` and the iterator: redefining them switches off the fast paths of `map`, `slice` and spread.
+ * Makes a prototype's methods read-only, except `constructor` and the iterator: redefining those two switches off V8's
+ * fast paths for `map`, `slice` and spread.
  */
 function lockMethods(prototype: object): void {
   for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(prototype)))
     if (typeof value === 'function' && name !== 'constructor')
       Object.defineProperty(prototype, name, { writable: false, configurable: false });
-  // V8 has turned it into a hash table, whose methods it does not inline. Using it as a prototype again undoes that.
+  // V8 has now turned the prototype into a hash table and no longer inlines its methods. Using it as a prototype again
+  // makes it fast.
   Object.setPrototypeOf({}, prototype);
 }

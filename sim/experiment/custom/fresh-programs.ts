@@ -1,13 +1,16 @@
 import type { Disruption } from '../../algorithms/placements/placement.ts';
 import { type Family, families } from '../scenario.ts';
 
-/** An external program, as far as code that runs without Node knows it. */
+/** The part of an external program's interface that code without access to Node may use. */
 export interface ProgramHandle {
-  /** Ends its process. The next call starts a new one. */
+  /** Ends the program's process. The next call starts a new process. */
   stop(): void;
-  /** What a placement promises. */
+  /** How much data a placement program promises to move at most when nodes change. */
   disruption(): Disruption;
-  /** Its description, for use outside a trial. Undefined if it gives none, which its trial will report. */
+  /**
+   * Asks the program for its family and methods outside a trial. Undefined if it fails to answer; its trial reports
+   * that.
+   */
   peek(): { readonly family: Family; readonly methods?: readonly string[] | undefined } | undefined;
 }
 
@@ -19,7 +22,7 @@ export function programIn({ name }: Choice): ProgramHandle | undefined {
   return typeof name === 'string' ? undefined : name.origin?.program;
 }
 
-/** Gives `work` processes of its own, so that no state passes from one trial to the next. */
+/** Stops the external programs before and after `work`, so that no state passes from one trial to the next. */
 export function withFreshPrograms<Result>(cluster: Partial<Record<Family, Choice>>, work: () => Result): Result {
   const stop = () => {
     for (const choice of families.flatMap((family) => cluster[family] ?? [])) programIn(choice)?.stop();

@@ -10,7 +10,7 @@ import type {
 } from '../../algorithms/balancers/balancer.ts';
 import { CallWatch } from './call-watch.ts';
 
-/** The same balancer, checked against its contract at every call. A violation throws a PartFailure. */
+/** Wraps a balancer so that every call is checked against its contract. A violation throws a PartFailure. */
 export function guardedBalancer(
   definition: AlgorithmDefinition<unknown, BalancerContext, Balancer>,
 ): BalancerDefinition<unknown> {
@@ -27,7 +27,7 @@ export function guardedBalancer(
 class GuardedBalancer implements Balancer {
   readonly #inner: Balancer;
   readonly #watch: CallWatch;
-  readonly #given: Backend[] = [];
+  readonly #offered: Backend[] = [];
   readonly #loads: number[] = [];
   /** Data nodes report their load only if this method exists. */
   readonly onFeedback?: (backend: Backend, feedback: LoadFeedback) => void;
@@ -39,7 +39,7 @@ class GuardedBalancer implements Balancer {
       this.onFeedback = (backend, feedback) => watch.run('onFeedback', () => inner.onFeedback?.(backend, feedback));
   }
 
-  /** For a debugger, which stops in the author's code. */
+  /** The balancer without this wrapper, so that a debugger can stop in the author's code. */
   get unguarded(): Balancer {
     return this.#inner;
   }
@@ -61,8 +61,8 @@ class GuardedBalancer implements Balancer {
     }
     this.#watch.settle('pick');
     this.#checkUnchanged(eligible);
-    if (!this.#given.includes(picked)) {
-      const names = this.#given.map(({ id }) => id).join(', ');
+    if (!this.#offered.includes(picked)) {
+      const names = this.#offered.map(({ id }) => id).join(', ');
       throw this.#watch.failure('pick', `chose ${nameOf(picked)}, which is not eligible; accepted: one of ${names}`);
     }
     return picked;
@@ -80,18 +80,19 @@ class GuardedBalancer implements Balancer {
   }
 
   #remember(eligible: readonly Backend[]): void {
-    this.#given.length = 0;
+    this.#offered.length = 0;
     this.#loads.length = 0;
     for (const backend of eligible) {
-      this.#given.push(backend);
+      this.#offered.push(backend);
       this.#loads.push(backend.inFlight, backend.weight, backend.index);
     }
   }
 
   #checkUnchanged(eligible: readonly Backend[]): void {
-    const isSame = eligible.length === this.#given.length && this.#given.every((backend, i) => eligible[i] === backend);
+    const isSame =
+      eligible.length === this.#offered.length && this.#offered.every((backend, i) => eligible[i] === backend);
     if (!isSame) throw this.#watch.failure('pick', 'changed the list of eligible backends; accepted: reading it');
-    for (const [i, { id, inFlight, weight, index }] of this.#given.entries()) {
+    for (const [i, { id, inFlight, weight, index }] of this.#offered.entries()) {
       if (inFlight !== this.#loads[3 * i] || weight !== this.#loads[3 * i + 1] || index !== this.#loads[3 * i + 2])
         throw this.#watch.failure('pick', `changed the backend ${id}; accepted: reading it`);
     }

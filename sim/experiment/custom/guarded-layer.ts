@@ -6,9 +6,9 @@ import type { LayerDefinition, Middleware, Next } from '../../store/gateway/midd
 import type { RequestContext } from '../../store/gateway/request-context.ts';
 import { GATEWAY_ERRORS, type GatewayReply } from '../../store/messages/gateway.ts';
 import type { CustomLayer } from '../schema/custom-parts.ts';
-import { type Call, CallWatch, shown } from './call-watch.ts';
+import { type Call, CallWatch, formatValue } from './call-watch.ts';
 
-/** The same layer, checked against its contract at every call. A violation throws a PartFailure. */
+/** Wraps a gateway layer so that every call is checked against its contract. A violation throws a PartFailure. */
 export function guardedLayer(definition: CustomLayer): LayerDefinition {
   return {
     ...completed(definition),
@@ -59,7 +59,7 @@ class GuardedLayer implements Middleware {
     if (this.#inner.handle === undefined) return next(context);
     const checkedNext: Next = (passed) => {
       if (passed?.constructor !== context.constructor)
-        throw this.#watch.failure('handle', `passed ${shown(passed)} to next; accepted: next(context)`);
+        throw this.#watch.failure('handle', `passed ${formatValue(passed)} to next; accepted: next(context)`);
       next(passed);
     };
     this.#run('handle', context, () => this.#inner.handle?.(context, checkedNext));
@@ -72,22 +72,26 @@ class GuardedLayer implements Middleware {
     );
     const kept = this.#run('director', context, () => this.#inner.director?.(context, [...copies]));
     if (!Array.isArray(kept) || !kept.every((replica) => copies.includes(replica)))
-      throw this.#watch.failure('director', `returned ${shown(kept)}; accepted: a list of replicas that it was given`);
+      throw this.#watch.failure(
+        'director',
+        `returned ${formatValue(kept)}; accepted: a list of replicas that it was given`,
+      );
     return replicas.filter((_, i) => kept.includes(copies[i]));
   }
 
-  modifyResponse(context: RequestContext, given: GatewayReply): GatewayReply {
-    // Only the layer's own answers need a check; inner layers were checked already.
-    this.#check('handle', context, given);
-    if (this.#inner.modifyResponse === undefined) return given;
-    const modified = this.#run('modifyResponse', context, () => this.#inner.modifyResponse?.(context, given)) ?? given;
+  modifyResponse(context: RequestContext, original: GatewayReply): GatewayReply {
+    // An invalid reply at this point can only come from this layer's `handle`, since inner layers were checked already.
+    this.#check('handle', context, original);
+    if (this.#inner.modifyResponse === undefined) return original;
+    const modified =
+      this.#run('modifyResponse', context, () => this.#inner.modifyResponse?.(context, original)) ?? original;
     this.#check('modifyResponse', context, modified);
     return modified;
   }
 
   /**
-   * In the simulator a request shares its objects with client and metadata, so a change would reach them without a
-   * message.
+   * Runs a method of the layer, and fails it if it changes the request. The simulator shares a request's objects with
+   * client and metadata, so a change would reach them without a message.
    */
   #run<Result>(call: Call, context: RequestContext, work: () => Result): Result {
     const request = () => JSON.stringify({ ...context.request, body: undefined });

@@ -8,7 +8,7 @@ import { operations } from '../../traffic/request.ts';
 import { TrafficError } from '../../traffic/traffic-error.ts';
 import type { CustomLogFormat } from '../schema/custom-parts.ts';
 import { messageOf } from '../user-error.ts';
-import { CallWatch, leaveAllCalls, shown } from './call-watch.ts';
+import { CallWatch, formatValue, leaveAllCalls } from './call-watch.ts';
 import { withoutNondeterminism } from './forbidden.ts';
 import { CALL_LIMIT_MS } from './hang-watch.ts';
 import { isDebugged } from './inspector.ts';
@@ -37,10 +37,13 @@ export function guardedLogFormat(definition: CustomLogFormat, title: string, lim
   const { name, gridMs = 0, hasEpoch = false, unknownSizeBytes = 64 * 1024 } = definition;
   const watch = new CallWatch('log format', name);
   const malformed = (what: string) => new InputError(`log format "${name}": ${what}`);
-  const checked = (records: readonly TraceRecord[] | InputError) => {
+  const checkRecords = (records: readonly TraceRecord[] | InputError) => {
     if (records instanceof InputError) throw records;
     if (!Array.isArray(records))
-      throw watch.failure('parse', `returned ${shown(records)}; accepted: a list of requests, which may be empty`);
+      throw watch.failure(
+        'parse',
+        `returned ${formatValue(records)}; accepted: a list of requests, which may be empty`,
+      );
     for (const record of records) {
       const [issue] = recordSchema.safeParse(record).error?.issues ?? [];
       if (issue !== undefined) throw malformed([...issue.path, foundAndAccepted(record, issue)].join(': '));
@@ -64,7 +67,7 @@ export function guardedLogFormat(definition: CustomLogFormat, title: string, lim
           return malformed(messageOf(error));
         }
       };
-      return { parse: (line) => checked(watch.run('parse', () => attempt(line))) };
+      return { parse: (line) => checkRecords(watch.run('parse', () => attempt(line))) };
     },
     // Logs are read on the main thread, which has neither the guards of a worker nor another thread to watch it.
     guard(work) {

@@ -8,20 +8,20 @@ import type {
 import { placementAmbient } from './ambient.ts';
 import { CallWatch } from './call-watch.ts';
 
-/** The same placement, checked against its contract at every call. A violation throws a PartFailure. */
+/** Wraps a placement so that every call is checked against its contract. A violation throws a PartFailure. */
 export function guardedPlacement(
   definition: PlacementDefinition<unknown>,
 ): PlacementDefinition<unknown> & { readonly unguarded: object } {
   return {
     ...definition,
-    // For a debugger, which stops in the author's code.
+    // The placement without this wrapper, so that a debugger can stop in the author's code.
     unguarded: definition,
     create: (nodes, options, before) => {
       const watch = new CallWatch('placement', definition.name, placementAmbient(nodes));
-      const given = readOnly(nodes.map((node) => readOnly({ ...node })));
+      const readOnlyNodes = readOnly(nodes.map((node) => readOnly({ ...node })));
       return new GuardedPlacement(
-        watch.create(() => definition.create(given, options, before), ['replicas']),
-        given,
+        watch.create(() => definition.create(readOnlyNodes, options, before), ['replicas']),
+        readOnlyNodes,
         watch,
       );
     },
@@ -47,7 +47,7 @@ class GuardedPlacement implements Placement {
     if (count < 1 || count > this.#ids.size) return this.#inner.replicas(partition, count);
     const ambient = placementAmbient(this.#nodes, partition);
     const set = this.#watch.run('replicas', () => this.#inner.replicas(partition, count), ambient);
-    const nodes = listIn(set);
+    const nodes = nodeListIn(set);
     if (nodes === undefined)
       throw this.#watch.failure('replicas', 'returned no list of nodes; accepted: { nodes: [id, …] }');
     const unknown = nodes.filter((id) => !this.#ids.has(id));
@@ -63,7 +63,10 @@ class GuardedPlacement implements Placement {
     return set;
   }
 
-  /** The table is stored in the Raft log. If serialization changed it, the next placement would differ. */
+  /**
+   * Returns the placement's table after checking that it is plain JSON. The table is stored in the Raft log, and the
+   * next placement would differ if serialization changed it.
+   */
   #plainTable(): PlacementTable {
     const table = this.#watch.run('table', () => this.#inner.table?.(), placementAmbient(this.#nodes));
     const isPlain = table?.rows.every((row) => Array.isArray(row) && row.every(Number.isSafeInteger)) === true;
@@ -73,7 +76,9 @@ class GuardedPlacement implements Placement {
   }
 }
 
-/** A view of a copy. Writing to it throws, even in sloppy mode, where writing to a frozen object does nothing. */
+/**
+ * Wraps an object so that writing to it throws. Freezing is not enough, since sloppy mode ignores such writes silently.
+ */
 function readOnly<Value extends object>(copy: Value): Value {
   const refuse = () => {
     throw new TypeError('the nodes were changed; accepted: reading them');
@@ -81,7 +86,7 @@ function readOnly<Value extends object>(copy: Value): Value {
   return new Proxy(copy, { set: refuse, defineProperty: refuse, deleteProperty: refuse });
 }
 
-/** The nodes in the result, if there is such a list. A custom algorithm's types are not checked. */
-function listIn(set: ReplicaSet | undefined): ReplicaSet['nodes'] | undefined {
+/** The list of nodes in a placement's result, or undefined. Custom code is not type-checked and may return anything. */
+function nodeListIn(set: ReplicaSet | undefined): ReplicaSet['nodes'] | undefined {
   return Array.isArray(set?.nodes) ? set.nodes : undefined;
 }

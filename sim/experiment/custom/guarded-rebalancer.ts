@@ -11,7 +11,7 @@ import { MOVE_CAUSES } from '../../record/schema.ts';
 import { rebalancerAmbient } from './ambient.ts';
 import { type Call, CallWatch } from './call-watch.ts';
 
-/** The same rebalancer, checked against its contract at every call. A violation throws a PartFailure. */
+/** Wraps a rebalancer so that every call is checked against its contract. A violation throws a PartFailure. */
 export function guardedRebalancer(
   definition: AlgorithmDefinition<unknown, undefined, Rebalancer>,
 ): RebalancerDefinition<unknown> {
@@ -27,7 +27,10 @@ export function guardedRebalancer(
 
 class GuardedRebalancer implements Rebalancer {
   readonly restsAtTarget: boolean;
-  /** An erasure code refuses a rebalancer that has this method. */
+  /**
+   * Defined only if the wrapped rebalancer has it, because a cluster with an erasure code refuses rebalancers with
+   * `serve`.
+   */
   readonly serve?: (view: RebalanceView) => readonly ServingChange[];
   readonly #inner: Rebalancer;
   readonly #watch: CallWatch;
@@ -39,16 +42,16 @@ class GuardedRebalancer implements Rebalancer {
     if (inner.serve !== undefined) this.serve = (view) => this.#serve(view);
   }
 
-  /** For a debugger, which stops in the author's code. */
+  /** The rebalancer without this wrapper, so that a debugger can stop in the author's code. */
   get unguarded(): Rebalancer {
     return this.#inner;
   }
 
   plan(view: RebalanceView): readonly PlannedMove[] {
-    const moves = this.#listed('plan', 'moves', view, () => this.#inner.plan(view));
+    const moves = this.#callForList('plan', 'moves', view, () => this.#inner.plan(view));
     for (const move of moves) {
       const { partition, from, to } = move;
-      const fault = faultIn(view, move);
+      const fault = whyImpossible(view, move);
       if (fault !== undefined)
         throw this.#watch.failure('plan', `moves partition ${partition} from ${from} to ${to}: ${fault}`);
     }
@@ -56,7 +59,7 @@ class GuardedRebalancer implements Rebalancer {
   }
 
   #serve(view: RebalanceView): readonly ServingChange[] {
-    const changes = this.#listed('serve', 'changes', view, () => this.#inner.serve?.(view) ?? []);
+    const changes = this.#callForList('serve', 'changes', view, () => this.#inner.serve?.(view) ?? []);
     for (const { kind, partition: number, node } of changes) {
       const partition = view.partitions[number];
       const accepted = kind === 'prefer' ? partition?.replicas : kind === 'retire' ? partition?.readers : undefined;
@@ -83,8 +86,8 @@ class GuardedRebalancer implements Rebalancer {
     return standstill;
   }
 
-  /** Runs a call that looks at the view and returns a list. */
-  #listed<Item>(call: Call, what: string, view: RebalanceView, work: () => readonly Item[]): readonly Item[] {
+  /** Runs a method of the rebalancer, and checks that it returns a list and leaves the view unchanged. */
+  #callForList<Item>(call: Call, what: string, view: RebalanceView, work: () => readonly Item[]): readonly Item[] {
     // The view shares lists with the live state, so they are compared instead of frozen.
     const before = JSON.stringify(view);
     const items: unknown = this.#watch.run(call, work, rebalancerAmbient(view));
@@ -109,8 +112,8 @@ function isListOf<Item>(value: unknown): value is readonly Item[] {
   return Array.isArray(value) && value.every((item) => typeof item === 'object' && item !== null);
 }
 
-/** Finds impossible moves. The leader refuses merely unsafe ones itself. */
-function faultIn({ nodes, partitions }: RebalanceView, { partition: number, from, to, cause, why }: PlannedMove) {
+/** Says why a planned move is impossible, if it is. Moves that are merely unsafe are refused by the metadata leader. */
+function whyImpossible({ nodes, partitions }: RebalanceView, { partition: number, from, to, cause, why }: PlannedMove) {
   if (!MOVE_CAUSES.includes(cause)) return `found the cause ${String(cause)}; accepted: ${MOVE_CAUSES.join(', ')}`;
   if (typeof why !== 'string') return `found ${String(why)} as why; accepted: a string`;
   const partition = partitions[number];

@@ -8,7 +8,7 @@ export const CALL_LIMIT_MS = 10_000;
  * Watches a worker from another thread, and reports once if a call of a custom part exceeds the limit. Such a call
  * blocks its thread, so nothing on that thread could report it.
  *
- * @returns Ends the watch.
+ * @returns A function that stops watching.
  */
 export function watchForHang(pulse: Int32Array, limitMs: number, onHang: (call: Call) => void): () => void {
   let seen = -1;

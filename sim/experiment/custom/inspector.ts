@@ -2,11 +2,15 @@ import inspector from 'node:inspector';
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
 import { UserError } from '../user-error.ts';
 
-/** A thread does not see the inspector of the process, so it inherits this mark. */
+/**
+ * Worker threads cannot see the process's inspector, so they learn of it from this inherited key of environment data.
+ */
 const DEBUGGED = 'evenkeel-debugged';
 if (inspector.url() !== undefined) setEnvironmentData(DEBUGGED, true);
 
-/** Whether a debugger may hold custom code for as long as it likes. Then no limit on the wall clock applies. */
+/**
+ * Whether a debugger may be attached. Wall-clock limits are then off, since the user may pause for any length of time.
+ */
 export function isDebugged(): boolean {
   return getEnvironmentData(DEBUGGED) === true || inspector.url() !== undefined;
 }
@@ -19,19 +23,19 @@ export function waitForDebugger(port: number): void {
   inspector.waitForDebugger();
 }
 
-/** A thread cannot be ended while a debugger is attached to it. */
-export function dismissDebugger(): void {
+/** Closes the inspector, because a thread cannot be terminated while a debugger is attached. */
+export function closeInspector(): void {
   inspector.close();
 }
 
 /** Runs `call`, and stops the attached debugger at the first statement of the function `code`. */
-export function stoppingIn<Result>(code: unknown, call: () => Result): Result {
+export function runWithBreakpoint<Result>(code: unknown, call: () => Result): Result {
   const session = new inspector.Session();
   session.connect();
-  // The pause is the user's to end, also by closing the debugger.
+  // Only the user's debugger may hold the pause, so that closing it resumes the run.
   session.once('Debugger.paused', () => session.post('Debugger.disable'));
   session.post('Debugger.enable');
-  // The protocol names a function only by an expression.
+  // The inspector protocol can refer to a function only through an expression, so the function is made a global.
   Reflect.set(globalThis, DEBUGGED, code);
   session.post('Runtime.evaluate', { expression: `globalThis['${DEBUGGED}']` }, (_error, { result: { objectId } }) =>
     session.post('Debugger.setBreakpointOnFunctionCall', { objectId }),

@@ -43,7 +43,7 @@ export function withCustomParts(raw: unknown, file: string, root: string, place:
   return partLoader(file, root, (path) => `${place}: ${path.join('.')}`)(raw, []);
 }
 
-/** The same for a file that has at its top what a scenario has under `cluster`. */
+/** Loads the custom parts of a file whose top level holds the fields that a scenario has under `cluster`. */
 export function withCustomClusterParts(cluster: unknown, file: string, root: string): Promise<unknown> {
   return partLoader(file, root, (path) => path.slice(1).join('.'))(cluster, ['cluster']);
 }
@@ -54,29 +54,31 @@ function partLoader(file: string, root: string, placeOf: (path: readonly string[
     if (isDefinition(value)) {
       if ('toJSON' in value) return value;
       checkDefinition(kind, value, where);
-      return loaded(value, { kind, name: value.name, file, label: value.name }, String(value.create));
+      return asLoadedPart(value, { kind, name: value.name, file, label: value.name }, String(value.create));
     }
     if (typeof value !== 'string' || !isPath(value)) return undefined;
     const beside = resolve(dirname(file), value);
     const found = [beside, resolve(root, value)].find(existsSync) ?? beside;
     const { definition, source, label, program } = await importPart(kind, found, value, where);
-    return loaded(definition, { kind, name: definition.name, file: found, label, program }, source);
+    return asLoadedPart(definition, { kind, name: definition.name, file: found, label, program }, source);
   };
-  const replaced = async (value: unknown, path: readonly string[]): Promise<unknown> => {
+  const withPartsLoaded = async (value: unknown, path: readonly string[]): Promise<unknown> => {
     const field = fieldAt(path);
     const [kind] = PLACES.find(([, pattern]) => pattern.test(field)) ?? [];
     const part = kind && (await partAt(kind, value, placeOf(path).replace(/\.name$/, '')));
-    // The gateway takes only the long form.
+    // The gateway accepts a layer only in the form `{ name }`.
     if (part !== undefined) return kind === 'layer' && !field.endsWith('.name') ? { name: part } : part;
     if (!isPlain(value) || path.at(-1) === 'options') return value;
     const entries: [string, unknown][] = [];
-    for (const [key, inner] of Object.entries(value)) entries.push([key, await replaced(inner, [...path, key])]);
+    for (const [key, inner] of Object.entries(value)) entries.push([key, await withPartsLoaded(inner, [...path, key])]);
     return Array.isArray(value) ? entries.map(([, item]) => item) : Object.fromEntries(entries);
   };
-  return replaced;
+  return withPartsLoaded;
 }
 
-/** The field that a value stands for: the keys of a variant's `set` are paths from the top of the scenario. */
+/**
+ * The scenario field that a path refers to. The keys of a variant's `set` are themselves paths from the scenario's top.
+ */
 function fieldAt(path: readonly string[]): string {
   if (path[0] !== 'variants') return path.join('.');
   return (path[2] === 'set' ? path.slice(3) : ['variant', ...path.slice(2)]).join('.');
@@ -86,18 +88,23 @@ export function isPlain(value: unknown): value is object {
   return Array.isArray(value) || (isObject(value) && [Object.prototype, null].includes(Object.getPrototypeOf(value)));
 }
 
-/** The custom format in a file, or else the name as it is. @throws UserError if the file can't be loaded */
+/**
+ * Loads a custom log format if `format` is a file; a shipped format's name is returned unchanged.
+ *
+ * @throws UserError if the file can't be loaded
+ */
 export async function logFormatOf(format: string, root: string, place: string): Promise<string | TraceFormat> {
   if (!isFormatFile(format)) return format;
   const file = resolve(root, format);
   const { definition, label } = await importPart('log format', file, format, place);
   const origin: PartOrigin = { kind: 'log format', name: definition.name, file, label };
-  // Serializes to its path, because commands pass traffic on as settings.
+  // The format serializes to its path, because commands pass traffic on as settings.
   return Object.assign(guardedLogFormat(definition as CustomLogFormat, label), { origin, toJSON: () => format });
 }
 
-function loaded(definition: object, origin: PartOrigin, code: string): object {
-  // A compiled program has its strings without quotes, among the versions of its libraries.
+function asLoadedPart(definition: object, origin: PartOrigin, code: string): object {
+  // Looks for node ids in the code. A compiled program has its strings without quotes, so library names and versions
+  // such as `metadata-1.2` must not match.
   const nodeId = code.includes('\0') ? /(?<!meta)data-\d+(?![.\d])/ : /['"`]data-\d/;
   const layout = origin.kind === 'placement' && nodeId.test(code) && { namesNodes: true };
   return { ...partOf(definition, origin), ...layout };

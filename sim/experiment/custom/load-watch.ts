@@ -7,8 +7,8 @@ import { isDebugged } from './inspector.ts';
 const LOAD_LIMIT_MS = 20_000;
 
 /**
- * Plain JavaScript, since it runs before TypeScript can be loaded. A module that throws counts as loaded here; loading
- * it again reports the error.
+ * The source of the thread that test-loads a module. It is plain JavaScript, since it runs before TypeScript can be
+ * loaded. A module that throws counts as loaded here; the real load reports the error.
  */
 const LOADER = `
   const { parentPort, workerData } = require('node:worker_threads');
@@ -20,16 +20,17 @@ const LOADER = `
 `;
 
 /** Modules known to finish loading. */
-const ended = new Set<string>();
+const loadedModules = new Set<string>();
 
 /**
- * Loads a custom module on a thread of its own first. A module that never finishes loading would block the main thread.
+ * Test-loads a custom module on a separate thread, because a module that never finishes loading would block the main
+ * thread.
  *
- * @throws Error if it does not finish within the limit
+ * @throws Error if loading does not finish within the limit
  */
 export async function refuseEndlessLoad(file: string, limitMs = LOAD_LIMIT_MS): Promise<void> {
   // Workers load only modules that the main thread has checked.
-  if (!isMainThread || ended.has(file) || isDebugged()) return;
+  if (!isMainThread || loadedModules.has(file) || isDebugged()) return;
   const worker = new Worker(LOADER, {
     eval: true,
     execArgv: [],
@@ -53,5 +54,5 @@ export async function refuseEndlessLoad(file: string, limitMs = LOAD_LIMIT_MS): 
   clearTimeout(timer);
   await worker.terminate();
   if (!hasEnded) throw new Error('it never finished loading');
-  ended.add(file);
+  loadedModules.add(file);
 }

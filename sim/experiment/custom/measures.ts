@@ -8,7 +8,7 @@ import type { StoreEvent } from '../../store/events.ts';
 import type { TrialScenario } from '../scenario.ts';
 import type { CustomCheck, CustomFigure, TrialContext } from '../schema/custom-parts.ts';
 import { type Ambient, ambientSeededBy } from './ambient.ts';
-import { CallWatch, shown } from './call-watch.ts';
+import { CallWatch, formatValue } from './call-watch.ts';
 
 interface Measure<Result> {
   readonly name: string;
@@ -36,8 +36,8 @@ export class CustomMeasures {
         () => 'measure',
         () => this.#nowMs,
       );
-    this.#figures = figures.map(({ name, options }) => figureOf(loaded(name), options, this.#context, ambient()));
-    this.#checks = custom.map(({ name, options }) => checkOf(loaded(name), options, this.#context, ambient()));
+    this.#figures = figures.map(({ name, options }) => figureOf(definitionOf(name), options, this.#context, ambient()));
+    this.#checks = custom.map(({ name, options }) => checkOf(definitionOf(name), options, this.#context, ambient()));
   }
 
   onEvent(node: NodeId, event: StoreEvent, nowMs: number): void {
@@ -45,13 +45,13 @@ export class CustomMeasures {
     if (event.kind === 'epoch') this.#map = event.map;
     const copy = frozenCopy(event);
     for (const check of this.#checks) check.onEvent(copy, node, nowMs);
-    // As in the recorder: an operation that ends late must count, or the slowest would be left out.
+    // An operation counts by its start time, as in the recorder. Otherwise the slowest operations would be left out.
     const atMs = event.kind === 'operation' ? nowMs - event.latencyMs : nowMs;
     if (atMs < this.#context.warmupMs || atMs >= this.#context.durationMs) return;
     for (const figure of this.#figures) figure.onEvent(copy, node, nowMs);
   }
 
-  /** The record with the custom figures and verdicts. */
+  /** Adds the custom figures and the custom checks' verdicts to a record. */
   addTo(record: RunRecord): RunRecord {
     const copy = frozenCopy(record);
     const custom = this.#figures.map((figure) => [figure.name, figure.finish(copy)] as const);
@@ -61,15 +61,20 @@ export class CustomMeasures {
   }
 }
 
-function loaded<Definition>(choice: string | Definition): Definition {
+function definitionOf<Definition>(choice: string | Definition): Definition {
   if (typeof choice === 'string') throw new Error(`${choice} was not loaded with its scenario`);
   return choice;
 }
 
-function figureOf(definition: CustomFigure, given: unknown, context: TrialContext, ambient: Ambient): Measure<Figure> {
+function figureOf(
+  definition: CustomFigure,
+  written: unknown,
+  context: TrialContext,
+  ambient: Ambient,
+): Measure<Figure> {
   const { name, label, unit, better } = definition;
   const watch = new CallWatch('figure', name, ambient);
-  const options = parseOptions('figure', completed(definition), given);
+  const options = parseOptions('figure', completed(definition), written);
   const inner = watch.create(() => definition.create(context, options), ['value']);
   return {
     name,
@@ -77,7 +82,10 @@ function figureOf(definition: CustomFigure, given: unknown, context: TrialContex
     finish(record) {
       const value = watch.run('value', () => inner.value(record));
       if (value === null || Number.isFinite(value)) return { label, unit, better, value: roundNullable(value) };
-      throw watch.failure('value', `returned ${shown(value)}; accepted: a finite number, or null without a sample`);
+      throw watch.failure(
+        'value',
+        `returned ${formatValue(value)}; accepted: a finite number, or null without a sample`,
+      );
     },
   };
 }
@@ -86,7 +94,7 @@ const AT_THE_END: Witness = { timeMs: null, event: 'run' };
 
 function checkOf(
   definition: CustomCheck,
-  given: unknown,
+  written: unknown,
   context: TrialContext,
   ambient: Ambient,
 ): Measure<CheckResult> {
@@ -96,7 +104,7 @@ function checkOf(
   let witness = AT_THE_END;
   const pass = () => tally.pass();
   const fail = (message: string) => tally.fail(String(message), witness);
-  const options = parseOptions('check', completed(definition), given);
+  const options = parseOptions('check', completed(definition), written);
   const inner = watch.createAny(() => definition.create({ ...context, pass, fail }, options), ['onEvent', 'finish']);
   return {
     name,
@@ -112,7 +120,7 @@ function checkOf(
   };
 }
 
-/** Maps are large, never change, and are reported by every node. */
+/** Caches frozen copies of cluster maps, which are large, never change, and are reported by every node. */
 const frozenMaps = new WeakMap<ClusterMap, ClusterMap>();
 
 function frozenMap(map: ClusterMap): ClusterMap {

@@ -6,28 +6,29 @@ import { fileURLToPath } from 'node:url';
 import { HOME } from '../../installation.ts';
 
 /**
- * Observes what custom code and its packages read of the world outside, since a cached trial would not see it change.
+ * Records which files and environment variables custom code and its packages read, since the trial cache must notice
+ * when they change.
  */
 
 export interface ObservedRead {
-  /** Such as `process.env.DEBUG` or `fs.readFileSync('tuning.json')`. */
+  /** The read as text, such as `process.env.DEBUG` or `fs.readFileSync('tuning.json')`. */
   readonly what: string;
-  /** The files on the call stack, as far as the nearest call from evenkeel. None if they are unknown. */
+  /** The custom files on the call stack, up to the nearest call from evenkeel. Empty if the callers are unknown. */
   readonly callers: readonly string[];
-  /** The file, if the read loaded a module. */
+  /** The module's file, if the read was a `require`. */
   readonly module?: string;
 }
 
 /** Modules of Node that read nothing, or whose reads are observed. */
-const ACCOUNTED_FOR = `assert buffer console constants crypto events fs module os path perf_hooks process punycode
+const SAFE_BUILTINS = `assert buffer console constants crypto events fs module os path perf_hooks process punycode
   querystring stream string_decoder timers url util vm zlib`.split(/\s+/);
 
 /** Whether an import is a module of Node that may read unobserved, such as `net` or `child_process`. */
 export function readsUnobserved(name: string): boolean {
-  return isBuiltin(name) && !ACCOUNTED_FOR.includes(name.replace(/^node:|\/.*/g, ''));
+  return isBuiltin(name) && !SAFE_BUILTINS.includes(name.replace(/^node:|\/.*/g, ''));
 }
 
-/** Taking the call stack is slow, and an algorithm may read a variable in each pick. */
+/** Limits the recorded reads: capturing a call stack is slow, and an algorithm may read a variable in every pick. */
 const MAX_READS = 1_000;
 
 const OWN_FOLDERS = [
@@ -35,21 +36,21 @@ const OWN_FOLDERS = [
   ...['sim', 'reports', '.built', '.evenkeel'].map((folder) => join(HOME, folder)),
 ].map((folder) => folder + sep);
 
-/** These packages load and run custom code, and read files for that. */
+/** Packages that load and run custom code. Their own reads of files are not the custom code's. */
 const LOADERS = /[\\/]node_modules[\\/](tsx|esbuild|get-tsconfig|piscina)[\\/]/;
 
-/** Node reads files and variables to load a module, which is observed as one read. */
+/** Matches the frames of Node's module loader. Its many reads for one module are recorded as a single read. */
 const NODE_LOADER = /^node:internal\/(modules|bootstrap)\/(?!helpers)/;
 
 const reads: ObservedRead[] = [];
 let isObserving = false;
 
-/** All reads since the thread began: a module keeps what it has read from one trial to the next. */
+/** All reads since the thread started, because a module may keep a value that it read during an earlier trial. */
 export function observedReads(): readonly ObservedRead[] {
   return reads;
 }
 
-/** To be called on worker threads before custom code is loaded. */
+/** Starts recording reads of files and environment variables. Worker threads call this before they load custom code. */
 export function observeReads(): void {
   if (isObserving) return;
   isObserving = true;
@@ -98,17 +99,20 @@ function observeEnvironment(): void {
   });
 }
 
-/** A path that is computed, as in `require(folder + name)`, is unknown to the bundler that digests the code. */
+/**
+ * Records calls of `require`, because the bundler that hashes custom code cannot follow a computed path such as
+ * `require(folder + name)`.
+ */
 function observeRequire(): void {
   const original = Module.prototype.require;
   Module.prototype.require = function (this: Module, id: string) {
     if (readsUnobserved(id)) noteRead(id);
-    else if (!isBuiltin(id) && !/^evenkeel(\/|$)/.test(id)) noteRead(`require('${id}')`, () => resolved(id, this));
+    else if (!isBuiltin(id) && !/^evenkeel(\/|$)/.test(id)) noteRead(`require('${id}')`, () => resolveModule(id, this));
     return original.call(this, id);
   };
 }
 
-function resolved(id: string, { filename }: Module): string | undefined {
+function resolveModule(id: string, { filename }: Module): string | undefined {
   try {
     return createRequire(filename).resolve(id);
   } catch {
@@ -116,17 +120,20 @@ function resolved(id: string, { filename }: Module): string | undefined {
   }
 }
 
-/** Keeps a read unless evenkeel or a loader of modules made it. Must be called by the observer itself. */
+/**
+ * Records a read unless evenkeel or a module loader made it. The observing wrapper must call this directly, since one
+ * stack frame is skipped.
+ */
 function noteRead(what: string, findModule?: () => string | undefined): void {
   if (reads.length > MAX_READS) return;
   const [_observer, ...stack] = filesOnStack();
   const nearest = stack.find((file) => !file.startsWith('node:') || NODE_LOADER.test(file));
   if (nearest === undefined || !isCustom(nearest)) return;
   const module = findModule?.();
-  // Custom code that imports evenkeel has no part in what evenkeel's own packages read.
+  // Frames beyond the first of evenkeel's are ignored: importing evenkeel does not make its packages' reads custom.
   const end = stack.findIndex(isOwn);
   const callers = [...new Set((end === -1 ? stack : stack.slice(0, end)).filter(isCustom))];
-  // Later reads go unrecorded, so the last one stands for reads by any file.
+  // Reads beyond the limit are not recorded, so this last entry names no caller and thus counts against every file.
   if (reads.length === MAX_READS) reads.push({ what, callers: [] });
   else reads.push({ what, callers, ...(module !== undefined && { module }) });
 }

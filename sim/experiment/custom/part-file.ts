@@ -54,7 +54,9 @@ const FIELDS: Readonly<Record<PartKind, z.ZodObject>> = {
 };
 
 /**
- * @throws UserError with a line for each field that is missing or wrong. What `create` returns is checked when it runs.
+ * Validates the fields of a custom part's definition. The result of `create` is checked later, when it runs.
+ *
+ * @throws UserError with a line for each field that is missing or wrong
  */
 export function checkDefinition(kind: PartKind, definition: object, where: string): void {
   const issues = FIELDS[kind].safeParse(definition).error?.issues;
@@ -62,7 +64,7 @@ export function checkDefinition(kind: PartKind, definition: object, where: strin
 }
 
 /**
- * The definition in a file, and how digests and reports name it.
+ * Imports a custom part's definition from a file, and builds the label by which digests and reports name it.
  *
  * @param written - The path as the user wrote it.
  * @throws UserError if the file can't be loaded, or exports no valid definition.
@@ -74,8 +76,8 @@ export async function importPart(kind: PartKind, file: string, written: string, 
     family && isProgram(file) ? programPart(family, file, where) : await modulePart(kind, file, where);
   const digest = createHash('sha256').update(source).digest('hex').slice(0, 16);
   // The digest must not depend on the project's location.
-  const called = isAbsolute(written) ? basename(written) : written;
-  return { definition, source, program, label: `${definition.name} (${called}, sha256 ${digest})` };
+  const shownPath = isAbsolute(written) ? basename(written) : written;
+  return { definition, source, program, label: `${definition.name} (${shownPath}, sha256 ${digest})` };
 }
 
 function programPart(family: Family, file: string, where: string) {
@@ -85,13 +87,13 @@ function programPart(family: Family, file: string, where: string) {
 }
 
 async function modulePart(kind: PartKind, file: string, where: string) {
-  const { source, module } = await imported(file, where);
+  const { source, module } = await importWithSource(file, where);
   const definition = definitionIn(module, kind, where);
   checkDefinition(kind, definition, where);
   return { definition, source, program: undefined };
 }
 
-async function imported(file: string, where: string) {
+async function importWithSource(file: string, where: string) {
   try {
     const source = await readFile(file, 'utf8');
     await refuseEndlessLoad(file);

@@ -12,29 +12,30 @@ import { guardedPlacement } from './guarded-placement.ts';
 import { guardedRebalancer } from './guarded-rebalancer.ts';
 import type { PartKind } from './part-failure.ts';
 
-/** Custom parts as a trial runs them. load-parts.ts reads them from files. */
+/** Wraps loaded custom parts for a trial, and finds them in a scenario. load-parts.ts reads them from files. */
 
-/** A custom part of a loaded scenario. */
+/** Where a custom part of a loaded scenario came from. */
 export interface PartOrigin {
   readonly kind: PartKind;
   readonly name: string;
-  /** The entry file: the one that the scenario names, or the scenario itself. */
+  /** The part's entry file, or the scenario's file if the part is defined inline. */
   readonly file: string;
-  /** Its name, with path and digest of its file. */
+  /** The part's name, followed by the path and hash of its file. */
   readonly label: string;
-  /** Only if the file is an external program. */
+  /** Set only if the file is an external program. */
   readonly program?: ProgramHandle | undefined;
 }
 
-/** A definition with its guards and its origin. */
+/** Wraps a custom definition in its contract checks, and attaches its origin. */
 export function partOf(definition: object, origin: PartOrigin): object {
-  return { ...guarded(origin.kind, definition), origin, toJSON: () => origin.label };
+  return { ...guardedDefinition(origin.kind, definition), origin, toJSON: () => origin.label };
 }
 
 /**
- * Shipped parts run without guards, which cost each call some time: their test suites hold them to the same contract.
+ * Wraps a custom definition in contract checks. Shipped parts skip the checks, which slow every call; their test suites
+ * verify the same contract.
  */
-function guarded(kind: PartKind, definition: object): object {
+function guardedDefinition(kind: PartKind, definition: object): object {
   switch (kind) {
     case 'balancer':
       return guardedBalancer(completed(definition as Custom<BalancerDefinition<unknown>>));
@@ -50,7 +51,7 @@ function guarded(kind: PartKind, definition: object): object {
   }
 }
 
-/** Whether balancer, placement or rebalancer is a custom one. */
+/** Whether the scenario's balancer, placement or rebalancer is custom code. */
 export function hasCustomAlgorithms({ cluster }: TrialScenario): boolean {
   return families.some((family) => typeof cluster[family].name !== 'string');
 }

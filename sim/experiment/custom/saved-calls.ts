@@ -8,10 +8,13 @@ import { guardedPlacement } from './guarded-placement.ts';
 import { guardedRebalancer } from './guarded-rebalancer.ts';
 import { definitionIn } from './part-file.ts';
 
-/** What the tests of `run --save-test` import. An algorithm is a shipped name, a definition, or a module with one. */
+/**
+ * Helpers for the tests that `run --save-test` writes. They take an algorithm as a shipped name, a definition, or a
+ * module that exports a definition.
+ */
 
 /**
- * Builds a rebalancer under the checks of a trial.
+ * Builds a rebalancer with the same contract checks as in a trial.
  *
  * @example `const moves = (view: RebalanceView) => rebalancerOf('threshold', {}).plan(view)`
  */
@@ -24,7 +27,7 @@ export function rebalancerOf(algorithm: string | object, options: unknown): Reba
 }
 
 /**
- * Builds a placement under the checks of a trial.
+ * Builds a placement with the same contract checks as in a trial.
  *
  * @example `const owners = (nodes: PlacementNode[]) => placementOf('ring', {}, nodes).replicas(0, 3)`
  */

@@ -3,7 +3,7 @@ import type { Placement, PlacementNode, PlacementTable } from '../../algorithms/
 import type { Rebalancer } from '../../algorithms/rebalancers/rebalancer.ts';
 import { type Ambient, placementAmbient, rebalancerAmbient, withAmbient } from './ambient.ts';
 
-/** Custom algorithms with the chance and time that they get in a trial, but without its checks of their contract. */
+/** Gives custom algorithms the seeded randomness and virtual clock of a trial, but not a trial's contract checks. */
 
 interface Factory<Input extends unknown[], Instance> {
   create(...input: Input): Instance;
@@ -13,7 +13,7 @@ export function seededBalancer<Definition extends Factory<[BalancerContext, neve
   definition: Definition,
 ): Definition {
   const create = (context: BalancerContext, options: never) =>
-    within(
+    withAmbientMethods(
       withAmbient(context, () => definition.create(context, options)),
       () => context,
     );
@@ -26,7 +26,7 @@ export function seededPlacement<Definition extends Factory<PlacementInput, Place
   definition: Definition,
 ): Definition {
   const create = (...[nodes, options, before]: PlacementInput) =>
-    within(
+    withAmbientMethods(
       withAmbient(placementAmbient(nodes), () => definition.create(nodes, options, before)),
       (partition?: number) => placementAmbient(nodes, partition),
     );
@@ -37,17 +37,24 @@ export function seededRebalancer<Definition extends Factory<[undefined, never], 
   definition: Definition,
 ): Definition {
   const create = (context: undefined, options: never) =>
-    within(
+    withAmbientMethods(
       withAmbient(rebalancerAmbient(), () => definition.create(context, options)),
       rebalancerAmbient,
     );
   return { ...definition, create };
 }
 
-/** A view of `inner` whose methods run in the ambient for their first argument. */
-function within<Instance extends object, First>(inner: Instance, ambientFor: (first: First) => Ambient): Instance {
+/**
+ * Wraps `inner` so that each method runs with the randomness and clock that `ambientFor` derives from its first
+ * argument.
+ */
+function withAmbientMethods<Instance extends object, First>(
+  inner: Instance,
+  ambientFor: (first: First) => Ambient,
+): Instance {
   if (typeof inner !== 'object' || inner === null) return inner;
-  // A proxy must report the very properties of a frozen target, so the target is a stand-in.
+  // A proxy may not replace the properties of a frozen target, so the target is an empty object that inherits from
+  // `inner`.
   return new Proxy<Instance>(Object.create(inner), {
     get(_standIn, name) {
       const value: unknown = Reflect.get(inner, name);

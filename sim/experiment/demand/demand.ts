@@ -18,7 +18,7 @@ import { clusterCode } from '../schema/cluster-code.ts';
  */
 export const BUSY = { least: 0.2, aim: 0.4, most: 0.7, second: 0.9 };
 
-/** Sample size; a larger one barely changes the result. */
+/** The number of requests that the demand estimate samples; more would barely change the result. */
 const MAX_REQUESTS = 50_000;
 
 /** A lower bound of the load on data nodes: perfectly balanced, without retries or repairs. */
@@ -29,12 +29,12 @@ export interface Demand {
   readonly cacheHitRatio: number;
   /** Utilisation in the busiest second. */
   readonly peak: number;
-  /** Both if no read were served from a cache. */
+  /** The mean and peak utilisation if no read were served from a cache. */
   readonly uncached: { readonly mean: number; readonly peak: number };
   /** Share of disk space that a recorded trace's initial objects take; 0 for other traffic. */
   readonly stored: number;
   readonly requestsPerS: number;
-  /** Requests of each operation after warm-up. */
+  /** The expected number of requests after the warm-up, by operation. */
   readonly measured: ReadonlyMap<string, number>;
 }
 
@@ -52,7 +52,7 @@ function noRequests(): RequestTotals {
   return { gets: 0, getBytes: 0, puts: 0, putBytes: 0, misses: 0, missBytes: 0 };
 }
 
-function uncached(totals: RequestTotals): RequestTotals {
+function withoutCacheHits(totals: RequestTotals): RequestTotals {
   return { ...totals, misses: totals.gets, missBytes: totals.getBytes };
 }
 
@@ -67,14 +67,14 @@ export function demandOf({ cluster, warmup }: TrialScenario, plan: TrafficPlan, 
   let requests = 0;
   const caches = hasReadCache(cluster) ? new ExpectedHits(withCacheSizes({ cluster }, plan).cluster, plan) : undefined;
   const sources = plan.loads((purpose) => kernel.stream(purpose)).map(({ source }) => source);
-  for (const next of inOrder(sources, seenMs)) {
+  for (const next of mergeByTime(sources, seenMs)) {
     const { atMs, op, detail } = next;
     const sizeBytes = (op === 'get' ? detail?.range?.lengthBytes : undefined) ?? next.sizeBytes;
     const second = Math.floor(atMs / SECOND_MS);
     const now = seconds.get(second) ?? noRequests();
     seconds.set(second, now);
     const isCached = caches?.serves(next) ?? false;
-    for (const totals of [all, now]) count(totals, op, sizeBytes, isCached);
+    for (const totals of [all, now]) addRequest(totals, op, sizeBytes, isCached);
     requests++;
     if (atMs >= warmup) measured.set(op, (measured.get(op) ?? 0) + 1);
   }
@@ -87,7 +87,7 @@ export function demandOf({ cluster, warmup }: TrialScenario, plan: TrafficPlan, 
     Math.max(0, ...each.map((totals) => busy(totals, Math.min(SECOND_MS, seenMs))));
   return {
     mean: meanOver(all),
-    uncached: { mean: meanOver(uncached(all)), peak: peakOver([...seconds.values()].map(uncached)) },
+    uncached: { mean: meanOver(withoutCacheHits(all)), peak: peakOver([...seconds.values()].map(withoutCacheHits)) },
     cacheHitRatio: all.gets === 0 ? 0 : 1 - all.misses / all.gets,
     stored: plan.replay === undefined ? 0 : storedShare(plan.keySpace, nodes, code.overhead),
     peak: peakOver([...seconds.values()]),
@@ -96,8 +96,11 @@ export function demandOf({ cluster, warmup }: TrialScenario, plan: TrafficPlan, 
   };
 }
 
-/** The requests of all loads before a time, merged, since they share the caches. */
-function* inOrder(sources: readonly TrafficSource[], untilMs: number): Generator<TrafficRequest, void> {
+/**
+ * Merges the requests of all loads in time order, up to `untilMs`. The order matters because the loads share the
+ * caches.
+ */
+function* mergeByTime(sources: readonly TrafficSource[], untilMs: number): Generator<TrafficRequest, void> {
   const heads = sources.map((source) => ({ source, request: source.next() }));
   const timeOf = ({ request }: (typeof heads)[number]) => request?.atMs ?? Infinity;
   for (;;) {
@@ -110,7 +113,7 @@ function* inOrder(sources: readonly TrafficSource[], untilMs: number): Generator
 
 /** Gets per second of objects of this size that keep all data nodes busy, if they are spread evenly and uncached. */
 export function maxGetsPerS(cluster: ClusterSpec, meanBytes: number): number {
-  const one = uncached({ ...noRequests(), gets: 1, getBytes: meanBytes });
+  const one = withoutCacheHits({ ...noRequests(), gets: 1, getBytes: meanBytes });
   return 1 / busyShare(one, SECOND_MS, dataMachines(cluster), clusterCode(cluster));
 }
 
@@ -130,7 +133,7 @@ function storedShare(objects: Iterable<StoredObject>, nodes: readonly Machine[],
   return (bytes * copies) / nodes.reduce((sum, { disk }) => sum + disk.capacityBytes - (disk.foreignBytes ?? 0), 0);
 }
 
-function count(totals: RequestTotals, op: Operation, sizeBytes: number, isCached: boolean): void {
+function addRequest(totals: RequestTotals, op: Operation, sizeBytes: number, isCached: boolean): void {
   if (op === 'get') {
     totals.gets++;
     totals.getBytes += sizeBytes;
@@ -156,7 +159,8 @@ function busyShare(
   const diskReads = misses * dataShards;
   const missSize = missBytes / Math.max(diskReads, 1);
   const sum = (of: (machine: Machine) => number) => nodes.reduce((total, machine) => total + of(machine), 0);
-  // A slot is taken for the access and the transfer of a read; appends only transfer, and syncs may serve many.
+  // A read occupies a queue slot for its seek and transfer. Appends are charged only their transfer, since one sync may
+  // serve many.
   const readsPerMs = sum(({ disk }) => disk.queueDepth / (meanOf(disk.seekMs) + transferMs(missSize, disk)));
   const bytesPerMs = sum(({ disk }) => disk.bandwidthBytesPerS / SECOND_MS);
   const cores = sum(({ cpu }) => cpu.cores * cpu.speed);

@@ -9,22 +9,22 @@ import { busiestRangeShare } from './range-demand.ts';
 const TOLERANCE = 0.1;
 
 /** Limit on refinements of the estimate; each reads the trace. */
-const ROUNDS = 3;
+const MAX_ROUNDS = 3;
 
-/** Utilisation of the nodes of the busiest range, if keys are ordered. */
+/** The target utilisation of the nodes that hold the busiest range, if keys are ordered. */
 const HOT_RANGE_AIM = 0.8;
 
 /**
- * Chooses the replay speed of a trace: the recorded one if it loads the data nodes moderately, else faster or slower.
- * The replay lasts as long as the scenario's traffic.
+ * Chooses the replay speed of a trace: the recorded speed if it loads the data nodes moderately, otherwise a faster or
+ * slower speed. The replay lasts as long as the scenario's traffic.
  *
  * @throws TrafficError if the trace can't be read
  */
 export async function fittingPace(root: string, scenario: TrialScenario, trace: TraceSpec): Promise<Pace> {
   const pacing = await pacingOf(root, scenario, trace);
-  let pace = await evenPace(root, scenario, trace, pacing);
-  // A pace that suits an even load would make a hot range collapse, and leave no latency to compare.
-  for (let round = 0; scenario.cluster.keyLayout === 'ordered' && round < ROUNDS; round++) {
+  let pace = await paceForEvenLoad(root, scenario, trace, pacing);
+  // A speed that suits an even load could overload a hot range and leave no latency to compare, so it is lowered.
+  for (let round = 0; scenario.cluster.keyLayout === 'ordered' && round < MAX_ROUNDS; round++) {
     const plan = await openTraffic({ ...trace, ...pace }, { root, seed: 1, durationMs: scenario.duration });
     const busy = busiestRangeShare(scenario.cluster, plan);
     if (busy <= BUSY.second) break;
@@ -33,15 +33,20 @@ export async function fittingPace(root: string, scenario: TrialScenario, trace: 
   return pace;
 }
 
-async function evenPace(root: string, scenario: TrialScenario, trace: TraceSpec, pacing: TracePacing): Promise<Pace> {
+async function paceForEvenLoad(
+  root: string,
+  scenario: TrialScenario,
+  trace: TraceSpec,
+  pacing: TracePacing,
+): Promise<Pace> {
   const meanBytes = Math.min(pacing.meanBytes, trace.largest ?? Number.POSITIVE_INFINITY);
   let capacityPerS = maxGetsPerS(scenario.cluster, meanBytes) / trace.sample;
   for (let round = 1; ; round++) {
     const pace = pacing.at(fittingScale(pacing, capacityPerS));
-    if (round === ROUNDS) return pace;
-    // Only the requests themselves show how many write, or read no bytes.
+    if (round === MAX_ROUNDS) return pace;
+    // The estimate is refined on the actual requests, since only they show how many are writes or read no bytes.
     const plan = await openTraffic({ ...trace, ...pace }, { root, seed: 1, durationMs: scenario.duration });
-    // All variants play at one pace, whatever their caches hold.
+    // Cache hits are ignored, so that all variants play at the same speed.
     const { uncached, requestsPerS } = demandOf(scenario, plan);
     const { mean } = uncached;
     const found = requestsPerS / mean / trace.sample;

@@ -2,7 +2,7 @@ import { naming } from '../../input/notices.ts';
 import type { Warn } from './failure.ts';
 import { isUp, wordsOf } from './state-changes.ts';
 
-/** What a line of a table says went wrong. */
+/** The fields in which a row of an outage table describes the problem. */
 export interface Report {
   readonly cause: string;
   readonly severity: string;
@@ -11,29 +11,32 @@ export interface Report {
 
 const anyOf = (...lists: readonly string[]) => new RegExp(`\\b(?:${lists.join('|')})`);
 
-/** A machine, its disk or its daemon does not serve. */
+/** Words that mean that a machine, its disk or its daemon has stopped serving. */
 const OUTAGE = anyOf(
   'down\\b|offline|unreachable|unavailable|unresponsive|dead\\b|outage|crash|panic|reboot|power(?:ed)? (?:off|loss)',
   'not (?:reachable|available|responding|ready|running)|no (?:response|heartbeat)|loss\\W+100 ?%|100 ?% packet loss',
   '(?:disk|drive|ssd|hdd|nvme|osd|node|host|server) (?:\\S+ )?(?:has )?(?:fail(?:ed|ure)\\b(?! predict)|lost|missing)',
   '^ping$|shut ?(?:off|down)|maintenance|(?<!be )replaced|upgraded?\\b(?! available)',
 );
-/** A threshold is crossed, or a spare part has failed, on a machine that goes on serving. */
+/** Words that mean that a threshold was crossed or a redundant part failed, while the machine keeps serving. */
 const CONDITION = anyOf(
   '(?:high|low|slow|full|nearfull|fan|psu|smart|ntp|swap|cpu|load|memory|space|inodes?|lag|skew|drift)\\b',
   'warn|usage|utili[sz]|temperature|latency|pressure|filling|threshold|predict|certificate|expir|clock|saturat',
   'power supply|battery|backup|out of sync|has changed|too many|response time',
 );
 const MILD = /^(?:warn(?:ing)?|info(?:rmation(?:al)?)?|notice|not classified|debug)$/i;
-/** How monitors call an alert's state or severity. In a ticket, `fan` is the cause of an outage. */
+/**
+ * Alert states and severities that mark a file as a monitor's export. The difference matters: in a list of tickets,
+ * `fan` is the cause of an outage, not a warning.
+ */
 const ALERT_STATE = /^(?:problem|firing|alerting|warning|critical)$/i;
-/** These are the words of a threshold, whatever the file is. */
+/** Words that indicate a threshold alert in any kind of file. */
 const THRESHOLD =
   /\b(?:warning|usage|utili[sz]ation|threshold|high|low|pressure|filling|almost|expires|too)\b|[<>]=? ?\d/;
 
 /**
- * Leaves out the alerts of a monitor that are no outages, such as a fan's warning. Alerts whose words say neither stay,
- * and are named.
+ * Drops a monitor's alerts that are not outages, such as a fan warning. Ambiguous alerts are kept as outages and listed
+ * in a notice.
  *
  * @param namesAlerts - True if a column has a title such as `alertname`.
  */
@@ -61,7 +64,7 @@ export function withoutAlerts<Line>(
     if (THRESHOLD.test(words) || (hasAlertStates && CONDITION.test(words))) return 'alert';
     // A single word names the part that failed.
     if (CONDITION.test(words) && words.includes(' ')) return 'unsure';
-    // The line that ends an outage is often a mere information.
+    // A mild severity marks an alert, unless the row ends an outage: such rows often have the severity `info`.
     if (isMild && (!isUp(state) || cause !== '') && !isUp(cause)) return 'alert';
     return cause === '' || isUp(cause) || !hasAlertStates ? 'outage' : 'unsure';
   });
@@ -71,7 +74,9 @@ export function withoutAlerts<Line>(
   return lines.filter((_, at) => kinds[at] !== 'alert');
 }
 
-/** A link that is down may be one of two. */
+/**
+ * Whether a row describes an outage. A link or port that is down does not count, since the machine may have a second.
+ */
 function isOutage({ cause, state }: Report): boolean {
   return OUTAGE.test(wordsOf(cause).replace(/\b(?:link|port|interface)\b.*\bdown/, '')) || /^down$/i.test(state);
 }

@@ -12,7 +12,7 @@ import { UserError } from '../user-error.ts';
 import { type Rewritten, type Warning, warning, warningsAt } from '../warning.ts';
 import type { Outage } from './failure.ts';
 import { FAILURE_FORMATS, formatOf } from './formats.ts';
-import { replay, type Stage } from './replay.ts';
+import { type ReplayTarget, replay } from './replay.ts';
 import { replayNotices, replayText, replayWarnings } from './replay-notes.ts';
 import { bytesPerNode, copySpeed } from './scaled-repair.ts';
 import { type FailureLog, failureLogSchema } from './schema.ts';
@@ -20,8 +20,11 @@ import { type FailureLog, failureLogSchema } from './schema.ts';
 /** More crashes than this suggest a wrong `timeScale`, and no report could show them. */
 const MAX_OUTAGES = 1_000;
 
-/** With `fit`, this share of the measured time passes before the first failure, as a baseline for the figures. */
-const BEFORE = 0.1;
+/**
+ * With `timeScale: fit`, this share of the measured time passes before the first failure, as a baseline for the
+ * figures.
+ */
+const BASELINE_SHARE = 0.1;
 /** Fixed overhead of restarting a data node or starting a copy. */
 const STARTING_MS = 100;
 /** Ratio of the time to copy a disk under client load to the time to read it. */
@@ -37,10 +40,10 @@ const COPY_FACTOR = 3;
  */
 export async function withFailureLogs(raw: unknown, root: string, place: string): Promise<Rewritten> {
   const parsed = scenarioSchema.safeParse(raw);
-  // The check of the whole scenario reports other mistakes.
+  // An invalid scenario is left unchanged here; validating the whole scenario reports its mistakes later.
   if (!parsed.success || !parsed.data.faults.some(isLog) || typeof raw !== 'object') return { raw, warnings: [] };
   const scenario = parsed.data;
-  const stage = await stageOf(scenario, root);
+  const stage = await replayTargetOf(scenario, root);
   const isLong = stage.endMs === Infinity;
   const faults: FaultInput[] = [];
   const warnings: Warning[] = [];
@@ -92,7 +95,7 @@ function isLog(fault: FaultInput): boolean {
   return fault.kind === 'failure-log';
 }
 
-async function stageOf(scenario: Scenario, root: string): Promise<Stage> {
+async function replayTargetOf(scenario: Scenario, root: string): Promise<ReplayTarget> {
   const { cluster, traffic, warmup, duration, faults } = scenario;
   const { count, overrides } = cluster.data;
   const ids = dataNodeIds(scenario).slice(0, count);
@@ -101,7 +104,7 @@ async function stageOf(scenario: Scenario, root: string): Promise<Stage> {
     ? (await openTraffic(traffic, { root, seed: 1, durationMs: duration })).keySpace
     : [];
   const diskMs = (1_000 * bytesPerNode(cluster, stored)) / machineOf('data', cluster.data).disk.bandwidthBytesPerS;
-  const atMs = warmup + BEFORE * (duration - warmup);
+  const atMs = warmup + BASELINE_SHARE * (duration - warmup);
   return {
     nodes: ids.map((id) => ({ id, name: overrides[id]?.name, host: overrides[id]?.host })),
     endMs: isLongRun({ ...scenario, faults: withoutRealTimeLogs(faults) }) ? Infinity : duration,
@@ -138,7 +141,7 @@ function parseLog(fault: FaultInput, where: string): FailureLog {
   );
 }
 
-/** @throws UserError prefixed with `where`, if the file is not a failure log. */
+/** Reads a failure log in any supported format. @throws UserError prefixed with `where`, if the file is no such log */
 export async function readFailures({ file, format }: Pick<FailureLog, 'file' | 'format'>, root: string, where: string) {
   try {
     const text = await readText(resolve(root, file));

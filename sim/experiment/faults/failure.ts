@@ -6,11 +6,11 @@ export interface Failure {
   readonly node: string;
   /** The one disk of that machine that failed, if the log has a column for it. */
   readonly disk?: string;
-  /** On the log's own clock, in ms. */
+  /** The start of the failure on the log's own clock. */
   readonly startMs: number;
-  /** Null: the log does not say that it came back. */
+  /** The end of the failure; null if the log does not say that the machine came back. */
   readonly endMs: number | null;
-  /** In the log's words; empty if it gives none. */
+  /** The cause in the log's words; empty if the log gives none. */
   readonly cause: string;
   /**
    * Starts of earlier outages of the machine, whose ends the log omits. They count for rates, but can't be replayed.
@@ -20,15 +20,15 @@ export interface Failure {
 
 /** Downtime of a machine in the simulated cluster. */
 export interface Outage {
-  /** A node, or all of a host: `host:ceph-07`. */
+  /** A node's id, or a whole host such as `host:ceph-07`. */
   readonly target: string;
   readonly startMs: number;
-  /** Infinity if it never returns. */
+  /** The end of the outage; Infinity if the machine never returns. */
   readonly endMs: number;
   readonly cause: string;
 }
 
-/** Takes notices on what a file holds that is not used, or is used on a guess. */
+/** Receives notices about parts of a file that were ignored or whose meaning was guessed. */
 export type Warn = (notices: readonly Notice[]) => void;
 
 /**
@@ -38,7 +38,7 @@ export type Warn = (notices: readonly Notice[]) => void;
  */
 export type FailureReader = (text: string, warn?: Warn) => readonly Failure[];
 
-export function lasting(failure: Failure): Failure {
+export function requireEndAfterStart(failure: Failure): Failure {
   if (failure.endMs === null || failure.endMs >= failure.startMs) return failure;
   throw new InputError('found an end before the start; accepted: one after it');
 }

@@ -6,12 +6,12 @@ import type { FaultInput } from '../scenario.ts';
 import { UserError } from '../user-error.ts';
 import { faultRegistry } from './operations.ts';
 
-/** Its schemas take longer to build than a whole scenario takes to check. */
-let validating: FaultRegistry | undefined;
+/** A cached fault registry for validation. Building its schemas takes longer than validating a whole scenario. */
+let cachedRegistry: FaultRegistry | undefined;
 
 function validatingRegistry(): FaultRegistry {
-  validating ??= faultRegistry(() => undefined);
-  return validating;
+  cachedRegistry ??= faultRegistry(() => undefined);
+  return cachedRegistry;
 }
 
 /**
@@ -28,7 +28,7 @@ export function faultSpecs(faults: readonly FaultInput[], registry = validatingR
     const parsed = schema.safeParse({ ...rest, ...times });
     if (parsed.success) return parsed.data;
     const lines = parsed.error.issues.map(
-      ({ path, message }) => `${[place, ...path.map(asWritten)].join('.')}: ${message}`,
+      ({ path, message }) => `${[place, ...path.map(scenarioFieldName)].join('.')}: ${message}`,
     );
     throw new UserError(lines.join('\n'));
   });
@@ -44,6 +44,6 @@ function timeField(place: string, name: string, value: unknown): Record<string, 
 }
 
 /** Maps a simulator field to its name in scenarios. */
-function asWritten(field: PropertyKey): string {
+function scenarioFieldName(field: PropertyKey): string {
   return String(field).replace(/^(at|duration)Ms$/, '$1');
 }

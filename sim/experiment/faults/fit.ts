@@ -6,12 +6,12 @@ export interface TimeBudget {
   readonly lengthMs: number;
   /** Time from power-on until a machine serves again. */
   readonly restartMs: number;
-  /** Minimum time to copy a lost machine's data. It limits the time scale. */
+  /** Minimum time to copy a lost machine's data, which limits how much the log can be sped up. */
   readonly copyMs: number;
 }
 
-/** Outages on the time line of a run, which begins with the first of them. */
-export interface Fitted {
+/** Outages in simulated time, where time 0 is the start of the first outage. */
+export interface FittedOutages {
   readonly outages: readonly Outage[];
   /** Speed-up over the log, outside the skipped quiet periods. */
   readonly timeScale: number;
@@ -27,20 +27,20 @@ interface Transition {
 }
 
 /**
- * Fits outages of weeks into a run of seconds. Time in which nothing changes is left out, since that is nearly all of
- * it, so minutes stay distinguishable from hours. A machine that was back before another one failed is back in the run
- * as well. If there are too many outages, the last ones come after the end.
+ * Compresses weeks of outages into a run of seconds. Quiet periods, which are nearly all of the time, are skipped, so
+ * that minutes stay distinguishable from hours. A machine that was back before another failed is also back in the run.
+ * If there are too many outages, the last ones fall after the end.
  *
  * @param outages - In the log's time; no two of a target overlap.
  * @param repairTime - How long it takes to copy what a lost machine held, in the log's time.
  */
-export function fitted(outages: readonly Outage[], budget: TimeBudget, repairTime: number): Fitted {
+export function fitOutages(outages: readonly Outage[], budget: TimeBudget, repairTime: number): FittedOutages {
   const transitions = outages
     .flatMap((outage, position) => transitionsOf(outage, position, repairTime))
     // At equal times, a return counts before a failure.
     .sort((a, b) => a.atMs - b.atMs || Number(b.returns) - Number(a.returns));
   const fits = (scale: number) => timesOf(transitions, scale, budget.restartMs).endMs <= budget.lengthMs;
-  const timeScale = fits(1) ? 1 : readable(bisect(1, Math.max(1, repairTime / budget.copyMs), fits));
+  const timeScale = fits(1) ? 1 : roundUp(bisect(1, Math.max(1, repairTime / budget.copyMs), fits));
   const { startMs, returnMs } = timesOf(transitions, timeScale, budget.restartMs);
   return {
     timeScale,
@@ -58,7 +58,7 @@ function transitionsOf({ startMs, endMs }: Outage, outage: number, repairTime: n
   return [fails, { outage, returns: true, atMs: endMs, settledMs: endMs + Math.min(endMs - startMs, repairTime) }];
 }
 
-/** When each outage starts and ends in the run, and when all is settled. */
+/** Computes when each outage starts and ends in the run, and when the last repair is complete. */
 function timesOf(transitions: readonly Transition[], timeScale: number, restartMs: number) {
   const startMs = new Map<number, number>();
   const returnMs = new Map<number, number>();
@@ -76,7 +76,7 @@ function timesOf(transitions: readonly Transition[], timeScale: number, restartM
 }
 
 /** Rounds up to three significant digits. */
-function readable(value: number): number {
+function roundUp(value: number): number {
   const rounded = Number(value.toPrecision(3));
   return rounded >= value ? rounded : Number((value * 1.005).toPrecision(3));
 }

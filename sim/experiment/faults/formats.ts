@@ -2,30 +2,30 @@ import { datesLike } from '../../input/dates.ts';
 import { hasJson, readAsTable } from '../../input/embedded-json.ts';
 import { atLine, InputError, inField } from '../../input/input-error.ts';
 import { tableOf } from '../../input/table.ts';
-import { type Failure, type FailureReader, lasting } from './failure.ts';
+import { type Failure, type FailureReader, requireEndAfterStart } from './failure.ts';
 import { outageTable } from './outage-table.ts';
 
 export const FAILURE_FORMATS = {
   /** A table or JSON objects: one for each outage, or one for each start and each end. */
   csv: (text, warn?) => (hasJson(text) ? readAsTable(text, (csv) => outageTable(csv, warn)) : outageTable(text, warn)),
   /** Los Alamos National Laboratory, "Raw operational failure data", LA-UR-05-7318: 21 systems over ten years. */
-  lanl,
+  lanl: readLanl,
   /** Google cluster data 2011, `machine_events`: a machine is gone from its REMOVE to its next ADD. */
-  'google-machine-events': googleMachineEvents,
+  'google-machine-events': readGoogleMachineEvents,
 } as const satisfies Record<string, FailureReader>;
 
-/** The format of a log, by its first lines. */
+/** Detects the format of a failure log from its first lines. */
 export function formatOf(text: string): keyof typeof FAILURE_FORMATS {
   const [line = '', next = ''] = text.split('\n', 2);
   if (hasJson(line)) return 'csv';
   if (line.includes('Prob Started')) return 'lanl';
-  // Google's events are numbers; other tables have words under the same title.
+  // Google's event types are numbers; other tables have words in a column of the same title.
   const event = line.split(/[,;\t|]/).findIndex((title) => /\bevent_type\b/.test(title));
   if (event >= 0 && !/[a-z]/i.test(next.split(/[,;\t|]/)[event] ?? '')) return 'google-machine-events';
   return /^\d+,\d+,[012],[^,]*,[\d.]*,[\d.]*\s*$/.test(line) ? 'google-machine-events' : 'csv';
 }
 
-/** The columns of LA-UR-05-7318; each kind of cause has one. */
+/** The columns of the Los Alamos failure data (LA-UR-05-7318). Each kind of cause has its own column. */
 const LANL = [
   'System',
   'machine type',
@@ -56,14 +56,14 @@ const LANL = [
 ];
 const LANL_CAUSES = LANL.slice(LANL.indexOf('Facilities'), LANL.indexOf('Same Event'));
 
-function lanl(text: string): Failure[] {
+function readLanl(text: string): Failure[] {
   const table = tableOf(text, Object.fromEntries(LANL.map((name) => [name, [name]])), { order: LANL });
   const timeMs = datesLike(['12/31/2005']);
   return (table?.rows ?? []).map(({ line, cell }) =>
     atLine(line, () => {
       if (cell('Prob Started') === '')
         throw new InputError(`found no Prob Started; accepted: the ${LANL.length} columns of LA-UR-05-7318`);
-      return lasting({
+      return requireEndAfterStart({
         // Nodes are numbered within their system.
         node: `${cell('System')}/${cell('nodenumz')}`,
         startMs: inField('Prob Started', () => timeMs(cell('Prob Started'))),
@@ -87,7 +87,7 @@ const ADD = '0';
 const REMOVE = '1';
 const UPDATE = '2';
 
-function googleMachineEvents(text: string): Failure[] {
+function readGoogleMachineEvents(text: string): Failure[] {
   const removed = new Map<string, Failure>();
   const failures: Failure[] = [];
   for (const { line, cell } of tableOf(text, GOOGLE, { order: GOOGLE_ORDER })?.rows ?? []) {

@@ -4,8 +4,11 @@ import type { MetadataHandler } from '../../store/metadata/channel.ts';
 
 const DEADLINE_MS = 10_000;
 const RETRY_MS = 1_000;
-const TRIES = 10;
-/** An order that replaces another is repeated after this delay, when the earlier one can no longer be in flight. */
+const MAX_TRIES = 10;
+/**
+ * An order that replaces an earlier order is repeated after this delay, when the earlier order can no longer be in
+ * flight.
+ */
 const CONFIRM_MS = DEADLINE_MS + 5_000;
 
 /** The client from which orders are sent. */
@@ -14,7 +17,7 @@ export interface Console {
   readonly metadata: { ask(request: MetadataRequest, deadlineMs: number, handler: MetadataHandler, tag: number): void };
 }
 
-/** The consoles of a cluster. Running clients are preferred. */
+/** The clients from which an operator may send orders. Running clients are preferred. */
 export interface Consoles {
   readonly clients: readonly Console[];
   readonly livingClients: readonly Console[];
@@ -28,22 +31,22 @@ interface Order {
   readonly retry: RetryPolicy;
   readonly console: Console;
   tries: number;
-  /** Whether to repeat it once after it succeeds. */
+  /** Whether the order is sent once more after it succeeds, because it replaces an earlier order. */
   readonly confirm: boolean;
   done: boolean;
   refusal?: string;
   send(): void;
 }
 
-/** The newest order on each subject, per cluster. Older ones are not retried. */
+/** The newest order on each subject, per cluster. Superseded orders are not retried. */
 const newest = new WeakMap<Consoles, Map<string, Order>>();
 
 /**
- * Sends an operator's orders from the first running client. An unanswered order is retried unless a newer one has the
+ * Sends an operator's orders from the first running client. An unanswered order is retried unless a newer order has the
  * same subject. An order that replaces another is repeated later, so that a late arrival of the first cannot undo it.
  */
 export class OperatorOrders implements MetadataHandler, TimerHandler {
-  /** Orders that were carried out. */
+  /** The number of orders that metadata has carried out. */
   accepted = 0;
   readonly #cluster: Consoles | undefined;
   readonly #orders: Order[] = [];
@@ -52,13 +55,13 @@ export class OperatorOrders implements MetadataHandler, TimerHandler {
     this.#cluster = cluster;
   }
 
-  /** Why metadata refused an order. A drain that is called off may be over already, so that does not count. */
+  /** Why metadata refused an order. A refused `undrain` does not count, since the drain may have finished already. */
   get refusal(): string | undefined {
     return this.#orders.find(({ done, refusal, request }) => !done && refusal && request.kind !== 'admin.undrain')
       ?.refusal;
   }
 
-  /** Orders are idempotent, so retries are safe. */
+  /** Sends an order to metadata. Orders are idempotent, so retries are safe. */
   give(request: MetadataRequest, retry: RetryPolicy = 'until refused'): void {
     const console = this.#cluster?.livingClients[0] ?? this.#cluster?.clients[0];
     if (console === undefined) throw new Error(`${request.kind}: no client to give the order from`);
@@ -73,7 +76,7 @@ export class OperatorOrders implements MetadataHandler, TimerHandler {
 
   onTimer(tag: number): void {
     const order = this.#orders[tag];
-    if (order === undefined || order.tries >= TRIES || this.#successor(order) !== undefined) return;
+    if (order === undefined || order.tries >= MAX_TRIES || this.#successor(order) !== undefined) return;
     order.tries += 1;
     const { console, request } = order;
     console.metadata.ask(request, console.host.clock.nowMs() + DEADLINE_MS, this, tag);
@@ -108,7 +111,7 @@ export class OperatorOrders implements MetadataHandler, TimerHandler {
     if (order === undefined || order.done) return;
     order.done = true;
     this.accepted += 1;
-    // It may have arrived after the order that replaces it.
+    // This order may have arrived after the order that replaces it, so the newer order is sent again.
     this.#successor(order)?.send();
     if (order.confirm) this.#retry(tag, CONFIRM_MS);
   }
@@ -118,7 +121,10 @@ export class OperatorOrders implements MetadataHandler, TimerHandler {
   }
 }
 
-/** The subject of an order. A later order on the same subject replaces it; undefined if none does. */
+/**
+ * The setting that an order changes; a later order on the same subject replaces it. Undefined for orders that are never
+ * replaced.
+ */
 function subjectOf(request: MetadataRequest): string | undefined {
   switch (request.kind) {
     case 'admin.drain':

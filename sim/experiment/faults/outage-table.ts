@@ -9,7 +9,7 @@ import type { Notice } from '../../notices/notice.ts';
 import { isDiskName } from '../../topology/node-names.ts';
 import { DAY_MS, MINUTE_MS, msPer, TIME_WORDS } from '../../units.ts';
 import { withoutAlerts } from './alerts.ts';
-import { type Failure, lasting, type Warn } from './failure.ts';
+import { type Failure, requireEndAfterStart, type Warn } from './failure.ts';
 import { machinesIn } from './machine-list.ts';
 import { checkStarts, goesDownAndUp, isDown, isUp, outagesOf, saysDown, withoutRepeats } from './state-changes.ts';
 
@@ -33,7 +33,7 @@ const COLUMNS = {
     'end, end time, time end, ended, ended at, ends at, until, to, up, up since, restored at, resolved at, fixed at',
     'up at, recovery time, recovered at, resolved on, end date, outage end, closed at',
   ),
-  /** Times in some files, and yes or no in others. */
+  /** Columns with these titles hold times in some files, and yes or no in others. */
   ended: titles('resolved, recovered, restored, closed'),
   startDay: titles('start date, date, day'),
   endDay: titles('end date'),
@@ -47,19 +47,19 @@ const COLUMNS = {
     'notes, comments, short description, title, message, details, alert name, alert, issue, failure type',
     'trigger, check, service, alarm, alarm name',
   ),
-  /** The name of an alert, beside its description. */
+  /** The alert's name, in files that have both a name and a description. */
   alert: titles('alert name, alert, problem, trigger, check, service, alarm, alarm name'),
   severity: titles('severity, level, priority'),
 };
 type Column = keyof typeof COLUMNS;
 
-/** Who handled an outage, and under which number, changes no answer. */
+/** Titles of columns that affect no result, such as ticket number or assignee. Ignoring them needs no notice. */
 const IRRELEVANT = /^(?:id|no|number|ticket|user|owner|assignee|ack|acknowledged|actions|.*url|link|fingerprint)$/i;
-/** Values that mean that there is none. Programs in Go write the year 1, and Slurm `Unknown`. */
+/** Cell values that mean "no value". Go programs write the year 1 for a missing time, and Slurm writes `Unknown`. */
 const NONE = /^(?:[-–—]+|n\/?a|null|\\n|none|nan|nat|open|ongoing|unknown|0001-01-01T.*)?$/i;
 const TIME_OF_DAY = /^\d\d?:\d\d(?::\d\d)?(?: ?[ap]m)?$/i;
-const PASSING = /\b(?:reboot|restart|upgrade|update|patch|maintenance)/i;
-/** Smaller numbers are no dates: a spreadsheet counts this many days until the year 2000. */
+const TEMPORARY_CAUSE = /\b(?:reboot|restart|upgrade|update|patch|maintenance)/i;
+/** The spreadsheet day number of the year 2000. Smaller numbers are not taken for dates. */
 const MIN_DATE_NUMBER = 36_526;
 
 interface Line {
@@ -67,7 +67,7 @@ interface Line {
   readonly failure: Failure;
 }
 
-/** A table with a line for each outage, or for each start and each end. @throws InputError */
+/** Parses a table with one row for each outage, or with separate rows for starts and ends. @throws InputError */
 export function outageTable(text: string, warn: Warn = () => {}): Failure[] {
   const table = tableOf(text, COLUMNS, { order: ['node', 'start', 'end', 'cause'], rest: 'cause', hasHints: true });
   const missing = (['node', 'start'] as const).find((column) => table?.columns[column] === undefined);
@@ -91,7 +91,7 @@ export function outageTable(text: string, warn: Warn = () => {}): Failure[] {
   const end = columns.end === undefined && samples('ended').some((cell) => /\d\d/.test(cell)) ? 'ended' : 'end';
   const ignored = [...table.ignored, (end === 'end' && table.title('ended')) || []].flat();
   const events = rows.map(({ cell }) => cell('event'));
-  // Monitors also list how long a machine was up.
+  // A duration does not give an outage's end if rows alternate between down and up, since monitors also list uptimes.
   const hasEnds = columns[end] !== undefined || (columns.duration !== undefined && !goesDownAndUp(events));
   if (!hasEnds && !events.some(isUp) && ignored.length > 0)
     throw new InputError(
@@ -101,14 +101,14 @@ export function outageTable(text: string, warn: Warn = () => {}): Failure[] {
   const severity = (rows.length === ofNodes.length && table.title('severity')) || [];
   const unused = ignored.filter((title) => !IRRELEVANT.test(title)).concat(severity);
   warn(naming('columns-unused', unused, {}));
-  const clock = clockOf(table, end);
+  const clock = timeReaders(table, end);
   const machinesOf = machinesReader(table);
   const lines = rows.flatMap((row) =>
     atLine(row.line, () => {
       const machines = machinesOf(row);
       const startMs = clock.startMs(row);
       const outage = { startMs, endMs: hasEnds ? clock.endMs(row, startMs) : null, cause: row.cell('cause') };
-      return machines.map((machine) => ({ row, failure: lasting({ ...machine, ...outage }) }));
+      return machines.map((machine) => ({ row, failure: requireEndAfterStart({ ...machine, ...outage }) }));
     }),
   );
   const spaced = lines.flatMap(({ failure: { node } }) => (/\s\D/.test(node) ? node : []));
@@ -123,16 +123,20 @@ export function outageTable(text: string, warn: Warn = () => {}): Failure[] {
   );
 }
 
-/** Lines with a start and an end. Their state may say that they are no outage, or contradict the end. */
+/**
+ * Converts rows that each hold a whole outage. A row's state may show that it is no outage, or contradict its end time.
+ */
 function wholeOutages(lines: readonly Line[], title: string, warn: Warn) {
   const all = lines.map(({ row, failure }) => ({ failure, state: row.cell('event') }));
-  // If lines that say down have ended, the state is that of the period, and not that of today.
+  // If rows in the state "down" have an end, the state describes that period, so rows in the state "up" are uptime.
   const arePeriods = all.some(({ state, failure }) => /^(?:down|offline)/i.test(state) && failure.endMs !== null);
   const kept = all.filter(({ state }) => !arePeriods || !/^(?:up|online|ok)$/i.test(state));
   const odd = kept.flatMap(({ state }) => (NONE.test(state) || isUp(state) || saysDown(state) ? [] : state));
   const unended = kept.flatMap(({ state, failure }) => (isUp(state) && failure.endMs === null ? failure.node : []));
   const failures = withoutRepeats(kept.map(({ failure }) => failure));
-  const passing = failures.flatMap(({ node, endMs, cause }) => (endMs === null && PASSING.test(cause) ? node : []));
+  const passing = failures.flatMap(({ node, endMs, cause }) =>
+    endMs === null && TEMPORARY_CAUSE.test(cause) ? node : [],
+  );
   warn([
     ...naming('states-as-outages', odd, { title }),
     ...naming('outages-unended', unended, { despite: 'state', title }),
@@ -141,8 +145,8 @@ function wholeOutages(lines: readonly Line[], title: string, warn: Warn) {
   return failures;
 }
 
-/** Signs that the times, as they were read, are not those of the outages. */
-function clockNotices(lines: readonly Line[], clock: ReturnType<typeof clockOf>): Notice[] {
+/** Notices about signs that the outages' times were misread, such as a missing time zone or hour. */
+function clockNotices(lines: readonly Line[], clock: ReturnType<typeof timeReaders>): Notice[] {
   const machines = (isSo: (line: Line) => boolean) => lines.filter(isSo).map(({ failure }) => failure.node);
   const byStart = groupBy(lines, ({ failure }) => failure.startMs);
   const [first, last] = lines.length > 0 ? extent([...byStart.keys()]) : [0, 0];
@@ -167,7 +171,7 @@ function machinesReader({ columns, samples, title }: Table<Column>) {
   const cells = new Set(samples('node'));
   return ({ cell }: Row<Column>): Pick<Failure, 'node' | 'disk'>[] => {
     const namesIn = (column: Column) => (NONE.test(cell(column)) ? [] : machinesIn(cell(column), cells));
-    // The host beside an OSD only says where it is.
+    // If a row names an OSD, only that OSD failed; the host column merely says where it is.
     const osds = namesIn('osd').flatMap((name) => /^(?:osd[.\-_ ]?)?(\d+)$/i.exec(name)?.[1] ?? []);
     if (osds.length > 0) return osds.map((id) => ({ node: `osd.${id}` }));
     const nodes = machinesIn(cell('node'), cells);
@@ -180,8 +184,8 @@ function machinesReader({ columns, samples, title }: Table<Column>) {
   };
 }
 
-/** Reads start and end, whose days may have columns of their own. */
-function clockOf({ columns, rows, separator, title }: Table<Column>, end: Column) {
+/** Builds the readers of a row's start and end time. Date and time of day may be in separate columns. */
+function timeReaders({ columns, rows, separator, title }: Table<Column>, end: Column) {
   const dated = (day: string, time: string) => (TIME_OF_DAY.test(time) ? `${day} ${time}`.trim() : time);
   const titled = (time: Column, day: Column) => zoneIn(title(time)) ?? zoneIn(title(day));
   const startZone = titled('start', 'startDay') ?? titled(end, 'endDay');
@@ -209,7 +213,7 @@ function clockOf({ columns, rows, separator, title }: Table<Column>, end: Column
         const endMs = inField('end', () => msIn(end, endOf(row)));
         return endMs < startMs && TIME_OF_DAY.test(cell(end)) && cell('endDay') === '' ? endMs + DAY_MS : endMs;
       }
-      // Monitors give an open outage its duration so far.
+      // Monitors list an open outage with its duration so far, which must not be read as its end.
       const isOpen = columns[end] !== undefined && (cell(end) !== '' || (cell('event') !== '' && !isUp(cell('event'))));
       if (isOpen || NONE.test(cell('duration'))) return null;
       if (statedMs(row) >= 0) return startMs + statedMs(row);
@@ -220,12 +224,15 @@ function clockOf({ columns, rows, separator, title }: Table<Column>, end: Column
   };
 }
 
-/** The last word of a title such as `Duration (min)`. */
+/** The unit in a column title: the last word of a title such as `Duration (min)`. */
 function unitIn(title = ''): string {
   return /[a-z]+(?=\W*$)/i.exec(title)?.[0].toLowerCase() ?? '';
 }
 
-/** `85 min`, `1h 25m`, `1:25:00`, `2-01:25:00`, or a number in the unit of the column's title; otherwise NaN. */
+/**
+ * Parses a duration such as `85 min`, `1h 25m`, `1:25:00`, `2-01:25:00`, or a number in the unit of the column's title.
+ * Returns NaN for other text.
+ */
 function durationMs(written: string, title: string): number {
   const text = written
     .replace(/^\d+:\d\d$/, (time) => (/h:mm(?!:)/i.test(title) ? `${time}:00` : time))

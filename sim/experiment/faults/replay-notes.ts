@@ -8,15 +8,15 @@ import type { Failure } from './failure.ts';
 import type { Replay } from './replay.ts';
 import type { FailureLog } from './schema.ts';
 
-/** Quiet periods are skipped if the log is this many times longer than its replay. */
-const CUT = 1.1;
+/** The replay is said to skip quiet periods if the log is this many times as long as the time scale explains. */
+const MIN_SKIP_RATIO = 1.1;
 
-/** `outages.csv: 31 days of outages in 32 s, without quiet time; ceph-07 is data-1, ceph-11 is data-2` */
+/** Describes a replay, such as `outages.csv: 31 days of outages in 32 s, without quiet time; ceph-07 is data-1`. */
 export function replayText(file: string, { outages, loggedMs, timeScale, standIns }: Replay, endMs: number): string {
   const firstMs = outages[0]?.startMs ?? 0;
   const times = outages.flatMap((outage) => [outage.startMs, Math.min(outage.endMs, endMs)]);
   const lastMs = Math.max(firstMs, ...times.filter(Number.isFinite));
-  const isCut = loggedMs > CUT * timeScale * (lastMs - firstMs);
+  const isCut = loggedMs > MIN_SKIP_RATIO * timeScale * (lastMs - firstMs);
   const names = Array.from(standIns, ([logged, target]) => (logged === target ? logged : `${logged} is ${target}`));
   return `${file}: ${formatMs(loggedMs)} of outages in ${formatMs(lastMs - firstMs)}${isCut ? ', without quiet time' : ''}; ${listed(names)}`;
 }
@@ -51,13 +51,15 @@ export function replayWarnings(
   return warnings;
 }
 
-/** Where a replay on the user's own cluster is not what happened to it. */
+/** Notices about where a replay on the user's own cluster departs from what really happened. */
 export function replayNotices({ downFor }: FailureLog, { failures, isInTurn }: Replay): Notice[] {
   const lastStarts = new Map(failures.map(({ node, startMs }) => [node, startMs]));
   const returned = failures.flatMap(({ node, startMs, endMs }) =>
     endMs === null && downFor === undefined && startMs !== lastStarts.get(node) ? node : [],
   );
-  const emptied = failures.flatMap((failure) => (failure.endMs !== null && isEmptied(failure) ? failure.node : []));
+  const emptied = failures.flatMap((failure) =>
+    failure.endMs !== null && returnedWithoutData(failure) ? failure.node : [],
+  );
   return [
     ...noticeIf(isInTurn, 'disks-stand-in', {}),
     ...naming('outages-unended', returned, { despite: 'later-outage' }),
@@ -65,8 +67,8 @@ export function replayNotices({ downFor }: FailureLog, { failures, isInTurn }: R
   ];
 }
 
-/** A new fan costs no data, but a new disk does. */
-function isEmptied({ node, disk, cause }: Failure): boolean {
+/** Whether the machine came back without its data, judging by the cause: a new disk loses data, a new fan does not. */
+function returnedWithoutData({ node, disk, cause }: Failure): boolean {
   if (/\b(?:wiped?|zapped|reformat|re-?imag)/i.test(cause)) return true;
   const isOfDisk = disk !== undefined || isDiskName(node) || /\b(?:disk|drive|hdd|ssd|nvme)s?\b/i.test(cause);
   return isOfDisk && /\b(?:replac|swap|rma\b)/i.test(cause) && !/cable|controller|backplane/i.test(cause);

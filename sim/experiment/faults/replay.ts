@@ -1,15 +1,15 @@
 import { type NamedNode, NodeNames } from '../../topology/node-names.ts';
 import type { Failure, Outage } from './failure.ts';
-import { fitted, type TimeBudget } from './fit.ts';
+import { fitOutages, type TimeBudget } from './fit.ts';
 import type { FailureLog } from './schema.ts';
 import { StandIns } from './stand-ins.ts';
 
 export interface Replay {
-  /** In the scenario's time. */
+  /** The outages to play, in the scenario's time. */
   readonly outages: readonly Outage[];
   /** Time in the log from the first start to the last known end. */
   readonly loggedMs: number;
-  /** Outages that would begin after the scenario's end. */
+  /** The number of outages that would begin after the scenario's end. */
   readonly omitted: number;
   /** The target of each logged machine that fails during the run. */
   readonly standIns: ReadonlyMap<string, string>;
@@ -17,18 +17,18 @@ export interface Replay {
   readonly unknown: ReadonlySet<string>;
   /** Machines that fail as a whole, since the cluster does not have the disk that the log names. */
   readonly widened: readonly string[];
-  /** The lines of the log that fall on the cluster, by their start. */
+  /** The logged failures that were mapped onto the cluster, sorted by start. */
   readonly failures: readonly Failure[];
-  /** The cluster has none of the log's names, so its nodes take turns. */
+  /** True if the cluster has none of the log's machine names, so that they are assigned to its nodes round robin. */
   readonly isInTurn: boolean;
   readonly timeScale: number;
-  /** Absent where repairs run at their real speed. */
+  /** The real time to copy a lost machine's data; absent if repairs are not sped up with the log. */
   readonly repairTime?: number | undefined;
 }
 
 /** The cluster and the time that a log is played on. */
-export interface Stage {
-  /** Data nodes. */
+export interface ReplayTarget {
+  /** The cluster's data nodes. */
   readonly nodes: readonly NamedNode[];
   /** Outages that start later are dropped. */
   readonly endMs: number;
@@ -36,8 +36,8 @@ export interface Stage {
   readonly budget: TimeBudget & { readonly atMs: number };
 }
 
-/** Shorter outages are extended to this. */
-const MIN_MS = 1;
+/** The minimum duration of an outage; shorter outages are extended. */
+const MIN_OUTAGE_MS = 1;
 /** Default time to copy a lost machine's data: 1 TB at about 50 MB/s. */
 const ASSUMED_REPAIR_MS = 21_600_000;
 
@@ -47,66 +47,68 @@ const ASSUMED_REPAIR_MS = 21_600_000;
  * Several logged machines may share a node; their overlapping failures become one outage. This keeps the log's
  * correlations: bursts, and machines that fail repeatedly.
  */
-export function replay(failures: readonly Failure[], log: FailureLog, { nodes, endMs, budget }: Stage): Replay {
+export function replay(failures: readonly Failure[], log: FailureLog, { nodes, endMs, budget }: ReplayTarget): Replay {
   const { from, until = Number.POSITIVE_INFINITY, only = '', downFor = Number.POSITIVE_INFINITY } = log;
   const known = new NodeNames(log.nodes === undefined ? nodes : []);
   const wanted = failures
     .filter(({ node }) => node.startsWith(only))
-    .map((failure) => onItsDisk(failure, known))
+    .map((failure) => narrowToDisk(failure, known))
     .sort((a, b) => a.startMs - b.startMs);
   const firstMs = wanted[0]?.startMs ?? 0;
   const standIns = new StandIns(log.nodes, nodes, wanted);
   const chosen = wanted.filter(({ startMs }) => startMs >= firstMs + from && startMs < firstMs + until);
-  const logged = merged(
+  const logged = mergeOverlapping(
     chosen.flatMap(({ node, startMs, endMs: fixedMs, cause }) => {
       const target = standIns.of(node);
       return target === undefined ? [] : [{ target, startMs, endMs: fixedMs ?? startMs + downFor, cause }];
     }),
   );
-  const { outages, timeScale, repairTime } = onTimeLine(logged, log, firstMs + from, budget);
+  const { outages, timeScale, repairTime } = toScenarioTime(logged, log, firstMs + from, budget);
   const played = outages.filter(({ startMs }) => startMs < endMs);
   const lastMs = logged[played.length - 1]?.startMs ?? firstMs;
   const names = new Set(wanted.filter(({ startMs }) => startMs <= lastMs).map(({ node }) => node));
   return {
-    outages: merged(played.map((each) => ({ ...each, endMs: Math.max(each.startMs + MIN_MS, each.endMs) }))),
+    outages: mergeOverlapping(
+      played.map((each) => ({ ...each, endMs: Math.max(each.startMs + MIN_OUTAGE_MS, each.endMs) })),
+    ),
     loggedMs: lengthOf(logged.slice(0, played.length)),
     omitted: outages.length - played.length,
-    standIns: new Map([...standIns.given].filter(([name]) => names.has(name))),
-    failures: chosen.filter(({ node }) => standIns.given.has(node)),
+    standIns: new Map([...standIns.assigned].filter(([name]) => names.has(name))),
+    failures: chosen.filter(({ node }) => standIns.assigned.has(node)),
     unknown: standIns.unknown,
-    widened: wanted.flatMap(({ node, disk }) => (disk && standIns.given.get(node)?.startsWith('host:') ? node : [])),
-    isInTurn: log.nodes === undefined && [...standIns.given.keys()].every((name) => !known.targetOf(name)),
+    widened: wanted.flatMap(({ node, disk }) => (disk && standIns.assigned.get(node)?.startsWith('host:') ? node : [])),
+    isInTurn: log.nodes === undefined && [...standIns.assigned.keys()].every((name) => !known.targetOf(name)),
     timeScale,
     repairTime,
   };
 }
 
-function onItsDisk(failure: Failure, known: NodeNames): Failure {
+function narrowToDisk(failure: Failure, known: NodeNames): Failure {
   const path = `${failure.node}/${failure.disk}`;
   return failure.disk !== undefined && known.targetOf(path) !== undefined ? { ...failure, node: path } : failure;
 }
 
-/** Converts outages to the scenario's time, by the given scale or the one that fits. */
-function onTimeLine(
+/** Converts outages to the scenario's time, by the log's `timeScale` or by a scale that fits them into the run. */
+function toScenarioTime(
   logged: readonly Outage[],
   { at, timeScale, repairTime }: FailureLog,
   originMs: number,
-  budget: Stage['budget'],
+  budget: ReplayTarget['budget'],
 ): Pick<Replay, 'outages' | 'timeScale' | 'repairTime'> {
-  const moved = (outages: readonly Outage[], time: (ms: number) => number) =>
+  const mapTimes = (outages: readonly Outage[], time: (ms: number) => number) =>
     outages.map((outage) => ({ ...outage, startMs: time(outage.startMs), endMs: time(outage.endMs) }));
   if (timeScale !== 'fit') {
-    const outages = moved(logged, (ms) => (at ?? 0) + (ms - originMs) / timeScale);
+    const outages = mapTimes(logged, (ms) => (at ?? 0) + (ms - originMs) / timeScale);
     return { outages, timeScale, repairTime };
   }
   const atMs = at ?? budget.atMs;
   const repairMs = repairTime ?? ASSUMED_REPAIR_MS;
-  const fit = fitted(logged, { ...budget, lengthMs: budget.lengthMs + budget.atMs - atMs }, repairMs);
-  return { outages: moved(fit.outages, (ms) => atMs + ms), timeScale: fit.timeScale, repairTime: repairMs };
+  const fit = fitOutages(logged, { ...budget, lengthMs: budget.lengthMs + budget.atMs - atMs }, repairMs);
+  return { outages: mapTimes(fit.outages, (ms) => atMs + ms), timeScale: fit.timeScale, repairTime: repairMs };
 }
 
 /** Merges overlapping outages of the same target. */
-function merged(outages: readonly Outage[]): readonly Outage[] {
+function mergeOverlapping(outages: readonly Outage[]): readonly Outage[] {
   const latest = new Map<string, number>();
   const result: Outage[] = [];
   for (const outage of outages) {

@@ -5,19 +5,19 @@ import { metadataSettings } from '../cluster/settings.ts';
 import type { ClusterSpec, TrialScenario } from '../scenario.ts';
 import { clusterCode } from '../schema/cluster-code.ts';
 
-/** The shortest interval of heartbeats, in ms. Any faster, and they would be most of a run's work. */
+/** The shortest scaled heartbeat interval. More frequent heartbeats would dominate the simulation's work. */
 const MIN_HEARTBEAT_MS = 20;
 /** A node counts as dead after this many missed heartbeats. */
 const MISSED_HEARTBEATS = 3;
 /** Overhead of ordering a partition's copy and learning that it is done. */
-const ORDER_MS = 100;
+const COPY_OVERHEAD_MS = 100;
 /**
- * Share of the repair time that this overhead may take. Concurrency is as low as this allows, since the largest
- * partition finishes last.
+ * The share of the repair time that per-partition overhead may take. Repairs run with the lowest concurrency that keeps
+ * to it, since with more the largest partition would finish late.
  */
-const ORDERING = 0.1;
+const MAX_OVERHEAD_SHARE = 0.1;
 /** Planner rounds per copied partition. Each copy waits for the next round to start. */
-const ROUNDS = 30;
+const PLAN_ROUNDS_PER_COPY = 30;
 
 /**
  * Scales failure detection and repair by the time scale of a failure log, so that copying a lost machine takes the
@@ -31,7 +31,7 @@ export function scaledToOutages(scenario: TrialScenario, stored: Iterable<Stored
   const real = metadataSettings(cluster);
   if (outages?.repairTime === undefined || real === undefined) return scenario;
   const speed = copySpeed(cluster);
-  // The repair time refers to the scenario's settings. A variant may repair faster, or not at all.
+  // The stated repair time holds for the scenario's base settings. A variant may repair faster, or not at all.
   const repairTime = speed === 0 ? 0 : (outages.repairTime * (outages.copySpeed ?? speed)) / speed;
   const copyMs = repairTime / outages.timeScale;
   const bytes = bytesPerNode(cluster, stored);
@@ -64,7 +64,7 @@ export function bytesPerNode(cluster: ClusterSpec, stored: Iterable<StoredObject
   return (bytes * clusterCode(cluster).overhead) / cluster.data.count;
 }
 
-/** How failure logs were sped up, if they were. */
+/** A notice that says by how much the failure logs were sped up; none if they play at their real speed. */
 export function speedUpNotices({ outages, cluster }: TrialScenario): Notice[] {
   const settings = metadataSettings(cluster);
   if (outages === undefined || outages.timeScale === 1 || settings === undefined) return [];
@@ -101,10 +101,13 @@ function scaledTransfers(
   copyMs: number,
 ): Pick<MetadataSettings, 'planEveryMs' | 'transfers'> {
   const held = (partitions * replication) / data.count;
-  const repairs = Math.max(1, Math.min(real.repairs, Math.ceil((held * ORDER_MS) / (ORDERING * copyMs))));
+  const repairs = Math.max(
+    1,
+    Math.min(real.repairs, Math.ceil((held * COPY_OVERHEAD_MS) / (MAX_OVERHEAD_SHARE * copyMs))),
+  );
   const slower = (bytes * 1_000) / copyMs / repairs / real.bytesPerSecond;
   return {
-    planEveryMs: Math.min(planEveryMs, Math.max(MIN_HEARTBEAT_MS, copyMs / held / ROUNDS)),
+    planEveryMs: Math.min(planEveryMs, Math.max(MIN_HEARTBEAT_MS, copyMs / held / PLAN_ROUNDS_PER_COPY)),
     transfers: {
       ...real,
       repairs,
@@ -112,7 +115,7 @@ function scaledTransfers(
       bytesPerSecond: real.bytesPerSecond * slower,
       leastBytesPerSecond: real.leastBytesPerSecond * slower,
       increaseBytesPerSecond: real.increaseBytesPerSecond * slower,
-      // A single block may take almost the whole time.
+      // The timeout for a silent transfer must grow too, since a single block may take almost the whole repair time.
       silenceMs: Math.max(real.silenceMs, copyMs),
     },
   };

@@ -3,36 +3,39 @@ import type { Failure } from './failure.ts';
 import type { FailureLog } from './schema.ts';
 
 /**
- * Maps logged machines to nodes of the cluster, each always to the same one. A machine that the cluster has, by its
- * name or that of its host, is mapped to itself. If the cluster has none of the log's machines, its nodes take turns in
- * the order in which the machines first fail.
+ * Maps each logged machine to a fixed node of the cluster. A machine whose name or host the cluster has is mapped to
+ * itself. If the cluster has none of the log's machines, they are assigned to its nodes round robin, in the order of
+ * their first failure.
  */
 export class StandIns {
-  readonly given = new Map<string, string>();
-  /** Machines without a target. */
+  readonly assigned = new Map<string, string>();
+  /** Logged machines for which the cluster has no node. */
   readonly unknown = new Set<string>();
   readonly #candidates: readonly string[];
   readonly #byName: ReadonlyMap<string, string> | undefined;
 
   constructor(chosen: FailureLog['nodes'], nodes: readonly NamedNode[], failures: readonly Failure[]) {
     this.#candidates = Array.isArray(chosen) ? chosen : nodes.map(({ id }) => id);
-    if (chosen === undefined) this.#byName = sameNames(nodes, failures);
+    if (chosen === undefined) this.#byName = matchByName(nodes, failures);
     else if (!Array.isArray(chosen)) this.#byName = new Map(Object.entries(chosen));
   }
 
   of(logged: string): string | undefined {
     const target =
       this.#byName === undefined
-        ? (this.given.get(logged) ?? this.#candidates[this.given.size % this.#candidates.length])
+        ? (this.assigned.get(logged) ?? this.#candidates[this.assigned.size % this.#candidates.length])
         : this.#byName.get(logged);
     if (target === undefined) this.unknown.add(logged);
-    else this.given.set(logged, target);
+    else this.assigned.set(logged, target);
     return target;
   }
 }
 
-/** Logged machines that the cluster has; undefined if there are none. */
-function sameNames(nodes: readonly NamedNode[], failures: readonly Failure[]): ReadonlyMap<string, string> | undefined {
+/** Maps logged machines to the cluster's nodes of the same name; undefined if no name matches. */
+function matchByName(
+  nodes: readonly NamedNode[],
+  failures: readonly Failure[],
+): ReadonlyMap<string, string> | undefined {
   const names = new NodeNames(nodes);
   const known = new Map<string, string>();
   for (const node of new Set(failures.map((failure) => failure.node))) {

@@ -38,21 +38,29 @@ export function isDown(event: string): boolean {
   throw new InputError(`event: found '${event}'; accepted: down and up, start and end, or firing and resolved`);
 }
 
-/** True if the lines go down and up. In a list of whole outages, the state is `resolved`, or `up` in nearly all. */
+/**
+ * Whether the rows are separate down and up events. In a list of whole outages, nearly all states are `resolved` or
+ * `up`.
+ */
 export function goesDownAndUp(events: readonly string[]): boolean {
   const downs = events.filter((event) => /^(?:down|start|offline)$/i.test(event)).length;
   const ups = events.filter((event) => /^(?:up|end|online)$/i.test(event)).length;
   return ups + downs === events.length && ups > 0 && ups <= 2 * downs;
 }
 
-/** After `crash`, with no word for an end, `start` may be said of the machine. @throws InputError if so */
+/**
+ * Refuses logs in which `start` is ambiguous: beside `crash`, and with no word for an end, it may mean that the machine
+ * started.
+ *
+ * @throws InputError
+ */
 export function checkStarts(events: readonly string[]): void {
   const start = events.find((event) => /\bstart/.test(wordsOf(event)) && !DOWN.test(wordsOf(event)));
   if (start !== undefined && !events.some(isUp) && events.some((event) => DOWN.test(wordsOf(event))))
     throw new InputError(`has the event '${start}', which may begin or end an outage; accepted: down and up`);
 }
 
-/** An alert is sent again while it fires, without an end, and once more with its end. */
+/** Drops repeated alerts: a monitor resends an alert without an end while it fires, and once more with its end. */
 export function withoutRepeats(failures: readonly Failure[]): Failure[] {
   const idOf = ({ node, disk, startMs, cause }: Failure) => `${node} ${disk} ${startMs} ${cause}`;
   const ended = new Set(failures.filter(({ endMs }) => endMs !== null).map(idOf));
@@ -60,8 +68,9 @@ export function withoutRepeats(failures: readonly Failure[]): Failure[] {
 }
 
 /**
- * Pairs starts with ends, in any order of lines. Overlapping faults of a machine are one outage. An end that names the
- * cause of one of them ends that one, any other ends all. An end without a start is ignored.
+ * Pairs start events with end events, in any order of rows. Overlapping faults of a machine form one outage. An end
+ * that names the cause of an open fault ends only that fault; any other end closes the outage. An end without a start
+ * is ignored.
  */
 export function outagesOf(changes: readonly StateChange[], warn: Warn): Failure[] {
   const open = new Map<string, { readonly failure: Failure; readonly causes: Set<string> }>();

@@ -1,7 +1,7 @@
 import { warning } from '../warning.ts';
 import type { Rule } from './lint.ts';
 
-/** Balancers are compared, but there are no reads, or only the figures of puts answer the question. */
+/** Warns if balancers, which route only reads, are compared without reads or only by figures of puts. */
 export const balancersOfWrites: Rule = ({ answeredBy = [] }, variants) => {
   const balancers = new Set(variants.map(({ scenario }) => JSON.stringify(scenario.cluster.balancer)));
   const hasReads = variants.some(({ demand }) => (demand.measured.get('get') ?? 0) > 0);

@@ -14,7 +14,10 @@ const COOLING_FAULTS = [
   'failure-log',
 ];
 
-/** Warns if a real cache size meets a scale model of the data: the store holds only the traffic's objects. */
+/**
+ * Warns if the caches are large enough to hold all data. That happens when a real cache size is used, although the
+ * simulated store holds only the traffic's objects.
+ */
 export const allCached: Rule = (_scenario, variants) => {
   const sizes = variants.map(({ scenario: { cluster, faults }, bytesPerNode }) => ({
     cacheBytes: meanOf(dataMachines(cluster).map(({ disk }) => disk.cacheBytes ?? 0)) ?? 0,

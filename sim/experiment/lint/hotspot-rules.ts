@@ -9,11 +9,11 @@ import { faultSpecs } from '../faults/faults.ts';
 import { warning } from '../warning.ts';
 import type { LintedVariant, Rule } from './lint.ts';
 
-/** The imbalance at which `heat-split` is content by default. */
-const EVEN_ENOUGH = 1.2;
+/** The imbalance below which the `heat-split` rebalancer stops by default. */
+const HEAT_SPLIT_TOLERANCE = 1.2;
 
-/** A rule that warns once, of the first variant for which there are facts. */
-function ofAnyVariant<Kind extends NoticeKind>(
+/** Builds a rule that warns once, about the first variant for which `factsOf` returns facts. */
+function warnOfFirstVariant<Kind extends NoticeKind>(
   path: string,
   kind: Kind,
   factsOf: (variant: LintedVariant) => NoticeFacts[Kind] | undefined,
@@ -28,7 +28,10 @@ function splitsRanges({ ranges, scenario }: LintedVariant): boolean {
   return ranges !== undefined && scenario.cluster.rebalancer.name === 'heat-split';
 }
 
-/** Beside a variant with ordered keys, hashing is a remedy under test. */
+/**
+ * Warns if the traffic depends on the order of keys but all variants hash them. If another variant orders its keys,
+ * hashing is a remedy under test.
+ */
 const namesAreHashed: Rule = (_scenario, variants) => {
   const loads = variants.flatMap(({ scenario }) => loadsByPath(scenario.traffic));
   const caresForOrder = loads.some(
@@ -38,36 +41,37 @@ const namesAreHashed: Rule = (_scenario, variants) => {
   return [warning('cluster.keyLayout', 'keys-hashed', {})];
 };
 
-const sweep = ofAnyVariant('cluster.keyLayout', 'load-sweeps-ranges', ({ name, ranges }) =>
-  ranges?.sweeps ? { variant: name } : undefined,
+const loadScansRanges = warnOfFirstVariant('cluster.keyLayout', 'load-sweeps-ranges', ({ name, ranges }) =>
+  ranges?.isScan ? { variant: name } : undefined,
 );
 
-const onlyTouchedKeys = ofAnyVariant('traffic.trace', 'only-touched-keys', ({ ranges, replay, keyCount }) => {
+const onlyTouchedKeys = warnOfFirstVariant('traffic.trace', 'only-touched-keys', ({ ranges, replay, keyCount }) => {
   if (ranges === undefined || replay === undefined || keyCount === 0) return undefined;
   return { keys: keyCount };
 });
 
-const blocksTogether = ofAnyVariant('cluster.keyLayout', 'blocks-together', ({ ranges, scenario }) => {
+const blocksTogether = warnOfFirstVariant('cluster.keyLayout', 'blocks-together', ({ ranges, scenario }) => {
   const blockBytes = clientConfigSchema.shape.blockBytes.safeParse(scenario.cluster.settings.client['blockBytes']).data;
   if (ranges === undefined || blockBytes === undefined || ranges.largestBytes <= blockBytes) return undefined;
   return {};
 });
 
-const tooFewParts = ofAnyVariant('cluster.keyLayout', 'too-few-parts', (variant) => {
+const tooFewParts = warnOfFirstVariant('cluster.keyLayout', 'too-few-parts', (variant) => {
   const { cluster } = variant.scenario;
   const share = variant.ranges?.divisibleShare ?? 0;
-  if (!splitsRanges(variant) || (share * cluster.data.count) / cluster.replication <= EVEN_ENOUGH) return undefined;
+  if (!splitsRanges(variant) || (share * cluster.data.count) / cluster.replication <= HEAT_SPLIT_TOLERANCE)
+    return undefined;
   return { variant: variant.name, parts: rangeLengthOf(cluster), share };
 });
 
-const splitUnfinished = ofAnyVariant('cluster.keyLayout', 'split-unfinished', (variant) => {
+const splitUnfinished = warnOfFirstVariant('cluster.keyLayout', 'split-unfinished', (variant) => {
   const { cluster, warmup } = variant.scenario;
   const splitMs = cluster.replication * (holdMs.safeParse(cluster.rebalancer.options['holdMs']).data ?? 0);
   if (!splitsRanges(variant) || warmup >= splitMs) return undefined;
   return { variant: variant.name, splitMs };
 });
 
-const sharedProcesses = ofAnyVariant(
+const sharedProcesses = warnOfFirstVariant(
   'cluster.clients.byLoad',
   'shared-processes',
   ({ name, scenario: { cluster, traffic } }) => {
@@ -77,24 +81,28 @@ const sharedProcesses = ofAnyVariant(
   },
 );
 
-const unnoticedRestart = ofAnyVariant('cluster.settings.metadata.primaries', 'unnoticed-restart', ({ scenario }) => {
-  const { primaries, suspectAfterMs = 0 } = metadataSettings(scenario.cluster) ?? {};
-  if (primaries !== 'stay') return undefined;
-  const brief = faultSpecs(scenario.faults).find((fault) => downMsOf(fault) < suspectAfterMs);
-  if (brief === undefined) return undefined;
-  return { fault: brief.kind, suspectAfterMs };
-});
+const unnoticedRestart = warnOfFirstVariant(
+  'cluster.settings.metadata.primaries',
+  'unnoticed-restart',
+  ({ scenario }) => {
+    const { primaries, suspectAfterMs = 0 } = metadataSettings(scenario.cluster) ?? {};
+    if (primaries !== 'stay') return undefined;
+    const brief = faultSpecs(scenario.faults).find((fault) => downMsOf(fault) < suspectAfterMs);
+    if (brief === undefined) return undefined;
+    return { fault: brief.kind, suspectAfterMs };
+  },
+);
 
-/** Restarts without a `downMs` are far shorter than a heartbeat. */
+/** How long a fault keeps a node down. Restarts without a `downMs` count as 0, being far shorter than a heartbeat. */
 function downMsOf({ kind, durationMs = Infinity, downMs = 0 }: FaultSpec): number {
   if (kind === 'rolling-restart' || kind === 'restart-storm') return Number(downMs);
   return kind === 'crash' ? durationMs : Infinity;
 }
 
-/** Where the model of ranges, tenants or primaries differs from what a scenario seems to expect of it. */
+/** Rules that warn where the model of ranges, tenants or primaries differs from what a scenario seems to expect. */
 export const HOTSPOT_RULES: readonly Rule[] = [
   namesAreHashed,
-  sweep,
+  loadScansRanges,
   onlyTouchedKeys,
   blocksTogether,
   tooFewParts,

@@ -15,18 +15,18 @@ import { allCached } from './cache-rules.ts';
 import { balancersOfShards, tooFewDomains } from './code-rules.ts';
 import { HOTSPOT_RULES } from './hotspot-rules.ts';
 import {
-  assumed,
+  assumedValues,
+  disksOverfull,
   fewRequests,
   fillAsHeat,
-  idle,
+  idleCluster,
   mixedFill,
   noReserve,
-  overfull,
   overload,
-  slowedDown,
   traceEndsEarly,
+  traceSlowedDown,
 } from './load-rules.ts';
-import { tooFewSamples, unreachable } from './objective-rules.ts';
+import { tooFewSamples, unreachableObjectives } from './objective-rules.ts';
 import { type RangeSurvey, surveyRanges } from './range-survey.ts';
 import {
   addedNodeRuns,
@@ -43,13 +43,13 @@ import { slowStartWithoutWeight } from './weight-rules.ts';
 export interface LintedVariant extends ResolvedVariant {
   readonly demand: Demand;
   readonly keyCount: number;
-  /** What a mean data node stores; counted only if data nodes have caches. */
+  /** The mean bytes that a data node stores; computed only if data nodes have caches. */
   readonly bytesPerNode: number;
-  /** Set if keys are ordered. */
+  /** How the traffic falls on key ranges; set only if keys are ordered. */
   readonly ranges?: RangeSurvey | undefined;
-  /** Set if the traffic is a single recorded trace. */
+  /** How the trace is replayed; set only if the traffic is a single recorded trace. */
   readonly replay?: Comparison['replay'];
-  /** Assumptions about its recorded traffic. */
+  /** Assumptions that were made in reading the variant's recorded traffic. */
   readonly notices: readonly Notice[];
 }
 
@@ -61,14 +61,14 @@ export type Rule = (scenario: Scenario, variants: readonly LintedVariant[], writ
 
 const RULES: readonly Rule[] = [
   subSecondDuration,
-  idle,
+  idleCluster,
   overload,
   noReserve,
-  slowedDown,
-  overfull,
+  traceSlowedDown,
+  disksOverfull,
   allCached,
   traceEndsEarly,
-  assumed,
+  assumedValues,
   fewRequests,
   mixedFill,
   fillAsHeat,
@@ -76,7 +76,7 @@ const RULES: readonly Rule[] = [
   unusedStandby,
   addedNodeRuns,
   fewPartitions,
-  unreachable,
+  unreachableObjectives,
   tooFewSamples,
   equalVariants,
   slowStartWithoutWeight,
@@ -87,7 +87,7 @@ const RULES: readonly Rule[] = [
   oneSeed,
 ];
 
-export interface Outlook {
+export interface LintResult {
   readonly warnings: readonly Warning[];
   /** How the first variant replays its trace. */
   readonly replay?: Comparison['replay'];
@@ -98,7 +98,7 @@ export interface Outlook {
  * running the cluster.
  *
  * @param names - The variants that are to run.
- * @param seeds - How many are to run.
+ * @param seeds - The number of seeds that are to run.
  * @throws UserError if the traffic of a variant can't be opened, or has more keys than the heap holds.
  */
 export async function lint(
@@ -106,7 +106,7 @@ export async function lint(
   loaded: LoadedScenario,
   names: readonly string[],
   seeds = loaded.scenario.seeds,
-): Promise<Outlook> {
+): Promise<LintResult> {
   const variants: LintedVariant[] = [];
   const loads = new Map<string, Omit<LintedVariant, keyof ResolvedVariant>>();
   for (const name of names) {

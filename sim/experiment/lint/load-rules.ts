@@ -7,12 +7,15 @@ import { fillMethod, hasClientCache } from '../workload/fill.ts';
 import type { LintedVariant, Rule } from './lint.ts';
 
 /** Below this utilisation requests rarely queue, so balancers barely differ. */
-const IDLE = 0.02;
+const IDLE_UTILISATION = 0.02;
 
 /** A looped trace with fewer requests is dominated by a few objects. */
 const FEW_REQUESTS = 1_000;
 
-/** Warns if variants get different fills without asking for them. Only puts leave heat and latency estimates behind. */
+/**
+ * Warns if some variants are filled by puts and others in bulk, without the scenario asking for it. Only puts leave
+ * load statistics and latency estimates behind.
+ */
 export const mixedFill: Rule = (_scenario, variants) => {
   const by = (method: string) =>
     variants.find(({ scenario, keyCount }) => scenario.fill !== method && fillMethod(scenario, keyCount) === method);
@@ -28,7 +31,10 @@ function followsHeat({ name, options }: LintedVariant['scenario']['cluster']['re
   return FOLLOW_HEAT.includes(name) && options?.['by'] !== 'bytes';
 }
 
-/** Warns if a rebalancer takes the fill for traffic. Fewer puts than one second's requests do not mislead it. */
+/**
+ * Warns if a load-based rebalancer would mistake the puts of the initial fill for traffic. A fill smaller than one
+ * second of traffic is harmless.
+ */
 export const fillAsHeat: Rule = (_scenario, variants) => {
   const misled = variants.find(
     ({ scenario, keyCount, demand }) =>
@@ -42,53 +48,57 @@ export const fillAsHeat: Rule = (_scenario, variants) => {
 };
 
 /** Warns if no request queues in a comparison of balancers. With faults, light synthetic traffic may be intended. */
-export const idle: Rule = ({ faults }, variants) => {
+export const idleCluster: Rule = ({ faults }, variants) => {
   const busiest = Math.max(...variants.map(({ demand }) => demand.peak));
   const isReplay = variants.every(({ replay }) => replay !== undefined);
   const isOfBalancers = variants.every(({ settings }) =>
     Object.keys(settings).every((path) => path === 'cluster.balancer'),
   );
   if (busiest === 0 && isReplay) return [warning('traffic', 'no-blocks', {})];
-  // Balancers differ in their hits even where nothing queues.
+  // With read caches, balancers differ in their hit ratios even if no request queues.
   if (variants.some(({ scenario }) => hasReadCache(scenario.cluster))) return [];
-  if (busiest >= IDLE || variants.length < 2 || (faults.length > 0 && !isReplay) || !isOfBalancers) return [];
-  return [warning('traffic', 'idle', resizing(variants, busiest, 0.5))];
+  if (busiest >= IDLE_UTILISATION || variants.length < 2 || (faults.length > 0 && !isReplay) || !isOfBalancers)
+    return [];
+  return [warning('traffic', 'idle', suggestResizing(variants, busiest, 0.5))];
 };
 
-/** More work than the data nodes can do, whatever the balancer. */
+/** Warns if the traffic is more work than the data nodes can do with any balancer. */
 export const overload: Rule = (_scenario, variants) => {
   const least = Math.min(...variants.map(({ demand }) => demand.mean));
   if (least <= 1 || variants.some(mayExceedCapacity)) return [];
-  return [warning('traffic', 'overload', resizing(variants, least))];
+  return [warning('traffic', 'overload', suggestResizing(variants, least))];
 };
 
-/** Work that all data nodes can do together, but not when one of them fails or turns slow. */
+/** Warns if the data nodes can carry the traffic together, but not when one of them fails or slows down. */
 export const noReserve: Rule = ({ faults }, variants) => {
   const least = Math.min(...variants.map(({ demand }) => demand.mean));
   const hasFaults = faults.some(({ kind }) => !kind.startsWith('ask-'));
   if (!hasFaults || least <= BUSY.most || least > 1) return [];
   if (variants.some(mayExceedCapacity)) return [];
-  return [warning('traffic', 'no-reserve', resizing(variants, least))];
+  return [warning('traffic', 'no-reserve', suggestResizing(variants, least))];
 };
 
-/** A trace that is played slower than recorded, since the cluster can't carry it otherwise. */
-export const slowedDown: Rule = (_scenario, variants) => {
+/** Warns if a trace is played slower than recorded because the cluster could not carry it otherwise. */
+export const traceSlowedDown: Rule = (_scenario, variants) => {
   const [{ replay } = {}] = variants;
   const recordedShare = replay === undefined ? 0 : replay.busyShare / replay.timeScale;
   if (replay === undefined || replay.timeScale >= 1 || recordedShare <= BUSY.most) return [];
   return [
-    warning('traffic', 'slowed-down', { ...resizing(variants, recordedShare), recordedPerS: replay.recordedPerS }),
+    warning('traffic', 'slowed-down', {
+      ...suggestResizing(variants, recordedShare),
+      recordedPerS: replay.recordedPerS,
+    }),
   ];
 };
 
-/** More objects than the disks can hold. */
-export const overfull: Rule = (_scenario, variants) => {
+/** Warns if the traffic's objects do not fit on the disks. */
+export const disksOverfull: Rule = (_scenario, variants) => {
   const least = Math.min(...variants.map(({ demand }) => demand.stored));
   if (least <= 1) return [];
   return [warning('traffic', 'overfull', { storedShare: least, nodes: nodesFor(variants, least) })];
 };
 
-/** A trace that ends before the scenario does. */
+/** Warns if a trace ends before the scenario does. */
 export const traceEndsEarly: Rule = ({ duration, traffic }, variants) => {
   const [{ replay } = {}] = variants;
   if (replay === undefined || 'loads' in traffic || traffic.duration !== undefined) return [];
@@ -99,10 +109,10 @@ export const traceEndsEarly: Rule = ({ duration, traffic }, variants) => {
 };
 
 /** Reports values that were assumed because the log lacks them. */
-export const assumed: Rule = (_scenario, variants) =>
+export const assumedValues: Rule = (_scenario, variants) =>
   warningsAt('traffic', distinctNotices(variants.flatMap(({ notices }) => notices)));
 
-/** A very short log that is looped. */
+/** Warns if a very short log is looped. */
 export const fewRequests: Rule = (_scenario, variants) => {
   const [{ replay } = {}] = variants;
   const requests = replay === undefined ? FEW_REQUESTS : (replay.recordedPerS * replay.lengthMs) / 1_000;
@@ -110,11 +120,11 @@ export const fewRequests: Rule = (_scenario, variants) => {
   return [warning('traffic', 'few-requests', { requests, times: replay.times })];
 };
 
-function resizing(variants: readonly LintedVariant[], busyShare: number, aim: number = BUSY.aim): Resizing {
+function suggestResizing(variants: readonly LintedVariant[], busyShare: number, aim: number = BUSY.aim): Resizing {
   return { busyShare, rate: rateFor(variants, aim / busyShare), nodes: nodesFor(variants, busyShare) };
 }
 
-/** The request rate times a factor, if one option sets it. */
+/** The request rate to suggest: the current rate times `factor`. Null if no single option sets the rate. */
 function rateFor([variant]: readonly LintedVariant[], factor: number): number | null {
   if (variant === undefined || !Number.isFinite(factor)) return null;
   const { traffic } = variant.scenario;
@@ -122,7 +132,7 @@ function rateFor([variant]: readonly LintedVariant[], factor: number): number | 
   return Number((variant.demand.requestsPerS * factor).toPrecision(2));
 }
 
-/** Enough nodes, if all are alike. */
+/** The number of data nodes that would reach the target utilisation; null if the nodes are not all alike. */
 function nodesFor([variant]: readonly LintedVariant[], busyShare: number): number | null {
   if (variant === undefined) return null;
   const { count, overrides } = variant.scenario.cluster.data;
@@ -130,7 +140,10 @@ function nodesFor([variant]: readonly LintedVariant[], busyShare: number): numbe
   return Math.ceil((count * busyShare) / BUSY.aim);
 }
 
-/** Client caches reduce the load, and a variant with `expect` is overloaded on purpose. */
+/**
+ * Whether traffic above the data nodes' capacity may be intended: client caches reduce the load, and a variant with
+ * `expect` is overloaded on purpose.
+ */
 function mayExceedCapacity(variant: LintedVariant): boolean {
   return hasClientCache(variant.scenario) || variant.expect !== undefined;
 }

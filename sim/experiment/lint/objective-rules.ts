@@ -23,8 +23,8 @@ const PEAKS = [
   'bytesPeakToMean',
 ];
 
-/** Objectives that an idle cluster misses. */
-export const unreachable: Rule = ({ slo }, variants) =>
+/** Warns of objectives that even an idle cluster would miss. */
+export const unreachableObjectives: Rule = ({ slo }, variants) =>
   Object.entries(slo).flatMap(([figure, { min, max }]): Warning[] => {
     const warn = (end: 'min' | 'max', facts: ScenarioFacts['objective-unreachable']) => [
       warning(`slo.${figure}.${end}`, 'objective-unreachable', facts),
@@ -45,7 +45,7 @@ export const unreachable: Rule = ({ slo }, variants) =>
     return [];
   });
 
-/** Objectives for a quantile that has too few samples to be judged. */
+/** Warns of objectives on a quantile that will have too few samples to be judged. */
 export const tooFewSamples: Rule = ({ slo }, variants) =>
   Object.keys(slo).flatMap((figure) => {
     const [op, quantile] = LATENCIES[figure] ?? [];

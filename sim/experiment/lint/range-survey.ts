@@ -6,8 +6,11 @@ import { surveyStream } from '../../traffic/survey-stream.ts';
 import { cutKeySpace, rangeLengthOf } from '../cluster/key-ranges.ts';
 import type { ClusterSpec } from '../scenario.ts';
 
-/** In a sweep, a request meets the range of the one before it this much more often than by chance. */
-const SWEEP_EXCESS = 0.5;
+/**
+ * A load counts as a scan if consecutive requests hit the same range this much more often than by chance, as a share of
+ * all requests.
+ */
+const MIN_SCAN_EXCESS = 0.5;
 const MIN_REQUESTS = 100;
 
 /** How the traffic falls on ordered keys. */
@@ -15,27 +18,29 @@ export interface RangeSurvey {
   /** Share of the requests for the busiest partition that could be cut further. */
   readonly divisibleShare: number;
   /** Whether the gets or puts of a load visit one range after the other. */
-  readonly sweeps: boolean;
+  readonly isScan: boolean;
   readonly largestBytes: number;
 }
 
-/** Undefined for hashed keys. */
+/** Measures how the traffic falls on key ranges; undefined for hashed keys. */
 export function surveyRanges(cluster: ClusterSpec, plan: TrafficPlan): RangeSurvey | undefined {
   if (cluster.keyLayout !== 'ordered') return undefined;
   const partitions = cutKeySpace(cluster, plan);
   const layout = orderedLayout(partitions);
   const length = rangeLengthOf(cluster);
   const rangeOf = (key: string) => Math.floor(layout(key, cluster.partitions) / length);
-  const walks = ['get', 'put'].flatMap((op) => plan.loads(surveyStream).map(({ source }) => walk(source, op, rangeOf)));
+  const surveys = ['get', 'put'].flatMap((op) =>
+    plan.loads(surveyStream).map(({ source }) => surveyLoad(source, op, rangeOf)),
+  );
   const busiest = partitions.reduce((most, each) => (each.isDivisible ? Math.max(most, each.requests) : most), 0);
   return {
     divisibleShare: busiest / Math.max(1, sumSimple(partitions.map(({ requests }) => requests))),
-    sweeps: walks.some(({ sweeps }) => sweeps),
-    largestBytes: Math.max(...walks.map(({ largestBytes }) => largestBytes)),
+    isScan: surveys.some(({ isScan }) => isScan),
+    largestBytes: Math.max(...surveys.map(({ largestBytes }) => largestBytes)),
   };
 }
 
-function walk(source: TrafficSource, op: string, rangeOf: (key: string) => number) {
+function surveyLoad(source: TrafficSource, op: string, rangeOf: (key: string) => number) {
   const counts = new Map<number, number>();
   let requests = 0;
   let stays = 0;
@@ -51,5 +56,5 @@ function walk(source: TrafficSource, op: string, rangeOf: (key: string) => numbe
     largestBytes = Math.max(largestBytes, request.sizeBytes);
   }
   const byChance = sumSimple(Array.from(counts.values(), (count) => (count * count) / requests));
-  return { largestBytes, sweeps: requests >= MIN_REQUESTS && stays - byChance > SWEEP_EXCESS * requests };
+  return { largestBytes, isScan: requests >= MIN_REQUESTS && stays - byChance > MIN_SCAN_EXCESS * requests };
 }

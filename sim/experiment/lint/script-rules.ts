@@ -8,8 +8,8 @@ import { warning } from '../warning.ts';
 import type { Rule } from './lint.ts';
 
 /**
- * Faults whose beginning, or whole duration, is cut from the figures. A fault from the start to the end is a condition
- * of the scenario and no mistake.
+ * Warns of faults that begin during the warm-up, which the figures exclude. A fault that lasts from time 0 into the
+ * measured time is a condition of the scenario and no mistake.
  */
 export const faultInWarmup: Rule = ({ faults, warmup }) =>
   faultSpecs(faults).flatMap(({ kind, atMs, durationMs = Number.POSITIVE_INFINITY }, position) => {
@@ -25,7 +25,7 @@ export const subSecondDuration: Rule = ({ duration }, _variants, written) => {
   return [warning('duration', 'sub-second-duration', { durationMs: duration })];
 };
 
-/** Standby nodes that are never started. */
+/** Warns of standby nodes that are never started. */
 export const unusedStandby: Rule = ({ cluster, faults }) =>
   (
     [
@@ -38,7 +38,7 @@ export const unusedStandby: Rule = ({ cluster, faults }) =>
       : [warning(`cluster.${role}.standby`, 'unused-standby', { fault: kind })],
   );
 
-/** `add-nodes` for a node that runs from the start. It is no mistake if an earlier fault may have stopped the node. */
+/** Warns if `add-nodes` names a node that runs from the start, unless an earlier fault may have stopped that node. */
 export const addedNodeRuns: Rule = ({ faults }, variants) => {
   const specs = faultSpecs(faults);
   const count = Math.min(...variants.map(({ scenario }) => scenario.cluster.data.count));
@@ -54,29 +54,30 @@ export const addedNodeRuns: Rule = ({ faults }, variants) => {
   });
 };
 
-/** False only if the fault surely spares the node: it names other data nodes. */
+/** Whether a fault may stop the node. False only if the fault explicitly names other data nodes. */
 function mayStop({ target }: FaultSpec, node: unknown): boolean {
   return [target].flat().some((name) => name === node || !/^data-\d+$/.test(String(name)));
 }
 
 /**
- * With fewer replicas a node, a placement by hashing gives the fullest node about twice its share, and may leave some
+ * With fewer replicas per node, a hashing placement gives the fullest node about twice its share, and may leave nodes
  * empty.
  */
 const FEW_REPLICAS = 10;
 /**
- * A scenario may state few partitions on purpose. With fewer than this, it was probably written for a smaller cluster.
+ * The lower threshold for a scenario that sets `partitions` itself. With fewer replicas per node, it was probably
+ * written for a smaller cluster.
  */
 const FEW_CHOSEN_REPLICAS = 3;
-/** The warning suggests at least so many. */
+/** The warning suggests enough partitions for this many replicas per node. */
 const ENOUGH_REPLICAS = 24;
 
-/** The number of partitions does not grow with the cluster. */
+/** Warns if there are too few partitions for the number of nodes, since the default does not grow with the cluster. */
 export const fewPartitions: Rule = (_scenario, variants, written) => {
   const isChosen = z.object({ cluster: z.object({ partitions: z.number() }) }).safeParse(written).success;
   const [sparse] = variants
     .filter(({ settings }) => !('cluster.partitions' in settings))
-    // Nodes that all hold every partition are even.
+    // If every node holds every partition, the data is even whatever the number of partitions.
     .filter(({ scenario: { cluster } }) => cluster.replication < cluster.data.count + cluster.data.standby)
     .map(({ scenario: { cluster } }) => ({
       ...cluster,
@@ -90,7 +91,7 @@ export const fewPartitions: Rule = (_scenario, variants, written) => {
   return [warning('cluster.partitions', 'few-partitions', { nodes, partitions, replicas, enough })];
 };
 
-/** Variants that run the same trials. */
+/** Warns of variants that would run identical trials. */
 export const equalVariants: Rule = (_scenario, variants) => {
   const first = new Map<string, string>();
   return variants.flatMap(({ name, scenario, defect }) => {

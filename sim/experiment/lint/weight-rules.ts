@@ -10,9 +10,12 @@ import type { Rule } from './lint.ts';
 
 const REQUESTS = 200;
 /** Concurrent requests, so that load-aware balancers see some load. */
-const OPEN = 5;
+const IN_FLIGHT = 5;
 
-/** Slow start only lowers a returning node's weight, so it has no effect on balancers that ignore weight. */
+/**
+ * Warns if slow start is combined with a balancer that ignores weights. Slow start only lowers a returning node's
+ * weight.
+ */
 export const slowStartWithoutWeight: Rule = (_scenario, variants) =>
   variants.flatMap(({ name, scenario: { cluster } }) => {
     const { balancer, settings } = cluster;
@@ -26,15 +29,15 @@ export const slowStartWithoutWeight: Rule = (_scenario, variants) =>
 function ignoresWeight(balancer: ClusterSpec['balancer']): boolean {
   if (typeof balancer.name !== 'string') installAmbient();
   try {
-    return withFreshPrograms({ balancer }, () => picks(balancer, 1) === picks(balancer, 0.1));
+    return withFreshPrograms({ balancer }, () => pickSequence(balancer, 1) === pickSequence(balancer, 0.1));
   } catch {
-    // The run reports a failing balancer, with its stack.
+    // If the balancer throws, the trial itself reports that, with the stack trace.
     return false;
   }
 }
 
-/** A sequence of picks among three nodes, the last of which has this weight. */
-function picks({ name, options }: ClusterSpec['balancer'], weight: number): string {
+/** Runs a balancer on three nodes, the last of which has this weight, and returns the sequence of its picks. */
+function pickSequence({ name, options }: ClusterSpec['balancer'], weight: number): string {
   const kernel = new Kernel('lint');
   let nowMs = 0;
   const balancer = createBalancer(name, options, { random: kernel.stream('balancer'), nowMs: () => nowMs });
@@ -53,16 +56,16 @@ function picks({ name, options }: ClusterSpec['balancer'], weight: number): stri
     const backend = balancer.pick([...backends], { key, keyHash: hashKey(key) }, nowMs);
     picked += backend.index;
     open.push(backend);
-    count(backends, backend, 1);
-    const ended = open.length > OPEN ? open.shift() : undefined;
+    addInFlight(backends, backend, 1);
+    const ended = open.length > IN_FLIGHT ? open.shift() : undefined;
     if (ended === undefined) continue;
-    count(backends, ended, -1);
-    balancer.onDone(ended, 'ok', OPEN, nowMs - OPEN);
+    addInFlight(backends, ended, -1);
+    balancer.onDone(ended, 'ok', IN_FLIGHT, nowMs - IN_FLIGHT);
   }
   return picked;
 }
 
-function count(backends: { inFlight: number }[], { index }: Backend, change: number): void {
+function addInFlight(backends: { inFlight: number }[], { index }: Backend, change: number): void {
   const backend = backends[index];
   if (backend !== undefined) backend.inFlight += change;
 }

@@ -6,8 +6,8 @@ import type { Moment } from './moment.ts';
 import { playWindow } from './window.ts';
 
 /**
- * The figures of requests while nothing moves: at the start or at the end. Faults, the rebalancer and the limits of
- * transfers have no part in them, so variants that differ only in those share one window.
+ * The request figures while no data moves, at the start or the end of a long run. Faults, rebalancer and transfer
+ * limits do not affect them, so variants that differ only in those settings share one window.
  */
 export function calmFigures(
   trial: Trial,
@@ -22,7 +22,7 @@ export function calmFigures(
   const scenario = { ...variant.scenario, cluster: calm };
   const play = () =>
     playWindow({ ...trial, variant: { ...variant, scenario } }, plan, moment, { onProgress }).record.figures;
-  // Custom code must run in each trial that is to show its faults.
+  // Windows with custom code are not shared, so that a failure of that code shows in every trial.
   if (calmWindows === undefined || customParts(scenario).length > 0) return play();
   const key = JSON.stringify([seed, moment, { ...scenario, faults: [], cluster: { ...calm, rebalancer: null } }]);
   const figures = calmWindows.get(key) ?? play();

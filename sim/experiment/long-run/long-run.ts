@@ -25,7 +25,7 @@ import { Hardware } from './model/hardware.ts';
 import { MemoryMetadata } from './model/memory-metadata.ts';
 import { ModelCluster } from './model/model-cluster.ts';
 import { RoundSchedule } from './model/round-schedule.ts';
-import { type Cue, Script } from './model/script.ts';
+import { type FaultEffect, Script } from './model/script.ts';
 import { Bounds } from './observers/bounds.ts';
 import { BusiestMoment } from './observers/busiest-moment.ts';
 import { History } from './observers/history.ts';
@@ -35,12 +35,15 @@ import { Redundancy } from './observers/redundancy.ts';
 import { blockBytesOf, diskRateOf } from './start/settings.ts';
 import type { Start } from './start/start.ts';
 
-/** A plan is kept for the time of one transfer for each so many replicas, since its cost grows with them. */
+/** Planning costs more with more replicas, so a plan is reused for one transfer's duration per this many replicas. */
 const REPLICAS_PER_PLAN_LIFE = 1_536;
-/** Transfers end in batches of this share of their length at the most, which so many replicas reach. */
+/**
+ * Transfers that end close together are batched. The batch interval grows with the number of replicas, up to this share
+ * of a transfer's duration at `FULL_BATCH_REPLICAS`.
+ */
 const MAX_BATCH_SHARE = 0.25;
 const FULL_BATCH_REPLICAS = 30_000;
-/** A rebalancer that moves each replica of a partition more often than this for each fault goes in circles. */
+/** A rebalancer counts as oscillating once it has moved a partition's replicas this many times each, per fault. */
 const MAX_MOVES_PER_FAULT = 4;
 const MAX_DECISIONS = 200;
 const MAX_REJECTED = 12;
@@ -52,12 +55,12 @@ export interface LongRunInput {
   readonly seed: number;
   readonly start: Start;
   readonly plan: TrafficPlan;
-  /** A further limit for each transfer. */
+  /** An extra limit on the rate of each transfer. */
   readonly paceBytesPerS?: number;
   readonly hottest?: Trial['hottest'];
 }
 
-/** Plays a scenario's faults against the real metadata leader and modelled data nodes, until nothing moves any more. */
+/** Plays a scenario's faults against the real metadata leader and modelled data nodes, until no data moves any more. */
 export class LongRun {
   readonly start: Start;
   readonly kernel: Kernel;
@@ -75,15 +78,15 @@ export class LongRun {
   readonly moves: Moves;
   readonly hottest: HottestNodes;
   readonly firstMap: ClusterMap;
-  /** When data moved or was missing. */
+  /** The periods in which data was moving or redundancy was reduced. */
   readonly disturbed = new Spans();
   isEndless = false;
-  /** Whether metadata has ever left a node unreplaced that was due. */
+  /** Whether metadata has ever held back the replacement of a node that was due for it. */
   hasHeldBack = false;
   readonly #windowMs: number;
   #notedMap: ClusterMap | undefined;
   readonly #rounds: RoundSchedule;
-  /** By partition. */
+  /** How often a replica of each partition has been copied. */
   readonly #timesCopied: Uint32Array;
   readonly #maxTimesCopied: number;
 
@@ -142,7 +145,10 @@ export class LongRun {
       MAX_MOVES_PER_FAULT * settings.replication * (faults.filter((fault) => !isQuestion(fault)).length + 1);
   }
 
-  /** The time from 0 in which clients count: until the last change, and for a window after the last fault at least. */
+  /**
+   * The period over which availability is measured: from time 0 until the last change, and at least one window's length
+   * past the last fault.
+   */
   get servedMs(): number {
     return Math.max(this.history.lastChangeMs, this.history.lastFaultMs + this.#windowMs);
   }
@@ -155,7 +161,7 @@ export class LongRun {
     const { kernel, copies, metadata, membership } = this;
     membership.setMap(metadata.state.map);
     membership.begin();
-    this.#exchange();
+    this.#exchangeWithMetadata();
     onProgress(0, this);
     const isOver = () => this.script.isOver && copies.open.size === 0 && this.#rounds.hasRested(kernel.nowMs);
     while (!isOver() && !this.isEndless && kernel.nowMs <= untilMs) {
@@ -171,17 +177,17 @@ export class LongRun {
     return this;
   }
 
-  /** Lets time pass until the next round, fault, or start or end of a transfer. */
+  /** Advances time to the next planning round, fault, or start or end of a transfer. */
   #advance(): void {
     const { kernel, copies, cluster } = this;
     const fromMs = kernel.nowMs;
-    const cues = this.script.runUntil(Math.min(this.#rounds.nextMs, copies.plan(fromMs)));
+    const effects = this.script.runUntil(Math.min(this.#rounds.nextMs, copies.plan(fromMs)));
     const { nowMs } = kernel;
     this.busiest.consider(fromMs, copies.running, this.redundancy.underReplicated.partitions.size);
-    this.bounds.ran(copies.running, nowMs - fromMs);
+    this.bounds.charge(copies.running, nowMs - fromMs);
     if (copies.running.length + this.redundancy.underReplicated.partitions.size > 0) this.disturbed.add(fromMs, nowMs);
     const ended = copies.advance(fromMs, nowMs);
-    if (ended.length + cues.length === 0) return;
+    if (ended.length + effects.length === 0) return;
     cluster.keepLeases();
     for (const copy of ended) {
       const { partition } = copy.order;
@@ -191,9 +197,9 @@ export class LongRun {
       kernel.mix(nowMs + partition);
       cluster.onCopied(copy);
     }
-    if (cues.length > 0) this.history.onFault(nowMs, cluster.nodes.values());
-    for (const cue of cues) this.#follow(cue);
-    this.#exchange();
+    if (effects.length > 0) this.history.onFault(nowMs, cluster.nodes.values());
+    for (const effect of effects) this.#applyEffect(effect);
+    this.#exchangeWithMetadata();
     this.#rounds.wake(nowMs);
   }
 
@@ -205,14 +211,14 @@ export class LongRun {
     this.cluster.keepLeases();
     metadata.round();
     this.hasHeldBack ||= metadata.leader.blockers.size > 0;
-    this.#exchange();
+    this.#exchangeWithMetadata();
     const isAtRest = !metadata.planner.isRebalancing && transfers.repairs + transfers.moves === 0;
     this.moves.timeline.setAtRest(isAtRest, this.kernel.nowMs);
     const hasChanged = work().some((value, i) => value !== before[i]);
     this.#rounds.afterRound(this.kernel.nowMs, hasChanged, copies.open.size > 0);
   }
 
-  #exchange(): void {
+  #exchangeWithMetadata(): void {
     const { nowMs } = this.kernel;
     this.redundancy.update(this.cluster.report(), nowMs);
     this.#noteMap();
@@ -230,15 +236,15 @@ export class LongRun {
     this.#notedMap = map;
   }
 
-  #follow(cue: Cue): void {
-    if ('event' in cue) {
+  #applyEffect(effect: FaultEffect): void {
+    if ('event' in effect) {
       const { nowMs } = this.kernel;
-      // The load is steady, so moves for heat after a rest are due to the node that stops or starts.
+      // The load is steady, so load-driven moves after a period of rest are caused by this node's stop or start.
       if (this.#rounds.hasRested(nowMs)) this.moves.timeline.endRest(nowMs);
-      this.moves.timeline.setRunning(cue.node, cue.event.kind === 'process-started', nowMs);
-      this.cluster.onFault(cue.node, cue.event);
-    } else if (!isReadRequest(cue.request) && !isGroupRequest(cue.request))
-      cue.answer(this.metadata.ask(OPERATOR, cue.request));
+      this.moves.timeline.setRunning(effect.node, effect.event.kind === 'process-started', nowMs);
+      this.cluster.onFault(effect.node, effect.event);
+    } else if (!isReadRequest(effect.request) && !isGroupRequest(effect.request))
+      effect.answer(this.metadata.ask(OPERATOR, effect.request));
   }
 
   #nodesIn(role: string): readonly NodeId[] {
@@ -256,7 +262,7 @@ export class LongRun {
 
   #onEvent(traced: TraceEvent): void {
     const event = traced as StoreEvent;
-    // A full cluster begins with a finding on each of its disks.
+    // Skips the capacity decisions at time 0, of which a full cluster would have one for each disk.
     if (event.kind !== 'decision' || (this.kernel.nowMs === 0 && event.by === 'capacity')) return;
     this.refusals.onDecision(event, this.kernel.nowMs);
     const { by, subject, chose, why, rejected } = event;

@@ -11,7 +11,7 @@ import type { Kernel } from '../../simulator/kernel/kernel.ts';
 import { guardNotices } from '../../topology/rules.ts';
 import { SYSTEMS } from '../../topology/systems.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
-import { type Tap, tapped } from '../cluster/tap.ts';
+import { type Tap, tappedCluster } from '../cluster/tap.ts';
 import type { Act, TrialWatcher } from '../observation/watcher.ts';
 import { withCacheSizes } from '../read-cache/cache-sizes.ts';
 import type { Trial } from '../trial-input.ts';
@@ -19,33 +19,39 @@ import { calmFigures } from './calm-window.ts';
 import { LongRun, type LongRunInput } from './long-run.ts';
 import type { Moment } from './moment.ts';
 import { availabilityOf } from './results/availability.ts';
-import { namer } from './results/events.ts';
+import { nodeRenamer } from './results/events.ts';
 import { longRunValues } from './results/figures.ts';
-import { changedForGood, isSameMoment } from './results/final-moment.ts';
+import { finalMomentIfChanged, isSameMoment } from './results/final-moment.ts';
 import { workLeftOf } from './results/leftover.ts';
 import { summaryOf } from './results/summary.ts';
 import { withoutStaging } from './results/window-record.ts';
 import { startOf } from './start/start.ts';
 import { playWindow, type Window } from './window.ts';
 
-/** A window that copies this share of what the flows expect was not slowed to speak of. */
+/** A window that copies at least this share of the flow model's rate counts as not throttled. */
 const MIN_UNTHROTTLED_SHARE = 0.9;
 
 const WINDOWS = 3;
 
 export interface LongRunWatcher extends TrialWatcher {
-  /** At the start of a long run, and after each of its steps. */
+  /** Called at the start of a long run, and after each of its steps. */
   onLongStep?(run: LongRun): void;
 }
 
 export function longRunInput({ variant, seed, hottest }: Trial, plan: TrafficPlan, tap?: Tap): LongRunInput {
   const scenario = withCacheSizes(variant.scenario, plan);
-  return { scenario, seed, plan, hottest, start: startOf(tapped(scenario.cluster, seed, tap), seed, scenario.listing) };
+  return {
+    scenario,
+    seed,
+    plan,
+    hottest,
+    start: startOf(tappedCluster(scenario.cluster, seed, tap), seed, scenario.listing),
+  };
 }
 
 /**
- * A trial on the cluster's real bytes. Its record is that of the window in which most is moving, with the long run's
- * figures of moves and redundancy, its decisions, and the section `longRun`.
+ * Plays a trial on the cluster's real bytes. The record is that of the window in which most data is moving, with the
+ * long run's figures of moves and redundancy, its decisions, and the section `longRun`.
  */
 export function playLongTrial(trial: Trial, plan: TrafficPlan, watcher: LongRunWatcher = {}): RunRecord {
   const moving = (share: number, run: LongRun) => {
@@ -67,7 +73,7 @@ export function playLongTrial(trial: Trial, plan: TrafficPlan, watcher: LongRunW
     onKernel: acting('window'),
     onProgress: measuring(0),
   });
-  const pace = moment && paceIn(during, moment, settings.transfers.leastBytesPerSecond);
+  const pace = moment && throttledRateIn(during, moment, settings.transfers.leastBytesPerSecond);
   const run =
     pace === undefined
       ? unthrottled
@@ -80,7 +86,7 @@ export function playLongTrial(trial: Trial, plan: TrafficPlan, watcher: LongRunW
   const figuresAt = (calm: Moment, window: number) =>
     isSameMoment(calm, moment ?? atStart) ? during.record.figures : calmFigures(trial, plan, calm, measuring(window));
   const before = figuresAt(atStart, 1);
-  const atEnd = changedForGood(run, atStart);
+  const atEnd = finalMomentIfChanged(run, atStart);
   const after = atEnd === undefined ? before : figuresAt(atEnd, 2);
 
   const longRun: LongRunRecord = { ...summaryOf(run, input), windowAtMs: roundTime(unthrottled.busiest.atMs) };
@@ -88,12 +94,13 @@ export function playLongTrial(trial: Trial, plan: TrafficPlan, watcher: LongRunW
   const p99Ms = before['getP99Ms']?.value ?? null;
   if (pace !== undefined) {
     longRun.throttled = { bytesPerSecond: pace, unthrottledEndMs: roundTime(unthrottled.history.lastChangeMs) };
-    // While p99 is over the limit only repairs begin, and here it is over the limit without any transfer.
+    // Moves other than repairs start only while get p99 is under its limit. If p99 is over the limit even without any
+    // transfer, they never start.
     const hasMoves = moment?.transfers.some(({ from }) => from !== undefined && !moment.down.includes(from));
     if (hasMoves && (p99Ms ?? 0) > settings.transfers.clientP99LimitMs) longRun.obstacle ??= { kind: 'latency' };
   }
   const record = withoutStaging(during.record, moment ?? atStart, replicaBytes);
-  // The name of a stream is part of the kernel's fingerprint.
+  // Mixes the window's fingerprint into the long run's: a stream's name is part of the kernel's fingerprint.
   run.kernel.stream(record.fingerprint);
   const availability = availabilityOf(run, {
     before,
@@ -132,14 +139,20 @@ function readingIn(window: RunRecord['figures'], name: string): Reading {
   return exactOrAbsent(window[name]?.value, window[name]?.why ?? 'nothing was measured');
 }
 
-/** Names Ceph's rule where it has kept an outage of a log from being repaired. */
+/**
+ * A notice about Ceph's rule against repairing large failure domains, if it kept a logged outage from being repaired.
+ */
 function guardNoticesOf({ hasHeldBack, start }: LongRun, { variant }: Trial) {
   const isCeph = variant.scenario.listing?.system === SYSTEMS.ceph.name && !start.settings.zoneGuard.wholeRack;
   return isCeph && hasHeldBack ? guardNotices(SYSTEMS.ceph, 'nobody', 'decisive') : [];
 }
 
-/** The mean rate of a transfer in a window, if the latency limit has lowered it. */
-function paceIn({ throttledBytesPerS }: Window, { transfers }: Moment, leastBytesPerS: number): number | undefined {
+/** The mean rate of one transfer in a window, if the latency limit throttled transfers; otherwise undefined. */
+function throttledRateIn(
+  { throttledBytesPerS }: Window,
+  { transfers }: Moment,
+  leastBytesPerS: number,
+): number | undefined {
   const expected = sum(transfers.map(({ bytesPerS }) => bytesPerS));
   if (throttledBytesPerS === undefined || throttledBytesPerS >= MIN_UNTHROTTLED_SHARE * expected) return undefined;
   return roundValue(Math.max(leastBytesPerS, throttledBytesPerS / transfers.length));
@@ -154,7 +167,7 @@ function withValues(figures: RunRecord['figures'], values: Record<string, Readin
 }
 
 function decisionsOf({ decisions: { entries, omitted }, start }: LongRun): RunRecord['decisions'] {
-  const named = namer(start.disks);
+  const named = nodeRenamer(start.disks);
   return {
     entries: entries.map(({ atMs, by, subject, chose, why, rejected }) => ({
       atMs,

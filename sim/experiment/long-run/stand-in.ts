@@ -3,11 +3,14 @@ import type { RunRecord } from '../../record/schema.ts';
 import { asksAboutMoves, importedBytes, unplayablePart } from '../real-size.ts';
 import type { TrialScenario } from '../scenario.ts';
 
-/** Marks an ordinary trial whose moves could be taken for those of the imported cluster's data. */
+/**
+ * Marks an ordinary trial on an imported cluster as a stand-in: it moves only the traffic's few objects, and a reader
+ * could mistake its figures for those of the cluster's real data.
+ */
 export function withStandIn(record: RunRecord, scenario: TrialScenario): RunRecord {
   const realBytes = Math.round(importedBytes(scenario.cluster));
   const isAside = !asksAboutMoves(scenario);
-  // A lower bound may leave out all that moved, so the ledger counts too.
+  // The figure `bytesMoved` may be a lower bound of 0, so the ledger is checked too.
   const hasMoved = Boolean(record.figures['bytesMoved']?.value) || record.ledger.flows.length > 0;
   if (realBytes === 0 || (isAside && !hasMoved)) return record;
   const disks = record.nodes.filter(({ role }) => role === 'data');

@@ -12,7 +12,7 @@ import type { StoreEvent } from '../../store/events.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
 import type { StoredObject } from '../../traffic/request.ts';
 import { Cluster } from '../cluster/cluster.ts';
-import { type Tap, tapped } from '../cluster/tap.ts';
+import { type Tap, tappedCluster } from '../cluster/tap.ts';
 import { faultRegistry } from '../faults/operations.ts';
 import { Observation } from '../observation/observation.ts';
 import { withCacheSizes } from '../read-cache/cache-sizes.ts';
@@ -30,20 +30,25 @@ import { blockBytesOf, metadataOf } from './start/settings.ts';
 const MAX_SETUP_MS = 3_600_000;
 const MAX_LINGER_MS = 15_000;
 const NEVER_MS = 1e12;
-/** A transfer may run this much faster than expected, and still have blocks to copy until the end. */
-const BALLAST_RESERVE = 1.25;
-/** The latency limit gets this share of a window to find its rate. The warm-up must not change how long moves take. */
-const ADAPTING_SHARE = 0.2;
-/** The other checks judge moves and redundancy, which a window stages. */
+/**
+ * Moving partitions get this many times the blocks that their transfer is expected to copy, so that none ends early.
+ */
+const FILLER_RESERVE = 1.25;
+/**
+ * The share of a window in which the latency limit may settle on a rate. It is independent of the scenario's warm-up,
+ * which must not change how long moves take.
+ */
+const SETTLING_SHARE = 0.2;
+/** The checks that a window keeps. The others judge moves and redundancy, which are artificial in a window. */
 const CLIENT_CHECKS = ['I2', 'I2-linearizable', 'I3', 'I6', 'I11', 'I15', 'I16'];
 
-/** The recorder takes every node for running until it hears otherwise. */
+/** Tells the recorder of a node that was down before time 0, since it assumes that all nodes are running. */
 const ALREADY_DOWN: WorldEvent = { kind: 'process-ended', incarnation: 1, mode: 'machine', cause: 'crash', reason: '' };
 
 export interface Window {
-  /** Its figures of requests are those of the moment. Its figures of moves and redundancy mean nothing. */
+  /** The window's record. Its request figures are valid; its figures of moves and redundancy are not. */
   readonly record: RunRecord;
-  /** What all transfers together copied once the latency limit had slowed them; undefined if it did not. */
+  /** The total rate of all transfers after the latency limit had throttled them; undefined if it did not. */
   readonly throttledBytesPerS: number | undefined;
 }
 
@@ -54,8 +59,8 @@ interface WindowWatcher {
 }
 
 /**
- * Plays the traffic against the full store, as it is at one moment. The store holds only the traffic's objects, and as
- * many blocks as the moment's transfers can copy meanwhile.
+ * Plays the traffic against the real store, set up as the cluster was at one moment of a long run. The store holds only
+ * the traffic's objects, and as many blocks as the moment's transfers can copy meanwhile.
  */
 export function playWindow(
   { variant, ...trial }: Trial,
@@ -64,7 +69,7 @@ export function playWindow(
   { tap, onKernel, onProgress }: WindowWatcher = {},
 ): Window {
   const { duration, warmup } = playedSpan(variant.scenario);
-  const spec = frozen(withCacheSizes(variant.scenario, plan).cluster, moment);
+  const spec = clusterAtMoment(withCacheSizes(variant.scenario, plan).cluster, moment);
   const scenario = { ...variant.scenario, duration, warmup, faults: [], cluster: spec };
   const kernel = new Kernel(String(trial.seed));
   const seen = { fromMs: Infinity, copiedBytes: 0, isThrottled: false };
@@ -75,8 +80,8 @@ export function playWindow(
     if (event.kind === 'copied' && kernel.nowMs >= seen.fromMs) seen.copiedBytes += event.sizeBytes;
     seen.isThrottled ||= event.kind === 'decision' && event.by === 'throttle';
   };
-  // The window's placement and rebalancer are not the variant's.
-  const { balancer } = tapped({ ...spec, layout: 'fixed' }, trial.seed, tap);
+  // Only the balancer is tapped, because the window replaces the variant's placement and rebalancer.
+  const { balancer } = tappedCluster({ ...spec, layout: 'fixed' }, trial.seed, tap);
   const cluster = new Cluster(kernel, { ...scenario, cluster: { ...spec, balancer } }, onEvent, partitionOf, tap);
   const observation = new Observation({ ...trial, variant: { ...variant, scenario } }, kernel, cluster, plan);
   const runUntil = (isDone: () => boolean) => {
@@ -88,8 +93,8 @@ export function playWindow(
   runUntil(() => cluster.ready);
   fill(cluster, { ...scenario, fill: scenario.fill ?? 'fastest' }, plan, runUntil, preload);
   const leadMs = 2 * metadataOf(spec).heartbeatMs;
-  fillInBulk(cluster, ballast(spec, moment, leadMs + duration), runUntil, preload);
-  stage(cluster, spec, moment, runUntil);
+  fillInBulk(cluster, fillerObjects(spec, moment, leadMs + duration), runUntil, preload);
+  recreateMoment(cluster, spec, moment, runUntil);
 
   const originMs = Math.ceil((kernel.nowMs + leadMs) / observation.everyMs) * observation.everyMs;
   kernel.run(originMs);
@@ -101,7 +106,7 @@ export function playWindow(
   );
   observation.begin(originMs, faults);
   for (const id of moment.down) if (cluster.world.has(id)) observation.onEvent(id, ALREADY_DOWN);
-  seen.fromMs = originMs + ADAPTING_SHARE * duration;
+  seen.fromMs = originMs + SETTLING_SHARE * duration;
   const loads = observation.keys.watched(plan.loads((purpose) => kernel.stream(purpose)));
   const driver = new TrafficDriver(
     kernel,
@@ -116,7 +121,7 @@ export function playWindow(
     onProgress?.(percent / 100);
   }
   observation.end();
-  const copiedBytesPerS = (1_000 * seen.copiedBytes) / ((1 - ADAPTING_SHARE) * duration);
+  const copiedBytesPerS = (1_000 * seen.copiedBytes) / ((1 - SETTLING_SHARE) * duration);
   kernel.runUntil(() => driver.answered >= driver.sent, kernel.nowMs + MAX_LINGER_MS);
   observation.close();
   const { sent, answered, openWrites, openByLoad } = driver;
@@ -133,7 +138,7 @@ export function playWindow(
 }
 
 /** The cluster with the moment's owners, empty disks, and a planner that starts nothing by itself. */
-function frozen(cluster: ClusterSpec, { owners, down, transfers }: Moment): ClusterSpec {
+function clusterAtMoment(cluster: ClusterSpec, { owners, down, transfers }: Moment): ClusterSpec {
   const { data, settings } = cluster;
   const owning = new Set(owners.flat());
   const isAbsent = (id: string) => down.includes(id) && !owning.has(id);
@@ -156,14 +161,22 @@ function frozen(cluster: ClusterSpec, { owners, down, transfers }: Moment): Clus
   return {
     ...cluster,
     data: { ...empty(data), count, standby: 0, overrides: mapValues(data.overrides, empty) },
-    placement: given({ replicas: (partition: number) => ({ nodes: owners[partition] ?? [] }) }),
-    rebalancer: given<Rebalancer>({ plan: () => [], restsAtTarget: true }),
+    placement: fixedAlgorithm({ replicas: (partition: number) => ({ nodes: owners[partition] ?? [] }) }),
+    rebalancer: fixedAlgorithm<Rebalancer>({ plan: () => [], restsAtTarget: true }),
     settings: { ...settings, metadata },
   };
 }
 
-/** Stops the nodes that are down, waits until metadata knows, and starts the transfers. */
-function stage(cluster: Cluster, spec: ClusterSpec, moment: Moment, runUntil: (isDone: () => boolean) => void): void {
+/**
+ * Recreates a moment in the real store: stops the nodes that are down, waits until metadata knows, and starts the
+ * transfers.
+ */
+function recreateMoment(
+  cluster: Cluster,
+  spec: ClusterSpec,
+  moment: Moment,
+  runUntil: (isDone: () => boolean) => void,
+): void {
   const { world, metadataViews } = cluster;
   const refilled = new Set(moment.transfers.filter(({ from }) => from === undefined).map(({ to }) => to));
   const stopped = [...moment.down.filter((id) => world.has(id)), ...refilled];
@@ -175,7 +188,7 @@ function stage(cluster: Cluster, spec: ClusterSpec, moment: Moment, runUntil: (i
     world.wipeDisk(id);
     world.restart(id);
   }
-  // No rule of balance applies to these causes.
+  // The moves are labelled as repair or leave, because metadata applies no balance rules to those causes.
   const moves = moment.transfers.flatMap(({ partition, from, to }): PlannedMove[] => {
     if (from === undefined) return [];
     return [
@@ -184,17 +197,17 @@ function stage(cluster: Cluster, spec: ClusterSpec, moment: Moment, runUntil: (i
   });
   const plan: Rebalancer['plan'] = ({ partitions }) =>
     moves.filter(({ partition, from }) => partitions[partition]?.replicas.includes(from));
-  const rebalancer = { ...given({ plan }), options: { moves: moves.length } };
+  const rebalancer = { ...fixedAlgorithm({ plan }), options: { moves: moves.length } };
   if (moves.length > 0) for (const view of metadataViews.values()) view.reconfigure({ ...settings, rebalancer });
 }
 
-/** Objects of one block each, in the partitions that move. */
-function* ballast(cluster: ClusterSpec, { transfers }: Moment, forMs: number): Generator<StoredObject> {
+/** Filler objects of one block each for the partitions that move, so that their transfers have data to copy. */
+function* fillerObjects(cluster: ClusterSpec, { transfers }: Moment, forMs: number): Generator<StoredObject> {
   const sizeBytes = blockBytesOf(cluster);
   const shardBytes = sizeBytes / metadataOf(cluster).dataShards;
   const wanted = new Uint32Array(cluster.partitions);
   for (const { partition, bytesPerS } of transfers)
-    wanted[partition] = Math.ceil((BALLAST_RESERVE * bytesPerS * forMs) / 1_000 / shardBytes);
+    wanted[partition] = Math.ceil((FILLER_RESERVE * bytesPerS * forMs) / 1_000 / shardBytes);
   for (let i = 0, left = wanted.reduce((a, b) => a + b, 0); left > 0; i++) {
     const key = `~${i}`;
     const partition = partitionOf(blockName(key, 0), cluster.partitions);
@@ -206,7 +219,7 @@ function* ballast(cluster: ClusterSpec, { transfers }: Moment, forMs: number): G
   }
 }
 
-function given<Instance>(instance: Instance) {
+function fixedAlgorithm<Instance>(instance: Instance) {
   const about = { name: 'moment', summary: 'One moment of a long run.', source: '-', complexity: '-', weakness: '-' };
   return { name: { ...about, options: z.unknown(), create: () => instance }, options: {} };
 }

@@ -1,4 +1,4 @@
-/** What a trial does between its stages, in order. */
+/** The activities that a trial reports as its progress, in order. */
 export const TRIAL_ACTIVITIES = [
   'starting',
   'filling the store',

@@ -2,7 +2,7 @@ import { metadataSettings } from '../cluster/settings.ts';
 import type { TrialScenario } from '../scenario.ts';
 
 /** Faults that remove a node permanently if they have no duration. */
-const lasting: ReadonlySet<string> = new Set([
+const PERMANENT_FAULTS: ReadonlySet<string> = new Set([
   'crash',
   'pause',
   'isolate',
@@ -16,7 +16,7 @@ const lasting: ReadonlySet<string> = new Set([
  * for a node that never returns, including the safe mode of a new leader.
  */
 export function convergenceMs({ convergeWithin, faults, cluster }: TrialScenario): number {
-  if (!faults.some(({ kind, duration }) => duration === undefined && lasting.has(kind))) return convergeWithin;
+  if (!faults.some(({ kind, duration }) => duration === undefined && PERMANENT_FAULTS.has(kind))) return convergeWithin;
   const settings = metadataSettings(cluster);
   if (settings === undefined) return convergeWithin;
   const { safeMode, downAfterMs, replaceAfterMs, zoneGuard } = settings;

@@ -15,7 +15,7 @@ export function cutOffNodes(world: World): ReadonlySet<NodeId> {
   const clients = withRole('client');
   const reached = withRole('gateway').filter((gateway) => reaches(gateway, clients));
   const running = reached.filter(({ state }) => state === 'up');
-  // A node stays cut off while the gateways are out.
+  // If all gateways are down, reach is judged from the stopped gateways, so that a cut-off node stays cut off.
   const gateways = [running, reached].find(({ length }) => length > 0) ?? [...withRole('gateway'), ...clients];
   return new Set(withRole('data').flatMap((node) => (reaches(node, gateways) ? [] : node.id)));
 }

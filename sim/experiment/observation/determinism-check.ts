@@ -19,13 +19,12 @@ import { TrafficDriver } from '../workload/driver.ts';
 import { fill } from '../workload/fill.ts';
 import type { TrialWatcher } from './watcher.ts';
 
-/** Plays a trial, on traffic that was opened before. */
+/** Plays a trial on traffic that is already open. */
 export type PlayTrial = (trial: Trial, plan: TrafficPlan, watcher: TrialWatcher) => RunRecord;
 
 /**
- * I17: the same scenario, variant and seed give the same events, whether they are observed or not. Plays the trial of
- * `record` twice more, the second time up to the end of its traffic and without recorder, checks and gauges, and adds
- * the verdict.
+ * Adds check I17 to a record: the same scenario, variant and seed give the same events, observed or not. The trial is
+ * played twice more, the second time without recorder, checks and gauges, and only to the end of its traffic.
  */
 export function withDeterminism(record: RunRecord, trial: Trial, plan: TrafficPlan, play: PlayTrial): RunRecord {
   const check = {
@@ -59,15 +58,15 @@ export function withDeterminism(record: RunRecord, trial: Trial, plan: TrafficPl
   return { ...record, checks: [...record.checks, result] };
 }
 
-const AROUND = 40;
+const CONTEXT_CHARS = 40;
 
-/** The surroundings of the first place where two texts differ; two empty texts if they are equal. */
+/** Excerpts of two texts around their first difference; two empty strings if the texts are equal. */
 function firstDifference(first: string, second: string): readonly [string, string] {
   if (first === second) return ['', ''];
   let at = 0;
   while (first[at] === second[at]) at++;
-  const from = Math.max(0, at - AROUND);
-  return [first.slice(from, at + AROUND), second.slice(from, at + AROUND)];
+  const from = Math.max(0, at - CONTEXT_CHARS);
+  return [first.slice(from, at + CONTEXT_CHARS), second.slice(from, at + CONTEXT_CHARS)];
 }
 
 /** The fingerprint of a trial at the end of its traffic, played without observers. */
@@ -76,7 +75,7 @@ export function unwatchedFingerprint(trial: Trial, plan: TrafficPlan, originMs: 
   const scenario = withSeededLayout(sized, trial.seed);
   const kernel = new Kernel(String(trial.seed));
   const keyLayout = keyLayoutOf(trial.variant.scenario.cluster, plan);
-  // A fault may strike the leader, whichever node that is.
+  // Roles are tracked even without observers, because a fault may target the current leader.
   const isRunning = (id: string): boolean => cluster.world.node(id).state === 'up';
   const roles = new LiveRoles(keyLayout, isRunning, new HottestNodes(trial.hottest));
   const cluster = new Cluster(kernel, scenario, (node, event) => roles.onEvent(node, event), keyLayout);

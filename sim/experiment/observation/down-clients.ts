@@ -2,8 +2,8 @@ import type { NodeId } from '../../host.ts';
 import type { StoreClient } from '../../store/client/client.ts';
 
 /**
- * A client whose process has ended reports nothing. The traffic still hands it requests, which stay open for ever, so
- * the growth of its open requests is what it loses.
+ * Counts the requests that crashed clients lose. Such a client reports nothing, but the traffic still hands it
+ * requests, which stay open forever, so the growth of its open requests is the loss.
  */
 export class DownClients {
   readonly #down = new Map<NodeId, { readonly client: StoreClient; reported: number }>();
@@ -23,7 +23,7 @@ export class DownClients {
     this.#down.delete(id);
   }
 
-  /** Reports what was lost since the last time. */
+  /** Reports the requests that crashed clients have lost since the previous call. */
   report(): void {
     for (const [id, down] of this.#down) {
       if (down.client.open > down.reported) this.#onLost(id, down.client.open - down.reported);

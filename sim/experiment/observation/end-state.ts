@@ -26,7 +26,7 @@ export function endStateOf(kernel: Kernel, cluster: Cluster): EndState {
   };
 }
 
-/** Whether a node lacks blocks that it should have. True without a leader, since it is unknown then. */
+/** Whether a node lacks blocks that it should have. Without a metadata leader this is unknown and counts as true. */
 export function lacksBlocks(cluster: Cluster, node: NodeId): boolean {
   const view = cluster.leader?.view;
   if (view === undefined) return true;
@@ -38,7 +38,7 @@ export function lacksBlocks(cluster: Cluster, node: NodeId): boolean {
   return false;
 }
 
-/** The network's own counters, and those of the nodes. */
+/** Conservation laws for messages: the network's counters must add up, and must match those of the nodes. */
 function messageBalances(world: World): Balance[] {
   const { sent, delivered, inFlight, dropped } = world.messages();
   const lost = Object.values(dropped).reduce((sum, count) => sum + count, 0);
@@ -69,8 +69,8 @@ interface Inventory extends Omit<NodeStock, 'hasOrders'> {
 }
 
 /**
- * One pass over the blocks of each node that is not down, since there may be millions. Without a leader's view no block
- * is unknown.
+ * Counts the blocks of each node that is not down, in a single pass since there may be millions. Without a leader's
+ * view, no block counts as unknown.
  */
 function takeInventories({ world, dataNodes }: Cluster, view: MetadataView | undefined): Inventory[] {
   const condemned = new Set(view?.condemned());
@@ -91,7 +91,9 @@ function takeInventories({ world, dataNodes }: Cluster, view: MetadataView | und
   });
 }
 
-/** Compares disk usage with the logs, and logs with their blocks. */
+/**
+ * Conservation laws for disks: a disk's usage must match its files, and a log must be at least as large as its blocks.
+ */
 function diskBalances({ world, dataNodes }: Cluster, inventories: readonly Inventory[]): Balance[] {
   return inventories.flatMap(({ node, diskBytes }): Balance[] => {
     const charges = dataNodes.get(node)?.charges();

@@ -8,10 +8,10 @@ import type { TrafficRequest } from '../../traffic/request.ts';
 import { rangeLengthOf } from '../cluster/key-ranges.ts';
 import type { ClusterSpec } from '../scenario.ts';
 
-/** More than are open at once. */
+/** How many recent requests are remembered with their tenant. Must exceed the number of requests in flight. */
 const MAX_REMEMBERED = 50_000;
 
-/** Watches which keys the loads ask for: for the key map of ordered keys, and to tell tenants apart. */
+/** Records which keys the loads request, for the key map of ordered keys and to attribute requests to tenants. */
 export class KeyWatch implements KeyFacts {
   readonly rangeLength: number | undefined;
   readonly #plan: TrafficPlan;
@@ -30,11 +30,11 @@ export class KeyWatch implements KeyFacts {
     if (this.#sample === undefined && this.#tenants === undefined) return loads;
     return loads.map((load) => ({
       ...load,
-      source: { next: (nowMs) => this.#noted(load.source.next(nowMs), load.name) },
+      source: { next: (nowMs) => this.#recordRequest(load.source.next(nowMs), load.name) },
     }));
   }
 
-  /** A key that several loads share counts for the last one that asked. */
+  /** The load that a key belongs to. A key that several loads share belongs to the load that requested it last. */
   tenantOf(key: string, op: Served['op']): string | undefined {
     return this.#tenants?.peek(`${op === 'read' ? 'get' : 'put'} ${key}`);
   }
@@ -46,7 +46,7 @@ export class KeyWatch implements KeyFacts {
     return { keyMap: keyMapOf(this.#sample.sorted(), { startMs: 0, durationMs, gridMs: 1 }) };
   }
 
-  #noted(request: TrafficRequest | undefined, tenant: string): TrafficRequest | undefined {
+  #recordRequest(request: TrafficRequest | undefined, tenant: string): TrafficRequest | undefined {
     if (request === undefined) return undefined;
     this.#sample?.add(request.key, request.op, request.atMs);
     this.#tenants?.set(`${request.op} ${request.key}`, tenant);

@@ -58,7 +58,10 @@ export class LeaderReports {
     return node !== (this.#leader ?? node);
   }
 
-  /** Refills are not in the log, so they end with the leader that ordered them. */
+  /**
+   * Reports the moves and losses that happened between two leaders. Refills are not in the Raft log, so they end with
+   * the leader that ordered them.
+   */
   #catchUp(leader: NodeId, map: ClusterMap, { moves, lost }: Inherited): void {
     for (const [transferId, { move, bytes, blocks }] of this.#open) {
       if (moves.some((other) => other.transferId === transferId)) continue;

@@ -7,19 +7,20 @@ import type { NodeId } from '../../host.ts';
 
 type Stored = Pick<PartitionBytes, 'total' | 'meanBytes' | 'bytes'>;
 
-/** Finished nodes may be this far from their fair share. The HDFS balancer, for one, stops at 10 %. */
+/**
+ * New or reweighted nodes count as balanced within this fraction of their fair share. The HDFS balancer stops at 10 %.
+ */
 const MAX_SHORTFALL = 0.15;
 
 /**
- * Works out the least bytes that the changes of membership of a run had to move: what a leaving node held when it went,
- * and what a node that joins, or gets more weight, must be given for its fair share. A byte that goes from a leaver to
- * a joiner counts once.
+ * Computes the minimum bytes that a run's membership changes had to move: what each leaving node held when it left, and
+ * what each new or heavier node needs for its fair share. A byte that goes from a leaving to a new node counts once.
  */
 export class MembershipBytes {
   readonly #stored: Stored;
-  /** By node and partition: the bytes that had to move when it last went down or was drained. */
+  /** The bytes that had to move when a node last went down or was drained, by node and partition. */
   readonly #heldAtDeparture = new Map<NodeId, Map<number, number>>();
-  /** By partition: the node that its latest move relieves. */
+  /** The source node of each partition's latest move. */
   readonly #relieved = new Map<number, NodeId>();
   #demandedBytes = 0;
   #first: ClusterMap | undefined;
@@ -33,8 +34,8 @@ export class MembershipBytes {
     const before = this.#map;
     this.#map = map;
     if (before === undefined) return;
-    const stayed = new Set(staying(before).map(({ id }) => id));
-    const remaining = staying(map);
+    const stayed = new Set(stayingNodes(before).map(({ id }) => id));
+    const remaining = stayingNodes(map);
     const remain = new Set(remaining.map(({ id }) => id));
     for (const id of stayed) {
       if (remain.has(id)) continue;
@@ -45,29 +46,33 @@ export class MembershipBytes {
       this.#heldAtDeparture.set(id, new Map(held));
       if (this.#first !== undefined) this.#demandedBytes += this.#ownedBytes(ownersIn(before), id);
     }
-    const known = staying(before).filter(({ id }) => remain.has(id));
+    const known = stayingNodes(before).filter(({ id }) => remain.has(id));
     if (this.#first !== undefined && weightsOf(known) !== weightsOf(remaining))
       this.#demandedBytes += this.#gainedBytes(known, remaining, map.replication);
   }
 
-  /** @param isInPlace - Whether the receiver still has a copy from earlier, so that nothing needs to move. */
+  /**
+   * Notes that a move has started.
+   *
+   * @param isInPlace - Whether the receiver still has an earlier copy, so that nothing needs to move.
+   */
   onMove({ partition, from }: { readonly partition: number; readonly from: NodeId }, isInPlace: boolean): void {
     this.#relieved.set(partition, from);
     if (isInPlace) this.#heldAtDeparture.get(from)?.delete(partition);
   }
 
-  /** Membership counts from here. */
+  /** Takes the current map as the start, against which membership changes are measured. */
   begin(): void {
     this.#first = this.#map;
   }
 
-  /** Null if the members and their weights are the same as in the beginning. */
+  /** The minimum bytes to move from the first membership to the last; null if members and weights are unchanged. */
   least(): number | null {
     const first = this.#first;
     const last = this.#map;
     if (first === undefined || last === undefined) return null;
-    const before = members(first);
-    const after = members(last);
+    const before = memberNodes(first);
+    const after = memberNodes(last);
     const ids = new Set(after.map(({ id }) => id));
     const left = before
       .filter(({ id }) => !ids.has(id))
@@ -78,23 +83,26 @@ export class MembershipBytes {
     return least > 0 ? least : null;
   }
 
-  /** Like {@link least}, but summed over the changes in their order, as for a store that cannot foresee later ones. */
+  /**
+   * Like {@link least}, but summed over the membership changes in order, as for a store that cannot foresee later
+   * changes.
+   */
   demanded(): number | null {
     const least = this.least();
     return least === null ? null : Math.max(least, Math.round(this.#demandedBytes));
   }
 
   /**
-   * Whether the nodes that joined or changed their weight have clearly not reached their fair share. Neither one
-   * replica each counts, nor what they would also miss at the placement's `targets`.
+   * Whether new or reweighted nodes have clearly not reached their fair share. A shortfall of one replica per node is
+   * tolerated, and so is any shortfall that the placement's `targets` have too.
    */
   isShortOfShare(targets: readonly (readonly NodeId[])[]): boolean {
     const first = this.#first;
     const last = this.#map;
     if (first === undefined || last === undefined) return false;
-    const weights = new Map(members(first).map(({ id, weight }) => [id, weight]));
-    const changed = members(last).filter(({ id, weight }) => weights.get(id) !== weight);
-    const shares = fairShares(members(last), last.replication);
+    const weights = new Map(memberNodes(first).map(({ id, weight }) => [id, weight]));
+    const changed = memberNodes(last).filter(({ id, weight }) => weights.get(id) !== weight);
+    const shares = fairShares(memberNodes(last), last.replication);
     const fairBytes = ({ id }: MapNode) => (shares.get(id) ?? 0) * this.#stored.total * last.replication;
     const shortfall = (owners: typeof targets) =>
       sum(
@@ -121,20 +129,20 @@ function ownersIn({ partitions }: ClusterMap): readonly (readonly NodeId[])[] {
 }
 
 /** Nodes that keep their data, including joining ones. */
-function staying(map: ClusterMap): readonly MapNode[] {
-  return map.nodes.filter((node) => belongs(node) && node.liveness !== 'down');
+function stayingNodes(map: ClusterMap): readonly MapNode[] {
+  return map.nodes.filter((node) => isActiveOrJoining(node) && node.liveness !== 'down');
 }
 
 /** Nodes that should hold data. A node that is down counts until it is replaced. */
-function members(map: ClusterMap): readonly MapNode[] {
+function memberNodes(map: ClusterMap): readonly MapNode[] {
   const owners = new Set(map.partitions.flatMap(({ replicas }) => replicas));
-  return map.nodes.filter((node) => belongs(node) && (node.liveness !== 'down' || owners.has(node.id)));
+  return map.nodes.filter((node) => isActiveOrJoining(node) && (node.liveness !== 'down' || owners.has(node.id)));
 }
 
 function weightsOf(nodes: readonly MapNode[]): string {
   return nodes.map(({ id, weight }) => `${id} ${weight}`).join();
 }
 
-function belongs({ membership }: MapNode): boolean {
+function isActiveOrJoining({ membership }: MapNode): boolean {
   return membership === 'active' || membership === 'joining';
 }

@@ -9,8 +9,8 @@ import type { ClusterSpec } from '../scenario.ts';
 const SIZES_SAMPLED = 1_000;
 
 /**
- * Gives each data node its speed and its fair share of the requests. That share follows the weights that the user set,
- * and else the speed of reads. An imported weight is a disk's size, which says nothing of its speed.
+ * Returns a function that gives a data node's speed and fair share of the requests. The share follows the user's
+ * weights if there are any, and otherwise read speed. Imported weights are disk sizes, which say nothing about speed.
  */
 export function nodeSpeeds(cluster: ClusterSpec, plan: TrafficPlan) {
   const overrides = Object.values(cluster.data.overrides);

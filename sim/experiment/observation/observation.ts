@@ -40,14 +40,13 @@ import { Wholeness } from './wholeness.ts';
 import { WipedDisks } from './wiped-disks.ts';
 import { workLeftIn } from './work-left.ts';
 
-/** More keys than this are read back in a sample, evenly over their names. */
+/** If more keys than this were written, only an even sample of them is read back. */
 const READ_BACK_KEYS = 20_000;
 
-/** Reports find this note by its first two words. */
 /** Counts that are known only after the trial. */
 export interface TrialEnd {
   readonly faults: FaultInjector;
-  /** Requests that the traffic sent, and those that were answered. */
+  /** The number of requests that the traffic sent; `answered` is how many of them got an answer. */
   readonly sent: number;
   readonly answered: number;
   readonly openWrites: Iterable<OpenWrite>;
@@ -59,8 +58,8 @@ export interface TrialEnd {
 }
 
 /**
- * Watches a trial. It passes the events of components and simulator to the checks from the first event on, and to the
- * recorder from time 0 on, in the scenario's time.
+ * Observes a trial. It passes the events of store and simulator to the checks from the very start, and to the recorder
+ * from time 0 on, converted to the scenario's time.
  */
 export class Observation implements KernelObserver {
   readonly everyMs: number;
@@ -82,7 +81,7 @@ export class Observation implements KernelObserver {
   #map: ClusterMap | undefined;
   #election: Extract<StoreEvent, { kind: 'election' }> | undefined;
   #stage: 'filling' | 'recording' | 'closed' = 'filling';
-  /** Requests that clients waited for when the run was over. */
+  /** The number of requests that clients were still waiting for at the end of the run. */
   #stillOpen = 0;
   #isBulkFilled = false;
   #workLeft: WorkLeft | undefined;
@@ -90,7 +89,7 @@ export class Observation implements KernelObserver {
   #endMs = Number.POSITIVE_INFINITY;
   /** Events after this time are ignored. */
   #closedMs = Number.POSITIVE_INFINITY;
-  /** Data nodes on an older disk that may still lack blocks. */
+  /** Data nodes whose disk was rolled back to an older state and may still lack blocks. */
   readonly #rolledBack = new Set<NodeId>();
   readonly #wiped: WipedDisks;
   #endState: EndState | undefined;
@@ -115,15 +114,18 @@ export class Observation implements KernelObserver {
     return this.#wholeness.holds;
   }
 
-  /** Whether data counts as lost while a node runs that metadata takes for down: it may be about to bring it back. */
+  /**
+   * Whether data counts as lost while a running node is still marked down by metadata. That node may bring the data
+   * back.
+   */
   get mayRegainLostData(): boolean {
     const down = this.#map?.nodes.filter(({ liveness }) => liveness === 'down') ?? [];
     return Boolean(this.#recorder?.replicas.lost) && down.some(({ id }) => this.#cluster.world.node(id).state === 'up');
   }
 
   /**
-   * Events must arrive in order. The kinds that each request causes come first: they say nothing about the cluster's
-   * state.
+   * Routes an event to the checks and the recorder. Events must arrive in order. Per-request events are handled first,
+   * since they are frequent and do not change the cluster's state.
    */
   onEvent(node: NodeId, traced: TraceEvent): void {
     if (this.#stage === 'closed') return;
@@ -132,11 +134,11 @@ export class Observation implements KernelObserver {
       case 'served':
       case 'attempt':
       case 'block-accepted':
-        return this.#pass(node, event);
+        return this.#forward(node, event);
       case 'raft-applied':
-        return this.#checker.voided.hides(node, event) ? undefined : this.#pass(node, event);
+        return this.#checker.voided.hides(node, event) ? undefined : this.#forward(node, event);
       case 'operation':
-        return this.#pass(node, inTrueTime(event, this.#cluster.world.node(node).drift, this.#kernel.nowMs));
+        return this.#forward(node, inTrueTime(event, this.#cluster.world.node(node).drift, this.#kernel.nowMs));
       case 'intervention':
       case 'gateway-silent':
         return this.#recorder?.causes.onEvent(event, this.#nowMs());
@@ -156,7 +158,7 @@ export class Observation implements KernelObserver {
     }
   }
 
-  /** An object was stored without a client. */
+  /** Tells the checks of an object that was stored in bulk, without a client. */
   preload({ key, generation, checksum, sizeBytes }: LoadedObject): void {
     this.#isBulkFilled = true;
     this.#checker.preload(key, generation, checksum, sizeBytes);
@@ -167,7 +169,7 @@ export class Observation implements KernelObserver {
     if (this.#stage === 'recording') this.#recorder?.onLoadOperation(load, ended, this.#nowMs());
   }
 
-  /** From now on, `originMs` of the kernel and 0 of the scenario, everything is recorded. */
+  /** Starts recording. The kernel's time `originMs` becomes the scenario's time 0. */
   begin(originMs: number, faults: FaultInjector): void {
     this.#originMs = originMs;
     this.#kernel.originMs = originMs;
@@ -219,7 +221,7 @@ export class Observation implements KernelObserver {
     return this.#faults && this.#recorder?.footage(recordsOf(this.#faults));
   }
 
-  /** The scenario's time is over. Requests that are still open are awaited, but no series goes on. */
+  /** Ends the time series when the scenario's duration is over. Open requests are still recorded when they finish. */
   end(): void {
     this.#kernel.observe(undefined);
     this.#endMs = this.#kernel.nowMs;
@@ -227,17 +229,17 @@ export class Observation implements KernelObserver {
     this.onTick(this.#endMs);
   }
 
-  /** Keys that a read-back must cover: all that were acknowledged, or a sample where they are very many. */
+  /** The keys to read back: all acknowledged keys, or a sample if there are very many. */
   acknowledged(): Iterable<string> {
     return this.#checker.keysToVerify(READ_BACK_KEYS);
   }
 
-  /** Those of some keys whose reads must be answered. */
+  /** Keeps the keys that are still reachable, so that reading them must succeed. */
   withinReach(keys: readonly string[], faults: TrialEnd['faults']): string[] {
     return this.#checker.withinReach(keys, this.#faultsAndServices(recordsOf(faults)));
   }
 
-  /** Stops listening, so that the read-back leaves no mark. */
+  /** Stops listening to events, so that the read-back does not show in the record. */
   close(): void {
     for (const node of this.#rolledBack) this.#noteIfRefilled(node);
     this.#stillOpen = this.#openRequests();
@@ -251,7 +253,7 @@ export class Observation implements KernelObserver {
     if (this.#recorder === undefined) throw new Error('a trial was asked for its record before it began');
     const faults = recordsOf(end.faults);
     const openWrites = [...end.openWrites];
-    const checks = this.#judge({ ...end, openWrites }, faults);
+    const checks = this.#runChecks({ ...end, openWrites }, faults);
     const record = this.#recorder.finish({
       faults,
       checks,
@@ -319,7 +321,7 @@ export class Observation implements KernelObserver {
     this.#recorder?.setCutOff(nodes, this.#nowMs());
   }
 
-  /** It counts as the node's own refusals do. */
+  /** Records a request that the simulator refused on behalf of a data node like a refusal by the node itself. */
   #onRefusal(node: NodeId, { request }: RefusalEvent): void {
     const event =
       this.#cluster.world.node(node).spec.role === 'data' ? refusedEvent(request as DataRequest) : undefined;
@@ -356,24 +358,27 @@ export class Observation implements KernelObserver {
       this.#membership.setMap(event.map);
     } else if (event.kind === 'replica') {
       this.#wholeness.setReplica(event.partition, event.node, event.complete);
-      // A new leader reports every replica as it knows it, also those on a disk whose loss it has not heard of.
+      // A new leader also reports replicas as complete on a disk whose loss it has not noticed; those are dropped.
       if (event.complete && (this.#wiped.isUnnoticed(event.node) || this.#rolledBack.has(event.node))) return;
     } else if (event.kind === 'election') this.#election = event;
     else if (event.kind === 'move-started') this.#membership.onMove(event, event.blocks === 0);
-    this.#pass(node, event);
+    this.#forward(node, event);
     if (event.kind === 'lease' && this.#rolledBack.has(node)) this.#noteIfRefilled(node);
   }
 
-  /** An older disk counts as lost, but metadata reports only those of its replicas that had changed. */
+  /**
+   * Marks a rolled-back disk's replicas as complete once it has all blocks again. The whole disk counted as lost, but
+   * metadata reports only the replicas that had changed.
+   */
   #noteIfRefilled(node: NodeId): void {
     if (lacksBlocks(this.#cluster, node)) return;
     this.#rolledBack.delete(node);
     this.#wholeness.changed();
     for (const [partition, { replicas }] of this.#map?.partitions.entries() ?? [])
-      if (replicas.includes(node)) this.#pass(node, { kind: 'replica', partition, node, complete: true });
+      if (replicas.includes(node)) this.#forward(node, { kind: 'replica', partition, node, complete: true });
   }
 
-  #pass(node: NodeId, event: StoreEvent): void {
+  #forward(node: NodeId, event: StoreEvent): void {
     this.#checker.onEvent(node, event, this.#kernel.nowMs);
     if (this.#stage === 'recording') this.#recorder?.onEvent(node, event, this.#nowMs());
     this.#custom?.onEvent(node, event, this.#nowMs());
@@ -383,7 +388,7 @@ export class Observation implements KernelObserver {
     return this.#kernel.nowMs - this.#originMs;
   }
 
-  #judge({ readBack, sent, answered, openWrites }: TrialEnd, faults: readonly FaultRecord[]): CheckResult[] {
+  #runChecks({ readBack, sent, answered, openWrites }: TrialEnd, faults: readonly FaultRecord[]): CheckResult[] {
     for (const write of openWrites) this.#checker.onEvent('', neverAnswered(write), this.#kernel.nowMs);
     for (const { key, found, error } of readBack) this.#checker.verifyReadBack(key, found, error);
     return this.#checker.finish({
@@ -413,7 +418,7 @@ export class Observation implements KernelObserver {
     };
   }
 
-  /** Counts only running clients: the requests of the others ended with their processes. */
+  /** Counts the open requests of running clients. Those of crashed clients ended with their processes. */
   #openRequests(): number {
     const ids = this.#cluster.nodes.filter(({ role }) => role === 'client').map(({ id }) => id);
     return this.#cluster.clients.reduce((sum, client, position) => {

@@ -9,25 +9,27 @@ import type { Load, TrafficPlan } from '../../traffic/plan.ts';
 import type { Trial } from '../trial-input.ts';
 import { inTrueTime } from './true-time.ts';
 
-/** The part of a record that a probe leaves. It has the clients' figures only, and no checks. */
+/** The reduced record that a probe leaves: only the clients' figures, and no checks. */
 export interface ProbeRecord extends Pick<RunRecord, 'seed' | 'fingerprint' | 'operations' | 'figures' | 'checks'> {
   readonly variant: { readonly name: string };
-  /** The figure whose stop ended the probe. All figures then cover only the time until then. */
+  /** The figure whose limit ended the probe early. All figures then cover only the time until then. */
   readonly stoppedBy?: string | undefined;
 }
 
-/** Ends a probe once more than this share of all operations of the whole run has been bad. */
+/** A rule that ends a probe early, once the bad operations exceed `share` of all operations expected in the run. */
 export interface ProbeStop {
   readonly figure: string;
   readonly share: number;
-  /** Which operations are bad: successful ones of this kind that took longer. By default all that did not succeed. */
+  /**
+   * If set, successful operations of this kind that take longer are bad. By default, all unsuccessful operations are.
+   */
   readonly slow?: { readonly op: string; readonly overMs: number };
 }
 
-/** The number of operations in a whole run is only estimated, so a stop waits for so many times its share. */
-const MARGIN = 1.5;
+/** A safety factor on a stop's threshold, because the number of operations in the whole run is only estimated. */
+const STOP_MARGIN = 1.5;
 
-/** Counts the clients' operations as the recorder does, and nothing else. */
+/** A lightweight observer that counts the clients' operations as the recorder does, and nothing else. */
 export class Probe {
   readonly #trial: Trial;
   readonly #plan: TrafficPlan;
@@ -35,7 +37,9 @@ export class Probe {
   readonly #stops: readonly { readonly stop: ProbeStop; bad: number }[];
   #world: World | undefined;
   #originMs = 0;
-  /** Requests taken from the traffic. One may cause several operations, as an upload in parts does. */
+  /**
+   * The number of requests taken from the traffic. A request may cause several operations, as a multipart upload does.
+   */
   #taken = 0;
   #stoppedBy: string | undefined;
 
@@ -77,10 +81,10 @@ export class Probe {
     for (const each of this.#stops) if (isBad(operation, each.stop)) each.bad += 1;
   }
 
-  /** Whether a stop is reached even if all operations to come are good. */
+  /** Whether the probe can end early: a stop's limit is exceeded even if all remaining operations are good. */
   isSettled(sent: number): boolean {
     const expected = Math.max(sent, this.#plan.expectedRequests * Math.max(1, sent / this.#taken));
-    this.#stoppedBy = this.#stops.find(({ stop, bad }) => bad > MARGIN * stop.share * expected)?.stop.figure;
+    this.#stoppedBy = this.#stops.find(({ stop, bad }) => bad > STOP_MARGIN * stop.share * expected)?.stop.figure;
     return this.#stoppedBy !== undefined;
   }
 

@@ -23,7 +23,7 @@ import { fastestRate, slowestRate } from './true-time.ts';
 /** Allowance beyond the longest polling interval, for retries of lost messages. */
 const MAP_SLACK_MS = 5_000;
 
-/** The shipped rebalancers that move a replica for its zone alone. */
+/** The shipped rebalancers that move a replica just to restore the spread over zones. */
 const ZONE_RESTORERS = ['placement-target', 'goals'];
 
 /** Derives the checks' limits from the scenario, and gives them access to the cluster. */
@@ -86,7 +86,7 @@ function diskOf({ world, dataNodes }: Cluster, id: NodeId): DiskFill {
   return { usedBytes, reservedBytes, capacityBytes };
 }
 
-/** The retry limit of a budget; none if it depends on how attempts end. */
+/** The limit on retries that a retry budget guarantees; undefined if the limit depends on how attempts end. */
 function retryLimits(budget: RetryBudgetConfig, clockRate: number): GatewayLimits['retries'] {
   switch (budget.kind) {
     case 'token-bucket':
@@ -101,11 +101,14 @@ function retryLimits(budget: RetryBudgetConfig, clockRate: number): GatewayLimit
 }
 
 /**
- * Metadata finds an orphan by a digest that differs for a while, and may have to ask for the inventory more than once.
+ * How many inventories metadata may need to find an orphan block, each after the node's digest has differed for a
+ * while.
  */
 const INVENTORIES = 2;
 
-/** Orders to delete ride on the answers to heartbeats, and count as carried out with a later one. */
+/**
+ * The heartbeats that a deletion may take: the order arrives in a heartbeat's reply, and a later heartbeat confirms it.
+ */
 const DELETE_ORDER_HEARTBEATS = 4;
 
 function metadataLimits(
@@ -125,8 +128,8 @@ function metadataLimits(
 }
 
 /**
- * The longest time from any moment until a node has ended two scrub passes: at the scrub's rate, and delayed by
- * requests.
+ * An upper bound on the time until a data node finds corrupt data: two whole scrub passes, at the scrub's rate and
+ * delayed by requests.
  */
 function detectionTime(
   settings: Readonly<Record<string, unknown>>,
@@ -143,7 +146,7 @@ function detectionTime(
       disk: { usedBytes },
       spec,
     } = world.node(id);
-    // Between deleted blocks each live one takes a read of its own, which may wait for another.
+    // Between deleted blocks, each live block takes a read of its own, which may have to wait for one other read.
     const seeksMs = 2 * [...(dataNodes.get(id)?.inventory() ?? [])].length * meanOf(spec.disk.seekMs);
     const lookMs = seeksMs + usedBytes * msPerByte + (1 + usedBytes / windowBytes) * patienceMs;
     return 2 * Math.max(passMs, lookMs) + lookMs;

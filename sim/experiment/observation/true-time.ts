@@ -5,10 +5,10 @@ import type { Scenario } from '../scenario.ts';
 type Operation = Extract<StoreEvent, { kind: 'operation' }>;
 
 /**
- * An operation with its times corrected for the drift of its client's clock, which a fault may cause. Records and
- * checks use true time.
+ * Corrects an operation's latency for the drift of its client's clock, which a fault may cause. Records and checks use
+ * true time.
  *
- * @param drift - The clock of its client; undefined if it has always run true.
+ * @param drift - The client's clock; undefined if it has never drifted.
  */
 export function inTrueTime(event: Operation, drift: DriftingClock | undefined, nowMs: number): Operation {
   if (drift === undefined) return event;

@@ -2,7 +2,7 @@ import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
 import type { World } from '../../simulator/world.ts';
 
-/** Tracks whether every partition has N complete replicas on running nodes within reach, with no transfer open. */
+/** Tracks whether every partition has N complete replicas on running, reachable nodes, with no transfer open. */
 export class Wholeness {
   readonly #world: World;
   readonly #lacksBlocks: (node: NodeId) => boolean;
@@ -10,8 +10,8 @@ export class Wholeness {
   readonly #unreportedLosses = new Set<NodeId>();
   readonly #corrupted = new Set<NodeId>();
   /**
-   * A restart drops records that are corrupt or were never really synced, and only a later inventory shows metadata
-   * what is missing.
+   * Nodes that restarted with a damaged disk. A restart drops corrupt or unsynced records, and metadata learns what is
+   * missing only from a later inventory.
    */
   readonly #restartedCorrupted = new Set<NodeId>();
   /** Replicas that lack blocks, by partition. */
@@ -20,14 +20,14 @@ export class Wholeness {
   #map: ClusterMap | undefined;
   #verdict: boolean | undefined;
 
-  /** `lacksBlocks`: whether a node lacks blocks that it ought to have. */
+  /** @param lacksBlocks - Says whether a node lacks blocks that it should have. */
   constructor(world: World, lacksBlocks: (node: NodeId) => boolean) {
     this.#world = world;
     this.#lacksBlocks = lacksBlocks;
   }
 
   get holds(): boolean {
-    this.#verdict ??= this.#judge();
+    this.#verdict ??= this.#isFullyRedundant();
     return this.#verdict;
   }
 
@@ -50,7 +50,7 @@ export class Wholeness {
     this.changed();
   }
 
-  /** A node's disk is gone. Until metadata has noticed, its reports on the replicas there are wrong. */
+  /** Notes that a node's disk is gone. Until metadata notices, its reports about that node's replicas are wrong. */
   loseDisk(node: NodeId): void {
     this.#unreportedLosses.add(node);
     this.changed();
@@ -69,7 +69,7 @@ export class Wholeness {
     this.#verdict = undefined;
   }
 
-  #judge(): boolean {
+  #isFullyRedundant(): boolean {
     const map = this.#map;
     if (map === undefined) return false;
     const complete = map.partitions.every(
@@ -83,7 +83,7 @@ export class Wholeness {
             this.#incomplete.get(partition)?.has(id) !== true,
         ),
     );
-    // A machine that is gone lacks its blocks for good, and others own them by now.
+    // Only current owners count: a replaced machine lacks its blocks permanently, but other nodes own them now.
     const isOwner = (id: NodeId) => map.partitions.some(({ replicas }) => replicas.includes(id));
     return (
       complete && ![...this.#unreportedLosses, ...this.#restartedCorrupted].filter(isOwner).some(this.#lacksBlocks)

@@ -1,10 +1,10 @@
 import type { NodeId } from '../../host.ts';
 import type { MetadataView } from '../../store/metadata/view.ts';
 
-/** Tells whether metadata still believes in a disk that is gone. It does until the node registers with another. */
+/** Tracks wiped disks whose loss metadata has not noticed. It notices when the node registers with a new disk. */
 export class WipedDisks {
   readonly #views: ReadonlyMap<NodeId, MetadataView>;
-  /** By node: the ids under which the members knew its disk when it was wiped. */
+  /** For each node, the disk ids that the metadata members knew when its disk was wiped. */
   readonly #ids = new Map<NodeId, readonly string[]>();
 
   constructor(views: ReadonlyMap<NodeId, MetadataView>) {

@@ -16,11 +16,11 @@ export interface ClusterEnd {
   readonly map: ClusterMap;
   readonly membership: MembershipBytes;
   readonly faults: readonly FaultRecord[];
-  /** Whether a fault is still to end, which may undo what it did. */
+  /** Whether a temporary fault has yet to end, which may undo its effects. */
   readonly hasOpenFault: boolean;
   /** Whether a disk has damage that no node has found yet. */
   readonly hasHiddenDamage: boolean;
-  /** Whether the cluster was at rest when a leader last could tell. */
+  /** Whether the cluster was at rest the last time that it had a metadata leader. */
   readonly wasAtRest: boolean;
   readonly replicas: ReplicaTruth;
   readonly wiped: WipedDisks;
@@ -30,8 +30,8 @@ export interface ClusterEnd {
 /** The repair or rebalancing that an ordinary trial has left undone, as read from the cluster. */
 export function workLeftIn(end: ClusterEnd): WorkLeft | undefined {
   const { cluster, faults, map } = end;
-  const hasOpenFault = end.hasOpenFault || faults.some((fault) => fault.endMs !== null && isOnItsWay(fault, map));
-  // The recorder follows one history of metadata.
+  const hasOpenFault = end.hasOpenFault || faults.some((fault) => fault.endMs !== null && isOrderPending(fault, map));
+  // The recorder can follow only one history of metadata, so nothing is certain after a rollback.
   const rolledBack = faults.filter(({ kind, endMs }) => kind === 'roll-back-disk' && endMs === null);
   if (rolledBack.some(({ targets }) => targets.some((id) => cluster.metadataIds.includes(id))))
     return { kind: 'possible', why: 'metadata went back to an older state, whose moves are not recorded' };
@@ -41,9 +41,9 @@ export function workLeftIn(end: ClusterEnd): WorkLeft | undefined {
   const leader = cluster.leader?.view;
   const { missing, behind, hopeless } = damageIn(end, reach);
   const stuck = whyStuck(end, missing, reach);
-  const due = stuck?.why ?? whyDue(end, missing, leader);
-  const unsettled = whyPossible(end, reach);
-  // A node that only some others cannot reach may keep its data.
+  const due = stuck?.why ?? whyWorkIsDue(end, missing, leader);
+  const unsettled = whyWorkMayRemain(end, reach);
+  // The outcome is open under a partial partition, too: a node that only some others cannot reach may keep its data.
   const isOpen = hasOpenFault || reach.divided || (!stuck && (unsettled !== undefined || mayNeedNoCopy(end, reach)));
   if (stuck !== undefined && !isOpen) return { kind: 'stuck', ...stuck };
   if (due !== undefined) return { kind: isOpen ? 'possible' : 'due', why: due };
@@ -51,7 +51,7 @@ export function workLeftIn(end: ClusterEnd): WorkLeft | undefined {
   if (possible !== undefined) return { kind: 'possible', why: possible };
   const hasMoves = Boolean(leader?.backlog()?.moves) || leader?.hasMovesLeft();
   if (hasMoves) return { kind: 'planned', why: 'the rebalancer still has moves to make' };
-  // A node under a lasting hindrance stays suspect.
+  // A node under a permanent fault stays suspect, so waiting for it would not help.
   const suspect =
     reach.hindrance === undefined && membersOf(map).find(({ id, liveness }) => liveness === 'suspect' && reach.has(id));
   if (suspect && !isAtTarget(map, leader?.targets() ?? []))
@@ -68,7 +68,10 @@ export const TOO_FEW_REPLICAS: WorkLeft = {
   why: 'some partitions have too few replicas left to be repaired',
 };
 
-/** `missing`: a node that is out of reach, and owns data that others could restore. */
+/**
+ * Surveys the partitions' damage. `missing` is an unreachable node whose data others could restore, `behind` means that
+ * a reachable replica is incomplete, and `hopeless` that a partition cannot be repaired.
+ */
 function damageIn({ map, stored, replicas: truth }: ClusterEnd, reach: Reachability) {
   let missing: NodeId | undefined;
   let behind = false;
@@ -85,7 +88,7 @@ function damageIn({ map, stored, replicas: truth }: ClusterEnd, reach: Reachabil
   return { missing, behind, hopeless };
 }
 
-/** A drain that was refused, and has neither been called off nor succeeded since. */
+/** Finds a drain that metadata refused, and that has neither been cancelled nor succeeded since. */
 export function standingRefusal(faults: readonly (FaultWindow | FaultRecord)[], { nodes }: ClusterMap) {
   const staying = nodes.filter(({ membership }) => membership === 'active' || membership === 'joining');
   return faults.find(
@@ -107,7 +110,11 @@ function whyStuck({ faults, map, cluster }: ClusterEnd, missing: NodeId | undefi
   return { cause: reach.decides ? 'no-replacement' : 'no-majority', why };
 }
 
-function whyDue(end: ClusterEnd, missing: NodeId | undefined, leader: MetadataView | undefined): string | undefined {
+function whyWorkIsDue(
+  end: ClusterEnd,
+  missing: NodeId | undefined,
+  leader: MetadataView | undefined,
+): string | undefined {
   const { map, membership } = end;
   if (missing !== undefined) return `the replicas of ${missing} are not rebuilt yet`;
   const draining = map.nodes.find(({ id, membership }) => membership === 'draining' && ownsData(end, id));
@@ -117,7 +124,7 @@ function whyDue(end: ClusterEnd, missing: NodeId | undefined, leader: MetadataVi
   return leader.holdsBackMoves() ? 'moves to nodes below their share are held back' : undefined;
 }
 
-/** Whether all partitions that must change an owner could go back to a former one, which still has them. */
+/** Whether all partitions that need a new owner could return to a former owner that still has their data. */
 function mayNeedNoCopy({ cluster, map, stored }: ClusterEnd, reach: Reachability): boolean {
   const leader = cluster.leader?.view;
   const going = map.nodes.filter(({ id, membership }) => membership === 'draining' || !reach.has(id));
@@ -127,10 +134,13 @@ function mayNeedNoCopy({ cluster, map, stored }: ClusterEnd, reach: Reachability
   return owed.length > 0 && owed.every((at) => leader?.hasFormerCopy(at));
 }
 
-function whyPossible({ cluster, faults, map, hasOpenFault, hasHiddenDamage, wiped }: ClusterEnd, reach: Reachability) {
-  const order = faults.find((fault) => isOnItsWay(fault, map));
+function whyWorkMayRemain(
+  { cluster, faults, map, hasOpenFault, hasHiddenDamage, wiped }: ClusterEnd,
+  reach: Reachability,
+) {
+  const order = faults.find((fault) => isOrderPending(fault, map));
   if (order !== undefined) return `"${order.line}" has not taken effect`;
-  // A node with a new disk joins even if it had left.
+  // A node with a new disk joins again even if it had left the cluster.
   const blank = map.nodes.find(({ id }) => wiped.isUnnoticed(id) && (reach.has(id) || hasOpenFault));
   if (blank !== undefined) return `${blank.id} may join anew with its empty disk`;
   // A suspect node whose heartbeats arrive keeps its data.
@@ -158,7 +168,7 @@ function membersOf({ nodes }: ClusterMap) {
   return nodes.filter(({ membership }) => membership !== 'left');
 }
 
-function isOnItsWay({ kind, targets, effects, refused, endMs }: FaultRecord, { nodes }: ClusterMap): boolean {
+function isOrderPending({ kind, targets, effects, refused, endMs }: FaultRecord, { nodes }: ClusterMap): boolean {
   const memberships = () => targets.map((target) => nodes.find(({ id }) => id === target)?.membership);
   if (kind === 'add-nodes') return memberships().includes(undefined);
   if (kind === 'drain' && endMs !== null) return memberships().includes('draining');

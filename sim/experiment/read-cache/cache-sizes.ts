@@ -3,14 +3,14 @@ import type { TrafficPlan } from '../../traffic/plan.ts';
 import type { ClusterSpec } from '../scenario.ts';
 import { clusterCode } from '../schema/cluster-code.ts';
 
-/** What a mean data node stores of the objects that exist at the start. */
+/** The mean bytes that a data node stores of the objects that exist at time 0. */
 export function bytesPerDataNode(cluster: ClusterSpec, { keySpace }: Pick<TrafficPlan, 'keySpace'>): number {
   let bytes = 0;
   for (const { sizeBytes } of keySpace) bytes += sizeBytes;
   return (bytes * clusterCode(cluster).overhead) / cluster.data.count;
 }
 
-/** The scenario with bytes in place of each `cacheBytes` that is a percentage. */
+/** Converts each `cacheBytes` that is a percentage into bytes. */
 export function withCacheSizes<Scenario extends { readonly cluster: ClusterSpec }>(
   scenario: Scenario,
   plan: Pick<TrafficPlan, 'keySpace'>,

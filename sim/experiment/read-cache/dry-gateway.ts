@@ -8,11 +8,11 @@ import { BackendPool, type PooledBackend } from '../../store/gateway/health/back
 import { Director } from '../../store/gateway/health/director.ts';
 import type { ClusterSpec } from '../scenario.ts';
 
-/** What a balancer can learn of a data node. */
+/** The load of a data node, as a balancer can learn it from feedback. */
 export interface NodeLoad {
-  /** From all gateways. */
+  /** Requests in flight on the node, from all gateways. */
   inFlight: number;
-  /** Of its latest read. */
+  /** The service time of the node's latest read. */
   serviceMs: number;
 }
 
@@ -29,7 +29,10 @@ interface Setup {
   loadOf(node: NodeId): NodeLoad | undefined;
 }
 
-/** A gateway without messages: an instance of the balancer that picks replicas, and hears how long they took. */
+/**
+ * A lightweight gateway for warming caches: a balancer instance that picks replicas and is told their latencies,
+ * without any messages.
+ */
 export class DryGateway {
   readonly zone: string;
   readonly #kernel: Kernel;
@@ -45,7 +48,7 @@ export class DryGateway {
         const { inFlight = 0, serviceMs = 0 } = loadOf(backend.id) ?? {};
         this.#balancer.onFeedback?.(backend, { kind: 'probe', inFlight, latencyMs: serviceMs });
       });
-    // Named as the real gateway's stream, so that a ring or subset which the balancer draws at its start is the same.
+    // The stream has the real gateway's name, so that the balancer draws the same ring or subset as in the trial.
     const random = kernel.stream(`${id}/balancer`);
     this.#balancer = createBalancer(name, options, { random, nowMs: () => kernel.nowMs, probe, seat });
     const pool = new BackendPool(this.#balancer);
@@ -56,7 +59,7 @@ export class DryGateway {
     this.#refresh(pool.table.filter(({ isHealthy }) => isHealthy));
   }
 
-  /** Undefined if no replica runs. */
+  /** Picks the replica for a read; undefined if no replica is running. */
   pick(key: string, partition: number): Picked | undefined {
     const { healthy, degraded } = this.#director.route(partition);
     const eligible = healthy.length > 0 ? healthy : degraded;
@@ -67,7 +70,7 @@ export class DryGateway {
     return backend && { backend, pickId };
   }
 
-  /** Keeps a read open for its latency. */
+  /** Keeps a read in flight for its latency, then reports the result to the balancer. */
   wait({ backend, pickId }: Picked, load: NodeLoad, latencyMs: number, onDone: () => void): void {
     const { serviceMs } = load;
     backend.inFlight++;

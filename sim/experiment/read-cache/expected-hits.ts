@@ -15,19 +15,19 @@ const TRIED_KEYS = 20;
 const PICKS_PER_KEY = 8;
 
 /**
- * Estimates which gets the data nodes' caches serve, without a cluster: it takes all caches for one, which is warm
- * and evenly used. Real caches do somewhat worse, since nodes get unequal shares and scrubbing pushes blocks out.
+ * Estimates which gets the data nodes' caches serve, without running a cluster. It models all caches as one warm,
+ * evenly used cache. Real caches do somewhat worse, since nodes get unequal shares and scrubbing evicts blocks.
  */
 export class ExpectedHits {
   readonly #lru: Lru;
-  /** How many times the bytes of an object are cached after a read, and after a write. */
+  /** How many copies of an object's bytes are cached after a read; `#writtenCopies` is the same after a write. */
   readonly #readCopies: number;
   readonly #writtenCopies: number;
 
   constructor(cluster: ClusterSpec, plan: TrafficPlan) {
     const { overhead, striped } = clusterCode(cluster);
     this.#lru = new Lru(dataMachines(cluster).reduce((sum, { disk }) => sum + (disk.cacheBytes ?? 0), 0));
-    this.#readCopies = striped || mayKeepKeysApart(cluster) ? 1 : overhead;
+    this.#readCopies = striped || mayHaveKeyAffinity(cluster) ? 1 : overhead;
     this.#writtenCopies = overhead;
     const kernel = new Kernel('expected hits');
     const traffic = new OpeningTraffic(plan, (purpose) => kernel.stream(purpose));
@@ -38,7 +38,7 @@ export class ExpectedHits {
     }
   }
 
-  /** Takes in the next request, and says whether it is a get that needs no disk. */
+  /** Applies the next request to the cache, and returns whether it is a get that needs no disk. */
   serves({ op, key, sizeBytes, detail }: TrafficRequest): boolean {
     if (op === 'put') {
       this.#lru.add(undefined, sizeBytes * (this.#writtenCopies - this.#readCopies));
@@ -49,16 +49,16 @@ export class ExpectedHits {
     const part = lengthBytes < sizeBytes ? `${key}\n${Math.floor(startBytes / lengthBytes)}` : key;
     if (this.#lru.use(key) || this.#lru.use(part)) return true;
     this.#lru.add(part, lengthBytes * this.#readCopies);
-    // A cache that has never been full would have kept it from an earlier read.
+    // A cache that has never been full counts as a hit: when warm, it would hold the object from an earlier read.
     return this.#lru.evictedBytes === 0;
   }
 }
 
 /**
- * Whether all gateways send the reads of a key to the same idle replica. Custom code may run only in a worker, so it
- * is taken to do so: the load is then too low rather than too high.
+ * Whether the balancer has key affinity: all gateways send a key's reads to the same idle replica. Custom code may run
+ * only in a worker, so it is assumed to have affinity, which underestimates the load rather than overestimating it.
  */
-export function mayKeepKeysApart({ balancer: { name, options }, zones, gateways }: ClusterSpec): boolean {
+export function mayHaveKeyAffinity({ balancer: { name, options }, zones, gateways }: ClusterSpec): boolean {
   if (typeof name !== 'string') return true;
   const kernel = new Kernel('affinity');
   const zoneAt = (position: number) => zones[position % zones.length] ?? '';

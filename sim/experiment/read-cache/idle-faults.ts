@@ -10,7 +10,10 @@ const FAULTS_OF_READS = [
   'short-reads',
 ];
 
-/** Whether caches explain all faults that touched nothing: their disks had no work, since memory served every read. */
+/**
+ * Whether read caches explain every fault that had no effect: the affected disks were idle because all reads hit the
+ * cache.
+ */
 export function cachesHideIdleFaults(world: World, faults: readonly FaultRecord[]): boolean {
   const hasCache = (id: string) => world.has(id) && world.node(id).disk.cache !== undefined;
   return faults.every(

@@ -2,12 +2,14 @@ import type { RandomStream } from '../../host.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
 import type { Streams, TrafficRequest, TrafficSource } from '../../traffic/request.ts';
 
-/** The rates are counted over the first second, or over the time that this many requests take if that is longer. */
+/**
+ * The loads' rates are measured over the first second, or over the time that this many requests take if that is longer.
+ */
 const COUNTED_REQUESTS = 500;
 
 /**
- * The traffic as it is at time 0, without end: what caches have seen before a trial. Later phases and drift have no
- * part in it. A recording starts over when it ends.
+ * An endless stream of the traffic as it is at time 0, which stands for the requests that caches served before the
+ * trial. Later phases and drift are left out. A recorded trace starts over when it ends.
  */
 export class OpeningTraffic {
   readonly requestsPerMs: number;
@@ -17,11 +19,13 @@ export class OpeningTraffic {
   readonly #streams: Streams;
   readonly #choice: RandomStream;
   readonly #sources: TrafficSource[];
-  /** By load. */
+  /** Each load's number of requests in the measured period. */
   readonly #counts: readonly number[];
   readonly #total: number;
 
-  /** @param streams - Must not be those of the trial, or caches would know its requests in advance. */
+  /**
+   * @param streams - Must differ from the trial's streams, or the caches would know the trial's requests in advance.
+   */
   constructor(plan: TrafficPlan, streams: Streams) {
     this.#plan = plan;
     this.#streams = streams;
@@ -39,7 +43,7 @@ export class OpeningTraffic {
     this.#sources = plan.loads(streams).map(({ source }) => source);
   }
 
-  /** Undefined only if the traffic has no request at all. */
+  /** Draws the next request from a load chosen by its rate; undefined only if the traffic has no request at all. */
   next(): TrafficRequest | undefined {
     let drawn = this.#choice.next() * this.#total;
     const load = this.#counts.findIndex((count) => {

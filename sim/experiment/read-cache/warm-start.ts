@@ -20,19 +20,22 @@ import type { ClusterSpec } from '../scenario.ts';
 import { DryGateway, type NodeLoad } from './dry-gateway.ts';
 import { OpeningTraffic } from './opening-traffic.ts';
 
-/** After so many requests for each replica of a key, those that were never read cause few misses. */
+/**
+ * Warming stops after this many requests per replica of a key; replicas that are still unread then cause few misses.
+ */
 const REQUESTS_PER_REPLICA = 6;
-/** Balancers and queues need some requests to settle, however small the caches are. */
+/** The minimum number of warming requests, which balancers and queues need to settle however small the caches are. */
 const MIN_REQUESTS = 4_000;
-/** Gateways give up on a disk whose queue is longer. */
+/** The longest modelled disk queue, since gateways give up on a disk with a longer one. */
 const MAX_BACKLOG_MS = 1_000;
 
-/** Rarer scrubs change too slowly for a run to show it. */
+/** Limits the idle time before time 0. Scrubs with a longer period change the hit ratio too slowly to show in a run. */
 const MAX_SCRUB_LEAD_MS = 120_000;
 
 /**
- * Idle time before time 0, in which each node begins its first scrub. Otherwise hits would fall during a run, as one
- * scrub after the other sets in. Caches of size 0 get it too, so that their variants meet the same scrubs.
+ * The idle time before time 0 in which every node begins its first scrub. Otherwise the hit ratio would fall during the
+ * run, as one scrub after another starts. Caches of size 0 get the same time, so that all variants meet the same
+ * scrubs.
  */
 export function scrubLeadMs({ data, settings }: ClusterSpec): number {
   if ([data, ...Object.values(data.overrides)].every(({ cacheBytes }) => cacheBytes === undefined)) return 0;
@@ -42,21 +45,21 @@ export function scrubLeadMs({ data, settings }: ClusterSpec): number {
 }
 
 /**
- * Leaves in the data nodes' caches what the traffic of time 0 would have left there after a long time. It takes no
- * virtual time, and changes nothing but the caches.
+ * Fills the data nodes' caches as the traffic of time 0 would have after a long time. This takes no virtual time, and
+ * changes nothing but the caches.
  *
- * @param spec - With the variant's own balancer: a tap must not see these picks.
+ * @param spec - The cluster with its unwrapped balancer, since a tap must not see these picks.
  */
 export function warmCaches(cluster: Cluster, spec: ClusterSpec, plan: TrafficPlan, seed: number): void {
   const metadata = hasReadCache(spec) ? cluster.leader?.view : undefined;
   if (metadata === undefined) return;
-  const run = new DryRun(cluster, metadata, spec, plan, seed);
-  // Without queues first: a balancer that reacts to the load of cold disks might never let them get warm.
+  const run = new CacheWarmer(cluster, metadata, spec, plan, seed);
+  // The first pass has no disk queues: a balancer that avoids slow, cold nodes might never let them get warm.
   run.play({ hasQueues: false });
   run.play({ hasQueues: true });
 }
 
-/** A data node as one queue behind its cache. */
+/** A simplified data node for warming caches: the real cache in front of one disk queue. */
 class DryNode implements NodeLoad {
   inFlight = 0;
   serviceMs = 0;
@@ -65,7 +68,7 @@ class DryNode implements NodeLoad {
   readonly #workMs: ReturnType<typeof workMsOn>;
   readonly #seekMs: number;
   readonly #scrubBytesPerMs: number;
-  /** The blocks that a scrub under way goes through, over and over. */
+  /** The blocks that the node's scrub reads, in a loop. */
   readonly #scrubbed: readonly Extent[];
   #scrubPosition = 0;
   #scrubbedBytes = 0;
@@ -81,7 +84,7 @@ class DryNode implements NodeLoad {
     this.#seekMs = meanOf(spec.disk.seekMs);
   }
 
-  /** Sets {@link serviceMs}. */
+  /** Reads a block through the cache, and stores the read's latency in {@link serviceMs}. */
   read(extent: Extent, nowMs: number, hasQueue: boolean): void {
     this.#scrubUntil(nowMs);
     const isCached = this.cache?.serves(extent) ?? false;
@@ -91,7 +94,7 @@ class DryNode implements NodeLoad {
     this.serviceMs = isInstant ? workMs : this.#enqueue(workMs, nowMs) + Math.max(workMs, this.#seekMs);
   }
 
-  /** @param extent - Of the version that it replaces. */
+  /** @param extent - The location of the version that the write replaces, if there is one. */
   write(bytes: number, extent: Extent | undefined, nowMs: number, hasQueue: boolean): void {
     if (extent === undefined) this.cache?.lru.add(undefined, bytes);
     else this.cache?.supersede(extent);
@@ -100,7 +103,7 @@ class DryNode implements NodeLoad {
 
   #scrubUntil(nowMs: number): void {
     const dueBytes = this.#scrubBytesPerMs * nowMs;
-    // Between two rare reads, a second round through the blocks would change nothing.
+    // The scrub advances by at most one pass between two reads, since a second pass would leave the same cache.
     for (let left = this.#scrubbed.length; left > 0 && this.#scrubbedBytes < dueBytes; left--) {
       const extent = this.#scrubbed[this.#scrubPosition++ % this.#scrubbed.length];
       if (extent === undefined) return;
@@ -110,7 +113,7 @@ class DryNode implements NodeLoad {
     this.#scrubbedBytes = Math.max(this.#scrubbedBytes, dueBytes);
   }
 
-  /** Returns the wait. */
+  /** Adds work to the disk's queue, and returns how long it has to wait. */
   #enqueue(workMs: number, nowMs: number): number {
     const waitMs = Math.min(MAX_BACKLOG_MS, Math.max(0, this.#freeAtMs - nowMs));
     this.#freeAtMs = nowMs + waitMs + workMs;
@@ -118,8 +121,8 @@ class DryNode implements NodeLoad {
   }
 }
 
-/** Plays requests against the real caches, on a clock of its own, without the store's messages. */
-class DryRun {
+/** Warms the real caches by playing requests against them on a separate clock, without the store's messages. */
+class CacheWarmer {
   readonly #cluster: Cluster;
   readonly #metadata: MetadataView;
   readonly #spec: ClusterSpec;
@@ -129,7 +132,7 @@ class DryRun {
   readonly #traffic: OpeningTraffic;
   readonly #nodes: ReadonlyMap<NodeId, DryNode>;
   readonly #gateways: readonly DryGateway[];
-  /** Closed loops keep no more reads open than they have users. */
+  /** The limit on reads in flight: closed-loop traffic has at most one per user. */
   readonly #maxOpen: number;
   #open = 0;
   #hasQueues = false;
@@ -156,7 +159,7 @@ class DryRun {
     });
   }
 
-  /** Plays until each cache has replaced all that it held, or more requests would change little. */
+  /** Plays requests until each cache has replaced its whole content, or until more requests would change little. */
   play({ hasQueues }: { readonly hasQueues: boolean }): void {
     this.#hasQueues = hasQueues;
     const caches = [...this.#nodes.values()].flatMap(({ cache }) => cache?.lru ?? []);
@@ -168,7 +171,8 @@ class DryRun {
       played += MIN_REQUESTS;
       waiting = waiting.filter(({ lru, goalBytes }) => lru.evictedBytes < goalBytes);
     } while (waiting.length > 0 && played < maxRequests);
-    // A trace follows on its own end, as in a loop. Any other place would show the caches what is about to be read.
+    // A trace is played to its end, so that the trial follows as in a loop. Stopping elsewhere could cache what the
+    // trial is about to read.
     if (hasQueues && this.#plan.replay !== undefined) while (!this.#traffic.hasStartedOver) this.#playNext();
   }
 
@@ -206,7 +210,7 @@ class DryRun {
     gateway.wait(picked, node, 2 * oneWayMs + node.serviceMs, () => this.#open--);
   }
 
-  /** Returns the node, unless it is down or lacks the block. */
+  /** Reads a block on a node and returns that node; undefined if the node is down or lacks the block. */
   #read(id: NodeId, block: BlockRef, range?: ByteRange): DryNode | undefined {
     const node = this.#nodes.get(id);
     const extent = this.#cluster.dataNodes.get(id)?.locate(block, range);

@@ -20,20 +20,20 @@ export function editorTypes(): string {
     const values = schema.enum ?? ('const' in schema ? [schema.const] : undefined);
     const alternatives =
       values?.map((value) => JSON.stringify(value)) ?? alternativesOf(schema).map((each) => typeOf(each, indent));
-    if (alternatives.length > 0) return union(alternatives, indent);
+    if (alternatives.length > 0) return unionType(alternatives, indent);
     if (schema.type === 'array') return `Array<${typeOf(schema.items, indent)}>`;
     if (schema.type !== 'object') return [schema.type ?? 'unknown'].flat().join(' | ').replace('integer', 'number');
     const inner = `${indent}  `;
     const fields = Object.entries(schema.properties ?? {}).map(
       ([name, field]) =>
-        `${isSchema(field) ? comment(field, inner) : ''}${inner}${keyOf(name)}?: ${typeOf(field, inner)};\n`,
+        `${isSchema(field) ? docComment(field, inner) : ''}${inner}${keyOf(name)}?: ${typeOf(field, inner)};\n`,
     );
     return fields.length > 0
       ? `{\n${fields.join('')}${indent}}`
       : `Record<string, ${typeOf(schema.additionalProperties, indent)}>`;
   }
 
-  // `at()` gives faults their types.
+  // Faults are left out, since `at()` gives them their types.
   const { $schema: _schema, faults: _faults, ...properties } = root.properties ?? {};
   const types = [`export type SettingHints = ${typeOf({ ...root, properties }, '')};\n`];
   for (const name of used) types.push(`type ${nameOf(name)} = ${typeOf(definitionsOf(root)[name], '')};\n`);
@@ -48,12 +48,12 @@ function nameOf(definition: string): string {
   return definition.replace(/^./, (letter) => letter.toUpperCase());
 }
 
-function union(types: readonly string[], indent: string): string {
+function unionType(types: readonly string[], indent: string): string {
   const isLong = types.filter((type) => !type.includes('\n')).join().length > 60;
   return [...new Set(types)].join(isLong ? `\n${indent}| ` : ' | ');
 }
 
-function comment({ description, default: fallback }: Schema, indent: string): string {
+function docComment({ description, default: fallback }: Schema, indent: string): string {
   const value = JSON.stringify(fallback ?? {});
   const text = [description, value === '{}' ? '' : `@default ${value}`].filter(Boolean).join(' ');
   const lines = text.replaceAll('*/', '* /').match(/\S.{0,98}(?= |$)|\S+/g);

@@ -26,8 +26,8 @@ import { importSchema } from '../schema/cluster-import.ts';
 /**
  * The JSON Schema of scenarios in YAML or JSON, for editors; `sim/scenario.schema.json` holds it.
  *
- * The loader checks faults, traffic, imports and algorithms in steps of their own, for the sake of its messages.
- * Here the schemas of these steps are joined into one. Rules between fields stay with the loader.
+ * The loader validates faults, traffic, imports and algorithms in separate steps, to give better messages. Here the
+ * schemas of those steps are joined into one. Rules that span several fields are checked only by the loader.
  */
 export function scenarioJsonSchema(): z.core.JSONSchema.JSONSchema {
   const { cluster, variants, checks } = scenarioSchema.shape;
@@ -99,12 +99,13 @@ export function scenarioJsonSchema(): z.core.JSONSchema.JSONSchema {
     distribution: distributionSchema,
     serviceTime: serviceTimeSchema,
   });
-  // Draft 7 is the newest that all editors know.
+  // Draft 7 is the newest JSON Schema version that all editors support.
   const schema = z.toJSONSchema(scenario, {
     io: 'input',
     target: 'draft-7',
     metadata,
-    // Zod leaves out the default of a field that it converts, such as a time. Here a converted value is valid input.
+    // Zod omits the default of a field with a transform, such as a duration. Here the transformed value is valid input
+    // too.
     override: ({ zodSchema, jsonSchema }) => {
       if (zodSchema instanceof z.ZodDefault) jsonSchema.default ??= zodSchema.def.defaultValue;
     },
@@ -113,7 +114,10 @@ export function scenarioJsonSchema(): z.core.JSONSchema.JSONSchema {
   return { title: 'evenkeel scenario', ...schema };
 }
 
-/** The loader reads a time or size for every number whose name has a unit, and for the limits of figures. */
+/**
+ * Lets a JSON Schema accept texts such as `1s` wherever the loader does: for numbers whose name has a unit, and for the
+ * limits of figures.
+ */
 function allowUnits(schema: unknown, name = ''): void {
   if (typeof schema !== 'object' || schema === null) return;
   for (const [key, inner] of Object.entries(schema)) allowUnits(inner, key);
@@ -130,15 +134,15 @@ const layers = z
   .array(z.union([z.string(), customPart]))
   .meta({ ...middleware.meta(), default: middleware.def.defaultValue });
 
-/** Without the settings that follow from other fields of the cluster. */
+/** The settings of the store's components, except those that are derived from other fields of the cluster. */
 const storeSettings = z
   .strictObject({
-    client: without(clientConfigSchema, 'metadata', 'gateways'),
-    gateway: without(gatewayConfigSchema, 'metadata', 'zone', 'gateways', 'balancer', 'writeQuorum').extend({
+    client: withoutFields(clientConfigSchema, 'metadata', 'gateways'),
+    gateway: withoutFields(gatewayConfigSchema, 'metadata', 'zone', 'gateways', 'balancer', 'writeQuorum').extend({
       middleware: layers.optional(),
     }),
-    dataNode: without(dataNodeConfigSchema, 'metadata', 'zone', 'rack', 'host', 'weight'),
-    metadata: without(
+    dataNode: withoutFields(dataNodeConfigSchema, 'metadata', 'zone', 'rack', 'host', 'weight'),
+    metadata: withoutFields(
       metadataConfigSchema,
       'members',
       'partitions',
@@ -153,7 +157,7 @@ const storeSettings = z
   })
   .partial();
 
-function without({ shape }: z.ZodObject, ...fields: readonly string[]) {
+function withoutFields({ shape }: z.ZodObject, ...fields: readonly string[]) {
   return z.strictObject(Object.fromEntries(Object.entries(shape).filter(([field]) => !fields.includes(field))));
 }
 
@@ -178,7 +182,7 @@ function faultOf({ kind, summary, target, duration: lasts, params }: FaultKind) 
 
 const quantity = ({ source }: RegExp) => ({ minimum: 0, pattern: source });
 
-/** Limits that these fields check in functions, which zod can't translate. */
+/** JSON Schema keywords for fields that check their limits in functions, which zod can't translate. */
 const LIMITS = new Map<z.core.$ZodType, object>([
   [positive, { exclusiveMinimum: 0 }],
   [notNegative, { minimum: 0 }],
@@ -189,7 +193,10 @@ const LIMITS = new Map<z.core.$ZodType, object>([
   [byteSize, quantity(byteSizeText)],
 ]);
 
-/** Adds limits, and the names of definitions, to the descriptions in zod's global registry without changing that. */
+/**
+ * A view of zod's global metadata registry that adds limits and the names of definitions, without changing the
+ * registry.
+ */
 class Keywords extends z.core.$ZodRegistry<z.core.GlobalMeta> {
   constructor(definitions: Readonly<Record<string, z.ZodType>>) {
     super();

@@ -16,7 +16,7 @@ Every field of a [scenario](scenarios.md), except [faults](faults.md). Set one i
 - A field that is *required* is so only where its group or form is used.
 `;
 
-/** A setting stands under the longest of these that its path begins with. */
+/** The page's sections by path prefix. A setting goes under the longest prefix that matches. */
 const SECTIONS = {
   '': 'Scenario',
   cluster: 'Cluster',

@@ -10,12 +10,12 @@ export function definitionsOf(root: Schema): Readonly<Record<string, unknown>> {
   return isSchema(root['definitions']) ? root['definitions'] : {};
 }
 
-/** The name that a schema refers to; '' for none. */
+/** The name of the definition that a schema's `$ref` points to; '' if it has no `$ref`. */
 export function definitionOf({ $ref = '' }: Schema): string {
   return $ref.slice($ref.lastIndexOf('/') + 1);
 }
 
-/** Zod writes `allOf` only to wrap a single reference. */
+/** The alternatives of a schema. `allOf` counts too, since zod writes it only to wrap a single reference. */
 export function alternativesOf({ anyOf, oneOf, allOf }: Schema): readonly Schema[] {
   return anyOf ?? oneOf ?? allOf ?? [];
 }

@@ -6,17 +6,19 @@ import { alternativesOf, definitionOf, definitionsOf, isSchema, type Schema } fr
 
 /** A field of a scenario, or a group of fields. */
 export interface Setting {
-  /** As `--set` takes it. `*` stands for any name, or any position in a list. */
+  /** The setting's path as `--set` takes it. `*` stands for any name, or any position in a list. */
   readonly path: string;
-  /** The algorithms, kinds or forms of traffic that have it; '' for all. */
+  /** The algorithms, kinds or forms of traffic that have this setting; '' for all. */
   readonly of: string;
-  /** Its unit, or the values that it takes. */
+  /** The setting's unit, or its accepted values. */
   readonly unit: string;
   readonly byDefault: string;
   readonly meaning: string;
 }
 
-/** Faults have a page of their own, and evenkeel writes `outages` and `listing` itself. */
+/**
+ * Fields that the settings page omits: faults have their own page, and evenkeel writes `outages` and `listing` itself.
+ */
 const UNLISTED = ['$schema', 'faults', 'outages', 'listing'];
 
 const UNITS_OF_DEFINITIONS: Readonly<Record<string, string>> = {
@@ -27,8 +29,8 @@ const UNITS_OF_DEFINITIONS: Readonly<Record<string, string>> = {
   customPart: 'file',
 };
 
-/** Groups that occur in several places are listed in one. */
-const HOMES: Readonly<Record<string, string>> = {
+/** The one path under which the page lists a group of settings that occurs in several places. */
+const CANONICAL_PATHS: Readonly<Record<string, string>> = {
   cpu: 'cluster.data.cpu',
   disk: 'cluster.data.disk',
   balancer: 'cluster.balancer',
@@ -43,7 +45,7 @@ const UNITS_OF_NAMES: readonly (readonly [RegExp, string])[] = [
   [/Percent(age)?$/, '%'],
 ];
 
-/** More values than these are names of algorithms, which the catalogue lists. */
+/** A longer list of accepted values consists of algorithm names, which are left to the catalogue. */
 const MAX_LISTED_VALUES = 10;
 
 /** Every setting, read from the same schemas that check a scenario. */
@@ -51,7 +53,7 @@ export function allSettings(): readonly Setting[] {
   const root = scenarioJsonSchema();
   const hardware = hardwareDefaults();
 
-  /** The schema itself, what it refers to, and its alternatives. */
+  /** A schema together with the definitions that it refers to and its alternatives, recursively. */
   function layersOf(schema: Schema): readonly Schema[] {
     const name = definitionOf(schema);
     const target = name in UNITS_OF_DEFINITIONS ? undefined : definitionsOf(root)[name];
@@ -60,13 +62,13 @@ export function allSettings(): readonly Setting[] {
 
   function* settingsOf(schema: Schema, path: string, of: string, isRequired: boolean): Generator<Setting> {
     const layers = layersOf(schema);
-    const home = layers.map((layer) => HOMES[definitionOf(layer)]).find((each) => each !== undefined) ?? path;
+    const home = layers.map((layer) => CANONICAL_PATHS[definitionOf(layer)]).find((each) => each !== undefined) ?? path;
     const fields = home === path ? layers.flatMap((layer) => [...fieldsOf(layer, path)]) : [];
     const unit = home === path ? unitOf(layers, path) : `like ${home}`;
     const fallback = hardware[path] ?? layers.find((layer) => 'default' in layer)?.default;
-    const byDefault = isRequired ? 'required' : inWords(fallback, unit);
+    const byDefault = isRequired ? 'required' : formatDefault(fallback, unit);
     const meaning = layers.find(({ description }) => description)?.description ?? '';
-    // A bare group is described by its fields, and the items of a list by the list.
+    // Groups and list items get no row unless they have a description; their fields or their list describe them.
     if (meaning !== '' || (unit !== '' && !path.endsWith('*'))) yield { path, of, unit, byDefault, meaning };
     const inherited = path.startsWith('traffic') && path.split('.').length === 2 ? '' : of;
     for (const field of fields) yield* settingsOf(field.schema, field.path, field.of || inherited, field.isRequired);
@@ -78,40 +80,40 @@ export function allSettings(): readonly Setting[] {
     path: 'distribution',
     isRequired: false,
   };
-  return merged(
+  return mergeDuplicates(
     [...fieldsOf(root, ''), distribution]
       .filter(({ path }) => !UNLISTED.includes(path))
       .flatMap(({ schema, path, isRequired }) => [...settingsOf(schema, path, '', isRequired)]),
   );
 }
 
-/** The settings that have all these words in their path, owner or meaning. */
+/** The settings that have all these words in their path, algorithm or description. */
 export function findSettings(words: readonly string[]): readonly Setting[] {
   return allSettings().filter(({ path, of, meaning }) =>
     words.every((word) => `${path} ${of} ${meaning}`.toLowerCase().includes(word.toLowerCase())),
   );
 }
 
-/** Alternatives repeat the fields that they share. */
-function merged(settings: readonly Setting[]): readonly Setting[] {
+/** Merges identical settings that several alternatives share into one row. */
+function mergeDuplicates(settings: readonly Setting[]): readonly Setting[] {
   const byContent = new Map<string, Setting>();
   for (const setting of settings) {
     if (setting !== settings.find(({ path, of }) => path === setting.path && of === setting.of)) continue;
-    // Options stay with their algorithm.
+    // Options are not merged, so that each stays listed under its algorithm.
     const key = JSON.stringify(setting.path.includes('.options.') ? setting : { ...setting, of: '' });
     byContent.set(key, { ...setting, of: [byContent.get(key)?.of, setting.of].filter(Boolean).join(', ') });
   }
   return [...byContent.values()];
 }
 
-/** Hardware has its defaults by role, outside the schema. */
+/** The default hardware by settings path. It depends on the node's role, so the schema does not hold it. */
 function hardwareDefaults(): Readonly<Record<string, unknown>> {
   const roles = { data: 'data', gateways: 'gateway', metadata: 'metadata', clients: 'client' } as const;
   return Object.fromEntries(
     Object.entries(roles).flatMap(([group, role]) => {
       const { cpu, disk } = machineOf(role);
       const { capacityBytes, seekMs: seek, bandwidthBytesPerS: bandwidthPerS, syncMs: sync, queueDepth } = disk;
-      const capacity = inWords(capacityBytes, 'size');
+      const capacity = formatDefault(capacityBytes, 'size');
       const parts = {
         cpu: { cores: cpu.cores, speed: cpu.speed },
         disk: { capacity, seek, bandwidthPerS, sync, queueDepth },
@@ -135,7 +137,7 @@ function* fieldsOf(
       yield { schema, path: parent === '' ? name : `${parent}.${name}`, of, isRequired: required.includes(name) };
 }
 
-/** The field that tells an alternative from the others, and its value. */
+/** The discriminating field of a union's alternative (`kind` or `name`), and its value. */
 function tagOf(properties: Schema['properties'] = {}): readonly [field?: string, value?: string] {
   for (const field of ['kind', 'name']) {
     const schema = properties[field];
@@ -174,13 +176,13 @@ function typesOf(schema: Schema, path: string): readonly string[] {
   });
 }
 
-/** As a scenario would write it. */
-function inWords(value: unknown, unit = ''): string {
+/** Formats a default value as a scenario would write it. */
+function formatDefault(value: unknown, unit = ''): string {
   const kind = (['time', 'size'] as const).find((each) => unit.startsWith(each));
   if (typeof value === 'number' && kind !== undefined) return settingWord(value, kind);
-  if (Array.isArray(value)) return value.map((each) => inWords(each)).join(', ');
+  if (Array.isArray(value)) return value.map((each) => formatDefault(each)).join(', ');
   if (!isSchema(value)) return String(value ?? '');
   return Object.entries(value)
-    .map(([name, part]) => `${name}: ${inWords(part)}`)
+    .map(([name, part]) => `${name}: ${formatDefault(part)}`)
     .join(', ');
 }

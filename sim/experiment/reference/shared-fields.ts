@@ -1,9 +1,9 @@
 import { definitionsOf, isSchema, type Schema } from './schema-parts.ts';
 
-/** A shorter field is hardly longer than a reference to it. */
-const LEAST_LENGTH = 80;
+/** Shorter field schemas are not shared, since a reference would be almost as long. */
+const MIN_SHARED_LENGTH = 80;
 
-/** The same schema, in which a field that stands in several places is defined once, under its name. */
+/** Shrinks a JSON Schema: a field that occurs in several places becomes one definition, named after the field. */
 export function withSharedFields(root: Schema): Schema {
   const uses = new Map<string, number>();
   mapFields(root, function count(field) {
@@ -17,7 +17,7 @@ export function withSharedFields(root: Schema): Schema {
   const result = mapFields(root, function share(field, name): Schema {
     const text = JSON.stringify(field);
     const inner = mapFields(field, share);
-    if (uses.get(text) === 1 || text.length < LEAST_LENGTH) return inner;
+    if (uses.get(text) === 1 || text.length < MIN_SHARED_LENGTH) return inner;
     let free = name;
     for (let n = 2; free in shared || free in definitionsOf(root); n++) free = `${name}${n}`;
     const id = ids.get(text) ?? free;
@@ -28,7 +28,7 @@ export function withSharedFields(root: Schema): Schema {
   return { ...result, definitions: { ...definitionsOf(result), ...shared } };
 }
 
-/** Changes the outermost fields of all objects that a schema describes. */
+/** Applies `change` to the outermost fields of every object that a schema describes. */
 function mapFields(schema: Schema, change: (field: Schema, name: string) => Schema): Schema {
   const mapValues = (object: Schema, map: (value: unknown, key: string) => unknown): Schema =>
     Object.fromEntries(Object.entries(object).map(([key, value]) => [key, map(value, key)]));

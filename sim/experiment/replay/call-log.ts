@@ -1,10 +1,13 @@
 import { messageOf } from '../user-error.ts';
 import type { Call } from './findings.ts';
-import type { Audience, Pass } from './pass.ts';
+import type { Pass, ReplayHooks } from './pass.ts';
 
 type Clock = Pick<Pass, 'act' | 'nowMs'> & { isPast(): boolean };
 
-/** Numbers the calls of one algorithm. The first pass finds the last before the moment, and the second copies it. */
+/**
+ * Numbers the calls of one algorithm during a replay. The first pass finds the last call before the requested time, and
+ * the second pass copies that call's input and result.
+ */
 export class CallLog<Copy extends Call> {
   /** The number of the last call that took effect or failed. */
   last: number | undefined;
@@ -12,19 +15,19 @@ export class CallLog<Copy extends Call> {
   #count = 0;
   readonly #clock: Clock;
   readonly #wanted: number | undefined;
-  readonly #audience: Audience;
+  readonly #hooks: ReplayHooks;
 
-  constructor(clock: Clock, wanted: number | undefined, audience: Audience) {
+  constructor(clock: Clock, wanted: number | undefined, hooks: ReplayHooks) {
     this.#clock = clock;
     this.#wanted = wanted;
-    this.#audience = audience;
+    this.#hooks = hooks;
   }
 
   isPast(): boolean {
     return this.#clock.isPast();
   }
 
-  /** A call begins. */
+  /** Registers a new call, and returns handles to run it and to mark that it took effect. */
   open(copyInput: (atMs: number | null) => Copy) {
     const number = this.#count++;
     const copy = number === this.#wanted ? copyInput(this.#clock.nowMs) : undefined;
@@ -37,7 +40,9 @@ export class CallLog<Copy extends Call> {
       run: <Result>(call: () => Result, code?: unknown): Result => {
         if (this.isPast()) return call();
         try {
-          return copy && this.#audience.attend ? this.#audience.attend(call, this.#clock.act, code) : call();
+          return copy && this.#hooks.runRequestedCall
+            ? this.#hooks.runRequestedCall(call, this.#clock.act, code)
+            : call();
         } catch (error) {
           this.last = number;
           if (copy) copy.failure = messageOf(error);

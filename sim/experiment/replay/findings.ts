@@ -8,7 +8,7 @@ import type { Verdict } from '../../store/metadata/moves/verdict.ts';
 import type { Salt } from '../cluster/seeded-layout.ts';
 import type { Family } from '../scenario.ts';
 
-/** What a replay is asked, and what it finds: plain data, as `--json` prints it. All times are the report's. */
+/** The questions and results of a replay, as plain data that `--json` prints. All times are on the report's clock. */
 
 export type Question = ({ readonly atMs: number; readonly family: Family } | { readonly request: 'slowest' }) & {
   /** Whether the trial is played on to its end, for its fingerprint. */
@@ -16,7 +16,7 @@ export type Question = ({ readonly atMs: number; readonly family: Family } | { r
 };
 
 export type Findings = ({ readonly moment: Moment } | { readonly request: SlowestRequest }) & {
-  /** Of the whole trial while it was watched; null if it did not reach its end. */
+  /** The fingerprint of the whole replayed trial; null if the replay stopped before its end. */
   readonly fingerprint: string | null;
 };
 
@@ -25,7 +25,7 @@ export interface Moment {
   readonly atMs: number;
   /** The algorithm that was asked about. */
   readonly family: Family;
-  /** Where the trial did not get that far: when it ended, and the failure of custom code if that ended it. */
+  /** Set if the trial ended before that time: when it ended, and the failure of custom code if that was the cause. */
   readonly end: { readonly atMs: number | null; readonly failure: string | null } | null;
   readonly balancer: PickCall | null;
   readonly placement: PlacementCall | null;
@@ -35,17 +35,17 @@ export interface Moment {
 export interface Call {
   readonly algorithm: string;
   readonly options: unknown;
-  /** Null before time 0. */
+  /** When the call was made; null before time 0. */
   readonly atMs: number | null;
-  /** Why the call has no answer. */
+  /** The error message, if the call failed. */
   failure?: string;
 }
 
 export interface PlanCall extends Call {
-  /** Such as for `ask-plan`: the verdicts say what would have happened. */
+  /** True for a plan that was not carried out, as for `ask-plan`. The verdicts then say what would have happened. */
   readonly isDryRun: boolean;
   readonly view: RebalanceView;
-  /** Each with the latest verdict up to the moment. */
+  /** The planned moves, each with metadata's latest verdict up to the requested time. */
   moves: readonly (PlannedMove & { verdict: Verdict })[];
   serving: readonly ServingChange[];
   whyNone?: Standstill | undefined;
@@ -61,7 +61,7 @@ export interface PlacementCall extends Call {
 
 export interface PlacedPartition extends ReplicaSet {
   readonly partition: number;
-  /** The answer of the placement before this one. */
+  /** The partition's nodes under the previous placement. */
   readonly earlier: readonly NodeId[] | undefined;
 }
 
@@ -69,12 +69,12 @@ export interface PickCall extends Call {
   readonly gateway: NodeId;
   readonly request: PickRequest;
   readonly eligible: readonly KnownBackend[];
-  /** The whole table. */
+  /** All backends that the gateway knows, eligible or not. */
   readonly backends: readonly Backend[];
   picked: NodeId | null;
 }
 
-/** A backend, with the latest that this gateway's balancer was told of it. */
+/** A backend, with the latest outcome and load feedback that this gateway's balancer received for it. */
 export interface KnownBackend extends Backend {
   readonly done:
     | { readonly atMs: number | null; readonly outcome: AttemptOutcome; readonly latencyMs: number }
@@ -93,18 +93,18 @@ export interface TimedRequest {
 }
 
 export interface SlowestRequest extends TimedRequest {
-  /** Requests after the warm-up that ended, and that never did. */
+  /** How many requests after the warm-up ended; `unanswered` counts those that never did. */
   readonly among: number;
   readonly unanswered: number;
-  /** The latencies of a report are of successful requests only. */
+  /** The latency of the slowest successful request. A report's latencies cover only successful requests. */
   readonly slowestOkMs: number | null;
   readonly picks: readonly PickCall[];
-  /** What it waited for, one after the other. They add up to its latency. */
+  /** The request's critical path, in order. The steps add up to its latency. */
   readonly steps: readonly Step[];
 }
 
 export interface Step {
-  /** After the request was sent. */
+  /** When the step began, measured from the sending of the request. */
   readonly fromMs: number;
   readonly ms: number;
   readonly kind: 'wait' | 'service';
@@ -113,8 +113,8 @@ export interface Step {
   readonly node: NodeId;
   /** The call or disk operation, such as `block.read to data-3`. */
   readonly of: string;
-  /** The kind of that request or disk operation, such as `block.read`. */
+  /** The kind of the call or disk operation, such as `block.read`. */
   readonly work: string;
-  /** If a call or disk operation failed at the end of this step: how. */
+  /** The error, if a call or disk operation failed at the end of this step. */
   readonly error?: string;
 }

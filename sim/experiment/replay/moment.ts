@@ -7,32 +7,36 @@ import type { Trial } from '../trial-input.ts';
 import { UserError } from '../user-error.ts';
 import { CallLog } from './call-log.ts';
 import type { Call, Findings, Moment, PickCall, PlacementCall, PlanCall, Question } from './findings.ts';
-import { type Audience, notRepeatable, Pass } from './pass.ts';
+import { notRepeatable, Pass, type ReplayHooks } from './pass.ts';
 import { tappedBalancer } from './tapped-balancer.ts';
 import { tappedPlacement } from './tapped-placement.ts';
 import { tappedRebalancer } from './tapped-rebalancer.ts';
 
 type Asked = Extract<Question, { atMs: number }>;
 
-/** The report's time is a difference of two floats, and `--at` a product. */
+/** The tolerance for comparing `--at` with a call's time, since both carry floating-point rounding errors. */
 const ROUNDING_MS = 1e-6;
 
-/** Replays a trial up to a moment. @throws UserError if it ends before, or does not repeat itself. */
+/**
+ * Replays a trial up to a given time, and returns each algorithm's last call.
+ *
+ * @throws UserError if the trial ends before that time, or is not repeatable.
+ */
 export async function replayMoment(
   trial: Trial,
   asked: Asked,
-  audience: Audience = {},
+  hooks: ReplayHooks = {},
 ): Promise<Findings & { moment: Moment }> {
   const { atMs } = asked;
-  const first = await new MomentPass(asked).play(trial, audience);
+  const first = await new MomentPass(asked).play(trial, hooks);
   const end = first.end();
   // A long run ends when nothing moves any more, so its last calls hold for all later times.
   if (end?.failure === null && !isLongRun(trial.variant.scenario))
     throw new UserError(
       `--at: found ${seconds(atMs)}; accepted: up to ${seconds(Math.floor(end.atMs ?? 0))}, when this trial ends`,
     );
-  audience.onFound?.();
-  const second = await new MomentPass(asked, first, audience).play(trial, audience);
+  hooks.onFound?.();
+  const second = await new MomentPass(asked, first, hooks).play(trial, hooks);
   const isSame = first.marks.every((mark, i) => mark === second.marks[i]);
   if (!isSame || (end?.failure && end.failure !== second.failure?.message)) throw notRepeatable(trial);
   const { balancer, placement, rebalancer } = second.logs;
@@ -46,7 +50,7 @@ class MomentPass extends Pass {
     readonly placement: CallLog<PlacementCall>;
     readonly rebalancer: CallLog<PlanCall>;
   };
-  /** The fingerprint of each act at the moment, or at its end if that comes first. */
+  /** The fingerprint of each act at the requested time, or at the act's end if that comes first. */
   readonly marks: string[] = [];
   protected readonly tap: Tap = {
     placement: (definition, salt) => tappedPlacement(definition, salt, this.logs.placement),
@@ -60,19 +64,21 @@ class MomentPass extends Pass {
   };
   readonly #asked: Asked;
   readonly #first: MomentPass | undefined;
-  /** The latest act that is on the clock of the question, and how far it got. */
+  /** The latest act to which the requested time refers, and the time that it has reached. */
   #watched: { readonly act: Act; isMarked: boolean; reachedMs: number | null } | undefined;
 
-  constructor(asked: Asked, first?: MomentPass, audience: Audience = {}) {
+  constructor(asked: Asked, first?: MomentPass, hooks: ReplayHooks = {}) {
     super();
     this.#asked = asked;
     this.#first = first;
     const logOf = <Copy extends Call>(family: Family) =>
-      new CallLog<Copy>(this, first?.logs[family].last, family === asked.family ? audience : {});
+      new CallLog<Copy>(this, first?.logs[family].last, family === asked.family ? hooks : {});
     this.logs = { balancer: logOf('balancer'), placement: logOf('placement'), rebalancer: logOf('rebalancer') };
   }
 
-  /** Whether calls no longer count. Stops the pass if none will count again. */
+  /**
+   * Whether the requested time has passed, so that calls no longer count. Stops the pass if no later call can count.
+   */
   isPast(): boolean {
     const watched = this.#watched;
     if (this.act !== undefined && this.act !== watched?.act) return true;
@@ -90,7 +96,7 @@ class MomentPass extends Pass {
   end(): Moment['end'] {
     const atMs = (this.act === this.#watched?.act ? this.nowMs : this.#watched?.reachedMs) ?? null;
     const failure = this.failure?.message ?? null;
-    // A failure at the very moment is part of it.
+    // A failure at exactly the requested time counts as having happened by then.
     const neededMs = this.#asked.atMs + (failure === null ? -ROUNDING_MS : ROUNDING_MS);
     return atMs !== null && atMs > neededMs ? null : { atMs, failure };
   }

@@ -5,26 +5,26 @@ import { runTrial } from '../trial.ts';
 import type { Trial } from '../trial-input.ts';
 import { UserError } from '../user-error.ts';
 
-/** Whoever sits in front of a replay: a console, and perhaps a debugger. */
-export interface Audience extends Pick<TrialWatcher, 'onProgress'> {
-  /** The first pass has found what was asked for, and the second begins. */
+/** The hooks through which a replay reports to the console and, if there is one, to a debugger. */
+export interface ReplayHooks extends Pick<TrialWatcher, 'onProgress'> {
+  /** Called when the first pass has found the requested call, before the second pass begins. */
   onFound?(): void;
-  /** Runs a call that was asked for. `code` is the algorithm's own function that `call` will reach. */
-  attend?<Result>(call: () => Result, act: Act | undefined, code: unknown): Result;
+  /** Runs the requested call. `code` is the algorithm's own function that `call` will reach, for a breakpoint. */
+  runRequestedCall?<Result>(call: () => Result, act: Act | undefined, code: unknown): Result;
 }
 
-/** The function behind a method, past the guard of a custom algorithm. */
-export function codeOf<Part extends object>(part: Part, method: keyof Part): unknown {
+/** The author's own function for a method of an algorithm, without the wrapper that checks custom code. */
+export function unguardedMethod<Part extends object>(part: Part, method: keyof Part): unknown {
   return Reflect.get('unguarded' in part ? Object(part.unguarded) : part, method);
 }
 
 /**
- * One playing of a trial. A replay takes two: which call is the last before a moment, or which request the slowest, is
- * known only afterwards.
+ * One pass of a replay over a trial. A replay takes two, because the last call before a given time, or the slowest
+ * request, is known only after the first pass.
  */
 export abstract class Pass {
   act: Act | undefined;
-  /** Of the whole trial; null unless it reached its end. */
+  /** The fingerprint of the whole trial; null unless the pass reached the trial's end. */
   fingerprint: string | null = null;
   failure: PartFailure | undefined;
   protected abstract readonly tap: Tap;
@@ -34,8 +34,8 @@ export abstract class Pass {
     return this.act?.kernel.reportMs ?? null;
   }
 
-  async play({ variant, ...trial }: Trial, audience: Audience): Promise<this> {
-    // Neither changes an event.
+  async play({ variant, ...trial }: Trial, hooks: ReplayHooks): Promise<this> {
+    // Request tracing and the determinism check are switched off; neither affects the trial's events.
     const { followRequests, checks, ...rest } = variant.scenario;
     const scenario = { ...rest, checks: { ...checks, determinism: false } };
     const watcher: TrialWatcher = {
@@ -45,7 +45,7 @@ export abstract class Pass {
         this.act = act;
       },
       onProgress: (activity, share) => {
-        audience.onProgress?.(activity, share);
+        hooks.onProgress?.(activity, share);
         this.onStep?.();
       },
     };
@@ -59,10 +59,10 @@ export abstract class Pass {
     return this;
   }
 
-  /** `this.act` is still the one that ends. */
+  /** Called between acts, while `this.act` is still the act that is ending. */
   protected onAct?(next: Act | undefined): void;
 
-  /** A chance to {@link stop}. */
+  /** Called at each progress report, so that a subclass can {@link stop} the pass. */
   protected onStep?(): void;
 
   protected stop(): never {

@@ -7,7 +7,7 @@ import type { Step } from './findings.ts';
 
 const SERVICES: readonly Step['phase'][] = ['network', 'cpu', 'disk', 'faulty-disk'];
 
-/** Follows one request with a stopwatch on each call and disk operation, and finds the chain that it waited for. */
+/** Times each call and disk operation of one request, and finds its critical path. */
 export class RequestTrace extends Causality {
   readonly #stopwatches = new Map<Span, Stopwatch>();
   readonly #timed = new Map<Stopwatch | undefined, Span>();
@@ -22,7 +22,7 @@ export class RequestTrace extends Causality {
     const span = super.begin(parent, node, activity);
     if (span === undefined) return undefined;
     this.#children.set(parent, [...(this.#children.get(parent) ?? []), span]);
-    // Below a call stands only the work of its server.
+    // A call's only child span is the server's handling of it, which needs no stopwatch of its own.
     if (this.#stopwatches.has(parent)) return span;
     const stopwatch = new Stopwatch(node);
     this.#stopwatches.set(span, stopwatch);
@@ -33,11 +33,13 @@ export class RequestTrace extends Causality {
 
   override workFor(span: Span, work: () => void): void {
     super.workFor(span, work);
-    // A process that has ended starts nothing, and leaves its stopwatch behind.
+    // Clears the pending stopwatch, which stays unused if the process has ended and started no call.
     timeNext(undefined);
   }
 
-  /** The stopwatch tells a retry from an earlier attempt with the same message. */
+  /**
+   * Identifies an arriving call by its stopwatch, which tells a retry from an earlier attempt with the same message.
+   */
   override arrived(_request: Message, _at: NodeId, exchange: Exchange): Span | undefined {
     return exchange instanceof SimulatedCall ? this.#timed.get(exchange.stopwatch) : undefined;
   }
@@ -51,7 +53,10 @@ export class RequestTrace extends Causality {
     return this.#inNode(root, client, this.nowMs);
   }
 
-  /** Walks back through a node's work. Handlers take no time, so each step began the moment that its cause ended. */
+  /**
+   * The critical path within one node, found by walking backwards. Handlers take no time, so each step began when its
+   * cause ended.
+   */
   #inNode(span: Span, node: NodeId, untilMs: number): Step[] {
     const isCutOff = span.parent !== null && span.endMs !== untilMs;
     const parts: Step[][] = [];
@@ -74,7 +79,7 @@ export class RequestTrace extends Causality {
       parts.push(
         awaited
           ? this.#inCall(awaited, atMs)
-          : step(span.parent ?? span, timer ? 'timer' : 'shared', node, fromMs, atMs),
+          : stepsBetween(span.parent ?? span, timer ? 'timer' : 'shared', node, fromMs, atMs),
       );
       atMs = fromMs;
     }
@@ -86,21 +91,21 @@ export class RequestTrace extends Causality {
     const [served] = this.#children.get(span) ?? [];
     const steps = laps.flatMap(({ phase, node, fromMs }, i) => {
       const toMs = laps[i + 1]?.fromMs ?? untilMs;
-      if (phase !== 'handler') return step(span, phase, node, fromMs, toMs);
-      return served ? this.#inNode(served, node, toMs) : step(span, 'shared', node, fromMs, toMs);
+      if (phase !== 'handler') return stepsBetween(span, phase, node, fromMs, toMs);
+      return served ? this.#inNode(served, node, toMs) : stepsBetween(span, 'shared', node, fromMs, toMs);
     });
     const last = steps.at(-1);
     const hasFailed = last !== undefined && span.outcome !== '' && span.endMs === untilMs;
     return hasFailed ? steps.with(-1, { ...last, error: span.outcome }) : steps;
   }
 
-  /** A cancelled call has no end of its own. */
+  /** When a span ended. A cancelled call has no end, so the time at which its stopwatch was closed counts. */
   #endMs(span: Span): number {
     return span.endMs ?? this.#stopwatches.get(span)?.closedMs ?? Infinity;
   }
 }
 
-function step(
+function stepsBetween(
   { request, what, message, diskOperation }: Span,
   phase: Step['phase'],
   node: NodeId,

@@ -8,7 +8,7 @@ import type { Trial } from '../trial-input.ts';
 import { UserError } from '../user-error.ts';
 import { tracedHost } from '../workload/traced-host.ts';
 import type { Findings, PickCall, SlowestRequest, Step, TimedRequest } from './findings.ts';
-import { type Audience, notRepeatable, Pass } from './pass.ts';
+import { notRepeatable, Pass, type ReplayHooks } from './pass.ts';
 import { RequestTrace } from './request-trace.ts';
 import { tappedBalancer } from './tapped-balancer.ts';
 
@@ -16,16 +16,16 @@ import { tappedBalancer } from './tapped-balancer.ts';
 export async function replaySlowest(
   trial: Trial,
   toEnd: boolean,
-  audience: Audience = {},
+  hooks: ReplayHooks = {},
 ): Promise<Findings & { request: SlowestRequest }> {
-  const timing = await new Timing(playedSpan(trial.variant.scenario)).play(trial, audience);
+  const timing = await new TimingPass(playedSpan(trial.variant.scenario)).play(trial, hooks);
   if (timing.failure !== undefined) throw timing.failure;
   const { slowest, sent, among, slowestOkMs } = timing.tally;
   if (slowest === undefined)
     throw new UserError('--request: no request ended after the warm-up; accepted: more traffic, or a longer run');
-  audience.onFound?.();
+  hooks.onFound?.();
   const { number, ...timed } = slowest;
-  const { found, picks, fingerprint } = await new Following(number, toEnd, audience).play(trial, audience);
+  const { found, picks, fingerprint } = await new TracingPass(number, toEnd, hooks).play(trial, hooks);
   if (found?.latencyMs !== timed.latencyMs || (toEnd && fingerprint !== timing.fingerprint)) throw notRepeatable(trial);
   return {
     fingerprint,
@@ -33,25 +33,25 @@ export async function replaySlowest(
   };
 }
 
-/** Starts an operation of a client. `onEnd` is called before its caller hears of its end. */
+/** Starts a client operation. `onEnd` is called when the operation ends, just before its own handler. */
 type Send = (onEnd?: () => void) => void;
 
-/** A client whose operations, the methods that take a handler, go through `onOperation`. */
+/** Wraps a client so that each operation (a method that takes a handler) goes through `onOperation`. */
 function tappedClient(client: StoreClient, onOperation: (send: Send) => void): StoreClient {
   const isHandler = (value: unknown): value is OutcomeHandler => 'onOutcome' in Object(value);
   return new Proxy(client, {
     get(_client, name) {
       const member: unknown = Reflect.get(client, name);
       if (typeof member !== 'function') return member;
-      return (...given: unknown[]) => {
-        const handler = given.find(isHandler);
-        if (handler === undefined) return member.apply(client, given);
+      return (...args: unknown[]) => {
+        const handler = args.find(isHandler);
+        if (handler === undefined) return member.apply(client, args);
         return onOperation((onEnd) => {
           const onOutcome: OutcomeHandler['onOutcome'] = (tag, outcome) => {
             onEnd?.();
             handler.onOutcome(tag, outcome);
           };
-          member.apply(client, given.with(given.indexOf(handler), { onOutcome }));
+          member.apply(client, args.with(args.indexOf(handler), { onOutcome }));
         });
       };
     },
@@ -65,7 +65,7 @@ interface Tally {
   slowest?: TimedRequest & { readonly number: number };
 }
 
-class Timing extends Pass {
+class TimingPass extends Pass {
   readonly tally: Tally = { sent: 0, among: 0, slowestOkMs: null };
   protected readonly tap: Tap = {
     client: (client) => tappedClient(client, (send) => this.#time(client, send)),
@@ -79,7 +79,7 @@ class Timing extends Pass {
   };
   readonly #span: ReturnType<typeof playedSpan>;
   #count = 0;
-  /** A client reports an operation just before it calls the handler. */
+  /** The latest operation event. A client emits it just before it calls the operation's handler. */
   #ended: Extract<StoreEvent, { kind: 'operation' }> | undefined;
 
   constructor(span: ReturnType<typeof playedSpan>) {
@@ -105,14 +105,14 @@ class Timing extends Pass {
   }
 }
 
-class Following extends Pass {
+class TracingPass extends Pass {
   found: { readonly latencyMs: number; readonly steps: readonly Step[] } | undefined;
   readonly picks: PickCall[] = [];
   protected readonly tap: Tap;
   readonly #toEnd: boolean;
   #trace: RequestTrace | undefined;
 
-  constructor(wanted: number, toEnd: boolean, audience: Audience) {
+  constructor(wanted: number, toEnd: boolean, hooks: ReplayHooks) {
     super();
     let count = 0;
     this.#toEnd = toEnd;
@@ -123,7 +123,7 @@ class Following extends Pass {
         tappedBalancer(definition, this, ({ request, copy, run, code }) => {
           if (this.found !== undefined || this.#trace?.causeOf(request) === undefined) return run();
           this.picks.push(copy());
-          return audience.attend ? audience.attend(run, this.act, code) : run();
+          return hooks.runRequestedCall ? hooks.runRequestedCall(run, this.act, code) : run();
         }),
     };
   }

@@ -1,13 +1,13 @@
 import type { Backend, BalancerDefinition, LoadFeedback, PickRequest } from '../../algorithms/balancers/balancer.ts';
 import type { NodeId } from '../../host.ts';
 import type { KnownBackend, PickCall } from './findings.ts';
-import { codeOf, type Pass } from './pass.ts';
+import { type Pass, unguardedMethod } from './pass.ts';
 
 /** A pick that is about to be made. */
-export interface DuePick {
+export interface PendingPick {
   readonly request: PickRequest;
   readonly code: unknown;
-  /** Copies the input. {@link run} adds the answer to the copy. */
+  /** Copies the pick's input. {@link run} adds the chosen backend to the copy. */
   copy(): PickCall;
   run(): Backend;
 }
@@ -16,12 +16,12 @@ export interface DuePick {
 export function tappedBalancer(
   definition: BalancerDefinition<unknown>,
   pass: Pass,
-  onPick: (pick: DuePick) => Backend,
+  onPick: (pick: PendingPick) => Backend,
 ): BalancerDefinition<unknown>['create'] {
   return (context, options) => {
     const inner = definition.create(context, options);
     const about = { algorithm: definition.name, options, gateway: `gateway-${(context.seat?.position ?? 0) + 1}` };
-    const code = codeOf(inner, 'pick');
+    const code = unguardedMethod(inner, 'pick');
     const done = new Map<NodeId, KnownBackend['done']>();
     const feedback = new Map<NodeId, LoadFeedback>();
     let table: readonly Backend[] = [];
@@ -38,11 +38,11 @@ export function tappedBalancer(
             atMs: pass.nowMs,
             request: { key: request.key, keyHash: request.keyHash },
             eligible: eligible.map((each) => ({
-              ...plain(each),
+              ...publicFields(each),
               done: done.get(each.id),
               feedback: feedback.get(each.id),
             })),
-            backends: table.map(plain),
+            backends: table.map(publicFields),
             picked: null,
           };
           return call;
@@ -58,7 +58,7 @@ export function tappedBalancer(
         done.set(backend.id, { atMs: pass.nowMs, outcome, latencyMs });
         inner.onDone(backend, outcome, latencyMs, pickId);
       },
-      // The gateway acts on whether these two exist.
+      // These two methods are defined only if the balancer has them, since the gateway checks for their presence.
       ...(inner.refresh && { refresh: inner.refresh.bind(inner) }),
       ...(inner.onFeedback && {
         onFeedback(backend: Backend, load: LoadFeedback) {
@@ -70,6 +70,6 @@ export function tappedBalancer(
   };
 }
 
-function plain({ id, index, zone, weight, inFlight }: Backend): Backend {
+function publicFields({ id, index, zone, weight, inFlight }: Backend): Backend {
   return { id, index, zone, weight, inFlight };
 }

@@ -3,9 +3,11 @@ import type { NodeId } from '../../host.ts';
 import type { Salt } from '../cluster/seeded-layout.ts';
 import type { CallLog } from './call-log.ts';
 import type { PlacementCall } from './findings.ts';
-import { codeOf } from './pass.ts';
+import { unguardedMethod } from './pass.ts';
 
-/** Builds placements that enter themselves in the log. One call is a `create` with all the `replicas` that follow. */
+/**
+ * Builds placements whose calls are recorded in the log. A `create` and all its `replicas` calls count as one entry.
+ */
 export function tappedPlacement(
   definition: PlacementDefinition<unknown>,
   salt: Salt,
@@ -21,11 +23,12 @@ export function tappedPlacement(
       ...structuredClone({ nodes, before }),
       partitions: [],
     }));
-    const inner = entry.run(() => definition.create(nodes, options, before), codeOf(definition, 'create'));
+    const inner = entry.run(() => definition.create(nodes, options, before), unguardedMethod(definition, 'create'));
     const copied = new Set<number>();
     return {
       replicas(partition, count) {
-        // Metadata also builds placements only to see whether they accept the nodes.
+        // A placement counts only once it is asked for replicas: metadata also builds placements just to validate
+        // nodes.
         entry.takeEffect();
         const set = entry.run(() => inner.replicas(partition, count));
         const { copy } = entry;

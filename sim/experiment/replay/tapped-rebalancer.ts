@@ -2,20 +2,20 @@ import type { PlannedMove, RebalancerDefinition } from '../../algorithms/rebalan
 import type { Verdict, WatchedRebalancer } from '../../store/metadata/moves/verdict.ts';
 import type { CallLog } from './call-log.ts';
 import type { PlanCall } from './findings.ts';
-import { codeOf } from './pass.ts';
+import { unguardedMethod } from './pass.ts';
 
-/** Metadata gives a verdict on every other move. */
+/** The default verdict on a move. Metadata gives an explicit verdict on all moves except those left to repair. */
 const LEFT_TO_REPAIR: Verdict = { kind: 'waits', why: 'its node was replaced, so repair moves this replica' };
 
-/** Builds rebalancers that enter their plans in the log, with what metadata made of each move. */
+/** Builds rebalancers whose plans are recorded in the log, with metadata's verdict on each move. */
 export function tappedRebalancer(definition: RebalancerDefinition<unknown>, log: CallLog<PlanCall>) {
   return (context: undefined, options: unknown): WatchedRebalancer => {
     const inner = definition.create(context, options);
     let round: 'real' | 'dry-run' | undefined;
     let latest: ReturnType<typeof log.open> | undefined;
     let copies = new Map<PlannedMove, PlanCall['moves'][number][]>();
-    /** Runs a further call on the view of the latest plan. */
-    const beside = <Result>(call: () => Result) => (latest ? latest.run(call) : call());
+    /** Runs `serve` or `whyNone` as part of the latest plan's log entry. */
+    const withinLatestPlan = <Result>(call: () => Result) => (latest ? latest.run(call) : call());
     return {
       restsAtTarget: inner.restsAtTarget === true,
       onRound(kind) {
@@ -35,7 +35,7 @@ export function tappedRebalancer(definition: RebalancerDefinition<unknown>, log:
         latest = entry;
         if (round !== undefined) entry.takeEffect();
         round = undefined;
-        const moves = entry.run(() => inner.plan(view), codeOf(inner, 'plan'));
+        const moves = entry.run(() => inner.plan(view), unguardedMethod(inner, 'plan'));
         if (entry.copy === undefined) return moves;
         entry.copy.moves = moves.map((move) => {
           const { partition, from, to, cause, why, notBeforeMs, asReader } = move;
@@ -47,18 +47,18 @@ export function tappedRebalancer(definition: RebalancerDefinition<unknown>, log:
       },
       onVerdict(move, verdict) {
         if (log.isPast()) return;
-        // A plan may hold one object twice, and only its first place can start.
+        // A plan may list the same move object twice, and only its first occurrence can start.
         const open = copies.get(move)?.filter((copy) => copy.verdict.kind !== 'started') ?? [];
         for (const copy of verdict.kind === 'started' ? open.slice(0, 1) : open) copy.verdict = verdict;
       },
       serve(view) {
-        const changes = beside(() => inner.serve?.(view)) ?? [];
+        const changes = withinLatestPlan(() => inner.serve?.(view)) ?? [];
         if (latest?.copy)
           latest.copy.serving = changes.map(({ kind, partition, node, why }) => ({ kind, partition, node, why }));
         return changes;
       },
       whyNone(view) {
-        const standstill = beside(() => inner.whyNone?.(view));
+        const standstill = withinLatestPlan(() => inner.whyNone?.(view));
         if (latest?.copy) latest.copy.whyNone = standstill;
         return standstill;
       },

@@ -8,15 +8,16 @@ import type { Act } from '../observation/watcher.ts';
 const MAX_HELD = 10;
 
 /**
- * The console of custom code during one trial. Its code also runs in probes, scouts and repetitions, so only what it
- * prints in an act is shown. Lines go to the main thread at once: a thread's own streams wait until the trial yields.
+ * Collects what custom code prints during one trial. The code also runs in probes, scouts and repetitions, so only
+ * output from the trial's own acts is shown. Lines are posted to the main thread at once, because a worker's own
+ * streams would wait until the trial yields.
  */
 export class AuthorConsole {
   hasPrinted = false;
-  /** False while the trial is only repeated. */
+  /** False while the trial is being repeated, so that nothing is printed twice. */
   isOn = true;
   #act: Act | undefined;
-  /** The last that was printed outside acts. It may explain a failure there. */
+  /** The latest output of dry runs, which is shown only if the trial fails. */
   #held: string[] = [];
   readonly #trial: string;
   readonly #pulse: Int32Array;
@@ -56,7 +57,10 @@ export class AuthorConsole {
 
 let current: AuthorConsole | undefined;
 
-/** To be called once, before custom code is loaded: a module may keep `console.log` in a constant. */
+/**
+ * Redirects `console` to the current trial's output. Call this once, before custom code is loaded, since a module may
+ * keep `console.log` in a constant.
+ */
 export function takeOverConsole(): void {
   const stdout = new Writable({
     decodeStrings: false,

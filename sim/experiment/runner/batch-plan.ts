@@ -17,9 +17,9 @@ export interface BatchSubject {
   readonly loaded: LoadedScenario;
   readonly variants: readonly string[];
   readonly seeds: readonly number[];
-  /** Kept with the results. */
+  /** Warnings about the scenario, which are stored with the results. */
   readonly warnings?: Comparison['warnings'];
-  /** How the simulated cluster compares with the one behind a recorded log; it is kept with the results. */
+  /** How closely the simulated cluster matches the cluster that recorded the log; stored with the results. */
   readonly resemblance?: Resemblance | undefined;
   /** The proxy's log to which the scenario was fitted. */
   readonly backends?: Comparison['backends'];
@@ -28,7 +28,7 @@ export interface BatchSubject {
   readonly inspectPort?: TrialTask['inspectPort'];
 }
 
-/** How much of the machine the trials may take. */
+/** Limits on the threads and time that trials may use. */
 export interface TaskLimits {
   /** Maximum number of worker threads; one per core by default. */
   readonly jobs?: number;
@@ -36,22 +36,22 @@ export interface TaskLimits {
   readonly callLimitMs?: number;
 }
 
-/** A batch, and where its results go. */
+/** A batch of trials (variants × seeds of one scenario), and where its results go. */
 export interface BatchPlan extends BatchSubject, TaskLimits {
-  /** Folder that gets a folder named for the scenario. */
+  /** The results go into a subfolder of this folder, named after the scenario. */
   readonly outDir: string;
   /** Folder in which records are kept, so that no trial is run twice; by default all are run. */
   readonly cache?: string;
-  /** Only this part of the trials; the others run elsewhere. */
+  /** Runs only this share of the trials; the other shards run elsewhere. */
   readonly shard?: Shard;
   /**
-   * Makes the batch sequential: gets the results after each round, and names the trials that must have run before it is
-   * asked again.
+   * Makes the batch sequential. It is called with the results after each round, and returns the variants and seeds of
+   * the next round, or undefined to finish.
    */
   readonly nextRound?: (comparison: Comparison, records: readonly RunRecord[]) => Round | undefined;
 }
 
-/** Each of these variants on each of these seeds. */
+/** A round of trials: each of these variants on each of these seeds. */
 export type Round = Pick<BatchSubject, 'variants' | 'seeds'>;
 
 /** Seeds 1 to `count`. */
@@ -63,7 +63,7 @@ export function firstSeeds(count: number): readonly number[] {
 export interface PlannedTrial {
   readonly variant: string;
   readonly seed: number;
-  /** The name of its record. */
+  /** The file name of the trial's record. */
   readonly file: string;
   /** The command that reproduces the trial, for its record. */
   readonly command: string;
@@ -94,12 +94,12 @@ export function plannedTrials(subject: BatchSubject, { variants, seeds }: Round 
 
 let batches = 0;
 
-/** A new number, by which a thread knows that it must load the scenario again. */
+/** A new batch id. A worker thread reloads the scenario whenever the id changes. */
 export function nextBatchId(): number {
   return ++batches;
 }
 
-/** A trial as a worker thread gets it. */
+/** Builds the message that tells a worker thread to run a trial. */
 export function taskOf(
   { root, loaded, inspectPort }: BatchSubject,
   trial: PlannedTrial,

@@ -32,11 +32,11 @@ export class CachedTrials {
   }
 
   /**
-   * Undefined if it cannot be determined whether trials are the same. `note` gets the reason, and other problems of the
-   * cache.
+   * Opens the cache. Returns undefined if the trials' cache keys cannot be computed; `note` then gets the reason, as it
+   * gets other problems of the cache.
    */
   static async open(plan: CachePlan, note: (text: string) => void): Promise<CachedTrials | undefined> {
-    // A cached trial would pass every breakpoint.
+    // The cache is off under a debugger, since a cached trial would hit no breakpoint.
     if (isDebugged()) return undefined;
     try {
       const keyed = await keyTrials(plan.root, plan.loaded, plan.variants);
@@ -49,7 +49,7 @@ export class CachedTrials {
     }
   }
 
-  /** Puts the record of an earlier run into the task's folder, the same bytes. Undefined if there is none. */
+  /** Copies a cached record into the task's folder, byte for byte. Returns undefined if the trial is not cached. */
   async restore(task: TrialTask): Promise<TrialReport | undefined> {
     if (this.#keyed.outside.has(task.variant)) return undefined;
     const text = await this.#cache.find(this.#keyed.keyOf(task));
@@ -61,8 +61,8 @@ export class CachedTrials {
   }
 
   /**
-   * Keeps the records of trials that ran, unless custom code read something that the key does not cover. Input that
-   * changed meanwhile keeps them out too, since it is unknown which version they used.
+   * Stores the records of trials that ran. A record is not stored if custom code read something that the cache key does
+   * not cover, or if an input changed during the run.
    */
   async keep(tasks: readonly TrialTask[], reports: readonly TrialReport[]): Promise<void> {
     const uncached = new Set(this.#keyed.outside.keys());

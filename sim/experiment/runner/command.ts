@@ -4,9 +4,9 @@ import { isAt } from '../scenario-file/override.ts';
 import { type Setting, settingText } from '../scenario-file/set-path.ts';
 
 /**
- * The command line that runs the same trials again, as the README writes commands.
+ * The command line that runs the same trials again.
  *
- * @param scout - A variant that these need, so that a list of algorithms must keep it.
+ * @param scout - A variant on which these variants depend, and which must therefore stay in a list of algorithms.
  */
 export function reproductionCommand(
   command: 'run' | 'compare',
@@ -17,7 +17,7 @@ export function reproductionCommand(
   scout?: string,
 ): string {
   const listed = scout === undefined || variants.includes(scout) ? variants : [scout, ...variants];
-  // A list names the variants already, unless more of them are set beside it.
+  // A list of algorithms already names the variants, unless another override also changes `variants`.
   const isListed =
     listed === variants &&
     overrides.some((set) => narrowedTo(variants, set)) &&
@@ -31,7 +31,10 @@ export function reproductionCommand(
   return [commandLine(command), quoted(reference), ...words].join(' ');
 }
 
-/** `10` for seeds 1 to 10; else a list, which ends in a comma where it could be taken for a number of seeds. */
+/**
+ * Formats the value of `--seeds`: `10` for seeds 1 to 10, otherwise a list. A single seed gets a trailing comma, so
+ * that it is not read as a count.
+ */
 function seedList(seeds: readonly number[]): string {
   if (seeds.every((seed, position) => seed === position + 1)) return String(seeds.length);
   return seeds.length === 1 ? `${seeds[0]},` : seeds.join(',');

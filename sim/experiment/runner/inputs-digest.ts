@@ -3,9 +3,7 @@ import { messageOf, UserError } from '../user-error.ts';
 import { type BatchSubject, plannedTrials } from './batch-plan.ts';
 import { keyTrials } from './trial-keys.ts';
 
-/**
- * A digest of all inputs of a batchId: equal digests mean equal records. @throws UserError if the code can't be read
- */
+/** A digest of all inputs of a batch: equal digests mean equal records. @throws UserError if the code can't be read */
 export async function inputsDigest(subject: BatchSubject): Promise<string> {
   const { keyOf } = await keyTrials(subject.root, subject.loaded, subject.variants).catch((error: unknown) => {
     const [why] = messageOf(error).split('\n');

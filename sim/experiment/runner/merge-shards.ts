@@ -8,12 +8,12 @@ import { UserError } from '../user-error.ts';
 import { StagedFolder } from './staged-folder.ts';
 import { nothingMeasured, reportOf } from './trial-report.ts';
 
-/** A comparison whose shards were put together: the same bytes as if one machine had run it. */
+/** A comparison merged from its shards, with the same bytes as if one machine had run it. */
 export interface Merged {
   readonly folder: string;
   readonly comparison: Comparison;
   readonly records: readonly RunRecord[];
-  /** Digest of all that shaped the records. */
+  /** A digest of all inputs that affect the records. */
   readonly inputs: string;
 }
 
@@ -28,7 +28,7 @@ interface Part {
 }
 
 /**
- * Puts shards together, scenario by scenario, in folders of `outDir` that are named for them.
+ * Merges shards scenario by scenario, each into a subfolder of `outDir` named after the scenario.
  *
  * @param folders - What `--shard` wrote: folders of comparisons, or folders that hold these.
  * @throws UserError or RecordError, before anything is written, if a shard is missing, duplicated, incomplete, or of
@@ -39,7 +39,7 @@ export async function mergeShards(folders: readonly string[], outDir: string): P
   const scenarios = [...new Set(parts.map(({ comparison }) => comparison.scenario))];
   const groups = scenarios.map((name) => {
     const group = parts.filter(({ comparison }) => comparison.scenario === name);
-    const comparison = joined(group);
+    const comparison = joinShards(group);
     const records = group.flatMap((part) => part.records);
     const why =
       records[0] &&
@@ -87,8 +87,8 @@ async function readPart(folder: string): Promise<Part> {
   return { folder, comparison, shard, records };
 }
 
-/** Joins the parts. @throws UserError unless they are exactly the shards of one comparison */
-function joined(parts: readonly Part[]): Comparison {
+/** Joins shards into one comparison. @throws UserError unless they are exactly the shards of one comparison */
+function joinShards(parts: readonly Part[]): Comparison {
   const [first] = parts;
   if (first === undefined) throw new UserError('merge: found no shard; accepted: all of a comparison');
   for (const part of parts) refuseOtherRun(first, part);
@@ -109,14 +109,14 @@ function joined(parts: readonly Part[]): Comparison {
   const { shard: _part, ...whole } = first.comparison;
   return {
     ...whole,
-    trials: planned(whole).flatMap(({ variant, seed }) =>
+    trials: plannedTrialsOf(whole).flatMap(({ variant, seed }) =>
       trials.filter((trial) => trial.variant === variant && trial.seed === seed),
     ),
   };
 }
 
 /** The fields on which all shards must agree. */
-const COMMON: readonly (readonly [what: string, of: (part: Part) => unknown])[] = [
+const SHARED_FIELDS: readonly (readonly [what: string, of: (part: Part) => unknown])[] = [
   ['number of shards', ({ shard }) => shard.of],
   ['digest of the scenario', ({ comparison }) => comparison.digest],
   ['command', ({ comparison }) => comparison.command],
@@ -127,7 +127,7 @@ const COMMON: readonly (readonly [what: string, of: (part: Part) => unknown])[] 
 ];
 
 function refuseOtherRun(first: Part, part: Part): void {
-  const different = COMMON.find(([, of]) => of(part) !== of(first));
+  const different = SHARED_FIELDS.find(([, of]) => of(part) !== of(first));
   if (different === undefined) return;
   const [what, of] = different;
   throw new UserError(
@@ -136,7 +136,7 @@ function refuseOtherRun(first: Part, part: Part): void {
 }
 
 function refuseGaps({ folder, comparison, shard }: Part): void {
-  const gap = trialsOfShard(planned(comparison), shard).find(
+  const gap = trialsOfShard(plannedTrialsOf(comparison), shard).find(
     ({ variant, seed }) => !comparison.trials.some((trial) => trial.variant === variant && trial.seed === seed),
   );
   if (gap !== undefined)
@@ -146,6 +146,6 @@ function refuseGaps({ folder, comparison, shard }: Part): void {
 }
 
 /** The trials of a comparison in their order: seed by seed. */
-function planned({ seeds, variants }: Pick<Comparison, 'seeds' | 'variants'>) {
+function plannedTrialsOf({ seeds, variants }: Pick<Comparison, 'seeds' | 'variants'>) {
   return seeds.flatMap((seed) => variants.map((variant) => ({ variant, seed })));
 }

@@ -10,7 +10,7 @@ import { readsUnobserved } from '../custom/observed-reads.ts';
 
 /** A module with all that it imports, as plain JavaScript. */
 export interface Program {
-  /** Ignores comments, types and formatting. */
+  /** A hash of the code that ignores comments, types and formatting. */
   readonly digest: string;
   readonly file: string;
 }
@@ -28,15 +28,15 @@ export function programOf(entry: string): Promise<Program> {
   const known =
     programs.get(entry) ??
     (file === undefined
-      ? bundled(join(HOME, entry))
+      ? bundleProgram(join(HOME, entry))
       : readFile(`${file}.sha256`, 'utf8').then((digest) => ({ file, digest })));
   programs.set(entry, known);
   return known;
 }
 
-async function bundled(entry: string): Promise<Program> {
+async function bundleProgram(entry: string): Promise<Program> {
   const { outputFiles } = await build({
-    ...bundling(`export { default } from ${JSON.stringify(entry)};`),
+    ...bundleOptions(`export { default } from ${JSON.stringify(entry)};`),
     outfile: PROGRAM,
     banner: { js: COMMON_JS },
     sourcemap: 'linked',
@@ -58,14 +58,14 @@ const COMMON_JS = `import { createRequire as $require } from 'node:module';
 const { filename: __filename, dirname: __dirname } = import.meta;
 const require = $require(__filename);`;
 
-/** Some files with everything that they import, packages too, but for evenkeel itself. */
+/** A summary of custom code with all its imports, including packages but not evenkeel itself. */
 export interface CustomCode {
   readonly digest: string;
-  /** The absolute paths of all its modules. */
+  /** The absolute paths of all modules of the code. */
   readonly modules: ReadonlySet<string>;
-  /** A way in which it may read input that cannot be observed, if it has one. */
+  /** Set if the code may read input in a way that cannot be observed, such as through `net`; names that way. */
   readonly unobserved: string | undefined;
-  /** Whether it may share state with modules that it does not import. */
+  /** Whether the code uses globals, and so may share state with modules that it does not import. */
   readonly usesGlobals: boolean;
 }
 
@@ -74,8 +74,8 @@ export function isInstalled(file: string): boolean {
 }
 
 /**
- * Without `"type": "module"`, TypeScript runs as CommonJS, and its imports get the files that a package offers to
- * `require`. The digest covers those too.
+ * Resolves imports as `require` would. Without `"type": "module"`, TypeScript runs as CommonJS and gets a package's
+ * CommonJS files, so the digest must cover those too.
  */
 const AS_COMMON_JS: Plugin = {
   name: 'as-common-js',
@@ -91,7 +91,7 @@ const AS_COMMON_JS: Plugin = {
 export async function customCode(files: readonly string[]): Promise<CustomCode> {
   const bundle = (plugins: Plugin[]) =>
     build({
-      ...bundling(all(files)),
+      ...bundleOptions(reexportAll(files)),
       external: ['evenkeel'],
       metafile: true,
       // The digest must cover the files that Node loads, not those that a package offers to bundlers.
@@ -107,7 +107,7 @@ export async function customCode(files: readonly string[]): Promise<CustomCode> 
   const outputs = bundles.flatMap(({ metafile }) => Object.values(metafile.outputs));
   const imported = outputs.flatMap(({ imports }) => imports.map(({ path }) => path));
   const text = outputFiles.map((file) => file.text).join();
-  // Another thread loads what `import()` names. The bundle holds every module that is named by a literal.
+  // An `import()` with a computed path is resolved on another thread, unobserved. Literal paths are in the bundle.
   const hasComputedImport = /(?<![.\w$])import\((?!"[^"]*"\))/.test(text);
   return {
     digest: digestOf(outputFiles),
@@ -118,16 +118,21 @@ export async function customCode(files: readonly string[]): Promise<CustomCode> 
 }
 
 /** Matches access to inputs outside the code: the environment, files, the network. */
-const OUTSIDE = /(?<![.\w$])(process|globalThis|global|fetch|require|eval)\s*[.[(]|\bimport\.meta\b|\bimport\s*\(/;
+const EXTERNAL_INPUT =
+  /(?<![.\w$])(process|globalThis|global|fetch|require|eval)\s*[.[(]|\bimport\.meta\b|\bimport\s*\(/;
 
-/** Names something of Node that the text of custom code mentions, and that a browser lacks. */
+/** Names a feature of Node that custom code uses and a browser lacks; undefined if there is none. */
 export async function externalInputOf(files: readonly string[]): Promise<string | undefined> {
-  const { metafile, outputFiles } = await build({ ...bundling(all(files)), packages: 'external', metafile: true });
+  const { metafile, outputFiles } = await build({
+    ...bundleOptions(reexportAll(files)),
+    packages: 'external',
+    metafile: true,
+  });
   const imported = Object.values(metafile.outputs).flatMap(({ imports }) => imports.map(({ path }) => path));
-  return imported.find(isBuiltin) ?? outputFiles.flatMap(({ text }) => OUTSIDE.exec(text)?.[0] ?? [])[0];
+  return imported.find(isBuiltin) ?? outputFiles.flatMap(({ text }) => EXTERNAL_INPUT.exec(text)?.[0] ?? [])[0];
 }
 
-function all(files: readonly string[]): string {
+function reexportAll(files: readonly string[]): string {
   return files.map((file, i) => `export * as file${i} from ${JSON.stringify(file)};`).join('\n');
 }
 
@@ -138,7 +143,7 @@ function digestOf(files: readonly { readonly contents: Uint8Array }[]): string {
 }
 
 /** Options for bundling exactly the code that a module can run. */
-function bundling(contents: string) {
+function bundleOptions(contents: string) {
   return {
     stdin: { contents, resolveDir: HOME },
     absWorkingDir: HOME,

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { ResolvedVariant } from '../load.ts';
 
-/** Digest of everything in a variant, texts included, since all of it may be in the record. */
+/** A digest of the whole resolved variant, including its prose, since all of that may appear in the record. */
 export function resolvedDigest(variant: ResolvedVariant): string {
   const { name, settings, scenario, defect, expect, scout } = variant;
   const scouted = scout ? [scout.name, scout.scenario] : [];

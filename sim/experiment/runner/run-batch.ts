@@ -25,15 +25,15 @@ export interface BatchProgress {
   /** Called again with the new total whenever a sequential batch adds trials. */
   onStart(trials: number, isSequential?: boolean): void;
   onTrial(report: TrialReport, finished: number, isCached?: boolean): void;
-  /** There are new results that can be compared: another seed is finished, or another trial of the first one. */
+  /** Called when more results can be compared: another seed has finished, or another trial of the first seed. */
   onResults?(read: () => Promise<{ readonly comparison: Comparison; readonly records: readonly RunRecord[] }>): void;
   /** Called once a second, for the trial that has been running longest. */
   onProgress?(progress: TrialProgress): void;
   /** A variant's custom code failed; its remaining trials are skipped. */
   onFailure?(failure: TrialFailure): void;
-  /** Information that affects no result. */
+  /** Receives notes that affect no result, such as how many trials came from the cache. */
   onNote?(text: string): void;
-  /** No further calls follow. */
+  /** Called last, when the batch has ended. */
   onEnd?(): void;
 }
 
@@ -41,7 +41,7 @@ export interface BatchProgress {
 export interface BatchResult {
   readonly folder: string;
   readonly comparison: Comparison;
-  /** False if it was interrupted: the comparison then holds the trials that had ended. */
+  /** False if the batch was interrupted: the comparison then holds the trials that had ended. */
   readonly complete: boolean;
 }
 
@@ -155,7 +155,7 @@ export async function runBatch(plan: BatchPlan, progress: BatchProgress, interru
   const kept = survivingReports();
   const surviving = survivingPlan();
   const { name, warmup: warmupMs, duration: durationMs } = plan.loaded.scenario;
-  // A shard may have no samples by chance, so this is checked when shards are merged.
+  // A shard may have no samples by chance, so shards are checked only when they are merged.
   const why = shard === undefined ? nothingMeasured(kept, { name, warmupMs, durationMs }) : undefined;
   if (why !== undefined) {
     staged.drop();
@@ -173,7 +173,10 @@ export async function runBatch(plan: BatchPlan, progress: BatchProgress, interru
   return { folder: await staged.publish(comparison), comparison, complete };
 }
 
-/** Seeds differ in how hard they are, so only finished ones count; until there is one, the first. */
+/**
+ * The seeds on which the variants can be compared so far. Seeds differ in difficulty, so only finished seeds count;
+ * until one has finished, the first seed does.
+ */
 function comparableSeeds(
   seeds: readonly number[],
   planned: readonly TrialTask[],
@@ -185,7 +188,7 @@ function comparableSeeds(
   return whole.length > 0 ? whole : seeds.slice(0, 1);
 }
 
-/** The seeds that every variant has finished; without any, the first one that has a trial. */
+/** The seeds that every variant has finished; if there are none, the first seed that has a trial. */
 function wholeSeeds({ seeds, variants }: BatchPlan, trials: readonly TrialReport[]): readonly number[] {
   const whole = seeds.filter((seed) => trials.filter((trial) => trial.seed === seed).length === variants.length);
   return whole.length > 0 ? whole : trials.slice(0, 1).map(({ seed }) => seed);
@@ -237,8 +240,8 @@ function combinedDigest({ loaded, variants }: BatchPlan): string {
 }
 
 /**
- * Has no times, so that a comparison is the same bytes whenever it ran. The revision is null outside a git checkout,
- * and ends in `+` with uncommitted changes.
+ * The versions that produced a comparison. It has no timestamps, so that a comparison has the same bytes whenever it
+ * runs. The revision is null outside a git checkout, and ends in `+` if there are uncommitted changes.
  */
 async function environment(root: string): Promise<Comparison['environment']> {
   return {

@@ -17,7 +17,7 @@ import { WORKER } from './worker-pool.ts';
 export interface TrialListener {
   onReport(report: TrialReport): void;
   onFailure(failure: TrialFailure): void;
-  /** The end of a replay. */
+  /** Receives the result of a replay. */
   onFindings?(findings: Findings): void;
   /** Called once a second, for the trial that has been running longest. */
   onProgress?(progress: TrialProgress): void;
@@ -52,7 +52,7 @@ export async function runTasks(
   }
 }
 
-/** Returns whether the threads can be reused. */
+/** Runs one round of trials on the threads, and returns whether the threads can be reused afterwards. */
 export async function runRound(
   tasks: readonly TrialTask[],
   threads: TrialThreads,
@@ -105,8 +105,8 @@ export async function runRound(
   };
   let isOver = false;
   try {
-    // Tasks are handed out one by one. Threads would take queued ones in any order, and an interrupt would leave
-    // unpaired seeds.
+    // Tasks are handed out one at a time. The pool would take queued tasks in any order, and an interrupt would then
+    // leave unpaired seeds.
     const waiting = [...tasks];
     const lane = async () => {
       for (let task = takeNext(waiting, running); task; task = takeNext(waiting, running, task)) await runOne(task);
@@ -123,7 +123,10 @@ export async function runRound(
   }
 }
 
-/** Where variants share work, a thread stays with its seed, and then begins one that no other thread has. */
+/**
+ * Takes a thread's next task. If variants share work, a thread stays with its seed, and then starts a seed that no
+ * other thread is running.
+ */
 function takeNext(waiting: TrialTask[], running: ReadonlySet<TrialTask>, last?: TrialTask): TrialTask | undefined {
   if (!waiting[0]?.sharesWork) return waiting.shift();
   const taken = new Set([...running].map(({ seed }) => seed));
@@ -135,20 +138,20 @@ export function describeFailure({ variant, failure }: TrialFailure): string {
   return `variant ${variant} failed: ${failure}`;
 }
 
-/**
- * Bundles of the worker, one for each defect that a variant names; the store itself has no switches for them. They are
- * built when the batch starts, like its other workers.
- */
+/** Builds a worker bundle for each planted defect that a variant names, since the store has no switches for defects. */
 async function mutantWorkers(tasks: readonly TrialTask[]): Promise<ReadonlyMap<string, MutantProgram>> {
   const workers = new Map<string, MutantProgram>();
   for (const { defect } of tasks)
     if (defect !== undefined && !workers.has(defect.id))
-      workers.set(defect.id, await mutantProgram(sourceFolder(), marked(defect), WORKER));
+      workers.set(defect.id, await mutantProgram(sourceFolder(), withDefectId(defect), WORKER));
   return workers;
 }
 
-/** Marks the copy with its defect, so that no trial runs on the wrong one. */
-function marked(defect: Mutant): Mutant {
+/**
+ * Adds an edit that writes the defect's id into the copy of the store, so that a trial can verify which copy it runs
+ * on.
+ */
+function withDefectId(defect: Mutant): Mutant {
   const mark = { file: 'sim/mutants/planted.ts', find: "''", replace: JSON.stringify(defect.id) };
   return { ...defect, edits: [...defect.edits, mark] };
 }

@@ -14,20 +14,20 @@ import { COMPARISON_FILE, writeComparison } from '../../record/comparison-file.t
 import type { Comparison } from '../../record/schema.ts';
 import { messageOf, UserError } from '../user-error.ts';
 
-/** The name of a comparison while its records come or go. No reader takes it for a result. */
+/** The comparison's temporary file name while its records are being added or removed. Readers ignore this file. */
 const IN_TRANSIT = '.comparison-in-transit.json';
 
 const PAGES = ['report.html', 'gate.html', 'playground.html'];
 
-/** What `export` writes into a folder of its own. A table of another name is the user's, even if made from these. */
+/** The tables that `export` writes into its subfolder. Files with other names belong to the user and are kept. */
 const EXPORTED_TABLES = `trials figures operations latencies nodes imbalance durability phases faults hotspots
   moves flows requests decisions epochs checks course fills`.split(/\s+/);
 
-/** Collects the records of a result, which replace those of an earlier result only when it is complete. */
+/** A temporary folder that collects a batch's records. They replace an earlier result only when the batch has ended. */
 export class StagedFolder {
   readonly #scratch: ScratchFolder;
   readonly #final: string;
-  /** The outermost folder that had to be made for it. */
+  /** The outermost parent folder that had to be created. */
   readonly #firstMade: string | undefined;
 
   private constructor(scratch: ScratchFolder, final: string, firstMade: string | undefined) {
@@ -37,7 +37,7 @@ export class StagedFolder {
   }
 
   /**
-   * Makes an empty folder beside the place of `name` in `outDir`.
+   * Creates an empty staging folder in `outDir`, beside the final folder `name`.
    *
    * @param records - The names of the records that are planned.
    * @throws UserError or WriteError if the folder can't be written, or a file of the user's is in the way
@@ -55,7 +55,7 @@ export class StagedFolder {
       );
     }
     try {
-      requireRoom(final, records);
+      requireReplaceableFiles(final, records);
     } catch (error) {
       staged.drop();
       throw error;
@@ -67,23 +67,23 @@ export class StagedFolder {
     return this.#scratch.path;
   }
 
-  /** Deletes the folder, and the parents made for it unless others have written there since. */
+  /** Deletes the staging folder, and the parent folders created for it if they are still empty. */
   drop(): void {
     this.#scratch.remove();
     if (this.#firstMade !== undefined) removeEmptyFolders(dirname(this.path), this.#firstMade);
   }
 
   /**
-   * Moves the comparison and its records into place, and returns their folder. Other files there stay. At each step
-   * one list names all records in the folder, so the next command can clear up after a kill. The steps are
-   * synchronous, so that no signal's handler runs between them.
+   * Moves the comparison and its records into place, and returns their folder. Other files there are kept. After each
+   * step a comparison file lists all records in the folder, so the next command can clean up after a kill. The steps
+   * are synchronous, so that no signal handler runs between them.
    */
   async publish(comparison: Comparison): Promise<string> {
     await writeComparison(this.path, comparison);
     const final = this.#final;
     const records = comparison.trials.map(({ file }) => file);
     await makeFolder(final);
-    requireRoom(final, records);
+    requireReplaceableFiles(final, records);
     removeResult(final);
     moveOwn(join(this.path, COMPARISON_FILE), join(final, IN_TRANSIT), 'comparison');
     for (const file of records) moveOwn(join(this.path, file), join(final, file), 'record');
@@ -93,13 +93,13 @@ export class StagedFolder {
   }
 }
 
-function requireRoom(folder: string, records: readonly string[]): void {
+function requireReplaceableFiles(folder: string, records: readonly string[]): void {
   requireReplaceable(join(folder, COMPARISON_FILE), 'comparison');
   for (const page of PAGES) requireReplaceable(join(folder, page), 'page');
   for (const record of records) requireReplaceable(join(folder, record), 'record');
 }
 
-/** Removes what was made from the records first, since it would outlive them. */
+/** Removes an earlier result. Pages and exports go first, so that none of them outlives the records that it shows. */
 function removeResult(folder: string): void {
   const remove = (within: string, name: RegExp, kind: FileKind) => {
     for (const file of namesIn(within).filter((each) => name.test(each))) removeOwn(join(within, file), kind);
@@ -119,7 +119,10 @@ function removeResult(folder: string): void {
   removeListed();
 }
 
-/** Searches the text, so that a list that was cut off counts as far as it goes. A path is no name of a record. */
+/**
+ * The record files that a comparison lists. It searches the raw text, so that a truncated file still works, and ignores
+ * names with a slash.
+ */
 function recordsListedIn(comparison: string): readonly string[] {
   if (!existsSync(comparison) || !isReplaceable(comparison, 'comparison')) return [];
   return readFileSync(comparison, 'utf8').match(/(?<="file": ")[^"/\\]*-seed-\d+\.json(?=")/g) ?? [];

@@ -8,7 +8,7 @@ import { messageOf } from '../user-error.ts';
 
 const ENTRY_NAME = /^[0-9a-f]+\.gz$/;
 
-/** Records on disk by the keys of their trials. Each is a file with a digest of its content. */
+/** An on-disk cache of records by trial key. Each entry is a file that includes a digest of its content. */
 export class TrialCache {
   readonly #folder: string;
   readonly #maxBytes: number;
@@ -21,7 +21,7 @@ export class TrialCache {
     this.#maxBytes = maxBytes;
   }
 
-  /** The text that was kept for the key. Undefined where there is none, or it is damaged. */
+  /** The cached text for a key; undefined if there is none or its file is damaged. */
   async find(key: string): Promise<string | undefined> {
     const file = this.#fileOf(key);
     const packed = await readFile(file).catch(() => undefined);
@@ -37,7 +37,7 @@ export class TrialCache {
     return text;
   }
 
-  /** Keeps texts by their keys, each atomically. A folder that cannot be written causes a warning, not a failure. */
+  /** Stores texts by their keys, each atomically. A folder that cannot be written causes a warning, not a failure. */
   async keep(entries: Iterable<readonly [key: string, text: string]>): Promise<void> {
     try {
       await Promise.all(Array.from(entries, ([key, text]) => this.#write(key, text)));
@@ -58,13 +58,13 @@ export class TrialCache {
         .filter((name) => ENTRY_NAME.test(name))
         .map(async (name) => {
           const file = join(this.#folder, name);
-          // Another process may make room at the same time.
+          // Another process may be evicting the same file.
           const { size, mtimeMs } = (await stat(file).catch(() => undefined)) ?? { size: 0, mtimeMs: 0 };
           return { file, size, mtimeMs };
         }),
     );
     if (found.reduce((sum, { size }) => sum + size, 0) <= this.#maxBytes) return;
-    // Other programs name files by digests too. Their files take none of the room.
+    // Other programs also name files by digests. Their files are neither counted nor evicted.
     const entries = found.filter(({ file }) => isReplaceable(file, 'entry of the cache'));
     let bytes = 0;
     for (const { file, size } of entries.sort((a, b) => b.mtimeMs - a.mtimeMs)) {

@@ -12,20 +12,22 @@ import { hasNonJsonValues, resolvedDigest } from './resolved-digest.ts';
 import type { TrialTask } from './worker.ts';
 import { WORKER } from './worker-pool.ts';
 
-/** Gives a trial's key: trials with the same one leave the same record, byte by byte. */
+/** Computes a trial's cache key. Trials with the same key produce the same record, byte for byte. */
 export type TrialKeys = (task: Pick<TrialTask, 'variant' | 'seed' | 'command' | 'runTwice'>) => string;
 
 /** The cache keys of a scenario's trials, and the variants that cannot be cached. */
 export interface KeyedTrials {
   readonly keyOf: TrialKeys;
-  /** By variant: what its custom code uses to read input that cannot be observed. */
+  /**
+   * The variants that cannot be cached, each with the feature through which its custom code may read unobserved input.
+   */
   readonly outside: ReadonlyMap<string, string>;
-  /** The first of a thread's reads that may have shaped a variant's trial, and that its key does not cover. */
+  /** The first of a thread's reads that may have affected a variant's trial but is not covered by its cache key. */
   uncoveredRead(variant: string, reads: readonly ObservedRead[]): ObservedRead | undefined;
 }
 
 /**
- * Reads everything that can shape the records of these variants: the program that runs them, custom code, traces and
+ * Computes cache keys from everything that can affect the variants' records: evenkeel's code, custom code, traces and
  * profiles.
  *
  * @throws Error if the code can't be bundled
@@ -45,7 +47,7 @@ export async function keyTrials(
     const variant = resolveVariant(loaded, name);
     const played = variant.scout === undefined ? [variant] : [variant, variant.scout];
     const parts = played.flatMap(({ scenario }) => customParts(scenario));
-    // The code of the scenario's file covers what JSON cannot represent.
+    // If the scenario has values that JSON cannot represent, the code of its file is hashed too.
     const custom = [
       ...new Set(parts.flatMap(({ file, program }) => (program ? [] : file))),
       ...(played.some(hasNonJsonValues) ? [scenarioFile] : []),
@@ -76,7 +78,8 @@ export async function keyTrials(
     uncoveredRead(variant, reads) {
       const own = modules.get(variant);
       const isKnown = (file: string) => [...modules.values()].some((each) => each.has(file));
-      // A thread loads the parts of all variants, and evenkeel's packages. A read counts unless it is surely by those.
+      // A thread loads the custom code of all variants, and evenkeel's packages. A read is ignored only if it surely
+      // came from another variant or from those packages.
       const isOfOthers = ({ callers }: ObservedRead) =>
         (callers.some(isKnown) || (callers.length > 0 && callers.every(isInstalled))) &&
         !callers.some((file) => own?.has(file));
@@ -86,7 +89,7 @@ export async function keyTrials(
   };
 }
 
-/** Null for a file that is not there. */
+/** The SHA-256 of a file; null if the file cannot be read. */
 async function fileDigest(file: string): Promise<string | null> {
   const hash = createHash('sha256');
   try {

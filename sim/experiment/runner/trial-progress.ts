@@ -5,13 +5,13 @@ export interface TrialProgress {
   readonly variant: string;
   readonly seed: number;
   readonly activity: TrialActivity;
-  /** Of the activity; 0 if its length is not known. */
+  /** How much of the activity is done; 0 if its length is not known. */
   readonly percent: number;
 }
 
 /**
- * A worker writes the progress of its trial here, and the main thread reads it when it likes, so a trial needs no
- * clock. Activity and percent share one word, so that they always belong together.
+ * Shared memory in which a worker writes its trial's progress and the main thread polls it, so a trial needs no clock.
+ * Activity and percent are packed into one word, so that they are read consistently.
  */
 export type ProgressCell = Int32Array<SharedArrayBuffer>;
 

@@ -11,9 +11,9 @@ export interface TrialReport {
   readonly fingerprint: string;
   readonly requests: number;
   readonly violated: readonly string[];
-  /** Custom code has printed something. Such a trial is not cached, so that it prints again. */
+  /** Whether custom code printed something. Such a trial is not cached, so that its output appears on every run. */
   readonly hasPrinted?: boolean;
-  /** What custom code has read on the trial's thread so far. */
+  /** The files and variables that custom code has read on the trial's thread so far. */
   readonly reads?: readonly ObservedRead[];
 }
 

@@ -14,14 +14,20 @@ import type { TrialReport } from './trial-report.ts';
 import { acquireThreads } from './trial-threads.ts';
 import type { TrialFailure, TrialTask } from './worker.ts';
 
-/** Runs the trials of a subject and gives their records. Calls may overlap. @throws UserError if custom code fails */
+/**
+ * Runs the trials of a scenario and returns their records. Calls may overlap.
+ * @throws UserError if custom code fails
+ */
 export type RunTrials = (subject: BatchSubject, how?: Pick<TrialTask, 'runTwice'>) => Promise<readonly RunRecord[]>;
 
-/** As {@link RunTrials}, but only for the clients' figures, and only until a stop is reached. */
+/**
+ * Like {@link RunTrials}, but measures only the clients' figures, and ends each trial early when a stop rule is met.
+ */
 export type RunProbes = (subject: BatchSubject, stops: readonly ProbeStop[]) => Promise<readonly ProbeRecord[]>;
 
 /**
- * For searches, which choose each trial by the results so far: threads and cache as in a batch, but no files are left.
+ * Gives a search functions with which it runs trials one at a time, choosing each from earlier results. They use
+ * threads and cache as a batch does, but leave no files behind.
  */
 export async function withTrialRunner<Result>(
   { jobs = availableParallelism(), cache }: Pick<BatchPlan, 'jobs' | 'cache'>,

@@ -1,15 +1,15 @@
 import type { TrialOutcome, TrialTask } from './worker.ts';
 import { WORKER, WorkerPool } from './worker-pool.ts';
 
-/** Threads that run trials. One batch has them at a time. */
+/** A pool of threads that run trials. It belongs to one batch at a time. */
 export type TrialThreads = WorkerPool<TrialTask, TrialOutcome>;
 
 /** Idle threads of the last batch. They do not keep the process alive. */
 let idle: TrialThreads | undefined;
 
 /**
- * Threads for a batchId: those of the one before it if there are any, since each thread takes seconds to load and
- * compile the code.
+ * Returns threads for a batch. The previous batch's threads are reused if possible, since each thread takes seconds to
+ * load and compile the code.
  */
 export async function acquireThreads(maxThreads: number): Promise<TrialThreads> {
   const threads = idle;
@@ -17,7 +17,7 @@ export async function acquireThreads(maxThreads: number): Promise<TrialThreads> 
   if (threads?.options.maxThreads === maxThreads) return threads;
   await threads?.destroy();
   const fresh: TrialThreads = await WorkerPool.of(WORKER, maxThreads);
-  // Lines of an author's console. On a terminal they take the place of the progress, which is drawn again.
+  // Prints the console output of custom code. On a terminal it overwrites the progress display, which is redrawn.
   fresh.on('message', (line) => process.stderr.write(`${process.stderr.isTTY ? '\r\x1b[J' : ''}${line}`));
   return fresh;
 }

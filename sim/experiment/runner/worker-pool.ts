@@ -28,7 +28,7 @@ const CHEAPER_COMPILER = [
 
 const V8_FLAGS = measuredV8Flags([...INITIAL_HEAP, ...CHEAPER_COMPILER]);
 
-/** Threads that run one task each at a time, by the default export of a program. */
+/** A pool of threads, each of which runs one task at a time by calling a program's default export. */
 export class WorkerPool<Task, Result> extends Piscina<Task, Result> {
   constructor(program: string, threads: number) {
     for (const flag of V8_FLAGS) setFlagsFromString(flag);
@@ -42,7 +42,7 @@ export class WorkerPool<Task, Result> extends Piscina<Task, Result> {
       execArgv: [],
       resourceLimits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB },
     });
-    // Only threads without a task report here. One may run out of memory while it is being stopped.
+    // Only errors of threads without a task arrive here. Such a thread may run out of memory while it is being stopped.
     this.on('error', (error) => {
       if (describeOutOfMemory(error) === undefined) throw error;
     });

@@ -6,7 +6,7 @@ import type { RunRecord } from '../../record/schema.ts';
 import { writeRecord } from '../../record/write.ts';
 import { publishPulseTo } from '../custom/call-watch.ts';
 import { forbidNondeterminism, freezeBuiltIns } from '../custom/forbidden.ts';
-import { dismissDebugger, stoppingIn, waitForDebugger } from '../custom/inspector.ts';
+import { closeInspector, runWithBreakpoint, waitForDebugger } from '../custom/inspector.ts';
 import { observedReads, observeReads } from '../custom/observed-reads.ts';
 import { PartFailure } from '../custom/part-failure.ts';
 import { customParts, type PartOrigin } from '../custom/parts.ts';
@@ -15,7 +15,7 @@ import type { ProbeStop } from '../observation/probe.ts';
 import type { TrialWatcher } from '../observation/watcher.ts';
 import type { Findings, Question } from '../replay/findings.ts';
 import { replayMoment } from '../replay/moment.ts';
-import type { Audience } from '../replay/pass.ts';
+import type { ReplayHooks } from '../replay/pass.ts';
 import { replaySlowest } from '../replay/slowest-request.ts';
 import type { TrialScenario } from '../scenario.ts';
 import type { Override } from '../scenario-file/override.ts';
@@ -37,7 +37,7 @@ export interface TrialTask {
   readonly seed: number;
   /** Folder of the comparison that the record goes to. */
   readonly folder: string;
-  /** The record's name there. */
+  /** The record's file name within that folder. */
   readonly file: string;
   readonly command: string;
   readonly runsCustomCode: boolean;
@@ -47,14 +47,14 @@ export interface TrialTask {
   readonly runTwice: boolean;
   /** The planted defect; by default the trial runs on the healthy store. */
   readonly defect?: Mutant;
-  /** Digest of the variant as the batch resolved it. */
+  /** The digest of the variant as the main thread resolved it, to detect files that changed during the batch. */
   readonly resolved: string;
   /** Shared memory through which the watchdog sees calls of custom code. */
   readonly pulse: Int32Array<SharedArrayBuffer>;
   readonly progress: ProgressCell;
-  /** Makes it a replay, which leaves findings and no record. */
+  /** If set, the task is a replay, which returns findings and writes no record. */
   readonly question?: Question;
-  /** Makes it a probe, which ends at the first of these stops. Its file holds a `ProbeRecord`. */
+  /** If set, the task is a probe, which ends at the first of these stop rules and writes a `ProbeRecord`. */
   readonly stops?: readonly ProbeStop[];
   /** The port at which the thread waits for a debugger. */
   readonly inspectPort?: number | undefined;
@@ -90,20 +90,20 @@ export default async function runTask(task: TrialTask): Promise<TrialOutcome> {
     if (!isUserError(error)) throw error;
     return { mistake: error.message };
   } finally {
-    if (task.inspectPort !== undefined) dismissDebugger();
+    if (task.inspectPort !== undefined) closeInspector();
   }
 }
 
 /** The batch that this thread serves, and its scenario as it was when the first trial began. */
-let served: { readonly batchId: number; readonly scenario: ReturnType<typeof loadScenario> } | undefined;
+let loadedBatch: { readonly batchId: number; readonly scenario: ReturnType<typeof loadScenario> } | undefined;
 
-/** The windows that the trials of one batch and seed share. */
+/** The fault-free windows of long runs, shared by the trials of one batch and seed. */
 let shared = { of: '', calmWindows: new Map<string, RunRecord['figures']>() };
 
 async function run(task: TrialTask, printer: AuthorConsole): Promise<TrialOutcome> {
-  if (served?.batchId !== task.batchId)
-    served = { batchId: task.batchId, scenario: loadScenario(task.root, task.reference, task.overrides) };
-  const loaded = await served.scenario;
+  if (loadedBatch?.batchId !== task.batchId)
+    loadedBatch = { batchId: task.batchId, scenario: loadScenario(task.root, task.reference, task.overrides) };
+  const loaded = await loadedBatch.scenario;
   const variant = resolveVariant(loaded, task.variant);
   if (resolvedDigest(variant) !== task.resolved)
     throw new UserError(
@@ -115,9 +115,9 @@ async function run(task: TrialTask, printer: AuthorConsole): Promise<TrialOutcom
   const watcher: TrialWatcher = { onProgress: (activity, share) => writeProgress(task.progress, activity, share) };
   const { question, inspectPort } = task;
   if (question !== undefined) {
-    const audience = { ...watcher, ...audienceOf(printer, inspectPort) };
+    const hooks = { ...watcher, ...replayHooks(printer, inspectPort) };
     const replay =
-      'atMs' in question ? replayMoment(trial, question, audience) : replaySlowest(trial, question.toEnd, audience);
+      'atMs' in question ? replayMoment(trial, question, hooks) : replaySlowest(trial, question.toEnd, hooks);
     return { findings: await replay };
   }
   if (inspectPort !== undefined) waitForDebugger(inspectPort);
@@ -128,7 +128,7 @@ async function run(task: TrialTask, printer: AuthorConsole): Promise<TrialOutcom
     return { ...reportOf(probe, task.file), hasPrinted: printer.hasPrinted, reads: observedReads() };
   }
   const record = await runTrial(trial, printing);
-  // A second run would hit every breakpoint again.
+  // The determinism rerun is skipped under a debugger, where it would hit every breakpoint again.
   if (task.runTwice && task.runsCustomCode && inspectPort === undefined) {
     printer.isOn = false;
     const failure = differenceInRerun(variant.scenario, record, await runTrial(trial, watcher));
@@ -138,16 +138,16 @@ async function run(task: TrialTask, printer: AuthorConsole): Promise<TrialOutcom
   return { ...reportOf(record, task.file), hasPrinted: printer.hasPrinted, reads: observedReads() };
 }
 
-/** A replay prints only within the calls that were asked for, and a debugger stops in them. */
-function audienceOf(printer: AuthorConsole, inspectPort: number | undefined): Audience {
+/** The hooks of a replay: custom code prints only during the requested calls, and a debugger stops in those calls. */
+function replayHooks(printer: AuthorConsole, inspectPort: number | undefined): ReplayHooks {
   printer.isOn = false;
   return {
     ...(inspectPort !== undefined && { onFound: () => waitForDebugger(inspectPort) }),
-    attend(call, act, code) {
+    runRequestedCall(call, act, code) {
       printer.onAct(act);
       printer.isOn = true;
       try {
-        return inspectPort === undefined || code === undefined ? call() : stoppingIn(code, call);
+        return inspectPort === undefined || code === undefined ? call() : runWithBreakpoint(code, call);
       } finally {
         printer.isOn = false;
       }

@@ -15,9 +15,9 @@ import type { Override } from './override.ts';
 import { parseValue, type Setting } from './set-path.ts';
 
 /**
- * `balancers=all,./my-balancer.ts`: a setting that puts one variant for each algorithm of a list in place of the
- * scenario's. The list holds what a variant may choose, by commas or as JSON: names, paths of files, and
- * `{ name, options }`; `all` stands for every shipped one.
+ * Lists of algorithms, such as `balancers=all,./my-balancer.ts`, which replace the scenario's variants with one variant
+ * per algorithm. A list is comma-separated or JSON, and holds names, file paths and `{ name, options }`. `all` stands
+ * for every shipped algorithm.
  */
 
 const ALL = 'all';
@@ -38,27 +38,30 @@ interface Choice {
 }
 
 /**
- * The overrides with a variant for each algorithm of a list. Custom algorithms come first, and the first of all
- * is the baseline. `machine=FILE` gives the settings in that file.
+ * Expands the overrides into plain settings. A list of algorithms becomes one variant per algorithm, custom algorithms
+ * first, with the first as baseline. `machine=FILE` becomes the settings in that file.
  *
- * @param root - Where paths in a list start.
+ * @param root - The folder to which paths in a list are relative.
  * @throws UserError for an unknown name, a missing file, or two choices that would have the same name.
  */
-export function settingsOf(given: readonly Override[], root: string): readonly Override[] {
-  return given.flatMap((override) => expanded(override, root).map((setting) => ({ ...override, ...setting })));
+export function settingsOf(overrides: readonly Override[], root: string): readonly Override[] {
+  return overrides.flatMap((override) => expandSetting(override, root).map((setting) => ({ ...override, ...setting })));
 }
 
-/** The overrides in a form that works in other revisions and folders. The oldest know no predictions. */
-export function plainOverrides(given: readonly Override[], root: string): readonly Override[] {
-  return settingsOf(given, root).filter(({ path }) => path !== 'predictions');
+/**
+ * The overrides in a form that works in other revisions and folders. `predictions` is left out, since the oldest
+ * revisions refuse it.
+ */
+export function plainOverrides(overrides: readonly Override[], root: string): readonly Override[] {
+  return settingsOf(overrides, root).filter(({ path }) => path !== 'predictions');
 }
 
-function expanded(setting: Setting, root: string): readonly Setting[] {
+function expandSetting(setting: Setting, root: string): readonly Setting[] {
   if (setting.path === 'machine') return machineSettings(readMachineFile(root, String(setting.value)));
   const list = lists.get(setting.path);
   if (list === undefined) return [setting];
   const variants = [...choicesIn(setting, list.shipped)].map(
-    ([variant, choice]) => [variant, { [list.family]: located(choice, root, `--${setting.path}`) }] as const,
+    ([variant, choice]) => [variant, { [list.family]: withAbsolutePath(choice, root, `--${setting.path}`) }] as const,
   );
   return [
     { path: 'variants', value: Object.fromEntries(variants) },
@@ -69,7 +72,7 @@ function expanded(setting: Setting, root: string): readonly Setting[] {
 }
 
 /**
- * One algorithm, written as an item of a list, with the name of its variant.
+ * Parses a single algorithm, written like an item of a list, and names its variant.
  *
  * @throws UserError for an unknown name or a missing file.
  */
@@ -78,18 +81,18 @@ export function oneAlgorithm(family: Family, word: string, root: string): Choice
   const [first, ...more] = choicesIn(setting, lists.get(setting.path)?.shipped ?? [], family, []);
   if (first === undefined || more.length > 0)
     throw new UserError(`${family}: found '${word}'; accepted: one algorithm`);
-  return { variant: first[0], ...located(first[1], root, family) };
+  return { variant: first[0], ...withAbsolutePath(first[1], root, family) };
 }
 
 /** The algorithms of a list such as `--balancers`, each with the name of its variant. */
 export function algorithmsIn(family: Family, list: string, root: string): ReturnType<typeof oneAlgorithm>[] {
   const path = `${family}s`;
   const choices = choicesIn({ path, value: parseValue(list) }, lists.get(path)?.shipped ?? []);
-  return [...choices].map(([variant, choice]) => ({ variant, ...located(choice, root, `--${path}`) }));
+  return [...choices].map(([variant, choice]) => ({ variant, ...withAbsolutePath(choice, root, `--${path}`) }));
 }
 
-/** The choice with the full path of its file, if it has one. */
-function located(choice: Choice, root: string, place: string): Choice {
+/** Makes a custom algorithm's path absolute, and checks that the file exists. */
+function withAbsolutePath(choice: Choice, root: string, place: string): Choice {
   if (!isCustom(choice)) return choice;
   const name = resolve(root, choice.name);
   if (statSync(name, { throwIfNoEntry: false })?.isFile()) return { ...choice, name };
@@ -97,8 +100,8 @@ function located(choice: Choice, root: string, place: string): Choice {
 }
 
 /**
- * The list with these variants only, so that the command of a trial does not depend on the other variants; undefined
- * for any other setting, or if the list has none of them, as under a sweep.
+ * Reduces a list of algorithms to these variants, so that a trial's command does not depend on the other variants.
+ * Undefined if the setting is no such list, or the list has none of the variants, as under `--sweep`.
  */
 export function narrowedTo(variants: readonly string[], setting: Setting): Setting | undefined {
   const list = lists.get(setting.path);
@@ -111,8 +114,8 @@ export function narrowedTo(variants: readonly string[], setting: Setting): Setti
 }
 
 /** Drops the variants that only `rebalancers=all` asks for, if they plan too slowly for the scenario's cluster. */
-export function withoutSlowRebalancers(raw: unknown, given: readonly Setting[]): Rewritten {
-  const list = given.findLast(({ path }) => lists.has(path));
+export function withoutSlowRebalancers(raw: unknown, overrides: readonly Setting[]): Rewritten {
+  const list = overrides.findLast(({ path }) => lists.has(path));
   const named =
     list?.path === 'rebalancers' ? itemsIn(list.value).map((item) => (isChoice(item) ? item.name : item)) : [];
   const cluster = named.includes(ALL) ? scenarioSchema.safeParse(raw).data?.cluster : undefined;
@@ -173,13 +176,13 @@ function isCustom({ name }: Choice): boolean {
 }
 
 /**
- * `my-balancer` for `./my-balancer.ts`, `power-of-d d=3` for one with options; without commas, which separate names on
- * the command line.
+ * The variant name for an algorithm: `my-balancer` for `./my-balancer.ts`, or `power-of-d d=3` with options. Commas are
+ * removed, because they separate names on the command line.
  */
 function variantName({ name, options = {} }: Choice): string {
   const settings = Object.entries(options).map(
     ([option, value]) => ` ${option}=${typeof value === 'string' ? value : JSON.stringify(value)}`,
   );
-  // A program keeps its ending, so that it can meet its port to TypeScript.
+  // A program keeps its file extension, so that it can be compared with a TypeScript port of the same name.
   return [basename(name, isProgram(name) ? '' : extname(name)), ...settings].join('').replaceAll(',', ' ');
 }

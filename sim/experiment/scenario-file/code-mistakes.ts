@@ -6,7 +6,7 @@ import { clusterCode } from '../schema/cluster-code.ts';
 
 type Coded = Pick<ClusterSpec, 'code' | 'replication' | 'writeQuorum' | 'rebalancer'>;
 
-/** What does not fit a cluster's code. Each line begins with the name of the field. */
+/** Lists the cluster settings that conflict with its erasure code. Each line begins with the name of the field. */
 export function* codeMistakes(cluster: Coded, dataNodes: number): Generator<string, void> {
   const { writeQuorum, rebalancer } = cluster;
   const { name, striped, dataShards, width } = clusterCode(cluster);
@@ -35,7 +35,7 @@ export function needsCopies({ name, options }: Coded['rebalancer']): boolean {
   try {
     return createRebalancer(name, options).serve !== undefined;
   } catch (error) {
-    // Unknown names and options have a message of their own.
+    // Unknown names and options are reported by another check.
     if (error instanceof AlgorithmError) return false;
     throw error;
   }

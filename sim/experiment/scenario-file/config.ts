@@ -24,17 +24,17 @@ const configSchema = strict({
   /** Folder of the gate's baselines. */
   baselines: text.optional(),
   /**
-   * True if a custom algorithm fails the gate when a trait or a cost gets worse; `except` names those that may. False
-   * measures none. Without it, the findings are notes.
+   * If true, a custom algorithm fails the gate when one of its traits or costs gets worse; `except` lists traits that
+   * may get worse. If false, traits are not measured. By default, the findings are only notes.
    */
   traits: z
     .union([z.boolean(), strict({ except: z.array(text) })], accepted('true, false, or { except: [names of traits] }'))
     .optional(),
-  /** Worker threads at most. */
+  /** The maximum number of worker threads. */
   jobs: wholeFromOne.optional(),
   /** File that gets the result of `compare`, `merge` and `gate` as JUnit XML. */
   junit: text.optional(),
-  /** File that gets it as Markdown. */
+  /** File that gets the result of `compare`, `merge` and `gate` as Markdown. */
   markdown: text.optional(),
 });
 
@@ -48,7 +48,7 @@ const configSchema = strict({
  */
 export type Config = z.input<typeof configSchema>;
 
-/** The configuration of the project in `root`; empty if it has none. @throws UserError for a mistake in it */
+/** Reads the configuration of the project in `root`; empty if it has none. @throws UserError if it is invalid */
 export async function readConfig(root: string): Promise<Config> {
   const [file, other] = CONFIG_FILES.filter((name) => existsSync(join(root, name)));
   if (file === undefined) return {};

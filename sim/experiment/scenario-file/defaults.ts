@@ -1,7 +1,9 @@
 import { isObject } from '../../input/fields.ts';
 import { DEFAULT_DURATION_MS, DEFAULT_QUESTION, DEFAULT_VARIANTS } from '../scenario.ts';
 
-/** Fills in what a short scenario leaves out. That comes first, so that options and studies can refer to it. */
+/**
+ * Fills in the fields that a short scenario leaves out. This runs first, so that options and studies can refer to them.
+ */
 export function withDefaults(raw: unknown, file: string): unknown {
   if (!isObject(raw)) return raw;
   const stem = /([^/\\]*?)(\.\w+)?(\.gz)?$/.exec(file)?.[1] ?? '';

@@ -6,7 +6,7 @@ import { valueAt } from './set-path.ts';
 
 const MAX_SUGGESTIONS = 4;
 
-/** What people call a figure, in the words of its name or label. */
+/** Maps words that people use for figures to the words in the figures' names and labels. */
 const SYNONYMS: Readonly<Record<string, string>> = {
   latency: 'ms',
   read: 'get',
@@ -22,8 +22,8 @@ const SYNONYMS: Readonly<Record<string, string>> = {
 };
 
 /**
- * A limit has the unit of its figure, so a wrong name must be refused before the limit is read. Custom figures are not
- * loaded yet: a scenario that has some is checked later.
+ * Refuses unknown figure names in limits before the limits are parsed, since a limit takes its figure's unit. Custom
+ * figures are not loaded yet, so a scenario that has some is checked later.
  *
  * @throws UserError
  */
@@ -40,9 +40,9 @@ export function checkLimitedFigures(place: string, raw: unknown): void {
 }
 
 /**
- * One mistake for each name that is no figure.
+ * An error message for each name that is not a figure.
  *
- * @param labels - By the name of each figure.
+ * @param labels - The label of each known figure, by name.
  */
 export function unknownFigures(place: string, found: readonly string[], labels: ReadonlyMap<string, string>): string[] {
   return found.flatMap((name) => {
@@ -54,7 +54,7 @@ export function unknownFigures(place: string, found: readonly string[], labels: 
   });
 }
 
-/** The figures that share the most words with `found`, in the scorecard's order; or the one that it misspells. */
+/** Suggestions for an unknown figure name: the figures that share the most words with it, or the closest spelling. */
 function similarFigures(found: string, labels: ReadonlyMap<string, string>): string[] {
   const wanted = wordsOf(found);
   const scored = [...labels].map(([name, label]) => {
@@ -70,7 +70,9 @@ function similarFigures(found: string, labels: ReadonlyMap<string, string>): str
   return most === 0 && same.length === 0 ? [] : best.slice(0, MAX_SUGGESTIONS).map(({ name }) => name);
 }
 
-/** `getP99Ms` and `Get, p99` both begin with get and p99. */
+/**
+ * Splits a figure's name or label into normalised words, so that `getP99Ms` and `Get, p99` both begin with get, p99.
+ */
 function wordsOf(text: string): string[] {
   const spaced = text.replace(/(\d)\.(\d)/g, '$1$2').replace(/([a-z\d])([A-Z])/g, '$1 $2');
   return (spaced.toLowerCase().match(/[a-z\d]+/g) ?? [])

@@ -26,7 +26,9 @@ export async function scenarioFiles(folder: string): Promise<readonly string[]> 
   return files.filter((file) => (isText(file) || isModule(file)) && !isOther(file) && !isCompiled(file)).sort();
 }
 
-/** The folders in which names are looked up. A name in the project hides a shipped one. */
+/**
+ * The folders in which scenario names are looked up. A project's scenario hides a shipped scenario of the same name.
+ */
 export async function scenarioFolders(root: string) {
   const { scenarios = CATALOGUE, out = DEFAULT_OUT } = await readConfig(root);
   const project = [scenarios].flat().map((folder) => resolve(root, folder));
@@ -34,7 +36,7 @@ export async function scenarioFolders(root: string) {
   return { project, found: resolve(root, out, basename(FOUND)), shipped };
 }
 
-/** Names of the project's scenarios, then of the shipped ones, ascending in each folder. */
+/** The names of the project's scenarios, then those of the shipped scenarios, sorted within each folder. */
 export async function scenarioNames(root: string): Promise<readonly string[]> {
   const { project, shipped } = await scenarioFolders(root);
   return [...new Set((await filesIn([...project, ...shipped])).map(nameOf))];

@@ -5,7 +5,7 @@ import { MAX_OBJECT_BYTES } from '../../store/client/validate.ts';
 import { parseByteSize, parseDuration } from '../../units.ts';
 import { UserError } from '../user-error.ts';
 
-/** Limits on the sizes in a scenario. They are checked as it is written, before anything of that size is built. */
+/** Limits on the sizes in a scenario. They are checked on the raw scenario, before anything of that size is built. */
 
 const MAX_DATA_NODES = 50_000;
 const MAX_VARIANTS = 10_000;
@@ -18,7 +18,7 @@ const inEachLoad = (path: string) => [`traffic.${path}`, `traffic.loads.*.${path
 const inEachNode = (path: string) => [`cluster.*.${path}`, `cluster.data.overrides.*.${path}`];
 const OBJECT_SIZES = ['bytes', 'minBytes', 'medianBytes', 'smallBytes', 'largeBytes'].map((name) => `sizes.${name}`);
 
-/** The most that a number may be, or a list may hold. `*` stands for any name or position. */
+/** The maximum of a number, or the maximum length of a list, by path. `*` stands for any name or position. */
 const MAX_COUNTS: readonly (readonly [most: number, ...paths: string[]])[] = [
   [MAX_DATA_NODES, 'cluster.data.count', 'cluster.data.standby', 'cluster.zones'],
   [10_000, 'cluster.gateways.count'],
@@ -34,7 +34,11 @@ const MAX_COUNTS: readonly (readonly [most: number, ...paths: string[]])[] = [
   [10_000_000, 'faults.*.flips', 'faults.*.writes'],
 ];
 
-/** @throws UserError for the first size beyond its limit. The schema reports values of a wrong type. */
+/**
+ * Checks a raw scenario's sizes. Values of a wrong type are left to the schema.
+ *
+ * @throws UserError for the first size beyond its limit
+ */
 export function checkSizes(place: string, raw: unknown): void {
   const refuse = (path: string, found: unknown, most: unknown) => {
     throw new UserError(`${place}: ${path}: found ${show(found)}; accepted: at most ${most}`);
@@ -57,12 +61,16 @@ export function checkSizes(place: string, raw: unknown): void {
   }
 }
 
-/** The number of keys of each load, with its path. Their limit is the heap's. */
+/** The number of keys of each load, with its path. Their limit depends on the heap size and is checked separately. */
 export function keyCounts(raw: unknown): ReturnType<typeof valuesAt> {
   return valuesAt(raw, inEachLoad('keys.count'));
 }
 
-/** @throws UserError if a value is nested too deeply, or holds itself. A key such as `a.b` counts as two levels. */
+/**
+ * Refuses a value that is nested too deeply or contains itself. A key such as `a.b` counts as two levels.
+ *
+ * @throws UserError
+ */
 export function checkNesting(place: string, value: unknown, above: readonly string[] = []): void {
   if (above.length > MAX_NESTING) throw nestedTooDeeply(`${place}: ${above.slice(0, 3).join('.')}`);
   if (!isNested(value) || isDefinition(value)) return;

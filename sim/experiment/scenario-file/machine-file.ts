@@ -35,7 +35,7 @@ const machineFileSchema = strict({
 });
 export type MachineFile = z.output<typeof machineFileSchema>;
 
-/** @throws UserError naming line, field and what is accepted. */
+/** Reads and validates a machine file. @throws UserError naming line, field and what is accepted. */
 export function readMachineFile(root: string, file: string): MachineFile {
   const written = new ScenarioText(textOf(root, file), file);
   const parsed = machineFileSchema.safeParse(withNumbers(written.raw), { reportInput: true });
@@ -44,9 +44,7 @@ export function readMachineFile(root: string, file: string): MachineFile {
   throw new UserError(messages.map((message) => `${file}${written.placeOf(message)}: ${message}`).join('\n'));
 }
 
-/**
- * One setting for each field, so that a scenario keeps what the file does not mention, such as counts and capacities.
- */
+/** Turns a machine file into one setting per field, so that the scenario keeps whatever the file does not mention. */
 export function machineSettings({ measured, ...cluster }: MachineFile): Setting[] {
   const fields = (path: string, value: unknown, depth: number): Setting[] =>
     depth > 0 && isObject(value)

@@ -1,9 +1,9 @@
 import { parseSetting, type Setting } from './set-path.ts';
 
-/** The option that asked for a value, or `study` where evenkeel chose it to answer a question. */
+/** The command-line option that set a value, or `study` if evenkeel chose the value to answer a question. */
 export type Origin = `--${string}` | 'study';
 
-/** A value that replaces the scenario's own. Later ones take precedence. */
+/** A value that replaces the scenario's own. Later overrides take precedence. */
 export interface Override extends Setting {
   readonly origin: Origin;
 }

@@ -24,7 +24,10 @@ interface Unit {
   print(value: number): string;
 }
 
-/** 1.1 × 1,000 is not 1,100, and some settings take only whole numbers. */
+/**
+ * Multiplies and removes the rounding error: in floating point 1.1 × 1,000 is not 1,100, and some settings must be
+ * whole.
+ */
 const scaled = (value: number | undefined, factor: number) => value && Number((value * factor).toPrecision(15));
 
 const time = (plain: string, unitMs: number): Unit => ({
@@ -63,10 +66,10 @@ const PLAIN: Names = [
   [/[bB]ytes(Entering|Leaving|PerNode|Read|Moved|MovedWithoutFault)?$/, BYTES],
 ];
 
-/** Despite its name, it may be a percentage. */
+/** The read cache's size is not a plain number of bytes, despite its name: it may be a percentage. */
 const READ_CACHE = /^cluster\.data\.(overrides\..*\.)?cacheBytes$/;
 
-/** Settings whose own schema reads the text. */
+/** Settings whose own schema parses texts with units. */
 const SELF_READING: Names = [
   [/\b(at|duration|warmup|for|slow|rest|seek|append|sync|drift|herd|rise|fall|period|peak|within|downFor)$/, MS],
   [/(Within|Time|Every|arrivals\.(burst|on|off))$/, MS],
@@ -74,7 +77,7 @@ const SELF_READING: Names = [
   [READ_CACHE, BYTES],
 ];
 
-/** The limit of a figure has the figure's unit. */
+/** Matches the path of a limit on a figure, which has the figure's unit. */
 const LIMIT = /^((?:slo|gate|.*\.expect\.figures)\..*)\.(?:max|min|worseAbsolute)$/;
 
 /** The unit of a plain number at this path, or of a list of them. */
@@ -94,20 +97,23 @@ function unitIn(names: Names, path: string): Unit | undefined {
 }
 
 /**
- * The value with numbers for its times and sizes. A text that is none stays, for the schema to refuse.
+ * Converts the times and sizes in a value to numbers. Other texts stay unchanged, for the schema to refuse.
  *
  * @param at - The value's path in the scenario.
  */
 export function withNumbers(value: unknown, at = ''): unknown {
-  return withTexts(value, at, (text, path) => plainUnit(path)?.read(text) ?? text);
+  return mapStrings(value, at, (text, path) => plainUnit(path)?.read(text) ?? text);
 }
 
-/** Traffic reads its own texts, and what a variant or a sweep sets is read where it arrives. */
+/**
+ * Paths that are converted later: traffic parses its own texts, and the settings of variants and sweeps are converted
+ * once they are applied.
+ */
 const READ_LATER = /^(traffic|sweep)\.|^variants\.(?!.*\.expect\.)/;
 
-/** The same for a whole scenario. @throws UserError for a text that its setting can't read */
+/** Converts the times and sizes in a whole scenario to numbers. @throws UserError for a text that cannot be read */
 export function scenarioWithNumbers(place: string, raw: unknown): unknown {
-  return withTexts(raw, '', (text, path) => {
+  return mapStrings(raw, '', (text, path) => {
     const unit = READ_LATER.test(path) ? undefined : plainUnit(path);
     const value = unit === undefined ? text : unit.read(text);
     if (value !== undefined) return value;
@@ -123,10 +129,13 @@ export function quantityText({ path, value }: Setting): string | undefined {
   return typeof number === 'number' ? unit?.print(number) : undefined;
 }
 
-/** Reports print sizes in 1,000s, so the `100TB` of a setting would come back as 110 TB without a word. */
+/**
+ * Warns that a size such as `100TB` is read in powers of 1,024. Reports print powers of 1,000, so it would otherwise
+ * come back as 110 TB without explanation.
+ */
 export function binaryWarnings(raw: unknown): Warning[] {
   const found: { path: string; reading: string }[] = [];
-  withTexts(raw, '', (text, path) => {
+  mapStrings(raw, '', (text, path) => {
     const reading = unitAt(path) && binaryReading(text);
     if (reading !== undefined) found.push({ path, reading });
     return text;
@@ -135,22 +144,25 @@ export function binaryWarnings(raw: unknown): Warning[] {
   return found.slice(0, 1).map(({ path, reading }) => warning(path, 'binary-size', { reading, others }));
 }
 
-function withTexts(value: unknown, path: string, change: (text: string, path: string) => unknown): unknown {
+function mapStrings(value: unknown, path: string, change: (text: string, path: string) => unknown): unknown {
   if (typeof value === 'string') return change(value, path);
-  const below = (inner: unknown, key: string | number) => withTexts(inner, path ? `${path}.${key}` : `${key}`, change);
+  const below = (inner: unknown, key: string | number) => mapStrings(inner, path ? `${path}.${key}` : `${key}`, change);
   if (Array.isArray(value)) return value.map(below);
   if (!isObject(value) || Object.getPrototypeOf(value) !== Object.prototype) return value;
   if (Object.values(value).some((inner) => typeof inner === 'function')) return value;
   const { name, options } = value;
-  // The name of a shipped part is one word.
+  // Only custom parts have a name that is not a single word.
   if (isObject(options) && !(typeof name === 'string' && /^[\w-]+$/.test(name)))
     return { ...value, options: customOptions(name, options) };
   return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, below(inner, key)]));
 }
 
-/** An option of a custom part may be a text whatever its name, so only those are read that the part refuses. */
+/**
+ * Converts units in a custom part's options. Such an option may be meant as text whatever its name, so only values that
+ * the part's schema refuses are converted.
+ */
 function customOptions(part: unknown, options: object): unknown {
   const issues = isDefinition(part) ? part.options?.safeParse(options).error?.issues : undefined;
   const refused = issues?.map(({ path }) => path.join('.')) ?? [];
-  return withTexts(options, '', (text, path) => (refused.includes(path) ? withNumbers(text, path) : text));
+  return mapStrings(options, '', (text, path) => (refused.includes(path) ? withNumbers(text, path) : text));
 }

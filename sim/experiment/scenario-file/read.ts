@@ -17,10 +17,12 @@ export interface WrittenScenario {
   readonly text?: ScenarioText;
 }
 
-/** The module exports something else, such as a custom algorithm beside the scenarios. */
+/** Thrown for a module that exports no scenario, such as a custom algorithm in the folder of scenarios. */
 export class NoScenario extends UserError {}
 
-/** For `catch` while all files of a folder are loaded: skips those that hold no scenario. */
+/**
+ * A `catch` handler for loading all files of a folder: ignores files that hold no scenario, and rethrows other errors.
+ */
 export function unlessOtherModule(error: unknown): undefined {
   if (!(error instanceof NoScenario)) throw error;
 }
@@ -65,28 +67,31 @@ export async function withLines<T>(
 
 /** Fields of a scenario that name a file. */
 const FILES: readonly (string | undefined)[] = ['import', 'file', 'trace', 'profile', 'elseProfile'];
-/** These hold options of custom parts, whose fields may mean anything. */
+/**
+ * Fields that hold algorithms or their options. They are not searched for file names, since custom options may mean
+ * anything.
+ */
 const PARTS: readonly (string | undefined)[] = ['balancer', 'placement', 'rebalancer', 'options'];
 
 /**
- * Rewrites paths of files beside the scenario `file` as relative to the working directory, from which all files are
- * opened.
+ * Rewrites the paths of files that lie beside the scenario, so that they are relative to the working directory, from
+ * which all files are opened.
  */
-export function withFilesBeside(raw: unknown, file: string, started: string): unknown {
-  const found = (name: string) => {
+export function withFilesBeside(raw: unknown, file: string, workingDir: string): unknown {
+  const locate = (name: string) => {
     const path = resolve(dirname(file), name);
-    const place = existsSync(path) ? placeOf(started, path) : name;
+    const place = existsSync(path) ? placeOf(workingDir, path) : name;
     inputFiles.publish(place);
     return place;
   };
-  const replaced = (value: unknown, path: string): unknown => {
+  const withPathsRewritten = (value: unknown, path: string): unknown => {
     const field = path.split('.').at(-1);
     if (typeof value === 'string')
-      return FILES.includes(field) || (field === 'format' && isFormatFile(value)) ? found(value) : value;
+      return FILES.includes(field) || (field === 'format' && isFormatFile(value)) ? locate(value) : value;
     if (PARTS.includes(field)) return value;
-    if (Array.isArray(value)) return value.map((item) => replaced(item, ''));
+    if (Array.isArray(value)) return value.map((item) => withPathsRewritten(item, ''));
     if (typeof value !== 'object' || value === null || Object.getPrototypeOf(value) !== Object.prototype) return value;
-    return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, replaced(inner, name)]));
+    return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, withPathsRewritten(inner, name)]));
   };
-  return replaced(raw, '');
+  return withPathsRewritten(raw, '');
 }

@@ -30,7 +30,7 @@ export class ScenarioText {
     return new ScenarioText(text, file);
   }
 
-  /** @throws UserError with line and column on a syntax error. */
+  /** Parses YAML or JSON. @throws UserError with line and column on a syntax error. */
   constructor(text: string, file: string) {
     refuseDeepNesting(text, file);
     this.#document = parseDocument(text, { lineCounter: this.#lines, prettyErrors: false, merge: true });
@@ -38,7 +38,7 @@ export class ScenarioText {
     const { errors } = this.#document;
     if (errors.length > 0)
       throw new UserError(errors.map(({ message, pos: [at] }) => `${file}${this.#place(at)}: ${message}`).join('\n'));
-    // Only editors use it.
+    // `$schema` is only for editors.
     if (isMap(this.#document.contents)) this.#document.delete('$schema');
     try {
       this.raw = this.#document.toJS();
@@ -47,11 +47,11 @@ export class ScenarioText {
       if (error instanceof ReferenceError) throw new UserError(`${file}: ${error.message}`);
       throw error;
     }
-    // Aliases can nest further than the text does.
+    // The depth is checked again, because YAML aliases can nest deeper than the text does.
     checkNesting(file, this.raw);
   }
 
-  /** The keys of a field at the top, as they are written. */
+  /** The keys of a top-level field, in the order in which the file has them. */
   keysOf(field: string): readonly string[] {
     const node = this.#resolved(this.#document.get(field));
     return isMap(node) ? node.items.map(({ key }) => String(key)) : [];
@@ -99,7 +99,7 @@ export class ScenarioText {
   }
 }
 
-/** The library builds a document by recursion, so the depth is measured before. */
+/** Measures the nesting depth before parsing, because the YAML library recurses and would overflow the stack. */
 function refuseDeepNesting(text: string, file: string): void {
   const parser = new Parser();
   for (const token of new Lexer().lex(text)) {

@@ -61,10 +61,10 @@ export function parseValue(text: string): unknown {
 
 /** A copy of `root` with one value replaced. Missing parents are created; the schema validates the result later. */
 export function withSetting(root: unknown, { path, value }: Setting): unknown {
-  return replaced(root, path.split('.'), 0, value);
+  return withValueAt(root, path.split('.'), 0, value);
 }
 
-function replaced(node: unknown, steps: readonly string[], depth: number, value: unknown): unknown {
+function withValueAt(node: unknown, steps: readonly string[], depth: number, value: unknown): unknown {
   const step = steps[depth];
   if (step === undefined) return value;
   if (Array.isArray(node)) {
@@ -75,9 +75,9 @@ function replaced(node: unknown, steps: readonly string[], depth: number, value:
         `--set: ${steps.slice(0, depth).join('.')}: found '${step}'; accepted: the number of an item, 0 to ${items.length} (a new one)`,
       );
     }
-    items[place] = replaced(items[place], steps, depth + 1, value);
+    items[place] = withValueAt(items[place], steps, depth + 1, value);
     return items;
   }
   const object = isObject(node) ? node : {};
-  return { ...object, [step]: replaced(object[step], steps, depth + 1, value) };
+  return { ...object, [step]: withValueAt(object[step], steps, depth + 1, value) };
 }

@@ -3,16 +3,16 @@ import { customParts } from '../custom/parts.ts';
 import type { ClusterSpec, TrialScenario } from '../scenario.ts';
 
 /**
- * All that shapes the results of a variant: cluster, traffic, faults, times, custom parts, a planted defect. Not prose,
- * seeds, SLOs or budgets.
+ * Everything that affects a variant's results: cluster, traffic, faults, times, custom parts and a planted defect.
+ * Prose, seeds, SLOs and budgets are left out.
  */
 export function shapeOf(scenario: TrialScenario, defect: Mutant | undefined): object {
   const cluster = withoutNames(scenario.cluster);
   const { traffic, faults, duration, warmup, convergeWithin, outages, figures, checks } = scenario;
-  // Without a repair time, `outages` adds nothing to the faults.
+  // Without a repair time, `outages` has no effect beyond the faults, so it is left out.
   const step =
     outages?.repairTime === undefined ? undefined : [outages.timeScale, outages.repairTime, outages.copySpeed];
-  // The traffic holds only their paths.
+  // Custom log formats are added by their hash, since the traffic holds only their paths.
   const formats = customParts(scenario).flatMap(({ kind, label }) => (kind === 'log format' ? [label] : []));
   // Undefined fields do not change the digest.
   const custom = { figures, checks: checks.custom, formats: formats.length === 0 ? undefined : formats };

@@ -54,7 +54,7 @@ export function checkScenario(place: string, scenario: Scenario): void {
 function clusterMistakes({ cluster, ...rest }: Scenario): string[] {
   const { partitions, data, zones } = cluster;
   const dropped = data.overrides[`data-${data.count + data.standby + 1}`]?.name;
-  // A fit of backends names each of them in its faults and in its hash, too.
+  // A scenario fitted to a proxy's log names every backend in its faults and its hash, so none may be dropped.
   if (partitions === 1 && dropped !== undefined)
     return [
       `cluster.data.count: found ${data.count}; accepted: all ${Object.keys(data.overrides).length} backends. ` +
@@ -92,7 +92,7 @@ function redundancyMistakes(cluster: Scenario['cluster']): string[] {
 function uploadMistakes({ cluster: { settings } }: Scenario): string[] {
   const deadline = clientConfigSchema.shape.deadlineMs.safeParse(settings.client['deadlineMs']);
   const orphans = metadataConfigSchema.shape.orphans.safeParse(settings.metadata['orphans']);
-  // The component itself reports unknown settings.
+  // Invalid settings are reported when the component is built.
   if (!deadline.success || !orphans.success || deadline.data < orphans.data.graceMs) return [];
   const accepted = `less than cluster.settings.metadata.orphans.graceMs, ${orphans.data.graceMs}`;
   return [`cluster.settings.client.deadlineMs: found ${deadline.data}; accepted: ${accepted}`];
@@ -124,7 +124,7 @@ function algorithmMistakes({ cluster: { balancer, placement, rebalancer, replica
     family: string,
     registry: AlgorithmRegistry<C, I>,
     { name, options }: { readonly name: string | AlgorithmDefinition<unknown, C, I>; readonly options: unknown },
-  ) => refusals(() => parseOptions(family, findAlgorithm(family, registry, name), options));
+  ) => algorithmErrorsOf(() => parseOptions(family, findAlgorithm(family, registry, name), options));
   return [
     ...chosen('balancer', balancers, balancer),
     ...chosen('placement', placements, placement),
@@ -133,7 +133,7 @@ function algorithmMistakes({ cluster: { balancer, placement, rebalancer, replica
   ];
 }
 
-function refusals(choose: () => unknown): string[] {
+function algorithmErrorsOf(choose: () => unknown): string[] {
   try {
     choose();
     return [];
@@ -156,7 +156,9 @@ function customMistakes(kind: string, path: string, measures: Measures, shipped:
       return [`${path}.${i}: found '${definition}'; accepted: the path of a file, such as ./my-${kind}.ts`];
     if ([...shipped(), ...namesOf(measures).slice(0, i)].includes(definition.name))
       return [`${path}.${i}: name: found '${definition.name}'; accepted: a name that no other ${kind} has`];
-    return refusals(() => parseOptions(kind, completed(definition), options)).map((line) => `${path}.${i}: ${line}`);
+    return algorithmErrorsOf(() => parseOptions(kind, completed(definition), options)).map(
+      (line) => `${path}.${i}: ${line}`,
+    );
   });
 }
 
@@ -203,8 +205,7 @@ function unknownNames(place: string, found: readonly string[], known: readonly s
 }
 
 /**
- * Names of figures and checks that no run has. An objective, a policy or an expectation for them would never take
- * effect.
+ * Finds names of figures and checks that do not exist. An objective, policy or expectation for them would never apply.
  */
 function unknownMeasures(scenario: Scenario): string[] {
   const { answeredBy = [], predictions = [], slo, gate, variants, traffic, figures, checks } = scenario;

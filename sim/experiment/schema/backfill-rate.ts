@@ -3,7 +3,7 @@ import { isObject } from '../../input/fields.ts';
 /** Far above any limit of time, latency or count that the store could reach. */
 export const UNLIMITED = 1e9;
 
-/** A disk that backfills at some rate beside its clients is taken to be this much faster, as the default one is. */
+/** A disk with a given backfill rate is assumed to have this many times that bandwidth, as the default disk has. */
 const DISK_HEADROOM = 2.5;
 export const DEFAULT_DISK_BYTES_PER_S = 150e6;
 
@@ -14,8 +14,8 @@ interface Paced {
 }
 
 /**
- * Turns `backfillRate` into the settings that the scenario leaves open. The rate is what the user's store achieves
- * beside its clients, so evenkeel's own throttles do not slow it a second time.
+ * Derives transfer limits and disk bandwidth from `backfillRate`, where the scenario does not set them. The rate is
+ * what the user's store achieves beside its clients, so evenkeel's own throttles must not slow it a second time.
  */
 export function withBackfillRate<Cluster extends Paced>(cluster: Cluster): Cluster {
   const { backfillRate: bytesPerSecond, data, settings } = cluster;

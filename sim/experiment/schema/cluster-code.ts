@@ -22,7 +22,10 @@ export function clusterCode({ code = '', replication }: Omit<Redundancy, 'writeQ
   return parseCode(code) ?? codeOf(1, replication - 1);
 }
 
-/** N is the code's width. The default W means one more than a read needs, so it becomes k + 1. */
+/**
+ * Sets replication and write quorum from the cluster's code. Replication is the code's width; the default quorum is one
+ * more than a read needs, k + 1.
+ */
 export function withCodeApplied<Cluster extends Redundancy>(cluster: Cluster): Cluster {
   if (cluster.code === undefined) return cluster;
   const { width, dataShards } = clusterCode(cluster);

@@ -14,11 +14,14 @@ import type { TraceRecord } from '../../traffic/readers/format.ts';
  * @example `const part: CustomPart<unknown, TrialContext, EventObserver> = { name: 'mine', create: () => ({}) }`
  */
 export interface CustomPart<Options, Context, Instance> {
-  /** Letters, digits and hyphens. */
+  /** The part's name: letters, digits and hyphens. */
   readonly name: string;
-  /** Checks what a scenario passes as `{ name: './file.ts', options: { … } }`. Without it there are no options. */
+  /**
+   * Validates the options that a scenario passes as `{ name: './file.ts', options: { … } }`. Without it, none are
+   * accepted.
+   */
   readonly options?: z.ZodType<Options>;
-  /** Keep all state in here: the module is shared by trials. */
+  /** Builds an instance. Keep all state inside this function, since trials share the module. */
   create(context: Context, options: Options): Instance;
 }
 
@@ -74,13 +77,13 @@ export interface CustomFigure<Options = unknown>
     Pick<Figure, 'label' | 'unit' | 'better'> {}
 
 /**
- * A check that calls neither `pass` nor `fail` in a trial is reported as not judged.
+ * The trial as a custom check sees it. A check that calls neither `pass` nor `fail` is reported as not judged.
  *
  * @example `const judge = (ms: number, { pass, fail }: CheckContext) => (ms < 500 ? pass() : fail('too slow'))`
  */
 export interface CheckContext extends TrialContext {
   pass(): void;
-  /** Time, node and key of the current event are added to the report. */
+  /** Reports a violation. The time, node and key of the current event are added to the message. */
   fail(message: string): void;
 }
 
@@ -154,7 +157,7 @@ export interface CustomLogFormat {
   readonly hasEpoch?: boolean;
   /** Size of objects without a logged size; 64 KiB by default. */
   readonly unknownSizeBytes?: number;
-  /** Called for each pass over a file. */
+  /** Builds a parser. It is called once for each pass over a file. */
   create(): {
     /** The requests of a line; none for a header or a comment. Throws if the line is malformed. */
     parse(line: string): readonly TraceRecord[];

@@ -1,6 +1,6 @@
 import type { Body } from '../../host.ts';
 
-/** Real bytes of a body: enough that two bodies never agree by chance, few enough that a run is cheap. */
+/** How many real bytes a body has: enough that two bodies never agree by chance, and few enough to keep a run cheap. */
 const MODEL_BYTES = 32;
 
 /**
@@ -16,8 +16,8 @@ export function modelBody(sizeBytes: number, stamp: number): Body {
     state ^= state << 5;
     bytes[i] = state;
   }
-  // A size from a Float64Array is a boxed double. The first such size makes V8 convert every stored block and recompile
-  // the store.
+  // Turns the size into a small integer. A size from a Float64Array is a boxed double, and the first such size makes V8
+  // convert every stored block and recompile the store.
   const integer = sizeBytes | 0;
   return { sizeBytes: integer === sizeBytes ? integer : sizeBytes, bytes };
 }

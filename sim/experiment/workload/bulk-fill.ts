@@ -14,19 +14,22 @@ import type { StoredObject } from '../../traffic/request.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { modelBody } from './body.ts';
 
-/** Per data node. Much larger batches outlive V8's young generation, and are slower. */
+/** The most objects in a batch, per data node. Much larger batches outlive V8's young generation, and are slower. */
 const BATCH_OBJECTS = 64;
-/** Per data node. A batch must be committed before its blocks are taken for orphans, or their partitions have moved. */
+/**
+ * The most bytes in a batch, per data node. A batch must be committed before its blocks are taken for orphans or their
+ * partitions move.
+ */
 const BATCH_BYTES = 2 * 1024 * 1024;
 /**
- * For the same reason batches start at this size, and double only while the slowest disk takes less than {@link
- * QUICK_MS}.
+ * The size of the first batch. To commit each batch in time, the size doubles only while the slowest disk takes less
+ * than {@link QUICK_MS}.
  */
 const SMALL_BATCH_OBJECTS = 1_024;
 const QUICK_MS = 250;
-/** Of one entry of the metadata log. Entries go one at a time, so that they delay no heartbeat for long. */
+/** The size of one entry in the metadata log. Entries are committed one at a time, so that no heartbeat waits long. */
 const ENTRY_BYTES = 32 * 1024;
-/** About what a block takes of an entry. */
+/** The approximate size of one block's row in a metadata log entry. */
 const BLOCK_ROW_BYTES = 70;
 
 export interface LoadedObject extends StoredObject {
@@ -41,7 +44,7 @@ type RunUntil = (condition: () => boolean) => void;
  * Fills the store without clients, gateways and network: the data nodes append the blocks to their logs, and the
  * metadata leader commits many objects at a time.
  *
- * @returns The objects that are left to the clients. They retry, and report why an object cannot be stored.
+ * @returns The objects that could not be loaded. Clients put those instead, with retries and proper error messages.
  */
 export function fillInBulk(
   cluster: Cluster,
@@ -52,9 +55,9 @@ export function fillInBulk(
   const { clients, dataNodes, world } = cluster;
   const left: StoredObject[] = [];
   let count = 0;
-  let mostObjects = SMALL_BATCH_OBJECTS;
+  let maxObjects = SMALL_BATCH_OBJECTS;
   const isFull = (bytes: number, length: number) =>
-    bytes >= BATCH_BYTES * dataNodes.size || length >= Math.min(mostObjects, BATCH_OBJECTS * dataNodes.size);
+    bytes >= BATCH_BYTES * dataNodes.size || length >= Math.min(maxObjects, BATCH_OBJECTS * dataNodes.size);
   for (const batch of batchesOf(objects, ({ sizeBytes }) => sizeBytes, isFull)) {
     const leader = [...cluster.metadataViews.values()].find(({ leads }) => leads);
     if (leader === undefined || left.length > 0) {
@@ -71,7 +74,7 @@ export function fillInBulk(
     const startMs = world.kernel.nowMs;
     runUntil(() => appends.open === 0);
     const isQuick = world.kernel.nowMs - startMs < QUICK_MS;
-    mostObjects = Math.max(SMALL_BATCH_OBJECTS, batch.length * (isQuick ? 2 : 0.5));
+    maxObjects = Math.max(SMALL_BATCH_OBJECTS, batch.length * (isQuick ? 2 : 0.5));
     for (const entry of batchesOf(loads, rowBytes, (bytes) => bytes >= ENTRY_BYTES)) commit(entry, leader, runUntil);
     for (const load of loads) {
       if (load.generation > 0) onLoaded(load);
@@ -113,7 +116,7 @@ function blocksByNode(loads: readonly ObjectLoad[]): ReadonlyMap<NodeId, readonl
   return byNode;
 }
 
-/** Sets the generation of each object that metadata accepts. */
+/** Commits objects to metadata in one log entry, and sets the generation of each object that is accepted. */
 function commit(loads: readonly ObjectLoad[], leader: MetadataView, runUntil: RunUntil): void {
   let hasEnded = false;
   leader.load(loads.map(rowOf), {
@@ -148,7 +151,7 @@ class ObjectLoad implements LoadedObject {
   readonly sizeBytes: number;
   readonly checksum: number;
   readonly blocks: BlockLoad[];
-  /** 0 until it is committed. */
+  /** The object's generation; 0 until it is committed. */
   generation = 0;
 
   constructor({ key, sizeBytes }: StoredObject, stamp: number, client: StoreClient, map: ClusterMap, appends: Appends) {
@@ -176,11 +179,13 @@ class BlockLoad implements BlockToLoad {
   readonly sizeBytes: number;
   readonly checksum: number;
   readonly bytes: Uint8Array;
-  /** Without those that have refused it. Metadata refuses the object if fewer than the write quorum are left. */
+  /**
+   * The nodes that store the block, minus those that refused it. Metadata refuses the object below the write quorum.
+   */
   nodes: readonly NodeId[];
   readonly #appends: Appends;
   readonly #owners: PartitionEntry;
-  /** Undefined for copies. */
+  /** The block's erasure-coded shards; undefined under replication. */
   readonly #encoded: Encoded | undefined;
 
   constructor(id: string, partition: number, body: Body, map: ClusterMap, appends: Appends) {
@@ -199,7 +204,7 @@ class BlockLoad implements BlockToLoad {
     appends.open += this.nodes.length;
   }
 
-  /** What one of its nodes stores. */
+  /** The replica or shard of this block that a node stores. */
   on(node: NodeId): BlockToLoad {
     const shard = this.#encoded?.shards[positionIn(this.#owners, node)];
     if (shard === undefined) return this;

@@ -15,7 +15,7 @@ export class BulkRun<Item> implements OutcomeHandler, TimerHandler {
   readonly #clients: readonly StoreClient[];
   readonly #items: Iterator<Item>;
   readonly #step: BulkStep<Item>;
-  /** The window, including operations that wait for a retry. */
+  /** The most operations that may be open at once, including those that wait for a retry. */
   readonly #maxWindow: number;
   readonly #maxTries: number;
   readonly #onDone: (item: Item, outcome: Outcome) => void;
@@ -63,7 +63,7 @@ export class BulkRun<Item> implements OutcomeHandler, TimerHandler {
       outcome.status === 'ok' ? Math.min(this.#maxWindow, this.#window + 1) : Math.max(1, this.#window >> 1);
     if (outcome.status === 'ok') this.#succeeded += 1;
     else if (!this.#permanentErrors.has(outcome.error)) {
-      // While other items still succeed, this one may only have been crowded out by them.
+      // An item gets more tries while other items still succeed, since they may merely have crowded it out.
       if (work.tries === this.#maxTries && work.succeededThen !== this.#succeeded) work.tries = this.#maxTries / 2;
       if (work.tries === this.#maxTries / 2) work.succeededThen = this.#succeeded;
       if (work.tries < this.#maxTries) {

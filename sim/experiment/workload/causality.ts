@@ -5,14 +5,14 @@ export interface TracedRequest {
   readonly op: string;
   readonly key: string;
   readonly startMs: number;
-  /** Null until its client has the answer. */
+  /** When the request ended; null until its client has the answer. */
   endMs: number | null;
   status: string;
-  /** In the order in which they began; the first one is the whole operation, at the client. */
+  /** The request's spans in the order in which they began. The first is the whole operation at the client. */
   readonly spans: Span[];
 }
 
-/** What a span does: in words, and as data. */
+/** The work that a span stands for, as text and as fields. */
 export interface Activity {
   readonly what: string;
   /** The kind of request that is sent or served. */
@@ -25,20 +25,20 @@ export interface Activity {
 /** A unit of work for a request: a call, its handling, or a disk operation. */
 export interface Span extends Activity {
   readonly request: TracedRequest;
-  /** Null for the root span. */
+  /** The span that caused this span; null for the root span. */
   readonly parent: Span | null;
-  /** '' for the root span. */
+  /** The node that does the work; '' for the root span. */
   readonly node: NodeId;
   readonly startMs: number;
-  /** Null while it runs, or if nothing waited for its end. */
+  /** When the span ended; null while it runs, or if nothing waited for its end. */
   endMs: number | null;
-  /** '' on success. */
+  /** The error that ended the span; '' on success. */
   outcome: string;
-  /** The state machine that serves it, if that has made itself known. */
+  /** The state machine that handles the request, if it has registered an abort handler. */
   owner?: object;
 }
 
-/** A longer trace would be unreadable. */
+/** The most spans in one request's trace; a longer trace would be unreadable. */
 const MAX_SPANS = 60;
 
 /**
@@ -47,7 +47,7 @@ const MAX_SPANS = 60;
  * Dapper, Sigelman et al. 2010, but without instrumenting the components).
  */
 export class Causality {
-  /** Undefined outside traced requests. */
+  /** The span under which the current handler runs; undefined outside traced requests. */
   current: Span | undefined;
   /** Calls in flight, by request and receiver; null if ambiguous. */
   readonly #underWay = new WeakMap<Message, Map<NodeId, Span | null>>();
@@ -72,14 +72,17 @@ export class Causality {
     this.#owned = [...this.#owned.filter(({ request, endMs }) => endMs === null && request.endMs === null), span];
   }
 
-  /** The span that `actor` works for. A request that leaves a queue is sent on by the one that made room for it. */
+  /**
+   * The span that `actor` works for. The current span does not count if it belongs to another request's state machine:
+   * a queued request is sent on by the request that made room for it.
+   */
   causeOf(actor: object): Span | undefined {
     for (const span of this.#owned) if (span.owner === actor) return span;
     const owner = this.current?.owner;
     return owner !== undefined && owner.constructor === actor.constructor ? undefined : this.current;
   }
 
-  /** A timer fires that was set for `span` at `setMs`. */
+  /** Called when a timer fires that was set for `span` at `setMs`. */
   onTimer?(span: Span, setMs: number): void;
 
   /** Runs `work` with `span` as the current span. */
@@ -107,8 +110,7 @@ export class Causality {
   }
 
   /**
-   * A request leaves for `to`. If the same one leaves again before it has arrived, the two cannot be distinguished on
-   * arrival.
+   * Notes that a request was sent to `to`. If it is sent again before it arrives, the two calls cannot be told apart.
    */
   sent(request: Message, to: NodeId, call: Span): void {
     const receivers = this.#underWay.get(request) ?? new Map<NodeId, Span | null>();

@@ -17,16 +17,16 @@ const LIST_LIMIT = 100;
 
 const NO_BODY: Body = { sizeBytes: 0, bytes: new Uint8Array(0) };
 
-/** Outcomes with this tag are only counted. */
+/** The tag of reads. Their outcomes are only counted, while a write's tag identifies the open write. */
 const READ = 0;
 
 /** A write that was sent and not answered yet. */
 export interface OpenWrite {
   readonly op: 'put' | 'delete' | 'copy';
   readonly key: string;
-  /** Empty unless a whole object is put. */
+  /** The written body; empty unless the write puts a whole object. */
   readonly body: Body;
-  /** Undefined for an unconditional write. */
+  /** The write's precondition; undefined for an unconditional write. */
   readonly condition?: Condition | undefined;
   /** The source key of a copy. */
   readonly from?: string | undefined;
@@ -48,13 +48,13 @@ export class TrafficDriver implements OutcomeHandler {
   readonly #listener: LoadListener;
   readonly #sampler: RequestSampler | undefined;
   readonly #bodyOf: typeof modelBody;
-  /** By the number of the request. */
+  /** The writes in flight, by request number. */
   readonly #openWrites = new Map<number, OpenWrite>();
   readonly #generations = new KnownGenerations();
   /** Open operations of each named load. */
   readonly openByLoad = new Map<string, number>();
   sent = 0;
-  /** Outcomes so far: every request gets one, unless its client's process ended. */
+  /** The number of outcomes so far. Every request gets an outcome, unless its client's process has ended. */
   answered = 0;
 
   constructor(
@@ -170,7 +170,7 @@ export class TrafficDriver implements OutcomeHandler {
     client.put(key, body, handler, this.#open({ op: 'put', key, body, condition }), condition);
   }
 
-  /** As in S3, each part is a request of its own, and so is the completion. */
+  /** Sends a multipart upload. As in S3, each part and the completion count as separate requests. */
   #upload(client: StoreClient, key: string, sizeBytes: number, load: string, done: Done = () => {}): void {
     const request = (op: Operation, then?: (outcome: Outcome) => void): OutcomeHandler => {
       this.sent += 1;
@@ -193,7 +193,7 @@ export class TrafficDriver implements OutcomeHandler {
     uploadInParts(requests, `.uploads/${client.nextId()}/`, sizeBytes, client.config, done);
   }
 
-  /** Each further page is a request of its own. */
+  /** Lists all pages of a prefix. Each page counts as a separate request. */
   #listAllPages(client: StoreClient, query: ListQuery, load: string, done: Done | undefined, token?: string): void {
     const handler = this.#handlerFor(load, 'list', undefined);
     const onOutcome = (tag: number, outcome: Outcome) => {

@@ -7,11 +7,14 @@ import { UserError } from '../user-error.ts';
 import { fillInBulk, type LoadedObject } from './bulk-fill.ts';
 import { fillStore, readBack } from './stock.ts';
 
-/** Fewer keys are put in about two seconds of processor time. */
+/**
+ * Above this many keys the fill is done in bulk by default. Putting this many takes about two seconds of processor
+ * time.
+ */
 const BULK_ABOVE_KEYS = 20_000;
 /**
- * A bulk fill has no deadline. Its largest object above this size is read once, or the checks would blame the store for
- * its timeout.
+ * After a bulk fill, the largest object above this size is read once. A bulk fill has no deadline, so it may store an
+ * object that no client can read in time, and the checks would blame the store.
  */
 const PROBE_ABOVE_BYTES = 8 * 1024 * 1024;
 
@@ -19,7 +22,7 @@ const PROBE_ABOVE_BYTES = 8 * 1024 * 1024;
  * Stores the objects that must exist at time 0.
  *
  * @param runUntil - Lets virtual time pass until the condition holds.
- * @param onLoaded - Gets the objects that no client has put.
+ * @param onLoaded - Receives each object that was stored in bulk instead of by a client.
  */
 export function fill(
   cluster: Cluster,
@@ -50,7 +53,7 @@ export function fill(
 export function fillMethod(scenario: TrialScenario, keyCount: number): 'clients' | 'bulk' {
   const { fill = keyCount > BULK_ABOVE_KEYS ? 'fastest' : 'clients' } = scenario;
   if (fill !== 'fastest') return fill;
-  // A layer may change what is stored, and a cache keeps what its client wrote.
+  // A custom layer may change what is stored, and a client cache keeps what it wrote, so both need real puts.
   return hasCustomLayer(scenario) || hasClientCache(scenario) ? 'clients' : 'bulk';
 }
 

@@ -27,9 +27,7 @@ export class Herd implements EventHandler {
   readonly #waiting = new Map<number, TrafficRequest>();
   #isProbing = false;
 
-  /**
-   * @param endMs - On the kernel's clock: no request is repeated after it.
-   */
+  /** @param endMs - The kernel time after which no request is repeated. */
   constructor(kernel: Schedule, herd: NonNullable<Load['herd']>, endMs: number, send: Send) {
     this.#kernel = kernel;
     this.#herd = herd;
@@ -37,7 +35,7 @@ export class Herd implements EventHandler {
     this.#send = send;
   }
 
-  /** The caller may reuse `request` afterwards. */
+  /** Sends a request, and queues a copy for a retry if it fails. The caller may reuse `request` afterwards. */
   send(request: TrafficRequest): void {
     const asked = { ...request };
     this.#send(request, (isAnswered) => {

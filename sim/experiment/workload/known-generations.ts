@@ -13,8 +13,8 @@ export class KnownGenerations {
   #isTracking = false;
 
   /**
-   * If no generation is known, a write "over the known version" is sent as "if absent": its refusal returns the
-   * generation.
+   * The precondition for a conditional write. If the key's generation is unknown, `if-match` is sent as `if-absent`,
+   * whose refusal returns the generation.
    */
   condition(key: string, kind: 'if-absent' | 'if-match'): Condition {
     if (kind === 'if-absent') return { kind };

@@ -4,7 +4,7 @@ import type { Causality, Span, TracedRequest } from './causality.ts';
 
 type Requests = NonNullable<RunRecord['requests']>;
 
-/** Bounds memory if there is more traffic than expected. */
+/** Limits the traced requests, and so the memory, if there is more traffic than expected. */
 const MAX_TRACED = 8_000;
 /** The run is split into this many intervals. Each keeps its slowest request, and its first as a typical one. */
 const SLOTS = 20;
@@ -16,13 +16,13 @@ export class RequestSampler {
   readonly #followed: TracedRequest[] = [];
   #seen = 0;
 
-  /** `every` is rounded up. */
+  /** @param every - One in this many requests is traced; rounded up. */
   constructor(causality: Causality, every: number) {
     this.#causality = causality;
     this.#every = Math.max(1, Math.ceil(every));
   }
 
-  /** All work until {@link sent} is attributed to this request. */
+  /** Starts tracing a request if it is in the sample. All work until {@link sent} is attributed to it. */
   sending({ op, key }: TrafficRequest): void {
     this.#seen += 1;
     if (this.#seen % this.#every !== 0 || this.#followed.length >= MAX_TRACED) return;
@@ -45,7 +45,7 @@ export class RequestSampler {
     }
     const entries = [...slots.values()].flatMap((requests) => {
       const [first] = requests;
-      const slowest = requests.reduce((a, b) => (lasted(b) > lasted(a) ? b : a));
+      const slowest = requests.reduce((a, b) => (latencyOf(b) > latencyOf(a) ? b : a));
       return first === undefined || first === slowest
         ? [entryOf(slowest, 'slowest', originMs)]
         : [entryOf(first, 'any', originMs), entryOf(slowest, 'slowest', originMs)];
@@ -54,7 +54,7 @@ export class RequestSampler {
   }
 }
 
-function lasted({ startMs, endMs }: TracedRequest): number {
+function latencyOf({ startMs, endMs }: TracedRequest): number {
   return (endMs ?? startMs) - startMs;
 }
 

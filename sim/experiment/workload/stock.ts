@@ -8,7 +8,10 @@ import { BulkRun } from './bulk.ts';
 /** Operations open at once per client. */
 const WINDOW_PER_CLIENT = 16;
 
-/** A put of 16 blocks takes 128 messages. If 2 % are lost and the client never retries, one put in 13 succeeds. */
+/**
+ * The tries per object of the fill. A put of 16 blocks takes 128 messages; if 2 % are lost and the client never
+ * retries, only one put in 13 succeeds.
+ */
 const MAX_FILL_TRIES = 200;
 
 /** Puts everything that must be stored before a run, through the clients like any other write. */
@@ -46,7 +49,7 @@ export interface ReadBack {
   readonly error: string;
 }
 
-/** Reads keys back after a run: none if there is no client left. `found` is complete once the run is done. */
+/** Reads keys back after a run, unless no client is left. `found` is complete once `run` is done. */
 export function readBack(
   clients: readonly StoreClient[],
   keys: Iterable<string>,

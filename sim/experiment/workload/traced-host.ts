@@ -35,7 +35,7 @@ export function tracedHost(host: Host, causality: Causality): Host {
   };
 }
 
-/** The ports are classes: V8 inlines their methods, but not closures that each node has its own of. */
+/** The traced ports are classes, because V8 inlines shared methods but not closures that are created per node. */
 class TracedTimers implements Timers {
   readonly #timers: Timers;
   readonly #causality: Causality;
@@ -47,14 +47,14 @@ class TracedTimers implements Timers {
 
   after(delayMs: number, handler: TimerHandler, tag: number): TimerId {
     const cause = this.#causality.unfinished;
-    return this.#timers.after(delayMs, cause === undefined ? handler : this.#under(cause, handler), tag);
+    return this.#timers.after(delayMs, cause === undefined ? handler : this.#handlerUnder(cause, handler), tag);
   }
 
   cancel(timer: TimerId): void {
     this.#timers.cancel(timer);
   }
 
-  #under(cause: Span, handler: TimerHandler): TimerHandler {
+  #handlerUnder(cause: Span, handler: TimerHandler): TimerHandler {
     const setMs = this.#causality.nowMs;
     return {
       onTimer: (tag) => {
@@ -275,7 +275,7 @@ class TracedTrace implements Trace {
   }
 }
 
-/** '' on success. */
+/** The error in a response; '' on success. */
 function errorIn(response: Message): string {
   return 'error' in response && typeof response.error === 'string' ? response.error : '';
 }

@@ -1,14 +1,23 @@
 import { murmur3 } from '../../../algorithms/hashes/hash.ts';
 
-/** Bounds the memory. A later difference still shows in the fingerprint, but without its call. */
+/**
+ * Limits the memory of the answer log. Nondeterminism in later calls still changes the fingerprint, but the call is not
+ * named.
+ */
 const MAX_CALLS = 1_000_000;
 
-/** Compares the answers of a process with those of the one before it, for as long as both got the same calls. */
+/**
+ * Detects nondeterminism in a program: compares each process's answers with the previous process's, for as long as both
+ * got the same calls.
+ */
 export class AnswerLog {
   readonly #calls: number[] = [];
   readonly #answers: number[] = [];
 
-  /** Notes the answer to the call at `position`, counted from 0 in each process. False if it was another before. */
+  /**
+   * Records the answer to the call at `position`, counted from 0 in each process. Returns false if the previous process
+   * answered the same calls differently.
+   */
   agrees(position: number, calls: string, answer: unknown): boolean {
     if (position >= MAX_CALLS) return true;
     const asked = murmur3(calls, 0);

@@ -22,8 +22,8 @@ export interface Definitions {
 }
 
 /**
- * A program as the definition that a module would export. Nothing is started before it is used, so that a program which
- * cannot even start fails only its own variant. Its options are therefore checked in `create`.
+ * Presents an external program as the definition that a module would export. The program starts only when it is first
+ * used, so a program that cannot start fails only its own variant. Its options are therefore checked in `create`.
  */
 export function definitionOf<Kind extends Family>(
   family: Kind,
@@ -39,35 +39,49 @@ export function definitionOf<Kind extends Family>(
     options: z.record(z.string(), z.json()),
   };
   const definitions: Definitions = {
-    balancer: { ...about, create: (context, options) => balancerOf(program, context, accepted(program, options)) },
+    balancer: {
+      ...about,
+      create: (context, options) => balancerOf(program, context, parseProgramOptions(program, options)),
+    },
     placement: {
       ...about,
       setsDomains: () => program.describe().setsDomains === true,
-      create(nodes, given, before) {
-        const options = accepted(program, given);
+      create(nodes, input, before) {
+        const options = parseProgramOptions(program, input);
         if (program.describe().equalWeights)
           checkEqualWeights(name, nodes, unequalWeights.parse(options['unequalWeights']));
         return placementOf(program, nodes, options, before);
       },
     },
-    rebalancer: { ...about, create: (_context, options) => rebalancerOf(program, accepted(program, options)) },
+    rebalancer: {
+      ...about,
+      create: (_context, options) => rebalancerOf(program, parseProgramOptions(program, options)),
+    },
   };
   return definitions[family];
 }
 
 type Options = Record<string, unknown>;
 
-/** An option has the JSON type of its default. Sorted, because the order of a program's map may vary. */
+/**
+ * The schema of a program's options: each option has the JSON type of its default. The names are sorted, because the
+ * order of a program's map may vary.
+ */
 export function optionSchema({ options = {}, equalWeights }: Description): z.ZodType<Options> {
   const types: z.ZodType[] = [z.number(), z.string(), z.boolean(), z.array(z.json()), z.record(z.string(), z.json())];
-  const like = (value: unknown) => (types.find((type) => type.safeParse(value).success) ?? z.json()).default(value);
+  const schemaLike = (value: unknown) =>
+    (types.find((type) => type.safeParse(value).success) ?? z.json()).default(value);
   const names = Object.keys(options).sort();
-  const shape = Object.fromEntries(names.map((name) => [name, like(options[name])]));
+  const shape = Object.fromEntries(names.map((name) => [name, schemaLike(options[name])]));
   return z.strictObject({ ...shape, ...(equalWeights && { unequalWeights }) });
 }
 
-/** The options with their defaults. @throws PartFailure if the program is of another family, or has no such option */
-function accepted(program: Program, options: unknown): Options {
+/**
+ * Validates the options and fills in the program's defaults.
+ *
+ * @throws PartFailure if the program is of another family, or lacks one of the options
+ */
+function parseProgramOptions(program: Program, options: unknown): Options {
   const { family, name } = program;
   const description = program.describe();
   if (description.family !== family)
@@ -112,7 +126,7 @@ function balancerOf(program: Program, context: BalancerContext, options: Options
         instance,
         nowMs: context.nowMs(),
         reportMs: context.reportMs?.(),
-        backends: backends.map(plain),
+        backends: backends.map(publicFields),
       });
     },
     pick(eligible, { key, keyHash }, pickId) {
@@ -124,7 +138,7 @@ function balancerOf(program: Program, context: BalancerContext, options: Options
         key,
         keyHash,
         pickId,
-        eligible: eligible.map(plain),
+        eligible: eligible.map(publicFields),
       });
       sendProbes(probe);
       return named('backend', backend, eligible);
@@ -134,7 +148,7 @@ function balancerOf(program: Program, context: BalancerContext, options: Options
         instance,
         nowMs: context.nowMs(),
         reportMs: context.reportMs?.(),
-        backend: plain(backend),
+        backend: publicFields(backend),
         outcome,
         latencyMs,
         pickId,
@@ -145,7 +159,7 @@ function balancerOf(program: Program, context: BalancerContext, options: Options
           instance,
           nowMs: context.nowMs(),
           reportMs: context.reportMs?.(),
-          backend: plain(backend),
+          backend: publicFields(backend),
           feedback,
         }),
     }),
@@ -155,7 +169,7 @@ function balancerOf(program: Program, context: BalancerContext, options: Options
           instance,
           nowMs: context.nowMs(),
           reportMs: context.reportMs?.(),
-          healthy: healthy.map(plain),
+          healthy: healthy.map(publicFields),
         });
         sendProbes(probe);
         return pauseMs ?? Infinity;
@@ -164,31 +178,31 @@ function balancerOf(program: Program, context: BalancerContext, options: Options
   };
 }
 
-/** The gateway's own objects hold more than a balancer may know. */
-function plain({ id, index, zone, weight, inFlight }: Backend): Backend {
+/** Copies only the public fields of a backend; the gateway's own objects hold more than a balancer may know. */
+function publicFields({ id, index, zone, weight, inFlight }: Backend): Backend {
   return { id, index, zone, weight, inFlight };
 }
 
 function placementOf(
   program: Program,
-  given: readonly PlacementNode[],
+  input: readonly PlacementNode[],
   options: Options,
   before?: PlacementTable,
 ): Placement {
   const created = {
     options,
-    nodes: given.map(({ id, weight, zone, rack, host }) => ({ id, weight, zone, rack, host })),
+    nodes: input.map(({ id, weight, zone, rack, host }) => ({ id, weight, zone, rack, host })),
     before,
   };
   return {
     replicas(partition, count) {
-      checkCount(count, given.length);
-      const { nodes, degraded } = program.holding(created).ask('replicas', { partition, count });
+      checkCount(count, input.length);
+      const { nodes, degraded } = program.withInstance(created).ask('replicas', { partition, count });
       return degraded === undefined ? { nodes } : { nodes, degraded };
     },
     ...(program.describe().methods?.includes('table') && {
       table() {
-        const { nodes, rows } = program.holding(created).ask('table', {});
+        const { nodes, rows } = program.withInstance(created).ask('table', {});
         return { nodes, rows };
       },
     }),
@@ -200,11 +214,11 @@ function rebalancerOf(program: Program, options: Options): Rebalancer {
   const created = { options };
   return {
     restsAtTarget,
-    plan: (view) => program.holding(created).ask('plan', { view }).moves,
-    ...(methods.includes('serve') && { serve: (view) => program.holding(created).ask('serve', { view }).changes }),
+    plan: (view) => program.withInstance(created).ask('plan', { view }).moves,
+    ...(methods.includes('serve') && { serve: (view) => program.withInstance(created).ask('serve', { view }).changes }),
     ...(methods.includes('whyNone') && {
       whyNone(view) {
-        const { rule, nodes = [] } = program.holding(created).ask('whyNone', { view });
+        const { rule, nodes = [] } = program.withInstance(created).ask('whyNone', { view });
         return rule === undefined ? undefined : { rule, nodes };
       },
     }),

@@ -9,27 +9,27 @@ export type Fault =
   | { readonly kind: 'invalid'; readonly problem: string };
 
 interface Evidence {
-  /** The lines of the last call and of its notices. */
+  /** The lines that were sent last: the call, and the notifications before it. */
   readonly sent: string;
   readonly errors: string;
   /** How the process ended, if it did so by itself. */
   readonly ending: string;
 }
 
-/** One line: what the program did, in which call, and its last error output. */
+/** Describes a protocol violation in one line: what the program did, in which call, and its last error output. */
 export function describeFault(fault: Fault, { sent, errors, ending }: Evidence): string {
   const lines = sent.trimEnd().split('\n');
   const names = lines.map((line) => /^\{"call":"(\w+)"/.exec(line)?.[1]);
   const call = names.pop();
   const notices = names.length === 0 ? '' : `, sent after ${[...new Set(names)].join(', ')}`;
   return [
-    `${call}: the program ${whatItDid(fault, ending)}`,
+    `${call}: the program ${describeViolation(fault, ending)}`,
     `The call${notices}: ${excerpt(lines.at(-1) ?? '', 200)}`,
     errors.trim() === '' ? 'It has no error output' : `Its last error output: ${excerpt(errors, 600)}`,
   ].join('. ');
 }
 
-function whatItDid(fault: Fault, ending: string): string {
+function describeViolation(fault: Fault, ending: string): string {
   switch (fault.kind) {
     case 'ended':
       return ending || 'was killed, or printed bytes that are not UTF-8';
@@ -57,7 +57,7 @@ function quoted(text: string): string {
   return `'${excerpt(text, 120)}'`;
 }
 
-/** Keeps both ends: Go and Java print the cause of a crash first, Python last. */
+/** Shortens error output by cutting out the middle: Go and Java print the cause of a crash first, Python last. */
 function excerpt(text: string, maxChars: number): string {
   const short = text.length <= maxChars ? text : `${text.slice(0, maxChars / 2)} … ${text.slice(-maxChars / 2)}`;
   return stripVTControlCharacters(short.trim().toWellFormed())

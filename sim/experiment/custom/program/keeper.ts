@@ -1,4 +1,4 @@
-/** The keeper's marks in the program's output. UTF-8 has neither byte. */
+/** Marker bytes that the keeper process inserts into the program's output. Neither byte occurs in UTF-8. */
 export const TICK = '\xff';
 export const ENDED = '\xfe';
 export const TICK_MS = 100;

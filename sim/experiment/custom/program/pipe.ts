@@ -5,23 +5,26 @@ import { ScratchFolder } from '../../../files.ts';
 import { beatPulse } from '../call-watch.ts';
 import { ENDED, KEEPER, TICK, TICK_MS } from './keeper.ts';
 
-/** A line of output, or why there is none. */
+/** A line of the program's output, or the reason why no line arrived. */
 export type Reply =
   | { readonly kind: 'line'; readonly text: string }
   | { readonly kind: 'ended' | 'late' | 'too-long'; readonly unfinished: string };
 
 export const MAX_LINE_BYTES = 64e6;
-/** Of the error output of one call, only the end is kept. */
+/** Only this many bytes are kept from the end of one call's error output. */
 const MAX_ERROR_BYTES = 65_536;
 const RETRY_MS = 0.1;
 const SLEEPER = new Int32Array(new SharedArrayBuffer(4));
 
-/** One process of a program, with which lines are exchanged synchronously. Named pipes make that possible in Node. */
+/**
+ * A synchronous, line-based connection to one process of a program. It uses named pipes, which Node can read
+ * synchronously.
+ */
 export class Pipe {
   readonly #keeper: ChildProcess;
-  readonly #ends: ReturnType<typeof openEnds>['ours'];
+  readonly #ends: ReturnType<typeof openPipes>['ours'];
   readonly #buffer = Buffer.allocUnsafe(65_536);
-  /** One character for each byte, since a read may end within a character. */
+  /** Unconsumed output, as one character per byte, since a read may end within a UTF-8 character. */
   #output = '';
   #hasLine = false;
   #hasEnded = false;
@@ -30,7 +33,7 @@ export class Pipe {
   #errorPosition = 0;
 
   constructor(file: string) {
-    const { ours, theirs } = openEnds();
+    const { ours, theirs } = openPipes();
     const { NODE_OPTIONS = '', ...env } = process.env;
     this.#ends = ours;
     this.#keeper = spawn(process.execPath, ['-e', KEEPER, file, NODE_OPTIONS], {
@@ -40,12 +43,12 @@ export class Pipe {
       // Ctrl-C must not reach the program first, or an interrupt would read as its failure.
       detached: true,
     });
-    // A keeper that did not start shows as the end of the output.
+    // If the keeper process fails to start, the reader sees the end of the output, so the error needs no handling here.
     this.#keeper.on('error', () => {}).unref();
     for (const end of Object.values(theirs)) fs.closeSync(end);
   }
 
-  /** Sends lines, and waits for one. */
+  /** Sends lines to the program, and blocks until it answers with one line. */
   exchange(lines: string, limitMs: number): Reply {
     this.#waitedMs = 0;
     let unsent: Buffer = Buffer.from(lines);
@@ -64,7 +67,7 @@ export class Pipe {
     return { kind: 'line', text: text.trim() };
   }
 
-  /** The error output since the last time. */
+  /** Returns the program's error output since the previous call. */
   takeErrors(): string {
     this.#readErrors();
     if (this.#errors.length === 0) return '';
@@ -74,9 +77,9 @@ export class Pipe {
   }
 
   /**
-   * Closes the program's input, and kills it after `graceMs`. Returns once it is gone.
+   * Closes the program's input, kills the program after `graceMs`, and returns once it has exited.
    *
-   * @returns How it ended; empty if it had to be killed.
+   * @returns How the program ended; empty if it had to be killed.
    */
   close(graceMs: number): string {
     const { input, output, ending, errors } = this.#ends;
@@ -89,7 +92,7 @@ export class Pipe {
     return how;
   }
 
-  /** Returns the rest if the program takes nothing for a tick. */
+  /** Writes to the program's input, and returns the unsent bytes if the program stops reading for half a tick. */
   #write(bytes: Buffer): Buffer {
     let sent = 0;
     for (let stalledMs = 0; sent < bytes.length && stalledMs < TICK_MS / 2; ) {
@@ -107,7 +110,7 @@ export class Pipe {
     return bytes.subarray(sent);
   }
 
-  /** Blocks for a tick at most. */
+  /** Reads the program's output. Blocks for at most one tick, since the keeper writes a marker at every tick. */
   #read(): void {
     let text = this.#buffer.toString('latin1', 0, fs.readSync(this.#ends.output, this.#buffer));
     if (text === '' || text.includes(ENDED)) this.#hasEnded = true;
@@ -130,14 +133,17 @@ export class Pipe {
     this.#errors = Buffer.concat([this.#errors, this.#buffer.subarray(0, count)]).subarray(-MAX_ERROR_BYTES);
     this.#errorPosition = from + count;
     if (this.#errorPosition < MAX_ERROR_BYTES) return;
-    // A program that prints without end must not fill the disk.
+    // Truncates the error file, so that a program that prints endlessly cannot fill the disk.
     fs.ftruncateSync(errors);
     this.#errorPosition = 0;
   }
 }
 
-/** The error output is a file, so that the program never waits to write it. No name stays in the file system. */
-function openEnds() {
+/**
+ * Creates and opens the program's pipes, then removes their names. Error output goes to a file, so that writing it
+ * never blocks the program.
+ */
+function openPipes() {
   const { O_RDONLY, O_WRONLY, O_RDWR, O_NONBLOCK } = fs.constants;
   const pipes = ['input', 'output', 'ending'];
   const scratch = new ScratchFolder('pipes');
@@ -145,7 +151,8 @@ function openEnds() {
   const open = (name: string, flags: number | string) => fs.openSync(join(folder, name), flags);
   try {
     execFileSync('mkfifo', pipes, { cwd: folder });
-    // Opening one end would wait for the other.
+    // Opening only one end of a named pipe would block, so each pipe is held open for both reading and writing
+    // meanwhile.
     const held = pipes.map((name) => open(name, O_RDWR));
     const ours = {
       input: open('input', O_WRONLY | O_NONBLOCK),

@@ -5,8 +5,10 @@ import { refuseWindows } from '../../platform.ts';
 import { UserError } from '../../user-error.ts';
 
 const SOURCE_ENDINGS = ['.py', '.go', '.rs', '.java', '.c', '.cc', '.cpp'];
-/** The first bytes of a script, of ELF, and of thin and fat Mach-O. The C library would hand any other to a shell. */
-const STARTS = ['#!', '\x7fELF', '\xcf\xfa\xed\xfe', '\xca\xfe\xba\xbe'];
+/**
+ * The magic bytes of a script, of ELF, and of thin and fat Mach-O. The C library would run any other file with a shell.
+ */
+const MAGIC_BYTES = ['#!', '\x7fELF', '\xcf\xfa\xed\xfe', '\xca\xfe\xba\xbe'];
 
 /** Whether the path of an algorithm names a program. TypeScript and JavaScript are modules, even if executable. */
 export function isProgram(path: string): boolean {
@@ -19,7 +21,8 @@ export function isProgramCode(file: string): boolean {
 }
 
 /**
- * The bytes of a program, one character each. Those of `mine` include `mine.go`, which it probably starts.
+ * Reads a program's bytes, one character each. A source file of the same name (`mine.go` beside `mine`) is appended,
+ * since the program probably runs it.
  *
  * @throws UserError if the file cannot be executed
  */
@@ -33,7 +36,7 @@ export function readProgram(file: string, where: string): string {
   const bytes = [file, ...sources].map((each) => readFileSync(each, 'latin1')).join('');
   if (/^(\xef\xbb\xbf#!|\xff\xfe#|#![^\n]*\r)/.test(bytes))
     throw refusal('its #! line has a byte order mark or ends in CR; accepted: UTF-8 without the mark, and LF');
-  if (!STARTS.some((start) => bytes.startsWith(start)))
+  if (!MAGIC_BYTES.some((start) => bytes.startsWith(start)))
     throw refusal(
       'it is neither a module nor a program; accepted: a .ts or .js file, a compiled program, ' +
         'or a script with a first line such as #!/usr/bin/env python3',

@@ -16,8 +16,8 @@ interface Algorithms {
 }
 
 /**
- * A program as the definition that a module would export. Call it at the top level of a test file; the process ends
- * with the file's tests.
+ * Presents an external program as the definition that a module would export. Call this at the top level of a test file;
+ * the process ends with the file's tests.
  *
  * @param path - Relative to the test file, or else to the current folder.
  * @example `programAlgorithm('rebalancer', './mine.py').create(undefined, {}).plan(view)`

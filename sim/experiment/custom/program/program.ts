@@ -20,24 +20,24 @@ import {
   type Question,
 } from './protocol.ts';
 
-/** The first answer may wait for a compiler. */
+/** Time limits for a program's answers. The first is longer, because the program may have to be compiled. */
 const LIMITS = { startMs: 30_000, callMs: CALL_LIMIT_MS };
-/** Time to exit after the input has closed. */
+/** How long a program may take to exit after its input has closed. */
 const GRACE_MS = 500;
 const KEPT_ERROR_CHARS = 4_000;
 
-/** What has passed between evenkeel and one process. */
+/** The state of the conversation with one process of a program. */
 interface Session {
   readonly pipe: Pipe;
   description?: Description;
-  /** Lines that travel with the next question. */
+  /** Buffered calls that need no answer. They are sent with the next call that needs an answer. */
   notices: string;
   questions: number;
   instances: number;
-  /** The last call, with its notices. */
+  /** The text that was sent last: a call, and the buffered notifications before it. */
   sent: string;
   errors: string;
-  /** The `create` that a placement or rebalancer got last. */
+  /** The most recent `create` call that a placement or rebalancer program received. */
   created?: CallFields<'create'>;
 }
 
@@ -50,11 +50,14 @@ export class Program implements ProgramHandle {
   readonly #log = new AnswerLog();
   #session: Session | undefined;
   #peeked: { description?: Description } | undefined;
-  /** Some callers catch a failure and try other input. They must neither wait again, nor hide an unsteady answer. */
-  #lasting: PartFailure | undefined;
+  /**
+   * A timeout or nondeterministic answer, which is thrown again on every later call. Some callers catch failures and
+   * try other input; they must neither wait again nor hide the nondeterminism.
+   */
+  #permanentFailure: PartFailure | undefined;
 
   constructor(family: Family, file: string, limits = LIMITS) {
-    // A binary may be called like a shipped algorithm.
+    // The prefix `./` keeps a binary's name apart from the names of shipped algorithms.
     this.name = extname(file) === '' ? `./${basename(file)}` : basename(file);
     this.family = family;
     this.#file = file;
@@ -84,13 +87,16 @@ export class Program implements ProgramHandle {
     return { ...(disruption && { disruption }), ...(weightDisruption && { weightDisruption }) };
   }
 
-  /** Numbers the balancers of a process. */
+  /** Returns the number of the next balancer instance within the program's process. */
   nextInstance(): number {
     return this.#open().instances++;
   }
 
-  /** Placements and rebalancers are pure, so a program holds one at a time, and gets an earlier `create` again. */
-  holding(created: CallFields<'create'>): this {
+  /**
+   * Makes sure that the program's current instance is the one that `created` describes. A program holds one placement
+   * or rebalancer at a time; both are pure, so an earlier `create` can be sent again.
+   */
+  withInstance(created: CallFields<'create'>): this {
     this.describe();
     const session = this.#open();
     if (session.created !== created) this.tell('create', created);
@@ -99,20 +105,21 @@ export class Program implements ProgramHandle {
   }
 
   tell<Name extends Notice>(call: Name, fields: CallFields<Name>): void {
-    this.#open().notices += lineOf(`"call":"${call}"`, fields);
+    this.#open().notices += formatCall(`"call":"${call}"`, fields);
   }
 
-  /** @throws PartFailure, after the process has been ended */
+  /** Sends a call and waits for the answer. @throws PartFailure, after ending the process */
   ask<Name extends Question>(call: Name, fields: CallFields<Name>): Answer<Name> {
     const session = this.#open();
     const id = session.questions++;
-    session.sent = session.notices + lineOf(`"call":"${call}","id":${id}`, fields);
+    session.sent = session.notices + formatCall(`"call":"${call}","id":${id}`, fields);
     session.notices = '';
     const limitMs = id === 0 ? this.#limits.startMs : this.#limits.callMs;
     const reply = session.pipe.exchange(session.sent, isDebugged() ? Infinity : limitMs);
     if (reply.kind !== 'line') throw this.failure({ ...reply, limitMs });
     const answer = this.#parse(call, id, reply.text);
-    // The order of the defaults may vary. Their values show in `create`.
+    // The answer to `describe` is not compared, since the order of its defaults may vary. Their values show in
+    // `create`.
     if (!this.#log.agrees(id, session.sent, id === 0 ? null : answer))
       throw this.failure({ kind: 'unsteady', line: reply.text });
     const errors = session.pipe.takeErrors();
@@ -124,7 +131,7 @@ export class Program implements ProgramHandle {
     return answer;
   }
 
-  /** Ends the process for a fault in its last call. */
+  /** Ends the process after a protocol violation in its last call, and returns the error to throw. */
   failure(fault: Fault): PartFailure {
     const { pipe, sent, errors: earlier } = this.#open();
     this.#session = undefined;
@@ -134,41 +141,44 @@ export class Program implements ProgramHandle {
       this.name,
       describeFault(fault, { sent, errors, ending: pipe.close(0) }),
     );
-    if (fault.kind === 'late' || fault.kind === 'unsteady') this.#lasting = failure;
+    if (fault.kind === 'late' || fault.kind === 'unsteady') this.#permanentFailure = failure;
     return failure;
   }
 
   stop(): void {
     this.#session?.pipe.close(GRACE_MS);
     this.#session = undefined;
-    this.#lasting = undefined;
+    this.#permanentFailure = undefined;
   }
 
   #open(): Session {
-    if (this.#lasting !== undefined) throw this.#lasting;
+    if (this.#permanentFailure !== undefined) throw this.#permanentFailure;
     this.#session ??= { pipe: new Pipe(this.#file), notices: '', questions: 0, instances: 0, sent: '', errors: '' };
     return this.#session;
   }
 
   #parse<Name extends Question>(call: Name, id: number, line: string): Answer<Name> {
-    const json = jsonOf(line);
+    const json = tryParseJson(line);
     if (!isObject(json)) throw this.failure({ kind: 'rubbish', line });
     if (json['id'] !== id) throw this.failure({ kind: 'stray', line, id });
     const { data, error } = ANSWERS[call].safeParse(json);
     if (error === undefined) return data as Answer<Name>;
-    // reportInput would slow down every answer.
+    // The answer is parsed again with `reportInput` only after a failure, since that option slows parsing down.
     const problems = readableIssues(ANSWERS[call].safeParse(json, { reportInput: true }).error ?? error).slice(0, 2);
     throw this.failure({ kind: 'invalid', problem: problems.map(({ line }) => line).join('; ') });
   }
 }
 
-/** Joins text, because Node 20 takes longer to spread an object than to serialize it. */
-function lineOf(head: string, fields: object): string {
+/**
+ * Serializes a call as one line of JSON. It joins strings, because Node 20 takes longer to spread an object than to
+ * serialize it.
+ */
+function formatCall(head: string, fields: object): string {
   const rest = JSON.stringify(fields).slice(1);
   return `{${head}${rest === '}' ? '' : ','}${rest}\n`;
 }
 
-function jsonOf(line: string): unknown {
+function tryParseJson(line: string): unknown {
   try {
     return JSON.parse(line);
   } catch {

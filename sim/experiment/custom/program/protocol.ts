@@ -12,10 +12,13 @@ import type {
 import { MOVE_CAUSES } from '../../../record/schema.ts';
 import { families } from '../../scenario.ts';
 
-/** The messages between evenkeel and a program. New fields in calls, and new optional methods, keep the version. */
+/**
+ * The messages between evenkeel and a program. Adding fields to calls, or optional methods, does not change the
+ * protocol's version.
+ */
 export const PROTOCOL = 1;
 
-/** A schema for each field of an algorithm's own type, so that neither can change without the other. */
+/** Requires a schema for each field of an algorithm's TypeScript type, so that type and protocol cannot drift apart. */
 type Fields<Type> = { readonly [Key in keyof Type]-?: z.ZodType<AsJson<Type[Key]>> };
 /** JSON has null for an infinite number. */
 type AsJson<Type> = Type extends number ? Type | null : { readonly [Key in keyof Type]: AsJson<Type[Key]> };
@@ -25,7 +28,9 @@ const number = z.number();
 const whole = z.int();
 const list = <Item extends z.ZodType>(item: Item) => z.array(item).readonly();
 const ids = list(text);
-/** Many languages write null for what is absent, and Go for an empty list. */
+/**
+ * An optional field that also accepts null, which many languages write for an absent value and Go for an empty list.
+ */
 const optional = <Value extends z.ZodType>(value: Value) =>
   value
     .nullable()
@@ -130,11 +135,11 @@ export const CALLS = {
   whyNone: z.object({ view }),
 };
 
-/** Strict, because a misspelt field that is optional would change results without a word. */
+/** Answers are strict objects, because a misspelt optional field would otherwise change results silently. */
 const answer = <Shape extends z.ZodRawShape>(shape: Shape) => z.strictObject({ id: whole, ...shape });
 const disruption = optional(z.union([number.min(1), z.literal('any').transform(() => Infinity)]));
 
-/** The answers to those calls that need one. */
+/** The schema of the answer, for each call that needs an answer. */
 export const ANSWERS = {
   describe: answer({
     protocol: z.literal(PROTOCOL),
@@ -157,7 +162,7 @@ export const ANSWERS = {
   whyNone: answer({ rule: optional(text), nodes: optional(z.array(z.strictObject({ node: text, why: text }))) }),
 };
 
-/** A call that needs an answer, and one that needs none. */
+/** The names of the calls that need an answer. All other calls are notifications. */
 export type Question = keyof typeof ANSWERS;
 export type Notice = Exclude<keyof typeof CALLS, Question>;
 export type CallFields<Name extends keyof typeof CALLS> = z.output<(typeof CALLS)[Name]>;

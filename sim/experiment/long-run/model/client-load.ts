@@ -2,7 +2,7 @@ import { blockName, partitionOf } from '../../../algorithms/hashes/hash.ts';
 import { Kernel } from '../../../simulator/kernel/kernel.ts';
 import type { TrafficPlan } from '../../../traffic/plan.ts';
 
-/** What clients ask of a partition or a disk in a mean second. */
+/** The mean client load on a partition or a disk, per second. */
 export interface ClientLoad {
   reads: number;
   readBytes: number;
@@ -30,7 +30,7 @@ export interface Sample {
   readonly sampledMs: number;
 }
 
-/** The first requests of a window. A long run takes their mix as constant. */
+/** Samples the first requests of the traffic. A long run assumes that their mix stays constant. */
 export function sampleOf(plan: TrafficPlan, seed: number, partitions: number, blockBytes: number): Sample {
   const kernel = new Kernel(String(seed));
   const sampledMs = plan.durationMs * Math.min(1, MAX_SAMPLED_REQUESTS / plan.expectedRequests);
@@ -51,7 +51,7 @@ export function sampleOf(plan: TrafficPlan, seed: number, partitions: number, bl
   return { requests, sampledMs };
 }
 
-/** The mean load of each partition that has any. */
+/** The mean client load of each partition that gets requests. */
 export function loadByPartition({ requests, sampledMs }: Sample): ReadonlyMap<number, ClientLoad> {
   const perS = 1_000 / sampledMs;
   const loads = new Map<number, ClientLoad>();

@@ -3,7 +3,7 @@ import type { TransferCommand } from '../../../store/datanode/transfer.ts';
 import type { Device } from './hardware.ts';
 import type { ModelNode } from './model-node.ts';
 
-/** A transfer of one replica, as a flow. */
+/** The transfer of one replica, modelled as a flow of bytes. */
 export interface Copy {
   readonly order: TransferCommand;
   readonly to: ModelNode;
@@ -18,7 +18,7 @@ export interface Copy {
 /** The open transfers of a long run, and the bytes that they have carried. */
 export class Copies {
   readonly open = new Map<number, Copy>();
-  /** Those that carry bytes until the time that {@link plan} gave. */
+  /** The transfers that carry bytes until the time that {@link plan} last returned. */
   running: readonly Copy[] = [];
   writtenBytes = 0;
   repairedBytes = 0;
@@ -29,20 +29,20 @@ export class Copies {
   #isStale = false;
 
   /**
-   * @param batchMs - Transfers that end within this time end together, which spares rounds of planning. They end at
-   *   the mean of their times, so that the batch as a whole neither gains nor loses.
+   * @param batchMs - Transfers that end within this interval end together, which saves planning rounds. They end at the
+   * mean of their times, so that the batch as a whole is neither early nor late.
    */
   constructor(batchMs: number, onCarried: (copy: Copy, bytes: number) => void) {
     this.#onCarried = onCarried;
     this.#batchMs = batchMs;
   }
 
-  /** A path or a capacity has changed. */
+  /** Marks the transfers' rates as stale, after a path or a capacity has changed. */
   invalidate(): void {
     this.#isStale = true;
   }
 
-  /** Shares out the hardware. @returns When a transfer next ends. */
+  /** Divides disk and network capacity among the open transfers. @returns The time at which the next transfer ends. */
   plan(nowMs: number): number {
     const running = [...this.open.values()];
     if (this.#isStale || running.length !== this.running.length || running.some((copy, i) => copy !== this.running[i]))
@@ -50,9 +50,9 @@ export class Copies {
     return this.#ending.atMs;
   }
 
-  /** @returns The transfers that are complete, and no longer open. */
+  /** Carries the transfers' bytes for a period. @returns The transfers that completed in it. */
   advance(fromMs: number, toMs: number): readonly Copy[] {
-    // One that waits for its batch runs into credit, which brings the batch forward if it is planned again.
+    // A transfer that waits for its batch goes below 0 bytes left, which makes the batch earlier if it is replanned.
     for (const copy of this.running) this.#carry(copy, (copy.bytesPerS * (toMs - fromMs)) / 1_000);
     const ended = toMs < this.#ending.atMs ? [] : this.#ending.copies;
     for (const copy of ended) {

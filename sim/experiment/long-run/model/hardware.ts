@@ -5,10 +5,13 @@ import type { ClusterSpec } from '../../scenario.ts';
 import { type Disk, rackName } from '../start/disks.ts';
 import type { ClientLoad } from './client-load.ts';
 
-/** Disks serve first come, first served, so transfers get a little even of one that clients overload. */
+/** Transfers get at least this share of a device that clients overload, since disks serve first come, first served. */
 const MIN_FREE_SHARE = 0.05;
 
-/** A disk, its rate of backfill, or one direction of a link. Its unit is a second of its time. */
+/**
+ * A resource that transfers share: a disk, a disk's backfill rate, or one direction of a link. Its capacity is measured
+ * in busy seconds per second.
+ */
 export class Device {
   readonly kind: 'disk' | 'link' | 'uplink' | 'backfillRate';
   readonly name: string;
@@ -24,7 +27,9 @@ export class Device {
   }
 }
 
-/** What a byte costs on the disks and links of a cluster. Clients take their share first. */
+/**
+ * The cost of moving a byte over a cluster's disks and links. Client load is served first, and transfers get the rest.
+ */
 export class Hardware {
   readonly #network: ClusterSpec['network'];
   readonly #pieceBytes: number;
@@ -34,9 +39,10 @@ export class Hardware {
   readonly #clientLoads = new Map<Disk, readonly Load<Device>[]>();
 
   /**
-   * @param pieceBytes - Transfers pay one seek and one sync for so many bytes.
-   * @param backfillRate - For all that one disk sends and receives. Metadata alone may send many repairs to one source.
-   * @param cacheHitRatio - Of clients' reads on a node with a cache. Transfers always read from the disk.
+   * @param pieceBytes - A transfer pays one seek and one sync per this many bytes.
+   * @param backfillRate - Limits the total that one disk sends and receives, since metadata may direct many repairs to
+   * one source.
+   * @param cacheHitRatio - The hit ratio of client reads on a node with a cache. Transfers always read from the disk.
    */
   constructor(network: ClusterSpec['network'], pieceBytes: number, backfillRate?: number, cacheHitRatio = 0) {
     this.#cacheHitRatio = cacheHitRatio;
@@ -103,7 +109,7 @@ export class Hardware {
   }
 }
 
-/** Accesses overlap as far as the queue is deep, but all bytes pass one channel. */
+/** How long a disk is busy with some work. Accesses overlap up to the queue depth, but all bytes pass one channel. */
 function busySeconds({ bandwidthBytesPerS, queueDepth }: DiskSpec, accessMs: number, bytes: number): number {
   const transferS = bytes / bandwidthBytesPerS;
   return Math.max(transferS, (accessMs / 1_000 + transferS) / queueDepth);

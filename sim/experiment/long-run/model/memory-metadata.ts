@@ -10,7 +10,7 @@ import type { Command, CommandResult, ObjectRow } from '../../../store/metadata/
 import type { MetadataState } from '../../../store/metadata/state/state.ts';
 import type { ProposalHandler, ReadHandler, ReplicatedLog } from '../../../store/raft/replicated-log.ts';
 
-/** The real metadata leader on a log in memory. It answers at once, and plans only when it is told to. */
+/** The real metadata leader on an in-memory log. It answers synchronously, and plans only when `round` is called. */
 export class MemoryMetadata {
   readonly state: MetadataState;
   readonly leader: Leader;
@@ -28,12 +28,12 @@ export class MemoryMetadata {
     this.#service = new MetadataService(this.leader, this.planner);
   }
 
-  /** Makes the first map, and stores one block in each partition. */
-  found(nodes: readonly NodeDescription[], replicaBytes: number): void {
+  /** Bootstraps the cluster: registers the nodes, creates the first map, and stores one block in each partition. */
+  bootstrap(nodes: readonly NodeDescription[], replicaBytes: number): void {
     const { leader, planner, state } = this;
     const atMs = leader.clock.nowMs();
     leader.propose({ kind: 'cluster.found', atMs, cluster: 'long-run' });
-    // A request would build the placement once for each node.
+    // Registers the nodes directly in the log, since each registration request would rebuild the placement.
     for (const node of nodes) leader.propose({ kind: 'node.register', atMs, node, knownDisk: '', liveness: 'up' });
     this.#log.commit();
     planner.createMapIfReady();
@@ -62,7 +62,7 @@ export class MemoryMetadata {
   round(): void {
     this.planner.onTimer();
     this.#log.commit();
-    // The planner collects in every fourth round, which may be hours away here.
+    // The planner collects garbage only every fourth round, which may be hours away in a long run.
     this.planner.collector.round();
     this.#log.commit();
   }
@@ -84,7 +84,7 @@ class MemoryLog implements ReplicatedLog<Command, CommandResult> {
     this.#proposals.push([command, handler, tag]);
   }
 
-  /** Applies what was proposed, and what is proposed meanwhile. */
+  /** Applies all proposed commands, including those that are proposed while applying. */
   commit(): void {
     for (const [command, handler, tag] of this.#proposals)
       handler.onApplied(tag, this.#machine.apply(++this.revision, command));

@@ -10,31 +10,34 @@ import type { Hardware } from './hardware.ts';
 import type { MemoryMetadata } from './memory-metadata.ts';
 import { ModelNode } from './model-node.ts';
 
-export interface Surroundings {
+export interface ModelContext {
   readonly metadata: MemoryMetadata;
   readonly hardware: Hardware;
   readonly copies: Copies;
   readonly clientLoads: ReadonlyMap<number, ClientLoad>;
   /** Whether all reads go to the first replica, instead of evenly to all. */
   readonly prefersFirst: boolean;
-  /** A limit for each transfer, beside that of its order. */
+  /** An extra limit on each transfer's rate, beside the rate in metadata's order. */
   readonly paceBytesPerS: number;
-  /** `isInPlace`: whether the receiver holds the partition already. */
+  /** Called when a transfer begins. `isInPlace` is true if the receiver already holds the partition. */
   onTransfer(order: TransferCommand, to: NodeId, isInPlace: boolean): void;
 }
 
-/** The data nodes of a long run. They carry out metadata's orders, and send a heartbeat only when they have news. */
+/**
+ * The modelled data nodes of a long run. They carry out metadata's orders, and send a heartbeat only when they have
+ * something to report.
+ */
 export class ModelCluster {
   readonly nodes: ReadonlyMap<NodeId, ModelNode>;
-  /** Why metadata does not let a node in. */
+  /** The reason for each node whose registration metadata has refused. */
   readonly refusals = new Map<NodeId, string>();
-  readonly #around: Surroundings;
+  readonly #context: ModelContext;
   readonly #replicaBytes: number;
   /** Partitions whose owners or copies have changed since the last {@link report}. */
   readonly #changed: Set<number>;
   #map: ClusterMap;
 
-  constructor({ disks, owners, replicaBytes, usedBytes, usableShares }: Start, around: Surroundings) {
+  constructor({ disks, owners, replicaBytes, usedBytes, usableShares }: Start, context: ModelContext) {
     const held = new Map(disks.map(({ id }): [NodeId, number[]] => [id, []]));
     for (const [partition, ids] of owners.entries()) for (const id of ids) held.get(id)?.push(partition);
     const nodes = disks.map(
@@ -48,21 +51,21 @@ export class ModelCluster {
         ),
     );
     this.nodes = new Map(nodes.map((node) => [node.disk.id, node]));
-    this.#around = around;
+    this.#context = context;
     this.#replicaBytes = replicaBytes;
     this.#changed = new Set(owners.keys());
     const founders = nodes.filter(({ disk }) => !disk.standby).map(({ description }) => description);
-    around.metadata.found(founders, replicaBytes);
-    this.#map = around.metadata.state.map;
+    context.metadata.bootstrap(founders, replicaBytes);
+    this.#map = context.metadata.state.map;
     this.keepLeases();
-    for (const node of nodes) this.#beat(node);
+    for (const node of nodes) this.#sendHeartbeat(node);
   }
 
-  /** Stands for the heartbeats without news since the last call. */
+  /** Renews the leases of all serving nodes, in place of the empty heartbeats that the model leaves out. */
   keepLeases(): void {
     const serving: NodeId[] = [];
     for (const { process, disk } of this.nodes.values()) if (process === 'serving') serving.push(disk.id);
-    this.#around.metadata.planner.passQuietly(serving);
+    this.#context.metadata.planner.passQuietly(serving);
   }
 
   onFault(id: NodeId, event: WorldEvent | DiskEvent): void {
@@ -75,7 +78,7 @@ export class ModelCluster {
       node.incarnation = event.incarnation;
     } else {
       node.stop();
-      const { open } = this.#around.copies;
+      const { open } = this.#context.copies;
       for (const [transferId, copy] of open) {
         if (copy.to === node) open.delete(transferId);
         else if (copy.sources.includes(node)) this.#route(copy);
@@ -89,12 +92,12 @@ export class ModelCluster {
     this.#end(order, to, '');
   }
 
-  /** Exchanges news and orders with metadata. @returns The partitions that have changed since the last call. */
+  /** Exchanges heartbeats and orders with metadata. @returns The partitions that have changed since the last call. */
   report(): readonly number[] {
-    const { leader, state } = this.#around.metadata;
+    const { leader, state } = this.#context.metadata;
     for (const node of this.nodes.values()) {
       if (node.process === 'registering') this.#register(node);
-      if (node.endedTransfers.length > 0 || leader.outbox.hasOrders(node.disk.id)) this.#beat(node);
+      if (node.endedTransfers.length > 0 || leader.outbox.hasOrders(node.disk.id)) this.#sendHeartbeat(node);
     }
     if (state.map !== this.#map) {
       const before = this.#map.partitions;
@@ -105,14 +108,15 @@ export class ModelCluster {
     }
     const changed = [...this.#changed];
     this.#changed.clear();
-    const asked = changed.filter((number) => this.#around.clientLoads.has(number));
-    for (const id of new Set(asked.flatMap((number) => state.partitions[number]?.holders() ?? []))) this.#load(id);
+    const asked = changed.filter((number) => this.#context.clientLoads.has(number));
+    for (const id of new Set(asked.flatMap((number) => state.partitions[number]?.holders() ?? [])))
+      this.#updateClientLoad(id);
     return changed;
   }
 
   #register(node: ModelNode): void {
     const { id } = node.disk;
-    const reply = this.#around.metadata.ask(id, { kind: 'node.register', node: node.description, cluster: '' });
+    const reply = this.#context.metadata.ask(id, { kind: 'node.register', node: node.description, cluster: '' });
     if (reply.kind !== 'node.registered') {
       this.refusals.set(id, 'detail' in reply ? reply.detail : reply.kind);
       return;
@@ -120,21 +124,21 @@ export class ModelCluster {
     this.refusals.delete(id);
     node.process = 'serving';
     for (const partition of node.held) this.#changed.add(partition);
-    this.#beat(node);
+    this.#sendHeartbeat(node);
   }
 
-  #beat(node: ModelNode): void {
+  #sendHeartbeat(node: ModelNode): void {
     if (node.process !== 'serving') return;
-    const { metadata } = this.#around;
+    const { metadata } = this.#context;
     do {
       const reply = metadata.ask(node.disk.id, node.heartbeat(metadata.state.map.epoch));
       if (reply.kind !== 'node.beat') throw new Error(`${node.disk.id} has lost its lease in a long run`);
-      for (const order of reply.commands) this.#obey(node, order);
+      for (const order of reply.commands) this.#execute(node, order);
     } while (node.doneCommands.length > 0);
   }
 
-  #obey(node: ModelNode, order: NodeCommand): void {
-    const { open } = this.#around.copies;
+  #execute(node: ModelNode, order: NodeCommand): void {
+    const { open } = this.#context.copies;
     node.doneCommands.push(order.commandId);
     if (order.kind === 'drop-partition') node.held.delete(order.partition);
     else if (order.kind === 'cancel-transfer') open.delete(order.transferId);
@@ -142,10 +146,10 @@ export class ModelCluster {
   }
 
   #begin(order: TransferCommand, to: ModelNode): void {
-    const { copies, paceBytesPerS } = this.#around;
+    const { copies, paceBytesPerS } = this.#context;
     let neededBytes = to.usedBytes + this.#replicaBytes;
     for (const other of copies.open.values()) if (other.to === to) neededBytes += this.#replicaBytes;
-    this.#around.onTransfer(order, to.disk.id, to.held.has(order.partition));
+    this.#context.onTransfer(order, to.disk.id, to.held.has(order.partition));
     if (to.held.has(order.partition)) this.onCopied({ order, to });
     else if (neededBytes > order.fillTo * to.reportedBytes) this.#end(order, to, 'no-space');
     else
@@ -161,9 +165,11 @@ export class ModelCluster {
       });
   }
 
-  /** Reads from the first sources of the order that answer: one for a copy, k for a shard that is rebuilt. */
+  /**
+   * Chooses a transfer's sources, the first in its order that are serving: one for a replica, k for a rebuilt shard.
+   */
   #route(copy: Copy): void {
-    const { copies, hardware, metadata } = this.#around;
+    const { copies, hardware, metadata } = this.#context;
     const { order, to } = copy;
     const partition = metadata.state.partitions[order.partition];
     const live = order.sources.filter((id) => this.nodes.get(id)?.serves(order.partition));
@@ -192,11 +198,11 @@ export class ModelCluster {
     });
   }
 
-  /** Works out what clients ask of a node, and tells hardware and metadata. */
-  #load(id: NodeId): void {
+  /** Computes a node's client load, and passes it to the hardware model and to metadata. */
+  #updateClientLoad(id: NodeId): void {
     const node = this.nodes.get(id);
     if (node === undefined) return;
-    const { clientLoads, hardware, copies, metadata, prefersFirst } = this.#around;
+    const { clientLoads, hardware, copies, metadata, prefersFirst } = this.#context;
     const { partitions, code } = metadata.state;
     const total = noLoad();
     const traffic: PartitionTraffic[] = [];
@@ -220,6 +226,6 @@ export class ModelCluster {
     hardware.setClientLoad(node.disk, total);
     copies.invalidate();
     node.setTraffic(traffic);
-    this.#beat(node);
+    this.#sendHeartbeat(node);
   }
 }

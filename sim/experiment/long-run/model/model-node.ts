@@ -1,24 +1,27 @@
 import type { Heartbeat, NodeDescription, PartitionTraffic, TransferReport } from '../../../store/messages/node.ts';
 import type { Disk } from '../start/disks.ts';
 
-/** As many as a real data node reports. */
+/** A heartbeat reports the traffic of at most this many partitions, as a real data node's does. */
 const MAX_REPORTED_PARTITIONS = 64;
 
-/** A data node that knows which partitions it holds, and no blocks. */
+/** A modelled data node, which tracks whole partitions instead of blocks. */
 export class ModelNode {
   readonly disk: Disk;
   readonly held: Set<number>;
-  /** Metadata has one limit for all disks, so one with a lower limit reports itself smaller. */
+  /**
+   * The capacity that the node reports. Metadata has one fill limit for all disks, so a disk with a lower limit reports
+   * a smaller capacity.
+   */
   readonly reportedBytes: number;
   process: 'stopped' | 'registering' | 'serving';
   incarnation = 1;
-  /** News for the next heartbeat. */
+  /** The finished commands to report in the next heartbeat. */
   readonly doneCommands: number[] = [];
   readonly endedTransfers: TransferReport[] = [];
   traffic: readonly PartitionTraffic[] = [];
   readonly #replicaBytes: number;
   readonly #initialReplicas: number;
-  /** The part of an imported fill that whole replicas do not account for. It leaves with them. */
+  /** The part of an imported disk's used bytes that whole replicas do not account for. It shrinks as replicas leave. */
   #oddBytes: number;
   #wipes = 0;
 
@@ -68,7 +71,7 @@ export class ModelNode {
     this.#wipes += 1;
   }
 
-  /** Takes the news along. */
+  /** Builds a heartbeat, and clears the finished commands and transfers that it reports. */
   heartbeat(epoch: number): Heartbeat {
     return {
       kind: 'node.heartbeat',

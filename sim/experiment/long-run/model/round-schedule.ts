@@ -2,19 +2,22 @@ import { FOLLOW_UP_MS } from '../../../store/metadata/planner.ts';
 import type { MemoryMetadata } from './memory-metadata.ts';
 import type { ModelCluster } from './model-cluster.ts';
 
-/** While transfers run, a wait for a timer may cost this share of one of them. */
+/** While transfers run, idle planning rounds are at least this share of a transfer's duration apart. */
 const MIN_GAP_SHARE = 0.02;
-/** While none runs, it may last longer than it should by this share. */
+/** While no transfer runs, the gap between planning rounds is this share of the time since the last change. */
 const IDLE_GAP_SHARE = 0.1;
 const MIN_REST_MS = 120_000;
 
-/** Chooses the rounds of planning that a long run plays: all while something changes, then fewer and fewer. */
+/**
+ * Decides when a long run plays metadata's planning rounds: at their normal interval while the cluster changes, then
+ * less and less often.
+ */
 export class RoundSchedule {
   nextMs = 0;
   readonly #metadata: MemoryMetadata;
   readonly #cluster: ModelCluster;
   readonly #transferMs: number;
-  /** After so long without work, none of metadata's own timers will bring any. */
+  /** After this long without work, none of metadata's own timers can start more. */
   readonly #restMs: number;
   #changedMs = 0;
   #busyMs = 0;
@@ -27,7 +30,9 @@ export class RoundSchedule {
     this.#restMs = Math.max(MIN_REST_MS, 2 * (hysteresisMs + dropGraceMs + settleMs + transfers.backoffMs));
   }
 
-  /** A fault has struck, or a transfer has ended. On average the next regular round is half an interval away. */
+  /**
+   * Schedules a round after a fault or a finished transfer. On average the next regular round is half an interval away.
+   */
   wake(nowMs: number): void {
     this.#changedMs = nowMs;
     this.#busyMs = Math.max(this.#busyMs, nowMs);
@@ -54,7 +59,7 @@ export class RoundSchedule {
     return nowMs - this.#busyMs >= this.#restMs;
   }
 
-  /** When metadata is next known to act: on a silent node, on one that stays down, or on a move that had to wait. */
+  /** The next time at which metadata is known to act: on a silent node, a node that stays down, or a delayed move. */
   #dueMs(nowMs: number, isCopying: boolean): number {
     const { state, leader, planner } = this.#metadata;
     const { replaceAfterMs, settleMs, zoneGuard } = leader.settings;

@@ -14,18 +14,18 @@ import type { TrialScenario } from '../../scenario.ts';
 import { UserError } from '../../user-error.ts';
 import type { Disk } from '../start/disks.ts';
 
-/** What a fault does: something to a node, or an operator's request. */
-export type Cue =
+/** The effect of a fault: an event on a node, or an operator's request to metadata. */
+export type FaultEffect =
   | { readonly node: NodeId; readonly event: WorldEvent | DiskEvent }
   | { readonly request: MetadataRequest; answer(reply: MetadataReply): void };
 
-/** Plays a scenario's faults on machines without processes, and lists what they do. */
+/** Plays a scenario's faults on simulated machines that run no processes, and collects the faults' effects. */
 export class Script {
   readonly faults: FaultInjector;
-  /** A machine that no fault reaches, for metadata and the operator. */
+  /** The machine of metadata and the operator, which no fault can hit. */
   readonly host: Host;
   readonly #kernel: Kernel;
-  readonly #cues: Cue[] = [];
+  readonly #effects: FaultEffect[] = [];
 
   /** @throws UserError if a target matches no data node. */
   constructor(
@@ -40,20 +40,20 @@ export class Script {
       new World(kernel, { latency: network.latency, bandwidthBytesPerS: network.bandwidthPerS, lossRate: 0 }, listener);
     this.#kernel = kernel;
     this.host = hostIn(worldWith((_node, event) => trace(event)));
-    const world = worldWith((node, event) => this.#cues.push({ node, event: event as WorldEvent | DiskEvent }));
+    const world = worldWith((node, event) => this.#effects.push({ node, event: event as WorldEvent | DiskEvent }));
     for (const { id, zone, rack, host, standby } of disks) {
       world.addNode({ id, role: 'data', zone, rack, host, ...machineOf('data') }, () => {});
       if (!standby) world.start(id);
     }
-    this.#cues.length = 0;
+    this.#effects.length = 0;
     const ask: Console['metadata']['ask'] = (request, _deadlineMs, handler, tag) => {
-      this.#cues.push({ request, answer: (reply) => handler.onMetadata(tag, reply) });
+      this.#effects.push({ request, answer: (reply) => handler.onMetadata(tag, reply) });
     };
     const clients = [{ host: this.host, metadata: { ask } }];
     const leader = { view: { answer } };
     const operated = { leader, clients, livingClients: clients, dataNodes: new Map(), gatewayViews: new Map() };
     const registry = faultRegistry(() => operated);
-    // To metadata, a node that asks to leave is drained.
+    // For metadata, a node that asks to leave is the same as a drained node.
     const played = faults.map((fault) => (fault.kind === 'leave' ? { ...fault, kind: 'drain' } : fault));
     try {
       this.faults = new FaultInjector(world, registry, faultSpecs(played, registry), { dynamic });
@@ -67,10 +67,10 @@ export class Script {
     return this.#kernel.pendingCount === 0;
   }
 
-  /** Lets time pass, up to the limit or the next fault. */
-  runUntil(limitMs: number): Cue[] {
-    if (!this.#kernel.runUntil(() => this.#cues.length > 0, limitMs)) this.#kernel.run(limitMs);
-    return this.#cues.splice(0);
+  /** Advances time until the limit or the next fault, and returns the effects of the faults. */
+  runUntil(limitMs: number): FaultEffect[] {
+    if (!this.#kernel.runUntil(() => this.#effects.length > 0, limitMs)) this.#kernel.run(limitMs);
+    return this.#effects.splice(0);
   }
 }
 

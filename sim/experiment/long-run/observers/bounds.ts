@@ -4,10 +4,10 @@ import type { Bound } from '../../../record/schema.ts';
 import type { Copy } from '../model/copies.ts';
 import type { MemoryMetadata } from '../model/memory-metadata.ts';
 
-/** Books the time of a long run to what kept it from going faster. */
+/** Attributes the duration of a long run to the bottlenecks that limited its transfers. */
 export class Bounds {
   readonly #metadata: MemoryMetadata;
-  /** A backfill rate sets the transfers of a node, so the two are one bound. */
+  /** What the per-node limit is reported as. A backfill rate sets that limit, so the two are one bottleneck. */
   readonly #perNode: Bound['by'];
   readonly #ms = new Map<Bound['by'], Map<string, number>>();
 
@@ -16,9 +16,11 @@ export class Bounds {
     this.#metadata = metadata;
   }
 
-  /** Each of the transfers that ran for this time has an equal say. */
-  ran(copies: readonly Copy[], ms: number): void {
-    for (const copy of copies) this.#book(ms / copies.length, ...this.#boundOf(copy));
+  /**
+   * Splits a period equally among the transfers that ran in it, and charges each share to that transfer's bottleneck.
+   */
+  charge(copies: readonly Copy[], ms: number): void {
+    for (const copy of copies) this.#addTime(ms / copies.length, ...this.#boundOf(copy));
   }
 
   longestFirst(waitedMs: number): Bound[] {
@@ -41,7 +43,7 @@ export class Bounds {
     return busy === undefined ? ['bytesPerSecond'] : [this.#perNode, busy.disk.name];
   }
 
-  #book(ms: number, by: Bound['by'], where = ''): void {
+  #addTime(ms: number, by: Bound['by'], where = ''): void {
     const places = this.#ms.get(by) ?? new Map<string, number>();
     this.#ms.set(by, places.set(where, (places.get(where) ?? 0) + ms));
   }

@@ -5,10 +5,15 @@ import type { Copy } from '../model/copies.ts';
 import type { ModelNode } from '../model/model-node.ts';
 import type { Moment } from '../moment.ts';
 
-/** A later moment must be this much busier, or rounding would choose among equal ones. */
+/**
+ * A later moment must be this much busier to replace an earlier one; otherwise rounding would decide between equals.
+ */
 const MIN_GAIN = 1.02;
 
-/** Keeps the moment at which most is moving. If nothing ever does, it is the one at which most is missing. */
+/**
+ * Finds the moment of a long run at which most data is moving. If no data ever moves, it is the moment with the most
+ * under-replicated partitions.
+ */
 export class BusiestMoment {
   atMs = 0;
   readonly #state: MetadataState;
@@ -24,13 +29,13 @@ export class BusiestMoment {
     this.#nodes = nodes;
   }
 
-  /** Undefined if nothing moved and nothing was missing. */
+  /** The busiest moment; undefined if no data moved and no replica was missing. */
   get moment(): Moment | undefined {
     return this.#kept && { ...this.#kept, owners: this.#kept.partitions.map(({ replicas }) => replicas) };
   }
 
   consider(nowMs: number, copies: readonly Copy[], underReplicated: number): void {
-    // A window stages a refill by wiping the disk, which is far too much for one that lacks a few partitions.
+    // Refills of disks that lack only a few partitions are left out, since a window can refill only a wiped disk.
     const running = copies.filter(({ order, to }) => to.wasWiped || this.#state.moves.has(order.transferId));
     const total = running.reduce((sum, { bytesPerS }) => sum + bytesPerS, 0);
     const isWorse = this.#bytesPerS === 0 && underReplicated > this.#underReplicated;
@@ -50,8 +55,9 @@ export class BusiestMoment {
 }
 
 /**
- * The full store paces all transfers alike, and cannot limit those of a disk together. So a window gets fewer and
- * faster ones: as many as keep each disk within its rate, and no more than carry the total.
+ * Selects the transfers that a window can play under a backfill rate. The real store paces all transfers alike and has
+ * no limit per disk, so the window gets fewer, faster transfers that keep each disk within its rate and together carry
+ * no more than `total`.
  */
 function withinRate(running: readonly Copy[], diskRate: number, total: number): Copy[] {
   const bytesPerS = running.reduce((most, copy) => Math.max(most, copy.bytesPerS), 0);

@@ -7,13 +7,16 @@ interface Call {
   readonly shardsLeft: number;
   readonly partitions: number;
   readonly down: readonly Disk[];
-  /** Since when some partition has had so few. */
+  /** The time since which some partition has had only this many shards. */
   readonly sinceMs: number;
-  /** When no partition had so few any more. */
+  /** The time from which all partitions had more shards again. */
   readonly untilMs?: number;
 }
 
-/** Finds the longest period with the fewest shards in service, and its moment that hit the most partitions. */
+/**
+ * Finds how close a long run came to losing data: the longest period with the fewest shards in service, and the moment
+ * in that period with the most partitions affected.
+ */
 export class ClosestCall {
   #open: Call | undefined;
   #longest: Required<Call> | undefined;
@@ -27,7 +30,7 @@ export class ClosestCall {
     this.#withShards = Array.from({ length: width }, () => new Set());
   }
 
-  /** A period that never ends is the longest. */
+  /** The closest call so far. A period that has not ended counts as the longest. */
   get worst(): Call | undefined {
     return this.#open ?? this.#longest;
   }

@@ -11,12 +11,14 @@ interface Point {
   readonly underReplicated: number;
 }
 
-/** The course of a long run. */
+/** Records bytes copied and under-replicated partitions over the time of a long run. */
 export class History {
   readonly #points: Point[] = [];
   lastFaultMs = 0;
   lastChangeMs = 0;
-  /** Of the fullest disk, as any fault began or ended. A node that returns takes its data back. */
+  /**
+   * The highest fill of any disk, sampled whenever a fault begins or ends, since a returning node takes its data back.
+   */
   peakFill = 0;
 
   onFault(nowMs: number, disks: Iterable<{ readonly fill: number }>): void {
@@ -31,7 +33,10 @@ export class History {
     this.#points.push({ atMs, writtenBytes, underReplicated });
   }
 
-  /** The bytes left at a moment are known in hindsight: what its step went on to copy, and what was never done. */
+  /**
+   * The time series of bytes left to copy. They are computed in hindsight: the bytes that the current step went on to
+   * copy, plus the bytes that were never copied.
+   */
   course(
     steps: readonly Span[],
     endMs: number,
@@ -47,7 +52,7 @@ export class History {
       while ((starts[step] ?? Infinity) <= point.atMs) step++;
       const last = lastOf(points);
       const next = { ...point, step };
-      // Work appears at once, not since the last point.
+      // New work appears as a jump, so an extra point keeps the chart from drawing a slope.
       if (last && isJump(last, next)) points.push({ ...last, atMs: next.atMs, writtenBytes: next.writtenBytes });
       points.push(next);
     }

@@ -1,24 +1,25 @@
 import type { Sample, SampledRequest } from '../model/client-load.ts';
 
-/** How many of a partition's replicas serve: enough for all requests, for reads only, or for none. */
+/** The requests that a partition's running replicas can serve: all, only reads, or none. */
 type Service = 'all' | 'reads' | 'none';
 
 /**
- * The share of one load's requests that cannot succeed, over the course of a long run.
+ * Tracks the share of one load's requests that cannot succeed during a long run.
  *
- * Seconds of traffic stand for days, and miss partitions that hold data. Together those get the share of the requests
- * that were the only ones of their partition (the Good-Turing estimate), and that of one request at least.
+ * A few seconds of sampled traffic stand for days, so some partitions that hold data get no sampled request. Together
+ * they get the share of the requests that were the only ones for their partition (the Good-Turing estimate), and at
+ * least the share of one request.
  */
 export class Outages {
   readonly #requests: number;
-  /** By partition. A request of several blocks is in several lists. */
+  /** The sampled requests that need each partition. A request for several blocks is in several lists. */
   readonly #needs = new Map<number, { readonly isWrite: boolean; lacking: number }[]>();
   readonly #services = new Map<number, Service>();
   readonly #course = [{ fromMs: 0, share: 0, sampledShare: 0 }];
   readonly #unasked: { readonly partitions: number; readonly share: number };
   #blocked = 0;
   readonly #mix: { readonly reads: number; readonly writes: number };
-  /** How many of the unasked partitions fail reads, and how many writes. */
+  /** How many partitions without sampled requests cannot serve reads, and how many cannot serve writes. */
   readonly #unaskedDown = { reads: 0, writes: 0 };
 
   constructor(requests: readonly SampledRequest[], partitions: number) {
@@ -35,7 +36,7 @@ export class Outages {
     this.#mix = { reads: shareOf('get'), writes: shareOf('put') };
     const sole = new Set([...this.#needs.values()].flatMap((needs) => (needs.length === 1 ? needs : [])));
     const unasked = this.#needs.size === 0 ? 0 : partitions - this.#needs.size;
-    // A partition that nobody asked for is no busier than the mean one.
+    // A partition without sampled requests is assumed to be no busier than the average.
     const share = Math.min(unasked / partitions, Math.max(1, sole.size) / this.#requests);
     this.#unasked = { partitions: Math.max(1, unasked), share };
   }
@@ -45,7 +46,7 @@ export class Outages {
     if (before === service) return;
     this.#services.set(partition, service);
     for (const need of this.#needs.get(partition) ?? []) {
-      const lacks = (given: Service) => Number(need.isWrite ? given !== 'all' : given === 'none');
+      const lacks = (level: Service) => Number(need.isWrite ? level !== 'all' : level === 'none');
       this.#blocked -= Math.sign(need.lacking);
       need.lacking += lacks(service) - lacks(before);
       this.#blocked += Math.sign(need.lacking);
@@ -63,7 +64,7 @@ export class Outages {
     this.#course.push({ fromMs: nowMs, share, sampledShare });
   }
 
-  /** Of the requests that a window plays. */
+  /** The share of the sampled requests, which a window also plays, that cannot succeed at this time. */
   sampledShareAt(atMs: number): number {
     return this.#course.findLast(({ fromMs }) => fromMs <= atMs)?.sampledShare ?? 0;
   }
@@ -82,14 +83,14 @@ export class Outages {
   }
 }
 
-/** The outages of all requests, under `undefined`, and those of each named load. */
+/** An outage tracker for all requests, under the key `undefined`, and one for each named load. */
 export function outagesOf(
   { requests, sampledMs }: Sample,
   loads: readonly string[],
   warmupMs: number,
   partitions: number,
 ) {
-  // With the very requests that a window measures, its failures for other reasons can be told apart.
+  // Uses exactly the requests that a window measures, so that the window's other failures can be separated out.
   const measured = sampledMs > warmupMs ? requests.filter(({ atMs }) => atMs >= warmupMs) : requests;
   const of = (name: string | undefined) => measured.filter(({ load }) => name === undefined || load === name);
   return new Map([undefined, ...loads].map((name) => [name, new Outages(of(name), partitions)]));

@@ -4,8 +4,8 @@ import type { ModelNode } from '../model/model-node.ts';
 import { ClosestCall } from './closest-call.ts';
 import type { Outages } from './outages.ts';
 
-/** The partitions that are in some state, and for how long any was. */
-class Spell {
+/** Tracks which partitions are in some state, such as under-replicated, and the periods in which any partition was. */
+class PartitionsInState {
   readonly partitions = new Set<number>();
   #sinceMs: number | undefined;
   readonly #endedMs: number[] = [];
@@ -28,13 +28,13 @@ class Spell {
   }
 }
 
-/** Redundancy by what the disks hold, whatever metadata believes. */
+/** Tracks redundancy from what the disks really hold, independent of what metadata believes. */
 export class Redundancy {
-  readonly underReplicated = new Spell();
-  readonly unavailable = new Spell();
-  readonly lost = new Spell();
+  readonly underReplicated = new PartitionsInState();
+  readonly unavailable = new PartitionsInState();
+  readonly lost = new PartitionsInState();
   readonly closestCall: ClosestCall;
-  /** Replicas that are missing and can be rebuilt. */
+  /** The number of replicas that are missing and can be rebuilt. */
   missing = 0;
   readonly outages: ReadonlyMap<string | undefined, Outages>;
   readonly #writeQuorum: number;

@@ -3,7 +3,7 @@ import { roundValue } from '../../../record/round.ts';
 import type { RunRecord } from '../../../record/schema.ts';
 import type { LongRun } from '../long-run.ts';
 
-/** The figures of the windows, and the run from whose busiest moment the second was taken. */
+/** The figures of a long run's three windows, and the run from whose busiest moment the middle window was taken. */
 export interface Windows {
   readonly before: RunRecord['figures'];
   readonly during: RunRecord['figures'];
@@ -11,7 +11,7 @@ export interface Windows {
   readonly staged: LongRun;
 }
 
-function figureOf(load: string | undefined): string {
+function availabilityFigure(load: string | undefined): string {
   return load === undefined ? 'availability' : `${load}.availability`;
 }
 
@@ -20,9 +20,9 @@ function reachableShare({ redundancy, busiest }: LongRun, load: string | undefin
 }
 
 /**
- * Availability over a whole long run, at its worst, and afterwards. A request fails while a partition that it needs
- * has too few replicas. The windows add their other failures: the second for the time in which data moves or is
- * missing, the first for the rest.
+ * Availability over a whole long run, at its worst, and afterwards. A request fails while a partition that it needs has
+ * too few replicas. Other failures are taken from the windows: from `during` for the time in which data moves or is
+ * missing, and from `before` for the rest.
  */
 export function availabilityOf(run: LongRun, { before, during, after, staged }: Windows) {
   const { servedMs } = run;
@@ -31,23 +31,23 @@ export function availabilityOf(run: LongRun, { before, during, after, staged }: 
   const afterwards: Record<string, number> = {};
   const isDegraded = run.redundancy.underReplicated.partitions.size > 0;
   for (const [load, outages] of run.redundancy.outages) {
-    const name = figureOf(load);
+    const name = availabilityFigure(load);
     const usual = before[name]?.value;
     const busiest = during[name]?.value;
     if (usual == null || busiest == null) continue;
     const reachable = reachableShare(staged, load);
-    // Of the requests that could succeed, so that none counts twice.
+    // The success rate among requests whose partitions were available, so that no failure counts twice.
     const succeeding = reachable === 0 ? usual : Math.min(1, busiest / roundValue(reachable));
-    readings[name] = share((1 - disturbed) * usual + (disturbed - outages.meanShare(servedMs)) * succeeding);
+    readings[name] = roundedShare((1 - disturbed) * usual + (disturbed - outages.meanShare(servedMs)) * succeeding);
     const lasting = isDegraded ? (1 - outages.lastShare) * succeeding : (after[name]?.value ?? usual);
-    afterwards[name] = share(lasting).value;
+    afterwards[name] = roundedShare(lasting).value;
     if (load === undefined)
-      readings['worstAvailability'] = share(Math.min(usual, lasting, (1 - outages.peakShare) * succeeding));
+      readings['worstAvailability'] = roundedShare(Math.min(usual, lasting, (1 - outages.peakShare) * succeeding));
   }
   return { readings, afterwards };
 }
 
-/** Six digits would round a minute's outage in a month away. */
-function share(value: number) {
+/** Rounds an availability to twelve digits. The usual six would distort a minute's outage in a month. */
+function roundedShare(value: number) {
   return { value: Number(Math.max(0, value).toFixed(12)) };
 }

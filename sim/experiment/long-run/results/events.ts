@@ -13,14 +13,14 @@ const VERBS: Readonly<Record<string, readonly [start: string, end: string]>> = {
   'pause-moves': ['paused', 'resumed'],
 };
 
-/** The faults that struck and ended, in order of time and by the user's names. */
+/** The starts and ends of the faults in time order, with the user's names for disks and hosts. */
 export function eventsOf({ script, start: { disks } }: LongRun): LongRunRecord['events'] {
   const events = script.faults.windows().flatMap(({ kind, targets, startMs, endMs, refused, effects }) => {
     const [started, ended] = VERBS[kind] ?? [];
     if (started === undefined) return [];
     const named = disks.filter(({ id }) => targets.includes(id));
     const added = kind === 'add-nodes' ? named.filter(({ standby }) => standby) : [];
-    const who = kind === 'pause-moves' ? 'moves' : nameOf(added.length > 0 ? added : named, disks);
+    const who = kind === 'pause-moves' ? 'moves' : nameOfDisks(added.length > 0 ? added : named, disks);
     const start = { atMs: startMs, fault: { kind, targets: [...targets] } };
     if (refused !== undefined && effects === 0) return [{ ...start, what: `the ${kind} of ${who} refused` }];
     const first = { ...start, what: `${who} ${kind === 'crash' && endMs !== null ? 'down' : started}` };
@@ -29,8 +29,8 @@ export function eventsOf({ script, start: { disks } }: LongRun): LongRunRecord['
   return events.sort((a, b) => a.atMs - b.atMs);
 }
 
-/** The hosts, racks or zones that these disks make up, or else their names or their number. */
-export function nameOf(struck: readonly Disk[], all: readonly Disk[]): string {
+/** Names a set of disks by the hosts, racks or zones that they make up, or else by their own names or their number. */
+export function nameOfDisks(struck: readonly Disk[], all: readonly Disk[]): string {
   const count = `${struck.length} disks`;
   const domains = { host: ({ host }: Disk) => host, rack: rackName, zone: ({ zone }: Disk) => zone };
   const [whole] = Object.entries(domains)
@@ -47,8 +47,8 @@ export function nameOf(struck: readonly Disk[], all: readonly Disk[]): string {
   return `${names.length > MAX_NAMED ? `${names.length} ${level}s` : labels.join(', ')} (${count})`;
 }
 
-/** Replaces the ids in a sentence of the store with the user's names. */
-export function namer(disks: readonly Disk[]): (text: string) => string {
+/** Returns a function that replaces node ids in a message of the store with the user's names. */
+export function nodeRenamer(disks: readonly Disk[]): (text: string) => string {
   const names = new Map(disks.map(({ id, name }) => [id, name]));
   return (text) => text.replace(/\bdata-\d+\b/g, (id) => names.get(id) ?? id);
 }

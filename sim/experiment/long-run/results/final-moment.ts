@@ -1,11 +1,13 @@
 import type { LongRun } from '../long-run.ts';
 import type { Moment } from '../moment.ts';
 
-/** The cluster at the end of a long run, without transfers. Undefined if it is as it was at the start. */
-export function changedForGood({ cluster, metadata: { state } }: LongRun, start: Moment): Moment | undefined {
+/**
+ * The cluster at the end of a long run, without transfers. Undefined if owners and running nodes are as at the start.
+ */
+export function finalMomentIfChanged({ cluster, metadata: { state } }: LongRun, start: Moment): Moment | undefined {
   const owners = state.map.partitions.map(({ replicas }) => replicas);
   const owning = new Set(owners.flat());
-  // A node that has been drained is about to be switched off, and has no share of the requests.
+  // A drained node counts as down: it is about to be switched off, and has no share of the requests.
   const down = [...cluster.nodes.values()]
     .filter(({ process, disk: { id } }) => {
       const isDrained = state.nodes.get(id)?.membership !== 'active' && !owning.has(id);
@@ -16,7 +18,7 @@ export function changedForGood({ cluster, metadata: { state } }: LongRun, start:
   return isSameMoment(start, end) ? undefined : end;
 }
 
-/** Whether both are at rest, with the same owners in the same order and the same nodes down. */
+/** Whether two moments have no transfers, the same owners in the same order, and the same nodes down. */
 export function isSameMoment(a: Moment, b: Moment): boolean {
   const layoutOf = ({ owners, down }: Moment) => JSON.stringify([owners, down.toSorted()]);
   return a.transfers.length + b.transfers.length === 0 && layoutOf(a) === layoutOf(b);

@@ -41,14 +41,19 @@ const WHY_STUCK = {
   latency: 'no move begins while get p99 is over its limit',
 };
 
-/** The same, in the terms of all runs. */
+/** Converts a long run's obstacle into the description of unfinished work that all records use. */
 export function workLeftOf({ redundancy }: LongRun, obstacle: Obstacle | undefined): WorkLeft | undefined {
   if (obstacle !== undefined)
     return { kind: 'stuck', cause: obstacle.kind, why: 'why' in obstacle ? obstacle.why : WHY_STUCK[obstacle.kind] };
   return redundancy.unavailable.partitions.size > 0 ? TOO_FEW_REPLICAS : undefined;
 }
 
-/** @param awaiting - The nodes that lack a replica of their target, if the rebalancer follows the placement. */
+/**
+ * Finds out why a long run cannot finish its repairs or moves.
+ *
+ * @param awaiting - The nodes that still lack a replica that the placement gives them, if the rebalancer follows the
+ * placement.
+ */
 function obstacleTo(
   { metadata, cluster, redundancy, start }: LongRun,
   awaiting: readonly NodeId[] | undefined,

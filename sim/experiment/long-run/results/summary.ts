@@ -8,10 +8,10 @@ import { listed } from '../../../topology/notes.ts';
 import type { LongRun, LongRunInput } from '../long-run.ts';
 import type { Disk } from '../start/disks.ts';
 import { diskRateOf } from '../start/settings.ts';
-import { eventsOf, nameOf, namer } from './events.ts';
+import { eventsOf, nameOfDisks, nodeRenamer } from './events.ts';
 import { leftoverOf } from './leftover.ts';
 
-/** The record's section on a long run that has ended. */
+/** Builds the record's `longRun` section from a long run that has ended. */
 export function summaryOf(run: LongRun, input: LongRunInput): LongRunRecord {
   const { start, history, cluster, metadata } = run;
   const { obstacle, ...leftover } = leftoverOf(run);
@@ -31,7 +31,7 @@ export function summaryOf(run: LongRun, input: LongRunInput): LongRunRecord {
     repairedBytes: Math.round(run.copies.repairedBytes),
     ...leftover,
     ...(obstacle && {
-      obstacle: 'why' in obstacle ? { ...obstacle, why: namer(start.disks)(obstacle.why) } : obstacle,
+      obstacle: 'why' in obstacle ? { ...obstacle, why: nodeRenamer(start.disks)(obstacle.why) } : obstacle,
     }),
     crowded: crowdingBetween(run.firstMap, metadata.state.map).find(({ level }) => level === 'host')?.partitions ?? 0,
     bounds: run.bounds.longestFirst(waitedMs),
@@ -62,7 +62,7 @@ function outagesOf(run: LongRun, cautions: string[] = []): NonNullable<LongRunRe
         forMs: roundTime((call.untilMs ?? run.servedMs) - call.sinceMs),
         shardsLeft: call.shardsLeft,
         partitions: call.partitions,
-        down: listed(hosts.map((disks) => nameOf(disks, start.disks))),
+        down: listed(hosts.map((disks) => nameOfDisks(disks, start.disks))),
       },
     }),
   };

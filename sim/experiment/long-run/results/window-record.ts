@@ -2,7 +2,7 @@ import type { NodeId } from '../../../host.ts';
 import type { RunRecord } from '../../../record/schema.ts';
 import type { Moment } from '../moment.ts';
 
-/** A window's record without what the window only staged: its moves, its epochs, and the few bytes that it stored. */
+/** Removes a window's artefacts from its record: its artificial moves and epochs, and the few bytes that it stored. */
 export function withoutStaging(record: RunRecord, { owners }: Moment, replicaBytes: number): RunRecord {
   const { workLeft, crowding, forcedSpread, refusals, ...rest } = record;
   const { nodes, buckets, imbalance, ledger } = record;

@@ -5,11 +5,11 @@ import type { ClusterSpec } from '../../scenario.ts';
 
 /** A data node of a long run. */
 export interface Disk extends PlacementNode {
-  /** What the user calls it. */
+  /** The user's name for the disk, such as `osd.5`. */
   readonly name: string;
   readonly standby: boolean;
   readonly spec: DiskSpec;
-  /** Of an imported fill: what is the store's, and what is not. */
+  /** The store's part of an imported disk's used bytes; `otherBytes` is the rest. */
   readonly storedBytes: number;
   readonly otherBytes: number;
 }
@@ -34,7 +34,7 @@ const SHARES_DOMAIN: readonly ((a: Place, b: Place) => boolean)[] = [
   (a, b) => a.host === b.host,
 ];
 
-/** Whether `to` can take the replica of `from` without sharing its zone, rack or host with more of the others. */
+/** Whether moving a replica from `from` to `to` keeps the owners at least as spread over zones, racks and hosts. */
 export function keepsDomains(owners: readonly Place[], from: Place, to: Place): boolean {
   if (owners.includes(to)) return false;
   return SHARES_DOMAIN.every((shares) => {
@@ -43,7 +43,9 @@ export function keepsDomains(owners: readonly Place[], from: Place, to: Place): 
   });
 }
 
-/** An import calls a level that it lacks `all`. */
+/**
+ * A rack's display name. It omits a zone or rack named `all`, which an import uses for a level that the listing lacks.
+ */
 export function rackName({ zone, rack }: Omit<Place, 'host'>): string {
   return [...new Set([zone, rack])].filter((name) => name !== 'all').join('/');
 }

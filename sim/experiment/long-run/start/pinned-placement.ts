@@ -5,19 +5,22 @@ import { withinLimit } from '../../../algorithms/placements/shared/within-limit.
 import type { NodeId } from '../../../host.ts';
 import { keepsDomains } from './disks.ts';
 
-/** A partition that starts on other owners than the placement's, position by position. */
+/** A partition whose initial owners differ from the placement's. Both lists are in replica order. */
 export interface Exception {
   readonly computed: readonly PlacementNode[];
   readonly actual: readonly PlacementNode[];
-  /** From 0 to 1. A disk that keeps less of its weight than this gives the replica back. */
+  /**
+   * A random number from 0 to 1. A disk that keeps a smaller share of its weight gives the replica back to the
+   * placement.
+   */
   readonly luck: number;
 }
 
 /**
- * The placement as metadata uses it, within the code's limit for each failure domain, and with exceptions that count
- * as on target like Ceph's upmap entries.
+ * Wraps a placement with the code's limit per failure domain and with per-partition exceptions. Like Ceph's upmap
+ * entries, the exceptions count as on target.
  */
-export function pinned(
+export function pinnedPlacement(
   definition: PlacementDefinition<unknown>,
   code: Code,
   initial: readonly PlacementNode[],
@@ -60,7 +63,8 @@ function withException(
     const holder = actual[position] ?? from;
     const to = members.get(holder.id);
     if (holder === from || to === undefined || keptWeight(holder) <= luck) continue;
-    // A disk that leaves or shrinks cannot give away a replica that it never held, so its successor does not get it.
+    // If the placement's owner leaves or shrinks, the exception applies to its successor: the leaving disk never held
+    // the replica, so it has none to hand over.
     const succeeds = (node: PlacementNode) =>
       keptWeight(from) < 1 && !isAmong(computed, node.id) && !isAmong(actual, node.id) && !hasGrown(node);
     const candidates = owners.filter(target.includes(from.id) ? ({ id }) => id === from.id : succeeds);

@@ -9,13 +9,13 @@ export interface Quota {
 }
 
 interface Holder extends Quota {
-  /** The owners of each partition that it holds. */
+  /** The owner lists of the partitions that this disk holds. */
   readonly held: Disk[][];
 }
 
 /**
- * Changes `owners` until each disk is within its quota, as far as failure domains allow. A change that helps both of
- * its disks comes before one that helps one, so that few are needed.
+ * Moves replicas in `owners` until each disk is within its quota, as far as failure domains allow. Moves that help both
+ * disks come first, so that few are needed.
  */
 export function reassign(owners: readonly Disk[][], quotas: readonly Quota[], random: RandomStream): void {
   const byDisk = new Map(quotas.map((quota): [Disk, Holder] => [quota.disk, { ...quota, held: [] }]));
@@ -26,7 +26,7 @@ export function reassign(owners: readonly Disk[][], quotas: readonly Quota[], ra
       let takers = holders;
       while (giver.held.length > giver[giveDownTo]) {
         takers = takers.filter((taker) => taker.held.length < taker[takeUpTo]);
-        const taker = choose(takers, giver, random);
+        const taker = chooseReceiver(takers, giver, random);
         if (taker === undefined) break;
         if (!handOver(giver, taker, random)) takers = takers.filter((other) => other !== taker);
       }
@@ -37,8 +37,11 @@ export function reassign(owners: readonly Disk[][], quotas: readonly Quota[], ra
   exchange('min', 'min');
 }
 
-/** A replica that stays in its host or zone gets in the way of no later choice of the placement. */
-function choose(takers: readonly Holder[], giver: Holder, random: RandomStream): Holder | undefined {
+/**
+ * Picks the disk that receives a replica, preferring the giver's host and then its zone. A replica that stays there
+ * does not conflict with the placement's later choices.
+ */
+function chooseReceiver(takers: readonly Holder[], giver: Holder, random: RandomStream): Holder | undefined {
   const within = (domain: 'host' | 'zone') => takers.filter(({ disk }) => disk[domain] === giver.disk[domain]);
   const nearest = [within('host'), within('zone'), takers].find((list) => list.length > 0);
   return nearest?.[random.below(nearest.length)];

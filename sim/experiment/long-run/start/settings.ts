@@ -3,7 +3,7 @@ import type { MetadataSettings } from '../../../store/metadata/config.ts';
 import { componentOf, layOut } from '../../cluster/components.ts';
 import type { ClusterSpec } from '../../scenario.ts';
 
-/** The settings that the full store would give its metadata service. */
+/** The settings that the real store would give its metadata service. */
 export function metadataOf(cluster: ClusterSpec): MetadataSettings {
   const nodes = layOut(cluster);
   for (const node of nodes) {
@@ -17,7 +17,10 @@ export function blockBytesOf({ settings }: ClusterSpec): number {
   return clientConfigSchema.shape.blockBytes.parse(settings.client['blockBytes']);
 }
 
-/** The backfill rate of a disk, as a variant's own settings of transfers leave it; undefined without one. */
+/**
+ * A disk's backfill rate after a variant's transfer settings are applied; undefined if the cluster has no backfill
+ * rate.
+ */
 export function diskRateOf(cluster: ClusterSpec): number | undefined {
   if (cluster.backfillRate === undefined) return undefined;
   const { perNode, bytesPerSecond } = metadataOf(cluster).transfers;

@@ -12,28 +12,31 @@ import { partitionsFor } from '../../real-size.ts';
 import type { ClusterSpec, Scenario } from '../../scenario.ts';
 import { UserError } from '../../user-error.ts';
 import { type Disk, disksOf } from './disks.ts';
-import { type Exception, pinned } from './pinned-placement.ts';
+import { type Exception, pinnedPlacement } from './pinned-placement.ts';
 import { type Quota, reassign } from './reassign.ts';
 import { metadataOf } from './settings.ts';
 
 /** The cluster at time 0 of a long run. */
 export interface Start {
   readonly disks: readonly Disk[];
-  /** With the placement that gives `owners`. */
+  /** Metadata's settings, with a placement that yields `owners`. */
   readonly settings: MetadataSettings;
   readonly owners: readonly (readonly NodeId[])[];
-  /** All partitions are of one size, as hashing makes them when each has many objects. */
+  /** The size of every replica. Partitions are equal in size, as hashing makes them when each has many objects. */
   readonly replicaBytes: number;
-  /** By disk in service. An imported disk has its own figure, which is less than a replica from what it owns. */
+  /**
+   * The used bytes of each disk in service. An imported disk keeps its listed figure, which is within one replica of
+   * what it owns.
+   */
   readonly usedBytes: ReadonlyMap<NodeId, number>;
-  /** Each disk's own limit over that of the settings, where they differ. */
+  /** Each disk's own fill limit divided by the limit in the settings; set only if the limits differ between disks. */
   readonly usableShares?: ReadonlyMap<NodeId, number>;
   readonly reassigned: number;
   /** Disks that could not be given their imported fill. */
   readonly unmatched: readonly Disk[];
 }
 
-/** @throws UserError if the stored bytes, or one replica of them, do not fit. */
+/** The size of one replica in a long run. @throws UserError if the stored bytes, or one replica, do not fit. */
 export function replicaBytesOf(cluster: ClusterSpec): number {
   const { stored, partitions, replication } = cluster;
   const disks = disksOf(cluster).filter(({ standby }) => !standby);
@@ -56,7 +59,7 @@ export function replicaBytesOf(cluster: ClusterSpec): number {
   );
 }
 
-/** @throws UserError if the bytes do not fit. */
+/** Lays out the stored bytes on the disks for time 0 of a long run. @throws UserError if the bytes do not fit. */
 export function startOf(cluster: ClusterSpec, seed: number, listing?: Scenario['listing']): Start {
   const settings = metadataOf(cluster);
   const limit = listing?.limit;
@@ -64,7 +67,7 @@ export function startOf(cluster: ClusterSpec, seed: number, listing?: Scenario['
   const disks = disksOf(cluster);
   const serving = disks.filter(({ standby }) => !standby);
   const definition = findAlgorithm('placement', placements, cluster.placement.name);
-  const computed = computedOwners(pinned(definition, codeIn(settings), serving), cluster, serving);
+  const computed = computedOwners(pinnedPlacement(definition, codeIn(settings), serving), cluster, serving);
   const isImported = (cluster.stored ?? 'imported') === 'imported';
   const quotas = isImported ? importedQuotas(serving, replicaBytes) : cappedQuotas(serving, replicaBytes, settings);
   const random = new Kernel(String(seed)).stream('initial-fill');
@@ -97,7 +100,7 @@ export function startOf(cluster: ClusterSpec, seed: number, listing?: Scenario['
         `${formatBytes(overfull.bytes)} in ${formatBytes(overfull.disk.spec.capacityBytes)}; ` +
         'accepted: fewer bytes, fewer replicas, more partitions, or failure domains of more equal size',
     );
-  const name = pinned(definition, codeIn(settings), serving, exceptions);
+  const name = pinnedPlacement(definition, codeIn(settings), serving, exceptions);
   return {
     disks,
     settings: { ...settings, placement: { ...settings.placement, name } },
@@ -132,13 +135,16 @@ function computedOwners(
 
 function importedQuotas(disks: readonly Disk[], replicaBytes: number): Quota[] {
   return disks.map((disk) => {
-    // Sizes are whole bytes, so an exact multiple may come out a hair off.
+    // Sizes are whole bytes, so an exact multiple of the replica size may be slightly off without this rounding.
     const replicas = Number((disk.storedBytes / replicaBytes).toFixed(3));
     return { disk, min: Math.floor(replicas), max: Math.ceil(replicas) };
   });
 }
 
-/** Hashing alone overfills some disks of a full cluster. Its operators would have kept them below `nearFull`. */
+/**
+ * Quotas that keep each disk below `nearFull`, as operators would. Hashing alone overfills some disks of a full
+ * cluster.
+ */
 function cappedQuotas(disks: readonly Disk[], replicaBytes: number, settings: MetadataSettings): Quota[] {
   const { partitions, replication, capacity } = settings;
   const meanFill = (partitions * replication * replicaBytes) / sum(disks.map(({ spec }) => spec.capacityBytes));

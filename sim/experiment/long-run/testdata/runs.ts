@@ -11,7 +11,7 @@ import { summaryOf } from '../results/summary.ts';
 
 export const TB = 1e12;
 export const HOUR_MS = 3_600_000;
-/** The default limit of one transfer. */
+/** The default rate limit of one transfer, in bytes per second. */
 export const RATE = 32 * 1024 * 1024;
 
 /** A scenario of this folder or of the catalogue, with settings by path. */
@@ -23,7 +23,7 @@ export async function trialOf(name: string, settings: object = {}, variant?: str
   return { root, variant: resolveVariant(loaded, variant ?? baseline ?? Object.keys(variants)[0]!), seed, command: '' };
 }
 
-/** The long run alone, without its windows. */
+/** Plays a long run without its windows, and returns its summary and figures. */
 export async function longRun(...choice: Parameters<typeof trialOf>) {
   const trial = await trialOf(...choice);
   const input = longRunInput(trial, await trafficOf(trial.root, trial.variant, trial.seed));

@@ -1,6 +1,6 @@
 import { counted, formatNumber } from '../../../../reports/answer/format.ts';
 import { wrapped } from '../../../../reports/export/terminal.ts';
-import { unsalted } from '../../../experiment/cluster/seeded-layout.ts';
+import { unsaltedId } from '../../../experiment/cluster/seeded-layout.ts';
 import type { PlacedPartition, PlacementCall } from '../../../experiment/replay/findings.ts';
 import type { ClusterSpec } from '../../../experiment/scenario.ts';
 import { clusterCode } from '../../../experiment/schema/cluster-code.ts';
@@ -18,7 +18,7 @@ export function summarizePlacement({ partitions }: PlacementCall): string {
 export function describePlacementInFull(call: PlacementCall, cluster: ClusterSpec): string[] {
   const { salt, partitions, before } = call;
   const { nodes, limit, refused } = effectOfPlacement(call, clusterCode(cluster));
-  const ids = (aliases: readonly string[]) => aliases.map((alias) => unsalted(alias, salt)).join(', ');
+  const ids = (aliases: readonly string[]) => aliases.map((alias) => unsaltedId(alias, salt)).join(', ');
   const named = (partition: number) => `partition ${partition - salt.partitions}`;
   const describe = ({ partition, nodes: owners, earlier, degraded }: PlacedPartition) =>
     `${named(partition)}: ${ids(owners)}${earlier ? `; was ${ids(earlier)}` : ''}` +

@@ -1,5 +1,5 @@
 import { parseCode } from '../../../algorithms/codes/code.ts';
-import { withSystemOf } from '../../../experiment/cluster/imported-system.ts';
+import { withSystemRules } from '../../../experiment/cluster/imported-system.ts';
 import { layOutDevices } from '../../../experiment/cluster/layout.ts';
 import { partitionsFor } from '../../../experiment/real-size.ts';
 import type { Trial } from '../../../experiment/trial-input.ts';
@@ -42,5 +42,5 @@ export function longTrial(topology: Topology, changes: Changes, question: Questi
   // A scenario needs some traffic. The rates are what the real clients leave.
   const traffic = { rate: 1, keys: { count: 1 }, sizes: { kind: 'fixed', bytes: 1 }, mix: { get: 1 } };
   const fields = { duration: '60s', traffic, faults: changes.faults, cluster };
-  return storeTrial(root, withSystemOf(fields, topology, { isGuest: true, isRoomAssumed: room !== undefined }).raw);
+  return storeTrial(root, withSystemRules(fields, topology, { isGuest: true, isRoomAssumed: room !== undefined }).raw);
 }
