@@ -1,6 +1,6 @@
 import { shorten } from '../answer/format.ts';
 import type { Chart, Row } from './chart.ts';
-import { runsOfEqualValues } from './data/bins.ts';
+import { binSpan, runsOfEqualValues } from './data/bins.ts';
 import { DURABILITY_LEVELS, type PageData, type VariantData } from './data/model.ts';
 import { filterByKind, MARGIN_PX, quantitativeField, timeEncoding, Y_AXIS } from './parts/layers.ts';
 import { stripData, stripsSpec } from './parts/strips.ts';
@@ -55,8 +55,7 @@ function durabilityRectangles({ time }: PageData, { name, durability }: VariantD
     runsOfEqualValues(durability[level])
       .filter(({ value }) => value > 0)
       .map(({ value, from, to }) => {
-        const t0 = time.starts[from] ?? 0;
-        const t1 = (time.starts[to - 1] ?? 0) + time.width;
+        const { from: t0, to: t1 } = binSpan(time, from, to);
         const colour = `var(--${COLOURS[level]})`;
         return { kind: 'point', variant: name, level, colour, t: (t0 + t1) / 2, t0, t1, partitions: value };
       }),

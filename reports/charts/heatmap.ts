@@ -1,7 +1,7 @@
-import { meanOf } from '../../sim/collections.ts';
+import { meanOf, recordOf } from '../../sim/collections.ts';
 import { formatBytes, formatNumber } from '../answer/format.ts';
 import type { Chart, Row } from './chart.ts';
-import { runsOfEqualValues } from './data/bins.ts';
+import { binSpan, runsOfEqualValues } from './data/bins.ts';
 import { type Choice, HEAT_METRICS, type HeatMetric, type HeatRows, type PageData } from './data/model.ts';
 import {
   AXIS_PX,
@@ -9,6 +9,7 @@ import {
   bandLabels,
   CHART_CONFIG,
   hoverLayer,
+  type Layer,
   MARGIN_PX,
   nominalField,
   timeEncoding,
@@ -44,7 +45,8 @@ export const heatmap: Chart = {
   absent: 'The records hold no loads of nodes.',
   title: (_page, choice) => `Which node is hot, and when? (${choice.heat})`,
   look: (_page, choice) =>
-    `Look for a row that stands out from its neighbours for long, and for what the neighbours of a dying node get. Colour: ${METRIC_DESCRIPTIONS[choice.heat]}.`,
+    'Look for a row that stands out from its neighbours for long, and for what the neighbours of a dying node ' +
+    `get. Colour: ${METRIC_DESCRIPTIONS[choice.heat]}.`,
   switches: (page) => [
     {
       name: 'heat',
@@ -67,63 +69,9 @@ export const heatmap: Chart = {
     params: timeParameters(page),
     datasets: { nodes: [], cells: [], states: [], episodes: [], bandLabels: [], bands: [] },
     layer: [
-      {
-        data: { name: 'nodes' },
-        mark: {
-          type: 'rule',
-          stroke: 'var(--grid)',
-          strokeDash: [1, 3],
-          opacity: { expr: "slice(datum.node, 0, 1) === '\u2002' ? 0 : 1" },
-        },
-        encoding: {
-          y: {
-            ...nominalField('node'),
-            sort: null,
-            scale: { paddingInner: 0.1, paddingOuter: 0 },
-            axis: {
-              ...Y_AXIS,
-              grid: false,
-              minExtent: nodeNamesWidthPx(page),
-              maxExtent: nodeNamesWidthPx(page),
-              labelLimit: nodeNamesWidthPx(page) - 6,
-              labelOverlap: rowHeight(page) < 10 ? 'greedy' : false,
-              labelFontSize: rowHeight(page) < 12 ? 9 : 10.5,
-              labelColor: {
-                condition: { test: "slice(datum.value, 0, 1) === '\u2002'", value: 'var(--ink)' },
-                value: 'var(--muted)',
-              },
-              labelFontWeight: { condition: { test: "slice(datum.value, 0, 1) === '\u2002'", value: 600 }, value: 400 },
-            },
-          },
-        },
-      },
-      {
-        data: { name: 'cells' },
-        mark: { type: 'rect', clip: true },
-        encoding: {
-          ...cellEncoding(page),
-          fill: {
-            field: 'level',
-            type: 'ordinal',
-            legend: null,
-            scale: {
-              domain: Array.from({ length: HEAT_STEPS }, (_, i) => i),
-              range: Array.from({ length: HEAT_STEPS }, (_, i) => `var(--h${i})`),
-            },
-          },
-        },
-      },
-      {
-        data: { name: 'states' },
-        mark: {
-          type: 'rect',
-          clip: true,
-          fill: { expr: 'datum.fill' },
-          stroke: { expr: 'datum.stroke' },
-          strokeWidth: 1,
-        },
-        encoding: cellEncoding(page),
-      },
+      nodeNamesLayer(page),
+      loadLayer(page),
+      statesLayer(page),
       {
         data: { name: 'episodes' },
         mark: { type: 'rect', clip: true, fill: 'none', stroke: 'var(--ink)', strokeWidth: 1.5 },
@@ -150,8 +98,7 @@ export const heatmap: Chart = {
       cells: cellRectangles(heat, choice.heat, steps),
       states: heat.states.map(({ row, from, to, state }) => ({
         node: names[row] ?? '',
-        from: heat.starts[from] ?? 0,
-        to: (heat.starts[to - 1] ?? 0) + heat.width,
+        ...binSpan(heat, from, to),
         state,
         fill: STATE_FILL[state] ?? 'none',
         stroke: state === 'down' || state === 'draining' || state === 'paused' ? 'var(--state)' : 'none',
@@ -167,6 +114,80 @@ export const heatmap: Chart = {
     };
   },
 };
+
+/** The y axis with the names of nodes and zones, and a dotted guide line for each node. */
+function nodeNamesLayer(page: PageData): Layer {
+  return {
+    data: { name: 'nodes' },
+    mark: {
+      type: 'rule',
+      stroke: 'var(--grid)',
+      strokeDash: [1, 3],
+      opacity: { expr: `${isZoneHeading('node')} ? 0 : 1` },
+    },
+    encoding: {
+      y: {
+        ...nominalField('node'),
+        sort: null,
+        scale: { paddingInner: 0.1, paddingOuter: 0 },
+        axis: {
+          ...Y_AXIS,
+          grid: false,
+          minExtent: nodeNamesWidthPx(page),
+          maxExtent: nodeNamesWidthPx(page),
+          labelLimit: nodeNamesWidthPx(page) - 6,
+          labelOverlap: rowHeight(page) < 10 ? 'greedy' : false,
+          labelFontSize: rowHeight(page) < 12 ? 9 : 10.5,
+          labelColor: {
+            condition: { test: isZoneHeading('value'), value: 'var(--ink)' },
+            value: 'var(--muted)',
+          },
+          labelFontWeight: { condition: { test: isZoneHeading('value'), value: 600 }, value: 400 },
+        },
+      },
+    },
+  };
+}
+
+/** A Vega expression that is true if this field of a row holds a zone's heading instead of a node's name. */
+function isZoneHeading(field: string): string {
+  return `slice(datum.${field}, 0, 1) === '\u2002'`;
+}
+
+/** The heatmap's cells, coloured by load. */
+function loadLayer(page: PageData): Layer {
+  return {
+    data: { name: 'cells' },
+    mark: { type: 'rect', clip: true },
+    encoding: {
+      ...cellEncoding(page),
+      fill: {
+        field: 'level',
+        type: 'ordinal',
+        legend: null,
+        scale: {
+          domain: Array.from({ length: HEAT_STEPS }, (_, i) => i),
+          range: Array.from({ length: HEAT_STEPS }, (_, i) => `var(--h${i})`),
+        },
+      },
+    },
+  };
+}
+
+/** The patterns that mark the times in which a node was not up. */
+function statesLayer(page: PageData): Layer {
+  return {
+    data: { name: 'states' },
+    mark: {
+      type: 'rect',
+      clip: true,
+      fill: { expr: 'datum.fill' },
+      stroke: { expr: 'datum.stroke' },
+      strokeWidth: 1,
+    },
+    encoding: cellEncoding(page),
+  };
+}
 
 function cellEncoding(page: PageData) {
   return { x: timeEncoding(page, 'from'), x2: { field: 'to' }, y: { ...nominalField('node'), sort: null } };
@@ -211,25 +232,29 @@ export function heatSteps(page: PageData, role: string, metric: HeatMetric): num
 
 /** The labels at both ends of the heatmap's colour scale. */
 export function heatScaleLabels(page: PageData, choice: Choice): { low: string; high: string } {
-  const highest = heatSteps(page, choice.role, choice.heat).at(-1) ?? 1;
+  const [secondHighest = 1, highest = 1] = heatSteps(page, choice.role, choice.heat).slice(-2);
   const print: Readonly<Record<HeatMetric, string>> = {
     utilisation: '1',
-    queue: `over ${formatNumber(heatSteps(page, choice.role, choice.heat).at(-2) ?? 0, 2)}`,
+    queue: `over ${formatNumber(secondHighest, 2)}`,
     requests: `${formatNumber(highest)}/s`,
     bytes: `${formatBytes(highest)}/s`,
   };
   return { low: '0', high: print[choice.heat] };
 }
 
-/** Describes the load of one node at one time. Null if the heatmap has no row for the node. */
+/** Describes the load of one node at one time. Null if the heatmap has no value for that node and time. */
 export function describeNodeLoad(page: PageData, choice: Choice, node: string, time: number): string | null {
   const heat = page.variants[choice.variant]?.heat[choice.role];
   const row = heat?.rows.findIndex(({ id }) => id === node) ?? -1;
   if (heat === undefined || row < 0) return null;
   const bin = Math.min(heat.starts.length - 1, Math.floor(time / heat.width));
   const state = heat.states.find((span) => span.row === row && bin >= span.from && bin < span.to)?.state;
-  const read = (metric: HeatMetric): number => heat.metrics[metric][row]?.[bin] ?? 0;
-  return `${node} (${heat.rows[row]?.zone ?? ''})${state ? `, ${state}` : ''}: utilisation ${formatNumber(read('utilisation'), 2)}, queue ${formatNumber(read('queue'))}, ${formatNumber(read('requests'))} requests/s, ${formatBytes(read('bytes'))}/s`;
+  const { utilisation, queue, requests, bytes } = recordOf(HEAT_METRICS, (metric) => heat.metrics[metric][row]?.[bin]);
+  if (utilisation === undefined || queue === undefined || requests === undefined || bytes === undefined) return null;
+  return (
+    `${node} (${heat.rows[row]?.zone ?? ''})${state ? `, ${state}` : ''}: utilisation ${formatNumber(utilisation, 2)}, ` +
+    `queue ${formatNumber(queue)}, ${formatNumber(requests)} requests/s, ${formatBytes(bytes)}/s`
+  );
 }
 
 /** Index of the colour step a value falls into. */
@@ -247,8 +272,7 @@ function cellRectangles(heat: HeatRows, metric: HeatMetric, steps: readonly numb
     for (const { from, to } of gone) levels.fill(null, from, to);
     return runsOfEqualValues(levels).flatMap(({ value: level, from, to }) => {
       const value = Number(meanOf(values.slice(from, to))?.toPrecision(4));
-      const span = { from: heat.starts[from] ?? 0, to: (heat.starts[to - 1] ?? 0) + heat.width };
-      return level === null ? [] : { node, ...span, level, value };
+      return level === null ? [] : { node, ...binSpan(heat, from, to), level, value };
     });
   });
 }

@@ -1,5 +1,4 @@
 import { type Chart, legendEntryIf, operationSwitch, type Row } from './chart.ts';
-import { fillGapsWithZero } from './data/bins.ts';
 import type { Choice, VariantData } from './data/model.ts';
 import {
   binMidpoint,
@@ -97,5 +96,9 @@ function latencyFigureNames(operation: string): string[] {
 }
 
 function timeoutsOfVariant({ operations, timeouts }: VariantData, { operation }: Choice) {
-  return timeoutsReached(timeouts, operation, Math.max(0, ...fillGapsWithZero(operations[operation]?.p99 ?? [])));
+  return timeoutsReached(
+    timeouts,
+    operation,
+    Math.max(...(operations[operation]?.p99 ?? []).filter((ms) => ms !== null)),
+  );
 }

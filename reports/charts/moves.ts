@@ -2,7 +2,7 @@ import type { Field } from 'vega-lite/types_unstable/channeldef.js';
 import type { UnitSpec } from 'vega-lite/types_unstable/spec/index.js';
 import { formatBytes, formatValue, shorten } from '../answer/format.ts';
 import type { Chart, Row } from './chart.ts';
-import { binsFor, reduceBins } from './data/bins.ts';
+import { binStart, binsFor, reduceBins } from './data/bins.ts';
 import type { PageData, VariantData } from './data/model.ts';
 import { causeColour, causeLegend, moveCausesOf } from './parts/causes.ts';
 import { filterByKind, MARGIN_PX, nominalField, quantitativeField, timeEncoding, Y_AXIS } from './parts/layers.ts';
@@ -59,7 +59,7 @@ export function moveColumns(page: PageData, variant: VariantData): Row[] {
     reduceBins(variant.moved[cause] ?? [], columns, (part) => part).flatMap((part, i) => {
       const sum = part.reduce((total, value) => total + value, 0);
       if (sum === 0) return [];
-      const t0 = starts[i * columns.merged] ?? 0;
+      const t0 = binStart(page.time, i * columns.merged);
       const t1 = t0 + width * part.length;
       const bytes = Math.round((sum * 1000) / (width * msPerUnit * part.length));
       return {

@@ -9,7 +9,7 @@ import { imbalance } from './imbalance.ts';
 import { latencyOverTime } from './latency-over-time.ts';
 import { overview } from './overview.ts';
 
-/** A page over 40 buckets of 1 s, the first of them warm-up, each with 1000 requests of which `failed` went wrong. */
+/** Page data for 40 buckets of 1 s with 1000 requests each, of which `failed` fail. The first bucket is warm-up. */
 function page(slo: RunRecord['scenario']['slo'], failed: Readonly<Record<number, number>> = {}): PageData {
   const { comparison, records } = syntheticComparison({ seeds: 1, buckets: 40, durationMs: 40_000 });
   const changed = records.map((record) => ({

@@ -77,6 +77,15 @@ describe('trace', () => {
     expect(traceEvents.filter(({ ph, cat }) => ph === 'b' && cat === 'move')).toHaveLength(first.ledger.entries.length);
   });
 
+  it('gives no latency for a bucket without a sample', () => {
+    const operations = first.operations.map((operation) => ({
+      ...operation,
+      series: { ...operation.series, p99Ms: [null, 7, null, 9] },
+    }));
+    const steps = perfettoTrace({ ...first, operations }).traceEvents.filter(({ name }) => name === 'all p99Ms');
+    expect(steps.map(({ args }) => args?.['value'])).toEqual([7, 9]);
+  });
+
   it('gives each node a track with its loads', () => {
     const named = traceEvents.filter(({ name }) => name === 'process_name');
     expect(named).toHaveLength(first.nodes.length + 1);

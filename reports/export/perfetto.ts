@@ -81,11 +81,13 @@ function toMicroseconds(ms: number): number {
   return Math.round(ms * 1000);
 }
 
-/** A step wherever a series changes. */
+/**
+ * A counter event wherever a series changes. A bucket without a sample has no event, since counters cannot show gaps.
+ */
 function counterEvents(pid: number, name: string, series: readonly (number | null)[], widthMs: number): TraceEvent[] {
   return series.flatMap((value, i) =>
-    i > 0 && series[i - 1] === value
+    value === null || value === series[i - 1]
       ? []
-      : [{ ph: 'C', pid, name, ts: toMicroseconds(i * widthMs), args: { value: value ?? 0 } }],
+      : [{ ph: 'C', pid, name, ts: toMicroseconds(i * widthMs), args: { value } }],
   );
 }

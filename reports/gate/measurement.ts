@@ -88,6 +88,7 @@ export function measurementOf(
       if (trial === undefined) throw new Error(`measure: variant '${name}' has no trial with seed ${seed}`);
       return trial;
     });
+    // A seed without this figure counts as having moved nothing, so that a rebalancer cannot pass by giving up.
     const movedShare = meanOf(trials.map((trial) => trial.figures['bytesMovedOverLeast']?.value ?? 0)) ?? 0;
     variants[name] = {
       digest: trials[0]?.scenario.digest ?? '',

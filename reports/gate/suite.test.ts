@@ -80,7 +80,7 @@ describe('judging a suite', () => {
 });
 
 describe('a baseline of another model', () => {
-  /** Twice as slow, with other defaults, and without the baseline's check. */
+  /** A run that is twice as slow as its baseline, has other defaults, and lacks the baseline's check. */
   const upgraded = (policy: Policy): SuiteRun => {
     const p99 = { label: 'p99', unit: 'ms' as const, better: 'lower' as const, values: [20, 22] };
     const v = { digest: 'other', fingerprints: ['x', 'y'], figures: { p99 }, checks: {} };

@@ -14,7 +14,7 @@ const SHOW_ALL_VIEWS = "for (const view of document.querySelectorAll('.view')) v
 const TWO_DAYS_MS = 2 * 86_400_000;
 const twelve = Array.from({ length: 12 }, (_, i) => `variant-${i + 1}`);
 
-/** What users bring: the smallest and the largest in each direction. */
+/** The smallest and the largest comparisons that users are likely to run. */
 const SIZES: Readonly<Record<string, SyntheticOptions>> = {
   'one variant on 3 nodes for 2 s': {
     variants: ['p2c'],
@@ -78,7 +78,7 @@ describe.skipIf(!HAS_CHROMIUM)(
       it('prints it', async () => {
         const { page } = await open(browser, path, { dark: true });
         const pdf = await page.pdf({ format: 'A4', printBackground: true });
-        // Black on white, whatever the screen was.
+        // Print is black on white, whatever the theme on the screen.
         await page.emulateMedia({ media: 'print' });
         expect(await page.evaluate('getComputedStyle(document.body).backgroundColor')).toBe('rgb(253, 253, 251)');
         expect(await page.locator('.view:visible').count()).toBe(await page.locator('.view').count());

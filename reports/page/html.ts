@@ -6,7 +6,7 @@ export class Html {
   }
 }
 
-type Value = Html | string | number | null | undefined | false | readonly Value[];
+export type HtmlValue = Html | string | number | null | undefined | false | readonly HtmlValue[];
 
 const ENTITIES: Readonly<Record<string, string>> = {
   '&': '&amp;',
@@ -25,7 +25,7 @@ export function escapeHtml(text: string): string {
  * A template tag that escapes every inserted value except {@link Html}. Lists are joined, and null, undefined and false
  * print nothing.
  */
-export function html(strings: TemplateStringsArray, ...values: readonly Value[]): Html {
+export function html(strings: TemplateStringsArray, ...values: readonly HtmlValue[]): Html {
   return new Html(
     strings.reduce((text, part, i) => text + part + (i < values.length ? renderValue(values[i]) : ''), ''),
   );
@@ -38,7 +38,7 @@ export function rawHtml(text: string): Html {
   return new Html(text);
 }
 
-function renderValue(value: Value): string {
+function renderValue(value: HtmlValue): string {
   if (value === null || value === undefined || value === false) return '';
   if (value instanceof Html) return value.text;
   if (typeof value === 'string') return escapeHtml(value);

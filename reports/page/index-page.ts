@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { isReplaceable, writeWhole } from '../../sim/files.ts';
 import { counted, shorten } from '../answer/format.ts';
 import { staticPage } from './document/style.ts';
-import { html } from './html.ts';
+import { type Html, html } from './html.ts';
 
 const summarySchema = z.object({
   scenario: z.string(),
@@ -39,15 +39,22 @@ export async function writeIndex(outDir: string): Promise<{ path: string; report
   const list =
     reports.length === 0
       ? html`<p>No reports in this folder yet.</p>`
-      : html`<div class="scroll"><table class="index"><thead><tr><th class="text">Scenario</th><th class="text">Question and verdict</th><th>Compared</th><th>Written</th></tr></thead><tbody>
-${reports.map(
-  ({ file, summary, mtime }) =>
-    html`<tr><td class="text"><a href="${file}">${shorten(summary.scenario, 60)}</a></td><td class="long">${shorten(summary.question, 300)}<br><b>${summary.verdict === '' ? '' : `${shorten(summary.verdict, 400)}.`}</b>${summary.failures > 0 ? html` <span class="bad">${counted(summary.failures, 'failure')}.</span>` : null}</td><td>${summary.variants} × ${summary.hasDropped ? 'up to ' : ''}${counted(summary.seeds, 'seed')}</td><td>${mtime.toISOString().slice(0, 16).replace('T', ' ')}</td></tr>`,
-)}</tbody></table></div>`;
+      : html`<div class="scroll"><table class="index"><thead><tr><th class="text">Scenario</th>
+<th class="text">Question and verdict</th><th>Compared</th><th>Written</th></tr></thead><tbody>
+${reports.map(({ file, summary, mtime }) => reportRow(file, summary, mtime))}</tbody></table></div>`;
   const path = join(folder, 'index.html');
   // The index is only a convenience, so it never overwrites an `index.html` of the user's own.
   if (isReplaceable(path, 'page')) await writeWhole(path, await staticPage('Reports', list));
   return { path, reports: reports.length };
+}
+
+function reportRow(file: string, summary: ReportSummary, written: Date): Html {
+  const verdict = summary.verdict === '' ? '' : `${shorten(summary.verdict, 400)}.`;
+  const failures = summary.failures > 0 && html` <span class="bad">${counted(summary.failures, 'failure')}.</span>`;
+  return html`<tr><td class="text"><a href="${file}">${shorten(summary.scenario, 60)}</a></td>
+<td class="long">${shorten(summary.question, 300)}<br><b>${verdict}</b>${failures}</td>
+<td>${summary.variants} × ${summary.hasDropped && 'up to '}${counted(summary.seeds, 'seed')}</td>
+<td>${written.toISOString().slice(0, 16).replace('T', ' ')}</td></tr>`;
 }
 
 /**

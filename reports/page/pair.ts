@@ -12,8 +12,12 @@ export function chooseRival(
 ): string | undefined {
   const row = rows.find(({ figure }) => figure === decision.figure);
   const order = row === undefined ? [] : rankVariants(row, fitness.contenders);
-  const meanOf = (variant: string) => (row && cellOf(row, variant)?.mean) ?? 0;
-  const unlike = order.filter((variant) => Math.abs(meanOf(variant) / meanOf(baseline) - 1) > TIE_MARGIN);
+  const meanOf = (variant: string) => (row && cellOf(row, variant)?.mean) ?? null;
+  const baselineMean = meanOf(baseline);
+  const unlike = order.filter((variant) => {
+    const mean = meanOf(variant);
+    return mean !== null && (baselineMean === null || Math.abs(mean / baselineMean - 1) > TIE_MARGIN);
+  });
   const twins = alike.find((group) => group.includes(baseline)) ?? [baseline];
   return [...decision.best, ...decision.leaders, decision.against ?? baseline, ...unlike, ...order, ...variants].find(
     (variant) => variants.includes(variant) && !twins.includes(variant),

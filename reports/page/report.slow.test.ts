@@ -108,7 +108,7 @@ describe.skipIf(!HAS_CHROMIUM)(
         `[...evenkeel.charts.values()].filter((live) => live.chart.timed).map((live) => live.view.signal('from').toFixed(1) + '-' + live.view.signal('to').toFixed(1))`,
       );
 
-    /** A page redraws when it gets round to it: what it will show is waited for, not timed. */
+    /** The page redraws asynchronously, so assertions poll instead of waiting a fixed time. */
     const soon = <T>(read: () => Promise<T>) => expect.poll(read, { timeout: 20_000, interval: 20 });
 
     it('opens without a complaint, zooms all time charts at once, undoes, switches and changes its theme', async () => {
@@ -134,7 +134,7 @@ describe.skipIf(!HAS_CHROMIUM)(
       expect(to).toBeLessThan(200);
       expect(await page.locator('[data-chart="imbalance"] svg text').allTextContents()).not.toContain('20 s');
 
-      // Nothing is pushed out of a picture by what lies outside the window.
+      // Marks outside the time window must not shift a chart's layout.
       const astray: string[] = await page.evaluate(`[...document.querySelectorAll('.plot.live')].flatMap((plot) => {
       const { left, right } = plot.getBoundingClientRect();
       return [...plot.querySelectorAll('svg text')].filter((text) => {

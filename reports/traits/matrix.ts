@@ -85,7 +85,7 @@ function cellDetails({ scale, values, example, picture }: PicturedTrait) {
   const figure = mean === null ? '' : `${formatTraitValue(mean, scale.unit)} ${scale.meaning}; ${limit}.`;
   const bars = picture?.bars.map(([label, ...numbers]) => [
     label,
-    ...numbers.map((each = 0) => Number(each.toFixed(1))),
+    ...numbers.flatMap((each) => (each === undefined ? [] : Number(each.toFixed(1)))),
   ]);
   const seed = mean === null ? capitalised(example) : `On a typical seed: ${example}`;
   return { figure, example: example && `${seed}.`, of: picture?.of, bars };

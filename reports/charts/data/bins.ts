@@ -22,6 +22,18 @@ export function binStarts({ count, merged }: Bins, bucketMs: number, msPerUnit: 
   return { starts: Array.from({ length: count }, (_, i) => Number((i * width).toPrecision(8))), width };
 }
 
+/** The time at which bin `i` starts. */
+export function binStart({ starts }: ReturnType<typeof binStarts>, i: number): number {
+  const start = starts[i];
+  if (start === undefined) throw new RangeError(`there is no bin ${i} among ${starts.length}`);
+  return start;
+}
+
+/** The time that the bins from `from` up to, but not including, `to` cover. */
+export function binSpan(axis: ReturnType<typeof binStarts>, from: number, to: number) {
+  return { from: binStart(axis, from), to: binStart(axis, to - 1) + axis.width };
+}
+
 /** Splits a list into runs of equal values. `from` is a run's first index, and `to` is the index after its last. */
 export function runsOfEqualValues<T>(values: readonly T[]) {
   const runs: { value: T; from: number; to: number }[] = [];
@@ -61,6 +73,7 @@ export function sumPerBin(series: readonly number[], bins: Bins): number[] {
   return reduceBins(series, bins, (group) => group.reduce((sum, value) => sum + value, 0));
 }
 
+/** Replaces missing values with 0. This is right only for counts and loads, never for latencies or ratios. */
 export function fillGapsWithZero(series: SeriesWithGaps): number[] {
   return series.map((value) => value ?? 0);
 }

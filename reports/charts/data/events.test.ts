@@ -7,7 +7,7 @@ const record = syntheticRecord('ring-hash', 1, { buckets: 20 });
 describe('events', () => {
   it('are all that the record lists, in order of time', () => {
     const { events, omitted } = listRunEvents(record, 1_000);
-    const times = events.map(({ atMs }) => atMs);
+    const times = events.flatMap(({ atMs }) => atMs ?? []);
     expect(times).toEqual([...times].sort((a, b) => a - b));
     expect(events.filter(({ kind }) => kind === 'move')).toHaveLength(record.ledger.entries.length);
     expect(events.filter(({ kind }) => kind === 'fault')).toHaveLength(record.faults.length);
@@ -20,6 +20,12 @@ describe('events', () => {
     expect(few.events).toHaveLength(12);
     expect(few.events.filter(({ kind }) => kind === 'fault')).toHaveLength(record.faults.length);
     expect(few.omitted - all.omitted).toBe(all.events.length - 12);
+  });
+
+  it.each([null, -2_000])('give a violation no time if its witness has %s', (timeMs) => {
+    const witness = { timeMs, node: '', key: '', event: 'put' };
+    const checks = record.checks.slice(0, 1).map((check) => ({ ...check, verdict: 'violated' as const, witness }));
+    expect(listRunEvents({ ...record, checks }, 1_000).events[0]).toMatchObject({ kind: 'violation', atMs: null });
   });
 
   it('are picked by node, kind and words', () => {

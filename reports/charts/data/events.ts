@@ -4,7 +4,8 @@ import { describeCause } from '../../compare/topics/hotspot/words.ts';
 
 /** An entry of the page's event list, such as a fault, a move or a decision. */
 export interface RunEvent {
-  readonly atMs: number;
+  /** Null for a violation that has no single time, or that happened before the run began. */
+  readonly atMs: number | null;
   readonly kind: 'fault' | 'move' | 'hotspot' | 'decision' | 'epoch' | 'redundancy' | 'violation';
   readonly nodes: readonly string[];
   readonly text: string;
@@ -14,12 +15,19 @@ export interface RunEvent {
 export function listRunEvents(record: RunRecord, most: number): { events: RunEvent[]; omitted: number } {
   const ids = new Set(record.nodes.map(({ id }) => id));
   const all: RunEvent[] = [];
-  const add = (atMs: number, kind: RunEvent['kind'], names: readonly string[], text: string) =>
-    all.push({ atMs: Math.round(atMs), kind, nodes: names.filter((name) => ids.has(name)), text: shorten(text, 240) });
+  const add = (atMs: number | null, kind: RunEvent['kind'], names: readonly string[], text: string) =>
+    all.push({
+      atMs: atMs === null ? null : Math.round(atMs),
+      kind,
+      nodes: names.filter((name) => ids.has(name)),
+      text: shorten(text, 240),
+    });
   for (const { startMs, targets, line } of record.faults) add(startMs, 'fault', targets, line);
-  for (const { id, verdict, witness, detail } of record.checks)
-    if (verdict === 'violated' && witness)
-      add(Math.max(0, witness.timeMs ?? 0), 'violation', [witness.node], `${id}: ${detail}`);
+  for (const { id, verdict, witness, detail } of record.checks) {
+    if (verdict !== 'violated' || witness === undefined) continue;
+    const { timeMs, node } = witness;
+    add(timeMs === null || timeMs < 0 ? null : timeMs, 'violation', [node], `${id}: ${detail}`);
+  }
   for (const { startMs, subject, id, peakFactor, keys, busy, cause } of record.hotspots) {
     const shares = keys.map(({ key, share }) => `, ${key} ${formatPercent(share)}`).join('');
     const state =
@@ -40,9 +48,9 @@ export function listRunEvents(record: RunRecord, most: number): { events: RunEve
     add(startMs, 'move', [from, to], `${move} for ${cause}, ${outcome}: ${why}`);
   }
   const left = decisions.omitted + record.ledger.omitted;
-  // If there are too many events, rare kinds are kept first.
+  // If there are too many events, rare kinds are kept first. Events without a time are listed at the top.
   return {
-    events: all.slice(0, most).sort((a, b) => a.atMs - b.atMs),
+    events: all.slice(0, most).sort((a, b) => (a.atMs ?? -1) - (b.atMs ?? -1)),
     omitted: left + Math.max(0, all.length - most),
   };
 }

@@ -1,7 +1,7 @@
 import type { RunRecord } from '../../../sim/record/schema.ts';
 import { formatLimits, inSentence } from '../../answer/format.ts';
 import type { Scorecard } from '../../compare/statistics/scorecard.ts';
-import { type Bins, reduceBins, runsOfEqualValues } from './bins.ts';
+import { type Bins, binSpan, reduceBins, runsOfEqualValues } from './bins.ts';
 import type { TimeAxis } from './model.ts';
 
 /** The scenario's objectives, one entry for each figure. */
@@ -18,7 +18,8 @@ export function objectivesOf({ slos }: Scorecard) {
 /** The time spans after warm-up in which at least one bucket missed the availability objective. */
 export function availabilityShortfalls(record: RunRecord, bins: Bins, time: TimeAxis) {
   const { scenario, operations, buckets } = record;
-  const least = scenario.slo.find(({ figure }) => figure === 'availability')?.min ?? 0;
+  const least = scenario.slo.find(({ figure }) => figure === 'availability')?.min ?? null;
+  if (least === null) return [];
   const series = operations.find(({ op }) => op === 'all')?.series;
   const isShort = (i: number): boolean => {
     const requests = series?.requests[i] ?? 0;
@@ -28,8 +29,6 @@ export function availabilityShortfalls(record: RunRecord, bins: Bins, time: Time
   const short = Array.from({ length: buckets.count }, (_, i) => isShort(i));
   return runsOfEqualValues(reduceBins(short, bins, (group) => group.includes(true)))
     .filter(({ value }) => value)
-    .map(({ from, to }) => ({
-      start: time.starts[from] ?? 0,
-      end: Math.min(time.end, (time.starts[to - 1] ?? 0) + time.width),
-    }));
+    .map(({ from, to }) => binSpan(time, from, to))
+    .map(({ from, to }) => ({ start: from, end: Math.min(time.end, to) }));
 }

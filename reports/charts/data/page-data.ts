@@ -1,35 +1,17 @@
-import { mapValues, meanOf, recordOf } from '../../../sim/collections.ts';
+import { meanOf, recordOf } from '../../../sim/collections.ts';
 import type { RunRecord } from '../../../sim/record/schema.ts';
 import { medianSeed, sharedSeeds } from '../../compare/decision/median-seed.ts';
-import { summariseRebalancing } from '../../compare/statistics/rebalancing.ts';
 import type { Scorecard } from '../../compare/statistics/scorecard.ts';
 import type { Trials } from '../../compare/statistics/trials.ts';
-import {
-  type Bins,
-  binStarts,
-  binsFor,
-  fillGapsWithZero,
-  maxPerBin,
-  meanPerBin,
-  minPerBin,
-  roundSeries,
-  sumPerBin,
-} from './bins.ts';
-import { cacheHits } from './cache-hits.ts';
-import { listRunEvents } from './events.ts';
+import { type Bins, binStarts, binsFor } from './bins.ts';
 import { heatGrids } from './heat-grid.ts';
-import { heatRows } from './heat-rows.ts';
-import { IMBALANCE_METRICS, type TimeAxis } from './model.ts';
-import { availabilityShortfalls, objectivesOf } from './objectives.ts';
-import { matrixAxis, transfersOf } from './transfers.ts';
+import { objectivesOf } from './objectives.ts';
+import { matrixAxis } from './transfers.ts';
+import { variantData } from './variant-data.ts';
 
 /** Limits on the time bins of a chart, and on its points over all variants, which each zoom has to redraw. */
 const MAX_BINS = 300;
 const MAX_POINTS = 2160;
-/** The limit on the cells of all heatmaps together, which keeps the report under a megabyte. */
-const MAX_CELLS = 24_000;
-const MAX_CACHE_POINTS = 3_600;
-const MAX_EVENTS = 6_000;
 
 interface PageOptions {
   /** Set for a long run, whose answer describes its worst seed. The charts then show that seed. */
@@ -52,7 +34,6 @@ export function pageData(trials: Trials, card: Scorecard, options: PageOptions =
   const roles = (['data', 'gateway', 'metadata'] as const).filter((role) =>
     first.nodes.some((node) => node.role === role),
   );
-  const cells = Math.floor(MAX_CELLS / shown.length);
   const senders = matrixAxis(shown, 'from');
   const receivers = matrixAxis(shown, 'to');
   const operations = first.operations.filter(({ requests }) => requests > 0).map(({ op }) => op);
@@ -82,46 +63,8 @@ export function pageData(trials: Trials, card: Scorecard, options: PageOptions =
     differences: differenceRows(card),
     stoppedEarly: card.variants.filter((variant) => card.dropped.includes(variant)),
     variants: shown.map((record, i) => ({
-      name: record.variant.name,
+      ...variantData(record, { variants: shown.length, bins, time, roles, senders, receivers }),
       colour: colours?.[i] ?? i,
-      timeouts: record.variant.timeouts,
-      operations: Object.fromEntries(
-        record.operations.map((operation) => [operation.op, operationSeries(operation, bins, record.buckets.widthMs)]),
-      ),
-      shortOfAvailability: availabilityShortfalls(record, bins, time),
-      imbalance: {
-        peakToMean: roundSeries(maxPerBin(record.imbalance.peakToMean, bins)),
-        cov: roundSeries(maxPerBin(record.imbalance.cov, bins)),
-        jain: roundSeries(minPerBin(record.imbalance.jain, bins)),
-        gini: roundSeries(maxPerBin(record.imbalance.gini, bins)),
-        storedPeakToMean: roundSeries(maxPerBin(record.imbalance.storedPeakToMean, bins)),
-        random: roundSeries(meanPerBin(record.imbalance.random, bins)),
-      },
-      meanImbalance: meanImbalance(record),
-      durability: {
-        'under-replicated': fillGapsWithZero(maxPerBin(record.durability.underReplicated, bins)),
-        unavailable: fillGapsWithZero(maxPerBin(record.durability.unavailable, bins)),
-        lost: fillGapsWithZero(maxPerBin(record.durability.lost, bins)),
-      },
-      moved: mapValues(record.ledger.movedBytes, (bytes) => sumPerBin(bytes, bins)),
-      transfers: transfersOf(record, senders, receivers),
-      rebalancing: summariseRebalancing(record),
-      heat: Object.fromEntries(roles.map((role) => [role, heatRows(record, role, cells, time.msPerUnit)])),
-      cacheHits: cacheHits(record, MAX_CACHE_POINTS / shown.length, time.msPerUnit),
-      hotNodes: record.hotspots
-        .filter(({ subject }) => subject === 'node')
-        .map(({ id, startMs, endMs, peakFactor }) => ({
-          id,
-          start: startMs / time.msPerUnit,
-          end: (endMs ?? record.scenario.durationMs) / time.msPerUnit,
-          factor: peakFactor,
-        })),
-      bands: faultBands(record, time),
-      followed: (record.requests?.entries ?? []).map(({ atMs, ...entry }) => ({
-        ...entry,
-        at: atMs / time.msPerUnit,
-      })),
-      events: listRunEvents(record, Math.floor(MAX_EVENTS / shown.length)),
       quantiles: latencyQuantiles(trials.ran(record.variant.name)),
     })),
   };
@@ -151,32 +94,6 @@ export function timeAxis(record: RunRecord, bins: Bins) {
   };
 }
 
-function operationSeries(operation: RunRecord['operations'][number], bins: Bins, widthMs: number) {
-  const { series } = operation;
-  const perSecond = (values: readonly number[]): number[] =>
-    roundSeries(fillGapsWithZero(meanPerBin(values, bins)).map((value) => (value * 1000) / widthMs));
-  return {
-    requests: perSecond(series.requests),
-    failed: perSecond(series.failed.map((value, i) => value + (series.unknown[i] ?? 0))),
-    p50: roundSeries(meanPerBin(series.p50Ms, bins)),
-    p99: roundSeries(maxPerBin(series.p99Ms, bins)),
-  };
-}
-
-function faultBands(record: RunRecord, time: TimeAxis) {
-  return record.faults
-    .map(({ kind, targets, line, startMs, endMs }) => {
-      const named =
-        `${kind} ${targets.slice(0, 2).join(', ')}${targets.length > 2 ? ` and ${targets.length - 2} more` : ''}`.trim();
-      return {
-        start: startMs / time.msPerUnit,
-        end: (endMs ?? record.scenario.durationMs) / time.msPerUnit,
-        label: line.length <= named.length ? line : named,
-      };
-    })
-    .sort((a, b) => a.start - b.start || a.end - b.end);
-}
-
 /** Each latency quantile by operation, in ms: its mean over the seeds, its minimum and its maximum. */
 function latencyQuantiles(records: readonly RunRecord[]) {
   const operations = [...new Set(records.flatMap((record) => record.operations.map(({ op }) => op)))];
@@ -186,28 +103,15 @@ function latencyQuantiles(records: readonly RunRecord[]) {
         .filter((operation) => operation.op === op && operation.latency.count > 0)
         .map(({ latency }) => new Map(latency.percentiles)),
     );
-    // A quantile that only some seeds have enough samples for would be a mean of the busiest seeds.
-    const shared = [...(lists[0]?.keys() ?? [])].filter((q) => lists.every((list) => list.has(q)));
-    return shared.map((q) => {
-      const values = lists.map((list) => list.get(q) ?? 0);
-      return [
-        q,
-        roundToFourDigits(meanOf(values) ?? 0),
-        roundToFourDigits(Math.min(...values)),
-        roundToFourDigits(Math.max(...values)),
-      ] as const;
+    // A quantile is left out unless every seed has it; otherwise its mean would cover only the busiest seeds.
+    return [...(lists[0]?.keys() ?? [])].flatMap((quantile) => {
+      const values = lists.flatMap((list) => list.get(quantile) ?? []);
+      const mean = meanOf(values);
+      if (mean === null || values.length < lists.length) return [];
+      const least = roundToFourDigits(Math.min(...values));
+      const most = roundToFourDigits(Math.max(...values));
+      return [[quantile, roundToFourDigits(mean), least, most] as const];
     });
-  });
-}
-
-/**
- * The mean of each imbalance metric after warm-up. Null if most buckets have too few requests for a value, because the
- * remaining buckets would not represent the run.
- */
-function meanImbalance({ imbalance, scenario, buckets }: RunRecord) {
-  return recordOf(IMBALANCE_METRICS, (metric) => {
-    const values = imbalance[metric].filter((_, i) => i * buckets.widthMs >= scenario.warmupMs);
-    return 2 * values.filter((value) => value === null).length > values.length ? null : meanOf(values);
   });
 }
 
@@ -221,8 +125,8 @@ function differenceRows({ rows }: Scorecard) {
     .filter(({ headline, cells }) => headline !== null && cells.some(({ judgement }) => judgement !== 'unsure'))
     .flatMap(({ label, cells }) =>
       cells.flatMap(({ variant, difference, judgement }) => {
-        const { value = 0, low = null, high = null } = difference?.relative ?? {};
-        if (low === null || high === null || difference?.atLeast) return [];
+        const { value = null, low = null, high = null } = difference?.relative ?? {};
+        if (value === null || low === null || high === null || difference?.atLeast) return [];
         return { figure: label, variant, ratio: 1 + value, low: 1 + low, high: 1 + high, judgement };
       }),
     );

@@ -4,49 +4,72 @@ import type { PageData } from './model.ts';
 
 /** The notes that tell the reader which seed the charts show, and which data they merge or leave out. */
 export function thinningNotes(page: PageData, trials: Trials): string[] {
+  return [
+    ...seedNotes(page),
+    ...mergedTimeNotes(page),
+    ...page.roles.flatMap((role) => heatmapNotes(page, role)),
+    ...omittedTransferNotes(page),
+    ...faultTargetNotes(page),
+    ...missingTrialNotes(trials),
+  ];
+}
+
+function seedNotes({ seed, seeds, sharedSeeds, isWorstSeed }: PageData): string[] {
+  if (seeds <= 1) return [];
+  const among = sharedSeeds < seeds ? `the ${sharedSeeds} that all drawn variants ran` : seeds;
+  const which = isWorstSeed ? 'that the answer describes' : 'on which the variants stand closest to their own medians';
+  return [
+    `Charts over time, lists and tables show seed ${seed} of ${among}, the one ${which}; ` +
+      'the scorecard and the percentiles take all seeds that a variant ran.',
+  ];
+}
+
+function mergedTimeNotes({ time }: PageData): string[] {
+  if (time.merged <= 1) return [];
+  return [
+    `Time is thinned: ${time.merged} buckets of the record (${formatMs(time.width * time.msPerUnit)} together) ` +
+      'make one bin. p99, imbalance and durability keep the worst of a bin, rates and p50 the mean.',
+  ];
+}
+
+function heatmapNotes({ variants, time }: PageData, role: string): string[] {
+  const heat = variants[0]?.heat[role];
+  if (heat === undefined) return [];
   const notes: string[] = [];
-  if (trials.seeds.length > 1) {
-    const which = page.isWorstSeed
-      ? 'that the answer describes'
-      : 'on which the variants stand closest to their own medians';
+  if (heat.shown < heat.nodes)
     notes.push(
-      `Charts over time, lists and tables show seed ${page.seed} of ${page.sharedSeeds < page.seeds ? `the ${page.sharedSeeds} that all drawn variants ran` : page.seeds}, the one ${which}; the scorecard and the percentiles take all seeds that a variant ran.`,
+      `The heatmap shows ${heat.shown} of ${heat.nodes} ${role} nodes: those that a fault struck or that left, ` +
+        `then the busiest; the rows below them are quantiles over all ${heat.nodes}.`,
     );
-  }
-  if (page.time.merged > 1) {
-    notes.push(
-      `Time is thinned: ${page.time.merged} buckets of the record (${formatMs(page.time.width * page.time.msPerUnit)} together) make one bin. p99, imbalance and durability keep the worst of a bin, rates and p50 the mean.`,
-    );
-  }
-  for (const role of page.roles) {
-    const heat = page.variants[0]?.heat[role];
-    if (!heat) continue;
-    if (heat.shown < heat.nodes)
-      notes.push(
-        `The heatmap shows ${heat.shown} of ${heat.nodes} ${role} nodes: those that a fault struck or that left, then the busiest; the rows below them are quantiles over all ${heat.nodes}.`,
-      );
-    if (heat.starts.length < page.time.starts.length)
-      notes.push(`The heatmap of ${role} nodes has ${heat.starts.length} bins, each the maximum over its buckets.`);
-  }
-  const unseen = page.variants.flatMap(({ name, transfers, rebalancing }) => {
+  if (heat.starts.length < time.starts.length)
+    notes.push(`The heatmap of ${role} nodes has ${heat.starts.length} bins, each the maximum over its buckets.`);
+  return notes;
+}
+
+function omittedTransferNotes({ variants }: PageData): string[] {
+  const omitted = variants.flatMap(({ name, transfers, rebalancing }) => {
     const missing = rebalancing.movedBytes - transfers.reduce((sum, { bytes }) => sum + bytes, 0);
     return transfers.length > 0 && missing >= 1 ? [`${formatBytes(missing)} of ${name}`] : [];
   });
-  if (unseen.length > 0)
-    notes.push(`Where bytes went is shown for the pairs of nodes that moved most; left out: ${formatList(unseen)}.`);
-  const lines = new Set(page.variants.map((variant) => JSON.stringify(variant.bands)));
-  if (lines.size > 1)
-    notes.push(
-      'Faults that pick their target during the run struck different nodes under different variants; strips are labelled with those of the first variant.',
-    );
+  if (omitted.length === 0) return [];
+  return [`Where bytes went is shown for the pairs of nodes that moved most; left out: ${formatList(omitted)}.`];
+}
+
+function faultTargetNotes({ variants }: PageData): string[] {
+  if (new Set(variants.map(({ bands }) => JSON.stringify(bands))).size <= 1) return [];
+  return [
+    'Faults that pick their target during the run struck different nodes under different variants; ' +
+      'strips are labelled with those of the first variant.',
+  ];
+}
+
+function missingTrialNotes(trials: Trials): string[] {
   const missing = trials.variants
     .filter((variant) => !trials.dropped.includes(variant))
     .flatMap((variant) =>
       trials.seeds.filter((seed) => trials.at(variant, seed) === null).map((seed) => `${variant} seed ${seed}`),
     );
-  if (missing.length > 0)
-    notes.push(
-      `Trials without a record, left out of every figure: ${missing.slice(0, 6).join(', ')}${missing.length > 6 ? ` and ${missing.length - 6} more` : ''}.`,
-    );
-  return notes;
+  if (missing.length === 0) return [];
+  const more = missing.length > 6 ? ` and ${missing.length - 6} more` : '';
+  return [`Trials without a record, left out of every figure: ${missing.slice(0, 6).join(', ')}${more}.`];
 }

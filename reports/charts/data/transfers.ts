@@ -10,7 +10,7 @@ const MAX_SINGLE_NODES = 16;
 const MIN_SHARE = 0.1;
 
 /** The rows or the columns of the transfer matrix, and the index of each node among them. */
-type MatrixAxis = ReturnType<typeof matrixAxis>;
+export type MatrixAxis = ReturnType<typeof matrixAxis>;
 
 /**
  * The rows (`from`) or columns (`to`) of the transfer matrix over all variants, sorted by name. In a large cluster only
@@ -48,8 +48,9 @@ export function matrixAxis(records: readonly RunRecord[], side: 'from' | 'to') {
 export function transfersOf(record: RunRecord, senders: MatrixAxis, receivers: MatrixAxis): Transfer[] {
   const sums = new Map<string, Transfer>();
   for (const { cause, ...flow } of record.ledger.flows) {
-    const from = senders.of.get(flow.from) ?? 0;
-    const to = receivers.of.get(flow.to) ?? 0;
+    const from = senders.of.get(flow.from);
+    const to = receivers.of.get(flow.to);
+    if (from === undefined || to === undefined) throw new Error(`the matrix lacks ${flow.from} or ${flow.to}`);
     const key = `${from} ${to} ${cause}`;
     sums.set(key, { from, to, cause, bytes: (sums.get(key)?.bytes ?? 0) + flow.bytes });
   }

@@ -4,6 +4,7 @@ import type { Field, PositionDef } from 'vega-lite/types_unstable/channeldef.js'
 import type { LayerSpec, UnitSpec } from 'vega-lite/types_unstable/spec/index.js';
 import type { TopLevelParameter } from 'vega-lite/types_unstable/spec/toplevel.js';
 import type { Row } from '../chart.ts';
+import { binStart } from '../data/bins.ts';
 import type { Band, Choice, PageData, TimeAxis } from '../data/model.ts';
 
 /**
@@ -195,7 +196,7 @@ export function bandLabels(bands: readonly Band[], choice: Choice): Row[] {
 
 /** The time at the middle of bin `i`. */
 export function binMidpoint(time: TimeAxis, i: number): number {
-  return (time.starts[i] ?? 0) + time.width / 2;
+  return binStart(time, i) + time.width / 2;
 }
 
 export function variantColour(i: number): string {

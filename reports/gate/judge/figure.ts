@@ -98,16 +98,20 @@ function applyPolicy(policy: Policy, samples: Samples, unit: MeasuredFigure['uni
     if (verdict.judgement !== 'regressed') return verdict;
     const excesses = after.map((value) => Math.max(value - (max ?? Infinity), (min ?? -Infinity) - value));
     const at = excesses.indexOf(Math.max(...excesses));
-    return { ...verdict, worstSeed: { seed: seeds[at] ?? 0, base: before[at] ?? null, head: after[at] ?? null } };
+    const seed = seeds[at];
+    if (seed === undefined) return verdict;
+    return { ...verdict, worstSeed: { seed, base: before[at] ?? null, head: after[at] ?? null } };
   }
   if (policy.kind === 'ratchet' || policy.kind === 'exact') {
     const isExact = policy.kind === 'exact';
     const fails = worse.map((difference) => (isExact ? difference !== 0 : difference > 0));
     return { ...bySeed(fails, isExact ? 'not as before' : 'worse', 'improved'), allowed: 0 };
   }
-  const allowed = Math.max(policy.worseAbsolute, (Math.abs(meanOf(before) ?? 0) * policy.worsePercent) / 100);
+  const baseMean = meanOf(before);
+  const value = meanOf(worse);
+  if (baseMean === null || value === null) return cannotJudge('no seed was run');
+  const allowed = Math.max(policy.worseAbsolute, (Math.abs(baseMean) * policy.worsePercent) / 100);
   if (policy.kind === 'paired') return judgePaired(samples, allowed, level);
-  const value = meanOf(worse) ?? 0;
   return {
     judgement: value > allowed ? 'regressed' : value < -allowed ? 'improved' : unlessSame('different'),
     allowed,

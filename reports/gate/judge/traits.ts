@@ -32,7 +32,9 @@ function isSignificantlyWorse(
 ) {
   const [high = [], low = []] = [worse, better].map((values) => (unit === 'ratio' ? values.map(ln) : values));
   const differences = high.map((value, i) => value - (low[i] ?? value));
-  const excess = (meanOf(differences) ?? 0) - (unit === 'ratio' ? log1p(allowance) : allowance);
+  const meanDifference = meanOf(differences);
+  if (meanDifference === null) return false;
+  const excess = meanDifference - (unit === 'ratio' ? log1p(allowance) : allowance);
   const seeds = differences.length;
   const isSignificant = (variance: number, degrees: number) =>
     studentPValue(excess / Math.sqrt(variance / seeds), degrees) / 2 <= SIGNIFICANCE_LEVEL;
@@ -44,6 +46,6 @@ function isSignificantlyWorse(
 }
 
 function varianceOf(values: readonly number[]): number {
-  const mean = meanOf(values) ?? 0;
+  const mean = values.reduce((sum, value) => sum + value, 0) / values.length;
   return values.reduce((sum, value) => sum + (value - mean) * (value - mean), 0) / (values.length - 1);
 }

@@ -77,3 +77,9 @@ it.each([
 ] as const)('half the %s, with %s of the needed moves before and %s now, is %s', (name, before, now, judgement) => {
   expect(judged('paired', measured(100, 0, before, name), measured(50, 0, now, name), name)?.judgement).toBe(judgement);
 });
+
+it('claims no share of the needed moves for a run that has none', () => {
+  const noteWith = (share: number | null) => judged('paired', measured(100, 0, 1.02), measured(50, 0, share))?.note;
+  expect(noteWith(0.5)).toMatch(/^this run moved only 50\s%/);
+  expect(noteWith(null)).toMatch(/^the baseline moved 102\s% [^%]*$/);
+});

@@ -55,8 +55,9 @@ function describeBounds(side: string, seeds: readonly number[]): string[] {
  */
 function raiseLowerBounds(head: MeasuredFigure, base: MeasuredFigure, seeds: readonly number[]): MeasuredFigure {
   const values = seeds.map((seed, i) => {
-    const value = base.values[i] ?? 0;
-    return base.cutShort?.includes(seed) ? Math.max(value, head.values[i] ?? 0) : value;
+    const before = base.values[i] ?? null;
+    const now = head.values[i] ?? null;
+    return before !== null && now !== null && base.cutShort?.includes(seed) ? Math.max(before, now) : before;
   });
   return { ...base, values };
 }
@@ -71,10 +72,16 @@ export function failIfMovesAreMissing(
   compared: Comparison,
   figure: string,
   { movedShare: before = 0 }: MeasuredVariant,
-  { movedShare: now = 0 }: MeasuredVariant,
+  { movedShare: now }: MeasuredVariant,
 ): Comparison {
-  if (!COSTS_OF_MOVING.includes(figure) || !movedTooLittle(now, before) || compared.judgement === 'regressed')
+  // A run without a share cannot show that it did the work, so it is judged as if it had moved nothing.
+  if (!COSTS_OF_MOVING.includes(figure) || !movedTooLittle(now ?? 0, before) || compared.judgement === 'regressed')
     return compared;
-  const note = `this run moved only ${formatPercent(now)} of the bytes that the change of members needs, the baseline ${formatPercent(before, 3)}`;
+  const needed = 'the bytes that the change of members needs';
+  const note =
+    now === undefined
+      ? `the baseline moved ${formatPercent(before, 3)} of ${needed}; ` +
+        'this run moved none of them, did not finish, or left replicas missing'
+      : `this run moved only ${formatPercent(now)} of ${needed}, the baseline ${formatPercent(before, 3)}`;
   return { ...compared, ...cannotJudge(note), judgement: 'regressed', base: compared.base, head: compared.head };
 }

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { comparing } from '../../testdata/comparing.ts';
 import { oldAndNewFilms } from './old-and-new.ts';
 
-const ran = (mine: number[]) => comparing({ getP99Ms: { other: [1, 1, 1, 1], mine } }).records;
+const ran = (mine: (number | null)[]) => comparing({ getP99Ms: { other: [1, 1, 1, 1], mine } }).records;
 const regression = { variant: 'mine', figure: 'getP99Ms' };
 const now = ran([30, 90, 11, 10]);
 
@@ -13,6 +13,13 @@ it('shows both revisions on the median of the seeds that changed', () => {
     'mine now 1',
   ]);
   expect(reels[0]?.film.command).toBe(`# in a checkout of main\n${reels[1]?.film.command}`);
+});
+
+it('does not take a missing value for 0 when it chooses the seed', () => {
+  const seedShown = (before: (number | null)[]) =>
+    oldAndNewFilms(regression, { before: ran(before), now }, 'main')?.reels[0]?.film.seed;
+  expect(seedShown([null, null, 10, 10])).toBe(3);
+  expect(seedShown([30, null, 11, 10])).toBe(2);
 });
 
 it('has no picture without the old records', () => {

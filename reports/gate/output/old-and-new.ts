@@ -23,12 +23,19 @@ export function oldAndNewFilms(
   revision: string,
 ) {
   const own = (records: readonly RunRecord[]) => records.filter((record) => record.variant.name === variant);
-  const read = ({ figures }: RunRecord) => figures[figure]?.value ?? 0;
-  const pairs = own(runs.now)
+  const read = ({ figures }: RunRecord) => figures[figure]?.value ?? null;
+  const changed = own(runs.now)
     .flatMap((now) => own(runs.before).flatMap((before) => (before.seed === now.seed ? { before, now } : [])))
-    .filter(({ before, now }) => read(before) !== read(now))
-    .sort((a, b) => read(a.now) - read(a.before) - (read(b.now) - read(b.before)));
-  const pair = pairs[Math.floor(pairs.length / 2)];
+    .filter(({ before, now }) => read(before) !== read(now));
+  const measured = changed
+    .flatMap((pair) => {
+      const before = read(pair.before);
+      const now = read(pair.now);
+      return before === null || now === null ? [] : { ...pair, change: now - before };
+    })
+    .sort((a, b) => a.change - b.change);
+  // A seed on which one revision has no value is shown only if no seed has a measured change.
+  const pair = measured[Math.floor(measured.length / 2)] ?? changed[0];
   if (pair === undefined) return undefined;
   const reel = (record: RunRecord, name: string, command: string): Reel => ({
     film: { ...filmOf(withUserNodeNames(record), { figure }), variant: name, command },

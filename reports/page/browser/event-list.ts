@@ -38,7 +38,9 @@ export class EventList {
     const { events, omitted } = this.#app.page.variants[choice.variant]?.events ?? { events: [], omitted: 0 };
     const fromMs = choice.from * msPerUnit;
     const toMs = choice.to >= end ? Number.POSITIVE_INFINITY : choice.to * msPerUnit;
-    const picked = events.filter(({ atMs }) => atMs >= fromMs && atMs <= toMs).filter(parseEventFilter(filter));
+    const picked = events
+      .filter(({ atMs }) => atMs === null || (atMs >= fromMs && atMs <= toMs))
+      .filter(parseEventFilter(filter));
     const body = this.#section.querySelector('tbody');
     const output = this.#section.querySelector('output');
     if (output)
@@ -50,15 +52,20 @@ export class EventList {
     body?.replaceChildren(
       ...picked.slice(0, MAX_ROWS).map(({ atMs, kind, text }) => {
         const row = document.createElement('tr');
-        const at = document.createElement('button');
-        at.type = 'button';
-        at.textContent = formatMs(atMs);
-        at.dataset['at'] = String(Math.min(atMs / msPerUnit, end));
-        row.insertCell().append(at);
+        row.insertCell().append(atMs === null ? '–' : timeButton(atMs, Math.min(atMs / msPerUnit, end)));
         Object.assign(row.insertCell(), { className: 'text', textContent: kind });
         Object.assign(row.insertCell(), { className: 'long', textContent: text });
         return row;
       }),
     );
   }
+}
+
+/** A button that shows the cluster at an event's time. `at` is that time in the unit of the time axis. */
+function timeButton(atMs: number, at: number): HTMLButtonElement {
+  const button = document.createElement('button');
+  button.type = 'button';
+  button.textContent = formatMs(atMs);
+  button.dataset['at'] = String(at);
+  return button;
 }

@@ -32,13 +32,14 @@ ${chart.id === 'heatmap' ? heatLegend() : null}
 function switchButtons(groups: readonly Switch[], page: PageData): Html | null {
   if (groups.length === 0) return null;
   const choice = defaultChoice(page, STATIC_WIDTH_PX);
-  return html`<div class="switches">${groups.map(
-    (group) =>
-      html`<div class="switch" role="group" aria-label="${group.label}"><span>${group.label}</span>${group.options.map(
-        ({ value, label }) =>
-          html`<button type="button" data-switch="${group.name}" data-value="${value}" aria-pressed="${String(choice[group.name]) === value ? 'true' : 'false'}">${shorten(label, 32)}</button>`,
-      )}</div>`,
-  )}</div>`;
+  const rows = groups.map(({ name, label, options }) => {
+    const buttons = options.map(
+      (option) => html`<button type="button" data-switch="${name}" data-value="${option.value}"
+ aria-pressed="${String(choice[name] === option.value)}">${shorten(option.label, 32)}</button>`,
+    );
+    return html`<div class="switch" role="group" aria-label="${label}"><span>${label}</span>${buttons}</div>`;
+  });
+  return html`<div class="switches">${rows}</div>`;
 }
 
 export function heatRamp(): Html {

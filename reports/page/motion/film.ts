@@ -20,7 +20,7 @@ const MAX_IN_PAGE = { nodeFrames: 21_000, moves: 6_000, decisions: 1_800, nodesW
 /** Gateways and metadata nodes are drawn only if one of them has a fault or reaches this utilisation. */
 const MIN_NOTABLE_BUSY = 0.8;
 
-const NO_MOVES = { entries: [], omitted: 0, movedBytes: {} };
+const NO_MOVES = { entries: [], omitted: 0 };
 const NO_DECISIONS = { entries: [], omitted: 0 };
 
 /**
@@ -49,9 +49,6 @@ export function filmOf(record: Footage, { films = 2, figure = '' } = {}) {
   const moves = ledger.entries.slice(0, most('moves'));
   // A long run's decisions are timed from the start of the whole run, so they do not fit the film of its short window.
   const decisions = longRun === undefined ? log.entries.slice(0, most('decisions')) : [];
-  const arrived = Object.values<readonly number[]>(ledger.movedBytes).map((bytes) =>
-    fillGapsWithZero(meanPerBin(bytes, bins)),
-  );
   return {
     variant: record.variant.name,
     seed: record.seed,
@@ -65,16 +62,7 @@ export function filmOf(record: Footage, { films = 2, figure = '' } = {}) {
     frames: bins.count,
     frameMs: bins.merged * buckets.widthMs,
     clients: clientSeries(record, figure, bins),
-    nodes: nodes.map(({ id, name = id, role, series }) => ({
-      id,
-      name,
-      isData: role === 'data',
-      busyPercent: fillGapsWithZero(meanPerBin(series.utilisation, bins)).map((share) => Math.round(100 * share)),
-      queue: fillGapsWithZero(meanPerBin(series.queueMean, bins)).map(Math.round),
-      // Stored bytes are left out if a small sample of data stands in for a real cluster's, since they would mislead.
-      storedBytes:
-        longRun || record.standIn ? [] : roundSeries(fillGapsWithZero(meanPerBin(series.storedBytes, bins)), 2),
-    })),
+    nodes: nodes.map((node) => nodeSeries(node, record, bins)),
     ...arrangeTiles(nodes),
     states: stateSpans(nodes, bins),
     faults: record.faults
@@ -91,9 +79,7 @@ export function filmOf(record: Footage, { films = 2, figure = '' } = {}) {
     moves: moves.map((move) => ({ ...spanOf(move), from: indexOf(move.from), to: indexOf(move.to) })),
     /** The time after which moves were left out of the film; null if the film has all moves. */
     movesUntilMs: ledger.entries.length + ledger.omitted > moves.length ? (moves.at(-1)?.startMs ?? 0) : null,
-    movedBytesPerS: Array.from({ length: bins.count }, (_, frame) =>
-      Math.round((1_000 * arrived.reduce((sum, bytes) => sum + (bytes[frame] ?? 0), 0)) / buckets.widthMs),
-    ),
+    movedBytesPerS: movedBytesPerS(record, bins),
     /** The number of under-replicated partitions in each frame. */
     degraded: fillGapsWithZero(maxPerBin(record.durability?.underReplicated ?? [], bins)),
     decisions: decisions.map(({ atMs, by, subject, chose, why }) => ({
@@ -105,6 +91,27 @@ export function filmOf(record: Footage, { films = 2, figure = '' } = {}) {
     decisionsUntilMs: log.entries.length + log.omitted > decisions.length ? (decisions.at(-1)?.atMs ?? 0) : null,
     keys: busiestKeysByWindow(record, most('nodesWithKeys')),
   };
+}
+
+function nodeSeries({ id, name = id, role, series }: NodeRecord, { longRun, standIn }: Footage, bins: Bins) {
+  const means = (values: readonly number[]) => fillGapsWithZero(meanPerBin(values, bins));
+  return {
+    id,
+    name,
+    isData: role === 'data',
+    busyPercent: means(series.utilisation).map((share) => Math.round(100 * share)),
+    queue: means(series.queueMean).map(Math.round),
+    // Stored bytes are left out if a small sample of data stands in for a real cluster's, since they would mislead.
+    storedBytes: longRun || standIn ? [] : roundSeries(means(series.storedBytes), 2),
+  };
+}
+
+/** The rate at which data moves in each frame, summed over all causes. */
+function movedBytesPerS({ ledger, buckets }: Footage, bins: Bins): number[] {
+  const byCause = Object.values<readonly number[]>(ledger?.movedBytes ?? {}).map((bytes) => meanPerBin(bytes, bins));
+  return Array.from({ length: bins.count }, (_, frame) =>
+    Math.round((1_000 * byCause.reduce((sum, bytes) => sum + (bytes[frame] ?? 0), 0)) / buckets.widthMs),
+  );
 }
 
 function nodesToDraw({ nodes, faults }: Footage): NodeRecord[] {

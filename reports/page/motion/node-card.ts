@@ -18,7 +18,7 @@ export function nodeCard(film: Film, index: number, atMs: number): Html | null {
   const hasKeys = film.nodes[index]?.isData && film.keys.length > 0;
   const facts = [
     describeState(node),
-    storedBytes > 0 && `holds about ${formatBytes(storedBytes)}`,
+    storedBytes !== null && storedBytes > 0 && `holds about ${formatBytes(storedBytes)}`,
     hotspot && `hot${hotspot.cause && ` from ${hotspot.cause}`}`,
     ...node.faults.map(({ line }) => line),
   ];

@@ -48,7 +48,7 @@ export function sceneAt(film: Film, atMs: number) {
       state: states.find(({ row }) => row === index)?.state ?? 'up',
       busyPercent: busyPercent[frame] ?? 0,
       queue: queue[frame] ?? 0,
-      storedBytes: storedBytes[frame] ?? 0,
+      storedBytes: storedBytes[frame] ?? null,
       faults: faults.filter(({ nodes }) => nodes.includes(index)),
       hotspot: hotspots.find(({ node }) => node === index),
     })),

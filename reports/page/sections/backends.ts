@@ -9,9 +9,10 @@ export function backendsSection(log: LoggedBackends | undefined): Html | null {
   if (log === undefined) return null;
   const { timeoutMs, retries, failTimeoutMs } = log.rules;
   const head = ['Backend', 'Share of answers', 'Mean service time', 'Slots'];
+  const shares = log.logged.shares.map((share) => formatPercent(share, 3));
   const rows = log.backends.map(({ name, serviceMs, slots, hasQueued }, i) => [
     name,
-    formatPercent(log.logged.shares[i] ?? 0, 3),
+    shares[i] ?? '–',
     formatMs(serviceMs),
     hasQueued ? String(slots) : `${slots} (a guess)`,
   ]);

@@ -3,6 +3,7 @@ import { formatMs, formatNumber, NO_SAMPLE, shorten } from '../../answer/format.
 import type { PageData } from '../../charts/data/model.ts';
 import { closedLoopWarning } from '../../compare/topics/explanations.ts';
 import { type Html, html } from '../html.ts';
+import { labelledCell, numberHeadings, rowHeading, scrollingTable, tableRow, textHeadings } from './table.ts';
 
 const QUANTILES = [0.5, 0.9, 0.95, 0.99, 0.999];
 
@@ -11,22 +12,38 @@ export function latencyTable(records: readonly RunRecord[], page: PageData): Htm
   const [all, ...others] = page.operations;
   if (all === undefined) return null;
   const warning = closedLoopWarning(records);
+  const tables = others.map((op) => html`<h3>${op}</h3>${operationTable(records, op, page)}`);
   return html`<h2>How long did requests take?</h2>
-${warning === undefined ? null : html`<p class="warnings">${warning}</p>`}
+${warning !== undefined && html`<p class="warnings">${warning}</p>`}
 ${operationTable(records, all, page)}
-${others.length === 0 ? null : html`<details><summary>By operation</summary>${others.map((op) => html`<h3>${op}</h3>${operationTable(records, op, page)}`)}</details>`}`;
+${tables.length > 0 && html`<details><summary>By operation</summary>${tables}</details>`}`;
 }
 
 function operationTable(records: readonly RunRecord[], op: string, { seed }: PageData): Html {
-  return html`<div class="scroll" tabindex="0" role="region" aria-label="Latencies, ${op}"><table class="tiles"><thead><tr><th class="text">${op === 'all' ? 'All operations' : op} (seed ${seed})</th><th>Requests</th><th>Failed</th><th>Mean</th>${QUANTILES.map((q) => html`<th>p${formatNumber(100 * q)}</th>`)}<th>Longest</th></tr></thead><tbody>
-${records.map(({ variant, operations }) => {
-  const found = operations.find((operation) => operation.op === op);
-  const { latency } = found ?? {};
-  const failed = (found?.failed ?? 0) + (found?.unknown ?? 0);
-  const of = new Map(latency?.percentiles);
-  const has = (latency?.count ?? 0) > 0;
-  const ms = (value: number | null | undefined): string =>
-    has && typeof value === 'number' ? formatMs(value) : NO_SAMPLE;
-  return html`<tr><th class="text name" scope="row">${shorten(variant.name, 40)}</th><td data-of="Requests">${formatNumber(found?.requests ?? 0, 9)}</td><td data-of="Failed" class="${failed > 0 ? 'bad' : ''}">${formatNumber(failed, 9)}</td><td data-of="Mean">${ms(latency?.meanMs)}</td>${QUANTILES.map((q) => html`<td data-of="p${formatNumber(100 * q)}">${ms(of.get(q))}</td>`)}<td data-of="Longest">${ms(latency?.maxMs)}</td></tr>`;
-})}</tbody></table></div>`;
+  const head = [
+    textHeadings(`${op === 'all' ? 'All operations' : op} (seed ${seed})`),
+    numberHeadings('Requests', 'Failed', 'Mean', ...QUANTILES.map(percentileLabel), 'Longest'),
+  ];
+  const rows = records.map((record) => operationRow(record, op));
+  return scrollingTable(`Latencies, ${op}`, head, rows, 'tiles');
+}
+
+function operationRow({ variant, operations }: RunRecord, op: string): Html {
+  // A record has no entry for an operation that had no requests.
+  const { requests = 0, failed = 0, unknown = 0, latency } = operations.find((each) => each.op === op) ?? {};
+  const percentiles = new Map(latency?.percentiles);
+  const format = (ms: number | null | undefined) =>
+    latency?.count && typeof ms === 'number' ? formatMs(ms) : NO_SAMPLE;
+  return tableRow(
+    rowHeading(shorten(variant.name, 40)),
+    labelledCell('Requests', formatNumber(requests, 9)),
+    labelledCell('Failed', formatNumber(failed + unknown, 9), failed + unknown > 0 && 'bad'),
+    labelledCell('Mean', format(latency?.meanMs)),
+    QUANTILES.map((quantile) => labelledCell(percentileLabel(quantile), format(percentiles.get(quantile)))),
+    labelledCell('Longest', format(latency?.maxMs)),
+  );
+}
+
+function percentileLabel(quantile: number): string {
+  return `p${formatNumber(100 * quantile)}`;
 }

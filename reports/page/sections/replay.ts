@@ -1,7 +1,9 @@
-import type { RunRecord } from '../../../sim/record/schema.ts';
+import type { Comparison, RunRecord } from '../../../sim/record/schema.ts';
 import { counted, formatMs, formatNumber, shorten } from '../../answer/format.ts';
+import type { Trials } from '../../compare/statistics/trials.ts';
 import { type Html, html } from '../html.ts';
 import type { PageParts } from '../parts.ts';
+import { numberHeadings, rowHeading, scrollingTable, tableCell, tableRow, textHeadings } from './table.ts';
 
 /** The replay commands, the environment and the settings of each variant. */
 export function replaySection({ comparison, all: trials, record, records }: PageParts): Html {
@@ -15,25 +17,57 @@ export function replaySection({ comparison, all: trials, record, records }: Page
 <dd>${describeCluster(record)}; ${redundancy}, ${scenario.partitions} partitions
 ${ids && html`<details><summary>What records and commands call the nodes</summary><p>${ids}.</p></details>`}</dd>`;
   return html`<h2>Configuration and replay</h2>
-<p class="look">Same scenario, variant and seed give the same bytes on any machine; a different fingerprint means that the run diverged.</p>
+<p class="look">Same scenario, variant and seed give the same bytes on any machine; a different fingerprint means that
+the run diverged.</p>
 <dl class="replay">
 <dt>The comparison</dt><dd><pre>${comparison.command}</pre></dd>
 <dt>The run in the charts</dt><dd><pre>${record.command}</pre></dd>
 <dt>Scenario</dt><dd>${scenario.name}, digest <code>${comparison.digest}</code></dd>
 <dt>Traffic</dt><dd>${scenario.traffic}</dd>
 ${comparison.backends === undefined && store}
-<dt>Time</dt><dd>${formatMs(scenario.durationMs)} virtual, of which ${formatMs(scenario.warmupMs)} warm-up; buckets of ${formatMs(record.buckets.widthMs)}</dd>
-<dt>Faults</dt><dd>${record.faults.length === 0 ? 'none' : record.faults.map((fault, i) => html`${i > 0 ? html`<br>` : ''}${shorten(fault.line, 160)} <span class="${fault.effects === 0 ? 'bad' : 'muted'}">(${fault.effects === 0 ? 'touched nothing' : `took effect ${formatNumber(fault.effects, 9)} ×`})</span>`)}</dd>
+<dt>Time</dt><dd>${formatMs(scenario.durationMs)} virtual, of which ${formatMs(scenario.warmupMs)} warm-up;
+buckets of ${formatMs(record.buckets.widthMs)}</dd>
+<dt>Faults</dt><dd>${record.faults.length === 0 ? 'none' : record.faults.map(faultLine)}</dd>
 <dt>Seeds</dt><dd>${trials.seeds.join(', ')}</dd>
-<dt>Made with</dt><dd>evenkeel ${environment.evenkeel}, Node ${environment.node}, revision ${environment.revision ?? 'unknown'}; ${formatNumber(events, 4)} kernel events</dd>
+<dt>Made with</dt><dd>evenkeel ${environment.evenkeel}, Node ${environment.node}, revision ${environment.revision ?? 'unknown'};
+${formatNumber(events, 4)} kernel events</dd>
 </dl>
-<h3>Variants</h3><div class="scroll" tabindex="0" role="region" aria-label="Variants"><table><thead><tr><th class="text">Variant</th><th class="text">Settings</th></tr></thead><tbody>
-${trials.variants.map((variant) => {
-  const settings = Object.entries(trials.ran(variant)[0]?.variant.settings ?? {});
-  return html`<tr><th class="text name" scope="row">${shorten(variant, 40)}${variant === trials.baseline && trials.variants.length > 1 ? ' (baseline)' : ''}</th><td class="long">${settings.length === 0 ? 'as the scenario' : settings.map(([key, value], i) => html`${i > 0 ? ', ' : ''}${shorten(key, 60)} → ${shorten(value, 80)}`)}</td></tr>`;
-})}</tbody></table></div>
-<details><summary>Fingerprints of all ${comparison.trials.length} trials</summary><div class="scroll"><table><thead><tr><th class="text">Variant</th><th>Seed</th><th class="text">Fingerprint</th><th class="text">Record</th></tr></thead><tbody>
-${comparison.trials.map((trial) => html`<tr><td class="text name">${shorten(trial.variant, 40)}</td><td>${trial.seed}</td><td class="text"><code>${trial.fingerprint}</code></td><td class="text name">${shorten(trial.file, 60)}</td></tr>`)}</tbody></table></div></details>`;
+<h3>Variants</h3>${settingsTable(trials)}
+<details><summary>Fingerprints of all ${comparison.trials.length} trials</summary>
+${fingerprintTable(comparison)}</details>`;
+}
+
+function faultLine({ line, effects }: RunRecord['faults'][number], i: number): Html {
+  const effect = effects === 0 ? 'touched nothing' : `took effect ${formatNumber(effects, 9)} ×`;
+  const tone = effects === 0 ? 'bad' : 'muted';
+  return html`${i > 0 && html`<br>`}${shorten(line, 160)} <span class="${tone}">(${effect})</span>`;
+}
+
+function settingsTable(trials: Trials): Html {
+  const rows = trials.variants.map((variant) => {
+    const isBaseline = variant === trials.baseline && trials.variants.length > 1;
+    const settings = Object.entries(trials.ran(variant)[0]?.variant.settings ?? {}).map(
+      ([key, value]) => `${shorten(key, 60)} → ${shorten(value, 80)}`,
+    );
+    return tableRow(
+      rowHeading(`${shorten(variant, 40)}${isBaseline ? ' (baseline)' : ''}`),
+      tableCell(settings.join(', ') || 'as the scenario', 'long'),
+    );
+  });
+  return scrollingTable('Variants', textHeadings('Variant', 'Settings'), rows);
+}
+
+function fingerprintTable({ trials }: Comparison): Html {
+  const head = [textHeadings('Variant'), numberHeadings('Seed'), textHeadings('Fingerprint', 'Record')];
+  const rows = trials.map(({ variant, seed, fingerprint, file }) =>
+    tableRow(
+      tableCell(shorten(variant, 40), 'text name'),
+      tableCell(seed),
+      tableCell(html`<code>${fingerprint}</code>`, 'text'),
+      tableCell(shorten(file, 60), 'text name'),
+    ),
+  );
+  return scrollingTable('Fingerprints', head, rows);
 }
 
 function describeCluster(record: RunRecord): string {

@@ -3,6 +3,15 @@ import { formatBytes, formatMs, formatNumber, formatPercent, NO_SAMPLE, shorten 
 import type { PageData } from '../../charts/data/model.ts';
 import { lastIdleDecision } from '../../compare/topics/explanations.ts';
 import { type Html, html } from '../html.ts';
+import {
+  labelledCell,
+  numberHeadings,
+  rowHeading,
+  scrollingTable,
+  tableCell,
+  tableRow,
+  textHeadings,
+} from './table.ts';
 
 /** The number of decisions that a table samples. The page says how many more there are. */
 const MAX_DECISIONS = 30;
@@ -15,11 +24,32 @@ export function movesTable(record: RunRecord, variant: number, most: number): Ht
   if (entries.length === 0) return html`<p class="muted">No moves.</p>`;
   const shown = sampleEvenly(entries, most);
   const hidden = entries.length - shown.length + omitted;
-  return html`<div class="scroll" tabindex="0" role="region" aria-label="Moves"><table class="tiles"><thead><tr><th>Start</th><th class="text">Cause</th><th>Partition</th><th class="text">From → to</th><th>Size</th><th>Took</th><th class="text">Outcome</th><th class="text">Why</th><th class="text">Disks more even</th></tr></thead><tbody>
-${shown.map(
-  (move) =>
-    html`<tr><td data-of="Start">${formatMs(move.startMs)}</td><td data-of="Cause" class="text">${move.cause}</td><td data-of="Partition">${move.partition}</td><td data-of="Nodes" class="text name">${shorten(move.from, 24)} → ${shorten(move.to, 24)}</td><td data-of="Size">${formatBytes(move.bytes)}</td><td data-of="Took">${move.endMs === null ? '–' : formatMs(move.endMs - move.startMs)}</td><td data-of="Outcome" class="text ${move.outcome === 'failed' ? 'bad' : ''}">${move.outcome}</td><td data-of="Why" class="long">${shorten(move.why, 160)}${decisionLink(record, variant, move)}</td><td data-of="Evened" class="text">${describeImbalanceChange(move)}</td></tr>`,
-)}</tbody></table></div>${hidden > 0 ? html`<p class="muted">${hidden} more moves are in the record or counted there; the totals above take all.</p>` : null}`;
+  const head = [
+    numberHeadings('Start'),
+    textHeadings('Cause'),
+    numberHeadings('Partition'),
+    textHeadings('From → to'),
+    numberHeadings('Size', 'Took'),
+    textHeadings('Outcome', 'Why', 'Disks more even'),
+  ];
+  const rows = shown.map((move) => moveRow(move, decisionLink(record, variant, move)));
+  const note = html`<p class="muted">${hidden} more moves are in the record or counted there; the totals above take
+all.</p>`;
+  return html`${scrollingTable('Moves', head, rows, 'tiles')}${hidden > 0 && note}`;
+}
+
+function moveRow(move: LedgerEntry, link: Html | null): Html {
+  return tableRow(
+    labelledCell('Start', formatMs(move.startMs)),
+    labelledCell('Cause', move.cause, 'text'),
+    labelledCell('Partition', move.partition),
+    labelledCell('Nodes', `${shorten(move.from, 24)} → ${shorten(move.to, 24)}`, 'text name'),
+    labelledCell('Size', formatBytes(move.bytes)),
+    labelledCell('Took', move.endMs === null ? '–' : formatMs(move.endMs - move.startMs)),
+    labelledCell('Outcome', move.outcome, move.outcome === 'failed' ? 'text bad' : 'text'),
+    labelledCell('Why', [shorten(move.why, 160), link], 'long'),
+    labelledCell('Evened', describeImbalanceChange(move), 'text'),
+  );
 }
 
 /** Explains why the rebalancer stopped, with the rule that blocked further moves for each node. */
@@ -28,9 +58,11 @@ export function standstillTable(record: RunRecord): Html {
   if (rest === null) return html`<p class="muted">The rebalancer was still at work, or the record does not say.</p>`;
   const reason = html`<p>At ${formatMs(rest.atMs)} it chose to ${rest.chose}: ${shorten(rest.why, 600)}.</p>`;
   if (rest.rejected.length === 0) return reason;
-  return html`${reason}
-<div class="scroll" tabindex="0" role="region" aria-label="Why nothing moves"><table><thead><tr><th class="text">Node</th><th class="text">Why it neither gives nor takes</th></tr></thead><tbody>
-${rest.rejected.map(({ option, why }) => html`<tr><th class="text name" scope="row">${shorten(option, 40)}</th><td class="long">${shorten(why, 300)}</td></tr>`)}</tbody></table></div>`;
+  const rows = rest.rejected.map(({ option, why }) =>
+    tableRow(rowHeading(shorten(option, 40)), tableCell(shorten(why, 300), 'long')),
+  );
+  const head = textHeadings('Node', 'Why it neither gives nor takes');
+  return html`${reason}${scrollingTable('Why nothing moves', head, rows)}`;
 }
 
 /** A link from a move to the decision that caused it. */
@@ -60,11 +92,26 @@ function describeImbalanceChange({ helped, bytes, cause }: LedgerEntry): Html {
 export function phaseTable(record: RunRecord): Html {
   if (record.phases.length === 0) return html`<p class="muted">The record holds no phases.</p>`;
   const ms = (value: number | null): string => (value === null ? NO_SAMPLE : formatMs(value));
-  return html`<div class="scroll" tabindex="0" role="region" aria-label="Phases"><table><thead><tr><th class="text">Phase</th><th>From</th><th>To</th><th>Requests</th><th>Goodput</th><th>Failed</th><th>Unknown</th><th>p50</th><th>p99</th><th>Longest</th><th>Peak-to-mean</th></tr></thead><tbody>
-${record.phases.map(
-  (phase) =>
-    html`<tr><th class="text name" scope="row">${shorten(phase.name, 48)}</th><td>${formatMs(phase.startMs)}</td><td>${formatMs(phase.endMs)}</td><td>${formatNumber(phase.requests, 9)}</td><td>${formatNumber(phase.goodputPerS)}/s</td><td class="${phase.failed > 0 ? 'bad' : ''}">${formatNumber(phase.failed, 9)}</td><td class="${phase.unknown > 0 ? 'bad' : ''}">${formatNumber(phase.unknown, 9)}</td><td>${ms(phase.p50Ms)}</td><td>${ms(phase.p99Ms)}</td><td>${ms(phase.maxMs)}</td><td>${phase.peakToMean === null ? NO_SAMPLE : formatNumber(phase.peakToMean)}</td></tr>`,
-)}</tbody></table></div>`;
+  const head = [
+    textHeadings('Phase'),
+    numberHeadings('From', 'To', 'Requests', 'Goodput', 'Failed', 'Unknown', 'p50', 'p99', 'Longest', 'Peak-to-mean'),
+  ];
+  const rows = record.phases.map((phase) =>
+    tableRow(
+      rowHeading(shorten(phase.name, 48)),
+      tableCell(formatMs(phase.startMs)),
+      tableCell(formatMs(phase.endMs)),
+      tableCell(formatNumber(phase.requests, 9)),
+      tableCell(`${formatNumber(phase.goodputPerS)}/s`),
+      tableCell(formatNumber(phase.failed, 9), phase.failed > 0 && 'bad'),
+      tableCell(formatNumber(phase.unknown, 9), phase.unknown > 0 && 'bad'),
+      tableCell(ms(phase.p50Ms)),
+      tableCell(ms(phase.p99Ms)),
+      tableCell(ms(phase.maxMs)),
+      tableCell(phase.peakToMean === null ? NO_SAMPLE : formatNumber(phase.peakToMean)),
+    ),
+  );
+  return scrollingTable('Phases', head, rows);
 }
 
 /**
@@ -84,21 +131,36 @@ export function decisionTable(record: RunRecord, variant: number, mostMoves: num
   const idOf = (decision: Decision): string => decisionId(record.decisions, variant, decision);
   const hidden = decided.length - shown.length + omitted;
   const answers = replies.length === 0 ? null : reasonsTable('Answers to the operator', 'Is', replies, 1_000, idOf);
-  return html`${answers}${reasonsTable('Decisions', 'Chose', shown, 160, idOf)}${hidden > 0 ? html`<p class="muted">${hidden} more decisions are in the record or counted there.</p>` : null}`;
+  const note = html`<p class="muted">${hidden} more decisions are in the record or counted there.</p>`;
+  return html`${answers}${reasonsTable('Decisions', 'Chose', shown, 160, idOf)}${hidden > 0 && note}`;
 }
 
 function reasonsTable(
   caption: string,
   verb: string,
-  rows: readonly Decision[],
-  mostOfWhy: number,
+  decisions: readonly Decision[],
+  maxReasonLength: number,
   idOf: (decision: Decision) => string,
 ): Html {
-  return html`<div class="scroll" tabindex="0" role="region" aria-label="${caption}"><table class="tiles"><thead><tr><th>At</th><th class="text">Who</th><th class="text">On</th><th class="text">${verb}</th><th class="text">Why</th><th class="text">Rejected</th></tr></thead><tbody>
-${rows.map(
-  (decision) =>
-    html`<tr id="${idOf(decision)}"><td data-of="At">${formatMs(decision.atMs)}</td><td data-of="Who" class="text">${shorten(decision.by, 30)}</td><td data-of="On" class="text name">${shorten(decision.subject, 30)}</td><td data-of="${verb}" class="long">${shorten(decision.chose, 90)}</td><td data-of="Why" class="long">${shorten(decision.why, mostOfWhy)}</td><td data-of="Rejected" class="long">${decision.rejected.length === 0 ? html`<span class="muted">–</span>` : decision.rejected.slice(0, 4).map((other, i) => html`${i > 0 ? html`<br>` : ''}${shorten(other.option, 60)}: ${shorten(other.why, 100)}`)}</td></tr>`,
-)}</tbody></table></div>`;
+  const head = [numberHeadings('At'), textHeadings('Who', 'On', verb, 'Why', 'Rejected')];
+  const rows = decisions.map((decision) => {
+    const cells = [
+      labelledCell('At', formatMs(decision.atMs)),
+      labelledCell('Who', shorten(decision.by, 30), 'text'),
+      labelledCell('On', shorten(decision.subject, 30), 'text name'),
+      labelledCell(verb, shorten(decision.chose, 90), 'long'),
+      labelledCell('Why', shorten(decision.why, maxReasonLength), 'long'),
+      labelledCell('Rejected', rejectedOptions(decision), 'long'),
+    ];
+    return html`<tr id="${idOf(decision)}">${cells}</tr>`;
+  });
+  return scrollingTable(caption, head, rows, 'tiles');
+}
+
+function rejectedOptions({ rejected }: Decision): Html {
+  if (rejected.length === 0) return html`<span class="muted">–</span>`;
+  const lines = rejected.slice(0, 4).map(({ option, why }) => `${shorten(option, 60)}: ${shorten(why, 100)}`);
+  return html`${lines.map((line, i) => [i > 0 && html`<br>`, line])}`;
 }
 
 /** Evenly spaced entries, including the first and the last, so that a long list still covers the whole run. */
@@ -114,17 +176,28 @@ function sampleEvenly<T>(entries: readonly T[], limit: number): readonly T[] {
 export function phaseMatrix(records: readonly RunRecord[], page: PageData): Html {
   const names = [...new Set(records.flatMap((record) => record.phases.map((phase) => phase.name)))];
   if (names.length === 0) return html`<p class="muted">The records hold no phases.</p>`;
-  return html`<div class="scroll sticky" tabindex="0" role="region" aria-label="p99 by phase"><table class="phases stacks"><thead><tr><th class="text">p99 by phase (seed ${page.seed})</th>${records.map(({ variant }) => html`<th class="name">${shorten(variant.name, 28)}</th>`)}</tr></thead><tbody>
-${names.map(
-  (phaseName) =>
-    html`<tr><th class="text" scope="row">${shorten(phaseName, 44)}</th>${records.map((record) => {
-      const phase = record.phases.find((candidate) => candidate.name === phaseName);
-      const name = shorten(record.variant.name, 28);
-      if (!phase) return html`<td class="muted" data-of="${name}">${NO_SAMPLE}</td>`;
-      const bad = phase.failed + phase.unknown;
-      return html`<td data-of="${name}"><span>${phase.p99Ms === null ? NO_SAMPLE : formatMs(phase.p99Ms)}</span>${bad > 0 ? html`<span class="bad small">${phase.requests > 0 ? formatPercent(bad / phase.requests) : formatNumber(bad, 9)} not ok</span>` : null}</td>`;
-    })}</tr>`,
-)}</tbody></table></div>`;
+  const head = records.map(({ variant }) => html`<th class="name">${shorten(variant.name, 28)}</th>`);
+  const rows = names.map((name) =>
+    tableRow(
+      rowHeading(shorten(name, 44), 'text'),
+      records.map((record) => phaseCell(record, name)),
+    ),
+  );
+  return html`<div class="scroll sticky" tabindex="0" role="region" aria-label="p99 by phase">
+<table class="phases stacks"><thead><tr>${textHeadings(`p99 by phase (seed ${page.seed})`)}${head}</tr></thead>
+<tbody>${rows}</tbody></table></div>`;
+}
+
+function phaseCell({ phases, variant }: RunRecord, phaseName: string): Html {
+  const phase = phases.find(({ name }) => name === phaseName);
+  const label = shorten(variant.name, 28);
+  if (phase === undefined) return labelledCell(label, NO_SAMPLE, 'muted');
+  const notOk = phase.failed + phase.unknown;
+  const amount = phase.requests > 0 ? formatPercent(notOk / phase.requests) : formatNumber(notOk, 9);
+  return labelledCell(label, [
+    html`<span>${phase.p99Ms === null ? NO_SAMPLE : formatMs(phase.p99Ms)}</span>`,
+    notOk > 0 && html`<span class="bad small">${amount} not ok</span>`,
+  ]);
 }
 
 /** A move starts as soon as its decision is committed, so a decision older than this belongs to another move. */

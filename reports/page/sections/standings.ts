@@ -3,6 +3,7 @@ import { describeConsistentLoss, formatDifference, formatMean } from '../../comp
 import { placeOf, remarkOnVariant, type Standings } from '../../compare/decision/standings.ts';
 import { cellOf, type Scorecard, type ScorecardRow } from '../../compare/statistics/scorecard.ts';
 import { type Html, html } from '../html.ts';
+import { rowHeading } from './table.ts';
 
 export function standingsSection(card: Scorecard, { figures, order, closer }: Standings): Html {
   const baseline = shorten(card.baseline);
@@ -10,13 +11,28 @@ export function standingsSection(card: Scorecard, { figures, order, closer }: St
   const ranking = first?.cells.some((cell) => placeOf(cell, first) !== null)
     ? 'Ranked by the first figure, with the place in each of the others.'
     : 'Not ranked: no variant has an exact value of the first figure.';
+  const significance =
+    card.seeds.length > 1
+      ? `, paired by seed: green is significantly better than ${baseline}, red significantly worse, grey may be chance`
+      : '; with one seed, any difference may be chance';
+  const stoppedEarly =
+    card.dropped.length > 0 &&
+    ' A variant that stopped early shows the mean of its own seeds. ' +
+      'Its place allows for how hard these seeds were for the others.';
+  const rows = order.map((variant) => {
+    const name = rowHeading([shorten(variant, 40), variantRemark(variant, card)], 'text');
+    const cells = figures.map((row) => standingCell(row, variant));
+    return html`<tr class="${variant === card.baseline && 'baseline'}">${name}${cells}</tr>`;
+  });
   return html`<section id="standings"><h2>Standings</h2>
-<p class="look">${ranking} Beside each value is its difference to ${baseline}${card.seeds.length > 1 ? html`, paired by seed: green is significantly better than ${baseline}, red significantly worse, grey may be chance` : '; with one seed, any difference may be chance'}.${card.dropped.length > 0 ? ' A variant that stopped early shows the mean of its own seeds. Its place allows for how hard these seeds were for the others.' : ''}</p>
+<p class="look">${ranking} Beside each value is its difference to ${baseline}${significance}.${stoppedEarly}</p>
 <div class="scroll sticky" tabindex="0" role="region" aria-label="Standings">
 <table class="scorecard standings"><thead><tr><th class="text">Variant</th>
 ${figures.map((row) => html`<th>${shorten(row.label, 60)}</th>`)}</tr></thead><tbody>
-${order.map((variant) => html`<tr class="${variant === card.baseline ? 'baseline' : ''}"><th class="text" scope="row">${shorten(variant, 40)}${variantRemark(variant, card)}</th>${figures.map((row) => standingCell(row, variant))}</tr>`)}</tbody></table></div>
-<p class="look">The rest of the page shows ${closer.length} of the ${card.variants.length}: ${baseline} and its neighbours in this table, those that the answer recommends, the first in each of these figures, and the last. To see others, add <code>--variants</code> with their names to the same command; their trials are cached.</p>
+${rows}</tbody></table></div>
+<p class="look">The rest of the page shows ${closer.length} of the ${card.variants.length}: ${baseline} and its neighbours
+in this table, those that the answer recommends, the first in each of these figures, and the last. To see others,
+add <code>--variants</code> with their names to the same command; their trials are cached.</p>
 </section>`;
 }
 

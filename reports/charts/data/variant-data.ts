@@ -1,0 +1,118 @@
+import { mapValues, meanOf, recordOf } from '../../../sim/collections.ts';
+import type { NodeRecord, RunRecord } from '../../../sim/record/schema.ts';
+import { summariseRebalancing } from '../../compare/statistics/rebalancing.ts';
+import { type Bins, fillGapsWithZero, maxPerBin, meanPerBin, minPerBin, roundSeries, sumPerBin } from './bins.ts';
+import { cacheHits } from './cache-hits.ts';
+import { listRunEvents } from './events.ts';
+import { heatRows } from './heat-rows.ts';
+import { IMBALANCE_METRICS, type TimeAxis } from './model.ts';
+import { availabilityShortfalls } from './objectives.ts';
+import { type MatrixAxis, transfersOf } from './transfers.ts';
+
+/** Limits for all variants of a page together, which keep the report under a megabyte. */
+const MAX_CELLS = 24_000;
+const MAX_CACHE_POINTS = 3_600;
+const MAX_EVENTS = 6_000;
+
+/** The axes that all variants of a page share. */
+interface SharedAxes {
+  /** The number of variants, among which the page's limits are divided. */
+  readonly variants: number;
+  readonly bins: Bins;
+  readonly time: TimeAxis;
+  readonly roles: readonly NodeRecord['role'][];
+  readonly senders: MatrixAxis;
+  readonly receivers: MatrixAxis;
+}
+
+/** Reduces one variant's record to the series that the charts draw. */
+export function variantData(record: RunRecord, { variants, bins, time, roles, senders, receivers }: SharedAxes) {
+  const cells = Math.floor(MAX_CELLS / variants);
+  return {
+    name: record.variant.name,
+    timeouts: record.variant.timeouts,
+    operations: Object.fromEntries(
+      record.operations.map((operation) => [operation.op, operationSeries(operation, bins, record.buckets.widthMs)]),
+    ),
+    shortOfAvailability: availabilityShortfalls(record, bins, time),
+    imbalance: imbalanceSeries(record, bins),
+    meanImbalance: meanImbalance(record),
+    durability: durabilitySeries(record, bins),
+    moved: mapValues(record.ledger.movedBytes, (bytes) => sumPerBin(bytes, bins)),
+    transfers: transfersOf(record, senders, receivers),
+    rebalancing: summariseRebalancing(record),
+    heat: Object.fromEntries(roles.map((role) => [role, heatRows(record, role, cells, time.msPerUnit)])),
+    cacheHits: cacheHits(record, MAX_CACHE_POINTS / variants, time.msPerUnit),
+    hotNodes: hotNodeSpans(record, time),
+    bands: faultBands(record, time),
+    followed: (record.requests?.entries ?? []).map(({ atMs, ...entry }) => ({ ...entry, at: atMs / time.msPerUnit })),
+    events: listRunEvents(record, Math.floor(MAX_EVENTS / variants)),
+  };
+}
+
+function imbalanceSeries({ imbalance }: RunRecord, bins: Bins) {
+  return {
+    peakToMean: roundSeries(maxPerBin(imbalance.peakToMean, bins)),
+    cov: roundSeries(maxPerBin(imbalance.cov, bins)),
+    jain: roundSeries(minPerBin(imbalance.jain, bins)),
+    gini: roundSeries(maxPerBin(imbalance.gini, bins)),
+    storedPeakToMean: roundSeries(maxPerBin(imbalance.storedPeakToMean, bins)),
+    random: roundSeries(meanPerBin(imbalance.random, bins)),
+  };
+}
+
+/**
+ * The mean of each imbalance metric after warm-up. Null if most buckets have too few requests for a value, because the
+ * remaining buckets would not represent the run.
+ */
+function meanImbalance({ imbalance, scenario, buckets }: RunRecord) {
+  return recordOf(IMBALANCE_METRICS, (metric) => {
+    const values = imbalance[metric].filter((_, i) => i * buckets.widthMs >= scenario.warmupMs);
+    return 2 * values.filter((value) => value === null).length > values.length ? null : meanOf(values);
+  });
+}
+
+function durabilitySeries({ durability }: RunRecord, bins: Bins) {
+  return {
+    'under-replicated': fillGapsWithZero(maxPerBin(durability.underReplicated, bins)),
+    unavailable: fillGapsWithZero(maxPerBin(durability.unavailable, bins)),
+    lost: fillGapsWithZero(maxPerBin(durability.lost, bins)),
+  };
+}
+
+function hotNodeSpans({ hotspots, scenario }: RunRecord, { msPerUnit }: TimeAxis) {
+  return hotspots
+    .filter(({ subject }) => subject === 'node')
+    .map(({ id, startMs, endMs, peakFactor }) => ({
+      id,
+      start: startMs / msPerUnit,
+      end: (endMs ?? scenario.durationMs) / msPerUnit,
+      factor: peakFactor,
+    }));
+}
+
+function operationSeries(operation: RunRecord['operations'][number], bins: Bins, widthMs: number) {
+  const { series } = operation;
+  const perSecond = (values: readonly number[]): number[] =>
+    roundSeries(fillGapsWithZero(meanPerBin(values, bins)).map((value) => (value * 1000) / widthMs));
+  return {
+    requests: perSecond(series.requests),
+    failed: perSecond(series.failed.map((value, i) => value + (series.unknown[i] ?? 0))),
+    p50: roundSeries(meanPerBin(series.p50Ms, bins)),
+    p99: roundSeries(maxPerBin(series.p99Ms, bins)),
+  };
+}
+
+function faultBands(record: RunRecord, time: TimeAxis) {
+  return record.faults
+    .map(({ kind, targets, line, startMs, endMs }) => {
+      const others = targets.length > 2 ? ` and ${targets.length - 2} more` : '';
+      const named = `${kind} ${targets.slice(0, 2).join(', ')}${others}`.trim();
+      return {
+        start: startMs / time.msPerUnit,
+        end: (endMs ?? record.scenario.durationMs) / time.msPerUnit,
+        label: line.length <= named.length ? line : named,
+      };
+    })
+    .sort((a, b) => a.start - b.start || a.end - b.end);
+}
