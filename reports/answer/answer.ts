@@ -10,32 +10,36 @@ export interface Findings {
   readonly headline: string;
   /** One or two sentences: the time, the node and the cause, or the remedy and its price. */
   readonly why: readonly string[];
-  /** Every doubt, in any order. */
+  /** All notices, in any order. */
   readonly notices: readonly Notice[];
 }
 
-/** The one shape of an answer, in the terminal and on a page. The table stands between `why` and `notes`. */
+/** The common shape of all answers, in the terminal and on a page. The table stands between `why` and `notes`. */
 export interface ShapedAnswer {
   readonly headline: string;
   readonly why: readonly string[];
-  /** Whether a notice has taken the place of headline and why. */
+  /** Whether a notice voids the answer, and so has replaced `headline` and `why`. */
   readonly isVoid: boolean;
-  /** At most {@link MAX_NOTES}, each of which may change the decision. */
+  /** The notices shown below the table: at most {@link MAX_NOTES}, each of which may change the decision. */
   readonly notes: readonly WordedNotice[];
-  /** How many more would be notes if there were room. */
+  /** The number of further notices that may change the decision, but did not fit among the notes. */
   readonly moreNotes: number;
-  /** The other notices, for the page and `--verbose`. */
+  /** The notices that are not notes, for the page and `--verbose`. */
   readonly details: readonly WordedNotice[];
-  /** All of them, the most important first, for `--json`. */
+  /** All notices, the most important first, for `--json`. */
   readonly notices: readonly WordedNotice[];
 }
 
-/** @param isTold - Whether the reader has seen a notice already, which then makes no note. */
+/**
+ * Ranks a command's notices, and divides them into notes and details.
+ *
+ * @param wasShown - Whether the reader has already seen a notice, so that it need not be repeated as a note.
+ */
 export function shapeAnswer(findings: Findings, isTold: (notice: WordedNotice) => boolean = () => false): ShapedAnswer {
   const notices = rankNotices(findings.notices);
   const voiding = notices.find(({ severity }) => severity === 'voids');
   const { headline, why } = voiding === undefined ? findings : noticeAsAnswer(voiding);
-  // A notice may serve as the reason, too.
+  // Do not repeat a notice whose text already stands below the headline as the reason.
   const others = notices.filter((notice) => notice !== voiding && !why.includes(notice.text));
   const pressing = others.filter((notice) => notice.severity !== 'detail' && !isTold(notice));
   const notes = pressing.slice(0, MAX_NOTES);

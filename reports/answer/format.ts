@@ -5,12 +5,12 @@ type Unit = Figure['unit'];
 
 export { formatBytes, formatMs, formatNumber, NO_SAMPLE };
 
-/** A share of one as a percentage: `41 %`. */
+/** Formats a fraction as a percentage: `41 %`. */
 export function formatPercent(share: number, digits = 2): string {
   return Number.isFinite(share) ? `${formatNumber(share * 100, digits)} %` : NO_SAMPLE;
 }
 
-/** A figure's value with its unit; `≥ 12 s` where the run was over before what is timed. */
+/** Formats a figure's value with its unit. A lower bound gets a sign: `≥ 12 s`. */
 export function formatValue(value: number | null, unit: Unit, atLeast = false): string {
   if (value === null || !Number.isFinite(value)) return NO_SAMPLE;
   return `${atLeast ? '≥\u202f' : ''}${formatPlain(value, unit)}`;
@@ -38,7 +38,7 @@ function formatPlain(value: number, unit: Unit): string {
   }
 }
 
-/** What an objective allows: `at most 100 ms`. */
+/** Formats an objective's limits: `at most 100 ms`. */
 export function formatLimits(max: number | null, min: number | null, unit: Unit): string {
   return [
     ...(max === null ? [] : [`at most ${formatValue(max, unit)}`]),
@@ -59,14 +59,14 @@ export function formatList(items: readonly string[], word = 'and'): string {
   return items.length < 2 ? (items[0] ?? '') : `${items.slice(0, -1).join(', ')} ${word} ${items.at(-1)}`;
 }
 
-/** The beginning of a long list: `a, b, c and 12 more`. */
+/** Formats a list as prose, and cuts a long list short: `a, b, c and 12 more`. */
 export function formatSome(items: readonly string[], most = 8): string {
   return items.length <= most
     ? formatList(items)
     : formatList([...items.slice(0, most - 3), `${items.length - most + 3} more`]);
 }
 
-/** {@link formatSome} for names that users gave. */
+/** Formats a list of users' names, shortening both long names and a long list. */
 export function formatNames(names: readonly string[], most = 8): string {
   return formatSome(
     names.map((name) => shorten(name)),
@@ -74,12 +74,12 @@ export function formatNames(names: readonly string[], most = 8): string {
   );
 }
 
-/** `median` or `p99`. */
+/** Names a quantile: `median` or `p99`. */
 export function quantileName(quantile: number): string {
   return quantile === 0.5 ? 'median' : `p${formatNumber(quantile * 100)}`;
 }
 
-/** Shortens hostile or merely long names to `limit` characters, from the middle. */
+/** Shortens a text to `limit` characters by replacing its middle with an ellipsis. */
 export function shorten(text: string, limit = 48): string {
   const characters = [...text];
   if (characters.length <= limit) return text;
@@ -87,18 +87,18 @@ export function shorten(text: string, limit = 48): string {
   return `${characters.slice(0, limit - 1 - tail).join('')}…${characters.slice(-tail).join('')}`;
 }
 
-/** `1 seed`, `3 seeds`. */
+/** A count with its noun in the singular or plural: `1 seed`, `3 seeds`. */
 export function counted(count: number, noun: string): string {
   return `${formatNumber(count, 12)} ${noun}${count === 1 ? '' : 's'}`;
 }
 
-/** `1st`, `12th`, `23rd`. */
+/** Formats a place as an ordinal: `1st`, `12th`, `23rd`. */
 export function ordinal(place: number): string {
   const isTeen = Math.floor(place / 10) % 10 === 1;
   return `${place}${(!isTeen && ['th', 'st', 'nd', 'rd'][place % 10]) || 'th'}`;
 }
 
-/** `seed 3`, `seeds 1, 2 and 5`. */
+/** Lists seeds: `seed 3`, or `seeds 1, 2 and 5`. */
 export function formatSeeds(seeds: readonly number[]): string {
   const more = seeds.length > 8 ? [`${seeds.length - 8} more`] : [];
   return `seed${seeds.length === 1 ? '' : 's'} ${formatList([...seeds.slice(0, 8).map(String), ...more])}`;
@@ -113,7 +113,7 @@ export function capitalised(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-/** A time ahead, no finer than a forecast is: `18 days`, `3.4 months`, `2.1 years`. */
+/** Formats a forecast's time span to two significant digits: `18 days`, `3.4 months`, `2.1 years`. */
 export function formatDays(days: number): string {
   const rounded = (count: number, unit: string) => counted(Number(count.toPrecision(2)), unit);
   if (days < 1) return 'less than a day';
@@ -128,7 +128,7 @@ const LARGE_NUMBERS = [
   [1, ''],
 ] as const;
 
-/** `12 %`, `1 in 33 000` or `1 in 4.2 million`. The end of an interval is rounded away from its middle. */
+/** Formats a probability: `12 %`, `1 in 33 000` or `1 in 4.2 million`. `rounding` rounds an interval's end outwards. */
 export function formatChance(chance: number, rounding?: 'up' | 'down'): string {
   const rounded = (value: number, digits: number, direction: typeof rounding) => {
     const [mantissa, exponent] = value.toExponential(9).split('e');

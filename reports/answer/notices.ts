@@ -22,7 +22,7 @@ import { SCENARIO_WORDING } from './wording/scenario.ts';
 import { STORE_WORDING } from './wording/store.ts';
 import type { Wording } from './wording/wording.ts';
 
-/** What readers assumed or dropped. */
+/** The wording of notices about what was assumed or dropped when the user's input files were read. */
 const ALL_INPUT_WORDING = { ...INPUT_WORDING, text: ({ text }: { readonly text: string }) => text, ...IMPORT_WORDING };
 
 /** Among notices of one severity, the kind that stands first here ranks highest. */
@@ -47,18 +47,20 @@ export type WordedNotice = Notice & { readonly text: string };
 
 /** The sentences of a notice, without full stops. */
 export function noticeSentences<Kind extends NoticeKind>({ kind, facts }: Notice<Kind>): readonly string[] {
-  // A later release may have stored it.
+  // A record from a later release may have a kind of notice that this release does not know.
   if (!KINDS.includes(kind)) return [`${kind}: ${JSON.stringify(facts)}`];
   const words: string | readonly string[] = WORDING[kind](facts);
   return typeof words === 'string' ? [words] : words;
 }
 
-/** A notice in words, without a final full stop. It may begin in lower case, to follow the path of a setting. */
+/**
+ * A notice's text, without a final full stop. The text may begin in lower case, so that it can follow a setting's path.
+ */
 export function wordNotice(notice: Notice): string {
   return noticeSentences(notice).join('. ');
 }
 
-/** Each notice once, with its words, the most important first. */
+/** Removes duplicate notices, adds each notice's text, and sorts the most important first. */
 export function rankNotices(notices: readonly Notice[]): WordedNotice[] {
   const severityOf = ({ severity }: Notice) => SEVERITIES.indexOf(severity);
   return distinctNotices(notices)
@@ -80,7 +82,7 @@ export function isInputNotice({ kind }: Notice): boolean {
   return Object.hasOwn(ALL_INPUT_WORDING, kind);
 }
 
-/** The notices of runs, with the texts that earlier releases stored in their place. */
+/** The notices of these runs, including the plain-text notes that earlier releases stored instead. */
 export function noticesOfRuns(records: readonly Pick<RunRecord, 'notes' | 'notices'>[]): WordedNotice[] {
   return rankNotices(records.flatMap(({ notes, notices = [] }) => [...notices, ...textNotices(notes, 'detail')]));
 }

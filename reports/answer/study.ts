@@ -10,13 +10,13 @@ export interface Study {
   readonly headline: string;
   /** One or two sentences without full stops: the cause, or the remedy and its price. */
   readonly why: readonly string[];
-  /** Every doubt and assumption, in any order. */
+  /** All notices, including assumptions, in any order. */
   readonly notices?: readonly Notice[];
   /** Further results in sentences without full stops, for the page and `--verbose`. */
   readonly more?: readonly string[];
-  /** For `--json`, where headline and why are not the whole answer. */
+  /** The full answer for `--json`, if `headline` and `why` leave something out. */
   readonly sentence?: string;
-  /** The first cell of each row names it. */
+  /** The table of results. The first cell of each row is the row's name. */
   readonly table: { readonly head: readonly string[]; readonly rows: readonly (readonly string[])[] };
   /** The rows of a long table that the terminal shows without `--verbose`: leaders, baseline and the user's own. */
   readonly briefRows?: readonly (readonly string[])[];
@@ -34,14 +34,14 @@ export interface Study {
   readonly steps?: readonly { readonly title: string; readonly lines: readonly string[] }[];
   /** Command lines that try remedies. */
   readonly next?: readonly string[];
-  /** The command line that repeats it. */
+  /** The command line that repeats the study. */
   readonly command: string;
 }
 
 export interface StudyPicture {
   readonly title: string;
   readonly caption: string;
-  /** A single or layered view with inline data, which is fitted into this width. Colours are the page's variables. */
+  /** A single or layered Vega-Lite view of the given width, with inline data. Colours are the page's CSS variables. */
   spec(widthPx: number): TopLevelSpec;
 }
 
@@ -52,10 +52,10 @@ export interface KeyFigure {
   readonly isBad?: boolean;
 }
 
-/** Variants with a dot for each seed. */
+/** A chart that ranks variants, with a dot for each seed. */
 export interface StudyRanking {
   readonly title: string;
-  /** Such as `lower is better`. */
+  /** A hint on how to read the chart, such as `lower is better`. */
   readonly note: string;
   readonly unit: Figure['unit'];
   readonly rows: readonly {

@@ -5,17 +5,19 @@ import { isInputNotice, wordNotice } from './notices.ts';
 
 type Stored = Comparison['warnings'];
 
-/** Warnings as a comparison stores them. Programs read their `message`. */
+/** Converts warnings to the form that a comparison stores, with a `message` text for programs that read the file. */
 export function wordWarnings(warnings: readonly { readonly path: string; readonly notice: Notice }[] = []): Stored {
   return warnings.map(({ path, notice }) => ({ path, message: wordNotice(notice), notice }));
 }
 
-/** Earlier releases stored only the words. */
+/** The notice of a stored warning. Earlier releases stored only the message, which becomes a text notice. */
 export function noticeOfWarning({ path, message, notice: stored }: Stored[number]): Notice {
   return stored ?? notice('text', 'decisive', { text: `${path}: ${message}` });
 }
 
-/** The warnings to give before a run. What readers assumed or dropped waits for the notes of the answer, if it fits. */
+/**
+ * The warnings to print before a run. Warnings about input files wait for the answer's notes if all of them fit there.
+ */
 export function earlyWarnings(warnings: Stored): Stored {
   const urgent = warnings.filter((warning) => noticeOfWarning(warning).severity !== 'detail');
   const waiting = urgent.filter((warning) => isInputNotice(noticeOfWarning(warning)));

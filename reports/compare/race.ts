@@ -14,32 +14,32 @@ import {
 import { LOOKS } from './statistics/significance.ts';
 
 /**
- * `seeds: 'auto'`: seeds are added until the answer is decided, and variants that can't win stop early, as in racing
- * methods for algorithm selection. This only chooses trials. What may be claimed of them, however often it was looked
- * at, is up to `certainty.ts`.
+ * Implements `seeds: 'auto'`: seeds are added until the answer is decided, and variants that cannot win stop early, as
+ * in racing methods for algorithm selection. This file only chooses the trials. `significance.ts` decides what may be
+ * claimed from them, and corrects for the repeated testing.
  */
 
-/** The trials that must have run before the next look: the first `seeds` seeds of these variants. */
+/** The trials to run before the results are tested again: the first `seeds` seeds of these variants. */
 export interface Round {
   readonly variants: readonly string[];
   readonly seeds: number;
 }
 
-/** Fewer seeds say too little about a winner's worst seed. */
+/** No race ends with fewer seeds than this, because they would say too little about the winner's worst seed. */
 const MIN_SEEDS = 4;
 
 /**
- * A difference whose whole 95 % interval is within this share is not worth more seeds. The 90 % interval of the usual
- * test of equivalence would err once in ten over the three looks.
+ * A difference whose whole 95 % interval is within this share is not worth more seeds. The usual equivalence test takes
+ * the 90 % interval, which would be wrong once in ten races because the results are tested three times.
  */
 const MAX_NEGLIGIBLE_DIFFERENCE = 0.05;
 
-/** The seeds of the first round. Among many variants, one seed already shows some to be hopeless. */
+/** The number of seeds in the first round. Among many variants, a single seed already shows that some cannot win. */
 export function seedsOfFirstRound(variants: number): number {
   return variants > MAX_SIDE_BY_SIDE ? 1 : LOOKS[0].seeds;
 }
 
-/** What to run after the trials of this scorecard; undefined if the race is over. */
+/** The next round of trials, given the scorecard so far; undefined if the race is over. */
 export function nextRound(card: Scorecard): Round | undefined {
   if (card.seeds.length < LOOKS[0].seeds) {
     const stopped = stoppedAfterOneSeed(card);
@@ -50,7 +50,7 @@ export function nextRound(card: Scorecard): Round | undefined {
   const seeds = card.seeds.length;
   const { rival, running, open } = stateOfRace(row, card);
   const variants = running.map(({ variant }) => variant);
-  // The variant that another was dropped for may have failed since. The dropped one then catches up.
+  // A dropped variant catches up on the missed seeds if the variant that had beaten it has since become unfit.
   if (running.some(({ trials }) => trials < seeds)) return { variants, seeds };
   const next = LOOKS.find((look) => look.seeds > seeds);
   const isDecided = rival !== undefined && open.length === 0;
@@ -58,8 +58,9 @@ export function nextRound(card: Scorecard): Round | undefined {
 }
 
 /**
- * A variant that has missed an objective can no longer win. One seed does not show that this is more than chance,
- * though, so the worst of them run on, as many as it takes. If they do not show it, the others catch up.
+ * The variants to stop after the first seed, because they missed an objective by far. One seed cannot show that the
+ * misses are more than chance, so enough of the worst variants keep running to make the split significant. If the split
+ * does not become significant, the stopped variants catch up.
  */
 function stoppedAfterOneSeed(card: Scorecard): readonly string[] {
   const { fit, unfit } = card.fitness;
@@ -76,7 +77,7 @@ function stoppedAfterOneSeed(card: Scorecard): readonly string[] {
   hopeless.delete(card.baseline);
   const rivals = fit.length + unfit.length;
   for (let stopped = hopeless.size; stopped > 0; stopped--) {
-    // One of those that run on may well meet the objective on the second seed.
+    // Allow for one of the variants that keep running to meet the objective on the second seed.
     const failedOn = [unfit.length, Math.max(0, hopeless.size - stopped - 1)];
     const absentOn = [0, stopped].map((all) => ({ all, spared: 0 }));
     if (chanceOfNeverFailing(rivals, fit.length, failedOn, absentOn) <= FITNESS_ALPHA)
@@ -88,14 +89,14 @@ function stoppedAfterOneSeed(card: Scorecard): readonly string[] {
 /** A sentence if the race has ended only because it reached its limit of seeds. */
 export function describeUndecided(card: Scorecard): string[] {
   const row = findDecidingRow(card);
-  // Older comparisons do not record an interruption, which shows in a race that could go on.
+  // Older comparisons do not record an interruption; it shows only in that the race has another round to run.
   if (row === undefined || !card.isSequential || card.interrupted !== null || nextRound(card) !== undefined) return [];
   const { rival, open } = stateOfRace(row, card);
   const differs = ({ mean, least, most }: ScorecardCell) =>
     mean !== rival?.mean || least !== rival.least || most !== rival.most;
   const undecided = open.filter((cell) => cell.samples > 0 && differs(cell)).map(({ variant }) => variant);
   if (rival === undefined || rival.samples === 0 || undecided.length === 0) return [];
-  // A ranking names the same rivals wherever it counts them.
+  // In a ranking, name the same rivals as the sentence on the baseline's rank does.
   const { close } = groupRivals(row, card);
   const others = (asksForBaselineRank(card) && close.length > 0 ? close : undecided).map((variant) => shorten(variant));
   return [
@@ -103,7 +104,7 @@ export function describeUndecided(card: Scorecard): string[] {
   ];
 }
 
-/** The variant that all others are measured against, those that still run, and those of them that are not settled. */
+/** The state of a race: the reference variant, the variants that still run, and which of those need more seeds. */
 function stateOfRace(row: ScorecardRow, card: Scorecard) {
   const rival = cellOf(row, asksForBaselineRank(card) ? card.baseline : row.leaders[0]);
   if (rival === undefined) return { rival, running: row.cells, open: row.cells };
@@ -115,8 +116,9 @@ function stateOfRace(row: ScorecardRow, card: Scorecard) {
 }
 
 /**
- * Seeds differ in how hard they are, so a close loser's mean over fewer seeds could look better than its rival's. It
- * therefore runs on. In a ranking, where there are many, it only catches up if that happens.
+ * Whether a variant has lost and can stop. A close loser keeps running, because seeds differ in difficulty and its mean
+ * over fewer seeds could look better than the winner's. In a ranking a close loser stops, and catches up only if its
+ * mean does come to look better.
  */
 function shouldStopEarly(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow, card: Scorecard): boolean {
   const looksWorse = asksForBaselineRank(card) ? hasWorseMean(cell, rival, row) : isFarBehind(cell, rival, row);
@@ -130,17 +132,21 @@ function hasWorseMean({ mean }: ScorecardCell, { mean: other }: ScorecardCell, {
   return mean !== null && other !== null && (better === 'lower' ? mean > other : mean < other);
 }
 
-/** Whether its best seed is worse than the other's worst, by more than this factor. */
+/** Whether a variant's best seed is worse than the other variant's worst seed, by more than the given factor. */
 function isFarBehind(cell: ScorecardCell, other: ScorecardCell, { better }: ScorecardRow, factor = 1): boolean {
   const [low, high] = better === 'lower' ? [other.most, cell.least] : [cell.most, other.least];
   return low !== null && high !== null && low * factor < high;
 }
 
-/** A ranking tests only differences to the baseline, so the gap to the leader must be plain without a test. */
+/**
+ * A variant this many times worse than the leader cannot win. The gap must be obvious without a test, because a ranking
+ * tests only differences to the baseline.
+ */
 const MIN_HOPELESS_RATIO = 2;
 
 /**
- * Which of two similar and hopeless variants is worse is not worth seeds, unless the baseline is a custom algorithm.
+ * Whether two similar variants are both far behind the leader, so that their order is not worth more seeds. False if
+ * the baseline is a custom algorithm, whose exact rank is the question.
  */
 function bothTrailLeader(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow, card: Scorecard): boolean {
   const leader = cellOf(row, row.leaders[0]);
@@ -150,14 +156,17 @@ function bothTrailLeader(cell: ScorecardCell, rival: ScorecardCell, row: Scoreca
 }
 
 /**
- * Whether another variant first missed an objective on a seed that this one has not run. It may have met the objective
- * by luck.
+ * Whether another variant first missed an objective on a seed that this variant skipped, so that this variant may be
+ * fit only by luck.
  */
 function skippedHardSeed({ trials }: ScorecardCell, { slos, seeds }: Scorecard): boolean {
   return slos.some(({ failedSeeds: [first] }) => first !== undefined && seeds.indexOf(first) >= trials);
 }
 
-/** A variant that stopped early cannot be named as the winner of any figure. */
+/**
+ * Whether a variant wins in some headline figure. It must then keep running, since a stopped variant cannot be a
+ * winner.
+ */
 function winsOtherFigure({ variant }: ScorecardCell, rival: ScorecardCell, card: Scorecard): boolean {
   return card.rows.some(
     ({ headline, apart, leaders, cells, better: direction }) =>
@@ -167,19 +176,19 @@ function winsOtherFigure({ variant }: ScorecardCell, rival: ScorecardCell, card:
   );
 }
 
-/** Whether more seeds would not change what the answer says of this variant. */
+/** Whether more seeds would not change what the answer says about this variant. */
 function isSettled(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow, card: Scorecard): boolean {
   const isSame = card.alike.some((group) => group.includes(cell.variant) && group.includes(rival.variant));
   if (cell === rival || isSame || isDisqualified(cell, card)) return true;
   if (beats(rival, cell, row) || beats(cell, rival, row)) return true;
-  // A variant that did less than is needed is not compared.
+  // A variant that moved less data than was needed is not compared.
   if (row.tooLittle.includes(cell.variant) || row.tooLittle.includes(rival.variant)) return true;
-  // A lower bound never wins.
+  // Two lower bounds can never be told apart.
   if (cell.atLeast && rival.atLeast) return true;
   if (!asksForBaselineRank(card)) {
-    // No variant can be recommended any more, whichever figure decides.
+    // If no variant finished, none can be recommended, whichever figure decides.
     if (card.rows.some((asked) => hasNoVariantFinished(asked, card))) return true;
-    // The answer then names all that did their job.
+    // With only a few fit variants, the answer names them all, so their order needs no more seeds.
     const { isBeyondChance, fit } = card.fitness;
     return isBeyondChance && fit.length <= MAX_NAMED_VARIANTS && isGoodEnough(cell, rival, row, card);
   }
@@ -194,7 +203,8 @@ function isSettled(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow,
 }
 
 /**
- * Only an objective says how much of an asked figure is enough: a variant that takes twice as long has also finished.
+ * Whether the order of two fit variants does not matter. In a goal figure without an objective it does matter unless
+ * they tie, since a variant that takes twice as long to finish is also fit.
  */
 function isGoodEnough(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow, card: Scorecard): boolean {
   return card.slos.some(({ figure }) => figure === row.figure) || !differInGoalFigure([cell, rival], row, card);

@@ -17,9 +17,9 @@ export interface ShortAnswer extends ShapedAnswer {
 }
 
 /**
- * The answer of a comparison, for every output. Its headline is never surer than the decision.
+ * The answer of a comparison, for every output. The headline never claims more than the decision does.
  *
- * @param isTold - Whether the reader has seen a notice already, which then makes no note.
+ * @param wasShown - Whether the reader has already seen a notice, so that it need not be repeated as a note.
  */
 export function shortAnswer({ leads, ...compared }: Judged, isTold?: (notice: Notice) => boolean): ShortAnswer {
   const { card } = compared;
@@ -43,7 +43,7 @@ export function shortAnswer({ leads, ...compared }: Judged, isTold?: (notice: No
   return { ...shaped, more: [...new Set(more)].filter((sentence) => !shown.includes(sentence)) };
 }
 
-/** What undermines every figure takes the place of the answer. */
+/** A headline that replaces the answer if a check was violated, the run was interrupted, or custom code failed. */
 function findAlarm({ checks, interrupted, broken }: Scorecard): Opening | undefined {
   const violated = new Set(checks.filter(({ violatedSeeds }) => violatedSeeds.length > 0).map(({ id }) => id));
   if (violated.size > 0) {

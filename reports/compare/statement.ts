@@ -9,7 +9,7 @@ import { summariseLongRun, summariseStandInData } from './topics/long-run/lead.t
 import { summariseProvisos } from './topics/proviso-lead.ts';
 import { summariseSweep } from './topics/sweep.ts';
 
-/** Each gives undefined for a comparison that is not of its kind. The most important comes first. */
+/** The summarisers of all topics, the most important first. Each returns nothing if its topic does not apply. */
 const LEADS: readonly ((compared: Compared) => Lead | Lead[] | undefined)[] = [
   ({ comparison, card, records }) => summariseBackends(comparison, card, records),
   summariseSweep,
@@ -33,7 +33,10 @@ export function summariseTopics(compared: Compared): readonly Lead[] {
 
 export type Judged = Compared & Pick<Statement, 'leads'>;
 
-/** The leads of a comparison, and its evidence without the variants that they withhold. Every output starts here. */
+/**
+ * Scores a comparison and summarises its topics, leaving out the variants that a topic withholds. All outputs start
+ * here.
+ */
 export function judgeComparison({ comparison, records }: Omit<Compared, 'card'>): Judged {
   const all = { comparison, records, card: scorecard(comparison, records) };
   const leads = summariseTopics(all);

@@ -1,10 +1,10 @@
 /**
- * Holm's step-down correction (Scandinavian Journal of Statistics 6, 1979): of many tests, the chance of any false
- * positive stays below the level that the corrected probabilities are held against, however the tests depend on each
- * other.
+ * Holm's step-down correction for multiple tests (Scandinavian Journal of Statistics 6, 1979). If the corrected
+ * p-values are compared with a level, the chance of any false positive stays below that level, however the tests depend
+ * on each other.
  *
- * @param probabilities of the single tests, in any order
- * @returns the corrected ones, in the same order
+ * @param probabilities the p-values of the single tests, in any order
+ * @returns the corrected p-values, in the same order
  */
 export function holmCorrection(probabilities: readonly number[]): readonly number[] {
   const order = probabilities.map((_, i) => i).sort((a, b) => (probabilities[a] ?? 1) - (probabilities[b] ?? 1));

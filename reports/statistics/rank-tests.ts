@@ -4,12 +4,11 @@ import { errorFunction } from 'simple-statistics';
 const MAX_EXACT_SAMPLES = 100;
 
 /**
- * Wilcoxon's signed-rank test (Biometrics Bulletin 1, 1945): the one-sided p-value for a positive shift.
- * Differences of 0 are left out; equal sizes share their mean rank, and the distribution is
- * that of exactly these ranks.
+ * Wilcoxon's signed-rank test (Biometrics Bulletin 1, 1945) for a positive shift. Differences of 0 are left out. Ties
+ * share their mean rank, and the distribution is computed for exactly these ranks.
  *
- * @param differences of pairs, in any unit
- * @returns one-sided probability; 1 where no difference is left
+ * @param differences paired differences, in any unit
+ * @returns the one-sided p-value; 1 if all differences are 0
  */
 export function oneSidedSignedRankTest(differences: readonly number[]): number {
   const moved = differences.filter((difference) => difference !== 0);
@@ -19,21 +18,21 @@ export function oneSidedSignedRankTest(differences: readonly number[]): number {
   return moved.length <= MAX_EXACT_SAMPLES ? exactTail(ranks, up) : approximateTail(ranks, up);
 }
 
-/** The same test against any difference, up or down. */
+/** The two-sided p-value of Wilcoxon's signed-rank test. */
 export function signedRankTest(differences: readonly number[]): number {
   const up = oneSidedSignedRankTest(differences);
   const down = oneSidedSignedRankTest(differences.map((difference) => -difference));
   return Math.min(1, 2 * Math.min(up, down));
 }
 
-/** Ranks from 1, smallest first, equal values sharing their mean; doubled, so that halves are whole numbers. */
+/** Ranks values from 1, the smallest first. Ties share their mean rank, and all ranks are doubled to stay integers. */
 export function doubledRanks(values: readonly number[]): readonly number[] {
   const order = values.map((_, i) => i).sort((a, b) => (values[a] ?? 0) - (values[b] ?? 0));
   const ranks = new Array<number>(values.length).fill(0);
   for (let first = 0; first < order.length; ) {
     let end = first + 1;
     while (end < order.length && values[order[end] ?? 0] === values[order[first] ?? 0]) end++;
-    // Places first + 1 … end share their mean, (first + 1 + end) / 2.
+    // The tied ranks first + 1 … end share their mean, (first + 1 + end) / 2.
     for (let i = first; i < end; i++) ranks[order[i] ?? 0] = first + 1 + end;
     first = end;
   }
@@ -43,7 +42,7 @@ export function doubledRanks(values: readonly number[]): readonly number[] {
 /** Share of all 2ⁿ choices of signs whose positive ranks sum to at least `sum`. */
 function exactTail(ranks: readonly number[], sum: number): number {
   const total = ranks.reduce((a, b) => a + b, 0);
-  // Shares, not counts: 2¹⁰⁰ choices do not fit into an integer.
+  // Track probabilities, because a count of up to 2¹⁰⁰ sign choices does not fit into an integer.
   const shares = new Float64Array(total + 1);
   shares[0] = 1;
   let reached = 0;
@@ -59,7 +58,7 @@ function exactTail(ranks: readonly number[], sum: number): number {
 function approximateTail(ranks: readonly number[], sum: number): number {
   const mean = ranks.reduce((a, b) => a + b, 0) / 2;
   const deviation = Math.sqrt(ranks.reduce((a, rank) => a + rank * rank, 0)) / 2;
-  // Doubled ranks of different sizes make sums in steps of 2: half a step is 1.
+  // Continuity correction: sums of doubled ranks move in steps of 2, so half a step is 1.
   return normalTail((sum - 1 - mean) / deviation);
 }
 

@@ -1,8 +1,8 @@
 import { atan, cos, sin } from '../../sim/math.ts';
 
 /**
- * Two-sided 95 % quantiles of Student's t, degrees of freedom 1 to 30 (Fisher & Yates, Statistical Tables, table III).
- * A table and not an inversion: the report only ever states 95 % intervals, and figures of this size are easy to check.
+ * Two-sided 95 % quantiles of Student's t for 1 to 30 degrees of freedom (Fisher & Yates, Statistical Tables, table
+ * III). Reports state only 95 % intervals, so a table is enough, and is easy to check.
  */
 const T_975 = [
   12.706, 4.303, 3.182, 2.776, 2.571, 2.447, 2.365, 2.306, 2.262, 2.228, 2.201, 2.179, 2.16, 2.145, 2.131, 2.12, 2.11,

@@ -2,9 +2,9 @@
 const Z_95 = 1.959964;
 
 /**
- * 95 % interval for a probability of which `hits` out of `trials` independent trials are known (E. B. Wilson, "Probable
- * inference, the law of succession, and statistical inference", JASA 22, 1927). Valid at the ends too: no hit at all is
- * no proof of none.
+ * The 95 % Wilson interval of a probability, from `hits` in `trials` independent trials (E. B. Wilson, "Probable
+ * inference, the law of succession, and statistical inference", JASA 22, 1927). It is also valid for no hits or all
+ * hits.
  *
  * @param trials at least one
  */

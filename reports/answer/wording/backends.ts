@@ -34,7 +34,10 @@ const LEFT_OUT: Readonly<Record<BackendsFacts['left-out-of-replay']['what'], str
   own: 'Requests that the proxy answered by itself',
 };
 
-/** Behind HAProxy, least-conn halved the refusals at 0.76, and saved a twentieth of them behind nginx at 0.87. */
+/**
+ * If the other backends are this full while one sheds load, a better policy helps little. In real runs least-conn
+ * halved the refusals at 0.76 (HAProxy), but saved only a twentieth of them at 0.87 (nginx).
+ */
 const MIN_FULL_SHARE = 0.85;
 
 export const BACKENDS_WORDING: Wording<BackendsFacts> = {
@@ -91,16 +94,16 @@ export const BACKENDS_WORDING: Wording<BackendsFacts> = {
     `${tries === null ? 'every backend' : counted(tries, 'backend')} for a request (${source})`,
 };
 
-/** A sign as the answer: a headline, then its evidence and what to do. */
+/** Words a problem found in a proxy's log as the answer: a headline, then the evidence and the remedy. */
 export function describeDiagnosis(facts: SignFacts): [string, ...string[]] {
   const { headlines, evidence, found, remedy } = describeSign(facts);
   return [firstThatFits(...headlines, found), ...(evidence ? [evidence] : []), capitalised(remedy)];
 }
 
 interface SignWords {
-  /** The longest first. */
+  /** Alternative headlines, the longest first. */
   readonly headlines: readonly string[];
-  /** What the headline leaves out. */
+  /** The evidence that the headline leaves out. */
   readonly evidence?: string;
   /** The finding with its evidence. */
   readonly found: string;
@@ -238,7 +241,7 @@ function describeFailingBackend(sign: Failing): string {
   return `${own}, where the others answer ${status}${bytes > 0 ? ` with ${formatBytes(bytes)}` : ''} in ${formatMs(tookMs)}`;
 }
 
-/** `from 09:00:15 to 09:00:27`, of times that count from `clockMs`. */
+/** Formats a period as clock times, `from 09:00:15 to 09:00:27`. The period's times count from `clockMs`. */
 export function formatPeriod({ fromMs, untilMs }: { fromMs: number; untilMs: number }, clockMs = 0): string {
   const clock = (ms: number) => new Date(clockMs + ms).toISOString().slice(11, 19);
   return `from ${clock(fromMs)} to ${clock(untilMs)}`;

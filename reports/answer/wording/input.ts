@@ -29,7 +29,7 @@ const LEFT_OUT: Readonly<Record<InputFacts['nodes-left-out']['why'], string>> = 
   'no-weight': 'left out with their partitions, since their weight is 0',
 };
 
-/** Those that can overturn an answer about loss, repair or fit come first. */
+/** The wording of notices about input files. Those that can overturn an answer about loss, repair or fit come first. */
 export const INPUT_WORDING: Wording<InputFacts> = {
   'listing-cut-short': ({ found, announced, of }) => `the file lists only ${found} of its ${announced} ${of}`,
   'bucket-lacks-disks': wordingWithNames('disks may be missing, by the weight of their bucket'),
@@ -165,7 +165,7 @@ function formatQuoted(texts: readonly string[]): string {
   return formatInputNames(texts.map((text) => `'${text}'`));
 }
 
-/** Notices quote the file, and a terminal would obey control characters. */
+/** Notices quote the user's file, and a terminal would obey control characters in the quoted text. */
 function withoutControlCharacters(text: string): string {
   return text.replace(/\p{C}/gu, ' ');
 }

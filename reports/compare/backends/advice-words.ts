@@ -12,9 +12,9 @@ type Replays = readonly [Replay, ...Replay[]];
 
 interface AdviceWords {
   readonly headline: string;
-  /** The whole advice, of any length. */
+  /** The full advice as one sentence, without the headline's length limit. */
   readonly sentence: string;
-  /** What the user must know to act on it. */
+  /** What the user must know to act on the advice, such as the directive to set. */
   readonly why: readonly string[];
 }
 
@@ -106,7 +106,7 @@ function describeChange(policy: string, { name, logged, current, forecasts }: Re
   const to = forecasts.find((each) => each.policy === policy);
   if (to === undefined) return `failed${where}`;
   const [before, replayed, after] = [logged, current, to].map(({ errors }) => formatNumber(Math.round(errors)));
-  // Errors that the replay lacks under both policies are cured by neither.
+  // Mention errors only if the policy changes them. Logged errors that neither replay reproduces are not cured by it.
   const ofErrors = after === before || after === replayed ? [] : [`errors from ${before} to ${after}`];
   const ofTimes = [
     `p99 from ${formatMs(logged.getP99Ms)} to ${formatMs(to.getP99Ms)}`,

@@ -4,21 +4,23 @@ import type { Decision } from '../decision/decide.ts';
 import { compareReplayWithLog, improvedFigures } from './forecasts.ts';
 import { isHashPolicy, makesForecastOptimistic, voidsAllForecasts } from './voiding.ts';
 
-/** A stretch of the log under each policy. */
+/** One stretch of a proxy's log, with the forecast of each policy for that stretch. */
 export interface Replay extends LoggedStretch {
   readonly name: 'whole' | 'worst' | 'usual';
   readonly current: Forecast;
   readonly forecasts: readonly Forecast[];
 }
 
-/** A policy, the stretch in which it is better, and in which figures. */
+/** A policy that beats the current policy, with the stretch of the log and the figures in which it does. */
 interface Gain {
   readonly to: Forecast;
   readonly stretch: Replay['name'];
   readonly figures: readonly string[];
 }
 
-/** The one decision of `compare backends`. Headline, `kind`, `best` and the figures to show all follow from it. */
+/**
+ * The decision of `compare backends`, from which the headline, the recommendation and the figures to show all follow.
+ */
 export type Advice =
   | { readonly kind: 'diagnosis'; readonly sign: Sign; readonly forecastsHold: boolean }
   | {
@@ -28,19 +30,27 @@ export type Advice =
       readonly cause: Cause;
     }
   | { readonly kind: 'keep' }
-  /** Leaving a hash looks better, but no log shows what that does to caches. */
+  /** A policy that does not hash looks faster, but no log shows how the switch would affect the backends' caches. */
   | { readonly kind: 'trial'; readonly policy: string }
-  /** `unsure`: the gain may be chance. `trade-off`: it fails more requests. `harm`: it loses in the other stretch. */
+  /**
+   * `unsure`: the gain may be chance. `trade-off`: the policy fails more requests. `harm`: it loses in the other
+   * stretch.
+   */
   | ({ readonly kind: (typeof GRADES)[number] } & Gain);
 
 const GRADES = ['change', 'unsure', 'harm', 'trade-off'] as const;
-/** Where a forecast is only a best case, its p99 may be at most this share of today's. */
+/**
+ * If a forecast is only a best case, the policy is recommended only if its p99 is at most this share of today's p99.
+ */
 const MAX_BEST_CASE_P99_SHARE = { polls: 0.5, balancers: 0.75 };
-/** With fewer requests, a p99 often misses by chance. */
+/** With fewer requests than this, a replay's p99 often differs from the log's by chance. */
 const MIN_REQUESTS_FOR_P99 = 2_000;
 const MAX_RING_SKEW = 0.3;
 
-/** Signs come before any forecast, and a forecast counts only if each replay matches its stretch. */
+/**
+ * Decides what to advise. A problem diagnosed in the log comes before any forecast, and forecasts count only if the
+ * replay of the current policy matches the log in every stretch.
+ */
 export function decideAdvice(log: LoggedBackends, replays: readonly [Replay, ...Replay[]]): Advice {
   const voiding = log.signs.find(voidsAllForecasts);
   if (voiding !== undefined) return { kind: 'diagnosis', sign: voiding, forecastsHold: false };
@@ -56,7 +66,7 @@ export function decideAdvice(log: LoggedBackends, replays: readonly [Replay, ...
   return { kind: 'diagnosis', sign: bounding, forecastsHold: false };
 }
 
-/** The advice in the terms of every comparison. */
+/** Converts the advice into the `Decision` that every comparison has. */
 export function adviceAsDecision(advice: Advice, current: string): Decision {
   const open = { figure: 'getP99Ms', best: [], leaders: [], against: null, claims: [], caveats: [] };
   if (advice.kind === 'keep') return { ...open, kind: 'winner', best: [current], leaders: [current] };
@@ -83,7 +93,10 @@ function abandonsHashing(current: string, policy: string): boolean {
   return isHashPolicy(current) && !isHashPolicy(policy);
 }
 
-/** A gain counts if it is beyond chance and larger than real runs differ. The worst stretch comes first. */
+/**
+ * Chooses the policy to advise. A significant gain without drawbacks comes first, and the worst stretch before the
+ * usual.
+ */
 function choosePolicy({ directives }: LoggedBackends, replays: readonly Replay[]): Advice {
   const offers = replays.flatMap((replay) => gainingPolicies(replay, replays));
   const [first] = GRADES.flatMap((grade) => offers.filter(({ kind }) => kind === grade));
@@ -93,12 +106,12 @@ function choosePolicy({ directives }: LoggedBackends, replays: readonly Replay[]
   const unbeaten = rivals.filter(({ to }) =>
     rivals.every((other) => improvedFigures(other.to, to, requests).length === 0),
   );
-  // Among equals, the proxy's own policies come first, the simplest before the others.
+  // Among equally good policies, prefer those that the proxy has built in, the simplest first.
   const [own] = Object.keys(directives).flatMap((name) => unbeaten.filter(({ to }) => to.policy === name));
   return own ?? unbeaten[0] ?? first;
 }
 
-/** The policies that gain in a stretch, the lowest p99 first. */
+/** The policies that beat the current policy in a stretch, the lowest p99 first. */
 function gainingPolicies(replay: Replay, all: readonly Replay[]) {
   const { current, forecasts, requests, name: stretch } = replay;
   const harms = (policy: string, other: Replay) => {
@@ -120,7 +133,10 @@ function gainingPolicies(replay: Replay, all: readonly Replay[]) {
     });
 }
 
-/** A slow backend piles up enough requests to show even in counts that are off. A smaller gain may turn into a loss. */
+/**
+ * Whether a gain is large enough to survive wrong counts of open requests. That takes a slow backend, whose backlog
+ * shows even in wrong counts. A smaller gain may turn into a loss.
+ */
 function isGainLargeEnough({ to, stretch }: Gain, { signs }: LoggedBackends, replays: readonly Replay[]): boolean {
   const most = MAX_BEST_CASE_P99_SHARE[signs.some(({ kind }) => kind === 'long-connections') ? 'polls' : 'balancers'];
   return replays.some(
@@ -132,10 +148,11 @@ function isGainLargeEnough({ to, stretch }: Gain, { signs }: LoggedBackends, rep
 }
 
 function findReplayMismatch(replay: Replay, log: LoggedBackends): Advice | undefined {
-  // Several rotations queue more than the one that is replayed.
+  // Several independent balancers cause more queueing than the single balancer of the replay, so expect a faster
+  // replay.
   const isExpected = ({ figure, logged, replayed }: Mismatch) =>
     log.signs.some(({ kind }) => kind === 'several-balancers') && figure.endsWith('Ms') && replayed < logged;
-  // HAProxy draws from a ring of 16 points for each unit of weight, which is uneven.
+  // HAProxy's random policy draws from a ring with 16 points per unit of weight, so its shares are somewhat uneven.
   const isOfRing = ({ figure, logged, replayed }: Mismatch) =>
     log.proxy === 'HAProxy' &&
     replay.current.policy === 'random-two' &&

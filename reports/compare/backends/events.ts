@@ -5,11 +5,11 @@ import { failsWithoutErrors } from './voiding.ts';
 
 type Period = LoggedStretch['allSlow'][number];
 
-/** Slow spells, outages and absences: those of the worst stretch first, each in order of time. */
+/** The periods in which backends were slow, down or got no requests, in order of time, the worst stretch first. */
 export function backendEvents(log: LoggedBackends) {
-  // Beside a backend that refuses at once, all others would be called slow.
+  // Next to a backend that rejects requests at once, all healthy backends would be reported as slow.
   if (log.signs.some(failsWithoutErrors)) return [];
-  // Shed load and backends that were marked down would be called outages.
+  // Shed load and backends that the proxy marked down would be misreported as outages.
   if (log.signs.some(({ kind }) => kind === 'shedding' || kind === 'all-marked-down')) return [];
   return log.usual === undefined
     ? eventsInStretch(log, true)

@@ -10,7 +10,7 @@ const LATENCIES = ['getP99Ms', 'getP50Ms'] as const;
 
 /** How far the replay may be from the log: latencies as a ratio, shares and errors as a part of all requests. */
 const MAX_MISMATCH = { getP50Ms: 1.15, getP99Ms: 1.3, share: 0.02, errors: 0.005 };
-/** Logs round to a ms. */
+/** Logs round to whole milliseconds, so a smaller difference than this means nothing. */
 const MIN_DIFFERENCE_MS = 1.5;
 
 export function forecastPolicies(
@@ -39,14 +39,16 @@ export function forecastPolicies(
   });
 }
 
-/** A node's counts end with the traffic, when an overloaded one still has a queue to serve. */
+/**
+ * The requests that a node answers. Its final queue is added, because the node's counters stop when the traffic ends.
+ */
 function countAnswers({ nodes }: RunRecord, node: string): number {
   const { total, series } = nodes.find(({ id }) => id === node) ?? {};
   const errors = series?.errors.reduce((sum, count) => sum + count, 0) ?? 0;
   return (total?.requests ?? 0) - errors + (series?.queueMean.at(-1) ?? 0);
 }
 
-/** The figures in which one policy beats another by more than real runs differ. */
+/** The figures in which one policy beats another by more than the usual variation between real runs. */
 export function improvedFigures(one: Forecast, over: Forecast, requests: number): readonly string[] {
   const failsLess =
     one.errors < (1 - TIE_MARGIN) * over.errors &&

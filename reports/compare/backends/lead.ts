@@ -14,7 +14,11 @@ export function summariseBackends({ backends: log, own }: Comparison, card: Scor
   return log && summariseForecasts(log, card.baseline, forecastPolicies(log, card, records), own);
 }
 
-/** @param own - Custom balancers, which always get a row. */
+/**
+ * Builds the advice and table of `compare backends` from a log and the forecasts for it.
+ *
+ * @param own - Custom balancers, which always get a row.
+ */
 export function summariseForecasts(
   log: LoggedBackends,
   policy: string,
@@ -43,7 +47,7 @@ export function summariseForecasts(
       );
     return [
       row(`${policy}, logged`, replay.logged),
-      // The replay lacks what a diagnosis is about.
+      // Hide the replay's row if the replay does not model the diagnosed problem.
       ...(advice.kind === 'diagnosis' && !advice.forecastsHold ? [] : [row(`${policy}, replayed`, replay.current)]),
       ...others.map((each) => row(each.policy, each)),
     ];

@@ -5,7 +5,7 @@ import { type Advice, hasForecast, type Replay } from './advice.ts';
 import { backendEvents } from './events.ts';
 import { compareReplayWithLog } from './forecasts.ts';
 
-/** The page lists the others. */
+/** The most backend events that the answer names. The page lists them all. */
 const MAX_EVENTS = 3;
 
 /** What happened in the log, the longest event first, and what was replayed. */

@@ -4,7 +4,10 @@ import type { LoggedBackends, Sign } from '../../../sim/record/schema.ts';
 import { type Advice, hasForecast } from './advice.ts';
 import { failsWithoutErrors, voidsAllForecasts } from './voiding.ts';
 
-/** What voids the forecast, further signs, what the figures assume, and what the log lacks. */
+/**
+ * The notices of `compare backends`: why there is no forecast, other problems in the log, assumptions, and missing
+ * fields.
+ */
 export function backendNotices(log: LoggedBackends, advice: Advice, policy: string): readonly Notice[] {
   const { signs, suspects, unseen } = log;
   const diagnosed = advice.kind === 'diagnosis' ? advice.sign : undefined;

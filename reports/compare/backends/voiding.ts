@@ -16,24 +16,24 @@ export function isHashPolicy(policy: string): boolean {
   return /hash|-ring$|^(?:ketama|maglev|rendezvous|haproxy-(?:consistent|map))$/.test(policy);
 }
 
-/** True for a backend that fails by what the replay takes for answers, such as a 404 or a quick redirect. */
+/** Whether a backend fails with responses that the replay counts as successes, such as a 404 or a quick redirect. */
 export function failsWithoutErrors(sign: Sign): boolean {
   return sign.kind === 'failing-backend' && !sign.isReplayed;
 }
 
-/** True if a finding leaves no forecast standing. */
+/** Whether a finding in the log makes the forecasts of all policies unreliable. */
 export function voidsAllForecasts(finding: Sign | Suspect): boolean {
   if (finding.kind === 'failing-backend') return failsWithoutErrors(finding);
   if (finding.kind === 'long-connections') return finding.route === null;
   return VOIDING_KINDS.includes(finding.kind);
 }
 
-/** True if a policy would gain less than its forecast says, since its counts of open requests would be off. */
+/** Whether real gains would be smaller than forecast, because a policy would have wrong counts of open requests. */
 export function makesForecastOptimistic(sign: Sign): boolean {
   return sign.kind === 'several-balancers' || (sign.kind === 'long-connections' && !voidsAllForecasts(sign));
 }
 
-/** A policy whose forecast is void is not even played. */
+/** Whether a finding in the log makes this policy's forecast unreliable. Such a policy is not simulated at all. */
 export function isForecastVoid(
   policy: string,
   { signs, suspects }: Pick<LoggedBackends, 'signs' | 'suspects'>,

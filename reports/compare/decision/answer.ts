@@ -3,12 +3,12 @@ import type { Scorecard } from '../statistics/scorecard.ts';
 import { type Decision, decide } from './decide.ts';
 import { describeDecision } from './phrase.ts';
 
-/** A decision and its words. */
+/** A comparison's decision, with the sentence that states it. */
 export interface Answer extends Decision {
   readonly sentence: string;
 }
 
-/** Which variant to use, in one sentence. */
+/** Decides which variant to use, and says so in one sentence. */
 export function answerComparison(card: Scorecard): Answer {
   const decision = decide(card);
   return { sentence: [...describeInterruption(card), describeDecision(decision, card)].join('. '), ...decision };

@@ -29,7 +29,7 @@ export function caveatNaming(kind: VariantListKind, variants: readonly string[])
   return variants.length === 0 ? [] : [{ kind, variants }];
 }
 
-/** A winner whose worst seed is so many times worse than the loser's may be a gamble. */
+/** The winner gets a caveat if its worst seed is this many times worse than the loser's worst seed. */
 const MIN_WORST_SEED_RATIO = 2;
 
 export function worstSeedCaveats(row: ScorecardRow, winner: string, loser: string): Caveat[] {
@@ -42,7 +42,7 @@ export function worstSeedCaveats(row: ScorecardRow, winner: string, loser: strin
   return ratio < MIN_WORST_SEED_RATIO ? [] : [{ kind: 'worst-seed', ours, theirs }];
 }
 
-/** A recommended variant answers fewer requests than another. */
+/** A caveat if a recommended variant answers fewer requests than a rival does. */
 export function availabilityCaveats(row: ScorecardRow, best: readonly string[], card: Scorecard): Caveat[] {
   const availability = availabilityRowWithoutObjective(card);
   if (availability === undefined || availability === row) return [];
@@ -55,7 +55,10 @@ export function availabilityCaveats(row: ScorecardRow, best: readonly string[], 
   return [{ kind: 'fails-more', ours: reading(ours), theirs: reading(theirs) }];
 }
 
-/** What the first recommended variant that has a price costs. {@link availabilityCaveats} tells of failed requests. */
+/**
+ * A caveat with the other headline figures that get worse under the first recommended variant that has such costs.
+ * Availability is left out if {@link availabilityCaveats} already reports it.
+ */
 export function priceCaveats(row: ScorecardRow, best: readonly string[], instead: string, card: Scorecard): Caveat[] {
   const isTold = availabilityCaveats(row, best, card).length > 0;
   const priced = best.flatMap((variant): Caveat[] => {
@@ -79,7 +82,7 @@ export function randomImbalanceCaveats(
   return [{ kind: 'favoured-by-chance', ours: reading(found.ours), theirs: reading(found.theirs) }];
 }
 
-/** One of these variants may be fast or cheap only because it stopped early. */
+/** A caveat for variants that may look fast or cheap only because they moved less data than was needed. */
 export function unfinishedMoveCaveats(variants: readonly string[], { rows }: Scorecard): Caveat[] {
   const cells = rows.find(({ figure }) => figure === 'bytesMovedOverLeast')?.cells ?? [];
   const most = Math.max(...cells.map(({ mean }) => mean ?? 0));

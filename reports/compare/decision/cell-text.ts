@@ -14,7 +14,7 @@ export function formatCell(cell: ScorecardCell | undefined, { unit }: ScorecardR
   return `${formatMean(cell, unit)}${isPartial ? ` (${cell.samples} of ${cell.trials} seeds)` : ''}`;
 }
 
-/** `41 % [37, 45]`, as a size without sign, or the absolute difference where a ratio makes no sense. */
+/** Formats a difference without its sign: `41 % [37, 45]`, or in the figure's unit if a ratio makes no sense. */
 export function formatEffectSize(difference: PairedDifference, unit: Figure['unit']): string {
   const { relative, absolute, atLeast } = difference;
   const describe = (estimate: Estimate, print: (value: number) => string, suffix: string): string => {
@@ -32,13 +32,16 @@ export function formatEffectSize(difference: PairedDifference, unit: Figure['uni
   return describe(absolute, (value) => formatValue(value, unit), '');
 }
 
-/** Two, or as many as keep a fall of 99.7 % from reading as a fall to nothing. */
+/** Two significant digits, or more where a fall of 99.7 % would otherwise print as a fall of 100 %. */
 function significantDigitsFor(share: number): number {
   const rest = 1 - Math.abs(share);
   return rest > 0 && rest < 0.01 ? Math.min(8, -Math.floor(Math.log10(rest))) : 2;
 }
 
-/** Ends of an interval as sizes: the sign that the value has becomes plus, the smaller end stands first. */
+/**
+ * Mirrors the interval of a negative estimate, so that the interval can be printed beside the estimate's absolute
+ * value.
+ */
 function unsignedInterval({ value, low, high }: Estimate): [number | null, number | null] {
   if (low === null || high === null) return [null, null];
   return value < 0 ? [-high, -low] : [low, high];
@@ -51,12 +54,12 @@ export function formatDifference(
   withInterval = true,
 ): string {
   if (atLeast) return 'did not finish';
-  // A variant that stopped early has a judgement, but no difference that fits its mean.
+  // A variant that stopped early has a judgement, but no difference that matches its printed mean.
   if (difference === null) return judgement === 'unsure' ? '' : judgement;
   const { relative, absolute } = difference;
   const estimate = relative ?? absolute;
   const print = (value: number): string => {
-    // Round to hundredths of a per cent.
+    // Round differences below 1 % to hundredths of a per cent.
     if (relative)
       return formatNumber(
         Math.abs(value) < 0.01 ? Math.round(value * 10_000) / 100 : value * 100,
@@ -77,8 +80,8 @@ export function formatDifference(
 export const MIN_COUNTED_SEEDS = 3;
 
 /**
- * `worse on 6 of 6 seeds`, for a large loss to the baseline whose size scatters too much to be significant. It is a
- * count and no claim, so it spends nothing of the error rate.
+ * Says `worse on 6 of 6 seeds` for a large loss to the baseline that varies too much to be significant. The text is a
+ * count and claims no significance, so it spends none of the error rate.
  */
 export function describeConsistentLoss(cell: ScorecardCell, { unit }: ScorecardRow): string | undefined {
   const { difference, judgement, losses, atLeast } = cell;

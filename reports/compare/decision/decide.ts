@@ -20,10 +20,12 @@ export interface Claim {
 }
 
 /**
- * The conclusion of a comparison. `phrase.ts` words it; "Who wins" in `sim/docs/reference/statistics.md` has its rules.
+ * The conclusion of a comparison. `phrase.ts` words it; `sim/docs/reference/statistics.md` has the rules for winning.
  */
 export interface Decision {
-  /** `nearest`: no variant did its job, but some came closer. `ranking`: the question is how the baseline ranks. */
+  /**
+   * `nearest`: no variant is fit, but some came closer than others. `ranking`: the question is how the baseline ranks.
+   */
   readonly kind:
     | 'no-figure'
     | 'one-variant'
@@ -33,20 +35,22 @@ export interface Decision {
     | 'nearest'
     | 'winner'
     | 'ranking';
-  /** The figure that decides. */
+  /** The figure by which the variants are ranked. */
   readonly figure: string | null;
   /** The variants to use; none where there is no clear winner. */
   readonly best: readonly string[];
-  /** The variants in front, even if they did not do their job. */
+  /** The variants that lead in the deciding figure, even if they are not fit. */
   readonly leaders: readonly string[];
-  /** The beaten variant that they are measured against: the baseline, or else the next best. */
+  /** The beaten variant that the leaders are compared with: the baseline, or else the best of the beaten variants. */
   readonly against: string | null;
-  /** Every difference that is claimed. If all variants are equal, it is empty in at least 95 % of comparisons. */
+  /**
+   * Every difference that the answer claims. Among equal variants, the list is empty in at least 95 % of comparisons.
+   */
   readonly claims: readonly Claim[];
   readonly caveats: readonly Caveat[];
 }
 
-/** Up to this many variants are named one by one. */
+/** A sentence names up to this many variants one by one. */
 export const MAX_NAMED_VARIANTS = 3;
 
 export function decide(card: Scorecard): Decision {
@@ -60,13 +64,13 @@ export function decide(card: Scorecard): Decision {
   return { ...open, ...found, caveats: [...found.caveats, ...shortRunCaveats(card)] };
 }
 
-/** The variants between which a reader decides. A doubt about any other is a detail. */
+/** The variants between which the reader has to choose. A notice about any other variant is only a detail. */
 export function shortlistedVariants(card: Scorecard): readonly string[] {
   const { kind, figure, leaders, against } = decide(card);
   const row = card.rows.find((each) => each.figure === figure);
   if (row === undefined) return card.variants;
   const order = rankVariants(row, card.variants);
-  // A variant with a better mean may have lost only by that doubt.
+  // Keep variants with a better mean than the leader's: a notice may explain why they did not win.
   const ahead =
     leaders.length === 0 ? order.slice(0, MAX_NAMED_VARIANTS) : order.slice(0, order.indexOf(leaders[0] ?? ''));
   const isFew = kind !== 'winner' && card.variants.length <= MAX_NAMED_VARIANTS;
@@ -75,7 +79,7 @@ export function shortlistedVariants(card: Scorecard): readonly string[] {
 
 type PartialDecision = Partial<Decision> & Pick<Decision, 'kind' | 'caveats'>;
 
-/** Whether some variants did their job and others did not, beyond chance. */
+/** Whether some variants are fit and others are not, and that split is significant. */
 export function hasSignificantFitnessSplit({ fitness: { isBeyondChance, fit, unfit } }: Scorecard): boolean {
   return isBeyondChance && fit.length > 0 && unfit.length > 0;
 }
@@ -117,7 +121,10 @@ function findWinners(row: ScorecardRow, card: Scorecard): PartialDecision {
   return fit.length === 0 ? { ...found, kind: 'nearest' } : { ...found, kind: 'winner', best: leaders };
 }
 
-/** A variant whose mean is nearer to a beaten one than to the first is unbeaten only because its seeds scatter more. */
+/**
+ * Keeps the variants whose mean is nearer to the leader's than to the best beaten variant's. The others are unbeaten
+ * only because their seeds vary more.
+ */
 function variantsNearLeader(
   row: ScorecardRow,
   order: readonly string[],
@@ -132,7 +139,10 @@ function distinctClaims(claims: readonly Claim[]): readonly Claim[] {
   return [...new Map(claims.map((claim) => [JSON.stringify(claim), claim])).values()];
 }
 
-/** A variant that fails only on some seeds may still equal the best, unless it is beaten. */
+/**
+ * Claims that the leaders beat each unfit variant. A variant that failed on only some seeds may still equal the
+ * leaders, so that claim needs a significant difference.
+ */
 function claimsAgainstUnfit(row: ScorecardRow, best: readonly string[], { fitness, rows }: Scorecard): Claim[] {
   const isApart = ({ figure, better, worse }: Claim) =>
     rows.find((each) => each.figure === figure)?.apart.some((pair) => pair.better === better && pair.worse === worse);
@@ -160,7 +170,7 @@ function rankBaseline(row: ScorecardRow, card: Scorecard): PartialDecision {
   );
   const best = recommendedInRanking(beatBaseline, failing, row, card);
   const passedOver = [baseline, ...beatBaseline].filter((variant) => failing.includes(variant));
-  // The baseline's standing names those that stopped early.
+  // Leave out variants that stopped early: the sentence on the baseline's rank already names them.
   const unfit = fitness.unfit.map(({ variant }) => variant).filter((variant) => !dropped.includes(variant));
   return {
     kind: 'ranking',
@@ -177,7 +187,10 @@ function rankBaseline(row: ScorecardRow, card: Scorecard): PartialDecision {
   };
 }
 
-/** Those that beat the baseline; else its best rival if it fails more requests; else itself if it beats another. */
+/**
+ * The variants that a ranking recommends: those that beat the baseline; else the best rival if the baseline is fast
+ * only by failing requests; else the baseline and its close rivals, if the baseline beats any variant.
+ */
 function recommendedInRanking(
   beatBaseline: readonly string[],
   failing: readonly string[],
@@ -192,7 +205,7 @@ function recommendedInRanking(
   return isAhead ? [...closeRivals(row, card).slice(0, MAX_NAMED_VARIANTS - 1), baseline] : [];
 }
 
-/** Unbeaten variants with a better mean than the baseline, over an exact sample on every seed. */
+/** Fit variants whose mean is better than the baseline's, but not significantly, with an exact value on every seed. */
 function closeRivals(row: ScorecardRow, card: Scorecard): readonly string[] {
   const order = rankVariants(row, card.fitness.fit);
   const own = cellOf(row, card.baseline);

@@ -3,12 +3,15 @@ import { FRACTION_TIE_MARGIN, failsMoreRequests, TIE_MARGIN } from '../statistic
 import { cellOf, type Scorecard, type ScorecardCell, type ScorecardRow } from '../statistics/scorecard.ts';
 import { asksForBaselineRank } from './standings.ts';
 
-/** The figure of the objective that most variants miss, or else the first in which any differ beyond chance. */
+/**
+ * The row that decides a comparison: the figure whose objective most variants miss, or else the first headline figure
+ * in which variants differ significantly.
+ */
 export function findDecidingRow(card: Scorecard): ScorecardRow | undefined {
   const rows = rankableHeadlineRows(card);
   const { fitness } = card;
   const missedBy = ({ figure }: ScorecardRow) => fitness.unfit.filter(({ missed }) => missed.includes(figure)).length;
-  // Too few seeds or too short a run must not hand the decision to a cost, in which doing nothing wins.
+  // An unsettled goal figure still decides. Otherwise a cost figure would take over, and doing nothing would win.
   const isOpen = (row: ScorecardRow) => differInGoalFigure(row.cells, row, card) || hasNoVariantFinished(row, card);
   const most = Math.max(0, ...rows.map(missedBy));
   const separates = (row: ScorecardRow) => {
@@ -26,7 +29,7 @@ export function rankableHeadlineRows({ rows }: Scorecard): readonly ScorecardRow
   return rows.filter((row) => row.headline !== null && row.better !== 'neither');
 }
 
-/** Whether this figure is asked for, and the means of these variants are too far apart for a tie. */
+/** Whether this is a goal figure in which the given variants' means are too far apart for a tie. */
 export function differInGoalFigure(
   cells: readonly ScorecardCell[],
   { figure, unit }: ScorecardRow,
@@ -38,7 +41,7 @@ export function differInGoalFigure(
   return card.fitness.asked.includes(figure) && Math.max(...means) > least + margin;
 }
 
-/** Whether this figure is asked for, no variant has an exact value of it, and no trial did its job. */
+/** Whether this is a goal figure that has only lower bounds, while every unfit variant failed on all of its seeds. */
 export function hasNoVariantFinished({ figure, cells }: ScorecardRow, { fitness }: Scorecard): boolean {
   return (
     fitness.asked.includes(figure) &&
@@ -49,8 +52,8 @@ export function hasNoVariantFinished({ figure, cells }: ScorecardRow, { fitness 
 }
 
 /**
- * The variants that may lead in this latency by failing their slowest requests: they fail significantly more than a
- * contender. None if the scenario asks for this latency, or says how many failures it accepts.
+ * The variants that may have a low latency only because they fail their slowest requests: they fail significantly more
+ * requests than some contender. Empty if this latency is a goal figure, or availability has an objective.
  */
 export function variantsFastByFailing({ figure }: ScorecardRow, card: Scorecard): readonly string[] {
   const { asked, contenders } = card.fitness;
@@ -59,7 +62,7 @@ export function variantsFastByFailing({ figure }: ScorecardRow, card: Scorecard)
   const shareOf = (variant: string) => cellOf(availability, variant)?.rankedBy ?? 0;
   const beats = (one: string, other: string) =>
     availability.apart.some(({ better, worse }) => better === one && worse === other);
-  // A ranking tests only differences to the baseline, so one of those must stand in for a test between two rivals.
+  // A ranking tests only differences to the baseline, so such a test must stand in for one between two rivals.
   const isRanking = asksForBaselineRank(card);
   const isSure = (one: string, other: string) =>
     beats(one, other) || (isRanking && (beats(one, card.baseline) || beats(card.baseline, other)));
@@ -68,7 +71,7 @@ export function variantsFastByFailing({ figure }: ScorecardRow, card: Scorecard)
   );
 }
 
-/** The row of availability, unless an objective says how much is enough. */
+/** The availability row; undefined if an objective already says how much availability is enough. */
 export function availabilityRowWithoutObjective({ rows, slos }: Scorecard): ScorecardRow | undefined {
   const isAvailability = ({ figure }: { figure: string }) => figure === 'availability';
   return slos.some(isAvailability) ? undefined : rows.find(isAvailability);

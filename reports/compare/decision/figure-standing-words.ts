@@ -124,7 +124,9 @@ function formatBothMeans({ variant, over, difference }: Margin, { unit }: Scorec
   return `${shortName(variant)} ${formatValue(headMean, unit)}, ${shortName(over)} ${formatValue(baseMean, unit, atLeast)}`;
 }
 
-/** `by 40 %, 4 of 4 seeds (12 ms against 20 ms)`: the means of the seeds compared, which may be fewer than ran. */
+/**
+ * Words a lead: `by 40 %, 4 of 4 seeds (12 ms against 20 ms)`. The means cover only the seeds that both variants have.
+ */
 function describeWinningMargin({ variant, over, difference }: Margin, row: ScorecardRow): string {
   const { lower, higher, pairs, headMean, baseMean } = difference;
   const show = (mean: number, of: string) => formatValue(mean, row.unit, cellOf(row, of)?.atLeast);

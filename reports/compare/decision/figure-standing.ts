@@ -9,7 +9,7 @@ export type Margin = NonNullable<ScorecardRow['lead']>;
 /** `isDoubtful`: the lead over the runner-up would be significant if nothing else were compared. */
 type Closeness = { readonly isTie: boolean; readonly isDoubtful: boolean };
 
-/** Who leads in one figure, and how surely. */
+/** Which variants lead in one figure, and whether the lead is significant. */
 export type Standing =
   | { readonly kind: 'no-sample' | 'no-leader' | 'all-cut-short' | 'equal-by-seed' }
   | { readonly kind: 'leaders-cut-short'; readonly variants: readonly string[] }
@@ -49,18 +49,18 @@ function findEqualStanding(row: ScorecardRow, { variant: leader, difference }: M
   if (cells.every(({ mean }) => mean === cells[0]?.mean)) return { kind: 'all-equal', leader };
   if (cells.every(({ rankedBy }) => rankedBy === cells[0]?.rankedBy)) return { kind: 'equal-by-seed' };
   const printed = (name: string) => formatValue(cellOf(row, name)?.mean ?? null, unit, cellOf(row, name)?.atLeast);
-  // Those that did not do their job don't lead, but may have the same value.
+  // Unfit variants cannot lead, but may have the same value as the leader.
   const variants = cells.map(({ variant }) => variant).filter((variant) => printed(variant) === printed(leader));
   const areEqual = difference.equal === difference.pairs && leaders.every((variant) => variants.includes(variant));
   return areEqual ? { kind: 'leaders-equal', leader, variants } : undefined;
 }
 
 function groupLeaders({ cells, leaders, better }: ScorecardRow, { seeds, fitness }: Scorecard): Groups {
-  // The tie is between the leaders only. The recommended variant may be one of the others.
+  // List the fit variants that were beaten in this figure, since the recommended variant may be among them.
   const beaten = cells.flatMap(({ variant, samples }) =>
     samples === seeds.length && fitness.fit.includes(variant) && !leaders.includes(variant) ? variant : [],
   );
-  // A variant with a worse mean than a beaten one is unbeaten only because its difference varies more.
+  // A leader with a worse mean than some beaten variant is unbeaten only because its seeds vary more.
   const order = rankCells(cells, better);
   const scattered = leaders
     .slice(1)
@@ -68,7 +68,10 @@ function groupLeaders({ cells, leaders, better }: ScorecardRow, { seeds, fitness
   return { front: leaders.filter((each) => !scattered.includes(each)), scattered, beaten };
 }
 
-/** Whether the leaders are shown to be close, by the interval to the runner-up and by all their means. */
+/**
+ * Whether the leaders tie: the interval to the runner-up and the spread of the leaders' means are both within the
+ * margin.
+ */
 function isTie({ difference }: Margin, { unit, leaders, cells }: ScorecardRow): boolean {
   const { absolute, relative, baseMean } = difference;
   const share = unit === 'fraction';

@@ -21,7 +21,7 @@ import { formatNamesOrCount, groupRivals, placeOf } from './standings.ts';
 
 export type Opening = Pick<Findings, 'headline' | 'why'>;
 
-/** What a headline must keep of a caveat. The winner stands without the others. */
+/** The short forms of the caveats that a headline must mention. Other caveats do not put the winner in doubt. */
 const CAVEATS_IN_HEADLINE: Readonly<Partial<Record<Caveat['kind'], string>>> = {
   'worst-seed': 'its worst seed is far worse',
   'fails-more': 'more requests fail',
@@ -31,7 +31,9 @@ const CAVEATS_IN_HEADLINE: Readonly<Partial<Record<Caveat['kind'], string>>> = {
   'run-too-short': 'the run was too short',
 };
 
-/** A decision as headline and reason. Figures and names give way before a doubt does. */
+/**
+ * Words a decision as a headline and its reasons. A headline that is too long drops figures and names, never a caveat.
+ */
 export function summariseDecision(decision: Decision, card: Scorecard): Opening {
   const row = card.rows.find(({ figure }) => figure === decision.figure);
   if (row === undefined) return { headline: 'No run gave a figure to compare', why: [] };
@@ -96,7 +98,7 @@ function oneVariantHeadline(card: Scorecard): string {
   return firstThatFits(...leading(figures).map((some) => capitalised(claim + formatList(some))));
 }
 
-/** `availability is 96.1 %, below your 99.9 %`. */
+/** Words a missed objective: `availability is 96.1 %, below your 99.9 %`. */
 export function describeMissedObjective(
   { figure, label, unit, variant, max, min, worst, failedSeeds }: SloOutcome,
   card: Scorecard,
@@ -134,7 +136,7 @@ function undecidedHeadline(row: ScorecardRow, card: Scorecard): string {
   const { leaders, against, isWide } = front;
   const lead = `${claim}; ${formatVariantNames(leaders, 'and')} ${leaders.length === 1 ? 'leads' : 'lead'}`;
   const [ours, theirs] = [leaders[0], against].map((variant) => formatMean(cellOf(row, variant), row.unit));
-  // The reason names the figure of a wide lead.
+  // A wide lead's headline may omit the figure's name, because the sentence below the headline names it.
   const wide = [
     `${lead}: ${describeMargin(leaders, against, row)}`,
     `${lead} with ${ours} against ${theirs} for ${shorten(against)}`,
@@ -156,7 +158,7 @@ function areMeansTied({ cells, unit }: ScorecardRow): boolean {
 }
 
 function explainUndecided(decision: Decision, row: ScorecardRow, card: Scorecard): string[] {
-  // The table marks missed objectives.
+  // The table already marks missed objectives, so the sentence need not repeat them.
   const isMarked = card.fitness.unfit.every(({ missed }) => missed.length > 0);
   const caveats = decision.caveats.filter(({ kind }) => kind !== 'unfit' || !isMarked);
   const said = describeCaveats({ ...decision, caveats }, row, card);
@@ -191,7 +193,7 @@ function summariseWinner(decision: Decision, row: ScorecardRow, card: Scorecard)
   const [cost] = caveats.flatMap((caveat) => (caveat.kind === 'price' ? caveat.costs : []));
   const prices = cost === undefined ? [''] : [`, but ${describeChangeBriefly(cost)}`, ', at a price'];
   const wordings = [`Use ${formatList(names, 'or')}`, `Use one of ${many}`].flatMap((use) =>
-    // The price of one of several is not that of all.
+    // With several winners, one winner's cost need not apply to the others, so say only "at a price".
     (best.length === 1 ? prices : prices.slice(-1)).flatMap((but) =>
       [`${use}: ${describeMargin(best, against, row)}`, `${use}: ${formatMeanSpan(row, best)}`, use].map(
         (text) => text + but,
@@ -245,11 +247,11 @@ function describeCaveats(decision: Decision, row: ScorecardRow, card: Scorecard)
   return decision.caveats.flatMap((caveat) => describeCaveat(caveat, decision, row, card));
 }
 
-/** Clauses as one sentence, or none. */
+/** Joins clauses into one capitalised sentence. Returns an empty list if there are no clauses. */
 function joinClauses(said: readonly string[], card: Scorecard): string[] {
   const [first = ''] = said;
   const text = said.join('; ');
-  // The name of a variant keeps its case.
+  // A sentence that begins with a variant's name is not capitalised.
   return said.length === 0 ? [] : [card.variants.includes(first.split(/[ ,]/)[0] ?? '') ? text : capitalised(text)];
 }
 
@@ -258,7 +260,7 @@ function describeMargin(best: readonly string[], against: string | null, row: Sc
   return `${formatMeanSpan(row, best)} against ${formatMean(cellOf(row, against), row.unit)} for ${shorten(against)}`;
 }
 
-/** `get p99 21 ms to 24 ms`, of variants in their order. */
+/** Formats the means of the first and the last of these variants: `get p99 21 ms to 24 ms`. */
 function formatMeanSpan(row: ScorecardRow, variants: readonly string[]): string {
   const ends = new Set([variants[0], variants.at(-1)].map((variant) => formatMean(cellOf(row, variant), row.unit)));
   return `${inSentence(row.label)} ${[...ends].join(' to ')}`;

@@ -1,10 +1,10 @@
 import { cellOf, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
 import { variantsFastByFailing } from './deciding-figure.ts';
 
-/** A lead is wide if the leaders' worst seed beats the best seed of the other by this factor. */
+/** A lead is wide if the leader's worst seed beats the rival's best seed by this factor. */
 const MIN_WIDE_LEAD_RATIO = 2;
 
-/** Where no variant wins: those with the best mean that did their job, and the one to measure them against. */
+/** For a comparison without a winner: the fit variants with the best mean, and the variant to compare them with. */
 export function findLeadersByMean(row: ScorecardRow, card: Scorecard) {
   const failing = variantsFastByFailing(row, card);
   const order = rankVariants(row, card.fitness.fit).filter((variant) => !failing.includes(variant));

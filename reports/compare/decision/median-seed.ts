@@ -4,8 +4,8 @@ import type { Trials } from '../statistics/trials.ts';
 import { findDecidingRow } from './deciding-figure.ts';
 
 /**
- * The one seed that charts and the hotspot show, so that all variants saw the same traffic and faults: that on which
- * they stand closest to their own medians in the figure of the answer.
+ * Picks the seed for the charts and the hotspot, so that all variants are shown under the same traffic and faults. That
+ * seed is the one on which the variants are closest to their own medians in the deciding figure.
  */
 export function medianSeed(trials: Trials, card: Scorecard): number {
   const key = findDecidingRow(card)?.figure ?? card.rows[0]?.figure ?? '';
@@ -24,7 +24,7 @@ export function medianSeed(trials: Trials, card: Scorecard): number {
   return ranked[0]?.seed ?? 0;
 }
 
-/** The seeds that every variant ran, or all if there are none. */
+/** The seeds that every variant ran, or all seeds if the variants have none in common. */
 export function sharedSeeds({ seeds, variants, at }: Trials): readonly number[] {
   const shared = seeds.filter((seed) => variants.every((variant) => at(variant, seed) !== null));
   return shared.length > 0 ? shared : seeds;

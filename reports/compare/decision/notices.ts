@@ -5,10 +5,10 @@ import type { SloOutcome } from '../statistics/failures.ts';
 import type { Scorecard } from '../statistics/scorecard.ts';
 import { evennessNotices } from './random-imbalance.ts';
 
-/** What limits the figures of a comparison, whichever variant wins. */
+/** Notices that limit what a comparison's figures mean, whichever variant wins. */
 export function comparisonNotices(card: Scorecard): Notice[] {
   if (card.variants.length === 1) return [...unfinishedMoveNotices(card), ...evennessNotices(card)];
-  // The answer says so already.
+  // The headline already says that all variants are identical.
   if (areAllIdentical(card)) return unfinishedMoveNotices(card);
   return [
     ...card.alike.map((variants) => notice('identical', 'decisive', { variants })),
@@ -29,7 +29,7 @@ export function expectedViolationNotices({ expectations }: Scorecard): Notice[] 
   );
 }
 
-/** A table marks those of the main figures itself. */
+/** One notice for each missed objective. It is only a detail for a headline figure, whose misses the table marks. */
 export function missedObjectiveNotices({ slos, rows }: Scorecard): Notice[] {
   const missed = slos.filter(({ failedSeeds }) => failedSeeds.length > 0);
   return Array.from(groupBy(missed, describeObjective), ([objective, by]) => {
@@ -38,12 +38,14 @@ export function missedObjectiveNotices({ slos, rows }: Scorecard): Notice[] {
   });
 }
 
-/** `get p99 at most 100 ms`. */
+/** Words an objective: `get p99 at most 100 ms`. */
 export function describeObjective({ label, max, min, unit }: SloOutcome): string {
   return `${inSentence(label)} ${formatLimits(max, min, unit)}`;
 }
 
-/** The slowest mover would otherwise seem the gentlest. */
+/**
+ * A notice if moves outlasted the traffic. Without it, the variant that moves slowest would seem to hurt clients least.
+ */
 function unfinishedMoveNotices({ stillMigrating: variants, endsBeforeMoves }: Scorecard): Notice[] {
   if (variants.length === 0) return [];
   return [
@@ -53,7 +55,7 @@ function unfinishedMoveNotices({ stillMigrating: variants, endsBeforeMoves }: Sc
   ];
 }
 
-/** Objectives that a lower bound neither meets nor misses. */
+/** Notices for objectives that are neither met nor missed, because the figure is only a lower bound. */
 function undecidedObjectiveNotices({ slos }: Scorecard): Notice[] {
   const open = slos.filter(
     ({ atLeast, unjudgedSeeds, failedSeeds }) => atLeast && unjudgedSeeds.length > 0 && failedSeeds.length === 0,

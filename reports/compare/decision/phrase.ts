@@ -116,7 +116,7 @@ export function describeCaveat(
 
 type Unfit = Scorecard['fitness']['unfit'];
 
-/** The baseline by name; many others by their number. */
+/** Says why variants are unfit. The baseline is always named; a large group of other variants is only counted. */
 function describeUnfitInRanking(unfit: Unfit, { baseline, variants }: Scorecard): string[] {
   const own = unfit.filter(({ variant }) => variant === baseline);
   const others = unfit.filter(({ variant }) => variant !== baseline);
@@ -136,7 +136,7 @@ function describeUnfitByName(unfit: Unfit): string[] {
   );
 }
 
-/** `get p99 22 ms (worst seed 23 ms) against 672 ms for random`. */
+/** Words the leaders' margin: `get p99 22 ms (worst seed 23 ms) against 672 ms for random`. */
 function describeMargin({ leaders, against }: Decision, row: ScorecardRow): string {
   const cells = leaders.flatMap((name) => cellOf(row, name) ?? []);
   const means = formatValuesOrRange(
@@ -159,7 +159,7 @@ function formatWorstSeeds(leaders: readonly string[], row: ScorecardRow): string
   return `worst seed${cells.length === 1 ? '' : 's'} ${worst}`;
 }
 
-/** One value if all read the same, each of a few, and the range of many. */
+/** Formats several values: as one value if all print alike, as a list if there are few, and otherwise as a range. */
 function formatValuesOrRange<T>(
   items: readonly T[],
   sizeOf: (item: T) => number | null,
@@ -195,7 +195,7 @@ function describeSingleVariant(rows: readonly ScorecardRow[], card: Scorecard): 
   );
   const isMissed = card.slos.some(({ failedSeeds }) => failedSeeds.length > 0);
   const isMet = card.slos.length > 0 && card.slos.every(isMetOnEverySeed);
-  // Without a sample on some seed an objective is neither.
+  // An objective that lacks a sample on some seed is neither met nor missed.
   const objectives = isMissed ? ', and misses an objective' : isMet ? ', within every objective' : '';
   return `${shorten(name)}: ${formatList(figures.slice(0, MAX_NAMED_VARIANTS))}${objectives}`;
 }
@@ -204,7 +204,7 @@ export function failOnlyForDiskSpace({ fitness: { unfit } }: Scorecard): boolean
   return unfit.length > 0 && unfit.every(({ why, missed }) => why === OVERFILLED && missed.length === 0);
 }
 
-/** `meet both objectives`, or what else the others failed to do. */
+/** The predicate that sets the fit variants apart, such as `meet both objectives` or `did what was asked`. */
 export function describeObjectives(subjects: number, card: Scorecard): string {
   const { slos, fitness } = card;
   const objectives = new Set(slos.map(sloKey)).size;

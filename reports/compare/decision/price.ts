@@ -4,14 +4,17 @@ import { cellOf, type Scorecard, type ScorecardRow } from '../statistics/scoreca
 import { MIN_COUNTED_SEEDS } from './cell-text.ts';
 import { rankableHeadlineRows } from './deciding-figure.ts';
 
-/** A main figure that gets clearly worse if one variant is used instead of another. The values are means. */
+/** A headline figure that gets clearly worse if one variant is used instead of another. The values are means. */
 export interface Cost extends Pick<ScorecardRow, 'figure' | 'label' | 'unit'> {
   readonly from: number;
   readonly to: number;
   readonly atLeast: boolean;
 }
 
-/** Clearly: by more than a tie, and significantly or on every seed. That is a warning, so it spends no error rate. */
+/**
+ * The other headline figures in which a variant is worse than `instead` by more than the tie margin, either
+ * significantly or on every seed. A cost is only a warning, so it spends none of the error rate.
+ */
 export function findSwitchingCosts(variant: string, instead: string, deciding: ScorecardRow, card: Scorecard): Cost[] {
   return rankableHeadlineRows(card).flatMap((row) => {
     const { figure, label, unit } = row;
@@ -31,13 +34,13 @@ export function findSwitchingCosts(variant: string, instead: string, deciding: S
   });
 }
 
-/** `get p99 rises from 2.5 s to 3.3 s`. */
+/** Words a change: `get p99 rises from 2.5 s to 3.3 s`. */
 export function describeChange({ label, unit, from, to, atLeast }: Omit<Cost, 'figure'>): string {
   const verb = to > from ? 'rises' : 'falls';
   return `${inSentence(label)} ${verb} from ${formatValue(from, unit)} to ${formatValue(to, unit, atLeast)}`;
 }
 
-/** `get p99 rises by 29 %`, or the new value where a share of the old one says little. */
+/** Words a change briefly: `get p99 rises by 29 %`, or by the new value where a percentage would say little. */
 export function describeChangeBriefly({ label, unit, from, to, atLeast }: Cost): string {
   const isRelative = unit !== 'fraction' && !atLeast && to < 2 * from;
   const size = isRelative ? `by ${formatPercent(Math.abs(to / from - 1))}` : `to ${formatValue(to, unit, atLeast)}`;

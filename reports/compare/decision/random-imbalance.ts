@@ -3,12 +3,12 @@ import { EVENNESS_FIGURES } from '../statistics/evenness.ts';
 import type { Scorecard } from '../statistics/scorecard.ts';
 import { meanOfFigure } from '../statistics/scorecard.ts';
 
-/** Whether an objective is easier to meet for some variants than for others. Such an objective chooses no winner. */
+/** Whether an evenness objective is easier to meet for some variants than for others, so that it can pick no winner. */
 export function hasUnequalObjective({ wholeRunEvenness, slos }: Scorecard): boolean {
   return wholeRunEvenness.isLeftOut && slos.some(({ figure }) => EVENNESS_FIGURES.includes(figure));
 }
 
-/** What a reader must know of how the evenness of requests was measured. */
+/** Notices about how the evenness of requests was measured, and how much of the imbalance is random. */
 export function evennessNotices(card: Scorecard): Notice[] {
   return [...wholeRunNotices(card), ...randomImbalanceNotices(card)];
 }
@@ -16,12 +16,14 @@ export function evennessNotices(card: Scorecard): Notice[] {
 /** A peak to mean that a reader would take for a hot node. */
 const HIGH_IMBALANCE = 1.5;
 
-/** Beyond this factor between variants, chance favours one of them. */
+/**
+ * If two variants' random imbalances differ by more than this factor, chance favours the variant with the lower one.
+ */
 const MAX_RANDOM_IMBALANCE_RATIO = 1.1;
 
 /**
- * The peak to mean of pure chance under each variant, the lowest first. With few requests per node, one node is always
- * far ahead.
+ * The peak to mean that randomness alone causes under each variant, the lowest first. With few requests per node, some
+ * node is always far above the mean.
  */
 function randomImbalances({ rows }: Scorecard) {
   return (rows.find(({ figure }) => figure === 'randomPeakToMean')?.cells ?? [])
@@ -38,7 +40,7 @@ function randomImbalanceNotices(card: Scorecard): Notice[] {
   if (high.level > MAX_RANDOM_IMBALANCE_RATIO * low.level) return [notice('chance-favours', 'decisive', { low, high })];
   if (high.level < HIGH_IMBALANCE) return [];
   const variant = card.wholeRunEvenness.isLeftOut ? high.variant : null;
-  // Chance does not explain an imbalance far above its own.
+  // Randomness cannot explain a measured imbalance that is far above the random level.
   const mayExplain = card.variants.some(
     (name) => (meanOfFigure(card, 'peakToMean', name) ?? 0) < HIGH_IMBALANCE * high.level,
   );

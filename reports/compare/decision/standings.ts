@@ -9,12 +9,13 @@ import {
 
 /** The ranking of many variants. */
 export interface Standings {
-  /** The headline figures; the order is by the first. */
+  /** The headline figures. The first figure gives the order of the variants. */
   readonly figures: readonly ScorecardRow[];
   /** All variants, the best first, those without a sample last. */
   readonly order: readonly string[];
   /**
-   * The variants to draw: the baseline, its neighbours, the recommended ones, the first in each figure, and the last.
+   * The variants to draw: the baseline and its neighbours in the ranking, the recommended variants, the best in each
+   * figure, and the last in the ranking.
    */
   readonly closer: readonly string[];
 }
@@ -38,7 +39,7 @@ export function rankManyVariants(card: Scorecard, recommended: readonly string[]
   return { figures, order, closer: card.variants.filter((variant) => closer.includes(variant)) };
 }
 
-/** The scorecard with these columns only. Its judgements still cover all variants. */
+/** Restricts a scorecard's columns to the given variants. The significance tests still cover all variants. */
 export function withColumns(card: Scorecard, variants: readonly string[]): Scorecard {
   const shown = <Row extends { readonly variant: string }>(rows: readonly Row[]) =>
     rows.filter(({ variant }) => variants.includes(variant));
@@ -58,9 +59,9 @@ export function describeBaselineRanks(card: Scorecard, figures: readonly Scoreca
   return seeds.length === 1 ? [...sentences, 'One seed gives no interval: all of this may be chance'] : sentences;
 }
 
-/** The baseline's rivals, by how they compare with it, the best first. Each is in one group. */
+/** Groups the baseline's rivals into better, worse, close and stopped early. Each group has its best variant first. */
 export function groupRivals(row: ScorecardRow, { baseline, dropped, fitness }: Scorecard) {
-  // Few seeds rarely make a difference significant, so say what is known of these variants.
+  // A variant that stopped early has too few seeds for a significant difference, so give the reason why it stopped.
   const stopped = dropped.flatMap((variant) => {
     const isOpen = cellOf(row, variant)?.judgement === 'unsure';
     const why = fitness.unfit.find((each) => each.variant === variant)?.why ?? (isOpen && 'fell behind');
@@ -102,7 +103,7 @@ function describeBaselineRank(row: ScorecardRow, card: Scorecard): string {
   return `${stands}${judged}${describeLeader(row, own, fitness)}`;
 }
 
-/** The first variant that did its job and whose every sample is known, if it is ahead of `own`. */
+/** Names the best contender with an exact value on every seed, if that contender ranks above the baseline. */
 function describeLeader(row: ScorecardRow, own: ScorecardCell, { fit, contenders }: Scorecard['fitness']): string {
   const leader = variantsByPlace(row)
     .map((variant) => cellOf(row, variant))
@@ -121,14 +122,17 @@ export function formatNamesOrCount(names: readonly string[]): string {
   return names.length <= 3 ? formatNames(names) : `${names.length} others`;
 }
 
-/** What a reader of the ranking must know of a variant: `missed an objective, 2 seeds`. */
+/** The remark beside a variant in the ranking, such as `missed an objective, 2 seeds`. */
 export function remarkOnVariant(variant: string, { fitness, dropped, rows }: Scorecard): string {
   const why = fitness.unfit.find((unfit) => unfit.variant === variant)?.why;
   const seeds = rows[0] && dropped.includes(variant) ? cellOf(rows[0], variant)?.trials : undefined;
   return [why, seeds === undefined ? '' : counted(seeds, 'seed')].filter(Boolean).join(', ');
 }
 
-/** Equal means share a place. There are no places if all means are lower bounds. */
+/**
+ * A variant's place in a figure, from 1. Equal means share a place. Null without a sample, or if all means are lower
+ * bounds.
+ */
 export function placeOf({ rankedBy: own }: ScorecardCell, { cells, better }: ScorecardRow): number | null {
   if (own === null || cells.every(({ atLeast, mean }) => atLeast || mean === null)) return null;
   const others = cells.flatMap(({ rankedBy }) => rankedBy ?? []);
@@ -141,8 +145,8 @@ function variantsByPlace(row: ScorecardRow): readonly string[] {
 }
 
 /**
- * The first figure that separates at least half as many variants as any other does: by significant differences, or by
- * values if there are none.
+ * Picks the figure to rank by: the first that separates at least half as many variants as the most telling figure does.
+ * Significant differences count or, if there are none, distinct values.
  */
 function pickRankingRow(rows: readonly ScorecardRow[]): ScorecardRow | undefined {
   const sure = ({ cells }: ScorecardRow) => cells.filter(({ judgement }) => judgement !== 'unsure').length;

@@ -20,9 +20,9 @@ import { areAllIdentical, comparisonNotices, expectedViolationNotices } from './
 import { asksForBaselineRank, describeBaselineRanks, rankManyVariants } from './standings.ts';
 
 /**
- * What the comparison shows, in sentences, most important first. A variant is said to beat another only where that is
- * significant over all that is said here. A tie needs a narrow interval. One seed names no winner, and a variant that
- * did not do its job never wins.
+ * The findings of a comparison as sentences, the most important first. A variant beats another only if the difference
+ * is significant after the correction for multiple tests. A tie needs a narrow interval. One seed names no winner, and
+ * an unfit variant never wins.
  */
 export function describeVerdict(card: Scorecard): string[] {
   return [
@@ -32,14 +32,14 @@ export function describeVerdict(card: Scorecard): string[] {
   ];
 }
 
-/** Who leads in each headline figure, and how surely. */
+/** One sentence for each headline figure: which variant leads, and whether the lead is significant. */
 export function describeHeadlineFigures(card: Scorecard): string[] {
   const { shown } = card.expectations;
   const rows = card.rows.filter((row) => row.headline !== null);
   if (card.variants.length === 1) return rows.map((row) => describeSingleVariantFigure(row, card));
   if (areAllIdentical(card)) return [];
   if (asksForBaselineRank(card)) return describeBaselineRanks(card, rankManyVariants(card)?.figures ?? rows);
-  // A single sound variant among deliberately broken ones has no rival.
+  // Skip figures in which the only working variant has no rival, because all other variants are broken on purpose.
   const sound = rows.filter(({ lead }) => shown.length === 0 || lead !== null);
   // Figures with a winner come before ties.
   const decided = (row: ScorecardRow): boolean =>
@@ -64,7 +64,7 @@ export function describeBrokenVariants({ broken }: Scorecard): string[] {
   );
 }
 
-/** Unmet expectations, then runs that stayed down and violated checks: what went wrong whatever the objectives. */
+/** The failures that do not depend on objectives: unmet expectations, then metastable runs, then violated checks. */
 export function listMalfunctions(card: Scorecard): Failure[] {
   return [
     ...failuresWithoutWitness(card.expectations.unmet.map(describeUnmetExpectation)),
@@ -78,7 +78,7 @@ function failuresWithoutWitness(sentences: readonly string[]): Failure[] {
   return sentences.map((sentence) => ({ sentence, witness: '' }));
 }
 
-/** {@link listMalfunctions} and missed objectives, each over all variants. Empty where all is well. */
+/** One sentence for each malfunction and each missed objective. Empty if nothing failed. */
 export function describeFailures(card: Scorecard): string[] {
   return [...listMalfunctions(card).map(({ sentence }) => sentence), ...describeMissedObjectives(card)];
 }
@@ -137,7 +137,7 @@ export function formatWorstMiss({ worst, max, min, unit, atLeast }: SloOutcome):
   return text === formatValue(min, unit) ? `just under ${text}` : text;
 }
 
-/** `no sample on 2 of 3 seeds`. */
+/** Counts the seeds on which an objective could not be judged: `no sample on 2 of 3 seeds`. */
 export function describeUnjudgedSeeds(slo: SloOutcome): string {
   const all = slo.metSeeds + slo.failedSeeds.length + slo.unjudgedSeeds.length;
   return `no sample on ${slo.unjudgedSeeds.length} of ${all} seeds`;
@@ -162,7 +162,7 @@ function describeConsistentLosses(row: ScorecardRow, { baseline }: Scorecard): s
   return worse.length === 0 ? '' : `against ${shorten(baseline)}, ${formatSome(worse)}`;
 }
 
-/** Variants that are ahead of the runner-up, but that did not do their job or stopped early. */
+/** Names the variants that have a better mean than the runner-up, but are unfit or stopped early. */
 function describePassedOver(row: ScorecardRow, { fitness, dropped }: Scorecard): string {
   const second = cellOf(row, row.lead?.over)?.rankedBy;
   if (second == null) return '';
@@ -177,7 +177,7 @@ function describePassedOver(row: ScorecardRow, { fitness, dropped }: Scorecard):
   );
 }
 
-/** `p2c has no sample on 2 of 5 seeds`: nothing where every variant has one wherever another has. */
+/** Names the variants that lack samples which other variants have: `p2c has no sample on 2 of 5 seeds`. */
 function describeMissingSamples(row: ScorecardRow, card: Scorecard): string {
   if (row.cells.every(({ samples }) => samples === 0)) return '';
   return formatList(

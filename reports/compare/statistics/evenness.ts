@@ -2,8 +2,9 @@ import type { RunRecord } from '../../../sim/record/schema.ts';
 import type { Trials } from './trials.ts';
 
 /**
- * These figures come from time buckets. A run with too few requests per node measures them over its whole time, or not
- * at all. Chance evens out there, so such a value would beat one from buckets without being better.
+ * The figures of request evenness, which are normally measured in time buckets. A run with too few requests per node
+ * measures them over the whole run, or not at all. Random variation averages out over a whole run, so such a value
+ * would beat a bucketed value without being better.
  */
 export const EVENNESS_FIGURES: readonly string[] = ['peakToMean', 'worstPeakToMean', 'randomPeakToMean', 'cov'];
 
@@ -19,7 +20,7 @@ export function wholeRunEvenness(trials: Trials): WholeRunEvenness {
   return { variants, isLeftOut: !isMeasuredAlike(trials.ran(), 'peakToMean') };
 }
 
-/** Whether these runs measured a figure in the same way. */
+/** Whether these runs measured a figure in the same way: all in time buckets, or all over the whole run. */
 export function isMeasuredAlike(records: readonly RunRecord[], figure: string): boolean {
   return !(
     EVENNESS_FIGURES.includes(figure) &&
@@ -28,7 +29,7 @@ export function isMeasuredAlike(records: readonly RunRecord[], figure: string): 
   );
 }
 
-/** The label of a figure that stands without the verdict. */
+/** A figure's label for use outside the verdict. The label says so if evenness was measured over the whole run. */
 export function figureLabel(record: RunRecord, figure: string): string {
   const { label = figure, value } = record.figures[figure] ?? {};
   return value != null && EVENNESS_FIGURES.includes(figure) && isEvennessOverWholeRun(record)
@@ -36,7 +37,9 @@ export function figureLabel(record: RunRecord, figure: string): string {
     : label;
 }
 
-/** Reads a figure from a record; null if it cannot be compared with that of the other trials. */
+/**
+ * Returns a reader of one figure, which gives null for a record whose value is not comparable with the other trials'.
+ */
 export function comparableValueReader(trials: Trials, figure: string): (record: RunRecord | null) => number | null {
   const needsBuckets = !isMeasuredAlike(trials.ran(), figure);
   return (record) =>

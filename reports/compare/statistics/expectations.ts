@@ -7,7 +7,7 @@ import type { Trials } from './trials.ts';
 export interface UnmetExpectation {
   readonly variant: string;
   readonly seed: number;
-  /** "run state: found stable, expected metastable". */
+  /** What was found and what was expected, such as "run state: found stable, expected metastable". */
   readonly what: string;
 }
 
@@ -16,18 +16,18 @@ export interface ExpectedViolation {
   readonly variant: string;
   readonly check: string;
   readonly seeds: readonly number[];
-  /** The detail from the first of these seeds. */
+  /** The check's message on the first seed that violated the check. */
   readonly detail: string;
 }
 
-/** What the scenario expects of its variants, set against each trial. */
+/** The scenario's expectations of its variants, judged against each trial. */
 export interface Expectations {
   /** The number of variants with expectations. */
   readonly variants: number;
-  /** All that was expected, of single variants and of how they compare, and on how many seeds it came true. */
+  /** Each expectation of a variant and each predicted ranking, with the number of seeds on which it came true. */
   readonly outcomes: readonly ExpectationOutcome[];
   readonly unmet: readonly UnmetExpectation[];
-  /** Variants with an expected violation. They can't win. */
+  /** The expected violations that occurred. A variant with such a violation cannot win. */
   readonly shown: readonly ExpectedViolation[];
 }
 
@@ -46,7 +46,7 @@ export function judgeExpectations(trials: Trials): Expectations {
   };
 }
 
-/** Describes one variant's expectation: `round-robin: get p99 at least 250 ms`. */
+/** Describes a variant's expectation (`round-robin: get p99 at least 250 ms`) and counts the seeds that met it. */
 function judgeVariantExpectation(records: readonly RunRecord[]): ExpectationOutcome[] {
   const [first] = records;
   const { expected } = first?.variant ?? {};
@@ -80,12 +80,12 @@ function findExpectedViolation({ variant, checks }: RunRecord): CheckResult | un
   return checks.find(({ id, verdict }) => id === wanted && verdict === 'violated');
 }
 
-/** "blind-retries, seed 3: run state: found stable, expected metastable". */
+/** Words an unmet expectation: "blind-retries, seed 3: run state: found stable, expected metastable". */
 export function describeUnmetExpectation({ variant, seed, what }: UnmetExpectation): string {
   return `${shorten(variant)}, seed ${seed}: ${what}`;
 }
 
-/** What did not come true in one run. */
+/** Describes each expectation that a run did not meet. */
 export function unmetExpectations(record: RunRecord): readonly string[] {
   const { figures, runState } = record;
   const { expected } = record.variant;
@@ -119,17 +119,20 @@ function isWithinLimits(
   return canKeepMaximum(name, figure) || max === Number.POSITIVE_INFINITY;
 }
 
-/** What the scenario expected, and whether it came true. */
+/** An expectation or prediction of the scenario, and how often it came true. */
 export interface ExpectationOutcome {
   readonly expected: string;
-  /** Seeds on which it came true, of those that have a sample. */
+  /** The number of seeds on which the expectation came true, among the seeds that have a sample. */
   readonly trueOn: number;
   readonly seeds: number;
 }
 
 type Prediction = NonNullable<RunRecord['scenario']['predictions']>[number];
 
-/** Judges each prediction whose variants ran, together with at least one other. */
+/**
+ * Judges the scenario's predicted rankings. A prediction is skipped unless a variant that it names and a rival both
+ * ran.
+ */
 export function judgePredictions(trials: Trials): readonly ExpectationOutcome[] {
   const [first] = trials.ran();
   return (first?.scenario.predictions ?? []).flatMap((prediction) => judgePrediction(prediction, trials) ?? []);

@@ -13,12 +13,12 @@ export function sloKey({ figure, max, min }: SloOutcome): string {
   return `${figure} ${max} ${min}`;
 }
 
-/** Met on every seed of the comparison: one that gave no sample may have failed as well. */
+/** Whether an objective was met on every seed. A seed without a sample might have missed it, so it counts against. */
 export function isMetOnEverySeed(slo: SloOutcome): boolean {
   return slo.metSeeds > 0 && slo.failedSeeds.length === 0 && slo.unjudgedSeeds.length === 0;
 }
 
-/** All checks of all variants, in the order in which records name them. */
+/** The outcome of each check under each variant, in the order in which the records list the checks. */
 export function checkOutcomes(trials: Trials) {
   return trials.variants.flatMap((variant) => {
     const records = trials.ran(variant);
@@ -80,7 +80,7 @@ export function sloOutcomes(trials: Trials) {
         variant,
         metSeeds: judged.length - failed.length,
         failedSeeds: failed.map(({ seed }) => seed),
-        /** Seeds without a sample or without a record, which neither meet nor miss it. */
+        /** Seeds without a sample or without a record, on which the objective is neither met nor missed. */
         unjudgedSeeds: samples.filter(({ value }) => value === null).map(({ seed }) => seed),
         /** Whether the end of a run cut the figure short, so that the worst value is a lower bound. */
         atLeast: isWorstHighest && records.some((record) => record.figures[slo.figure]?.atLeast === true),

@@ -6,40 +6,40 @@ import { goalFigures } from './main-figures.ts';
 import { restrictToVariants, type Trials } from './trials.ts';
 import { findYardstickVariants } from './yardsticks.ts';
 
-/** The part of a verdict's error rate that is spent on the claim that only some variants did their job. */
+/** The part of a verdict's error rate that is spent on the claim that some variants are fit and others are not. */
 export const FITNESS_ALPHA = 0.01;
 
 export const OVERFILLED = 'left a disk too full';
 
-/** Which variants did what was asked of them. */
+/** Which variants are fit, meaning that they met all of the scenario's requirements, and why the others are not. */
 export interface Fitness {
-  /** The figures that define the job, the most important first; empty if the scenario implies none. */
+  /** The goal figures, in which a variant must finish to be fit, the most important first. May be empty. */
   readonly asked: readonly string[];
-  /** Variants under another load than the remedies. They are neither fit nor unfit. */
+  /** Reference variants that run under a load against which no remedy is tried. They are neither fit nor unfit. */
   readonly yardsticks: readonly string[];
   /**
-   * On every seed: no objective missed, no check violated, nothing lost, and what the scenario asks about came to an
-   * end.
+   * The variants that, on every seed, met all objectives, violated no check, lost no data and finished the repair or
+   * rebalancing that the scenario asks about.
    */
   readonly fit: readonly string[];
-  /** All others, with the figures whose objectives they missed. */
+  /** The variants that are not fit, each with the figures whose objectives it missed. */
   readonly unfit: readonly {
     readonly variant: string;
     readonly missed: readonly string[];
     readonly why: string;
-    /** The share of its seeds on which it failed. */
+    /** The share of the variant's seeds on which it failed a requirement. */
     readonly failedShare: number;
   }[];
-  /** The variants that may lead: the fit ones. If there are none, those that at least began to move data. */
+  /** The variants that may lead: the fit variants or, if none is fit, those that at least began to move data. */
   readonly contenders: readonly string[];
   /**
-   * Whether the split into fit and unfit is significant. That shows that some variants differ, not that each unfit one
-   * does.
+   * Whether the split into fit and unfit variants is significant. A significant split shows that some variants differ,
+   * not that each unfit variant is worse.
    */
   readonly isBeyondChance: boolean;
 }
 
-/** Sorts variants by whether they did their job. One that did not can't win any figure. */
+/** Sorts the variants into fit and unfit. An unfit variant cannot win in any figure. */
 export function judgeFitness(all: Trials, slos: readonly SloOutcome[]): Fitness {
   const yardsticks = findYardstickVariants(all);
   const rivals = all.variants.filter((variant) => !yardsticks.includes(variant));
@@ -87,24 +87,27 @@ export function judgeFitness(all: Trials, slos: readonly SloOutcome[]): Fitness 
   };
 }
 
-/** A variant that moved this share of the least needed shows that the change of members could be carried out. */
+/** A variant that moved this share of the minimum bytes proves that the membership change could be carried out. */
 const MIN_MOVED_SHARE = 0.1;
 
 /**
- * Unless the scenario names other figures, a change of members is part of the job: doing nothing would win by latency
- * and cost.
+ * Whether a variant ignored a membership change that another variant carried out. Such a variant is unfit unless the
+ * scenario names its own goal figures, because doing nothing would otherwise win on latency and cost.
  */
 function movedNothing(trials: Trials, variant: string, seed: number): boolean {
   const record = trials.of(variant)[seed];
   if (record?.ledger.leastBytes == null || record.scenario.answeredBy !== undefined) return false;
   const hasBegun = (name: string) =>
     (trials.of(name)[seed]?.figures['bytesMovedOverLeast']?.value ?? 0) >= MIN_MOVED_SHARE;
-  // A lower bound of 0 may leave out moves that came after the traffic.
+  // `bytesMoved` may be a lower bound of 0 that omits moves after the traffic ended, so check the ledger too.
   const hasMoved = record.figures['bytesMoved']?.value !== 0 || record.ledger.flows.length > 0;
   return !hasMoved && trials.variants.some(hasBegun);
 }
 
-/** Where the moves of one variant do not fit, another must not win by leaving a disk as full without any. */
+/**
+ * Whether a variant left a disk over the limit, on a seed on which some variant's moves overfill a disk. Otherwise a
+ * variant that moves nothing would win, although its disks are just as full.
+ */
 function leftDiskTooFull(trials: Trials, variant: string, seed: number): boolean {
   const runsOf = (names: readonly string[]) => names.flatMap((name) => trials.of(name)[seed]?.longRun ?? []);
   return (
@@ -113,16 +116,16 @@ function leftDiskTooFull(trials: Trials, variant: string, seed: number): boolean
   );
 }
 
-/** A figure that only others have: nothing moved, so nothing ended. */
+/** Whether a variant lacks a figure that another variant has on this seed, as when its moves never began. */
 function lacksSample(trials: Trials, figure: string, variant: string, seed: number): boolean {
   const sampleOf = (name: string) => trials.of(name)[seed]?.figures[figure]?.value ?? null;
   return sampleOf(variant) === null && trials.variants.some((name) => sampleOf(name) !== null);
 }
 
 /**
- * The probability that some `spared` of equal variants never fail, given the number of failures on each seed: that of
- * one such set, times the number of sets (Boole's inequality). It is valid after any seed, since a variant that has
- * failed is never spared again.
+ * The probability that, among equal variants, some set of `spared` variants never fails, given the number of failures
+ * on each seed. This is the probability for one set times the number of sets (Boole's inequality). The bound holds
+ * after any seed, since a variant that has failed once never rejoins the set.
  *
  * @param failedOn - Number of variants that failed, by seed.
  * @param absentOn - Number of variants that did not run, by seed.
@@ -143,7 +146,6 @@ export function chanceOfNeverFailing(
   return Math.min(1, chance);
 }
 
-/** Ways to choose `k` of `n`. */
 function binomialCoefficient(n: number, k: number): number {
   let ways = k > n ? 0 : 1;
   for (let i = 0; i < k; i++) ways = (ways * (n - i)) / (i + 1);

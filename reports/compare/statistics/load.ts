@@ -3,7 +3,7 @@ import { formatMs, formatNumber, formatPercent, shorten } from '../../answer/for
 
 type Replay = NonNullable<Comparison['replay']>;
 
-/** `61 min of access.log replayed in 40 s, 91 × faster` */
+/** Describes a trace's replay: `61 min of access.log replayed in 40 s, 91 × faster`. */
 export function describeReplay({ trace, fromMs, lengthMs, playedMs, times, timeScale }: Replay): string {
   const part = `${formatMs(lengthMs)} of ${shorten(trace.split(/[\\/]/).at(-1) ?? trace)}${fromMs > 0 ? `, from ${formatMs(fromMs)} on,` : ''}`;
   const again = times > 1.05 ? ` ${formatNumber(times, 2)} times over` : '';
@@ -15,10 +15,10 @@ export function describeReplay({ trace, fromMs, lengthMs, playedMs, times, timeS
 }
 
 /**
- * What was played, and the load that the results hold for: `at 1 000 requests/s, 91 × your recorded rate, with data
- * nodes busy for about 40 % of the time`.
+ * Describes the replay of a trace, and the load that the results hold for: `at 1 000 requests/s, 91 × your recorded
+ * rate, with data nodes busy for about 40 % of the time`.
  *
- * @param variant - The one for which the busy time was estimated, if others have clusters of other sizes.
+ * @param variant - The variant whose busy time was estimated. Given only if the variants' clusters differ in size.
  */
 export function describeLoad(replay: Replay, variant?: string): { readonly replayed: string; readonly holds: string } {
   const { requestsPerS, recordedPerS, busyShare } = replay;

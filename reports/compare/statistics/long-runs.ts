@@ -6,20 +6,21 @@ export function longRunRecords(records: readonly RunRecord[]): readonly LongReco
   return records.filter((record): record is LongRecord => record.longRun !== undefined);
 }
 
-/** The fill of the fullest disk at the end; under a failure log also while machines were away. */
+/** The fill of the fullest disk at the end of a long run. Under a failure log, the peak during outages counts too. */
 export function highestDiskFill({ disks, outages }: LongRunRecord): number {
   return disks.reduce((most, { after }) => Math.max(most, after ?? 0), outages?.peakFill ?? 0);
 }
 
-/** Whether data moved and a disk passed the limit of the user's own system, at which that would have stopped. */
+/** Whether moves took a disk past the fill limit of the user's real store, which would have stopped the moves there. */
 export function isOverfull(run: LongRunRecord): boolean {
   const { listing, capacity } = run.assumed;
   return listing?.limitName !== undefined && run.bounds.length > 0 && highestDiskFill(run) > capacity.noBackfill;
 }
 
 /**
- * The one run that the answer describes, since the disks that a fault strikes and fills differ by seed: the worst seed
- * of the first of these variants in which anything happens. Without other harm that is the fullest, as in what-if.
+ * Picks the run that the answer describes, since the disks that a fault strikes and fills differ by seed. That run is
+ * the worst seed of the first listed variant that moves data. If no seed loses data or gets stuck, the worst seed is
+ * the one with the fullest disk, as in what-if.
  */
 export function pickWorstRun(records: readonly LongRecord[], variants: readonly string[]): LongRecord | undefined {
   const isStuck = ({ longRun }: LongRecord) => Number(longRun.obstacle !== undefined);
@@ -43,8 +44,8 @@ export function pickWorstRun(records: readonly LongRecord[], variants: readonly 
 }
 
 /**
- * An availability over the longest run of its seed; undefined for other figures. Over its own time, the slower of two
- * repairs would dilute an equal outage more, and win.
+ * Extends a run's availability to the length of the longest run of the same seed; undefined for other figures. If each
+ * run used its own length, the slower of two repairs would dilute an equal outage more, and win.
  */
 export function availabilityOverLongestRun(
   record: RunRecord,

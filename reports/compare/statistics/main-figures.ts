@@ -3,12 +3,12 @@ import { isMeasuredAlike } from './evenness.ts';
 import { movesInSeveralSteps } from './rebalancing.ts';
 
 /**
- * What a storage engineer asks first, in this order: tail latency, failures, balance, cost of moving, redundancy,
- * throughput.
+ * Patterns of figure names, in the order in which a storage engineer asks: tail latency, failures, balance, cost of
+ * moving, redundancy, throughput.
  */
 function figurePatternsByPriority(records: readonly RunRecord[]): readonly RegExp[] {
   const costAndRedundancy = [/moved|churn|move/i, /redundan|under|repair/i];
-  // A repair is judged by its result first: the slowest one copies the least.
+  // For repairs, redundancy comes before cost, because the slowest repair copies the least.
   return [
     /p99\b|p99(?!\d)/i,
     /fail|error|unknown|availab/i,
@@ -19,9 +19,9 @@ function figurePatternsByPriority(records: readonly RunRecord[]): readonly RegEx
 }
 
 /**
- * The figures in which a variant must finish to have done its job: those that the scenario names. If it names none and
- * compares how data is moved, the job is to balance or to repair; otherwise the variant that moves least would win by
- * its latency.
+ * The figures in which a variant must finish to be fit: those of the scenario's `answeredBy`. If the scenario names
+ * none and compares how data is moved, the goal is to balance or to repair; otherwise the variant that moves least
+ * would win on latency.
  */
 export function goalFigures(records: readonly RunRecord[]): readonly string[] {
   const named = records[0]?.scenario.answeredBy;
@@ -62,13 +62,13 @@ function areAllMovesRepairs(records: readonly RunRecord[]): boolean {
   return records.every(({ ledger }) => Object.keys(ledger.movedBytes).every((cause) => cause === 'repair'));
 }
 
-/** Whether repairs at a pace that the variant sets brought redundancy back. */
+/** Whether the variant sets the pace of transfers, and its repairs restored full redundancy. */
 function hasPacedRepair({ variant, ledger, figures }: RunRecord): boolean {
   const setsPace = Object.keys(variant.settings).some((path) => path.includes('metadata.transfers'));
   return setsPace && ledger.movedBytes['repair'] !== undefined && figures['timeToFullRedundancyMs']?.atLeast !== true;
 }
 
-/** False if data moved for another goal, such as cooling a hot node or relieving a disk that other data fills. */
+/** Whether the moves aimed at an even spread of data, and not at cooling a hot node or relieving a full disk. */
 function evensOutData(records: readonly RunRecord[]): boolean {
   const [mostEven] = records.toSorted((a, b) => figureIn(a, 'ownedPeakToMean') - figureIn(b, 'ownedPeakToMean'));
   return mostEven?.ledger.movedBytes['load'] !== undefined && records.every(({ ledger }) => !ledger.movedBytes['heat']);
@@ -79,7 +79,9 @@ function hidesUnevenWork(record: RunRecord): boolean {
   return record.faults.length === 0 && figureIn(record, 'busyPeakToMean') > 1.25 * figureIn(record, 'peakToMean');
 }
 
-/** Busy time is measured alike under all variants, but older records lack it. */
+/**
+ * Replaces an incomparable evenness figure by `busyPeakToMean`, which all variants measure alike. Old records lack it.
+ */
 function substituteEvennessFigure(records: readonly RunRecord[], figure: string): string {
   return records.every(({ figures }) => figures['busyPeakToMean']) ? 'busyPeakToMean' : figure;
 }
@@ -89,8 +91,8 @@ function figureIn({ figures }: RunRecord, name: string): number {
 }
 
 /**
- * The figures that the verdict speaks of: those that the scenario says answer its question, or else those with an
- * objective or an expectation and then the first of each kind that a reader asks for.
+ * The headline figures of a comparison: those of the scenario's `answeredBy`. Without that field, the figures with an
+ * objective or expectation come first, then one figure each for latency, failures, balance and so on.
  *
  * @returns at most `limit` keys of `record.figures`, most important first; none whose direction is "neither"
  */
@@ -107,7 +109,7 @@ export function headlineFigures(records: readonly RunRecord[], limit = 4): strin
   const directed = Object.entries(first.figures).filter(
     ([key, figure]) => figure.better !== 'neither' && isMeasuredAlike(records, key),
   );
-  // Between several variants, a figure that none of them moved (no failures anywhere) says nothing about a difference.
+  // A figure with the same value in every run, such as no failures anywhere, cannot tell variants apart.
   const values = (key: string): Set<number | null> =>
     new Set(records.map((record) => record.figures[key]?.value ?? null));
   const isAlone = records.every(({ variant }) => variant.name === first.variant.name);
@@ -116,13 +118,13 @@ export function headlineFigures(records: readonly RunRecord[], limit = 4): strin
   );
   const asked = goalFigures(records);
   const expected = records.flatMap(({ variant }) => variant.expected?.figures ?? []);
-  // Placements and rebalancers are not ranked by latency. Its objectives still decide which of them may win.
+  // Placements and rebalancers are not ranked by latency, though latency objectives still decide which may win.
   if (expected.length === 0 && asked.includes('bytesMoved') && first.figures['ownedPeakToMean'])
     return asked.filter((key, i) => i === 0 || informative.has(key) || first.figures[key]?.atLeast).slice(0, limit);
   const chosen = new Set(
     [...first.scenario.slo, ...expected].map(({ figure }) => figure).filter((key) => informative.has(key)),
   );
-  // Equal lower bounds say that no variant finished.
+  // Keep a goal figure even if all its values are equal lower bounds: it shows that no variant finished.
   for (const key of asked) if (informative.has(key) || first.figures[key]?.atLeast) chosen.add(key);
   for (const pattern of figurePatternsByPriority(records)) {
     const match = directed.find(([key]) => informative.has(key) && pattern.test(key));
@@ -134,7 +136,7 @@ export function headlineFigures(records: readonly RunRecord[], limit = 4): strin
   return [...chosen].slice(0, limit);
 }
 
-/** Adds the figures without which one of these could be misread. */
+/** Adds the figures that keep a headline figure from being misread, such as the worst availability beside the mean. */
 export function withCompanionFigures(figures: readonly string[], records: readonly RunRecord[]): string[] {
   const all = new Set(figures);
   const hasOutage = (record: RunRecord) => (record.figures['worstAvailability']?.value ?? 1) < 1;

@@ -1,7 +1,10 @@
-/** A difference whose whole interval is below this share is a tie. Any other may be large, hidden by too few seeds. */
+/**
+ * Two variants tie if the whole interval of their relative difference is within this margin. A wider interval may hide
+ * a large difference behind too few seeds.
+ */
 export const TIE_MARGIN = 0.1;
 
-/** The same for shares themselves: 99 % of requests answered and 99.9 % are not nearly the same. */
+/** The absolute tie margin for fractions such as availability, where 99 % and 99.9 % are far apart. */
 export const FRACTION_TIE_MARGIN = 0.001;
 
 /** Latencies leave out failed requests, so a variant that is less available than its rival may be fast by failing. */

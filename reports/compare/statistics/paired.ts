@@ -2,9 +2,7 @@ import { meanOf } from '../../../sim/collections.ts';
 import { expm1, ln } from '../../../sim/math.ts';
 import { studentPValue, studentQuantile975 } from '../../statistics/student.ts';
 
-/**
- * Equal differences count as certain from this many on: below it, the sign test (two-sided, 2 · 2⁻ⁿ) doesn't reach 5 %.
- */
+/** The fewest equal differences for which the two-sided sign test (2 · 2⁻ⁿ) is significant at 5 %. */
 const MIN_SIGN_TEST_SAMPLES = 6;
 
 /** A mean with its 95 % interval; the ends are null where there are too few pairs to say. */
@@ -16,9 +14,9 @@ export interface Estimate {
 
 /** How one variant differs from another, seed by seed. */
 export interface PairedDifference {
-  /** Seeds on which both have a sample. */
+  /** The number of seeds on which both variants have a sample. */
   readonly pairs: number;
-  /** Means over those seeds alone, in the figure's unit. */
+  /** Each variant's mean over the paired seeds only, in the figure's unit. */
   readonly baseMean: number;
   readonly headMean: number;
   /** Mean of `head − base`, in the figure's unit. */
@@ -31,22 +29,23 @@ export interface PairedDifference {
   /** The two-sided p-value; 1 with too few pairs. */
   readonly probability: number;
   /**
-   * One side was cut short by the end of a run, so the true difference is at least this large. Only the end of its
-   * intervals that is nearer to 0 holds.
+   * Set if one variant's value is only a lower bound, so that the true difference is at least this large. Only the end
+   * of each interval that is nearer to 0 is then valid.
    */
   readonly atLeast?: true;
 }
 
 /**
- * Difference of two variants that ran on the same seeds (common random numbers), with a 95 % interval by Student's t.
+ * The difference of two variants that ran on the same seeds (common random numbers), with a 95 % interval by Student's
+ * t.
  *
- * Positive values are tested as log ratios, so that variation between seeds does not hide a common factor. What is
- * printed is the ratio of the two means, which a reader can check; where a few seeds pull it away from the ratio of a
- * typical seed, the interval spans both.
+ * Positive values are tested as log ratios, so that variation between seeds does not hide a common factor. Reports
+ * print the ratio of the two means, which a reader can check. If a few seeds pull that ratio away from a typical seed's
+ * ratio, the interval covers both.
  *
- * @param base values of the variant compared with, one a seed; null where the run gave no sample
- * @param head values of the variant in question, in the same order of seeds
- * @returns null where no seed has a sample of both
+ * @param base the reference variant's values, one for each seed; null where the run gave no sample
+ * @param head the other variant's values, in the same order of seeds
+ * @returns null if no seed has a sample of both variants
  */
 export function pairedDifference(
   base: readonly (number | null)[],
@@ -100,7 +99,7 @@ export function figureDifference(
   return { ...difference, absolute: exactly(absolute), relative: relative && exactly(relative), probability: 0 };
 }
 
-/** What is known of a difference if either side may be only a lower bound; null if not even its sign is. */
+/** Marks a difference as "at least" if either side is a lower bound. Null if the bound leaves even the sign open. */
 export function withLowerBounds(
   difference: PairedDifference | null,
   isBaseBound: boolean,
@@ -118,8 +117,8 @@ export function isConstantDifference({ relative, absolute }: PairedDifference): 
 }
 
 /**
- * The mean that a variant with values on only some seeds would have over all. Seeds differ in how hard they are, so its
- * mean is scaled as that of the median other variant is: a ratio estimator.
+ * Estimates the mean over all seeds for a variant that ran only some. Seeds differ in difficulty, so this ratio
+ * estimator scales the variant's mean by the median of the other variants' ratios of all seeds to these seeds.
  */
 export function estimateMeanOverAllSeeds(
   values: readonly (number | null)[],
@@ -131,25 +130,25 @@ export function estimateMeanOverAllSeeds(
     .filter(({ all, shared }) => all > 0 && shared > 0)
     .sort((a, b) => a.all / a.shared - b.all / b.shared);
   const median = references[references.length >> 1];
-  // In this order, a variant that equals the other on its seeds gets exactly the other's mean.
+  // Dividing first avoids rounding: a variant that equals the reference on its seeds gets exactly the reference's mean.
   return mean === null || median === undefined ? mean : median.all * (mean / median.shared);
 }
 
 /**
- * Mean of independent values with its 95 % interval; none for a single one, nor for few that are all the same but not
- * 0.
+ * The mean of independent values, with its 95 % interval. A single value gets no interval, nor do a few identical
+ * values other than 0.
  */
 export function meanWithInterval(values: readonly number[]): Estimate {
   const n = values.length;
   const { value, error } = meanWithStandardError(values);
   if (n < 2) return { value, low: null, high: null };
-  // Two equal integers show no spread, yet are no proof that there is none.
+  // Zero variance in so few samples may be chance.
   if (error === 0 && value !== 0 && n < MIN_SIGN_TEST_SAMPLES) return { value, low: null, high: null };
   const half = studentQuantile975(n - 1) * error;
   return { value, low: value - half, high: value + half };
 }
 
-/** An interval that covers both `shift` and the mean of `values`, and the p-value of the one nearer to 0. */
+/** A 95 % interval that covers both `shift` and the mean of `values`, and the p-value of whichever is nearer to 0. */
 function intervalCoveringBoth(shift: number, values: readonly number[]) {
   const { value, low, high } = meanWithInterval(values);
   const beside = shift - value;

@@ -2,7 +2,7 @@ import { median as medianOf, sum } from 'simple-statistics';
 import { meanOf } from '../../../sim/collections.ts';
 import type { RunRecord } from '../../../sim/record/schema.ts';
 
-/** A measure before anything was moved, and when all was done. */
+/** A measurement before the first move and after the last. */
 export interface Change {
   readonly before: number;
   readonly after: number;
@@ -11,7 +11,7 @@ export interface Change {
 /** The cost and benefit of the moves in one run. */
 export type Rebalancing = ReturnType<typeof summariseRebalancing>;
 
-/** Latencies and loads leave out warm-up. */
+/** Summarises what a run's moves cost and what they gained. Latencies and loads leave out the warm-up. */
 export function summariseRebalancing(record: RunRecord) {
   const { ledger, imbalance, buckets, scenario } = record;
   const arrived = Array.from({ length: buckets.count }, (_, i) =>
@@ -24,9 +24,11 @@ export function summariseRebalancing(record: RunRecord) {
   const where = (wanted: (i: number) => boolean): number | null =>
     median(p99.filter((value, i) => value !== null && i >= warm && wanted(i)));
   const storedUntil = (end: number) => imbalance.storedPeakToMean.slice(0, end).findLast((value) => value !== null);
-  // Disks still hold the replicas that moved away, until those are freed. Older records know only the disks.
+  // Prefer the ownership figure: disks still hold replicas that moved away until those are freed. Older records have
+  // only the disks' figure.
   const ownedAtEnd = record.figures['ownedPeakToMean']?.value ?? storedUntil(buckets.count);
-  // The buckets of a window share its value. One that reaches into the moves is neither before nor after them.
+  // All buckets of a measuring window have the same value. Leave out a window that overlaps the moves, since it is
+  // neither before nor after them.
   const whileMoving = [imbalance.peakToMean[first], imbalance.peakToMean[last]];
   const requestImbalance = (from: number, to: number) =>
     median(imbalance.peakToMean.slice(from, to).filter((value) => !whileMoving.includes(value)));
@@ -39,9 +41,9 @@ export function summariseRebalancing(record: RunRecord) {
     movedBackBytes: ledger.movedBackBytes,
     /** The net change of what the nodes store. No plan with the same result moves less. */
     leastForResultBytes: Math.max(0, movedBytes - ledger.toAndFroBytes),
-    /** The median over time of the p99: while bytes arrived, and while none did. */
+    /** The median of the per-bucket p99, for the buckets in which data moved and for those in which none did. */
     p99Ms: { moving: where((i) => (arrived[i] ?? 0) > 0), still: where((i) => arrived[i] === 0) },
-    /** Peak to mean before the first byte arrived, and at the end of the run. */
+    /** The peak to mean of stored data before the first move, and at the end of the run. */
     stored: first < 0 ? null : beforeAndAfter(storedUntil(first), ownedAtEnd),
     /** Null in records of older releases. */
     timeToBalance: record.figures['timeToBalanceMs'] ?? null,
@@ -63,7 +65,7 @@ function median(values: readonly (number | null)[]): number | null {
 /** Whole partitions move, so a finished rebalancing may fall a little short of an even share. */
 const MIN_COMPLETE_SHARE = 0.95;
 
-/** Whether one value of `bytesMovedOverLeast` is clearly below both 1 and another. */
+/** Whether a variant's `bytesMovedOverLeast` is clearly below both 1 and another variant's value. */
 export function movedTooLittle(share: number, other: number): boolean {
   return share < MIN_COMPLETE_SHARE * Math.min(1, other);
 }
@@ -79,15 +81,17 @@ export function movesInSeveralSteps({ figures }: RunRecord): boolean {
   return (figures['balanceLongestStepMs']?.value ?? Infinity) < (figures['timeToBalanceMs']?.value ?? 0);
 }
 
-/** A write near the end often leaves one replica to be repaired, which says nothing. */
+/**
+ * The share of moved bytes that may arrive after the traffic, since a late write often leaves one replica to repair.
+ */
 const MAX_LATE_SHARE = 0.1;
 
 /**
- * Whether repair or rebalancing outlasted the traffic: it never ended, a join or drain ended later, or many of its
- * bytes arrived later.
+ * Whether repair or rebalancing outlasted the traffic: the moves never ended, a join or drain ended after the traffic,
+ * or many of the moved bytes arrived after it.
  */
 export function isStillMigrating({ faults, figures, ledger, scenario, longRun, workLeft }: RunRecord): boolean {
-  // The traffic of a long run is a window within its moves. No longer traffic would outlast work that is stuck.
+  // A long run's traffic is by design only a window within the moves. Stuck work would outlast any traffic.
   if (longRun !== undefined || workLeft?.kind === 'stuck') return false;
   const { value, atLeast } = figures['bytesMoved'] ?? {};
   return (

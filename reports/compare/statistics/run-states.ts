@@ -1,7 +1,7 @@
 import { RUN_STATES, type RunState } from '../../../sim/record/schema.ts';
 import type { Trials } from './trials.ts';
 
-/** The run states of one variant after the faults, from best to worst, then the undetermined ones. */
+/** A variant's seeds, grouped by the run state after the faults: from best to worst, then the undetermined seeds. */
 export type StateOutcome = ReturnType<typeof stateOutcomes>[number];
 
 /** The run states of each variant; empty if no run had a fault. */
@@ -18,7 +18,7 @@ export function stateOutcomes(trials: Trials) {
   return outcomes.every(({ states }) => states.every(({ state }) => state === null)) ? [] : outcomes;
 }
 
-/** "metastable", or "stable on 3, metastable on 2 of 5 seeds". */
+/** Words a variant's run states: "metastable", or "stable on 3, metastable on 2 of 5 seeds". */
 export function describeStates({ states }: StateOutcome): string {
   const name = (state: RunState | null) => state ?? 'undetermined';
   const [first] = states;

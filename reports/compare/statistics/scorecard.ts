@@ -20,40 +20,38 @@ import { type StateOutcome, stateOutcomes } from './run-states.ts';
 import { ALPHA, type FigureSamples, type IsSignificant, testDifferences } from './significance.ts';
 import { arrangeTrials, finishedTrials, restrictToVariants, type Trials } from './trials.ts';
 
-/** Up to so many variants are read side by side. More are ranked, and only some of them are drawn. */
+/** The most variants that a report shows side by side. With more, it ranks them and draws only a selection. */
 export const MAX_SIDE_BY_SIDE = 12;
 
-/**
- * Whether a paired difference is an improvement; `unsure` where it may be chance, over all that is compared at once.
- */
+/** The verdict on a paired difference. `unsure` means not significant after the correction for multiple tests. */
 export type Judgement = 'better' | 'worse' | 'different' | 'unsure';
 
 /** One variant's standing in one figure. */
 export interface ScorecardCell {
   readonly variant: string;
-  /** Seeds with a sample, and all seeds that ran. */
+  /** `samples` counts the seeds that gave a value, and `trials` all seeds that the variant ran. */
   readonly samples: number;
   readonly trials: number;
   /** The values behind the mean, in the order of the scorecard's seeds. */
   readonly bySeed: readonly (number | null)[];
   readonly mean: number | null;
-  /** What places are given by: the mean, or for a variant that stopped early an estimate of its mean over all seeds. */
+  /** The value that ranks the variant: its mean or, if it stopped early, an estimate of its mean over all seeds. */
   readonly rankedBy: number | null;
-  /** On some seed the run was over before what the figure times: the mean is a lower bound. */
+  /** Whether the mean is only a lower bound, because some run ended before the measured process did. */
   readonly atLeast: boolean;
-  /** Why the first such seed has only a lower bound, or no sample. */
+  /** The reason for the first value that is missing or only a lower bound. */
   readonly why?: string | undefined;
   /** The 95 % interval of the mean; null with too few seeds. */
   readonly interval: { readonly low: number; readonly high: number } | null;
   readonly least: number | null;
   readonly most: number | null;
   /**
-   * To the baseline variant, paired by seed; null for the baseline itself, where no seed has a sample of both, and
-   * where it is not known.
+   * The difference to the baseline, paired by seed. Null for the baseline itself, for a variant that stopped early, if
+   * no seed has a sample of both, and if lower bounds leave the sign open.
    */
   readonly difference: PairedDifference | null;
   readonly judgement: Judgement;
-  /** Seeds on which this variant was better (worse) than the baseline. */
+  /** The numbers of seeds on which this variant was better, and worse, than the baseline. */
   readonly wins: number;
   readonly losses: number;
 }
@@ -64,34 +62,36 @@ export interface ScorecardRow {
   readonly label: string;
   readonly unit: Figure['unit'];
   readonly better: Figure['better'];
-  /** Rank among the figures of the verdict, or null. */
+  /** The figure's position among the headline figures, from 0; null for any other figure. */
   readonly headline: number | null;
   readonly cells: readonly ScorecardCell[];
   /**
-   * The one variant that is better, beyond chance, than every other that has a sample; null where there is none.
-   * It has a sample on every seed that gave any variant one, as the missing ones may be its worst. Only variants that
-   * did their job compete, and of variants with identical runs one represents all: see {@link isBest}.
+   * The variant that is significantly better than every other variant with a sample; null if there is none. It must
+   * have a sample on every seed on which any variant has one, since the missing seeds may be its worst. Only fit
+   * variants compete, and one variant represents all whose runs are identical: see {@link isBest}.
    */
   readonly best: string | null;
   /**
-   * The variant with the best mean, then those that it does not beat significantly. Only variants that did their job
-   * and lack no sample count. Empty if the figure has no direction.
+   * The variant with the best mean, then the variants that it does not beat significantly. Only fit variants that lack
+   * no sample count. Empty if neither a higher nor a lower value is better.
    */
   readonly leaders: readonly string[];
-  /** All pairs of variants that differ beyond chance, over all that is compared at once. */
+  /** All pairs of variants that differ significantly, after the correction for multiple tests. */
   readonly apart: readonly { readonly better: string; readonly worse: string }[];
-  /** Variants that lack a sample where another has one: they can neither lead nor be best. */
+  /** Variants that lack a sample on a seed on which another variant has one. They can neither lead nor be best. */
   readonly partial: readonly string[];
-  /** Variants that stayed clearly below the necessary minimum. They are not compared. */
+  /** Variants that moved clearly less data than the membership change needs. They are not compared in this figure. */
   readonly tooLittle: readonly string[];
   /**
-   * The best mean against the nearest that it doesn't beat, fully sampled ones first; where it beats all, against the
-   * second best.
+   * The margin of the variant with the best mean over the nearest rival that it does not beat significantly, preferring
+   * fully sampled rivals. If it beats every rival, the margin is over the runner-up.
    */
   readonly lead: { readonly variant: string; readonly over: string; readonly difference: PairedDifference } | null;
 }
 
-/** Variants × figures with everything the verdict, the page and the terminal table need. JSON-able. */
+/**
+ * The table of variants × figures behind the verdict, the page and the terminal output. `--json` prints it as it is.
+ */
 export interface Scorecard {
   readonly scenario: string;
   readonly baseline: string;
@@ -122,7 +122,7 @@ export interface Scorecard {
   readonly slos: readonly SloOutcome[];
   readonly states: readonly StateOutcome[];
   readonly expectations: Expectations;
-  /** Variants whose custom code failed. All other fields leave them out. */
+  /** Variants whose custom code failed. All other fields of the scorecard leave these variants out. */
   readonly broken: Comparison['failures'];
   /** The linter's warnings about the scenario. */
   readonly warnings: Comparison['warnings'];
@@ -142,7 +142,7 @@ export function scorecard(comparison: Comparison, records: readonly RunRecord[])
   const fitness = judgeFitness(judged, slos);
   const isSweep = comparison.sweep !== undefined;
   const asksForOwn = comparison.own.includes(trials.baseline) && !isSweep;
-  // The best value of a sweep may be any, however many there are.
+  // A sweep tests all pairs even with many values, because any value may be the best.
   const isRanked = asksForOwn || (trials.variants.length > MAX_SIDE_BY_SIDE && !isSweep);
   const isExpectedToFail = (variant: string) => expectations.shown.some((wrong) => wrong.variant === variant);
   const alike = identicalGroups(trials);
@@ -219,12 +219,10 @@ function compareFigures(
   });
 }
 
-/** The contenders are the baseline and the variants that did their job. */
+/** The share of the error rate for pairs of contenders, which are the baseline and the fit variants. */
 const CONTENDERS_ALPHA_SHARE = 3 / 4;
 
-/**
- * Divides the allowed error among the pairs, so that many failing variants do not hide a difference between contenders.
- */
+/** Divides the error rate among the pairs, so that many unfit variants do not hide a difference between contenders. */
 function divideAlpha(pairs: Pairs, { isBeyondChance, fit }: Fitness, baseline: string) {
   const contend = (pair: Pairs[number]) => pair.every((variant) => variant === baseline || fit.includes(variant));
   const contenders = pairs.filter(contend);
@@ -236,13 +234,16 @@ function divideAlpha(pairs: Pairs, { isBeyondChance, fit }: Fitness, baseline: s
   ];
 }
 
-/** Of equal variants near an objective, one often misses it on half of the seeds while another never does. */
+/**
+ * The share of seeds on which a variant must miss an objective to count as worse. Among equal variants near the limit,
+ * one often misses on half of the seeds by chance while another never does.
+ */
 const MIN_FAILED_SHARE = 2 / 3;
 
 /**
- * Whether one variant met the objective on this figure and the other missed it on most seeds, where that split is
- * significant. The split has its own share of the error rate, so the pair needs no second correction (a protected
- * test), only its own t test.
+ * Whether one variant met the objective on a figure and the other missed it on most seeds, given a significant split
+ * into fit and unfit. That split has its own share of the error rate, so the pair needs only an uncorrected t test (a
+ * protected test).
  */
 function differByObjective(
   { isBeyondChance, fit, unfit }: Fitness,
@@ -264,7 +265,7 @@ function differByObjective(
 
 type Pairs = readonly (readonly [one: string, other: string])[];
 
-/** All pairs of variants; where the question is how one of them does, or there are many, its pairs with each other. */
+/** The pairs of variants to test: all pairs or, in a ranking, only the baseline against each other variant. */
 function pairsToTest({ variants, baseline }: Trials, isRanked: boolean): Pairs {
   if (isRanked) return variants.filter((variant) => variant !== baseline).map((variant) => [baseline, variant]);
   return variants.flatMap((one, i) => variants.slice(i + 1).map((other) => [one, other] as const));
@@ -363,7 +364,7 @@ function compareFigure(
   };
 }
 
-/** Whether on some seed one variant has the lower value only as a lower bound. */
+/** Whether, on some seed, the first variant's value is below the other's but is only a lower bound. */
 function isLowerOnlyAsBound({ seeds, at }: Trials, figure: string, one: string, other: string): boolean {
   return seeds.some((seed) => {
     const ours = at(one, seed)?.figures[figure];
@@ -377,18 +378,20 @@ function identicalGroups({ variants, of }: Trials): (readonly string[])[] {
   return [...groupBy(variants, (variant) => fingerprints(variant).join()).values()].filter(({ length }) => length > 1);
 }
 
-/** Whether a variant with identical runs represents this one: the baseline, or else the first of the group. */
+/**
+ * Whether another variant with identical runs represents this variant: the baseline, or else the first of the group.
+ */
 function isRepresentedByTwin(variant: string, alike: Scorecard['alike'], baseline: string): boolean {
   const group = alike.find((variants) => variants.includes(variant)) ?? [variant];
   return variant !== (group.includes(baseline) ? baseline : group[0]);
 }
 
-/** Whether a variant is the best in a figure, or its runs are identical to those of the best. */
+/** Whether a variant is the best in a figure, or has runs identical to the best variant's. */
 export function isBest({ best }: ScorecardRow, variant: string, { alike }: Pick<Scorecard, 'alike'>): boolean {
   return best !== null && (best === variant || alike.some((group) => group.includes(best) && group.includes(variant)));
 }
 
-/** Variants without a value on a seed on which another has one. */
+/** The variants that lack a value on a seed on which another variant has one. */
 function partlySampledVariants(variants: readonly string[], valuesOf: FigureSamples['valuesOf']): readonly string[] {
   const all = variants.map((variant) => ({ variant, values: valuesOf(variant) }));
   return all
@@ -412,8 +415,8 @@ function judgeDifference(difference: PairedDifference | null, better: Figure['be
 }
 
 /**
- * Whether it had another value than the baseline on any seed. False for a variant that stopped early, which has no
- * difference.
+ * Whether a variant's value differs from the baseline's on any seed. False for a variant that stopped early, which has
+ * no paired difference.
  */
 export function differsFromBaseline({ difference }: ScorecardCell): boolean {
   return difference !== null && difference.equal < difference.pairs;
@@ -428,7 +431,7 @@ export function meanOfFigure({ rows }: Scorecard, figure: string, variant: strin
   return (row && cellOf(row, variant)?.mean) ?? null;
 }
 
-/** These variants, the best in this figure first. */
+/** Sorts the given variants by a figure, the best first. Variants without a sample are left out. */
 export function rankVariants({ cells, better }: ScorecardRow, variants: readonly string[]): readonly string[] {
   return rankCells(cells, better).filter((variant) => variants.includes(variant));
 }

@@ -1,12 +1,12 @@
 import { holmCorrection } from '../../statistics/holm.ts';
 import { figureDifference, isConstantDifference, type PairedDifference } from './paired.ts';
 
-/** Chance that a verdict names any difference at all between variants that are equal. */
+/** The family-wise error rate: the chance that a verdict claims any difference between equal variants. */
 export const ALPHA = 0.05;
 
 /**
- * The numbers of seeds at which `seeds: 'auto'` looks at the results, each with its share of the error. The shares add
- * up to 1, so the error holds wherever the race stops (alpha spending, by Boole's inequality).
+ * The seed counts at which `seeds: 'auto'` tests the results, each with its share of the error rate. The shares add up
+ * to 1, so the error rate holds wherever the comparison stops (alpha spending, by Boole's inequality).
  */
 export const LOOKS = [
   { seeds: 2, share: 0.01 },
@@ -15,17 +15,17 @@ export const LOOKS = [
   { seeds: 10, share: 0.3 },
 ] as const;
 
-/** A figure, and its values by variant, one a seed. */
+/** A figure's name, and each variant's values of that figure, one for each seed. */
 export interface FigureSamples {
   readonly figure: string;
   valuesOf(variant: string): readonly (number | null)[];
 }
 
-/** Whether two variants differ beyond chance in a figure, whichever is named first. */
+/** Whether two variants differ significantly in a figure. The order of the two does not matter. */
 export type IsSignificant = (figure: string, one: string, other: string) => boolean;
 
 /**
- * Tests many differences at a family-wise error rate of `error` (Holm).
+ * Tests each pair of variants in each figure, at a family-wise error rate of `error` (Holm's correction).
  *
  * @param pairs - The pairs to test. Fewer pairs give each test more power.
  * @param isSequential - Whether the results decided how many seeds ran.
@@ -39,8 +39,8 @@ export function testDifferences(
   const asked = figures.flatMap(({ figure, valuesOf }) =>
     pairs.flatMap(([one, other]) => {
       const difference = figureDifference(figure, valuesOf(one), valuesOf(other));
-      // A test that has no difference on any seed cannot err, so it need not share the error (Tarone, Biometrics 46,
-      // 1990).
+      // Variants that are equal on every seed cannot give a false positive, so their test stays out of the correction
+      // (Tarone, Biometrics 46, 1990).
       if (difference === null || difference.equal === difference.pairs) return [];
       const share = isSequential ? shareOfAlpha(difference) : 1;
       return [{ key: comparisonKey(figure, one, other), chance: difference.probability / share }];
@@ -53,8 +53,9 @@ export function testDifferences(
 }
 
 /**
- * A constant difference has only the sign test, which cannot decide at an earlier look. So it gets the whole error at
- * the last one; otherwise ten equal differences would rarely decide.
+ * The share of the error rate that a test may spend at this number of seeds. A difference that is the same on every
+ * seed has only the sign test, which cannot be significant with few seeds. That test therefore gets the whole error
+ * rate at the last look; otherwise even ten equal differences would rarely be significant.
  */
 function shareOfAlpha(difference: PairedDifference): number {
   if (difference.pairs === LOOKS.at(-1)?.seeds && isConstantDifference(difference)) return 1;

@@ -7,7 +7,7 @@ export interface Trials {
   readonly baseline: string;
   /** Whether the results decided how many seeds ran. */
   readonly isSequential: boolean;
-  /** Variants that such a comparison stopped before the last seed. */
+  /** Variants that `seeds: 'auto'` stopped before the last seed. */
   readonly dropped: readonly string[];
   /** The records that exist, of one variant or of all. */
   ran(variant?: string): readonly RunRecord[];
@@ -17,12 +17,10 @@ export interface Trials {
 }
 
 /**
- * Puts records in the order of their comparison. After an interruption it leaves out the seeds that only some variants
- * reached:
- * seeds differ in how hard they are, so means over different seeds could name a false winner.
+ * Indexes a comparison's records by variant and seed. After an interruption, seeds that only some variants reached are
+ * left out: seeds differ in difficulty, so means over different seeds could name a false winner.
  *
- * @throws Error where there is no record at all, or one belongs to another scenario, variant or seed than the
- * comparison names
+ * @throws Error if there is no record, or a record has a scenario, variant or seed that the comparison does not name
  */
 export function arrangeTrials(comparison: Comparison, records: readonly RunRecord[]): Trials {
   if (records.length === 0) throw new Error('records: found none, a report needs at least one');
@@ -62,8 +60,8 @@ export function arrangeTrials(comparison: Comparison, records: readonly RunRecor
 }
 
 /**
- * Includes the trials that {@link arrangeTrials} leaves out: a failure counts on any seed. Variants that lack a seed
- * count as dropped.
+ * All finished trials, including those that {@link arrangeTrials} leaves out after an interruption, because a failure
+ * counts on any seed. Variants that lack a seed count as dropped.
  */
 export function finishedTrials({ interrupted, ...comparison }: Comparison, records: readonly RunRecord[]): Trials {
   if (interrupted === undefined) return arrangeTrials(comparison, records);

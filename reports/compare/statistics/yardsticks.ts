@@ -1,12 +1,12 @@
 import type { RunRecord } from '../../../sim/record/schema.ts';
 import type { Trials } from './trials.ts';
 
-/** What users ask of a cluster, which its operator cannot choose. */
+/** The settings that describe the clients' demand, which a cluster's operator cannot choose. */
 const DEMAND_SETTINGS = ['traffic.rate', 'traffic.hottestKeyFactor', 'traffic.keys.popularity'];
 
 /**
- * Variants that run the baseline's cluster under a load against which no remedy is tried, such as today's beside a
- * doubled one. They show what the load costs, and cannot be recommended.
+ * Finds the reference variants: the baseline's cluster under a load against which no remedy is tried, such as today's
+ * load beside a doubled load. They show what the load costs, and cannot be recommended.
  */
 export function findYardstickVariants(trials: Trials): readonly string[] {
   const runs = trials.variants.flatMap((variant) => trials.ran(variant)[0] ?? []);
@@ -20,7 +20,7 @@ export function findYardstickVariants(trials: Trials): readonly string[] {
   return yardsticks.length === untreated.length ? [] : yardsticks.map(({ variant }) => variant.name);
 }
 
-/** The paths that two variants set differently. */
+/** The paths of the settings in which two variants differ. */
 export function differingSettings({ variant: one }: RunRecord, { variant: other }: RunRecord): string[] {
   return Object.keys({ ...one.settings, ...other.settings }).filter(
     (path) => one.settings[path] !== other.settings[path],

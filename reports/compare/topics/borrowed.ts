@@ -2,7 +2,10 @@ import { notice } from '../../../sim/notices/notice.ts';
 import { wordNotice } from '../../answer/notices.ts';
 import type { Compared, Lead } from './lead.ts';
 
-/** Says what is not the user's when a shipped scenario plays their log. */
+/**
+ * Warns that the cluster or the faults are a shipped scenario's, not the user's, when that scenario replays a user's
+ * log.
+ */
 export function summariseDemoParts({ comparison, records }: Compared): Lead | undefined {
   const parts = comparison.replay?.borrowed ?? [];
   if (parts.length === 0) return undefined;

@@ -11,11 +11,11 @@ import { logMismatchNotices } from './resemblance.ts';
 /** The notices that any comparison may have, whatever its topic. */
 export function commonNotices({ comparison, records, card }: Compared): Notice[] {
   const ofScenario = comparison.warnings.map(noticeOfWarning);
-  // The store only stands in for a proxy's backends.
+  // In `compare backends` the store only models a proxy's backends, so the store's own notices do not apply.
   if (comparison.backends !== undefined) return ofScenario;
   const atStake = [...shortlistedVariants(card), ...comparison.own];
   const firstSeed = records.filter(({ seed }) => seed === records[0]?.seed);
-  // The counts in the details of a run differ by seed and variant.
+  // Take details from one run only: their counts differ by seed and variant, so each run would add a near-duplicate.
   const ofRuns = [
     ...noticesOfRuns(records).filter(({ severity }) => severity !== 'detail'),
     ...noticesOfRuns(firstSeed.filter(({ variant }) => variant.name === card.baseline)),
@@ -36,7 +36,7 @@ export function commonNotices({ comparison, records, card }: Compared): Notice[]
   ];
 }
 
-/** Undefined for a notice about all. */
+/** The variants that a notice is about; undefined if the notice is about all variants. */
 function variantsOfNotice({ kind, facts }: Notice): readonly string[] | undefined {
   if (kind === 'switched-off') return [facts.variant];
   return kind === 'identical' || kind === 'outlasts-traffic' || kind === 'objective-open' ? facts.variants : undefined;

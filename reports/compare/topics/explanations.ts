@@ -3,8 +3,8 @@ import type { Decision, RunRecord } from '../../../sim/record/schema.ts';
 import { noticesOfRuns } from '../../answer/notices.ts';
 
 /**
- * The rebalancer's last decision, if that was to move nothing or to hold all moves back. Null if it was still moving
- * data, or if the record omits its last decisions.
+ * The rebalancer's last decision, if that was to move nothing or to hold all moves back. Null if the rebalancer was
+ * still moving data, or if the record omits the last decisions.
  */
 export function lastIdleDecision({ decisions }: RunRecord): Decision | null {
   if (decisions.omitted > 0) return null;
@@ -17,7 +17,7 @@ export function comparesRebalancers(records: readonly RunRecord[]): boolean {
   return records.some(({ variant }) => Object.keys(variant.settings).some((path) => path.includes('rebalancer')));
 }
 
-/** Policies that were chosen and did nothing, by their own rule. */
+/** Notices for policies that the user chose, but that switched themselves off by their own rules. */
 export function switchedOffNotices(records: readonly RunRecord[]): Notice[] {
   return distinctNotices(
     records.flatMap(({ variant, switchedOff: found = [] }) =>

@@ -9,31 +9,38 @@ export interface Compared {
   readonly card: Scorecard;
 }
 
-/** What one kind of comparison says first, in the terminal, on the page, in Markdown and in `--json`. */
+/**
+ * The summary of one topic of a comparison, such as a sweep or a hotspot, for the terminal, page, Markdown and
+ * `--json`.
+ */
 export interface Lead {
   readonly kind: string;
-  /** At most 100 characters, and no surer than the sentences. */
+  /** The topic's answer in at most 100 characters. It must not claim more than `sentences` do. */
   readonly headline?: string;
-  /** Its headline tells of a failed assumption, and so comes before any other. */
+  /** Whether the headline reports a failed assumption, and so takes priority over any other headline. */
   readonly isAlarm?: boolean;
-  /** Its headline tells of harm, for programs. */
+  /** Whether the headline reports harm, such as lost data. Only `--json` uses this. */
   readonly isUrgent?: boolean;
-  /** One or two sentences below the headline: the cause, or the remedy and its price. Those of an aside follow. */
+  /**
+   * One or two sentences below the headline: the cause, or the remedy and its price. An aside's sentences come last.
+   */
   readonly why?: readonly string[];
-  /** Its doubts. Those that may change the decision compete for the three notes below the table. */
+  /** The topic's notices. Those that may change the decision compete for the three notes below the table. */
   readonly notices?: readonly Notice[];
-  /** All that it has to say, without full stops, the most important first: for the page, `--verbose` and `--json`. */
+  /**
+   * All findings of the topic, without full stops, the most important first: for the page, `--verbose` and `--json`.
+   */
   readonly sentences: readonly string[];
-  /** Stands on the page below the sentences, and in the terminal in place of the table of variants. */
+  /** A table that the page shows below the sentences, and the terminal shows in place of the table of variants. */
   readonly table?: { readonly head: readonly string[]; readonly rows: readonly (readonly string[])[] };
-  /** The `best` of its decision, for programs. */
+  /** The variants that the topic's decision recommends, for `--json`. */
   readonly best?: readonly string[];
-  /** Replaces the usual decision, and its first sentence the usual answer. */
+  /** Replaces the comparison's usual decision. The topic's first sentence then becomes the answer. */
   readonly decision?: Decision;
-  /** Variants whose figures would mislead. */
+  /** Variants that all outputs leave out, because their figures would mislead. */
   readonly withheld?: readonly string[];
-  /** It gives no headline, because the scenario asks about something else. */
+  /** Whether the topic is only an aside and supplies no headline, because the scenario asks about something else. */
   readonly isAside?: boolean;
-  /** The values behind the sentences, for programs. */
+  /** The values behind the sentences, for `--json`. */
   readonly facts?: object;
 }

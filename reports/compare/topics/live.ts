@@ -3,7 +3,7 @@ import type { LiveComparison, LiveFigure } from '../../../sim/record/schema.ts';
 import { formatMs, formatNumber, formatValue, inSentence, NO_SAMPLE } from '../../answer/format.ts';
 import { type Estimate, meanWithInterval, pairedDifference } from '../statistics/paired.ts';
 
-/** Simulated figures beside live ones, in words for terminal and page. */
+/** Compares simulated figures with those measured on real processes, in words for the terminal and the page. */
 
 interface FigureFormat {
   readonly show: (value: number) => string;
@@ -11,7 +11,7 @@ interface FigureFormat {
   /** The error is printed in this unit, after multiplying by `scale`. */
   readonly unit: string;
   readonly scale: number;
-  /** The error that the simulator aims to stay within, in that unit. */
+  /** The largest error that the simulator aims for, in `unit`. */
   readonly target?: number;
 }
 
@@ -28,11 +28,11 @@ export interface LiveRow {
   readonly label: string;
   readonly simulated: string;
   readonly live: string;
-  /** Simulated minus live. */
+  /** The simulation's error: the simulated value minus the live value. */
   readonly error: string;
   /** The 95 % interval of the error over the rounds, or ''. */
   readonly interval: string;
-  /** Whether the mean error meets its target; null if it is not judged. */
+  /** Whether the mean error is within its target; null if the figure is not judged. */
   readonly isWithin: boolean | null;
   readonly verdict: string;
 }
@@ -73,7 +73,7 @@ function describeSpeedDrift(trials: LiveComparison['trials']): string[] {
   ];
 }
 
-/** One row a figure; of the nodes' loads only the one with the largest error. */
+/** One row for each figure. Of the nodes' loads, only the load with the largest error gets a row. */
 function liveRows(figures: readonly LiveFigure[], isJudged: boolean): LiveRow[] {
   const distinct = [...new Map(figures.map((figure) => [figure.id, figure])).values()];
   const roundsOf = ({ id }: LiveFigure) => figures.filter((figure) => figure.id === id);
@@ -110,7 +110,7 @@ function liveCells(rounds: readonly LiveFigure[], kind: FigureFormat, isJudged: 
   };
   const difference = simulationError(rounds);
   const unpaired = rounds.length - (difference?.pairs ?? 0);
-  // A repair that ends in one world only is a disagreement, which the other rounds must not hide.
+  // A figure that only the simulation or only the live run has, such as a repair's end, counts as a disagreement.
   if (unpaired > 0)
     return {
       ...cells,
@@ -142,7 +142,7 @@ function judgeError(
   return { isWithin, verdict: `${isWithin ? 'within' : 'outside'} ${target}${isSure ? '' : ', uncertain'}` };
 }
 
-/** Ranks by the first figure of latency that every trial has in both worlds. */
+/** Says whether simulation and live runs rank the variants alike, by the first latency figure that all trials have. */
 function describeOrderAgreement(trials: LiveComparison['trials'], variants: readonly string[]): string | null {
   const found = ['getP99Ms', 'putP99Ms', 'getP50Ms', 'putP50Ms']
     .map((wanted) =>
@@ -169,7 +169,8 @@ function describeOrderAgreement(trials: LiveComparison['trials'], variants: read
   const alike = rounds.filter((round) => ranked('simulated', round) === ranked('live', round)).length;
   const simulated = ranked('simulated');
   const live = ranked('live');
-  // Both worlds follow the drift, so they would agree on an order that only the drift has made.
+  // The simulation follows the machine's speed drift, so it would agree with the live runs on an order caused by drift
+  // alone.
   if (simulated === live && variants.some((one) => variants.some((other) => isSetByDrift(one, other))))
     return `${subject} is not judged: this machine's changing speed moved the figure by more than two simulated variants differ`;
   const order = simulated === live ? `agrees: ${live}` : `differs: simulated ${simulated}; live ${live}`;

@@ -8,12 +8,12 @@ import type { Compared, Lead } from './lead.ts';
 import { featuredLongRun } from './long-run/lead.ts';
 import { findProvisos, type Proviso } from './provisos.ts';
 
-/** These explain a figure, but change no decision. */
+/** The kinds of proviso that explain a figure, but cannot change the decision. */
 const MINOR_KINDS: readonly Proviso['kind'][] = ['steps', 'other-length'];
 
-/** Says where the figures do not mean what they seem to: in place of the answer if it would mislead, else in a note. */
+/** Reports the provisos: as the headline if the usual answer would mislead, and otherwise as notices. */
 export function summariseProvisos({ records, card, comparison }: Compared): Lead[] {
-  // The store only stands in for a proxy's backends.
+  // In `compare backends` the store only models a proxy's backends, so provisos about the store do not apply.
   if (comparison.backends !== undefined) return [];
   const described = featuredLongRun(records, card)?.variant.name;
   const isTold = ({ kind, variants }: Proviso) =>

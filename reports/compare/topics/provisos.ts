@@ -6,21 +6,24 @@ import { longestRunMs } from '../statistics/long-runs.ts';
 import { movesInSeveralSteps } from '../statistics/rebalancing.ts';
 import type { Scorecard } from '../statistics/scorecard.ts';
 
-/** A finding in one run, and all variants that have one of its kind. */
+/**
+ * A reason why figures may not mean what they seem to, such as a stuck repair: one example run, and all affected
+ * variants.
+ */
 export type Proviso = Finding & {
   readonly variant: string;
   readonly seed: number;
   readonly variants: readonly string[];
-  /** Whether the answer would mislead without it. */
+  /** Whether the answer would mislead without this proviso. */
   readonly isUrgent: boolean;
-  /** Set if other runs word their reason differently. */
+  /** Set if other runs give a different reason, so that this run's reason is only an example. */
   readonly isExample?: true;
 };
 
-/** Findings of one kind and one `cause` make one proviso. */
+/** Findings with the same kind and the same `cause` are merged into one proviso. */
 type FindingWithCause = Finding & { readonly cause?: string | undefined };
 
-/** Smaller shares of the moved bytes change no conclusion. */
+/** Moves that no fault caused are reported only above this share of all moved bytes. */
 const MIN_SHARE = 0.1;
 const MOVE_FIGURES = /^(bytesMoved|timeToBalance|balance|timeToFullRedundancy|repairBytes|underReplicated)/;
 
@@ -58,12 +61,12 @@ function clusterFindings({ workLeft, faults, crowding = [] }: RunRecord): Findin
   const found: FindingWithCause[] =
     workLeft?.kind === 'stuck' ? [{ kind: 'stuck', cause: workLeft.cause, why: workLeft.why }] : [];
   for (const fault of faults) {
-    // A departure that is refused for good is the reason why work is stuck.
+    // A node's refused departure is already reported as the reason why the work is stuck.
     const isTold = workLeft?.kind === 'stuck' && isRefusedDeparture(fault);
     if (fault.refused !== undefined && !isTold)
       found.push({ kind: 'refused', cause: fault.kind, order: fault.line, why: fault.refused });
   }
-  // A zone of one rack need not be named twice.
+  // If a zone has only one rack, report its crowding once, for the zone.
   const zone = crowding.find(({ level }) => level === 'zone');
   const distinct = crowding.filter(({ level, partitions }) => level !== 'rack' || partitions !== zone?.partitions);
   return [...found, ...distinct.map((each) => ({ kind: 'crowded', cause: each.level, ...each }) as const)];
@@ -107,7 +110,7 @@ function unequalFaultFindings(record: RunRecord, other: RunRecord): Finding[] {
   const { hottestFrom, settings } = record.variant;
   const changes = (paths: RegExp) =>
     Object.keys({ ...settings, ...other.variant.settings }).some((path) => paths.test(path));
-  // Under another layout that node need not be hot at all.
+  // The node that was hottest under one variant need not be hot under another placement or other traffic.
   if (hottestFrom !== undefined && changes(/^cluster\.(placement|partitions|data\.count|code|replication)|^traffic/))
     found.push({ kind: 'scouted', scout: hottestFrom });
   const isOwnScript = changes(/^faults|^cluster\.stored/);
@@ -116,7 +119,8 @@ function unequalFaultFindings(record: RunRecord, other: RunRecord): Finding[] {
   const written = Object.values({ ...other.variant.settings, ...settings }).join();
   for (const [i, strike] of ours.entries()) {
     if (theirs.some(({ id }) => id === strike.id)) continue;
-    // A variant may name other nodes on purpose. Those that it does not name come from a role or a draw.
+    // A variant may target other nodes on purpose. Targets that its settings do not name were chosen by role or at
+    // random.
     const isDrawn = strike.targets.length > 0 && !strike.targets.some((target) => written.includes(target));
     const twin = isOwnScript ? theirs.find(({ when }) => isDrawn && when === strike.when) : theirs[i];
     if (twin !== undefined)
@@ -132,11 +136,14 @@ function runLengthFindings({ seed, longRun, figures }: RunRecord, records: reado
   return ms < longestMs ? [{ kind: 'other-length', ms, longestMs }] : [];
 }
 
-/** The long runs of older records do not say which nodes were struck, and so have none. */
+/**
+ * The faults of a run, with the nodes that they struck. Empty for the long runs of older records, which name no nodes.
+ */
 function faultsWithTargets({ faults, longRun }: RunRecord) {
   return (
     longRun?.events.flatMap(({ what, fault }) =>
-      // A variant names the disks of an imported cluster in the user's terms, so none is known to be drawn.
+      // Leave `targets` empty: settings use the user's disk names, so there is no telling which targets were chosen at
+      // random.
       fault ? { line: what, id: `${fault.kind} ${fault.targets}`, when: '', targets: [] } : [],
     ) ??
     faults.map(({ line, kind, startMs, targets }) => ({

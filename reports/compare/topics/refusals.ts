@@ -11,7 +11,7 @@ export interface RefusalFinding {
   readonly commonest: NonNullable<RunRecord['refusals']>[number];
 }
 
-/** The variant with the most comes first. */
+/** The refused moves of each variant that has any, the variant with the most refusals first. */
 export function findRefusedMoves(records: readonly RunRecord[]): RefusalFinding[] {
   const found = records
     .flatMap((record) => {

@@ -2,7 +2,7 @@ import { type Notice, notice } from '../../../sim/notices/notice.ts';
 import type { Comparison, Resemblance } from '../../../sim/record/schema.ts';
 import { formatList, formatMs, quantileName } from '../../answer/format.ts';
 
-/** Two sentences: the logged and simulated latencies, and what follows from them. Empty if the log has no latencies. */
+/** Two sentences: the logged and the simulated latencies, and whether they agree. Empty if the log has no latencies. */
 export function describeResemblance({ resemblance: found }: Pick<Comparison, 'resemblance'>): readonly string[] {
   if (found === undefined) return [];
   const logged = found.times.map(({ loggedMs }) => loggedMs);
@@ -33,7 +33,7 @@ function describeRemedy({ times, remedies }: Resemblance): readonly string[] {
   return [`${options} brings them together: ${formatLatencies({ times }, best.simulatedMs)}`];
 }
 
-/** What the times mean for the ranking. */
+/** Says whether logged and simulated latencies are close enough for the ranking to hold in the user's cluster. */
 export function describeConsequence({ factor, times }: Resemblance): string {
   const far = times.filter(({ apart }) => apart !== 'no');
   if (far.length === 0)
@@ -43,7 +43,7 @@ export function describeConsequence({ factor, times }: Resemblance): string {
   return `Log and simulation ${are} more than ${factor} × apart in ${names}: what is best here may not be best in your cluster`;
 }
 
-/** `get 17 ms, p99 29 ms; put 4 ms, p99 9 ms`. */
+/** Formats latencies by operation: `get 17 ms, p99 29 ms; put 4 ms, p99 9 ms`. */
 function formatLatencies({ times }: Pick<Resemblance, 'times'>, ms: readonly number[]): string {
   return times
     .map(({ op, quantile }, i) => {

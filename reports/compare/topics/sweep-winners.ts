@@ -6,13 +6,15 @@ import type { Scorecard, ScorecardRow } from '../statistics/scorecard.ts';
 type Axis = NonNullable<Comparison['sweep']>;
 
 export interface Winner {
-  /** A variant of the scenario, before the sweep. */
+  /** The name of the scenario's variant, without the swept value. */
   readonly line: string;
-  /** The values at which it significantly beats all others that did their job. */
+  /** The swept values at which this variant significantly beats all other fit variants. */
   readonly values: readonly string[];
 }
 
-/** The winners at the values of a sweep over several variants. Empty unless they differ. */
+/**
+ * The winning variant at each value of a sweep over several variants. Empty unless the winner changes with the value.
+ */
 export function changingWinners(
   { values, lines }: Pick<Axis, 'values' | 'lines'>,
   { apart }: Pick<ScorecardRow, 'apart'>,

@@ -11,10 +11,10 @@ import { changingWinners, describeWinners } from './sweep-winners.ts';
 
 /** Which value of a swept setting to use. */
 interface SweepDecision {
-  /** `unsure`: the first has the best mean, but that may be chance. */
+  /** `unsure`: the first leader has the best mean, but its lead is not significant. */
   readonly kind: 'none-fits' | 'unsure' | 'best';
   readonly figure: string;
-  /** The best mean among the variants that did their job, then those that it does not beat significantly. */
+  /** The fit variant with the best mean, then the variants that it does not beat significantly. */
   readonly leaders: readonly string[];
 }
 
@@ -41,13 +41,15 @@ export function summariseSweep({ card, comparison: { sweep } }: Compared): Lead 
   };
 }
 
-/** The values in front, for other parts of the answer to describe; none without a sweep. */
+/** The leading variants of a sweep, for other topics to describe. Empty if the comparison is no sweep. */
 export function sweepLeaders(card: Scorecard): readonly string[] {
   const row = card.isSweep ? decidingRowOfSweep(card) : undefined;
   return row === undefined ? [] : decideSweep(row, card).leaders;
 }
 
-/** The deciding figure, those with an objective, and the other headlines. */
+/**
+ * The figures that a sweep's table shows: the deciding figure, those with an objective, and the other headline figures.
+ */
 export function sweepTableRows(card: Scorecard): readonly ScorecardRow[] {
   const limited = card.rows.filter(({ figure }) => card.slos.some((slo) => slo.figure === figure));
   return [
@@ -59,7 +61,7 @@ export function variesByVariant({ cells }: ScorecardRow): boolean {
   return new Set(cells.map(({ mean }) => mean)).size > 1;
 }
 
-/** Objectives only limit the choice. Within them, the first figure that the scenario asks for decides. */
+/** The figure that decides a sweep: the first goal figure that varies. Objectives only rule values out. */
 function decidingRowOfSweep(card: Scorecard): ScorecardRow | undefined {
   const rows = rankableHeadlineRows(card);
   const asked = card.fitness.asked.flatMap((name) => rows.filter(({ figure }) => figure === name));
@@ -82,7 +84,7 @@ function decideSweep(row: ScorecardRow, card: Scorecard): SweepDecision {
   return { kind: isSure ? 'best' : 'unsure', figure: row.figure, leaders };
 }
 
-/** The same in the terms of every comparison. */
+/** Converts a sweep's decision into the `Decision` that every comparison has. */
 function asDecision({ kind, figure, leaders }: SweepDecision, { apart }: ScorecardRow, card: Scorecard): Decision {
   const best = kind === 'best' ? leaders.slice(0, 1) : [];
   const claims = apart.filter(({ better }) => best.includes(better)).map((pair) => ({ figure, ...pair }));
@@ -111,7 +113,7 @@ function describeSweep({ kind, leaders }: SweepDecision, row: ScorecardRow, card
   return near.length > 0 ? [ahead, `No significant difference in ${inSentence(row.label)} ${separates}`] : [ahead];
 }
 
-/** The first leader, and those with the same mean. Only their order in the sweep puts one of them first. */
+/** The first leader and all leaders with exactly the same mean, which only the order of the sweep separates. */
 function tiedLeaders(leaders: readonly string[], row: ScorecardRow): readonly string[] {
   return leaders.filter((variant) => cellOf(row, variant)?.mean === cellOf(row, leaders[0] ?? '')?.mean);
 }
@@ -137,7 +139,9 @@ function sweepHeadline(decision: SweepDecision, row: ScorecardRow, card: Scoreca
   return firstThatFits(`${best}: ${inSentence(row.label)} ${formatVariantMean(row, first)}`, best);
 }
 
-/** Why a value with a better mean is not chosen; or else what the best one costs, and which are as good. */
+/**
+ * Says why a value with a better mean was not chosen, or else what the best value costs; then which values are as good.
+ */
 function explainSweepChoice(
   { leaders: [first, ...close] }: SweepDecision,
   row: ScorecardRow,
@@ -164,7 +168,9 @@ function describeEligibility({ slos, fitness }: Scorecard): string {
   return slos.length > 0 ? ' within the objectives' : '';
 }
 
-/** The table marks missed objectives, and the verdict names them. */
+/**
+ * Names the values that are unfit for another reason than a missed objective, which the table and verdict already show.
+ */
 function describeUnfit({ fitness }: Scorecard, sweep: Axis): string[] {
   const others = fitness.unfit.filter((each) => each.missed.length === 0);
   return [...new Set(others.map(({ why }) => why))].map(
@@ -199,7 +205,9 @@ function formatSweptNames(sweep: Axis, variants: readonly string[]): string {
   return formatSome(names, MAX_NAMED);
 }
 
-/** A variant's name stays what `--variants` and baselines call it. A bare number in it is followed by its meaning. */
+/**
+ * A swept variant's name as `--variants` takes it. If the name ends in a bare number, its meaning follows in brackets.
+ */
 function formatSweptName(sweep: Axis, variant: string): string {
   const at = sweep?.values.findIndex((value) => /\d$/.test(value) && variant.endsWith(`=${value}`)) ?? -1;
   const label = sweep?.labels?.[at];

@@ -5,7 +5,7 @@ import type { Cause, Circumstance, Harm } from './harm.ts';
 const MAX_TARGETS = 3;
 const ROLES = { client: 'clients', gateway: 'gateways', metadata: 'metadata', data: 'data nodes', none: '' };
 
-/** One sentence: which requests, where, when, and what went on there. */
+/** Says in one sentence which requests were lost or slow, on which nodes, when, and under what circumstance. */
 export function describeHarm({ variant, figure, limitMs, causes }: Harm, namesVariant: boolean): string {
   const load = figure.includes('.') ? ` of ${shorten(figure.slice(0, figure.lastIndexOf('.')))}` : '';
   const op = /(?:^|\.)(get|put)P\w+$/.exec(figure)?.[1] ?? 'request';

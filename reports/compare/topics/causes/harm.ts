@@ -10,7 +10,7 @@ import {
 } from '../../../../sim/record/schema.ts';
 import type { Scorecard } from '../../statistics/scorecard.ts';
 
-/** What went on where and when requests were harmed. */
+/** What was happening at the affected nodes while requests were lost or slow, such as a fault or an overload. */
 export type Circumstance =
   | { readonly kind: 'fault'; readonly fault: string; readonly targets: readonly string[]; readonly isAfter: boolean }
   | { readonly kind: 'clients-among-servers'; readonly fault: string }
@@ -19,14 +19,14 @@ export type Circumstance =
   | { readonly kind: 'busy'; readonly share: number };
 
 export interface Cause extends Pick<HarmCause, 'role' | 'how'> {
-  /** Of the harmed requests of all seeds that are explained. */
+  /** This cause's share of the lost or slow requests, over all seeds that the explanation covers. */
   readonly share: number;
-  /** By the user's names; empty if no few nodes stand out. */
+  /** The affected nodes, by the user's names. Empty unless a few nodes account for most of the requests. */
   readonly nodes: readonly string[];
-  /** Null in a long run, whose requests are those of a short window. */
+  /** When the requests were harmed. Null for a long run, which plays requests only in a short window. */
   readonly span: { readonly fromMs: number; readonly toMs: number } | 'throughout' | null;
   readonly circumstance: Circumstance | null;
-  /** The seed of nodes, span and circumstance, if other seeds name other nodes. */
+  /** The seed that `nodes`, `span` and `circumstance` come from; null if all seeds point to the same nodes. */
   readonly seed: number | null;
 }
 
@@ -34,27 +34,35 @@ export interface Cause extends Pick<HarmCause, 'role' | 'how'> {
 export interface Harm {
   readonly variant: string;
   readonly figure: string;
-  /** Null for lost requests. */
+  /** The latency limit that the requests exceeded; null for lost requests. */
   readonly limitMs: number | null;
   readonly isMissedObjective: boolean;
-  /** The commonest, and the next if that is not most. */
+  /** The commonest cause, and also the second commonest unless the first explains two thirds of the requests. */
   readonly causes: readonly Cause[];
 }
 
 const LOST_REQUEST_FIGURES = /(^|\.)(availability|failed|unknown|goodputPerS)$/;
-/** A long run's record holds only the requests of the window in which most is moving. */
+/** Figures of the windows before and after a long run's moves. The record keeps no requests of those windows. */
 const CALM_WINDOW_FIGURES = ['getP99BeforeMs', 'getP99AfterMs'];
-/** Lost requests explain a goodput only if they are at least this part of what it lacks. */
+/** Lost requests explain a missed goodput objective only if they make up at least this share of the shortfall. */
 const MIN_GOODPUT_SHARE = 0.5;
 const MIN_DOMINANT_SHARE = 2 / 3;
 const MAX_NAMED = 3;
-/** A span that holds nine in ten requests is this long if they are spread evenly. */
+/**
+ * Harm lasts "throughout the run" if its span covers this share of the run. A span holds only nine in ten harmed
+ * requests.
+ */
 const MIN_WHOLE_RUN_SHARE = 0.75;
-/** Requests that a fault harms may have been sent just before it, and its effects may begin a little after its end. */
+/**
+ * Slack around a fault: a harmed request may be sent just before the fault, and harm may begin shortly after its end.
+ */
 const BEFORE_FAULT_MS = 1_000;
 const AFTER_FAULT_MS = 5_000;
 
-/** The missed objectives that requests explain, then lost requests without an objective; the baseline's first. */
+/**
+ * Explains the objectives that were missed through slow or lost requests, then lost requests that no objective covers.
+ * Within each group the baseline comes first.
+ */
 export function findHarms(records: readonly RunRecord[], card: Scorecard): Harm[] {
   const ran = (name: string) => records.filter(({ variant }) => variant.name === name);
   const missed = card.slos.flatMap(({ variant, figure, failedSeeds, max, min }) => {
@@ -78,7 +86,6 @@ export function findHarms(records: readonly RunRecord[], card: Scorecard): Harm[
   );
 }
 
-/** Whether lost requests make this figure worse. */
 export function isHurtByLostRequests(figure: string): boolean {
   return LOST_REQUEST_FIGURES.test(figure);
 }
@@ -132,7 +139,9 @@ function mergeCauseOverSeeds(seen: readonly CauseInRun[], all: number): Cause | 
   };
 }
 
-/** The fewest nodes that have most of a cause's requests, if they are far fewer than an even spread would need. */
+/**
+ * The smallest set of nodes that accounts for most of a cause's requests. Empty if the harm is spread over many nodes.
+ */
 function mostAffectedNodes({ record, cause }: CauseInRun): string[] {
   const peers = record.nodes.filter(({ role }) => role === cause.role).length;
   for (let count = 1; count <= Math.min(MAX_NAMED, cause.nodes.length); count++) {
@@ -159,7 +168,7 @@ function findCircumstance({ record, cause }: CauseInRun, ids: readonly string[])
     const struck = (ids.length > 0 ? ids : peers).filter((id) => targets.includes(id)).length;
     return ids.length > 0 || cause.nodeCount === 0 ? struck > 0 : 2 * struck >= cause.nodeCount;
   };
-  // The faults of a long run's window only stage its moment.
+  // Ignore the faults in a long run's window: they only recreate the cluster's state at that moment.
   const faults = record.longRun
     ? []
     : record.faults.filter((fault) => !isQuestion(fault) && fault.effects > 0).toReversed();
@@ -175,7 +184,7 @@ function findCircumstance({ record, cause }: CauseInRun, ids: readonly string[])
     const hot = record.hotspots.find((each) => each.subject === 'node' && ids.includes(each.id) && coversHalf(each));
     if (hot?.cause !== undefined) return { kind: 'hot', cause: hot.cause };
   }
-  // Of several faults elsewhere, any may be the harmless one.
+  // Blame a fault on other nodes only if it is the only one that coincides; among several, any may be harmless.
   const [coinciding, ...others] = faults.filter((fault) => beginsWith(fault) && fault.startMs > 0);
   if (coinciding !== undefined && others.length === 0) return ofFault(coinciding);
   if (record.overloads?.some(coversHalf)) return { kind: 'overload' };

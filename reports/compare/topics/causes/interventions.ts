@@ -5,15 +5,17 @@ import type { InterventionRecord, RunRecord } from '../../../../sim/record/schem
 import type { Scorecard } from '../../statistics/scorecard.ts';
 import { nodeNames } from './harm.ts';
 
-/** Fewer interventions than this explain nothing. */
+/** Health checks or retry budgets must intervene at least this often to be worth a notice. */
 const MIN_COUNT = 10;
-/** Of the reads that could go to one data node over the whole run. */
+/** A notice needs this share of a data node's possible reads, over the whole run, to have avoided that node. */
 const MIN_AVOIDED_SHARE = 0.1;
 const MIN_SHARE_OF_READS = 0.01;
 const MIN_SHARE_OF_LOST = 0.25;
-/** Replicas per weight of a failure domain: worth a mention, and enough to change a decision. */
+/**
+ * A failure domain's share of replicas over its share of weight: the thresholds for a detail and for a decisive notice.
+ */
 const SPREAD_RATIO = { detail: 1.5, decisive: 2 };
-/** An intervention that lasts until so shortly before the end has not ended. */
+/** An intervention that lasts until this close to the end of the run counts as still going on. */
 const END_MARGIN_MS = 1_000;
 
 interface Intervention {
@@ -22,7 +24,10 @@ interface Intervention {
   word(under: Under): Notice;
 }
 
-/** The large interventions of the store, each kind once, by the first run of a variant at stake that has it. */
+/**
+ * Notices about the store's own safeguards, such as health checks and retry budgets, where they acted often. Each kind
+ * gets one notice, from the first run that shows it, with shortlisted variants first.
+ */
 export function interventionNotices(
   records: readonly RunRecord[],
   card: Scorecard,
@@ -60,7 +65,8 @@ function interventionNoticeBuilder(found: InterventionRecord, record: RunRecord)
   const named = found.nodes.filter((node) => 2 * node.count >= (found.nodes[0]?.count ?? 0)).map(({ id }) => id);
   const nodes = nodeNames(record, named);
   const moreNodes = named.length < found.nodes.length ? 0 : nodeCount - named.length;
-  // Whoever sets passive health expects it to act, and a single error would mark a server down in nginx.
+  // Report even one ignored error if the user configured passive health, because nginx would mark the server down for
+  // it.
   if (count < (isConfigured && kind === 'error-ignored' ? 1 : MIN_COUNT)) return undefined;
   switch (kind) {
     case 'error-ignored': {
@@ -101,7 +107,7 @@ function interventionNoticeBuilder(found: InterventionRecord, record: RunRecord)
   }
 }
 
-/** The reads that a data node has a replica for, or under a code a data shard. */
+/** The mean number of reads that one data node could serve, from a replica or an erasure code's data shard. */
 function readsPerNode({ scenario, nodes }: RunRecord, reads: number): number {
   const holders = Number.parseInt(scenario.code ?? '', 10) || scenario.replication;
   return (reads * holders) / nodes.filter(({ role }) => role === 'data').length;

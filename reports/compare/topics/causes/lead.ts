@@ -11,7 +11,7 @@ const MAX_WHY = 2;
 
 /** Why requests were lost or slow, and where the store's own logic decided the outcome. */
 export function summariseCauses({ comparison, records, card }: Compared): Lead | undefined {
-  // The store only stands in for a proxy's backends.
+  // In `compare backends` the store only models a proxy's backends, so the store's own behaviour is not reported.
   if (comparison.backends !== undefined) return undefined;
   const atStake = shortlistedVariants(card);
   const isAtStake = ({ variant }: Harm) => atStake.includes(variant);
@@ -28,7 +28,7 @@ export function summariseCauses({ comparison, records, card }: Compared): Lead |
     harm.isMissedObjective || kind === 'one-variant' || isHurtByLostRequests(figure ?? '');
   const asked = harms.filter((harm) => isAtStake(harm) && isAsked(harm));
   const ofFirst = asked.filter(({ variant }) => variant === asked[0]?.variant);
-  // Where nothing sets the variants apart, an intervention may be the reason.
+  // If no variant stands out, a safeguard of the store may be the reason, so mention it.
   const decisive =
     ['winner', 'ranking', 'one-variant'].includes(kind) || front?.isWide
       ? []

@@ -12,23 +12,26 @@ export interface HotKey extends Span {
   readonly key: string;
   readonly partition: number;
   readonly requestsPerS: number;
-  /** Of all requests to data nodes. */
+  /** The key's share of all requests to data nodes. */
   readonly share: number;
-  /** Those that serve it, the busiest first. */
+  /** The nodes that serve the key, the busiest first. */
   readonly nodes: readonly { readonly name: string; readonly busyShare: number }[];
-  /** The mean of the other data nodes; null if there are none. */
+  /** The mean utilisation of the data nodes that do not serve the key; null if there are none. */
   readonly othersBusyShare: number | null;
 }
 
-/** Fewer requests for a key may be chance. */
+/** A key with fewer requests than this may stand out by chance. */
 const MIN_REQUESTS = 100;
-/** A key is behind a hot node if it makes up this share of the requests of a node with this much of the mean load. */
+/** A key explains a hot node if the key makes up this share of the node's requests. */
 const MIN_SHARE_OF_NODE = 1 / 3;
+/** A node counts as hot from this multiple of the mean number of requests per node. */
 const MIN_NODE_LOAD = 1.4;
-/** A replica with less than this share of the busiest one's requests for a key only takes its writes. */
+/**
+ * A replica serves a key if it gets this share of the busiest replica's requests for the key. Others take only writes.
+ */
 const MIN_SERVING_SHARE = 0.2;
 
-/** Undefined if no key stands out, or if the record is older than `heat`. */
+/** Finds the key that makes nodes hot. Undefined if no key stands out, or if the record is too old to have `heat`. */
 export function findHotKey(record: RunRecord): HotKey | undefined {
   const measured = (record.heat ?? []).filter(({ startMs }) => startMs >= record.scenario.warmupMs);
   const [key] = sumRequestsBy(keyCountsIn(measured), (count) => count.key)[0] ?? [];
@@ -73,7 +76,7 @@ export function nodesByUtilisation(record: RunRecord, span: Span) {
 
 const RUNNING_STATES = [NODE_STATES.indexOf('up'), NODE_STATES.indexOf('draining')];
 
-/** Mean utilisation while the node ran; null if it did not. */
+/** A node's mean utilisation while it was running within the span; null if the node did not run then. */
 export function meanUtilisation(
   { series }: NodeRecord,
   { buckets }: RunRecord,
@@ -83,7 +86,7 @@ export function meanUtilisation(
   return meanOf(series.utilisation.filter((_, i) => isWithin(i) && RUNNING_STATES.includes(series.state[i] ?? 0)));
 }
 
-/** From the first to the last window in which the key has at least half of its highest rate. */
+/** The windows from the first to the last in which the key has at least half of its peak rate. */
 function windowsAroundPeak(windows: readonly HeatWindow[], key: string): readonly HeatWindow[] {
   const rates = windows.map((window) => sumRequests(keyCountsIn([window], key)) / (window.endMs - window.startMs));
   const isHigh = (rate: number) => 2 * rate >= Math.max(...rates);
@@ -104,7 +107,7 @@ function sumRequests(counts: readonly Counted[]): number {
   return sum(counts.map(({ requests }) => requests));
 }
 
-/** Requests by group, the most first. */
+/** Sums the requests of each group, and sorts the largest sum first. */
 function sumRequestsBy<T extends Counted, Group>(counts: readonly T[], groupOf: (count: T) => Group) {
   return Array.from(groupBy(counts, groupOf), ([group, own]) => [group, sumRequests(own)] as const).sort(
     (a, b) => b[1] - a[1],

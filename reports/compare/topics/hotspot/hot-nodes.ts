@@ -6,7 +6,7 @@ import type { Span } from './hot-key.ts';
 export interface HotNodes {
   readonly names: readonly string[];
   readonly cause: HotspotCause;
-  /** Of the most harmful one, within `span`. */
+  /** The utilisation of the most harmful hot node, within `span`. */
   readonly busy: NonNullable<Hotspot['busy']>;
   readonly span: Span;
   readonly harmShare: number;

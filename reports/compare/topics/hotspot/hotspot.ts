@@ -11,10 +11,10 @@ import { findHotKey, type HotKey, nodesByUtilisation, type Span } from './hot-ke
 import { findHotNodes, findLongestOverload, type HotNodes, patternExplainsCause } from './hot-nodes.ts';
 import { isSaltSetting, isTrafficSetting, judgeRemedies, type Remedies } from './remedies.ts';
 
-/** A variant's means over the seeds. Its busiest node is that of the time in which the key was hot, on one seed. */
+/** A variant's means over the seeds. Only `busiestShare` comes from one seed, and covers the time of the hotspot. */
 export type HotspotRun = ReturnType<typeof measureVariant>;
 
-/** What is hot, on the seed of the page's charts, and what helps, over all seeds. */
+/** A comparison's hotspot, as seen on the seed of the page's charts, and its remedies, judged over all seeds. */
 export interface HotspotFinding {
   readonly seed: number;
   /** The baseline, or the variant that differs from it only by traffic with a hotter key. */
@@ -23,41 +23,45 @@ export interface HotspotFinding {
   /** Whether the key was hot from the end of warm-up to the end of the run. */
   readonly isSteady: boolean;
   readonly hot: HotNodes | null;
-  /** The pattern of ordered keys behind the hot nodes; without any, the busiest. */
+  /** The pattern of ordered keys that explains the hot nodes; if no node is hot, the busiest pattern. */
   readonly pattern: KeyPattern | null;
-  /** The busiest pattern of each other kind. */
+  /** The busiest key pattern of each kind, except the kind of `pattern`. */
   readonly otherPatterns: readonly KeyPattern[];
   /** Whether a hot range may lie on fewer nodes in the user's store, which has keys that the log lacks. */
   readonly mayBeHotter: boolean;
   readonly isSaltUntried: boolean;
-  /** The longest overload under that variant, or else under the first that has one. */
+  /** The longest overload under `variant`, or else under the first variant that has an overload. */
   readonly overload: ReturnType<typeof findLongestOverload>;
-  /** The operation whose p99 the runs give: gets, unless there are too few. */
+  /** The operation whose p99 is reported: gets, or puts if there are too few gets for a p99. */
   readonly operation: 'get' | 'put';
   readonly untreated: HotspotRun;
   /** The same cluster under other traffic, which shows what the hot key costs. */
   readonly otherTraffic: HotspotRun | null;
-  /** Whether nodes are so busy under that variant that requests queue. */
+  /** Whether nodes are so busy under `variant` that requests queue. */
   readonly hurts: boolean;
-  /** Whether the scenario has no faults, sweep or ranking, and is decided by a figure that the hotspot spoils. */
+  /**
+   * Whether the hotspot is the comparison's subject: it worsens the deciding figure, and there is no fault, sweep or
+   * ranking.
+   */
   readonly isAsked: boolean;
-  /** Null unless it is asked. */
+  /** The other variants, judged as remedies. Null unless the hotspot is the comparison's subject. */
   readonly remedies: Remedies | null;
-  /** The first of them, if it helps or may help. */
+  /** The best remedy, if any helps or may help. */
   readonly remedy: HotspotRun | null;
   readonly isRemedySignificant: boolean;
 }
 
 const IMBALANCES = ['peakToMean', 'worstPeakToMean', 'busyPeakToMean', 'cov', 'hotspotSeconds'];
 const SYMPTOMS = [...IMBALANCES, 'availability', 'failed', 'goodputPerS'];
-/** Below this, requests seldom queue at a node. */
+/** Below this utilisation, requests seldom queue at a node. */
 const MIN_HARMFUL_BUSY = 0.5;
 
 export function findHotspot({ comparison, records, card }: Compared): HotspotFinding | undefined {
   const trials = arrangeTrials(comparison, records);
   const seed = medianSeed(trials, card);
   const baseline = trials.at(trials.baseline, seed);
-  // A long run has only a window of the full store, and logged backends are a model.
+  // Skip long runs, which play the full store only in one window, and `compare backends`, which only models a proxy's
+  // pool.
   if (baseline === null || baseline.longRun !== undefined || comparison.backends !== undefined) return undefined;
   const runs = [...new Set([baseline, ...trials.variants.flatMap((variant) => trials.at(variant, seed) ?? [])])];
   const sameCluster = runs.filter((run) => differingSettings(run, baseline).every(isTrafficSetting));
@@ -117,7 +121,7 @@ export function findHotspot({ comparison, records, card }: Compared): HotspotFin
   };
 }
 
-/** Whether a hotspot makes this figure worse, which may be that of one load. */
+/** Whether a hotspot makes this figure worse. The figure's name may have a load's name as its prefix. */
 function isHotspotSymptom(figure: string): boolean {
   return isLatency(figure) || SYMPTOMS.includes(figure.slice(figure.lastIndexOf('.') + 1));
 }

@@ -31,7 +31,7 @@ import {
 const MAX_REMEDIES = 3;
 const MIN_SATURATED_SHARE = 0.85;
 
-/** What is hot and why, or that all nodes are; then which remedy helps at what price, and which does not. */
+/** Says what is hot and why, or that the whole cluster is overloaded; then which remedies help, and at what price. */
 export function summariseHotspot(compared: Compared): Lead | undefined {
   const facts = findHotspot(compared);
   if (facts === undefined) return undefined;
@@ -89,7 +89,9 @@ function hotspotHeadline({ overload, hotKey, isSteady, hot, pattern, variant, ma
   return firstThatFits(`The ${pattern.kind} ${formatPatternKeys(pattern)} ${found}`, `One ${pattern.kind} ${found}`);
 }
 
-/** An overload that only the recommended variant has is part of its price. */
+/**
+ * A notice about an overload. It is decisive if the recommended variant is overloaded and the untreated variant is not.
+ */
 function overloadNotices({ overload, variant, seed }: HotspotFinding, card: Scorecard): Notice[] {
   if (overload === null) return [];
   const { busyShare, startMs, endMs, tenant = null, variants } = overload;

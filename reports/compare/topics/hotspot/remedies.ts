@@ -5,30 +5,33 @@ import { FRACTION_TIE_MARGIN, failsMoreRequests, TIE_MARGIN } from '../../statis
 import { cellOf, meanOfFigure, rankVariants, type Scorecard, type ScorecardRow } from '../../statistics/scorecard.ts';
 import { differingSettings } from '../../statistics/yardsticks.ts';
 
-/** What a variant does about a hotspot, and what it costs beyond the baseline. All values are means over the seeds. */
+/** A variant's effect on a hotspot, and its extra cost over the baseline. All values are means over the seeds. */
 export interface Remedy {
   readonly variant: string;
   readonly value: number;
   readonly effect: 'helps' | 'may-help' | 'none';
-  /** Why it cannot be recommended, even if it helps. */
+  /** Why the variant cannot be recommended even if it helps; null if it can be. */
   readonly flaw: string | null;
   readonly bytesMoved: number;
-  /** Other main figures that get clearly worse. */
+  /** The other headline figures that get clearly worse under this remedy. */
   readonly costs: readonly Cost[];
-  /** Into how many lists a salt turns one. */
+  /** The number of salt values, which is how many list requests one listing needs; 1 without a salt. */
   readonly salt: number;
   readonly losesOrder: boolean;
-  /** The loads whose requests fail under it; '' if there is only one. */
+  /** The loads whose requests fail under this remedy. The name is '' if the traffic has only one load. */
   readonly failing: readonly { readonly load: string; readonly share: number }[];
 }
 
 export interface Remedies extends Pick<ScorecardRow, 'figure' | 'label' | 'unit'> {
   readonly untreated: number;
-  /** The best first; those with a flaw after the others. */
+  /** The remedies, the best first. Remedies with a flaw come after the others. */
   readonly tried: readonly Remedy[];
 }
 
-/** Null if the baseline has no value of the figure. Other traffic is no remedy, except the same with a salt. */
+/**
+ * Judges each other variant as a remedy for the hotspot. A variant that changes the traffic is no remedy, unless it
+ * only adds a salt. Null if the baseline has no value of the figure.
+ */
 export function judgeRemedies(
   row: ScorecardRow,
   baseline: RunRecord,

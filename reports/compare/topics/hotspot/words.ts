@@ -1,7 +1,10 @@
 import type { HotspotCause, KeyPattern, Overload } from '../../../../sim/record/schema.ts';
 import { formatPercent, shorten } from '../../../answer/format.ts';
 
-/** Keys come from logs, and must not steer a terminal. Neighbours differ at their ends, so the middle is left out. */
+/**
+ * Formats a key from a user's log, replacing control characters so that a terminal does not obey them. A long key loses
+ * its middle, since neighbouring keys differ at their ends.
+ */
 export function formatKey(key: string, limit = 64): string {
   const characters = [...key.replace(/\p{C}/gu, '\ufffd')];
   if (characters.length > limit) characters.splice(Math.floor(limit / 2), characters.length - limit + 1, '…');
@@ -42,7 +45,9 @@ export function describeCause({ kind, firstKey = '', lastKey = '', tenant }: Hot
   return tenant === undefined || kind === 'tenant' ? what : `${what} of ${whose}`;
 }
 
-/** Below this mean, nodes saturate in turn and not all at once. */
+/**
+ * The mean utilisation from which a cluster is called overloaded. Below it, nodes saturate in turn and not all at once.
+ */
 export const MIN_OVERLOAD_SHARE = 0.9;
 
 export function describeOverload({ busyShare, hasColdCaches }: Overload): string {

@@ -4,10 +4,10 @@ import { highestDiskFill, isOverfull, type LongRecord } from '../../statistics/l
 import { describeEvents } from './sentences.ts';
 
 /**
- * What happens under one variant, in one line. Times are means; harm goes by the worst seed.
+ * The headline of a long run under one variant. Times are means over the seeds; harm goes by the worst seed.
  *
- * @param record - The worst of its `seeds`, with their mean figures.
- * @param whose - Whether to name the variant.
+ * @param record - The worst of the variant's `seeds`, with its figures replaced by the means.
+ * @param namesVariant - Whether the headline names the variant.
  */
 export function longRunHeadline(record: LongRecord, seeds: readonly LongRecord[], whose = false) {
   const harm = harmHeadlines(record, seeds);
@@ -24,7 +24,7 @@ function harmHeadlines({ longRun, figures, scenario }: LongRecord, seeds: readon
   const { obstacle, leftBytes, assumed } = longRun;
   const lost = figures['lostPartitions']?.value ?? 0;
   const told = (claim: string, ...details: string[]) => [...details.map((detail) => `${claim}: ${detail}`), claim];
-  // Bad news of some seeds is not that of all.
+  // Say "may" if only some of the seeds show the harm.
   const does = (isSo: (each: LongRecord) => unknown) => (seeds.every(isSo) ? 'does' : 'may');
   if (lost > 0) {
     const is = seeds.every((each) => each.figures['lostPartitions']?.value) ? 'is' : 'may be';
@@ -65,7 +65,7 @@ export function highestFillOverSeeds(seeds: readonly LongRecord[]): number {
   return Math.max(...seeds.map(({ longRun }) => highestDiskFill(longRun)));
 }
 
-/** During outages a disk may have been fuller than any is at the end. */
+/** Names the fullest disk, or says "a disk" if the peak came during an outage, for which the record has no name. */
 export function fullestDiskName(seeds: readonly LongRecord[]): string {
   const share = highestFillOverSeeds(seeds);
   const disk = seeds.flatMap(({ longRun }) => longRun.disks).find(({ after }) => after === share);

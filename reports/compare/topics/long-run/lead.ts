@@ -38,7 +38,7 @@ export function featuredLongRun(records: readonly RunRecord[], card: Scorecard):
   ]);
 }
 
-/** The answer of a comparison on a cluster's real bytes. */
+/** Summarises a long run, which plays repair and rebalancing with a cluster's real amount of data. */
 export function summariseLongRun({ records, card }: Compared): Lead | undefined {
   const worst = featuredLongRun(records, card);
   if (worst === undefined) return undefined;
@@ -100,7 +100,9 @@ export function summariseLongRun({ records, card }: Compared): Lead | undefined 
   };
 }
 
-/** A run with the figures of the table. What was lost or left undone stays that of the run. */
+/**
+ * Replaces a run's figures by the means that the table shows. Lost data and a stuck run's bytes keep their own values.
+ */
 function withMeanFigures(record: LongRecord, seeds: readonly LongRecord[], card: Scorecard): LongRecord {
   const isStuck = record.longRun.obstacle !== undefined;
   const figures = Object.entries(record.figures).map(([name, figure]) => {
@@ -113,7 +115,7 @@ function withMeanFigures(record: LongRecord, seeds: readonly LongRecord[], card:
   return { ...record, figures: Object.fromEntries(figures), longRun: { ...record.longRun, repairedBytes } };
 }
 
-/** What moves, and how full the disks get; or how long it would take if it fitted. */
+/** Says how much data moves and how full the disks get; or, if the data does not fit, how long the moves would take. */
 function describeCost({ figures, longRun }: LongRecord, seeds: readonly LongRecord[], fits: boolean): string {
   const bytes = figures['bytesMoved']?.value;
   const moved = bytes ? `${formatBytes(bytes)} move` : 'No data moves';
@@ -132,7 +134,7 @@ function uncapitalised(sentence: string): string {
   return sentence.replace(/^./, (first) => first.toLowerCase());
 }
 
-/** Says that an answer about moves is not about the imported cluster's bytes. */
+/** Warns that the moves were simulated with a small stand-in for the imported cluster's data. */
 export function summariseStandInData({ records }: Compared): Lead | undefined {
   const standIn = records.find((record) => record.standIn !== undefined)?.standIn;
   if (standIn === undefined) return undefined;

@@ -4,7 +4,7 @@ import type { LongRecord } from '../../statistics/long-runs.ts';
 
 type Outages = NonNullable<LongRunRecord['outages']>;
 
-/** What a failure log cost in all. */
+/** Describes the total cost of a failure log: time unavailable, time under-replicated and bytes moved. */
 export function describeOutageTotals({ figures, longRun: { repairedBytes = 0 } }: LongRecord): string[] {
   const time = (name: string) => {
     const { value = 0, atLeast } = figures[name] ?? {};

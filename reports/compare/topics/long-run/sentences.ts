@@ -15,13 +15,13 @@ import { highestDiskFill, isOverfull, type LongRecord } from '../../statistics/l
 import { movesInSeveralSteps } from '../../statistics/rebalancing.ts';
 import { describeOutageAssumptions, describeOutageTotals } from './outages.ts';
 
-/** A bound is named if it held for this share of the time. */
+/** A second bottleneck is named if it limited the speed for this share of the time. */
 const MIN_BOUND_SHARE = 0.2;
-/** Repair is told apart if other moves make up this share of the bytes. */
+/** The bytes of repair are given separately if other moves make up this share of all bytes. */
 const MIN_MOVES_SHARE = 0.02;
 const MAX_EVENTS = 4;
 const MAX_DISK_KINDS = 6;
-/** Another variant is named if its p99 after the change is below this share. */
+/** A faster variant is named if its p99 after the change is below this share of the described variant's p99. */
 const MAX_FASTER_SHARE = 0.8;
 const MIN_REST_MS = 60_000;
 /** A disk that is busy for this share of the time never works off its queue. */
@@ -29,7 +29,7 @@ const MIN_SATURATED_SHARE = 0.97;
 /** A p99 that rises by this factor gets an explanation. */
 const MIN_EXPLAINED_RISE = 5;
 
-/** What happened, how much moved, and how long that took or why it stopped. */
+/** Describes a long run: its events, how much data moved, and how long the moves took or why they stopped. */
 export function describeOutcome(record: LongRecord): string {
   const { longRun, figures, scenario } = record;
   const { events, obstacle, leftBytes, repairedBytes = 0, outages } = longRun;
@@ -48,7 +48,7 @@ export function describeOutcome(record: LongRecord): string {
   } else if (outages) parts.push(...describeOutageTotals(record));
   else {
     const isRepair = repairMs > 0 && !figures['timeToFullRedundancyMs']?.atLeast;
-    // With rests between the faults, the time to repair is that of the longest outage.
+    // If the cluster came to rest between faults, the time to repair is that of the longest outage only.
     const longestMs = figures['balanceLongestStepMs']?.value ?? balanceMs;
     const hasRests = events.length > 1 && longRun.endMs - (events[0]?.atMs ?? 0) > longestMs + MIN_REST_MS;
     const took = isRepair && formatMs(repairMs) === formatMs(balanceMs) ? '' : ` in ${formatMs(balanceMs)}`;
@@ -56,7 +56,8 @@ export function describeOutcome(record: LongRecord): string {
     // Older records have only the time of the longest step.
     const one = hasRests && longRun.servedMs === undefined ? ` in steps of up to ${formatMs(longestMs)}` : took;
     const span = movesInSeveralSteps(record) ? ` in ${formatMs(balanceMs)} (${steps})` : one;
-    // Moves have slots of their own, so all bytes over the bandwidth of repairs would not give the time.
+    // Give the bytes of repair separately: other moves have their own transfer slots, so only these bytes explain the
+    // repair time.
     const isMixed = repairedBytes > 0 && repairedBytes < (1 - MIN_MOVES_SHARE) * bytes;
     const part = isMixed ? ` (${formatBytes(repairedBytes)} for repair)` : '';
     parts.push(bytes === 0 ? 'no data moves' : `${moved} move${part}${span}`);
@@ -105,7 +106,7 @@ export function describeObstacle(obstacle: Obstacle, { assumed }: LongRunRecord)
 }
 
 export function describeBottlenecks(run: LongRunRecord): string[] {
-  // A failure log has no one duration to explain.
+  // A failure log causes many separate repairs, so there is no single duration to explain.
   if (run.outages) return [];
   const totalMs = sum(run.bounds.map(({ ms }) => ms));
   const named = run.bounds
@@ -180,7 +181,8 @@ function describeFit(run: LongRunRecord, fullest: number) {
     const limit = `${listing.limitName} (${formatPercent(capacity.noBackfill)})`;
     return isOverfull(run) ? `It does not fit below ${limit}` : `It fits below ${limit}${proviso}`;
   }
-  // evenkeel's own limits hold for the disks that gain data. Others may have been over them all along.
+  // evenkeel's own fill limits apply only to disks that gain data. Other disks may have been over the limits from the
+  // start.
   const filledTo = Math.max(...disks.map(({ before, after }) => (after !== null && after > (before ?? 0) ? after : 0)));
   const setting = (['noBackfill', 'repair'] as const).find((name) => filledTo <= capacity[name]);
   if (setting === undefined) return undefined;
@@ -188,7 +190,7 @@ function describeFit(run: LongRunRecord, fullest: number) {
   return `${subject} fits within capacity.${setting} (${formatPercent(capacity[setting])})${proviso}`;
 }
 
-/** Nothing if no request fails. */
+/** Describes the availability over the whole run and at its worst. Empty if no request fails. */
 export function describeAvailability({ figures, longRun: { servedMs, availabilityAfter } }: LongRecord): string[] {
   const whole = figures['availability']?.value;
   const worst = figures['worstAvailability']?.value;
@@ -199,7 +201,7 @@ export function describeAvailability({ figures, longRun: { servedMs, availabilit
   return [`Availability is ${mean} over the run's ${formatMs(servedMs)}, and ${least} at its worst${lasting}`];
 }
 
-/** Get p99 in each window that was played, as the mean over the seeds of the record's variant. */
+/** Describes get p99 before, during and after the moves, as means over the seeds of the record's variant. */
 export function describeClientLatency({ longRun, variant }: LongRecord, all: readonly LongRecord[]): string {
   const meanOf = (name: string, of: string) => {
     const values = all.filter((each) => each.variant.name === of).map(({ figures }) => figures[name]?.value);
@@ -222,7 +224,7 @@ export function describeClientLatency({ longRun, variant }: LongRecord, all: rea
   return `Get p99 is ${formatList([...p99('getP99BeforeMs', 'before'), ...during, ...after])}, at ${load}${other}`;
 }
 
-/** Why a light load can have a p99 of a second: gets queue behind the transfers' large blocks. */
+/** Explains a steep rise of p99 by naming the saturated disks, where gets queue behind the transfers' large blocks. */
 export function describeSaturation({ figures, longRun, nodes }: LongRecord): string[] {
   const before = figures['getP99BeforeMs']?.value;
   const during = figures['getP99Ms']?.value;
@@ -236,10 +238,10 @@ export function describeSaturation({ figures, longRun, nodes }: LongRecord): str
   return [`Transfers and clients saturate ${formatSome(saturated)}, so gets queue there; ` + `try a lower ${setting}`];
 }
 
-/** What would otherwise go unnoticed. */
+/** Warns of too many replicas on one host, and of disks that start with another fill than the user's file lists. */
 export function describePlacementWarnings({ longRun, crowding }: LongRecord): string[] {
   const { unmatched } = longRun.assumed;
-  // Only older records lack `crowding`, which the provisos tell.
+  // Newer records have `crowding`, which the provisos report, so only older records need this warning.
   const crowded = crowding === undefined ? longRun.crowded : 0;
   const some = formatSome(
     unmatched.map((name) => shorten(name)),
