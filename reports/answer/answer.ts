@@ -35,13 +35,16 @@ export interface ShapedAnswer {
  *
  * @param wasShown - Whether the reader has already seen a notice, so that it need not be repeated as a note.
  */
-export function shapeAnswer(findings: Findings, isTold: (notice: WordedNotice) => boolean = () => false): ShapedAnswer {
+export function shapeAnswer(
+  findings: Findings,
+  wasShown: (notice: WordedNotice) => boolean = () => false,
+): ShapedAnswer {
   const notices = rankNotices(findings.notices);
   const voiding = notices.find(({ severity }) => severity === 'voids');
   const { headline, why } = voiding === undefined ? findings : noticeAsAnswer(voiding);
   // Do not repeat a notice whose text already stands below the headline as the reason.
   const others = notices.filter((notice) => notice !== voiding && !why.includes(notice.text));
-  const pressing = others.filter((notice) => notice.severity !== 'detail' && !isTold(notice));
+  const pressing = others.filter((notice) => notice.severity !== 'detail' && !wasShown(notice));
   const notes = pressing.slice(0, MAX_NOTES);
   const details = others.filter((notice) => !notes.includes(notice));
   return {

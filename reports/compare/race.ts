@@ -4,6 +4,7 @@ import { differInGoalFigure, findDecidingRow, hasNoVariantFinished } from './dec
 import { asksForBaselineRank, groupRivals } from './decision/standings.ts';
 import { chanceOfNeverFailing, FITNESS_ALPHA } from './statistics/fitness.ts';
 import {
+  beatsSignificantly,
   cellOf,
   MAX_SIDE_BY_SIDE,
   rankCells,
@@ -122,7 +123,8 @@ function stateOfRace(row: ScorecardRow, card: Scorecard) {
  */
 function shouldStopEarly(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow, card: Scorecard): boolean {
   const looksWorse = asksForBaselineRank(card) ? hasWorseMean(cell, rival, row) : isFarBehind(cell, rival, row);
-  const hasLost = (looksWorse && beats(rival, cell, row)) || bothTrailLeader(cell, rival, row, card);
+  const hasLost =
+    (looksWorse && beatsSignificantly(row, rival.variant, cell.variant)) || bothTrailLeader(cell, rival, row, card);
   const staysIn =
     isFit(cell, card) && (!isFit(rival, card) || skippedHardSeed(cell, card) || winsOtherFigure(cell, rival, card));
   return isDisqualified(cell, card) || (hasLost && !staysIn);
@@ -180,7 +182,8 @@ function winsOtherFigure({ variant }: ScorecardCell, rival: ScorecardCell, card:
 function isSettled(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow, card: Scorecard): boolean {
   const isSame = card.alike.some((group) => group.includes(cell.variant) && group.includes(rival.variant));
   if (cell === rival || isSame || isDisqualified(cell, card)) return true;
-  if (beats(rival, cell, row) || beats(cell, rival, row)) return true;
+  if (beatsSignificantly(row, rival.variant, cell.variant) || beatsSignificantly(row, cell.variant, rival.variant))
+    return true;
   // A variant that moved less data than was needed is not compared.
   if (row.tooLittle.includes(cell.variant) || row.tooLittle.includes(rival.variant)) return true;
   // Two lower bounds can never be told apart.
@@ -216,8 +219,4 @@ function isDisqualified(cell: ScorecardCell, card: Scorecard): boolean {
 
 function isFit({ variant }: ScorecardCell, { fitness }: Scorecard): boolean {
   return fitness.fit.includes(variant);
-}
-
-function beats(one: ScorecardCell, other: ScorecardCell, { apart }: ScorecardRow): boolean {
-  return apart.some(({ better, worse }) => better === one.variant && worse === other.variant);
 }

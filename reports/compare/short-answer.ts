@@ -21,7 +21,7 @@ export interface ShortAnswer extends ShapedAnswer {
  *
  * @param wasShown - Whether the reader has already seen a notice, so that it need not be repeated as a note.
  */
-export function shortAnswer({ leads, ...compared }: Judged, isTold?: (notice: Notice) => boolean): ShortAnswer {
+export function shortAnswer({ leads, ...compared }: Judged, wasShown?: (notice: Notice) => boolean): ShortAnswer {
   const { card } = compared;
   const { answer } = stateDecision(card, leads);
   const topics = leads.filter(({ isAside }) => !isAside);
@@ -33,7 +33,7 @@ export function shortAnswer({ leads, ...compared }: Judged, isTold?: (notice: No
   const asides = leads.filter((lead) => lead !== leader && lead !== urgent).flatMap(({ why = [] }) => why);
   const why = [...first.why, ...asides].slice(0, Math.max(MAX_WHY, first.why.length + 1));
   const notices = [...leads.flatMap((lead) => lead.notices ?? []), ...commonNotices(compared)];
-  const shaped = shapeAnswer({ headline: first.headline, why, notices }, isTold);
+  const shaped = shapeAnswer({ headline: first.headline, why, notices }, wasShown);
   const shown = [shaped.headline, ...shaped.why, ...shaped.notices.map(({ text }) => text)];
   const more = [
     ...leads.flatMap(({ sentences }) => sentences),

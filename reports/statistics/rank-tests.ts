@@ -27,13 +27,13 @@ export function signedRankTest(differences: readonly number[]): number {
 
 /** Ranks values from 1, the smallest first. Ties share their mean rank, and all ranks are doubled to stay integers. */
 export function doubledRanks(values: readonly number[]): readonly number[] {
-  const order = values.map((_, i) => i).sort((a, b) => (values[a] ?? 0) - (values[b] ?? 0));
-  const ranks = new Array<number>(values.length).fill(0);
-  for (let first = 0; first < order.length; ) {
+  const sorted = [...values.entries()].sort(([, a], [, b]) => a - b);
+  const ranks = new Array<number>(values.length);
+  for (let first = 0; first < sorted.length; ) {
     let end = first + 1;
-    while (end < order.length && values[order[end] ?? 0] === values[order[first] ?? 0]) end++;
+    while (end < sorted.length && sorted[end]?.[1] === sorted[first]?.[1]) end++;
     // The tied ranks first + 1 … end share their mean, (first + 1 + end) / 2.
-    for (let i = first; i < end; i++) ranks[order[i] ?? 0] = first + 1 + end;
+    for (const [index] of sorted.slice(first, end)) ranks[index] = first + 1 + end;
     first = end;
   }
   return ranks;

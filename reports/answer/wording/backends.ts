@@ -110,67 +110,20 @@ interface SignWords {
   readonly remedy: string;
 }
 
+/** Words a problem that was found in a proxy's log, such as a failing backend or sticky sessions, and its remedy. */
 export function describeSign({ sign, proxy, adaptive, isStretch }: SignFacts): SignWords {
-  const voids = (what: string) => ({ headlines: [`No forecast: ${what}`], found: capitalised(what) });
-  const explained = (headline: string, evidence: string) => ({
-    headlines: [headline],
-    evidence: capitalised(evidence),
-    found: `${headline}, since ${evidence}`,
-  });
   switch (sign.kind) {
-    case 'failing-backend': {
-      const what = describeFailingBackend(sign) + (isStretch ? ', as far as its stretch shows' : '');
-      const name = shorten(sign.backend, 40);
-      const brief = `${describeFailureMode(sign, true)} ${formatRequestShare(sign.share)}${sign.during ? ' for a time' : ''}`;
-      return {
-        headlines: [`${name} ${sign.during ? 'was' : 'is'} failing: it ${brief}`, `${name} is failing`],
-        evidence: `It ${what}`,
-        found: `${shorten(sign.backend)} ${what}`,
-        remedy: `take it out${sign.during === null ? '' : ' when it does'}; ${adaptive} sends more to one that fails fast`,
-      };
-    }
+    case 'failing-backend':
+      return describeFailingSign(sign, adaptive, isStretch);
     case 'all-marked-down':
-      return {
-        ...explained(
-          `nginx marked all backends down, and answered 502 to ${formatPercent(sign.share)} of the requests`,
-          `${counted(sign.failures, 'failed request')}${sign.route === null ? '' : `, most on ${shorten(sign.route)},`} ` +
-            'reached max_fails on each, and from 1.11.5 nginx then tries none until fail_timeout has passed',
-        ),
-        remedy:
-          sign.route === null
-            ? 'unless they were all really down, raise max_fails on the server lines, or set it to 0; no policy helps'
-            : 'raise max_fails on the server lines, or take that route’s status out of proxy_next_upstream',
-      };
-    case 'shedding': {
-      const isFull = sign.othersFill >= MIN_FULL_SHARE;
-      const refused = `${formatPercent(sign.share)} of the requests with ${sign.status}`;
-      return {
-        ...explained(
-          isFull
-            ? `The backends are short of capacity: they refuse ${refused}`
-            : `The backends are short of capacity at times: they refuse ${refused}`,
-          `each refuses at once when it has many open, mostly ${formatPeriod(sign.during)}, while the others are ` +
-            `${formatPercent(sign.othersFill)} full`,
-        ),
-        remedy: isFull
-          ? 'add backends, or let them queue more; a policy finds little room'
-          : `try ${adaptive}, which finds that room, and add backends if errors remain`,
-      };
-    }
+      return describeAllMarkedDown(sign);
+    case 'shedding':
+      return describeShedding(sign, adaptive);
     case 'listen-queue':
-      return {
-        ...explained(
-          `Listen queues overflow: ${formatPercent(sign.share)} of the requests wait a second or more to connect`,
-          `requests that meet ${formatSome(
-            sign.backends.map((name) => shorten(name)),
-            4,
-          )} when busiest take whole seconds longer`,
-        ),
-        remedy: `raise the backlog of those servers, or try ${adaptive}, which keeps their queues shorter`,
-      };
+      return describeListenQueue(sign, adaptive);
     case 'sticky':
       return {
-        ...voids(
+        ...asNoForecast(
           `${sign.by === 'cookie' ? 'cookies' : 'client addresses'} ` +
             `pin ${formatPercent(sign.share)} of the requests to a backend`,
         ),
@@ -178,20 +131,20 @@ export function describeSign({ sign, proxy, adaptive, isStretch }: SignFacts): S
       };
     case 'proxy-queue':
       return {
-        ...voids(`${formatPercent(sign.share)} of the requests met ${proxy}'s limit on open requests`),
+        ...asNoForecast(`${formatPercent(sign.share)} of the requests met ${proxy}'s limit on open requests`),
         remedy: `add backends, or raise ${proxy === 'HAProxy' ? 'maxconn' : 'the circuit breakers'} if they have room`,
       };
     case 'long-connections': {
       const what = counted(sign.count, sign.route === null ? 'WebSocket' : 'long poll');
       const where = sign.route === null ? '' : ` on ${shorten(sign.route, 32)}`;
       return {
-        ...voids(`${formatPercent(sign.share)} of the open time is in ${what}${where}`),
+        ...asNoForecast(`${formatPercent(sign.share)} of the open time is in ${what}${where}`),
         remedy: `give them a pool of their own; ${adaptive} takes them for load`,
       };
     }
     case 'shared-bottleneck':
       return {
-        ...explained(
+        ...withEvidence(
           'The backends share a bottleneck',
           `the latency of each follows the others' open requests (correlation ${formatNumber(sign.correlation, 2)})`,
         ),
@@ -199,7 +152,7 @@ export function describeSign({ sign, proxy, adaptive, isStretch }: SignFacts): S
       };
     case 'cache':
       return {
-        ...explained(
+        ...withEvidence(
           'The backends keep caches',
           `a URL is ${formatNumber(sign.factor, 2)} × faster on one that has just served it`,
         ),
@@ -207,7 +160,7 @@ export function describeSign({ sign, proxy, adaptive, isStretch }: SignFacts): S
       };
     case 'several-balancers':
       return {
-        ...explained(
+        ...withEvidence(
           'Several workers or proxies balance on their own',
           `a backend's turns are about ${formatNumber(sign.drift, 2)} off one rotation`,
         ),
@@ -219,7 +172,71 @@ export function describeSign({ sign, proxy, adaptive, isStretch }: SignFacts): S
   }
 }
 
+function asNoForecast(finding: string): Omit<SignWords, 'remedy'> {
+  return { headlines: [`No forecast: ${finding}`], found: capitalised(finding) };
+}
+
+function withEvidence(headline: string, evidence: string): Omit<SignWords, 'remedy'> {
+  return { headlines: [headline], evidence: capitalised(evidence), found: `${headline}, since ${evidence}` };
+}
+
 type Failing = SignOf<'failing-backend'>;
+
+function describeFailingSign(sign: Failing, adaptive: string, isStretch: boolean): SignWords {
+  const what = describeFailingBackend(sign) + (isStretch ? ', as far as its stretch shows' : '');
+  const name = shorten(sign.backend, 40);
+  const brief = `${describeFailureMode(sign, true)} ${formatRequestShare(sign.share)}${sign.during ? ' for a time' : ''}`;
+  return {
+    headlines: [`${name} ${sign.during ? 'was' : 'is'} failing: it ${brief}`, `${name} is failing`],
+    evidence: `It ${what}`,
+    found: `${shorten(sign.backend)} ${what}`,
+    remedy: `take it out${sign.during === null ? '' : ' when it does'}; ${adaptive} sends more to one that fails fast`,
+  };
+}
+
+function describeAllMarkedDown(sign: SignOf<'all-marked-down'>): SignWords {
+  return {
+    ...withEvidence(
+      `nginx marked all backends down, and answered 502 to ${formatPercent(sign.share)} of the requests`,
+      `${counted(sign.failures, 'failed request')}${sign.route === null ? '' : `, most on ${shorten(sign.route)},`} ` +
+        'reached max_fails on each, and from 1.11.5 nginx then tries none until fail_timeout has passed',
+    ),
+    remedy:
+      sign.route === null
+        ? 'unless they were all really down, raise max_fails on the server lines, or set it to 0; no policy helps'
+        : 'raise max_fails on the server lines, or take that route’s status out of proxy_next_upstream',
+  };
+}
+
+function describeShedding(sign: SignOf<'shedding'>, adaptive: string): SignWords {
+  const isFull = sign.othersFill >= MIN_FULL_SHARE;
+  const refused = `${formatPercent(sign.share)} of the requests with ${sign.status}`;
+  return {
+    ...withEvidence(
+      isFull
+        ? `The backends are short of capacity: they refuse ${refused}`
+        : `The backends are short of capacity at times: they refuse ${refused}`,
+      `each refuses at once when it has many open, mostly ${formatPeriod(sign.during)}, while the others are ` +
+        `${formatPercent(sign.othersFill)} full`,
+    ),
+    remedy: isFull
+      ? 'add backends, or let them queue more; a policy finds little room'
+      : `try ${adaptive}, which finds that room, and add backends if errors remain`,
+  };
+}
+
+function describeListenQueue(sign: SignOf<'listen-queue'>, adaptive: string): SignWords {
+  return {
+    ...withEvidence(
+      `Listen queues overflow: ${formatPercent(sign.share)} of the requests wait a second or more to connect`,
+      `requests that meet ${formatSome(
+        sign.backends.map((name) => shorten(name)),
+        4,
+      )} when busiest take whole seconds longer`,
+    ),
+    remedy: `raise the backlog of those servers, or try ${adaptive}, which keeps their queues shorter`,
+  };
+}
 
 function describeFailureMode({ status, fast, during }: Failing, isBrief = false): string {
   const isPast = during !== null;

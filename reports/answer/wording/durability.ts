@@ -25,11 +25,11 @@ export const DURABILITY_WORDING: Wording<DurabilityFacts> = {
     `${formatNumber(expected)}. So plan with the upper end, ${formatChance(high, 'up')}`,
   'log-too-short': ({ lost, afr, atLogRate }) => {
     const assumed = afr === null ? 'takes the default' : `assumes that ${formatPercent(afr, 3)} of disks fail a year`;
-    const said = `Your log has ${formatNumber(lost, 2)} ${lost === 1 ? 'loss' : 'losses'} of a disk or host, too few for a rate, so this ${assumed}`;
-    if (atLogRate === null) return said;
+    const sentence = `Your log has ${formatNumber(lost, 2)} ${lost === 1 ? 'loss' : 'losses'} of a disk or host, too few for a rate, so this ${assumed}`;
+    if (atLogRate === null) return sentence;
     const { probability, high } = atLogRate;
     const chance = probability === null ? `at most ${formatChance(high, 'up')}` : formatChance(probability);
-    return `${said}. At the log’s own rate the chance is ${chance}`;
+    return `${sentence}. At the log’s own rate the chance is ${chance}`;
   },
   'rate-from-log': ({ lost, outages, low, high }) =>
     low === null

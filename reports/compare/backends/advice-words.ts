@@ -69,7 +69,7 @@ function describeGain(advice: Extract<Advice, { to: Forecast }>, log: LoggedBack
     .map((replay) => describeChange(to.policy, replay));
   const takes = `${log.signs.some(makesForecastOptimistic) ? 'at best ' : ''}it takes`;
   const name = shorten(to.policy);
-  const said = (headline: string, gain: string, why: readonly string[] = []) => {
+  const withGain = (headline: string, gain: string, why: readonly string[] = []) => {
     const sentence = `${headline}: ${gain}`;
     return {
       headline: firstThatFits(sentence, headline),
@@ -77,10 +77,10 @@ function describeGain(advice: Extract<Advice, { to: Forecast }>, log: LoggedBack
       why: sentence === firstThatFits(sentence) ? why : [capitalised(gain), ...why],
     };
   };
-  if (kind === 'trade-off') return said(`${name} is faster, but fails more requests`, `${takes} ${change}`);
-  if (kind === 'harm') return said(`${name} both helps and harms`, `${takes} ${change}, but ${elsewhere}`);
+  if (kind === 'trade-off') return withGain(`${name} is faster, but fails more requests`, `${takes} ${change}`);
+  if (kind === 'harm') return withGain(`${name} both helps and harms`, `${takes} ${change}, but ${elsewhere}`);
   const why = [describeSetting(to.policy, log), ...(elsewhere === undefined ? [] : [`It takes ${elsewhere}`])];
-  if (kind === 'unsure') return said(`${name} may win by chance, so run more --seeds`, `${takes} ${change}`, why);
+  if (kind === 'unsure') return withGain(`${name} may win by chance, so run more --seeds`, `${takes} ${change}`, why);
   const sentence = `Use ${to.policy}: ${takes} ${change}`;
   const brief = describeSignificantGains(advice, replays).map((gain) => `Use ${name}: ${takes} ${gain}`);
   return { headline: firstThatFits(sentence, ...brief, `Use ${name}`), sentence, why };

@@ -2,7 +2,7 @@ import { meanOf } from '../../../sim/collections.ts';
 import type { Mismatch } from '../../../sim/notices/backends.ts';
 import type { Forecast, LoggedStretch, RunRecord } from '../../../sim/record/schema.ts';
 import { failsMoreRequests, TIE_MARGIN } from '../statistics/margins.ts';
-import type { Scorecard } from '../statistics/scorecard.ts';
+import { beatsSignificantly, type Scorecard } from '../statistics/scorecard.ts';
 
 type Latency = (typeof LATENCIES)[number];
 
@@ -31,9 +31,7 @@ export function forecastPolicies(
       errors: mean(({ operations: [all] }) => all && all.failed + all.unknown),
       shares: served.map((requests) => requests / total),
       surelyBetterIn: [...LATENCIES, 'availability'].filter((name) =>
-        card.rows
-          .find(({ figure }) => figure === name)
-          ?.apart.some(({ better, worse }) => better === policy && worse === card.baseline),
+        card.rows.some((row) => row.figure === name && beatsSignificantly(row, policy, card.baseline)),
       ),
     };
   });
@@ -42,10 +40,11 @@ export function forecastPolicies(
 /**
  * The requests that a node answers. Its final queue is added, because the node's counters stop when the traffic ends.
  */
-function countAnswers({ nodes }: RunRecord, node: string): number {
-  const { total, series } = nodes.find(({ id }) => id === node) ?? {};
-  const errors = series?.errors.reduce((sum, count) => sum + count, 0) ?? 0;
-  return (total?.requests ?? 0) - errors + (series?.queueMean.at(-1) ?? 0);
+function countAnswers({ nodes }: RunRecord, id: string): number | undefined {
+  const node = nodes.find((each) => each.id === id);
+  if (node?.total === undefined) return undefined;
+  const { errors, queueMean } = node.series;
+  return node.total.requests - errors.reduce((sum, count) => sum + count, 0) + (queueMean.at(-1) ?? 0);
 }
 
 /** The figures in which one policy beats another by more than the usual variation between real runs. */
@@ -76,7 +75,7 @@ export function compareReplayWithLog({ logged, requests, backends }: LoggedStret
         figure: 'share',
         backend: backends[i]?.name,
         logged: share,
-        replayed: replay.shares[i] ?? 0,
+        replayed: replay.shares[i] ?? Number.NaN,
       }),
     )
     .sort((a, b) => gap(b) - gap(a));

@@ -32,6 +32,6 @@ function describeBackends(log: LoggedBackends, { kind }: Advice): readonly strin
   if (events.length === 0 && signs.length === 0 && kind !== 'mismatch')
     return [`None of the ${backends.length} backends was slow or down${whole === undefined ? '' : ' in them'}`];
   const more = events.length - MAX_EVENTS;
-  const told = events.slice(0, MAX_EVENTS).map(({ sentence }) => sentence);
-  return more > 0 ? [...told, `The report lists ${more} more of these`] : told;
+  const named = events.slice(0, MAX_EVENTS).map(({ sentence }) => sentence);
+  return more > 0 ? [...named, `The report lists ${more} more of these`] : named;
 }

@@ -35,7 +35,8 @@ const MIN_WORST_SEED_RATIO = 2;
 export function worstSeedCaveats(row: ScorecardRow, winner: string, loser: string): Caveat[] {
   const [ours, theirs] = [winner, loser].map((variant) => {
     const cell = cellOf(row, variant);
-    return { variant, value: (cell && worstSeedValue(cell, row)) ?? 0 };
+    const value = cell && worstSeedValue(cell, row);
+    return value == null ? undefined : { variant, value };
   });
   if (!ours || !theirs || cellOf(row, loser)?.atLeast || ours.value <= 0 || theirs.value <= 0) return [];
   const ratio = row.better === 'lower' ? ours.value / theirs.value : theirs.value / ours.value;
@@ -51,8 +52,14 @@ export function availabilityCaveats(row: ScorecardRow, best: readonly string[], 
   const theirs = cellOf(availability, rankVariants(availability, rivals)[0]);
   if (ours?.rankedBy == null || theirs?.rankedBy == null || !failsMoreRequests(ours.rankedBy, theirs.rankedBy))
     return [];
-  const reading = ({ variant, mean }: typeof ours) => ({ variant, value: mean ?? 0 });
-  return [{ kind: 'fails-more', ours: reading(ours), theirs: reading(theirs) }];
+  if (ours.mean === null || theirs.mean === null) return [];
+  return [
+    {
+      kind: 'fails-more',
+      ours: { variant: ours.variant, value: ours.mean },
+      theirs: { variant: theirs.variant, value: theirs.mean },
+    },
+  ];
 }
 
 /**
@@ -60,10 +67,10 @@ export function availabilityCaveats(row: ScorecardRow, best: readonly string[], 
  * Availability is left out if {@link availabilityCaveats} already reports it.
  */
 export function priceCaveats(row: ScorecardRow, best: readonly string[], instead: string, card: Scorecard): Caveat[] {
-  const isTold = availabilityCaveats(row, best, card).length > 0;
+  const isAvailabilityReported = availabilityCaveats(row, best, card).length > 0;
   const priced = best.flatMap((variant): Caveat[] => {
     const costs = findSwitchingCosts(variant, instead, row, card).filter(
-      ({ figure }) => !(isTold && figure === 'availability'),
+      ({ figure }) => !(isAvailabilityReported && figure === 'availability'),
     );
     return costs.length === 0 ? [] : [{ kind: 'price', variant, instead, costs }];
   });
@@ -85,7 +92,7 @@ export function randomImbalanceCaveats(
 /** A caveat for variants that may look fast or cheap only because they moved less data than was needed. */
 export function unfinishedMoveCaveats(variants: readonly string[], { rows }: Scorecard): Caveat[] {
   const cells = rows.find(({ figure }) => figure === 'bytesMovedOverLeast')?.cells ?? [];
-  const most = Math.max(...cells.map(({ mean }) => mean ?? 0));
+  const most = Math.max(...cells.flatMap(({ mean }) => mean ?? []));
   const shares = cells.flatMap(({ variant, mean: value }) =>
     variants.includes(variant) && value !== null && movedTooLittle(value, most) ? { variant, value } : [],
   );

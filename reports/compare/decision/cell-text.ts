@@ -1,6 +1,6 @@
 import type { Figure } from '../../../sim/record/schema.ts';
 import { formatNumber, formatValue } from '../../answer/format.ts';
-import { FRACTION_TIE_MARGIN, TIE_MARGIN } from '../statistics/margins.ts';
+import { tieMargin } from '../statistics/margins.ts';
 import type { Estimate, PairedDifference } from '../statistics/paired.ts';
 import type { ScorecardCell, ScorecardRow } from '../statistics/scorecard.ts';
 
@@ -87,6 +87,6 @@ export function describeConsistentLoss(cell: ScorecardCell, { unit }: ScorecardR
   const { difference, judgement, losses, atLeast } = cell;
   if (judgement !== 'unsure' || atLeast || losses < MIN_COUNTED_SEEDS || losses !== difference?.pairs) return undefined;
   const { baseMean, headMean } = difference;
-  const margin = unit === 'fraction' ? FRACTION_TIE_MARGIN : TIE_MARGIN * Math.abs(baseMean);
+  const margin = tieMargin(unit, baseMean);
   return Math.abs(headMean - baseMean) > margin ? `worse on ${losses} of ${losses} seeds` : undefined;
 }

@@ -6,6 +6,8 @@ import { syntheticComparison } from '../../testdata/synthetic.ts';
 import { chanceOfNeverFailing } from '../statistics/fitness.ts';
 import { scorecard } from '../statistics/scorecard.ts';
 import { answerComparison } from './answer.ts';
+import { variantsFastByFailing } from './deciding-figure.ts';
+import { evennessNotices } from './random-imbalance.ts';
 import { describeVerdict } from './verdict.ts';
 
 const answer = (...made: Parameters<typeof comparing>) => {
@@ -422,5 +424,24 @@ describe('the answer for a custom algorithm among several', () => {
     const within = (max: number) => answer({ getP99Ms }, { own, slo: [{ figure: 'getP99Ms', max }] }).sentence;
     expect(within(50)).toMatch(/; least missed an objective on some seeds; turns missed an objective$/);
     expect(within(44)).toMatch(/; mine missed an objective on some seeds; least missed/);
+  });
+});
+
+describe('a missing sample', () => {
+  const cardOf = (...made: Parameters<typeof comparing>) => {
+    const { comparison, records } = comparing(...made);
+    return scorecard(comparison, records);
+  };
+
+  it('is not taken for an availability of 0', () => {
+    const getP99Ms = { mine: [50, 51, 52, 50], sound: [60, 61, 62, 60], unknown: [20, 21, 22, 20] };
+    const availability = { mine: [0.9, 0.91, 0.9, 0.91], sound: [1, 1, 1, 1], unknown: [null, null, null, null] };
+    const card = cardOf({ getP99Ms, availability }, { own: ['mine'] });
+    expect(card.rows.slice(0, 1).map((row) => variantsFastByFailing(row, card))).toEqual([['mine']]);
+  });
+
+  it('is not taken for an imbalance so low that chance explains it', () => {
+    const card = cardOf({ peakToMean: { a: [9, 8], b: [null, null] }, randomPeakToMean: { a: [2, 2], b: [2, 2] } });
+    expect(evennessNotices(card)).toMatchObject([{ kind: 'chance-is-high', severity: 'detail' }]);
   });
 });

@@ -1,4 +1,10 @@
-import { cellOf, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
+import {
+  beatsSignificantly,
+  cellOf,
+  rankVariants,
+  type Scorecard,
+  type ScorecardRow,
+} from '../statistics/scorecard.ts';
 import {
   availabilityCaveats,
   type Caveat,
@@ -90,7 +96,7 @@ function findWinners(row: ScorecardRow, card: Scorecard): PartialDecision {
   const failing = variantsFastByFailing(row, card);
   const candidates = rankVariants(row, contenders).filter((variant) => !failing.includes(variant));
   const [first = ''] = candidates;
-  const isBeaten = (variant: string) => row.apart.some(({ better, worse }) => better === first && worse === variant);
+  const isBeaten = (variant: string) => beatsSignificantly(row, first, variant);
   const leaders = variantsNearLeader(row, candidates, candidates.find(isBeaten));
   const bySplit = hasSignificantFitnessSplit(card) ? claimsAgainstUnfit(row, leaders, card) : [];
   const isWorse = (variant: string) => isBeaten(variant) || bySplit.some(({ worse }) => worse === variant);
@@ -131,7 +137,7 @@ function variantsNearLeader(
   beaten: string | undefined,
 ): readonly string[] {
   const gap = (one?: string, other?: string) =>
-    Math.abs((cellOf(row, one)?.rankedBy ?? 0) - (cellOf(row, other)?.rankedBy ?? 0));
+    Math.abs((cellOf(row, one)?.rankedBy ?? Number.NaN) - (cellOf(row, other)?.rankedBy ?? Number.NaN));
   return beaten === undefined ? order : order.filter((variant) => gap(variant, order[0]) <= gap(variant, beaten));
 }
 
@@ -145,7 +151,7 @@ function distinctClaims(claims: readonly Claim[]): readonly Claim[] {
  */
 function claimsAgainstUnfit(row: ScorecardRow, best: readonly string[], { fitness, rows }: Scorecard): Claim[] {
   const isApart = ({ figure, better, worse }: Claim) =>
-    rows.find((each) => each.figure === figure)?.apart.some((pair) => pair.better === better && pair.worse === worse);
+    rows.some((each) => each.figure === figure && beatsSignificantly(each, better, worse));
   return fitness.unfit.flatMap(({ variant: worse, missed, failedShare }) =>
     (missed.length > 0 ? missed : [row.figure])
       .flatMap((figure) => best.map((better) => ({ figure, better, worse })))
@@ -165,9 +171,7 @@ function verdictClaims(card: Scorecard): Claim[] {
 function rankBaseline(row: ScorecardRow, card: Scorecard): PartialDecision {
   const { baseline, fitness, dropped } = card;
   const failing = variantsFastByFailing(row, card);
-  const beatBaseline = rankVariants(row, fitness.fit).filter((variant) =>
-    row.apart.some((pair) => pair.better === variant && pair.worse === baseline),
-  );
+  const beatBaseline = rankVariants(row, fitness.fit).filter((variant) => beatsSignificantly(row, variant, baseline));
   const best = recommendedInRanking(beatBaseline, failing, row, card);
   const passedOver = [baseline, ...beatBaseline].filter((variant) => failing.includes(variant));
   // Leave out variants that stopped early: the sentence on the baseline's rank already names them.

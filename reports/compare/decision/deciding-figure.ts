@@ -1,6 +1,12 @@
 import { isLatency } from '../../../sim/record/schema.ts';
-import { FRACTION_TIE_MARGIN, failsMoreRequests, TIE_MARGIN } from '../statistics/margins.ts';
-import { cellOf, type Scorecard, type ScorecardCell, type ScorecardRow } from '../statistics/scorecard.ts';
+import { failsMoreRequests, tieMargin } from '../statistics/margins.ts';
+import {
+  beatsSignificantly,
+  cellOf,
+  type Scorecard,
+  type ScorecardCell,
+  type ScorecardRow,
+} from '../statistics/scorecard.ts';
 import { asksForBaselineRank } from './standings.ts';
 
 /**
@@ -37,8 +43,8 @@ export function differInGoalFigure(
 ): boolean {
   const means = cells.flatMap(({ rankedBy }) => rankedBy ?? []);
   const least = Math.min(...means);
-  const margin = unit === 'fraction' ? FRACTION_TIE_MARGIN : least * TIE_MARGIN;
-  return card.fitness.asked.includes(figure) && Math.max(...means) > least + margin;
+
+  return card.fitness.asked.includes(figure) && Math.max(...means) > least + tieMargin(unit, least);
 }
 
 /** Whether this is a goal figure that has only lower bounds, while every unfit variant failed on all of its seeds. */
@@ -59,15 +65,17 @@ export function variantsFastByFailing({ figure }: ScorecardRow, card: Scorecard)
   const { asked, contenders } = card.fitness;
   const availability = availabilityRowWithoutObjective(card);
   if (availability?.headline == null || !isLatency(figure) || asked.includes(figure)) return [];
-  const shareOf = (variant: string) => cellOf(availability, variant)?.rankedBy ?? 0;
-  const beats = (one: string, other: string) =>
-    availability.apart.some(({ better, worse }) => better === one && worse === other);
+  const failsMoreThan = (variant: string, rival: string) => {
+    const [ours, theirs] = [variant, rival].map((name) => cellOf(availability, name)?.rankedBy);
+    return ours != null && theirs != null && failsMoreRequests(ours, theirs);
+  };
+  const beats = (one: string, other: string) => beatsSignificantly(availability, one, other);
   // A ranking tests only differences to the baseline, so such a test must stand in for one between two rivals.
   const isRanking = asksForBaselineRank(card);
   const isSure = (one: string, other: string) =>
     beats(one, other) || (isRanking && (beats(one, card.baseline) || beats(card.baseline, other)));
   return card.variants.filter((variant) =>
-    contenders.some((rival) => failsMoreRequests(shareOf(variant), shareOf(rival)) && isSure(rival, variant)),
+    contenders.some((rival) => failsMoreThan(variant, rival) && isSure(rival, variant)),
   );
 }
 

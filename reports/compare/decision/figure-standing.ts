@@ -1,5 +1,5 @@
 import { formatValue } from '../../answer/format.ts';
-import { FRACTION_TIE_MARGIN, TIE_MARGIN } from '../statistics/margins.ts';
+import { tieMargin } from '../statistics/margins.ts';
 import type { PairedDifference } from '../statistics/paired.ts';
 import { cellOf, rankCells, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
 import { ALPHA } from '../statistics/significance.ts';
@@ -74,9 +74,9 @@ function groupLeaders({ cells, leaders, better }: ScorecardRow, { seeds, fitness
  */
 function isTie({ difference }: Margin, { unit, leaders, cells }: ScorecardRow): boolean {
   const { absolute, relative, baseMean } = difference;
-  const share = unit === 'fraction';
-  const { low, high } = share || relative === null ? absolute : relative;
-  const margin = share ? FRACTION_TIE_MARGIN : TIE_MARGIN * (relative === null ? Math.abs(baseMean) : 1);
+
+  const { low, high } = unit === 'fraction' || relative === null ? absolute : relative;
+  const margin = tieMargin(unit, relative === null ? baseMean : 1);
   const means = cells.flatMap(({ variant, mean }) => (mean !== null && leaders.includes(variant) ? [mean] : []));
   const spread = Math.max(...means) - Math.min(...means);
   return (
@@ -84,6 +84,6 @@ function isTie({ difference }: Margin, { unit, leaders, cells }: ScorecardRow): 
     low !== null &&
     high !== null &&
     Math.max(-low, high) <= margin &&
-    spread <= (share ? FRACTION_TIE_MARGIN : TIE_MARGIN * Math.abs(baseMean))
+    spread <= tieMargin(unit, baseMean)
   );
 }

@@ -2,7 +2,7 @@ import type { Findings } from '../../answer/answer.ts';
 import { capitalised, counted, formatList, formatValue, inSentence, ordinal, shorten } from '../../answer/format.ts';
 import { firstThatFits } from '../../answer/headline.ts';
 import { isMetOnEverySeed, type SloOutcome } from '../statistics/failures.ts';
-import { FRACTION_TIE_MARGIN, TIE_MARGIN } from '../statistics/margins.ts';
+import { tieMargin } from '../statistics/margins.ts';
 import { cellOf, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
 import type { Caveat } from './caveats.ts';
 import { formatMean } from './cell-text.ts';
@@ -105,9 +105,9 @@ export function describeMissedObjective(
 ) {
   const row = card.rows.find((each) => each.figure === figure);
   const cell = row && cellOf(row, variant);
-  const isAbove = max !== null && (worst ?? 0) > max;
+  const isAbove = max !== null && worst !== null && worst > max;
   const limit = `${isAbove ? 'above' : 'below'} your ${formatValue(isAbove ? max : min, unit)}`;
-  const isMeanOff = cell?.mean != null && (isAbove ? cell.mean > max : cell.mean < (min ?? 0));
+  const isMeanOff = cell?.mean != null && (isAbove ? cell.mean > max : min !== null && cell.mean < min);
   const miss = isMeanOff ? limit : `but ${limit} on ${failedSeeds.length} of ${card.seeds.length} seeds`;
   return `${inSentence(label)} is ${formatMean(cell, unit)}, ${miss}`;
 }
@@ -154,32 +154,35 @@ function undecidedHeadline(row: ScorecardRow, card: Scorecard): string {
 function areMeansTied({ cells, unit }: ScorecardRow): boolean {
   const means = cells.flatMap(({ mean }) => mean ?? []);
   const least = Math.min(...means);
-  return Math.max(...means) - least <= (unit === 'fraction' ? FRACTION_TIE_MARGIN : TIE_MARGIN * least);
+  return Math.max(...means) - least <= tieMargin(unit, least);
 }
 
 function explainUndecided(decision: Decision, row: ScorecardRow, card: Scorecard): string[] {
   // The table already marks missed objectives, so the sentence need not repeat them.
   const isMarked = card.fitness.unfit.every(({ missed }) => missed.length > 0);
   const caveats = decision.caveats.filter(({ kind }) => kind !== 'unfit' || !isMarked);
-  const said = describeCaveats({ ...decision, caveats }, row, card);
+  const clauses = describeCaveats({ ...decision, caveats }, row, card);
   const canDecide = card.fitness.fit.length > 0 && !row.cells.every(({ atLeast }) => atLeast);
-  const hope = findLeadersByMean(row, card)?.isWide
+  const outlook = findLeadersByMean(row, card)?.isWide
     ? `the gap in ${inSentence(row.label)} is wide on every seed, so more seeds should settle it`
     : 'more seeds may decide';
   if (canDecide)
-    said.push(
-      areMeansTied(row) ? 'the means hardly differ' : `${hope} (--seeds ${Math.max(10, 2 * card.seeds.length)})`,
+    clauses.push(
+      areMeansTied(row) ? 'the means hardly differ' : `${outlook} (--seeds ${Math.max(10, 2 * card.seeds.length)})`,
     );
-  return joinClauses(said, card);
+  return joinClauses(clauses, card);
 }
 
 function summariseWinner(decision: Decision, row: ScorecardRow, card: Scorecard): Opening {
   const { best, against, caveats } = decision;
   const areOnlyFit = hasSignificantFitnessSplit(card) && best.length === card.fitness.fit.length;
-  const told = caveats.filter(({ kind }) => kind !== 'unfit' || (!areOnlyFit && decision.kind === 'winner'));
-  const said = describeCaveats({ ...decision, caveats: told }, row, card);
-  if (areOnlyFit) said.unshift(`only ${best.length === 1 ? 'it' : 'they'} ${describeObjectives(best.length, card)}`);
-  const why = joinClauses(said.length > 0 ? said : [`the lead is significant over ${card.seeds.length} seeds`], card);
+  const relevant = caveats.filter(({ kind }) => kind !== 'unfit' || (!areOnlyFit && decision.kind === 'winner'));
+  const clauses = describeCaveats({ ...decision, caveats: relevant }, row, card);
+  if (areOnlyFit) clauses.unshift(`only ${best.length === 1 ? 'it' : 'they'} ${describeObjectives(best.length, card)}`);
+  const why = joinClauses(
+    clauses.length > 0 ? clauses : [`the lead is significant over ${card.seeds.length} seeds`],
+    card,
+  );
   const names = best.map((name) => shorten(name));
   const many = counted(best.length, 'variant');
   const doubts = caveats.flatMap(({ kind }) => CAVEATS_IN_HEADLINE[kind] ?? []);
@@ -209,11 +212,11 @@ function summariseRanking(decision: Decision, row: ScorecardRow, card: Scorecard
   const own = cellOf(row, baseline);
   const place = own === undefined ? null : placeOf(own, row);
   const caveats = decision.caveats.filter(({ kind }) => kind !== 'unfit');
-  const said = describeCaveats({ ...decision, caveats }, row, card);
+  const clauses = describeCaveats({ ...decision, caveats }, row, card);
   if (place === null)
     return {
       headline: firstThatFits(`${name} has no known place in ${inSentence(row.label)}`),
-      why: joinClauses(said, card),
+      why: joinClauses(clauses, card),
     };
   const failsMore = caveats.some((each) => each.kind === 'fast-by-failing' && each.variants.includes(baseline));
   const flaw = fitness.unfit.find(({ variant }) => variant === baseline)?.why ?? (failsMore && 'fails more requests');
@@ -239,7 +242,10 @@ function summariseRanking(decision: Decision, row: ScorecardRow, card: Scorecard
       `${stands} in ${inSentence(row.label)}, with ${formatMean(own, row.unit)}${but}`,
       stands + but,
     ),
-    why: [better.length === 0 ? 'No rival is significantly better' : ahead, ...joinClauses([...others, ...said], card)],
+    why: [
+      better.length === 0 ? 'No rival is significantly better' : ahead,
+      ...joinClauses([...others, ...clauses], card),
+    ],
   };
 }
 
@@ -248,11 +254,11 @@ function describeCaveats(decision: Decision, row: ScorecardRow, card: Scorecard)
 }
 
 /** Joins clauses into one capitalised sentence. Returns an empty list if there are no clauses. */
-function joinClauses(said: readonly string[], card: Scorecard): string[] {
-  const [first = ''] = said;
-  const text = said.join('; ');
+function joinClauses(clauses: readonly string[], card: Scorecard): string[] {
+  const [first = ''] = clauses;
+  const text = clauses.join('; ');
   // A sentence that begins with a variant's name is not capitalised.
-  return said.length === 0 ? [] : [card.variants.includes(first.split(/[ ,]/)[0] ?? '') ? text : capitalised(text)];
+  return clauses.length === 0 ? [] : [card.variants.includes(first.split(/[ ,]/)[0] ?? '') ? text : capitalised(text)];
 }
 
 function describeMargin(best: readonly string[], against: string | null, row: ScorecardRow): string {

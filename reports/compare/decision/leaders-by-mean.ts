@@ -16,5 +16,9 @@ export function findLeadersByMean(row: ScorecardRow, card: Scorecard) {
   if (against === undefined || ahead === undefined || behind === undefined) return undefined;
   const [low, high] = row.better === 'lower' ? [ahead, behind] : [behind, ahead];
   const isKnown = !low.atLeast && [low, high].every(({ samples, trials }) => samples === trials);
-  return { leaders, against, isWide: isKnown && MIN_WIDE_LEAD_RATIO * (low.most ?? Infinity) < (high.least ?? 0) };
+  return {
+    leaders,
+    against,
+    isWide: isKnown && low.most !== null && high.least !== null && MIN_WIDE_LEAD_RATIO * low.most < high.least,
+  };
 }

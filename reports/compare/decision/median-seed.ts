@@ -18,10 +18,11 @@ export function medianSeed(trials: Trials, card: Scorecard): number {
       const middle = median(values);
       return own === middle ? sum : sum + Math.abs(own - middle) / (Math.abs(own) + Math.abs(middle));
     }, 0);
-  const ranked = candidates
+  const [nearest] = candidates
     .map((seed) => ({ seed, distance: distance(seed) }))
     .sort((a, b) => a.distance - b.distance || a.seed - b.seed);
-  return ranked[0]?.seed ?? 0;
+  if (nearest === undefined) throw new Error('seeds: found none, a report needs at least one');
+  return nearest.seed;
 }
 
 /** The seeds that every variant ran, or all seeds if the variants have none in common. */

@@ -120,18 +120,18 @@ type Unfit = Scorecard['fitness']['unfit'];
 function describeUnfitInRanking(unfit: Unfit, { baseline, variants }: Scorecard): string[] {
   const own = unfit.filter(({ variant }) => variant === baseline);
   const others = unfit.filter(({ variant }) => variant !== baseline);
-  const howOf = ({ why, failedShare }: Unfit[number]) => `${why}${failedShare < 1 ? ' on some seeds' : ''}`;
-  return [...groupBy(own, howOf), ...groupBy(others, howOf)].map(([how, those]) => {
+  const reasonOf = ({ why, failedShare }: Unfit[number]) => `${why}${failedShare < 1 ? ' on some seeds' : ''}`;
+  return [...groupBy(own, reasonOf), ...groupBy(others, reasonOf)].map(([how, those]) => {
     const names = those.map(({ variant }) => variant);
     return `${names.length > MAX_NAMED_VARIANTS ? `${names.length} of all ${variants.length}` : formatVariantNames(names, 'and')} ${how}`;
   });
 }
 
 function describeUnfitByName(unfit: Unfit): string[] {
-  const howOf = ({ why, failedShare }: Unfit[number]) =>
+  const reasonOf = ({ why, failedShare }: Unfit[number]) =>
     `${why}${failedShare === 1 ? ' (all seeds)' : ', which may be chance'}`;
   const surestFirst = unfit.toSorted((a, b) => b.failedShare - a.failedShare);
-  return [...groupBy(surestFirst, howOf)].map(
+  return [...groupBy(surestFirst, reasonOf)].map(
     ([how, those]) => `${formatSome(those.map(({ variant }) => shorten(variant)))} ${how}`,
   );
 }
@@ -165,7 +165,7 @@ function formatValuesOrRange<T>(
   sizeOf: (item: T) => number | null,
   format: (item: T) => string,
 ): string {
-  const rising = items.toSorted((a, b) => (sizeOf(a) ?? 0) - (sizeOf(b) ?? 0)).map(format);
+  const rising = items.toSorted((a, b) => (sizeOf(a) ?? Infinity) - (sizeOf(b) ?? Infinity)).map(format);
   if (new Set(rising).size === 1) return rising[0] ?? '';
   return items.length > MAX_NAMED_VARIANTS ? `${rising[0]} to ${rising.at(-1)}` : formatList(items.map(format));
 }

@@ -1,6 +1,6 @@
 import { formatPercent, formatValue, inSentence } from '../../answer/format.ts';
-import { FRACTION_TIE_MARGIN, TIE_MARGIN } from '../statistics/margins.ts';
-import { cellOf, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
+import { tieMargin } from '../statistics/margins.ts';
+import { beatsSignificantly, cellOf, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
 import { MIN_COUNTED_SEEDS } from './cell-text.ts';
 import { rankableHeadlineRows } from './deciding-figure.ts';
 
@@ -21,13 +21,13 @@ export function findSwitchingCosts(variant: string, instead: string, deciding: S
     const [ours, theirs] = [variant, instead].map((name) => cellOf(row, name));
     if (row === deciding || ours?.mean == null || theirs?.mean == null || theirs.atLeast) return [];
     const sign = row.better === 'lower' ? 1 : -1;
-    const margin = unit === 'fraction' ? FRACTION_TIE_MARGIN : TIE_MARGIN * Math.abs(theirs.mean);
+    const margin = tieMargin(unit, theirs.mean);
     const losses = ours.bySeed.flatMap((value, i) => {
       const other = theirs.bySeed[i];
       return value === null || other == null ? [] : sign * (value - other);
     });
     const isClear =
-      row.apart.some(({ better, worse }) => better === instead && worse === variant) ||
+      beatsSignificantly(row, instead, variant) ||
       (losses.length >= MIN_COUNTED_SEEDS && losses.every((loss) => loss > 0));
     if (!isClear || sign * (ours.mean - theirs.mean) <= margin) return [];
     return { figure, label, unit, from: theirs.mean, to: ours.mean, atLeast: ours.atLeast };

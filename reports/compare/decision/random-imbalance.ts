@@ -42,7 +42,7 @@ function randomImbalanceNotices(card: Scorecard): Notice[] {
   const variant = card.wholeRunEvenness.isLeftOut ? high.variant : null;
   // Randomness cannot explain a measured imbalance that is far above the random level.
   const mayExplain = card.variants.some(
-    (name) => (meanOfFigure(card, 'peakToMean', name) ?? 0) < HIGH_IMBALANCE * high.level,
+    (name) => (meanOfFigure(card, 'peakToMean', name) ?? Infinity) < HIGH_IMBALANCE * high.level,
   );
   return [notice('chance-is-high', mayExplain ? 'decisive' : 'detail', { level: high.level, variant })];
 }

@@ -109,7 +109,8 @@ function describeLeader(row: ScorecardRow, own: ScorecardCell, { fit, contenders
     .map((variant) => cellOf(row, variant))
     .find((cell) => cell && cell.samples === cell.trials && !cell.atLeast && contenders.includes(cell.variant));
   const place = leader === undefined ? null : placeOf(leader, row);
-  if (leader === undefined || place === null || place >= (placeOf(own, row) ?? 0)) return '';
+  const ownPlace = placeOf(own, row);
+  if (leader === undefined || place === null || ownPlace === null || place >= ownPlace) return '';
   const ahead = row.cells.filter((cell) => (placeOf(cell, row) ?? place) < place);
   const those =
     fit.length > 0 && !ahead.some(({ variant }) => fit.includes(variant)) ? 'did their job' : 'can be compared';

@@ -48,23 +48,7 @@ export function judgeFitness(all: Trials, slos: readonly SloOutcome[]): Fitness 
   const failures = trials.variants.map((variant) => {
     const records = trials.of(variant);
     const own = slos.filter((slo) => slo.variant === variant && isMeasuredAlike(trials.ran(), slo.figure));
-    const reasons = records.map((record, i) => {
-      if (record === null) return '';
-      const seed = trials.seeds[i] ?? 0;
-      const isCutShort = (figure: string) => record.figures[figure]?.atLeast === true;
-      const unjudged = own.filter(({ unjudgedSeeds }) => unjudgedSeeds.includes(seed)).map(({ figure }) => figure);
-      if (own.some(({ failedSeeds }) => failedSeeds.includes(seed)) || !unjudged.every(isCutShort))
-        return 'missed an objective';
-      if (record.checks.some(isViolated)) return 'violated a check';
-      if (record.checks.some(({ verdict }) => verdict === 'violated')) return 'violated a check as expected';
-      if ((record.figures['lostPartitions']?.value ?? 0) > 0) return 'lost data';
-      if (movedNothing(trials, variant, i)) return 'moved nothing';
-      const open = [...unjudged, ...asked].find(
-        (figure) => isCutShort(figure) || lacksSample(trials, figure, variant, i),
-      );
-      if (open !== undefined) return 'did not finish';
-      return leftDiskTooFull(trials, variant, i) ? OVERFILLED : '';
-    });
+    const reasons = trials.seeds.map((seed) => whyUnfit(trials, variant, seed, own, asked));
     const missed = own.filter(({ failedSeeds }) => failedSeeds.length > 0).map(({ figure }) => figure);
     return { variant, missed, reasons, failedShare: reasons.filter(Boolean).length / records.filter(Boolean).length };
   });
@@ -74,7 +58,7 @@ export function judgeFitness(all: Trials, slos: readonly SloOutcome[]): Fitness 
   const absent = (variants: readonly string[], seed: number) =>
     variants.filter((name) => !trials.at(name, seed)).length;
   const absentOn = trials.seeds.map((seed) => ({ all: absent(trials.variants, seed), spared: absent(fit, seed) }));
-  const began = trials.variants.filter((variant) => !trials.seeds.some((_, i) => movedNothing(trials, variant, i)));
+  const began = trials.variants.filter((variant) => !trials.seeds.some((seed) => movedNothing(trials, variant, seed)));
   return {
     asked,
     yardsticks,
@@ -87,6 +71,29 @@ export function judgeFitness(all: Trials, slos: readonly SloOutcome[]): Fitness 
   };
 }
 
+/** Says which requirement a variant failed on one seed; '' if it failed none, or did not run that seed. */
+function whyUnfit(
+  trials: Trials,
+  variant: string,
+  seed: number,
+  slos: readonly SloOutcome[],
+  goals: readonly string[],
+): string {
+  const record = trials.at(variant, seed);
+  if (record === null) return '';
+  const isCutShort = (figure: string) => record.figures[figure]?.atLeast === true;
+  const unjudged = slos.filter(({ unjudgedSeeds }) => unjudgedSeeds.includes(seed)).map(({ figure }) => figure);
+  if (slos.some(({ failedSeeds }) => failedSeeds.includes(seed)) || !unjudged.every(isCutShort))
+    return 'missed an objective';
+  if (record.checks.some(isViolated)) return 'violated a check';
+  if (record.checks.some(({ verdict }) => verdict === 'violated')) return 'violated a check as expected';
+  if (record.figures['lostPartitions']?.value) return 'lost data';
+  if (movedNothing(trials, variant, seed)) return 'moved nothing';
+  if ([...unjudged, ...goals].some((figure) => isCutShort(figure) || lacksSample(trials, figure, variant, seed)))
+    return 'did not finish';
+  return leftDiskTooFull(trials, variant, seed) ? OVERFILLED : '';
+}
+
 /** A variant that moved this share of the minimum bytes proves that the membership change could be carried out. */
 const MIN_MOVED_SHARE = 0.1;
 
@@ -95,10 +102,12 @@ const MIN_MOVED_SHARE = 0.1;
  * scenario names its own goal figures, because doing nothing would otherwise win on latency and cost.
  */
 function movedNothing(trials: Trials, variant: string, seed: number): boolean {
-  const record = trials.of(variant)[seed];
+  const record = trials.at(variant, seed);
   if (record?.ledger.leastBytes == null || record.scenario.answeredBy !== undefined) return false;
-  const hasBegun = (name: string) =>
-    (trials.of(name)[seed]?.figures['bytesMovedOverLeast']?.value ?? 0) >= MIN_MOVED_SHARE;
+  const hasBegun = (name: string) => {
+    const share = trials.at(name, seed)?.figures['bytesMovedOverLeast']?.value;
+    return share != null && share >= MIN_MOVED_SHARE;
+  };
   // `bytesMoved` may be a lower bound of 0 that omits moves after the traffic ended, so check the ledger too.
   const hasMoved = record.figures['bytesMoved']?.value !== 0 || record.ledger.flows.length > 0;
   return !hasMoved && trials.variants.some(hasBegun);
@@ -109,7 +118,7 @@ function movedNothing(trials: Trials, variant: string, seed: number): boolean {
  * variant that moves nothing would win, although its disks are just as full.
  */
 function leftDiskTooFull(trials: Trials, variant: string, seed: number): boolean {
-  const runsOf = (names: readonly string[]) => names.flatMap((name) => trials.of(name)[seed]?.longRun ?? []);
+  const runsOf = (names: readonly string[]) => names.flatMap((name) => trials.at(name, seed)?.longRun ?? []);
   return (
     runsOf([variant]).some((run) => highestDiskFill(run) > run.assumed.capacity.noBackfill) &&
     runsOf(trials.variants).some(isOverfull)
@@ -118,7 +127,7 @@ function leftDiskTooFull(trials: Trials, variant: string, seed: number): boolean
 
 /** Whether a variant lacks a figure that another variant has on this seed, as when its moves never began. */
 function lacksSample(trials: Trials, figure: string, variant: string, seed: number): boolean {
-  const sampleOf = (name: string) => trials.of(name)[seed]?.figures[figure]?.value ?? null;
+  const sampleOf = (name: string) => trials.at(name, seed)?.figures[figure]?.value ?? null;
   return sampleOf(variant) === null && trials.variants.some((name) => sampleOf(name) !== null);
 }
 

@@ -17,6 +17,11 @@ export function isOverfull(run: LongRunRecord): boolean {
   return listing?.limitName !== undefined && run.bounds.length > 0 && highestDiskFill(run) > capacity.noBackfill;
 }
 
+/** Whether the data does not fit: the moves got stuck for lack of space, or they overfilled a disk. */
+export function lacksRoom({ longRun }: LongRecord): boolean {
+  return longRun.obstacle?.kind === 'space' || isOverfull(longRun);
+}
+
 /**
  * Picks the run that the answer describes, since the disks that a fault strikes and fills differ by seed. That run is
  * the worst seed of the first listed variant that moves data. If no seed loses data or gets stuck, the worst seed is
@@ -25,14 +30,15 @@ export function isOverfull(run: LongRunRecord): boolean {
 export function pickWorstRun(records: readonly LongRecord[], variants: readonly string[]): LongRecord | undefined {
   const isStuck = ({ longRun }: LongRecord) => Number(longRun.obstacle !== undefined);
   const lost = ({ figures }: LongRecord) => figures['lostPartitions']?.value ?? 0;
-  const left = ({ longRun }: LongRecord) => longRun.outages?.closestCall?.shardsLeft ?? 0;
+  // A run without a closest call never lacked a shard.
+  const shardsLeft = ({ longRun }: LongRecord) => longRun.outages?.closestCall?.shardsLeft ?? Number.MAX_SAFE_INTEGER;
   const exposed = ({ longRun, figures }: LongRecord) =>
     (longRun.outages && figures['underReplicatedSeconds']?.value) || 0;
   const worstFirst = records.toSorted(
     (a, b) =>
       lost(b) - lost(a) ||
       isStuck(b) - isStuck(a) ||
-      left(a) - left(b) ||
+      shardsLeft(a) - shardsLeft(b) ||
       Number(isOverfull(b.longRun)) - Number(isOverfull(a.longRun)) ||
       highestDiskFill(b.longRun) - highestDiskFill(a.longRun) ||
       exposed(b) - exposed(a) ||
@@ -60,5 +66,5 @@ export function availabilityOverLongestRun(
 }
 
 export function longestRunMs(seed: number, records: readonly RunRecord[]): number {
-  return Math.max(...records.map((record) => (record.seed === seed && record.longRun?.servedMs) || 0));
+  return Math.max(0, ...records.flatMap((record) => (record.seed === seed ? (record.longRun?.servedMs ?? []) : [])));
 }

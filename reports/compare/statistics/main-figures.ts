@@ -39,7 +39,7 @@ const EVENNESS_AND_COST = ['ownedPeakToMean', 'bytesMoved'];
 
 function goalFiguresOfLongRuns(records: readonly RunRecord[]): readonly string[] {
   const hasFaults = records.some(({ longRun }) => longRun?.events.length);
-  const isRepair = records.some((record) => figureIn(record, 'timeToFullRedundancyMs') > 0);
+  const isRepair = records.some(({ figures }) => figures['timeToFullRedundancyMs']?.value);
   const time = hasFaults ? [isRepair ? 'timeToFullRedundancyMs' : 'timeToBalanceMs'] : [];
   return comparesFamily(records, 'rebalancer') ? [...EVENNESS_AND_COST, ...time] : time;
 }
@@ -70,13 +70,16 @@ function hasPacedRepair({ variant, ledger, figures }: RunRecord): boolean {
 
 /** Whether the moves aimed at an even spread of data, and not at cooling a hot node or relieving a full disk. */
 function evensOutData(records: readonly RunRecord[]): boolean {
-  const [mostEven] = records.toSorted((a, b) => figureIn(a, 'ownedPeakToMean') - figureIn(b, 'ownedPeakToMean'));
+  const imbalance = ({ figures }: RunRecord) => figures['ownedPeakToMean']?.value ?? Number.MAX_VALUE;
+  const [mostEven] = records.toSorted((a, b) => imbalance(a) - imbalance(b));
   return mostEven?.ledger.movedBytes['load'] !== undefined && records.every(({ ledger }) => !ledger.movedBytes['heat']);
 }
 
-/** Requests of very different cost can be even by count while one node does most of the work. */
-function hidesUnevenWork(record: RunRecord): boolean {
-  return record.faults.length === 0 && figureIn(record, 'busyPeakToMean') > 1.25 * figureIn(record, 'peakToMean');
+/** Whether busy time shows an imbalance that the request counts do not, as with requests of very different cost. */
+function hidesUnevenWork({ faults, figures }: RunRecord): boolean {
+  const byTime = figures['busyPeakToMean']?.value;
+  const byCount = figures['peakToMean']?.value;
+  return faults.length === 0 && byTime != null && (byCount == null || byTime > 1.25 * byCount);
 }
 
 /**
@@ -84,10 +87,6 @@ function hidesUnevenWork(record: RunRecord): boolean {
  */
 function substituteEvennessFigure(records: readonly RunRecord[], figure: string): string {
   return records.every(({ figures }) => figures['busyPeakToMean']) ? 'busyPeakToMean' : figure;
-}
-
-function figureIn({ figures }: RunRecord, name: string): number {
-  return figures[name]?.value ?? 0;
 }
 
 /**

@@ -1,3 +1,5 @@
+import type { Figure } from '../../../sim/record/schema.ts';
+
 /**
  * Two variants tie if the whole interval of their relative difference is within this margin. A wider interval may hide
  * a large difference behind too few seeds.
@@ -10,4 +12,9 @@ export const FRACTION_TIE_MARGIN = 0.001;
 /** Latencies leave out failed requests, so a variant that is less available than its rival may be fast by failing. */
 export function failsMoreRequests(availability: number, rivalAvailability: number): boolean {
   return rivalAvailability - availability > FRACTION_TIE_MARGIN;
+}
+
+/** The largest difference from `reference` that still counts as a tie, in the figure's unit. */
+export function tieMargin(unit: Figure['unit'], reference: number): number {
+  return unit === 'fraction' ? FRACTION_TIE_MARGIN : TIE_MARGIN * Math.abs(reference);
 }

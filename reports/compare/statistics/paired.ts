@@ -126,8 +126,11 @@ export function estimateMeanOverAllSeeds(
 ): number | null {
   const mean = meanOf(values);
   const references = others
-    .map((other) => ({ all: meanOf(other) ?? 0, shared: meanOf(other.filter((_, i) => values[i] !== null)) ?? 0 }))
-    .filter(({ all, shared }) => all > 0 && shared > 0)
+    .flatMap((other) => {
+      const all = meanOf(other);
+      const shared = meanOf(other.filter((_, i) => values[i] !== null));
+      return all !== null && shared !== null && all > 0 && shared > 0 ? { all, shared } : [];
+    })
     .sort((a, b) => a.all / a.shared - b.all / b.shared);
   const median = references[references.length >> 1];
   // Dividing first avoids rounding: a variant that equals the reference on its seeds gets exactly the reference's mean.

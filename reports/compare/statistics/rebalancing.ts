@@ -21,7 +21,7 @@ export function summariseRebalancing(record: RunRecord) {
   const last = arrived.findLastIndex((bytes) => bytes > 0);
   const warm = Math.ceil(scenario.warmupMs / buckets.widthMs);
   const p99 = record.operations.find(({ op }) => op === 'all')?.series.p99Ms ?? [];
-  const where = (wanted: (i: number) => boolean): number | null =>
+  const medianP99 = (wanted: (i: number) => boolean): number | null =>
     median(p99.filter((value, i) => value !== null && i >= warm && wanted(i)));
   const storedUntil = (end: number) => imbalance.storedPeakToMean.slice(0, end).findLast((value) => value !== null);
   // Prefer the ownership figure: disks still hold replicas that moved away until those are freed. Older records have
@@ -42,7 +42,7 @@ export function summariseRebalancing(record: RunRecord) {
     /** The net change of what the nodes store. No plan with the same result moves less. */
     leastForResultBytes: Math.max(0, movedBytes - ledger.toAndFroBytes),
     /** The median of the per-bucket p99, for the buckets in which data moved and for those in which none did. */
-    p99Ms: { moving: where((i) => (arrived[i] ?? 0) > 0), still: where((i) => arrived[i] === 0) },
+    p99Ms: { moving: medianP99((i) => Boolean(arrived[i])), still: medianP99((i) => arrived[i] === 0) },
     /** The peak to mean of stored data before the first move, and at the end of the run. */
     stored: first < 0 ? null : beforeAndAfter(storedUntil(first), ownedAtEnd),
     /** Null in records of older releases. */
@@ -78,7 +78,9 @@ export function leavesWorkUndone(shares: readonly (number | null)[]): boolean {
 
 /** Whether the cluster came to rest between the moves for different faults. */
 export function movesInSeveralSteps({ figures }: RunRecord): boolean {
-  return (figures['balanceLongestStepMs']?.value ?? Infinity) < (figures['timeToBalanceMs']?.value ?? 0);
+  const longestMs = figures['balanceLongestStepMs']?.value;
+  const totalMs = figures['timeToBalanceMs']?.value;
+  return longestMs != null && totalMs != null && longestMs < totalMs;
 }
 
 /**
@@ -96,7 +98,7 @@ export function isStillMigrating({ faults, figures, ledger, scenario, longRun, w
   const { value, atLeast } = figures['bytesMoved'] ?? {};
   return (
     atLeast === true ||
-    (faults.length > 0 && bytesMovedInTraffic(ledger) < (1 - MAX_LATE_SHARE) * (value ?? 0)) ||
+    (faults.length > 0 && value != null && bytesMovedInTraffic(ledger) < (1 - MAX_LATE_SHARE) * value) ||
     ledger.entries.some(
       ({ cause, endMs }) => (cause === 'join' || cause === 'drain') && (endMs === null || endMs > scenario.durationMs),
     )

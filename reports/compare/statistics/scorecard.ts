@@ -197,26 +197,37 @@ function compareFigures(
   const records = trials.ran();
   const headlines = withCompanionFigures(headlineFigures(records), records);
   const keys = new Set([...headlines, ...records.flatMap((record) => Object.keys(record.figures))]);
-  const figures = [...keys].flatMap((key): (FigureSamples & { readonly about: Figure })[] => {
-    const about = records.find((record) => record.figures[key])?.figures[key];
-    const comparable = comparableValueReader(trials, key);
-    const valueIn = (record: RunRecord | null) =>
-      (record && availabilityOverLongestRun(record, key, records)) ?? comparable(record);
-    const values = new Map(trials.variants.map((variant) => [variant, trials.of(variant).map(valueIn)]));
-    const valuesOf = (variant: string) => values.get(variant) ?? [];
-    return about === undefined ? [] : [{ figure: key, about, valuesOf }];
-  });
+  const figures = [...keys].flatMap((figure) => collectSamples(trials, figure) ?? []);
   return [true, false].flatMap((isHeadline) => {
     const family = figures.filter(({ figure }) => headlines.includes(figure) === isHeadline);
     const tests = divideAlpha(pairs, fitness, trials.baseline).map((group) =>
       testDifferences(family, group.pairs, group.share * (isHeadline ? error : ALPHA), trials.isSequential),
     );
     return family.map((each) => {
-      const areApart: IsSignificant = (figure, one, other) =>
+      const isSignificant: IsSignificant = (figure, one, other) =>
         tests.some((apart) => apart(figure, one, other)) || differByObjective(fitness, each, one, other);
-      return compareFigure(trials, eligible, each, headlines.indexOf(each.figure), pairs, areApart);
+      return compareFigure(trials, eligible, each, headlines.indexOf(each.figure), pairs, isSignificant);
     });
   });
+}
+
+/** Reads one figure from all trials; undefined if no record has the figure. */
+function collectSamples(trials: Trials, figure: string): FigureUnderTest | undefined {
+  const records = trials.ran();
+  const about = records.find((record) => record.figures[figure])?.figures[figure];
+  if (about === undefined) return undefined;
+  const comparable = comparableValueReader(trials, figure);
+  const valueIn = (record: RunRecord | null) =>
+    (record && availabilityOverLongestRun(record, figure, records)) ?? comparable(record);
+  const values = new Map(trials.variants.map((variant) => [variant, trials.of(variant).map(valueIn)]));
+  const valuesOf = (variant: string) => values.get(variant) ?? [];
+  return {
+    figure,
+    about,
+    valuesOf,
+    movedTooLittle: (variant) => figure === 'bytesMovedOverLeast' && leavesWorkUndone(valuesOf(variant)),
+    isLowerBound: (variant) => trials.of(variant).some((record) => record?.figures[figure]?.atLeast === true),
+  };
 }
 
 /** The share of the error rate for pairs of contenders, which are the baseline and the fit variants. */
@@ -271,97 +282,128 @@ function pairsToTest({ variants, baseline }: Trials, isRanked: boolean): Pairs {
   return variants.flatMap((one, i) => variants.slice(i + 1).map((other) => [one, other] as const));
 }
 
+/** One figure's values under all variants, with what is needed to judge their differences. */
+interface FigureUnderTest extends FigureSamples {
+  readonly about: Figure;
+  /** Whether a variant moved clearly less data than was needed, which must not count as moving little. */
+  movedTooLittle(variant: string): boolean;
+  isLowerBound(variant: string): boolean;
+}
+
 function compareFigure(
   trials: Trials,
   eligible: readonly string[],
-  { figure: key, about: figure, valuesOf }: FigureSamples & { readonly about: Figure },
+  samples: FigureUnderTest,
   headline: number,
   pairs: Pairs,
-  areApart: IsSignificant,
+  isSignificant: IsSignificant,
 ): ScorecardRow {
-  const didLess = (variant: string) => key === 'bytesMovedOverLeast' && leavesWorkUndone(valuesOf(variant));
-  const isBound = (variant: string) => trials.of(variant).some((record) => record?.figures[key]?.atLeast === true);
-  const isKnown = (one: string, other: string) =>
-    !isLowerOnlyAsBound(trials, key, one, other) && !isLowerOnlyAsBound(trials, key, other, one);
-  const judgeAgainst = (base: string, head: string): Judgement => {
-    if (didLess(base) || didLess(head) || !areApart(key, base, head)) return 'unsure';
-    const judgement = judgeDifference(figureDifference(key, valuesOf(base), valuesOf(head)), figure.better);
-    // A lower bound can lose, but not win.
-    return isBound(judgement === 'better' ? head : base) ? 'unsure' : judgement;
-  };
-  const complete = trials.variants.filter((variant) => !trials.dropped.includes(variant)).map(valuesOf);
-  const cells = trials.variants.map((variant): ScorecardCell => {
-    const samples = valuesOf(variant).filter((value) => value !== null);
-    const { low, high } = meanWithInterval(samples);
-    const difference =
-      variant === trials.baseline ? null : figureDifference(key, valuesOf(trials.baseline), valuesOf(variant));
-    const { lower = 0, higher = 0 } = difference ?? {};
-    return {
-      variant,
-      samples: samples.length,
-      trials: trials.ran(variant).length,
-      atLeast: isBound(variant),
-      why: trials.ran(variant).find(({ figures }) => figures[key]?.why)?.figures[key]?.why,
-      bySeed: valuesOf(variant),
-      mean: meanOf(samples),
-      rankedBy: trials.dropped.includes(variant)
-        ? estimateMeanOverAllSeeds(valuesOf(variant), complete)
-        : meanOf(samples),
-      interval: low === null || high === null ? null : { low, high },
-      least: samples.length === 0 ? null : Math.min(...samples),
-      most: samples.length === 0 ? null : Math.max(...samples),
-      // A difference over fewer seeds would not fit the two means that are printed beside it.
-      difference:
-        trials.dropped.includes(variant) || !isKnown(trials.baseline, variant)
-          ? null
-          : withLowerBounds(difference, isBound(trials.baseline), isBound(variant)),
-      judgement: variant === trials.baseline ? 'unsure' : judgeAgainst(trials.baseline, variant),
-      wins: { lower, higher, neither: 0 }[figure.better],
-      losses: { lower: higher, higher: lower, neither: 0 }[figure.better],
-    };
+  const { figure, about, valuesOf, movedTooLittle } = samples;
+  const cells = trials.variants.map((variant) => {
+    const judgement =
+      variant === trials.baseline ? 'unsure' : judgePair(samples, trials.baseline, variant, isSignificant);
+    return summariseVariant(trials, samples, variant, judgement);
   });
-
   const apart = pairs.flatMap(([one, other]) => {
-    const judgement = judgeAgainst(one, other);
+    const judgement = judgePair(samples, one, other, isSignificant);
     if (judgement === 'better') return [{ better: other, worse: one }];
     return judgement === 'worse' ? [{ better: one, worse: other }] : [];
   });
   const partial = partlySampledVariants(eligible, valuesOf);
-  const ranked =
-    figure.better === 'neither'
-      ? []
-      : rankCells(
-          cells.filter(({ variant }) => eligible.includes(variant) && !partial.includes(variant) && !didLess(variant)),
-          figure.better,
-        );
-  const [first] = ranked;
-  const against = (other: string): PairedDifference | null =>
-    first === undefined ? null : figureDifference(key, valuesOf(other), valuesOf(first));
-  const beaten = (other: string): boolean => apart.some(({ better, worse }) => better === first && worse === other);
-  const leaders = first === undefined ? [] : [first, ...ranked.slice(1).filter((other) => !beaten(other))];
-  const rivals = [...ranked.slice(1), ...partial].filter((other) => against(other) !== null);
-  // An unbeaten rival matters more to the reader than the runner-up by mean.
-  const second = leaders[1] ?? rivals.find((other) => !beaten(other)) ?? rivals[0];
-  const lead = second === undefined ? null : against(second);
-  const sampledPartly = cells.filter(({ variant, samples }) => partial.includes(variant) && samples > 0);
-  const alone = rivals.length > 0 && leaders.length === 1 && sampledPartly.every(({ variant }) => beaten(variant));
+  const { best, leaders, lead } = findLeaders(samples, eligible, { cells, apart, partial });
   return {
-    figure: key,
-    label: figure.label,
-    unit: figure.unit,
-    better: figure.better,
+    figure,
+    label: about.label,
+    unit: about.unit,
+    better: about.better,
     headline: headline < 0 ? null : headline,
     cells,
-    best: first !== undefined && alone ? first : null,
+    best,
     leaders,
     apart,
     partial,
-    tooLittle: trials.variants.filter(didLess),
-    lead:
-      first === undefined || second === undefined || lead === null
-        ? null
-        : { variant: first, over: second, difference: withLowerBounds(lead, isBound(second), isBound(first)) ?? lead },
+    tooLittle: trials.variants.filter(movedTooLittle),
+    lead,
   };
+}
+
+/** Judges the variant `head` against the variant `base` in one figure. */
+function judgePair(samples: FigureUnderTest, base: string, head: string, isSignificant: IsSignificant): Judgement {
+  const { figure, about, valuesOf, movedTooLittle, isLowerBound } = samples;
+  if (movedTooLittle(base) || movedTooLittle(head) || !isSignificant(figure, base, head)) return 'unsure';
+  const judgement = judgeDifference(figureDifference(figure, valuesOf(base), valuesOf(head)), about.better);
+  // A lower bound can lose, but not win.
+  return isLowerBound(judgement === 'better' ? head : base) ? 'unsure' : judgement;
+}
+
+/** A variant's cell in one figure: its mean and range over the seeds, and its difference to the baseline. */
+function summariseVariant(
+  trials: Trials,
+  { figure, about, valuesOf, isLowerBound }: FigureUnderTest,
+  variant: string,
+  judgement: Judgement,
+): ScorecardCell {
+  const { baseline, dropped } = trials;
+  const bySeed = valuesOf(variant);
+  const samples = bySeed.filter((value) => value !== null);
+  const { low, high } = meanWithInterval(samples);
+  const difference = variant === baseline ? null : figureDifference(figure, valuesOf(baseline), bySeed);
+  const { lower = 0, higher = 0 } = difference ?? {};
+  const isDropped = dropped.includes(variant);
+  const isSignOpen =
+    isLowerOnlyAsBound(trials, figure, baseline, variant) || isLowerOnlyAsBound(trials, figure, variant, baseline);
+  const complete = trials.variants.filter((other) => !dropped.includes(other));
+  return {
+    variant,
+    samples: samples.length,
+    trials: trials.ran(variant).length,
+    atLeast: isLowerBound(variant),
+    why: trials.ran(variant).find(({ figures }) => figures[figure]?.why)?.figures[figure]?.why,
+    bySeed,
+    mean: meanOf(samples),
+    rankedBy: isDropped ? estimateMeanOverAllSeeds(bySeed, complete.map(valuesOf)) : meanOf(samples),
+    interval: low === null || high === null ? null : { low, high },
+    least: samples.length === 0 ? null : Math.min(...samples),
+    most: samples.length === 0 ? null : Math.max(...samples),
+    // A difference over fewer seeds would not match the two means that are printed beside it.
+    difference:
+      isDropped || isSignOpen ? null : withLowerBounds(difference, isLowerBound(baseline), isLowerBound(variant)),
+    judgement,
+    wins: { lower, higher, neither: 0 }[about.better],
+    losses: { lower: higher, higher: lower, neither: 0 }[about.better],
+  };
+}
+
+/** Finds a figure's leading variants, its single best variant if there is one, and the leader's margin. */
+function findLeaders(
+  { figure, about, valuesOf, movedTooLittle, isLowerBound }: FigureUnderTest,
+  eligible: readonly string[],
+  row: Pick<ScorecardRow, 'cells' | 'apart' | 'partial'>,
+): Pick<ScorecardRow, 'best' | 'leaders' | 'lead'> {
+  const { cells, partial } = row;
+  const competing = cells.filter(
+    ({ variant }) => eligible.includes(variant) && !partial.includes(variant) && !movedTooLittle(variant),
+  );
+  const [first, ...others] = about.better === 'neither' ? [] : rankCells(competing, about.better);
+  if (first === undefined) return { best: null, leaders: [], lead: null };
+  const marginOver = (other: string) => figureDifference(figure, valuesOf(other), valuesOf(first));
+  const isUnbeaten = (other: string) => !beatsSignificantly(row, first, other);
+  const leaders = [first, ...others.filter(isUnbeaten)];
+  const rivals = [...others, ...partial].filter((other) => marginOver(other) !== null);
+  const hasUnbeatenPartial = cells.some(
+    ({ variant, samples }) => partial.includes(variant) && samples > 0 && isUnbeaten(variant),
+  );
+  const best = rivals.length > 0 && leaders.length === 1 && !hasUnbeatenPartial ? first : null;
+  // An unbeaten rival matters more to the reader than the runner-up by mean.
+  const over = leaders[1] ?? rivals.find(isUnbeaten) ?? rivals[0];
+  const margin = over === undefined ? null : marginOver(over);
+  if (over === undefined || margin === null) return { best, leaders, lead: null };
+  const difference = withLowerBounds(margin, isLowerBound(over), isLowerBound(first)) ?? margin;
+  return { best, leaders, lead: { variant: first, over, difference } };
+}
+
+export function beatsSignificantly({ apart }: Pick<ScorecardRow, 'apart'>, winner: string, loser: string): boolean {
+  return apart.some(({ better, worse }) => better === winner && worse === loser);
 }
 
 /** Whether, on some seed, the first variant's value is below the other's but is only a lower bound. */

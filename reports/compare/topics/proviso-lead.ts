@@ -16,9 +16,9 @@ export function summariseProvisos({ records, card, comparison }: Compared): Lead
   // In `compare backends` the store only models a proxy's backends, so provisos about the store do not apply.
   if (comparison.backends !== undefined) return [];
   const described = featuredLongRun(records, card)?.variant.name;
-  const isTold = ({ kind, variants }: Proviso) =>
+  const isInLongRunSummary = ({ kind, variants }: Proviso) =>
     ['stuck', 'steps', 'without-fault'].includes(kind) && variants.every((variant) => variant === described);
-  const all = findProvisos(records, card).filter((proviso) => !isTold(proviso));
+  const all = findProvisos(records, card).filter((proviso) => !isInLongRunSummary(proviso));
   const atStake = shortlistedVariants(card);
   const noticeOf = ({ isUrgent, ...proviso }: Proviso) => {
     const matters =

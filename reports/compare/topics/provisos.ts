@@ -62,8 +62,8 @@ function clusterFindings({ workLeft, faults, crowding = [] }: RunRecord): Findin
     workLeft?.kind === 'stuck' ? [{ kind: 'stuck', cause: workLeft.cause, why: workLeft.why }] : [];
   for (const fault of faults) {
     // A node's refused departure is already reported as the reason why the work is stuck.
-    const isTold = workLeft?.kind === 'stuck' && isRefusedDeparture(fault);
-    if (fault.refused !== undefined && !isTold)
+    const isReported = workLeft?.kind === 'stuck' && isRefusedDeparture(fault);
+    if (fault.refused !== undefined && !isReported)
       found.push({ kind: 'refused', cause: fault.kind, order: fault.line, why: fault.refused });
   }
   // If a zone has only one rack, report its crowding once, for the zone.
@@ -73,26 +73,32 @@ function clusterFindings({ workLeft, faults, crowding = [] }: RunRecord): Findin
 }
 
 function moveFindings(record: RunRecord, shown: readonly string[]): Finding[] {
-  const read = (name: string) => record.figures[name]?.value ?? 0;
+  const read = (name: string) => record.figures[name]?.value;
   const found: Finding[] = [];
-  if (shown.includes('timeToBalanceMs') && movesInSeveralSteps(record)) {
-    const totalMs = read('timeToBalanceMs');
-    const longestMs = read('balanceLongestStepMs');
-    found.push({ kind: 'steps', totalMs, longestMs, copyingMs: read('balanceCopyingMs') });
-  }
+  const totalMs = read('timeToBalanceMs');
+  const longestMs = read('balanceLongestStepMs');
+  const copyingMs = read('balanceCopyingMs');
+  if (
+    shown.includes('timeToBalanceMs') &&
+    totalMs != null &&
+    longestMs != null &&
+    copyingMs != null &&
+    movesInSeveralSteps(record)
+  )
+    found.push({ kind: 'steps', totalMs, longestMs, copyingMs });
   const bytes = read('bytesMovedWithoutFault');
   const allBytes = read('bytesMoved');
   const hasFaults = (record.longRun?.events ?? record.faults).length > 0;
-  if (hasFaults && shown.includes('bytesMoved') && bytes > MIN_SHARE * allBytes)
+  if (hasFaults && shown.includes('bytesMoved') && bytes != null && allBytes != null && bytes > MIN_SHARE * allBytes)
     found.push({ kind: 'without-fault', bytes, allBytes });
   return found;
 }
 
 function inexactFigureFindings({ figures, workLeft }: RunRecord, shown: readonly string[]): FindingWithCause[] {
-  const told = workLeft?.kind === 'stuck' ? workLeft.why : undefined;
+  const reportedReason = workLeft?.kind === 'stuck' ? workLeft.why : undefined;
   const inexact = shown
     .flatMap((name) => (figures[name] ? { ...figures[name], name } : []))
-    .filter(({ why }) => why !== undefined && why !== told);
+    .filter(({ why }) => why !== undefined && why !== reportedReason);
   return Array.from(
     groupBy(inexact, ({ why = '' }) => why),
     ([why, those]) => ({

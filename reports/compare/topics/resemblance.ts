@@ -1,6 +1,6 @@
 import { type Notice, notice } from '../../../sim/notices/notice.ts';
 import type { Comparison, Resemblance } from '../../../sim/record/schema.ts';
-import { formatList, formatMs, quantileName } from '../../answer/format.ts';
+import { formatList, formatMs, formatValue, quantileName } from '../../answer/format.ts';
 
 /** Two sentences: the logged and the simulated latencies, and whether they agree. Empty if the log has no latencies. */
 export function describeResemblance({ resemblance: found }: Pick<Comparison, 'resemblance'>): readonly string[] {
@@ -48,7 +48,7 @@ function formatLatencies({ times }: Pick<Resemblance, 'times'>, ms: readonly num
   return times
     .map(({ op, quantile }, i) => {
       const name = quantile === 0.5 ? op : quantileName(quantile);
-      return `${i === 0 ? '' : quantile === 0.5 ? '; ' : ', '}${name} ${formatMs(ms[i] ?? 0)}`;
+      return `${i === 0 ? '' : quantile === 0.5 ? '; ' : ', '}${name} ${formatValue(ms[i] ?? null, 'ms')}`;
     })
     .join('');
 }

@@ -1,7 +1,7 @@
 import { groupBy } from '../../../sim/collections.ts';
 import type { Comparison } from '../../../sim/record/schema.ts';
 import { formatList, shorten } from '../../answer/format.ts';
-import type { Scorecard, ScorecardRow } from '../statistics/scorecard.ts';
+import { beatsSignificantly, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
 
 type Axis = NonNullable<Comparison['sweep']>;
 
@@ -17,15 +17,16 @@ export interface Winner {
  */
 export function changingWinners(
   { values, lines }: Pick<Axis, 'values' | 'lines'>,
-  { apart }: Pick<ScorecardRow, 'apart'>,
+  row: Pick<ScorecardRow, 'apart'>,
   fit: Scorecard['fitness']['fit'],
 ): Winner[] {
-  const beats = (one: string, other: string) => apart.some(({ better, worse }) => better === one && worse === other);
   const wins = values.flatMap((value, i) => {
     const rivals = lines
       .map(({ name, variants }) => ({ line: name, variant: variants[i] ?? '' }))
       .filter(({ variant }) => fit.includes(variant));
-    const best = rivals.find((one) => rivals.every((other) => other === one || beats(one.variant, other.variant)));
+    const best = rivals.find((one) =>
+      rivals.every((other) => other === one || beatsSignificantly(row, one.variant, other.variant)),
+    );
     return best === undefined ? [] : { line: best.line, value };
   });
   const winners = Array.from(

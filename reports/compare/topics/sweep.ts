@@ -5,7 +5,13 @@ import type { Decision } from '../decision/decide.ts';
 import { findDecidingRow, rankableHeadlineRows, variantsFastByFailing } from '../decision/deciding-figure.ts';
 import { describeMissedObjective } from '../decision/headline.ts';
 import { describeChange, findSwitchingCosts } from '../decision/price.ts';
-import { cellOf, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
+import {
+  beatsSignificantly,
+  cellOf,
+  rankVariants,
+  type Scorecard,
+  type ScorecardRow,
+} from '../statistics/scorecard.ts';
 import type { Compared, Lead } from './lead.ts';
 import { changingWinners, describeWinners } from './sweep-winners.ts';
 
@@ -74,11 +80,9 @@ function decideSweep(row: ScorecardRow, card: Scorecard): SweepDecision {
   const candidates = rankVariants(row, fit).filter((variant) => !failing.includes(variant));
   const [first] = candidates;
   if (first === undefined) return { kind: 'none-fits', figure: row.figure, leaders: [] };
-  const beats = ({ apart }: ScorecardRow, other: string) =>
-    apart.some(({ better, worse }) => better === first && worse === other);
-  const leaders = candidates.filter((variant) => !beats(row, variant));
+  const leaders = candidates.filter((variant) => !beatsSignificantly(row, first, variant));
   const surelyMisses = unfit.some(({ variant, missed }) =>
-    card.rows.some((each) => missed.includes(each.figure) && beats(each, variant)),
+    card.rows.some((each) => missed.includes(each.figure) && beatsSignificantly(each, first, variant)),
   );
   const isSure = leaders.length < fit.length || isBeyondChance || surelyMisses;
   return { kind: isSure ? 'best' : 'unsure', figure: row.figure, leaders };
@@ -155,12 +159,12 @@ function explainSweepChoice(
   const flaw = miss ? describeMissedObjective(miss, card) : `it ${unfit?.why}`;
   const costs = first === undefined ? [] : findSwitchingCosts(first, card.baseline, row, card);
   const price = `the price against ${formatSweptName(sweep, card.baseline)}: ${formatList(costs.map(describeChange))}`;
-  const said = [
+  const clauses = [
     unfit && `with ${formatSweptName(sweep, unfit.variant)}, ${flaw}`,
     !unfit && costs.length > 0 && price,
     close.length > 0 && card.seeds.length > 1 && `no significant difference to ${formatSweptNames(sweep, close)}`,
   ].filter(Boolean);
-  return said.length === 0 ? [] : [capitalised(said.join('; '))];
+  return clauses.length === 0 ? [] : [capitalised(clauses.join('; '))];
 }
 
 function describeEligibility({ slos, fitness }: Scorecard): string {

@@ -91,9 +91,10 @@ export function isHurtByLostRequests(figure: string): boolean {
 }
 
 function lossesExplainGoodput(record: RunRecord, figure: string, lost: string, min: number | null): boolean {
-  const goodput = record.figures[figure]?.value ?? 0;
+  const goodput = record.figures[figure]?.value;
+  if (goodput == null) return false;
   const offered = goodput / (record.figures[lost]?.value ?? 1);
-  return goodput === 0 || offered - goodput >= MIN_GOODPUT_SHARE * ((min ?? 0) - goodput);
+  return goodput === 0 || min === null || offered - goodput >= MIN_GOODPUT_SHARE * (min - goodput);
 }
 
 function explainHarm(records: readonly RunRecord[], figure: string, limitMs: number | null): Harm | undefined {
@@ -190,11 +191,18 @@ function findCircumstance({ record, cause }: CauseInRun, ids: readonly string[])
   if (record.overloads?.some(coversHalf)) return { kind: 'overload' };
   if (record.ledger.entries.some(coversHalf)) return { kind: 'moves' };
   if (cause.how !== 'slow' || cause.role === 'none') return null;
+  return utilisationDuring(record, cause, ids.length > 0 ? ids : peers);
+}
+
+/** The mean utilisation of these nodes while a cause harmed requests, as a circumstance; null if it is not known. */
+function utilisationDuring(
+  record: RunRecord,
+  { fromMs, toMs, role }: HarmCause,
+  ids: readonly string[],
+): Circumstance | null {
   const within = (series: readonly number[]) =>
     series.slice(fromMs / record.buckets.widthMs, toMs / record.buckets.widthMs);
-  const busy = record.nodes
-    .filter(({ id }) => (ids.length > 0 ? ids : peers).includes(id))
-    .flatMap(({ series }) => within(series.utilisation));
+  const busy = record.nodes.filter(({ id }) => ids.includes(id)).flatMap(({ series }) => within(series.utilisation));
   // Only the leader of metadata is busy, so a mean over its members would mislead.
-  return busy.length === 0 || cause.role === 'metadata' ? null : { kind: 'busy', share: mean(busy) };
+  return busy.length === 0 || role === 'metadata' ? null : { kind: 'busy', share: mean(busy) };
 }

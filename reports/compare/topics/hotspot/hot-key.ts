@@ -37,7 +37,10 @@ export function findHotKey(record: RunRecord): HotKey | undefined {
   const [key] = sumRequestsBy(keyCountsIn(measured), (count) => count.key)[0] ?? [];
   if (key === undefined) return undefined;
   const windows = windowsAroundPeak(measured, key);
-  const span = { startMs: windows[0]?.startMs ?? 0, endMs: windows.at(-1)?.endMs ?? 0 };
+  const span = {
+    startMs: Math.min(...windows.map(({ startMs }) => startMs)),
+    endMs: Math.max(...windows.map(({ endMs }) => endMs)),
+  };
   const counts = keyCountsIn(windows, key);
   const requests = sumRequests(counts);
   const cells = windows.flatMap(({ nodes }) => nodes);
@@ -52,10 +55,12 @@ export function findHotKey(record: RunRecord): HotKey | undefined {
     ({ subject, id, endMs }) => subject === 'key' && id === key && (endMs ?? span.endMs) > span.startMs,
   );
   const nodes = running.filter(({ id }) => serving.has(id)).map(({ name, busyShare }) => ({ name, busyShare }));
-  if (requests < MIN_REQUESTS || nodes.length === 0 || !(heatsNode || isHotspot)) return undefined;
+  const [partition] = sumRequestsBy(counts, (count) => count.partition)[0] ?? [];
+  if (partition === undefined || requests < MIN_REQUESTS || nodes.length === 0 || !(heatsNode || isHotspot))
+    return undefined;
   return {
     key,
-    partition: sumRequestsBy(counts, ({ partition }) => partition)[0]?.[0] ?? 0,
+    partition,
     ...span,
     requestsPerS: (1_000 * requests) / (span.endMs - span.startMs),
     share: requests / sumRequests(cells),
@@ -83,7 +88,7 @@ export function meanUtilisation(
   { startMs, endMs }: Span,
 ): number | null {
   const isWithin = (i: number) => i * buckets.widthMs >= startMs && i * buckets.widthMs < endMs;
-  return meanOf(series.utilisation.filter((_, i) => isWithin(i) && RUNNING_STATES.includes(series.state[i] ?? 0)));
+  return meanOf(series.utilisation.filter((_, i) => isWithin(i) && RUNNING_STATES.includes(series.state[i] ?? -1)));
 }
 
 /** The windows from the first to the last in which the key has at least half of its peak rate. */

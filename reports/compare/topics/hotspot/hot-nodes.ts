@@ -17,7 +17,8 @@ export function findHotNodes({ hotspots, nodes, scenario }: RunRecord): HotNodes
   const measured = hotspots.filter(
     ({ subject, endMs }) => subject === 'node' && (endMs ?? Infinity) > scenario.warmupMs,
   );
-  const [{ cause, busy, startMs = 0, endMs } = {}] = measured;
+  if (measured[0] === undefined) return null;
+  const { cause, busy, startMs, endMs } = measured[0];
   if (cause === undefined || busy === undefined) return null;
   const alike = measured.filter(
     (spot) =>

@@ -34,10 +34,11 @@ function withHeat(record: RunRecord, { settings = {}, hot }: Played): RunRecord 
   return { ...record, variant: { ...record.variant, settings }, nodes, heat, hotspots: [], faults: [] };
 }
 
-function compared(variants: Record<string, Played>) {
+function compared(variants: Record<string, Played>, measuresMoves = true) {
   const seeds = ({ p99Ms }: Played) => [p99Ms - 1, p99Ms, p99Ms + 1];
   const getP99Ms = Object.fromEntries(Object.entries(variants).map(([name, played]) => [name, seeds(played)]));
-  const { comparison, records: bare } = comparing({ getP99Ms }, { warmupMs: 0 });
+  const bytesMoved = Object.fromEntries(Object.keys(variants).map((name) => [name, [0, 0, 0]]));
+  const { comparison, records: bare } = comparing({ getP99Ms, ...(measuresMoves && { bytesMoved }) }, { warmupMs: 0 });
   const records = bare.map((record) => withHeat(record, variants[record.variant.name] ?? HOT));
   return { comparison, records, card: scorecard(comparison, records) };
 }
@@ -59,6 +60,13 @@ it('names key, nodes, cost and remedy, and takes less traffic for no remedy', ()
     'Get p99 is 90 ms under doubled, against 20 ms with the traffic of today',
     'Use cache: get p99 falls from 90 ms to 30 ms. It moves no more data, and fails no request',
   ]);
+});
+
+it('does not say that a remedy moves no data if moves were not measured', () => {
+  const cache = { p99Ms: 30, hot: [50, 50], settings: { cache: '1mb' } } as const;
+  const lead = summariseHotspot(compared({ doubled: HOT, cache }, false));
+  expect(lead?.sentences.at(-1)).toMatch(/to 30 ms. It fails no request$/);
+  expect(lead?.facts).toMatchObject({ remedy: { bytesMoved: null } });
 });
 
 const LESS = { 'traffic.hottestKeyFactor': '1' };

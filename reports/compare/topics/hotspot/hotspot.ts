@@ -72,7 +72,7 @@ export function findHotspot({ comparison, records, card }: Compared): HotspotFin
   const hurts =
     (hot?.busy.isSaturated === true && hot.harmedRequests > 0) ||
     overload?.variants[0] === variant ||
-    (hotKey?.nodes[0]?.busyShare ?? 0) >= MIN_HARMFUL_BUSY;
+    (hotKey?.nodes ?? []).some(({ busyShare }) => busyShare >= MIN_HARMFUL_BUSY);
   const isFound = hurts || hotKey !== null || record.keyMap !== undefined;
   if (!isFound && overload === null) return undefined;
 
@@ -93,22 +93,13 @@ export function findHotspot({ comparison, records, card }: Compared): HotspotFin
     hotKey === null ? undefined : sameCluster.find((run) => differingSettings(run, record).length > 0),
     runs.find((run) => run.variant.name === best?.variant),
   ].map((run) => run && measureVariant(run, record, span, operation, card));
-  const patterns = record.keyMap?.patterns ?? [];
-  const pattern = patterns.find((each) => hot === null || patternExplainsCause(each, hot.cause)) ?? null;
-  const byKind = groupBy(patterns, ({ kind }) => kind);
   return {
     seed,
     variant,
     hotKey,
     isSteady: span.startMs < warmupMs + record.buckets.widthMs && span.endMs >= durationMs,
     hot,
-    pattern,
-    otherPatterns: [...byKind].flatMap(([kind, all]) => (kind === pattern?.kind ? [] : all.slice(0, 1))),
-    mayBeHotter: comparison.replay !== undefined && (byKind.has('prefix') || byKind.has('range')),
-    isSaltUntried:
-      hot !== null &&
-      pattern?.kind === 'tail' &&
-      !runs.some((run) => Object.keys(run.variant.settings).some(isSaltSetting)),
+    ...findKeyPatterns(record, hot, runs, comparison.replay !== undefined),
     overload,
     operation,
     untreated: measureVariant(record, record, span, operation, card),
@@ -118,6 +109,20 @@ export function findHotspot({ comparison, records, card }: Compared): HotspotFin
     remedies,
     remedy,
     isRemedySignificant: best?.effect === 'helps',
+  };
+}
+
+/** The patterns of ordered keys in a run, and what they suggest to the user. */
+function findKeyPatterns(record: RunRecord, hot: HotNodes | null, runs: readonly RunRecord[], isReplay: boolean) {
+  const patterns = record.keyMap?.patterns ?? [];
+  const pattern = patterns.find((each) => hot === null || patternExplainsCause(each, hot.cause)) ?? null;
+  const byKind = groupBy(patterns, ({ kind }) => kind);
+  const triesSalt = runs.some(({ variant }) => Object.keys(variant.settings).some(isSaltSetting));
+  return {
+    pattern,
+    otherPatterns: [...byKind].flatMap(([kind, all]) => (kind === pattern?.kind ? [] : all.slice(0, 1))),
+    mayBeHotter: isReplay && (byKind.has('prefix') || byKind.has('range')),
+    isSaltUntried: hot !== null && pattern?.kind === 'tail' && !triesSalt,
   };
 }
 
@@ -146,9 +151,9 @@ function measureVariant(
   return {
     variant: name,
     settings: Object.fromEntries(Object.entries(settings).filter(([path]) => changed.includes(path))),
-    busiestShare: nodesByUtilisation(record, span)[0]?.busyShare ?? 0,
+    busiestShare: nodesByUtilisation(record, span)[0]?.busyShare ?? null,
     p99Ms: meanOfFigure(card, `${operation}P99Ms`, name),
     failedShare: 1 - (meanOfFigure(card, 'availability', name) ?? 1),
-    bytesMoved: meanOfFigure(card, 'bytesMoved', name) ?? 0,
+    bytesMoved: meanOfFigure(card, 'bytesMoved', name),
   };
 }

@@ -41,8 +41,8 @@ export function summariseHotspot(compared: Compared): Lead | undefined {
   const run = named.some(Boolean) ? ` (${named.filter(Boolean).join(', ')})` : '';
   const notices = overloadNotices(facts, card);
   const where = [...notices.map(wordNotice), ...describeHotspotLocation(facts).map((text) => text + run)];
-  const cures = remedies === null ? [] : describeRemedies(remedies);
-  const harm = isAsked && (hotKey !== null || cures.length === 0) ? [describeHarm(facts)] : [];
+  const remedySentences = remedies === null ? [] : describeRemedies(remedies);
+  const harm = isAsked && (hotKey !== null || remedySentences.length === 0) ? [describeHarm(facts)] : [];
   const advice = [
     ...(facts.isSaltUntried ? ['No split spreads a tail: try a salt, or a larger one (--set traffic.salt=16)'] : []),
     ...(facts.mayBeHotter ? ['The hot range may be hotter in your store, which also has keys that the log lacks'] : []),
@@ -53,8 +53,12 @@ export function summariseHotspot(compared: Compared): Lead | undefined {
   return {
     kind: hotKey !== null ? 'hotspot' : overload === null ? 'hot-nodes' : 'overload',
     headline: hotspotHeadline(facts),
-    why: isAsked ? [...[...cures, ...harm].slice(0, 1), ...advice.slice(0, 1)] : explains ? where.slice(0, 1) : [],
-    sentences: [...where, ...patterns, ...harm, ...cures, ...advice],
+    why: isAsked
+      ? [...[...remedySentences, ...harm].slice(0, 1), ...advice.slice(0, 1)]
+      : explains
+        ? where.slice(0, 1)
+        : [],
+    sentences: [...where, ...patterns, ...harm, ...remedySentences, ...advice],
     notices,
     facts,
     isAside: !isAsked,
@@ -72,7 +76,7 @@ function hotspotHeadline({ overload, hotKey, isSteady, hot, pattern, variant, ma
   if (hotKey !== null && (pattern === null || pattern.kind === 'key')) {
     const { key, share, nodes } = hotKey;
     const draws = `draws ${formatPercent(share)} of the requests${isSteady ? '' : ' for a time'}`;
-    const found = `${draws} and ${heats(nodes.length, nodes.at(-1)?.busyShare ?? 0, 's')}`;
+    const found = `${draws} and ${heats(nodes.length, Math.min(...nodes.map(({ busyShare }) => busyShare)), 's')}`;
     return firstThatFits(`One key, ${formatKey(key)}, ${found}`, `One key ${found}`);
   }
   if (hot === null && mayBeHotter) return 'No node is hot here, but the hot range may be hotter in your store';
@@ -117,7 +121,7 @@ function describeHotspotLocation({ hotKey, hot, pattern, overload }: HotspotFind
       nodes.map(({ name }) => shorten(name, 24)),
       6,
     );
-    const busy = new Set([nodes.at(-1), nodes[0]].map((node) => formatPercent(node?.busyShare ?? 0)));
+    const busy = new Set([...nodes.slice(-1), ...nodes.slice(0, 1)].map((node) => formatPercent(node.busyShare)));
     const others = othersBusyShare === null ? '' : `; the other nodes average ${formatPercent(othersBusyShare)}`;
     found.push(
       `The key ${formatKey(key)} draws ${formatPercent(share)} of the data nodes' requests ${formatSpan(hotKey)}; its ` +
@@ -174,7 +178,8 @@ function describePrice({ bytesMoved, salt, losesOrder, failing, costs }: Remedy)
       ({ load, share }) => `${formatPercent(share)} of the requests${load && ` of ${shorten(load)}`} fail`,
     ),
     ...costs.map(describeChange),
-    ...(bytesMoved > 0 ? [`${formatBytes(bytesMoved)} of the simulated data moved`] : []),
+    ...(bytesMoved ? [`${formatBytes(bytesMoved)} of the simulated data moved`] : []),
   ];
-  return parts.length === 0 ? 'It moves no more data, and fails no request' : `The price: ${parts.join('; ')}`;
+  if (parts.length > 0) return `The price: ${parts.join('; ')}`;
+  return bytesMoved === null ? 'It fails no request' : 'It moves no more data, and fails no request';
 }

@@ -1,8 +1,15 @@
 import type { RunRecord } from '../../../../sim/record/schema.ts';
 import { variantsFastByFailing } from '../../decision/deciding-figure.ts';
 import { type Cost, findSwitchingCosts } from '../../decision/price.ts';
-import { FRACTION_TIE_MARGIN, failsMoreRequests, TIE_MARGIN } from '../../statistics/margins.ts';
-import { cellOf, meanOfFigure, rankVariants, type Scorecard, type ScorecardRow } from '../../statistics/scorecard.ts';
+import { failsMoreRequests, tieMargin } from '../../statistics/margins.ts';
+import {
+  beatsSignificantly,
+  cellOf,
+  meanOfFigure,
+  rankVariants,
+  type Scorecard,
+  type ScorecardRow,
+} from '../../statistics/scorecard.ts';
 import { differingSettings } from '../../statistics/yardsticks.ts';
 
 /** A variant's effect on a hotspot, and its extra cost over the baseline. All values are means over the seeds. */
@@ -12,7 +19,8 @@ export interface Remedy {
   readonly effect: 'helps' | 'may-help' | 'none';
   /** Why the variant cannot be recommended even if it helps; null if it can be. */
   readonly flaw: string | null;
-  readonly bytesMoved: number;
+  /** The bytes that the remedy moves beyond the baseline's; null if either was not measured. */
+  readonly bytesMoved: number | null;
   /** The other headline figures that get clearly worse under this remedy. */
   readonly costs: readonly Cost[];
   /** The number of salt values, which is how many list requests one listing needs; 1 without a salt. */
@@ -41,7 +49,7 @@ export function judgeRemedies(
   const { figure, label, unit } = row;
   const untreated = cellOf(row, baseline.variant.name)?.mean;
   if (untreated == null) return null;
-  const margin = unit === 'fraction' ? FRACTION_TIE_MARGIN : untreated * TIE_MARGIN;
+  const margin = tieMargin(unit, untreated);
   const failing = variantsFastByFailing(row, card);
   const tried = rankVariants(row, card.variants).flatMap((variant): Remedy[] => {
     const run = runs.find((each) => each.variant.name === variant);
@@ -49,7 +57,7 @@ export function judgeRemedies(
     if (run === undefined || run === baseline || value == null) return [];
     if (differingSettings(run, baseline).some((path) => isTrafficSetting(path) && !isSaltSetting(path))) return [];
     const gain = (value - untreated) * (row.better === 'lower' ? -1 : 1);
-    const isSure = row.apart.some(({ better, worse }) => better === variant && worse === baseline.variant.name);
+    const isSure = beatsSignificantly(row, variant, baseline.variant.name);
     const effect = gain <= margin ? 'none' : isSure ? 'helps' : 'may-help';
     const unfit = card.fitness.unfit.find((each) => each.variant === variant);
     const flaw = unfit?.why ?? (failing.includes(variant) ? 'fails more requests' : null);
@@ -61,7 +69,7 @@ export function judgeRemedies(
 
 function priceOfRemedy(run: RunRecord, baseline: RunRecord, deciding: ScorecardRow, card: Scorecard) {
   const { rows } = card;
-  const moved = ({ variant }: RunRecord) => meanOfFigure(card, 'bytesMoved', variant.name) ?? 0;
+  const [moved, movedAnyway] = [run, baseline].map(({ variant }) => meanOfFigure(card, 'bytesMoved', variant.name));
   const ofLoads = rows.filter(({ figure }) => figure.endsWith('.availability'));
   const failing = (ofLoads.length > 0 ? ofLoads : rows.filter(({ figure }) => figure === 'availability'))
     .map((row) => ({
@@ -73,7 +81,7 @@ function priceOfRemedy(run: RunRecord, baseline: RunRecord, deciding: ScorecardR
     .filter(isSaltSetting)
     .map((path) => Number(run.variant.settings[path] ?? 1));
   return {
-    bytesMoved: Math.max(0, moved(run) - moved(baseline)),
+    bytesMoved: moved == null || movedAnyway == null ? null : Math.max(0, moved - movedAnyway),
     costs: findSwitchingCosts(run.variant.name, baseline.variant.name, deciding, card).filter(
       ({ figure }) => figure !== 'bytesMoved' && !figure.endsWith('availability'),
     ),

@@ -1,6 +1,6 @@
 import { capitalised, counted, formatBytes, formatPercent, formatValue, shorten } from '../../../answer/format.ts';
 import { firstThatFits } from '../../../answer/headline.ts';
-import { highestDiskFill, isOverfull, type LongRecord } from '../../statistics/long-runs.ts';
+import { highestDiskFill, isOverfull, type LongRecord, lacksRoom } from '../../statistics/long-runs.ts';
 import { describeEvents } from './sentences.ts';
 
 /**
@@ -9,11 +9,11 @@ import { describeEvents } from './sentences.ts';
  * @param record - The worst of the variant's `seeds`, with its figures replaced by the means.
  * @param namesVariant - Whether the headline names the variant.
  */
-export function longRunHeadline(record: LongRecord, seeds: readonly LongRecord[], whose = false) {
+export function longRunHeadline(record: LongRecord, seeds: readonly LongRecord[], namesVariant = false) {
   const harm = harmHeadlines(record, seeds);
   const findings = harm ?? [describeRecovery(record)];
   const cause = `${describeEvents(record.longRun)}, `;
-  const endings = whose ? [` (${shorten(record.variant.name)})`, ' (one variant)'] : [''];
+  const endings = namesVariant ? [` (${shorten(record.variant.name)})`, ' (one variant)'] : [''];
   const wordings = endings.flatMap((which) =>
     [cause, ''].flatMap((opening) => findings.map((finding) => capitalised(opening + finding + which))),
   );
@@ -22,16 +22,19 @@ export function longRunHeadline(record: LongRecord, seeds: readonly LongRecord[]
 
 function harmHeadlines({ longRun, figures, scenario }: LongRecord, seeds: readonly LongRecord[]) {
   const { obstacle, leftBytes, assumed } = longRun;
-  const lost = figures['lostPartitions']?.value ?? 0;
-  const told = (claim: string, ...details: string[]) => [...details.map((detail) => `${claim}: ${detail}`), claim];
+  const lost = figures['lostPartitions']?.value;
+  const withDetails = (claim: string, ...details: string[]) => [
+    ...details.map((detail) => `${claim}: ${detail}`),
+    claim,
+  ];
   // Say "may" if only some of the seeds show the harm.
   const does = (isSo: (each: LongRecord) => unknown) => (seeds.every(isSo) ? 'does' : 'may');
-  if (lost > 0) {
+  if (lost) {
     const is = seeds.every((each) => each.figures['lostPartitions']?.value) ? 'is' : 'may be';
     const some = `${seeds.length > 1 ? 'up to ' : ''}${lost} of ${counted(scenario.partitions, 'partition')}`;
     return [`the data of ${some} ${is} lost`];
   }
-  const lacksRoom = (each: LongRecord) => each.longRun.obstacle?.kind === 'space' || isOverfull(each.longRun);
+
   const misfit = `the data ${does(lacksRoom)} not fit`;
   if (obstacle?.kind === 'latency') return ['no move begins while p99 is over its limit'];
   if (obstacle !== undefined) {
@@ -39,12 +42,12 @@ function harmHeadlines({ longRun, figures, scenario }: LongRecord, seeds: readon
       obstacle.kind === 'space'
         ? misfit
         : `the moves ${does((each) => each.longRun.obstacle) === 'does' ? 'do' : 'may'} not finish`;
-    return leftBytes > 0 ? told(claim, `${formatBytes(leftBytes)} are left to move`) : [claim];
+    return leftBytes > 0 ? withDetails(claim, `${formatBytes(leftBytes)} are left to move`) : [claim];
   }
   if (!seeds.some((each) => isOverfull(each.longRun))) return undefined;
   const reach = `${fullestDiskName(seeds)} would reach ${formatPercent(highestFillOverSeeds(seeds), 3)}`;
   const limit = formatPercent(assumed.capacity.noBackfill);
-  return told(misfit, `${reach}, and ${assumed.listing?.system || 'your store'} stops at ${limit}`, reach);
+  return withDetails(misfit, `${reach}, and ${assumed.listing?.system || 'your store'} stops at ${limit}`, reach);
 }
 
 function describeRecovery({ figures, longRun: { outages } }: LongRecord): string {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { NO_SAMPLE } from '../../../answer/format.ts';
 import { wordNotice } from '../../../answer/notices.ts';
 import { comparing } from '../../../testdata/comparing.ts';
 import { longRecord } from '../../../testdata/long-record.ts';
@@ -8,6 +9,7 @@ import { scorecard } from '../../statistics/scorecard.ts';
 import { findRefusedMoves, refusalNotice } from '../refusals.ts';
 import { longRunHeadline } from './headline.ts';
 import { featuredLongRun, summariseLongRun } from './lead.ts';
+import { describeOutageTotals } from './outages.ts';
 import {
   describeAssumptions,
   describeBottlenecks,
@@ -158,5 +160,31 @@ describe('the answer of a long run', () => {
 
   it('describes the worst seed of the first variant that does anything', () => {
     expect(pickWorstRun([idle, healed, stuck], ['b', 'a']) === stuck).toBe(true);
+  });
+});
+
+describe('a value that a long run lacks', () => {
+  const outages = { count: 1, replaceAfterMs: 1, cautions: [], peakFill: 0.1 };
+
+  it('does not make the seed that never lacked a shard the worst', () => {
+    const closestCall = { atMs: 0, forMs: 1, shardsLeft: 1, partitions: 1, down: '' };
+    const calm = { ...healed, seed: 1, longRun: { ...healed.longRun, outages } };
+    const close = { ...healed, seed: 2, longRun: { ...healed.longRun, outages: { ...outages, closestCall } } };
+    expect(pickWorstRun([calm, close], ['a'])?.seed).toBe(2);
+  });
+
+  it('is not printed as 0 for repair, for a time, or for a throttled rate', () => {
+    const { underReplicatedSeconds, timeToBalanceMs, ...figures } = healed.figures;
+    const lacking = { ...healed, figures, longRun: { ...healed.longRun, repairedBytes: undefined } };
+    expect(describeOutageTotals(lacking)).toEqual([`data has too few copies for ${NO_SAMPLE}`, '1.2 TB move']);
+    expect(describeOutcome(lacking)).toContain('1.2 TB move and redundancy is back');
+    expect(
+      describeBottlenecks({ ...healed.longRun, bounds: [{ by: 'latency', ms: 1, where: '', places: 0 }] }),
+    ).toEqual([expect.stringMatching(/clientP99LimitMs \([^,]*\) for 100 %/)]);
+  });
+
+  it('is not printed as the earlier fill of a disk that was added', () => {
+    const disks = [{ id: 'a', name: 'a', host: 'a', before: null, after: 0.5 }];
+    expect(describeDiskFill({ ...healed.longRun, disks })[0]).toContain('ends at 50 % (not in service before)');
   });
 });

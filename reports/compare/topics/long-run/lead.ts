@@ -6,8 +6,8 @@ import { wordNotice } from '../../../answer/notices.ts';
 import { decide } from '../../decision/decide.ts';
 import {
   highestDiskFill,
-  isOverfull,
   type LongRecord,
+  lacksRoom,
   longRunRecords,
   pickWorstRun,
 } from '../../statistics/long-runs.ts';
@@ -43,61 +43,79 @@ export function summariseLongRun({ records, card }: Compared): Lead | undefined 
   const worst = featuredLongRun(records, card);
   if (worst === undefined) return undefined;
   const { variant, seed } = worst;
-  const seeds = longRunRecords(records).filter((other) => other.variant.name === variant.name);
+  const all = longRunRecords(records);
+  const seeds = all.filter((other) => other.variant.name === variant.name);
   const record = withMeanFigures(worst, seeds, card);
-  const { longRun } = record;
-  const { obstacle, assumed, outages } = longRun;
+  const { obstacle, assumed, outages } = record.longRun;
   const { course, disks, moves, ...facts } = worst.longRun;
   const isCompared = card.variants.length > 1;
-  const ofWorst = (sentence: string) =>
-    seeds.length > 1 ? `${sentence} (the worst of ${seeds.length} seeds)` : sentence;
-  const misfits = longRunRecords(records).filter(
-    (other) => other.longRun.obstacle?.kind === 'space' || isOverfull(other.longRun),
-  );
-  const others = [...new Set(misfits.map((other) => other.variant.name))];
-  const fits = !others.includes(variant.name);
-  const isAlike = new Set(misfits.map((other) => other.variant.name)).size === card.variants.length;
-  const { headline, isHarm } = longRunHeadline(record, seeds, isCompared && !isAlike);
-  const felt =
-    record.figures['getP99Ms']?.value == null ? [] : [describeClientLatency(record, longRunRecords(records))];
-  const clients = [...describeAvailability(record), ...felt];
-  const cost = obstacle === undefined ? describeCost(record, seeds, fits) : describeObstacle(obstacle, longRun);
-  const isAside = isCompared && (!isHarm || card.isSweep || decide(card).best.length > 0);
-  const under = (sentence: string) => `Under ${shorten(variant.name)}, ${uncapitalised(sentence)}`;
-  // After a lasting change, the latency that matters is that of the variant which the answer recommends.
-  const [recommended] = decide(card).best;
-  const best = longRunRecords(records).find((each) => each.variant.name === recommended);
-  const ofBest = best?.longRun.hasChanged && best.figures['getP99AfterMs']?.value != null && clients[0] === felt[0];
-  const clientsOf = (first: string) =>
-    ofBest
-      ? `Under ${shorten(best.variant.name)}, ${uncapitalised(describeClientLatency(best, longRunRecords(records)))}`
-      : under(first);
-  const aside = isHarm || clients[0] === undefined ? headline : clientsOf(clients[0]);
-  const fullest = seeds.reduce((a, b) => (highestDiskFill(b.longRun) > highestDiskFill(a.longRun) ? b : a), worst);
+  const misfits = [...new Set(all.filter(lacksRoom).map((other) => other.variant.name))];
+  const fits = !misfits.includes(variant.name);
+  const { headline, isHarm } = longRunHeadline(record, seeds, isCompared && misfits.length !== card.variants.length);
+  const cost = obstacle === undefined ? describeCost(record, seeds, fits) : describeObstacle(obstacle, record.longRun);
+  const { best } = decide(card);
+  const isAside = isCompared && (!isHarm || card.isSweep || best.length > 0);
+  const why = isAside
+    ? [isHarm ? headline : (describeClientImpactAsAside(record, all, best[0]) ?? headline)]
+    : [isCompared ? `${cost} (variant ${shorten(variant.name)})` : cost, ...describeClientImpact(record, all)];
   return {
     kind: 'long-run',
     headline,
     isUrgent: isHarm,
     isAside,
-    why: isAside ? [aside] : [isCompared ? `${cost} (variant ${shorten(variant.name)})` : cost, ...clients.slice(0, 1)],
+    why,
     notices: [
       ...textNotices([...(assumed.listing?.cautions ?? []), ...(outages?.cautions ?? [])], 'decisive'),
       ...(assumed.listing?.system === 'Ceph' ? [notice('own-placement', 'decisive', {})] : []),
-      ...(fits && others.length > 0 ? [notice('misfit', 'decisive', { variants: others })] : []),
+      ...(fits && misfits.length > 0 ? [notice('misfit', 'decisive', { variants: misfits })] : []),
     ],
     sentences: [
-      isCompared ? under(describeOutcome(record)) : describeOutcome(record),
-      ...describeClosestCall(record).map(ofWorst),
-      ...(obstacle === undefined ? describeBottlenecks(longRun) : [describeObstacle(obstacle, longRun)]),
-      ...describeDiskFill((obstacle === undefined ? fullest : worst).longRun).map(ofWorst),
-      ...describeAvailability(record),
-      describeClientLatency(record, longRunRecords(records)),
-      ...describeSaturation(record),
-      ...describePlacementWarnings(record),
-      describeAssumptions(longRun),
+      isCompared ? underVariant(record, describeOutcome(record)) : describeOutcome(record),
+      ...describeDetails(record, seeds, all),
     ],
     facts: { variant: variant.name, seed, ...facts },
   };
+}
+
+/** At most one sentence on what clients notice: failed requests if there are any, and otherwise the latency. */
+function describeClientImpact(record: LongRecord, all: readonly LongRecord[]): string[] {
+  const latency = record.figures['getP99Ms']?.value == null ? [] : [describeClientLatency(record, all)];
+  return [...describeAvailability(record), ...latency].slice(0, 1);
+}
+
+/** What clients notice, with the variant's name, for an answer whose headline is about the winner. */
+function describeClientImpactAsAside(record: LongRecord, all: readonly LongRecord[], recommended: string | undefined) {
+  const [impact] = describeClientImpact(record, all);
+  if (impact === undefined) return undefined;
+  // After a lasting change, the latency that matters is that of the variant which the answer recommends.
+  const best = all.find(({ variant }) => variant.name === recommended);
+  const hasLastingLatency = best?.longRun.hasChanged && best.figures['getP99AfterMs']?.value != null;
+  return hasLastingLatency && describeAvailability(record).length === 0
+    ? underVariant(best, describeClientLatency(best, all))
+    : underVariant(record, impact);
+}
+
+/** The sentences that follow a long run's outcome: bottlenecks, disk fill, effects on clients, and assumptions. */
+function describeDetails(record: LongRecord, seeds: readonly LongRecord[], all: readonly LongRecord[]): string[] {
+  const { longRun } = record;
+  const { obstacle } = longRun;
+  const onWorstSeed = (sentence: string) =>
+    seeds.length > 1 ? `${sentence} (the worst of ${seeds.length} seeds)` : sentence;
+  const fullest = seeds.reduce((a, b) => (highestDiskFill(b.longRun) > highestDiskFill(a.longRun) ? b : a), record);
+  return [
+    ...describeClosestCall(record).map(onWorstSeed),
+    ...(obstacle === undefined ? describeBottlenecks(longRun) : [describeObstacle(obstacle, longRun)]),
+    ...describeDiskFill((obstacle === undefined ? fullest : record).longRun).map(onWorstSeed),
+    ...describeAvailability(record),
+    describeClientLatency(record, all),
+    ...describeSaturation(record),
+    ...describePlacementWarnings(record),
+    describeAssumptions(longRun),
+  ];
+}
+
+function underVariant({ variant }: LongRecord, sentence: string): string {
+  return `Under ${shorten(variant.name)}, ${uncapitalised(sentence)}`;
 }
 
 /**
@@ -111,7 +129,8 @@ function withMeanFigures(record: LongRecord, seeds: readonly LongRecord[], card:
     const isOwn = cell === undefined || name === 'lostPartitions' || (isStuck && name.startsWith('bytesMoved'));
     return [name, isOwn ? figure : { ...figure, value: cell.mean, ...(cell.atLeast && { atLeast: true }) }];
   });
-  const repairedBytes = mean(seeds.map(({ longRun }) => longRun.repairedBytes ?? 0));
+  const repaired = seeds.flatMap(({ longRun }) => longRun.repairedBytes ?? []);
+  const repairedBytes = repaired.length === 0 ? undefined : mean(repaired);
   return { ...record, figures: Object.fromEntries(figures), longRun: { ...record.longRun, repairedBytes } };
 }
 
@@ -139,9 +158,9 @@ export function summariseStandInData({ records }: Compared): Lead | undefined {
   const standIn = records.find((record) => record.standIn !== undefined)?.standIn;
   if (standIn === undefined) return undefined;
   const { simulatedBytes, realBytes, why, isAside = false, hasOutages = false } = standIn;
-  const said = notice('stand-in-data', 'decisive', { simulatedBytes, realBytes, why, hasOutages });
-  const sentences = [wordNotice(said)];
+  const warning = notice('stand-in-data', 'decisive', { simulatedBytes, realBytes, why, hasOutages });
+  const sentences = [wordNotice(warning)];
   const headline = `These are not your cluster’s times: ${formatBytes(simulatedBytes)} stood in for its data`;
   const urgent = !isAside && { headline, why: sentences, isAlarm: true };
-  return { kind: 'stand-in', ...urgent, sentences, notices: [said], isAside, facts: standIn };
+  return { kind: 'stand-in', ...urgent, sentences, notices: [warning], isAside, facts: standIn };
 }

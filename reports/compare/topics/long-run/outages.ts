@@ -1,20 +1,21 @@
 import type { LongRunRecord } from '../../../../sim/record/schema.ts';
-import { counted, formatBytes, formatMs, formatNumber, shorten } from '../../../answer/format.ts';
+import { counted, formatBytes, formatMs, formatNumber, formatValue, shorten } from '../../../answer/format.ts';
 import type { LongRecord } from '../../statistics/long-runs.ts';
 
 type Outages = NonNullable<LongRunRecord['outages']>;
 
 /** Describes the total cost of a failure log: time unavailable, time under-replicated and bytes moved. */
-export function describeOutageTotals({ figures, longRun: { repairedBytes = 0 } }: LongRecord): string[] {
+export function describeOutageTotals({ figures, longRun: { repairedBytes } }: LongRecord): string[] {
   const time = (name: string) => {
-    const { value = 0, atLeast } = figures[name] ?? {};
-    return `${atLeast ? 'at least ' : ''}${formatMs(1_000 * Number(value))}`;
+    const { value = null, atLeast } = figures[name] ?? {};
+    return `${atLeast ? 'at least ' : ''}${formatValue(value, 's')}`;
   };
   const bytes = figures['bytesMoved']?.value;
+  const forRepair = repairedBytes === undefined ? '' : ` (${formatBytes(repairedBytes)} for repair)`;
   return [
     ...(figures['unavailableSeconds']?.value ? [`some data cannot be read for ${time('unavailableSeconds')}`] : []),
     `data has too few copies for ${time('underReplicatedSeconds')}`,
-    bytes ? `${formatBytes(bytes)} move (${formatBytes(repairedBytes)} for repair)` : 'no data moves',
+    bytes ? `${formatBytes(bytes)} move${forRepair}` : 'no data moves',
   ];
 }
 

@@ -32,46 +32,69 @@ const MIN_EXPLAINED_RISE = 5;
 /** Describes a long run: its events, how much data moved, and how long the moves took or why they stopped. */
 export function describeOutcome(record: LongRecord): string {
   const { longRun, figures, scenario } = record;
-  const { events, obstacle, leftBytes, repairedBytes = 0, outages } = longRun;
-  const read = (name: string) => figures[name]?.value ?? 0;
-  const unchargedBytes = events.length > 0 && !outages ? read('bytesMovedWithoutFault') : 0;
-  const bytes = read('bytesMoved') - unchargedBytes;
+  const { events, obstacle, outages } = longRun;
+  // Older records do not separate the bytes that no fault caused, so all bytes count as the faults'.
+  const levellingBytes = (events.length > 0 && !outages && figures['bytesMovedWithoutFault']?.value) || 0;
+  const bytes = (figures['bytesMoved']?.value ?? Number.NaN) - levellingBytes;
+  const lost = figures['lostPartitions']?.value;
+  const loss = lost ? [`the data of ${lost} of ${counted(scenario.partitions, 'partition')} is lost`] : [];
+  const moves =
+    obstacle !== undefined
+      ? [describeStuckMoves(record, obstacle, bytes)]
+      : outages
+        ? describeOutageTotals(record)
+        : describeFinishedMoves(record, bytes);
+  const outcome =
+    obstacle === undefined && isOverfull(longRun)
+      ? `${formatList([...loss, 'it does not fit'])}; given room, ${formatList(moves)}`
+      : formatList([...loss, ...moves]);
+  const apart = levellingBytes > 0 ? `; apart from that, ${formatBytes(levellingBytes)} move to level the disks` : '';
+  return `${describeEvents(longRun)}, ${outcome}${apart}`;
+}
+
+function describeStuckMoves(
+  { figures, longRun: { leftBytes } }: LongRecord,
+  { kind }: Obstacle,
+  bytes: number,
+): string {
   const moved = formatBytes(bytes);
-  const repairMs = read('timeToFullRedundancyMs');
-  const balanceMs = read('timeToBalanceMs');
-  const lost = read('lostPartitions');
-  const parts = lost > 0 ? [`the data of ${lost} of ${counted(scenario.partitions, 'partition')} is lost`] : [];
-  if (obstacle?.kind === 'latency') parts.push(`${moved} have to move, which takes at least ${formatMs(balanceMs)}`);
-  else if (obstacle !== undefined) {
-    const left = leftBytes > 0 ? `${formatBytes(leftBytes)} left` : 'work left';
-    parts.push(`${obstacle.kind === 'space' ? 'it does not fit' : 'it does not finish'}: ${moved} moved, ${left}`);
-  } else if (outages) parts.push(...describeOutageTotals(record));
-  else {
-    const isRepair = repairMs > 0 && !figures['timeToFullRedundancyMs']?.atLeast;
-    // If the cluster came to rest between faults, the time to repair is that of the longest outage only.
-    const longestMs = figures['balanceLongestStepMs']?.value ?? balanceMs;
-    const hasRests = events.length > 1 && longRun.endMs - (events[0]?.atMs ?? 0) > longestMs + MIN_REST_MS;
-    const took = isRepair && formatMs(repairMs) === formatMs(balanceMs) ? '' : ` in ${formatMs(balanceMs)}`;
-    const steps = `${formatMs(read('balanceCopyingMs'))} of it copying; the longest step takes ${formatMs(longestMs)}`;
-    // Older records have only the time of the longest step.
-    const one = hasRests && longRun.servedMs === undefined ? ` in steps of up to ${formatMs(longestMs)}` : took;
-    const span = movesInSeveralSteps(record) ? ` in ${formatMs(balanceMs)} (${steps})` : one;
-    // Give the bytes of repair separately: other moves have their own transfer slots, so only these bytes explain the
-    // repair time.
-    const isMixed = repairedBytes > 0 && repairedBytes < (1 - MIN_MOVES_SHARE) * bytes;
-    const part = isMixed ? ` (${formatBytes(repairedBytes)} for repair)` : '';
-    parts.push(bytes === 0 ? 'no data moves' : `${moved} move${part}${span}`);
-    if (isRepair) parts.push(`redundancy is back after ${hasRests ? 'at most ' : ''}${formatMs(repairMs)}`);
-    else if (repairMs > 0 && lost === 0) parts.push('some data stays out of reach on nodes that are down');
-  }
-  const apart = unchargedBytes > 0 ? `; apart from that, ${formatBytes(unchargedBytes)} move to level the disks` : '';
-  if (obstacle !== undefined || !isOverfull(longRun)) return `${describeEvents(longRun)}, ${formatList(parts)}${apart}`;
-  const worst = formatList([...parts.splice(0, lost > 0 ? 1 : 0), 'it does not fit']);
-  return `${describeEvents(longRun)}, ${worst}; given room, ${formatList(parts)}${apart}`;
+  const balanceMs = figures['timeToBalanceMs']?.value;
+  if (kind === 'latency')
+    return `${moved} have to move${balanceMs == null ? '' : `, which takes at least ${formatMs(balanceMs)}`}`;
+  const left = leftBytes > 0 ? `${formatBytes(leftBytes)} left` : 'work left';
+  return `${kind === 'space' ? 'it does not fit' : 'it does not finish'}: ${moved} moved, ${left}`;
+}
+
+/** Clauses on how much data moved in what time, and on when redundancy was back. */
+function describeFinishedMoves(record: LongRecord, bytes: number): string[] {
+  const { longRun, figures } = record;
+  const { events, repairedBytes } = longRun;
+  const { value: repairMs, atLeast: isUnrepaired } = figures['timeToFullRedundancyMs'] ?? {};
+  const repair = repairMs && !isUnrepaired ? formatMs(repairMs) : undefined;
+  const balanceMs = figures['timeToBalanceMs']?.value ?? null;
+  const longestMs = figures['balanceLongestStepMs']?.value ?? balanceMs;
+  const total = formatValue(balanceMs, 'ms');
+  const longest = formatValue(longestMs, 'ms');
+  const copying = formatValue(figures['balanceCopyingMs']?.value ?? null, 'ms');
+  // If the cluster came to rest between faults, the time to repair is that of the longest outage only.
+  const [first, second] = events;
+  const hasRests = first && second && longestMs !== null && longRun.endMs - first.atMs > longestMs + MIN_REST_MS;
+  let time = balanceMs === null || repair === total ? '' : ` in ${total}`;
+  // Older records have only the time of the longest step.
+  if (hasRests && longRun.servedMs === undefined) time = ` in steps of up to ${longest}`;
+  if (movesInSeveralSteps(record)) time = ` in ${total} (${copying} of it copying; the longest step takes ${longest})`;
+  // Give the bytes of repair separately: other moves have their own transfer slots, so only these bytes explain the
+  // repair time.
+  const isMixed = repairedBytes && repairedBytes < (1 - MIN_MOVES_SHARE) * bytes;
+  const forRepair = isMixed ? ` (${formatBytes(repairedBytes)} for repair)` : '';
+  const moved = bytes === 0 ? 'no data moves' : `${formatBytes(bytes)} move${forRepair}${time}`;
+  if (repair !== undefined) return [moved, `redundancy is back after ${hasRests ? 'at most ' : ''}${repair}`];
+  const isOutOfReach = repairMs && !figures['lostPartitions']?.value;
+  return isOutOfReach ? [moved, 'some data stays out of reach on nodes that are down'] : [moved];
 }
 
 export function describeEvents({ events, outages }: LongRunRecord): string {
-  const spanMs = (events.at(-1)?.atMs ?? 0) - (events[0]?.atMs ?? 0);
+  const spanMs = (events.at(-1)?.atMs ?? Number.NaN) - (events[0]?.atMs ?? Number.NaN);
   if (outages && spanMs > 0) return `With ${counted(outages.count, 'outage')} in ${formatMs(spanMs)}`;
   const named = events.map(({ what }) => shorten(what, 60));
   if (named.length > MAX_EVENTS) return `With ${named.length} events, from ${named[0]} to ${named.at(-1)}`;
@@ -121,16 +144,16 @@ export function describeBottlenecks(run: LongRunRecord): string[] {
 
 function describeBound(
   { by, where, places }: Bound,
-  { assumed: { transfers, backfillRate = 0 }, throttled }: LongRunRecord,
+  { assumed: { transfers, backfillRate }, throttled }: LongRunRecord,
 ): string {
   const place = (one: string, many: string) =>
     places > 1 ? `${many} (most of all ${shorten(where)})` : `${one} ${shorten(where)}`;
   const rate = formatByteRate(transfers.bytesPerSecond);
   const disk = `${places > 1 ? 'disks such as ' : ''}${shorten(where)}`;
-  const { bytesPerSecond = 0, unthrottledEndMs = 0 } = throttled ?? {};
+
   switch (by) {
     case 'backfillRate':
-      return `the backfill rate (${formatByteRate(backfillRate)} on ${disk})`;
+      return `the backfill rate (${backfillRate === undefined ? '' : `${formatByteRate(backfillRate)} `}on ${disk})`;
     case 'repairs':
     case 'moves':
       return `transfers.${by} (${transfers[by]} at once, ${rate} each)`;
@@ -138,11 +161,14 @@ function describeBound(
       return `transfers.perNode (${transfers.perNode} at once on ${disk}, ${rate} each)`;
     case 'bytesPerSecond':
       return `transfers.bytesPerSecond (${rate} for each of the few open transfers)`;
-    case 'latency':
-      return (
-        `transfers.clientP99LimitMs (${formatMs(transfers.clientP99LimitMs)}, which slows each transfer to about ` +
-        `${formatByteRate(bytesPerSecond)}; without it the run ends at ${formatMs(unthrottledEndMs)})`
-      );
+    case 'latency': {
+      const effect =
+        throttled === undefined
+          ? ''
+          : `, which slows each transfer to about ${formatByteRate(throttled.bytesPerSecond)}; ` +
+            `without it the run ends at ${formatMs(throttled.unthrottledEndMs)}`;
+      return `transfers.clientP99LimitMs (${formatMs(transfers.clientP99LimitMs)}${effect})`;
+    }
     case 'disk':
       return place('the disk', 'the disks');
     case 'link':
@@ -167,7 +193,7 @@ export function describeDiskFill(run: LongRunRecord): string[] {
     highestDiskFill(run) > after ? `; during the outages a disk reaches ${formatPercent(highestDiskFill(run), 3)}` : '';
   return [
     `${verdict ? `${verdict}: the` : 'The'} fullest disk, ${label}, ends at ${formatPercent(after, 3)} ` +
-      `(${formatPercent(before ?? 0, 3)} before); ${over('after')} of ${counted(serving.length, 'disk')} ` +
+      `(${before === null ? 'not in service' : formatPercent(before, 3)} before); ${over('after')} of ${counted(serving.length, 'disk')} ` +
       `end over ${formatPercent(NEARLY_FULL)} (${over('before')} before)${peak}`,
   ];
 }
