@@ -13,6 +13,8 @@ import { OwnerHistory } from './owner-history.ts';
 import { Reachability } from './reachability.ts';
 import type { PartitionBytes } from './redundancy/partition-bytes.ts';
 
+type EventOf<Kind> = Extract<StoreEvent, { kind: Kind }>;
+
 /**
  * Watches a run and evaluates the checks. It gets the same events as the recorder, and what only the simulator knows.
  * It must get every event from the very first one, even before traffic begins, since data stored then is acknowledged,
@@ -88,21 +90,8 @@ export class Checker {
       case 'lease-revoked':
         checks.restraint.onDown(event.node, nodeId, nowMs);
         return checks.lease.onRevoked(event, nodeId, nowMs);
-      case 'node-state': {
-        checks.leftovers.onLiveness(event.node, event.liveness === 'suspect', nowMs);
-        const recovered = event.disk === undefined ? [] : this.#losses.onRegistered(event.node, event.disk);
-        if (recovered.length === 0) return;
-        for (const partition of recovered) checks.truth.retractLost(partition);
-        break;
-      }
-      case 'map-seen': {
-        if (event.map !== undefined) {
-          checks.gateway.onMap(event.map, nowMs, nodeId);
-          checks.shards?.onMap(event.map);
-        }
-        const agrees = event.map === undefined || checks.maps.agrees(event.map);
-        return checks.watch.onSeen(nodeId, event.epoch, nowMs, agrees);
-      }
+      case 'map-seen':
+        return this.#onMapSeen(nodeId, event, nowMs);
       case 'move-started':
         return checks.rebalance.onStarted(event, nodeId, nowMs);
       case 'copied':
@@ -117,29 +106,16 @@ export class Checker {
         return checks.corruption.onFound(nodeId, nowMs);
       case 'scrub-pass':
         return checks.corruption.onScrubbed(nodeId, nowMs);
-      case 'epoch':
-        this.#onMap(nodeId, event.map, nowMs);
-        // Safe mode waits for the nodes of the inherited map.
-        if (event.inherited) checks.restraint.onElection(nodeId, nowMs);
-        break;
-      case 'replica':
-        checks.truth.setComplete(event.partition, event.node, event.complete);
-        if (event.complete) checks.durability.onComplete(event.partition, event.node);
-        break;
       case 'decision':
-        if (event.by === 'rebalance') checks.rebalance.onPlanned(nodeId, nowMs);
-        if (event.by === 'inventory') this.#collectedMs = nowMs;
-        if (event.by === 'replacement' && event.chose !== 'wait')
-          checks.restraint.onReplaced(event.subject, nodeId, nowMs);
-        return;
+        return this.#onDecision(nodeId, event, nowMs);
+      case 'epoch':
+      case 'node-state':
+      case 'replica':
       case 'lost':
-        this.#losses.report(event.partition, event.id, event.heldBy ?? []);
-        checks.truth.reportLost(event.partition);
-        break;
+        return this.#onReplicasChanged(nodeId, event, nowMs);
       default:
         return;
     }
-    checks.convergence.note(nowMs);
   }
 
   /** A process started, stopped, was paused or resumed. `incarnation`: of one that started. */
@@ -202,7 +178,7 @@ export class Checker {
     return keys.filter((_, i) => Math.floor(i / stride) !== Math.floor((i - 1) / stride));
   }
 
-  /** Those of some keys whose reads must be answered. */
+  /** Keeps the keys that are still reachable, so that their reads must be answered. */
   withinReach(keys: readonly string[], { faults, services }: Pick<RunFacts, 'faults' | 'services'>): string[] {
     const obstacle = readObstacle(this.#checks, new Reachability(this.#down, faults, services), this.#ownerHistory);
     return keys.filter((key) => obstacle(this.#checks.durability.locationsOf(key)) === undefined);
@@ -229,6 +205,51 @@ export class Checker {
   /** Whether a disk has damage that no node has found yet. */
   get hasHiddenDamage(): boolean {
     return this.#checks.corruption.hasOpen;
+  }
+
+  /** Handles the events that can change which replicas exist and are complete. */
+  #onReplicasChanged(nodeId: NodeId, event: EventOf<'epoch' | 'node-state' | 'replica' | 'lost'>, nowMs: number): void {
+    const checks = this.#checks;
+    switch (event.kind) {
+      case 'epoch':
+        this.#onMap(nodeId, event.map, nowMs);
+        // Safe mode waits for the nodes of the inherited map.
+        if (event.inherited) checks.restraint.onElection(nodeId, nowMs);
+        break;
+      case 'replica':
+        checks.truth.setComplete(event.partition, event.node, event.complete);
+        if (event.complete) checks.durability.onComplete(event.partition, event.node);
+        break;
+      case 'node-state': {
+        checks.leftovers.onLiveness(event.node, event.liveness === 'suspect', nowMs);
+        const recovered = event.disk === undefined ? [] : this.#losses.onRegistered(event.node, event.disk);
+        if (recovered.length === 0) return;
+        for (const partition of recovered) checks.truth.retractLost(partition);
+        break;
+      }
+      case 'lost':
+        this.#losses.report(event.partition, event.id, event.heldBy ?? []);
+        checks.truth.reportLost(event.partition);
+        break;
+    }
+    checks.convergence.note(nowMs);
+  }
+
+  #onMapSeen(nodeId: NodeId, event: EventOf<'map-seen'>, nowMs: number): void {
+    const checks = this.#checks;
+    if (event.map !== undefined) {
+      checks.gateway.onMap(event.map, nowMs, nodeId);
+      checks.shards?.onMap(event.map);
+    }
+    const agrees = event.map === undefined || checks.maps.agrees(event.map);
+    checks.watch.onSeen(nodeId, event.epoch, nowMs, agrees);
+  }
+
+  #onDecision(nodeId: NodeId, event: EventOf<'decision'>, nowMs: number): void {
+    const checks = this.#checks;
+    if (event.by === 'rebalance') checks.rebalance.onPlanned(nodeId, nowMs);
+    if (event.by === 'inventory') this.#collectedMs = nowMs;
+    if (event.by === 'replacement' && event.chose !== 'wait') checks.restraint.onReplaced(event.subject, nodeId, nowMs);
   }
 
   #onMap(nodeId: NodeId, map: ClusterMap, nowMs: number): void {

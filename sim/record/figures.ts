@@ -21,7 +21,7 @@ export interface FigureInputs extends Pick<RunRecord, 'operations' | 'phases' | 
   readonly wholeRun: WholeRunEvenness;
   /** Evenness of the data that the cluster map assigns to the nodes when the traffic ends. */
   readonly ownedPeakToMean: number | null;
-  readonly worstP99Ms: number;
+  readonly worstP99Ms: number | null;
   readonly moves: ReturnType<typeof moveFigures>;
   readonly refusedMoves: number;
   readonly timeToRepair: Reading;
@@ -33,7 +33,7 @@ export interface FigureInputs extends Pick<RunRecord, 'operations' | 'phases' | 
   /** Attempts that ended after warm-up: of clients, at the longest step of each operation, and retries of gateways. */
   readonly attempts: number;
   /** Operations that ended after warm-up. */
-  readonly attempted: number;
+  readonly endedOperations: number;
   /** Gets and heads that ended after warm-up, and those among them that sent no request to metadata. */
   readonly lookups: { readonly reads: number; readonly cached: number };
   readonly runState: RunState | null;
@@ -57,8 +57,12 @@ export const CLIENT_FIGURES: readonly FigureRule<ClientResults>[] = [
   figureRule('availability', 'Availability', 'fraction', 'higher', (run) =>
     operationRatio(allOperations(run)?.ok, allOperations(run)?.requests),
   ),
-  figureRule('failed', 'Failed operations', 'count', 'lower', (run) => allOperations(run)?.failed ?? 0),
-  figureRule('unknown', 'Operations of unknown outcome', 'count', 'lower', (run) => allOperations(run)?.unknown ?? 0),
+  figureRule('failed', 'Failed operations', 'count', 'lower', (run) =>
+    exactOrAbsent(allOperations(run)?.failed, NO_OPERATIONS),
+  ),
+  figureRule('unknown', 'Operations of unknown outcome', 'count', 'lower', (run) =>
+    exactOrAbsent(allOperations(run)?.unknown, NO_OPERATIONS),
+  ),
   figureRule('getP50Ms', 'Get, median', 'ms', 'lower', (run) => latencyQuantile(run, 'get', 0.5)),
   figureRule('getP99Ms', 'Get, p99', 'ms', 'lower', (run) => latencyQuantile(run, 'get', 0.99)),
   figureRule('getP999Ms', 'Get, p99.9', 'ms', 'lower', (run) => latencyQuantile(run, 'get', 0.999)),
@@ -100,7 +104,7 @@ export const FIGURES: readonly FigureRule[] = [
   ),
   figureRule('hotspotSeconds', 'Hot nodes × time', 's', 'lower', (run) => run.hotNodeMs / 1000),
   figureRule('attemptsPerRequest', 'Attempts per operation', 'ratio', 'lower', (run) =>
-    operationRatio(run.attempts, run.attempted),
+    operationRatio(run.attempts, run.endedOperations),
   ),
   figureRule('remembered', 'Reads without a metadata lookup', 'fraction', 'higher', ({ lookups }) =>
     operationRatio(lookups.cached, lookups.reads),
@@ -162,7 +166,7 @@ function moveRule(name: keyof FigureInputs['moves'], label: string, unit: Figure
 /** Histograms round, so the p99 of the whole could otherwise end a hair above that of its worst part. */
 function worstP99(run: FigureInputs): Reading {
   const whole = latencyQuantile(run, 'all', 0.99);
-  return whole.value === null ? whole : exact(Math.max(whole.value, run.worstP99Ms));
+  return whole.value === null || run.worstP99Ms === null ? whole : exact(Math.max(whole.value, run.worstP99Ms));
 }
 
 function meanAfterWarmUp(run: FigureInputs, series: readonly (number | null)[]): Reading {
@@ -177,8 +181,8 @@ function perSecond(run: ClientResults, count: number | undefined): Reading {
   return operationRatio(count, (run.durationMs - run.warmupMs) / 1000);
 }
 
-function operationRatio(part = 0, whole = 0): Reading {
-  return whole > 0 ? exact(part / whole) : absent(NO_OPERATIONS);
+function operationRatio(part: number | undefined, whole: number | undefined): Reading {
+  return part !== undefined && whole !== undefined && whole > 0 ? exact(part / whole) : absent(NO_OPERATIONS);
 }
 
 /** Absent if less than one sample is above the quantile. */

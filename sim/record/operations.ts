@@ -3,7 +3,7 @@ import type { StoreEvent } from '../store/events.ts';
 import type { Buckets } from './buckets.ts';
 import { Histogram } from './histogram.ts';
 import { LatencyTrack } from './latency-track.ts';
-import { roundNullable } from './round.ts';
+import { roundNullable, roundValue } from './round.ts';
 import type { LoggedTimes, OperationRecord } from './schema.ts';
 import { WorstP99 } from './worst-p99.ts';
 
@@ -178,7 +178,10 @@ export function latencyRecord(histogram: Histogram): OperationRecord['latency'] 
     count,
     meanMs: roundNullable(histogram.meanMs),
     maxMs: roundNullable(histogram.maxMs),
-    percentiles: reachable.map((quantile) => [quantile, roundNullable(histogram.quantileMs(quantile)) ?? 0]),
+    percentiles: reachable.flatMap((quantile): [number, number][] => {
+      const latencyMs = histogram.quantileMs(quantile);
+      return latencyMs === null ? [] : [[quantile, roundValue(latencyMs)]];
+    }),
     histogram: { subBucketBits, unitMs, index: [...index], count: [...counts] },
   };
 }

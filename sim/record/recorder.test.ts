@@ -62,6 +62,21 @@ describe('Recorder', () => {
     ]);
   });
 
+  it('gives a hot node no utilisation of its peers if none of them ran for a whole bucket', () => {
+    const { gauges, recorder, at, finish } = stage();
+    for (let atMs = 0; atMs < 10_000; atMs++) {
+      at(atMs, 'data-0', served(`k${atMs}`, atMs % 4));
+      for (const node of NODES) gauges.now.set(node, { diskBusyMs: atMs / 2 });
+      if (atMs % 1_000 !== 500) continue;
+      for (const peer of NODES.slice(1)) {
+        recorder.nodeState(peer, 'paused', atMs);
+        recorder.nodeState(peer, 'up', atMs);
+      }
+    }
+    const hot = finish().hotspots.find(({ id }) => id === 'data-0');
+    expect(hot?.busy).toEqual({ share: expect.closeTo(0.5), isSaturated: false });
+  });
+
   it('counts the leaders that were elected after warm-up, not the one who led at the start', () => {
     const { at, finish } = stage(input({ warmupMs: 0 }));
     [0, 4_000, 6_000, 10_001].forEach((atMs, i) => {

@@ -14,7 +14,7 @@ import { type NodeInfo, NodeTable, type ProcessState } from './cluster/node-tabl
 import type { ReplicaTruth } from './cluster/replica-truth.ts';
 import { wholeRunEvenness } from './cluster/whole-run.ts';
 import { codeFigures } from './code-figures.ts';
-import { figuresOf } from './figures.ts';
+import { type FigureInputs, figuresOf } from './figures.ts';
 import { Heat } from './hotspots/heat.ts';
 import { Hotspots } from './hotspots/hotspots.ts';
 import type { KeyFacts } from './hotspots/node-work.ts';
@@ -77,6 +77,13 @@ export interface RecorderEnd {
   readonly workLeft?: WorkLeft | undefined;
   /** Until when events were passed on; by default the end of traffic. */
   readonly observedUntilMs?: number;
+}
+
+interface FinishedParts
+  extends Pick<FigureInputs, 'durationMs' | 'warmupMs' | 'buckets' | 'faults'>,
+    Pick<RunRecord, 'operations' | 'phases' | 'nodes' | 'imbalance' | 'runState'> {
+  readonly history: ReturnType<ClusterHistory['finish']>;
+  readonly hot: ReturnType<Hotspots['finish']>;
 }
 
 /**
@@ -230,62 +237,13 @@ export class Recorder {
   /** Ends the run and returns its record. Call it once. */
   finish(end: RecorderEnd): RunRecord {
     this.#advanceTo(this.#endMs);
-    const { scenario, variant, seed, command } = this.#input;
     this.#operations.addUnanswered(end.unanswered);
-    const operations = this.#operations.finish();
-    const phases = this.#phases.finish();
-    const imbalance = this.#imbalance.finish();
-    const { durability, redundancy, elections, decisions, epochs, crowding } = this.#history.finish(
-      end.observedUntilMs ?? scenario.durationMs,
-    );
-    const ledger = this.#ledger.finish(end.leastBytes);
-    const faults = end.faults.filter((fault) => !isQuestion(fault));
-    const context = {
-      faults,
-      changes: this.#history.changes.entries,
-      withinMs: Math.max(scenario.hotspot.forMs, 1_000),
-    };
-    const { durationMs, warmupMs } = scenario;
-    const span = { durationMs, warmupMs, buckets: this.buckets, faults };
-    const runState = runStateOf({ ...span, all: operations[0], deadlineMs: this.#input.deadlineMs });
-    const measuredFromMs = this.buckets.startMs(Math.ceil(scenario.warmupMs / this.buckets.widthMs));
-    const nodes = this.#nodeSeries.map((series) => series.toRecord());
-    const { hotspots, overloads, hotNodeMs, omitted } = this.#hotspots.finish(nodes, context);
-    const { timeline } = this;
-    const { workLeft, leastBytes } = end;
-    const isDegraded = redundancy.stillUnderReplicated || redundancy.lostPartitions > 0;
-    const race = this.#history.lateRace.finish(faults);
-    const moves = moveFigures({ timeline, workLeft, race, leastBytes, isDegraded, untilMs: durationMs });
-    const { wasThrottled } = this.#history;
-    const hasRaced = race !== undefined;
-    const areOnlyMovesLeft =
-      workLeft?.kind === 'planned' || (workLeft?.kind === 'due' && !redundancy.stillUnderReplicated);
-    const measured = {
-      ...span,
-      runState,
-      operations,
-      phases,
-      imbalance,
-      moves,
-      redundancy,
-      elections,
-      track: this.#operations.track,
-      wholeRun: wholeRunEvenness(this.#nodeSeries.map((series) => series.total(this.#endMs - measuredFromMs))),
-      ownedPeakToMean: this.#ownedPeakToMean,
-      worstP99Ms: this.#operations.worstP99.finish(),
-      timeToRepair: timeToRepair({ ...span, redundancy, workLeft, timeline, nodes, wasThrottled, hasRaced }),
-      hotNodeMs,
-      refusedMoves: this.#refusals.count,
-      attempts: this.#attempts,
-      attempted: this.#endedOperations,
-      lookups: this.#lookups,
-    };
-    const figures = {
-      ...figuresOf(measured),
-      ...this.#codeFigures(areOnlyMovesLeft ? undefined : moves.bytesMoved.why, hasRaced),
-      ...cacheFigures(this.#nodeSeries.map((series) => series.cacheReads)),
-      ...this.#loads.finish(measured, end.openByLoad ?? new Map()),
-    };
+    const { scenario, variant, seed, command } = this.#input;
+    const parts = this.#finishParts(end);
+    const { runState, operations, phases, nodes, imbalance } = parts;
+    const { durability, crowding, epochs, decisions } = parts.history;
+    const { hotspots, overloads, omitted } = parts.hot;
+    const { workLeft } = end;
     return {
       version: RECORD_VERSION,
       scenario,
@@ -295,7 +253,7 @@ export class Recorder {
       fingerprint: end.fingerprint,
       events: end.events,
       buckets: { widthMs: this.buckets.widthMs, count: this.buckets.count },
-      figures,
+      figures: this.#figures(parts, end),
       runState,
       operations,
       phases,
@@ -307,7 +265,7 @@ export class Recorder {
       faults: [...end.faults],
       ...this.causes.finish(this.#history.map, this.#input.setsPassiveHealth),
       durability,
-      ledger,
+      ledger: this.#ledger.finish(end.leastBytes),
       ...(workLeft && { workLeft }),
       ...(crowding.length > 0 && { crowding }),
       ...(end.requests === undefined ? {} : { requests: end.requests }),
@@ -321,11 +279,70 @@ export class Recorder {
     };
   }
 
-  #codeFigures(whyMoreRepairs: string | undefined, hasRaced: boolean): RunRecord['figures'] {
+  /** Finishes the collectors whose results go into both the record and the figures. */
+  #finishParts(end: RecorderEnd): FinishedParts {
+    const { scenario, deadlineMs } = this.#input;
+    const { durationMs, warmupMs, hotspot } = scenario;
+    const faults = end.faults.filter((fault) => !isQuestion(fault));
+    const run = { durationMs, warmupMs, buckets: this.buckets, faults };
+    const operations = this.#operations.finish();
+    const nodes = this.#nodeSeries.map((series) => series.toRecord());
+    const changes = this.#history.changes.entries;
+    return {
+      ...run,
+      operations,
+      nodes,
+      phases: this.#phases.finish(),
+      imbalance: this.#imbalance.finish(),
+      history: this.#history.finish(end.observedUntilMs ?? durationMs),
+      hot: this.#hotspots.finish(nodes, { faults, changes, withinMs: Math.max(hotspot.forMs, 1_000) }),
+      runState: runStateOf({ ...run, all: operations[0], deadlineMs }),
+    };
+  }
+
+  #figures(parts: FinishedParts, end: RecorderEnd): RunRecord['figures'] {
+    const { repairBytesRead, ...transfers } = this.#transferReadings(parts, end);
+    const measuredFromMs = this.buckets.startMs(Math.ceil(this.#warmupMs / this.buckets.widthMs));
+    const inputs: FigureInputs = {
+      ...parts,
+      ...transfers,
+      redundancy: parts.history.redundancy,
+      elections: parts.history.elections,
+      hotNodeMs: parts.hot.hotNodeMs,
+      track: this.#operations.track,
+      wholeRun: wholeRunEvenness(this.#nodeSeries.map((series) => series.total(this.#endMs - measuredFromMs))),
+      ownedPeakToMean: this.#ownedPeakToMean,
+      worstP99Ms: this.#operations.worstP99.finish(),
+      refusedMoves: this.#refusals.count,
+      attempts: this.#attempts,
+      endedOperations: this.#endedOperations,
+      lookups: this.#lookups,
+    };
     const code = parseCode(this.#input.scenario.code ?? '');
-    if (code === undefined) return {};
-    const repairBytesRead = this.#ledger.repairBytesRead(whyMoreRepairs, hasRaced);
-    return codeFigures(code, { repairBytesRead, stripeReads: this.#stripeReads });
+    return {
+      ...figuresOf(inputs),
+      ...(code && codeFigures(code, { repairBytesRead, stripeReads: this.#stripeReads })),
+      ...cacheFigures(this.#nodeSeries.map((series) => series.cacheReads)),
+      ...this.#loads.finish(inputs, end.openByLoad ?? new Map()),
+    };
+  }
+
+  /** Measures the bytes and times of repair and rebalancing. */
+  #transferReadings(parts: FinishedParts, { workLeft, leastBytes }: RecorderEnd) {
+    const { timeline } = this;
+    const { redundancy } = parts.history;
+    const { lateRace, wasThrottled } = this.#history;
+    const race = lateRace.finish(parts.faults);
+    const hasRaced = race !== undefined;
+    const isDegraded = redundancy.stillUnderReplicated || redundancy.lostPartitions > 0;
+    const moves = moveFigures({ timeline, workLeft, race, leastBytes, isDegraded, untilMs: this.#endMs });
+    const areOnlyMovesLeft =
+      workLeft?.kind === 'planned' || (workLeft?.kind === 'due' && !redundancy.stillUnderReplicated);
+    return {
+      moves,
+      timeToRepair: timeToRepair({ ...parts, redundancy, workLeft, timeline, wasThrottled, hasRaced }),
+      repairBytesRead: this.#ledger.repairBytesRead(areOnlyMovesLeft ? undefined : moves.bytesMoved.why, hasRaced),
+    };
   }
 
   /** Operations and heartbeats set the pace, since the ticks of buckets would differ in a longer run. */

@@ -30,16 +30,16 @@ export function timeToRepair(repair: RepairFacts): Reading {
   if (late !== undefined)
     return exactOrLowerBound(longestInTrafficMs, `both the repair and "${late.line}" outlasted the traffic`);
   if (endedUnderReplicated && repair.hasRaced) return exactOrLowerBound(longestInTrafficMs, BEFORE_A_RACE);
-  return exactOrLowerBound(longestUnderReplicatedMs, lowerBoundReason(repair));
+  return exactOrLowerBound(longestUnderReplicatedMs, lowerBoundReason(repair, longestUnderReplicatedMs));
 }
 
 /** An election is a race, which may go either way with more traffic. */
 function metadataFaultAfterTraffic({ faults, nodes, durationMs }: RepairFacts): FaultRecord | undefined {
   const isMetadata = (target: string) => nodes.some(({ id, role }) => id === target && role === 'metadata');
-  return faults.find(({ endMs, targets }) => (endMs ?? 0) > durationMs && targets.some(isMetadata));
+  return faults.find(({ endMs, targets }) => endMs !== null && endMs > durationMs && targets.some(isMetadata));
 }
 
-function lowerBoundReason(repair: RepairFacts): string | undefined {
+function lowerBoundReason(repair: RepairFacts, repairMs: number): string | undefined {
   const { redundancy, workLeft, timeline, durationMs, wasThrottled } = repair;
   if (redundancy.stillUnderReplicated) return workLeft?.why ?? 'replicas were still missing when the run ended';
   const isLate = redundancy.endedUnderReplicated && timeline.steps.totalMs(durationMs) > 0;
@@ -47,7 +47,7 @@ function lowerBoundReason(repair: RepairFacts): string | undefined {
   // With clients, the copies after the traffic would have had only the rest of the disks' time.
   const busy = clientUtilisation(repair);
   const clientDelayMs = (timeline.copying.totalMs(durationMs) * busy) / (1 - busy);
-  return wasThrottled || clientDelayMs > MAX_CLIENT_DELAY_SHARE * (redundancy.longestUnderReplicatedMs ?? 0)
+  return wasThrottled || clientDelayMs > MAX_CLIENT_DELAY_SHARE * repairMs
     ? 'the repair ended after the traffic, which would have slowed it'
     : undefined;
 }
@@ -58,5 +58,6 @@ function clientUtilisation({ nodes, buckets, timeline }: RepairFacts): number {
   const shares = nodes.map(
     ({ role, series }) => (role === 'data' && meanOf(series.utilisation.slice(0, quiet))) || null,
   );
+  // Idle nodes are left out, so there is no mean only if all of them were idle.
   return meanOf(shares) ?? 0;
 }

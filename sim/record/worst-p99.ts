@@ -5,7 +5,7 @@ import { MIN_P99_SAMPLES } from './latency-track.ts';
 export class WorstP99 {
   #previous = new Histogram();
   #current = new Histogram();
-  #worstMs = 0;
+  #worstMs: number | null = null;
 
   record(latencyMs: number): void {
     this.#current.record(latencyMs);
@@ -13,13 +13,14 @@ export class WorstP99 {
 
   closeBucket(): void {
     if (this.#current.count < MIN_P99_SAMPLES) return;
-    this.#worstMs = Math.max(this.#worstMs, this.#current.quantileMs(0.99) ?? 0);
+    const p99Ms = this.#current.quantileMs(0.99);
+    if (p99Ms !== null) this.#worstMs = Math.max(p99Ms, this.#worstMs ?? p99Ms);
     [this.#previous, this.#current] = [this.#current, this.#previous];
     this.#current.clear();
   }
 
   /** The last answers join the stretch before them if they are too few. 0 if all are. Call it once. */
-  finish(): number {
+  finish(): number | null {
     if (this.#current.count < MIN_P99_SAMPLES) this.#current.merge(this.#previous);
     this.closeBucket();
     return this.#worstMs;

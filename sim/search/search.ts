@@ -73,18 +73,7 @@ export async function search(
   // Each open trial listens for the interrupt.
   setMaxListeners(plan.trials.length + plan.jobs + 1, interrupt);
   const pool = await WorkerPool.of<FuzzTask, Verdict | Unrunnable>((plan.subject ?? STORE).worker, plan.jobs);
-  const run: RunTrial = async (trial) => {
-    const limit = new TrialLimit(plan.trialLimitMs);
-    try {
-      return await pool.run({ root: plan.root, trial }, { signal: AbortSignal.any([limit.signal, interrupt]) });
-    } catch (error) {
-      if (interrupt.aborted || !limit.signal.aborted) throw error;
-      const detail = `the trial had not ended after ${plan.trialLimitMs / 1_000} s`;
-      return verdictWithoutRecord([{ check: 'hang', kind: 'liveness', detail }]);
-    } finally {
-      limit.cancel();
-    }
-  };
+  const run: RunTrial = (trial) => runWithinLimit(pool, plan, trial, interrupt);
   try {
     const { tallies, failed, complete } = await runTrials(plan, run, progress, interrupt);
     const findings: Finding[] = [];
@@ -101,6 +90,25 @@ export async function search(
     return { tallies, findings, complete };
   } finally {
     await pool.destroy();
+  }
+}
+
+/** Runs a trial on a worker thread. A trial that exceeds its time limit fails as `hang`. */
+async function runWithinLimit(
+  pool: WorkerPool<FuzzTask, Verdict | Unrunnable>,
+  plan: SearchPlan,
+  trial: FuzzTrial,
+  interrupt: AbortSignal,
+): Promise<Verdict | Unrunnable> {
+  const limit = new TrialLimit(plan.trialLimitMs);
+  try {
+    return await pool.run({ root: plan.root, trial }, { signal: AbortSignal.any([limit.signal, interrupt]) });
+  } catch (error) {
+    if (interrupt.aborted || !limit.signal.aborted) throw error;
+    const detail = `the trial had not ended after ${plan.trialLimitMs / 1_000} s`;
+    return verdictWithoutRecord([{ check: 'hang', kind: 'liveness', detail }]);
+  } finally {
+    limit.cancel();
   }
 }
 

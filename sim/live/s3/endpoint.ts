@@ -43,6 +43,15 @@ export interface S3Endpoint {
   close(): Promise<void>;
 }
 
+/** The store and settings with which an endpoint answers each request. */
+interface Site extends Pick<S3Options, 'domain' | 'onAccess'> {
+  readonly store: Store;
+  readonly secrets: Map<string, string>;
+  readonly region: string;
+  readonly protocol: 'http' | 'https';
+  readonly onError: (error: unknown) => void;
+}
+
 const IDLE_MS = 300_000;
 const CLOSE_MS = 5_000;
 const SWEEP_EVERY_MS = 600_000;
@@ -54,67 +63,20 @@ export async function startS3Endpoint(client: StoreClient, options: S3Options): 
   if (secrets.size === 0 && !isLoopback(host))
     throw new Error(`The S3 endpoint needs access keys to listen on ${host}. Without keys, use 127.0.0.1.`);
   const store = new Store(client);
-
-  async function replyTo(incoming: IncomingMessage, response: ServerResponse, access: Access): Promise<Reply> {
-    const read = (bucket?: string) =>
-      new S3Request(incoming.method ?? '', incoming.url ?? '', incoming.headersDistinct, bucket);
-    const inHost = bucketInHost(incoming.headers.host ?? '', domain);
-    let request = read(inHost);
-    noteRequest(access, request);
-    const signatures = secrets.size > 0 ? authenticate(request, secrets, store.now().getTime()) : undefined;
-    if (signatures === undefined) refuseWebPages(request.headers, domain);
-    else if (inHost !== undefined && domain === undefined && (await isPathStyle(read(), inHost, store))) {
-      request = read();
-      noteRequest(access, request);
-    }
-    const operation = operationOf(request);
-    access.operation = operation.name;
-    const payload = new Payload(request, bodyOf(incoming, response), signatures);
-    const authority = incoming.headers.host ?? `localhost:${incoming.socket.localPort}`;
-    const origin = `${tls === undefined ? 'http' : 'https'}://${authority}`;
-    try {
-      const reply = await perform(operation, { request, payload, store, region, origin });
-      access.keys = reply.keys ?? access.keys;
-      access.objectBytes = reply.objectBytes;
-      return reply;
-    } finally {
-      access.receivedBytes = payload.sizeBytes;
-    }
-  }
-
-  async function answer(incoming: IncomingMessage, response: ServerResponse): Promise<void> {
-    const startedMs = performance.now();
-    const access = newAccess(store.now(), incoming.socket.remoteAddress);
-    const { id } = access;
-    response.setHeader('x-amz-request-id', id);
-    try {
-      await send(response, await replyTo(incoming, response, access), access);
-    } catch (error) {
-      if (response.headersSent && error instanceof Error && !(error instanceof ClientLeft)) {
-        // The query may hold a signature.
-        const path = incoming.url?.split('?')[0];
-        onError(new Error(`the download of ${path} was cut off (request ${id}): ${error.message}`));
-      }
-      access.error = 'CutOff';
-      // After the head has gone out, only a cut connection tells the client that the body is incomplete.
-      if (response.headersSent || incoming.socket.destroyed) return void response.destroy();
-      const { code, message, status, headers } = asS3Error(error, onError);
-      access.error = code;
-      const reply = xmlReply('Error', { Code: code, Message: message, RequestId: id }, { status, headers });
-      await send(response, reply, access);
-    } finally {
-      access.durationMs = performance.now() - startedMs;
-      onAccess?.(access);
-    }
-    // Many clients read the answer only when they have sent their whole body.
-    incoming.resume();
-  }
-
+  const site: Site = {
+    store,
+    secrets,
+    domain,
+    region,
+    protocol: tls === undefined ? 'http' : 'https',
+    onAccess,
+    onError,
+  };
   // A body may take any time as long as it moves.
   const timeouts = { requestTimeout: 0, headersTimeout: 60_000, keepAliveTimeout: 120_000 };
   const server = tls === undefined ? createServer(timeouts) : createTlsServer({ ...timeouts, ...tls });
   const listener = (incoming: IncomingMessage, response: ServerResponse) =>
-    void answer(incoming, response).catch(onError);
+    void answer(site, incoming, response).catch(onError);
   server.setTimeout(IDLE_MS).on('request', listener).on('checkContinue', listener).on('checkExpectation', listener);
   await once(server.listen(port, host), 'listening');
   server.on('error', onError);
@@ -131,6 +93,70 @@ export async function startS3Endpoint(client: StoreClient, options: S3Options): 
       clearTimeout(limit);
     },
   };
+}
+
+/** Authenticates a request and performs its operation. */
+async function replyTo(
+  site: Site,
+  incoming: IncomingMessage,
+  response: ServerResponse,
+  access: Access,
+): Promise<Reply> {
+  const { store, secrets, domain, region, protocol } = site;
+  const read = (bucket?: string) =>
+    new S3Request(incoming.method ?? '', incoming.url ?? '', incoming.headersDistinct, bucket);
+  const inHost = bucketInHost(incoming.headers.host ?? '', domain);
+  let request = read(inHost);
+  noteRequest(access, request);
+  const signatures = secrets.size > 0 ? authenticate(request, secrets, store.now().getTime()) : undefined;
+  if (signatures === undefined) refuseWebPages(request.headers, domain);
+  else if (inHost !== undefined && domain === undefined && (await isPathStyle(read(), inHost, store))) {
+    request = read();
+    noteRequest(access, request);
+  }
+  const operation = operationOf(request);
+  access.operation = operation.name;
+  const payload = new Payload(request, bodyOf(incoming, response), signatures);
+  const authority = incoming.headers.host ?? `localhost:${incoming.socket.localPort}`;
+  const origin = `${protocol}://${authority}`;
+  try {
+    const reply = await perform(operation, { request, payload, store, region, origin });
+    access.keys = reply.keys ?? access.keys;
+    access.objectBytes = reply.objectBytes;
+    return reply;
+  } finally {
+    access.receivedBytes = payload.sizeBytes;
+  }
+}
+
+/** Sends the reply to a request, or an error document, and reports the access. */
+async function answer(site: Site, incoming: IncomingMessage, response: ServerResponse): Promise<void> {
+  const { store, onAccess, onError } = site;
+  const startedMs = performance.now();
+  const access = newAccess(store.now(), incoming.socket.remoteAddress);
+  const { id } = access;
+  response.setHeader('x-amz-request-id', id);
+  try {
+    await send(response, await replyTo(site, incoming, response, access), access);
+  } catch (error) {
+    if (response.headersSent && error instanceof Error && !(error instanceof ClientLeft)) {
+      // The query may hold a signature.
+      const path = incoming.url?.split('?')[0];
+      onError(new Error(`the download of ${path} was cut off (request ${id}): ${error.message}`));
+    }
+    access.error = 'CutOff';
+    // After the head has gone out, only a cut connection tells the client that the body is incomplete.
+    if (response.headersSent || incoming.socket.destroyed) return void response.destroy();
+    const { code, message, status, headers } = asS3Error(error, onError);
+    access.error = code;
+    const reply = xmlReply('Error', { Code: code, Message: message, RequestId: id }, { status, headers });
+    await send(response, reply, access);
+  } finally {
+    access.durationMs = performance.now() - startedMs;
+    onAccess?.(access);
+  }
+  // Many clients read the answer only when they have sent their whole body.
+  incoming.resume();
 }
 
 /** A client that waits for 100 Continue sends its body only when a handler reads it. */

@@ -15,11 +15,11 @@ import { answeringProbes, type ProcessState } from './monitoring/survey.ts';
 import { loadNativeChecksum } from './native-checksum.ts';
 import { type Child, type Parent, runChild } from './node-process.ts';
 import { Notices } from './notices.ts';
-import { ROLES } from './roles.ts';
+import { ROLES, type RunningRole } from './roles.ts';
 
 /** Entry point of a node's process. */
 
-/** What only a node's machine knows, and the way to metadata, which has the rest. */
+/** A node's local settings and the addresses of metadata, from which it gets the rest of its configuration. */
 export interface NodeStart {
   readonly name: string;
   readonly listen: Address;
@@ -63,12 +63,7 @@ async function runNode(start: NodeStart, parent: Parent<NodeReport>): Promise<Ch
   claimFolder(folder, name, current.config);
 
   if (!(await loadNativeChecksum())) log('has no native CRC-32C for this machine, so large objects are slower');
-  const meter = s3 && new (await import('./monitoring/request-meter.ts')).RequestMeter(name);
-  const accessLog = start.accessLog === undefined ? undefined : new AccessLog(start.accessLog, log);
-  const onAccess = (access: Access) => {
-    meter?.add(access);
-    accessLog?.add(access);
-  };
+  const { meter, accessLog, onAccess } = await startMonitoring(start, log);
   const stateNow = async (): Promise<ProcessState> => {
     const { usedBytes, capacityBytes, fileSystem } = host.disk;
     return { kind: 'process.state', name, usedBytes, capacityBytes, fileSystem, requests: await meter?.counts() };
@@ -110,17 +105,7 @@ async function runNode(start: NodeStart, parent: Parent<NodeReport>): Promise<Ch
   const follow = async (): Promise<never> => {
     for (;;) {
       current = await nextAssignment(link, name, current.config);
-      const { node, config, version } = current;
-      try {
-        const waiting = [
-          ...(await role.reconfigure(node, config)),
-          ...(node.capacity === host.disk.capacityBytes ? [] : ['capacity']),
-        ];
-        const rest = `, except ${waiting.join(', ')}; these need a restart of the node: kill ${process.pid}`;
-        log(`uses configuration ${version}${waiting.length === 0 ? '' : rest}`);
-      } catch (error) {
-        log(`keeps its settings, since configuration ${version} fails here: ${messageOf(error)}`);
-      }
+      log(await applyAssignment(role, current, host.disk.capacityBytes));
     }
   };
   return {
@@ -134,7 +119,43 @@ async function runNode(start: NodeStart, parent: Parent<NodeReport>): Promise<Ch
   };
 }
 
-function assignmentIn(config: ClusterConfig | undefined, name: string, version: number) {
+/** Starts the request meter of an S3 endpoint and the access log, if the node has them. */
+async function startMonitoring({ name, s3, accessLog: file }: NodeStart, log: (line: string) => void) {
+  const meter = s3 && new (await import('./monitoring/request-meter.ts')).RequestMeter(name);
+  const accessLog = file === undefined ? undefined : new AccessLog(file, log);
+  const onAccess = (access: Access) => {
+    meter?.add(access);
+    accessLog?.add(access);
+  };
+  return { meter, accessLog, onAccess };
+}
+
+/** A version of the cluster's configuration, and this node's entry in it. */
+interface Assignment {
+  readonly config: ClusterConfig;
+  readonly node: NodeConfig;
+  readonly version: number;
+}
+
+/** Applies a new configuration to the running node. Returns the outcome as a line for the log. */
+async function applyAssignment(
+  role: RunningRole,
+  { node, config, version }: Assignment,
+  capacityBytes: number,
+): Promise<string> {
+  try {
+    const waiting = [
+      ...(await role.reconfigure(node, config)),
+      ...(node.capacity === capacityBytes ? [] : ['capacity']),
+    ];
+    const rest = `, except ${waiting.join(', ')}; these need a restart of the node: kill ${process.pid}`;
+    return `uses configuration ${version}${waiting.length === 0 ? '' : rest}`;
+  } catch (error) {
+    return `keeps its settings, since configuration ${version} fails here: ${messageOf(error)}`;
+  }
+}
+
+function assignmentIn(config: ClusterConfig | undefined, name: string, version: number): Assignment | undefined {
   const node = config?.nodes.find((each) => each.name === name);
   return config && node && { config, node, version };
 }

@@ -18,6 +18,7 @@ import { ReportedLosses } from './reported-losses.ts';
 
 /** All events except the three kinds that occur for every request. */
 export type ClusterEvent = Exclude<StoreEvent, { kind: 'served' | 'attempt' | 'operation' }>;
+type EventOf<Kind> = Extract<StoreEvent, { kind: Kind }>;
 
 /** Events of the cluster rather than of requests: nodes, maps, replicas, moves, decisions. All of them are rare. */
 export class ClusterHistory {
@@ -82,19 +83,7 @@ export class ClusterHistory {
   onEvent(id: NodeId, event: ClusterEvent, nowMs: number): void {
     switch (event.kind) {
       case 'epoch':
-        // Each epoch counts once, however many nodes install it.
-        if (event.map.epoch > this.#epoch) {
-          this.#epoch = event.map.epoch;
-          for (const { id, weight } of event.map.nodes) this.#setWeight(id, weight);
-          this.#map = event.map;
-          if (nowMs === 0) this.#firstMap = event.map;
-          this.#timeline.setMap(event.map, nowMs);
-          this.lateRace.setMap(event.map, nowMs);
-          this.#epochs.add({ atMs: roundTime(nowMs), epoch: this.#epoch, why: event.why });
-        }
-        this.truth.setMap(event.map);
-        for (const node of event.map.nodes) this.#setMembership(node.id, node.membership, nowMs);
-        this.#ledger.setMap(event.map, nowMs);
+        this.#onMap(event, nowMs);
         break;
       case 'node-state':
         this.#setMembership(event.node, event.membership, nowMs);
@@ -115,22 +104,10 @@ export class ClusterHistory {
       case 'move-started':
         this.#transfers.set(event.transferId, this.#timeline.begin(event, nowMs));
         return this.#ledger.start(event, nowMs);
-      case 'copied': {
-        // Blocks that were on their way still arrive after a transfer is cancelled.
-        const transfer = this.#transfers.get(event.transferId) ?? this.#timeline.begin({ ...event, to: id }, nowMs);
-        this.#timeline.addBytes(transfer, event.sizeBytes, nowMs);
-        this.lateRace.onTransfer(transfer, !this.#transfers.has(event.transferId), nowMs);
-        return this.#ledger.copied(event, id, nowMs);
-      }
-      case 'move-ended': {
-        const transfer = this.#transfers.get(event.transferId);
-        if (transfer !== undefined) {
-          this.#timeline.end(transfer, event.outcome === 'done', nowMs);
-          this.lateRace.onTransfer(transfer, event.outcome !== 'done', nowMs);
-        }
-        this.#transfers.delete(event.transferId);
-        return this.#ledger.end(event, nowMs);
-      }
+      case 'copied':
+        return this.#onCopied(id, event, nowMs);
+      case 'move-ended':
+        return this.#onMoveEnded(event, nowMs);
       case 'decision':
         this.wasThrottled ||= event.by === 'throttle';
         return this.#addDecision(event, nowMs);
@@ -194,6 +171,40 @@ export class ClusterHistory {
     ].filter((each) => each !== false);
   }
 
+  #onMap(event: EventOf<'epoch'>, nowMs: number): void {
+    // Each epoch counts once, however many nodes install it.
+    if (event.map.epoch > this.#epoch) {
+      this.#epoch = event.map.epoch;
+      for (const { id, weight } of event.map.nodes) this.#setWeight(id, weight);
+      this.#map = event.map;
+      if (nowMs === 0) this.#firstMap = event.map;
+      this.#timeline.setMap(event.map, nowMs);
+      this.lateRace.setMap(event.map, nowMs);
+      this.#epochs.add({ atMs: roundTime(nowMs), epoch: this.#epoch, why: event.why });
+    }
+    this.truth.setMap(event.map);
+    for (const node of event.map.nodes) this.#setMembership(node.id, node.membership, nowMs);
+    this.#ledger.setMap(event.map, nowMs);
+  }
+
+  #onCopied(id: NodeId, event: EventOf<'copied'>, nowMs: number): void {
+    // Blocks that were on their way still arrive after a transfer is cancelled.
+    const transfer = this.#transfers.get(event.transferId) ?? this.#timeline.begin({ ...event, to: id }, nowMs);
+    this.#timeline.addBytes(transfer, event.sizeBytes, nowMs);
+    this.lateRace.onTransfer(transfer, !this.#transfers.has(event.transferId), nowMs);
+    this.#ledger.copied(event, id, nowMs);
+  }
+
+  #onMoveEnded(event: EventOf<'move-ended'>, nowMs: number): void {
+    const transfer = this.#transfers.get(event.transferId);
+    if (transfer !== undefined) {
+      this.#timeline.end(transfer, event.outcome === 'done', nowMs);
+      this.lateRace.onTransfer(transfer, event.outcome !== 'done', nowMs);
+    }
+    this.#transfers.delete(event.transferId);
+    this.#ledger.end(event, nowMs);
+  }
+
   #onElection(term: number, leader: NodeId, nowMs: number): void {
     // The first leader is reported at time 0.
     if (nowMs > this.#run.warmupMs && nowMs < this.#run.durationMs) this.#elections++;
@@ -204,10 +215,7 @@ export class ClusterHistory {
   }
 
   /** Answers to an operator are always kept. */
-  #addDecision(
-    { by, subject, chose, why, move, rejected }: Omit<Extract<StoreEvent, { kind: 'decision' }>, 'kind'>,
-    nowMs: number,
-  ): void {
+  #addDecision({ by, subject, chose, why, move, rejected }: Omit<EventOf<'decision'>, 'kind'>, nowMs: number): void {
     const copies = rejected.map((each) => ({ ...each }));
     this.#decisions.add(
       { atMs: roundTime(nowMs), by, subject, chose, why, ...(move && { move }), rejected: copies },

@@ -9,6 +9,19 @@ import type { NodeTotal } from './whole-run.ts';
 
 const COMMON_SERIES = nodeSchema.shape.series.omit({ cacheHitRatio: true }).keyof().options;
 
+/** The gauges' counters of a node that has not started yet. */
+const ZERO_COUNTERS = {
+  cpuBusyMs: 0,
+  diskBusyMs: 0,
+  diskChannelMs: 0,
+  cpuQueueMs: 0,
+  diskQueueMs: 0,
+  bytesIn: 0,
+  bytesOut: 0,
+  workDone: 0,
+};
+type Counters = Pick<NodeGauges, keyof typeof ZERO_COUNTERS>;
+
 /** The series of one node, from its gauges at the end of each bucket. */
 export class NodeSeries {
   /** Of the buckets that begin after warm-up. */
@@ -16,7 +29,7 @@ export class NodeSeries {
   readonly #gauges: GaugeSource;
   readonly #node: TrackedNode;
   readonly #series: NodeRecord['series'];
-  #last: NodeGauges | null = null;
+  #last: Counters = ZERO_COUNTERS;
   #lastMs: number | null = null;
   #lastRequests = 0;
   #lastErrors = 0;
@@ -31,11 +44,12 @@ export class NodeSeries {
     this.#gauges = gauges;
     this.cacheReads = { hasCache: node.info.cacheBytes !== undefined, all: 0, cached: 0 };
     this.#series = recordOf(COMMON_SERIES, () => buckets.zeros());
-    if (node.info.cacheBytes !== undefined) this.#series.cacheHitRatio = buckets.zeros().map(() => null);
+    if (node.info.cacheBytes !== undefined) this.#series.cacheHitRatio = buckets.gaps();
     if (node.process === 'absent') return;
     // What the gauges counted before the run is excluded.
-    this.#last = gauges.read(node.info.id);
-    node.setProcess(this.#last.state, 0);
+    const first = gauges.read(node.info.id);
+    this.#last = first;
+    node.setProcess(first.state, 0);
     node.takeWorstState();
   }
 
@@ -47,26 +61,24 @@ export class NodeSeries {
     const elapsedMs = nowMs - (this.#lastMs ?? this.#node.presentSinceMs);
     const last = this.#last;
     if (elapsedMs <= 0) return;
-    const cpu = (gauges.cpuBusyMs - (last?.cpuBusyMs ?? 0)) / (elapsedMs * Math.max(1, gauges.cores));
-    const slots = (gauges.diskBusyMs - (last?.diskBusyMs ?? 0)) / (elapsedMs * Math.max(1, gauges.diskParallelism));
-    const channel = (gauges.diskChannelMs - (last?.diskChannelMs ?? 0)) / elapsedMs;
-    const cpuQueueMs = gauges.cpuQueueMs - (last?.cpuQueueMs ?? 0);
-    const diskQueueMs = gauges.diskQueueMs - (last?.diskQueueMs ?? 0);
-    const bytes = gauges.bytesIn + gauges.bytesOut - (last === null ? 0 : last.bytesIn + last.bytesOut);
-    const utilisation = Math.min(1, Math.max(cpu, slots, channel));
+    const cpuQueueMs = gauges.cpuQueueMs - last.cpuQueueMs;
+    const diskQueueMs = gauges.diskQueueMs - last.diskQueueMs;
+    const bytes = gauges.bytesIn + gauges.bytesOut - (last.bytesIn + last.bytesOut);
+    const utilisation = utilisationBetween(last, gauges, elapsedMs);
+    const requests = this.#reportsRequests()
+      ? this.#node.requests - this.#lastRequests
+      : gauges.workDone - last.workDone;
     this.#series.utilisation[index] = roundValue(utilisation);
     this.#series.bytes[index] = roundValue(bytes);
     this.#series.queueMean[index] = roundValue(Math.max(cpuQueueMs, diskQueueMs) / elapsedMs);
     this.#series.queueMax[index] = Math.max(gauges.cpuQueueMax, gauges.diskQueueMax);
     this.#series.storedBytes[index] = gauges.usedBytes;
-    this.#series.requests[index] = this.#reportsRequests()
-      ? this.#node.requests - this.#lastRequests
-      : gauges.workDone - (last?.workDone ?? 0);
+    this.#series.requests[index] = requests;
     this.#series.errors[index] = this.#node.errors - this.#lastErrors;
     this.#closeCacheReads(index, isMeasured);
     const liveMs = this.#node.liveMs(nowMs);
     if (isMeasured) {
-      this.#sum.requests += this.#series.requests[index] ?? 0;
+      this.#sum.requests += requests;
       this.#sum.bytes += bytes;
       this.#sum.busyMs += utilisation * elapsedMs;
       this.#sum.liveMs += liveMs - this.#lastLiveMs;
@@ -116,4 +128,12 @@ export class NodeSeries {
     const place = { zone, rack, ...(host === id ? {} : { host }) };
     return { id, ...(name === undefined ? {} : { name }), role, ...place, ...weights, total, series: this.#series };
   }
+}
+
+/** The busy share of a node's busiest resource: its cores, its disk's slots, or its disk's channel. */
+function utilisationBetween(last: Counters, now: NodeGauges, elapsedMs: number): number {
+  const cpu = (now.cpuBusyMs - last.cpuBusyMs) / (elapsedMs * Math.max(1, now.cores));
+  const slots = (now.diskBusyMs - last.diskBusyMs) / (elapsedMs * Math.max(1, now.diskParallelism));
+  const channel = (now.diskChannelMs - last.diskChannelMs) / elapsedMs;
+  return Math.min(1, Math.max(cpu, slots, channel));
 }

@@ -1,7 +1,8 @@
 import { median, sumSimple } from 'simple-statistics';
+import { recordOf } from '../../collections.ts';
 import type { Buckets } from '../buckets.ts';
 import { roundValue } from '../round.ts';
-import { type FaultRecord, type HotspotCause, NODE_STATES, type NodeRecord } from '../schema.ts';
+import { type FaultRecord, type Hotspot, type HotspotCause, NODE_STATES, type NodeRecord } from '../schema.ts';
 import { causeOfNode, causeOfPartition, type Evidence } from './cause.ts';
 import type { NodeWork, WorkItem } from './node-work.ts';
 import { type BucketSpan, type Comparer, peerComparer, sumOver } from './peers.ts';
@@ -10,6 +11,8 @@ const DEVICE_FAULTS = ['slow-disk', 'slow-cpu', 'disk-stalls', 'iops-limit', 'di
 const DOWN = NODE_STATES.indexOf('down');
 const ONSET_MS = 2_000;
 const TYPICAL_BYTES = 65_536;
+const WORK_SERIES = ['clientMs', 'copyMs', 'diskReadMs', 'missMs'] as const;
+type WorkSeries = (typeof WORK_SERIES)[number];
 
 interface FinishedRun {
   /** The data nodes. */
@@ -21,26 +24,70 @@ interface FinishedRun {
 }
 
 /** Gathers the evidence about the hotspots of a finished run. */
-export function diagnosisOf({ nodes, work, faults, buckets, rangeLength }: FinishedRun) {
-  const busy = peerComparer(nodes, ({ series }) => series.utilisation);
-  const stored = peerComparer(nodes, ({ series }) => series.storedBytes);
-  const clientMs = peerComparer(nodes, ({ id }) => work.get(id)?.clientMs ?? []);
-  const copyMs = peerComparer(nodes, ({ id }) => work.get(id)?.copyMs ?? []);
-  const diskReadMs = peerComparer(nodes, ({ id }) => work.get(id)?.diskReadMs ?? []);
-  const missMs = peerComparer(nodes, ({ id }) => work.get(id)?.missMs ?? []);
-  const readMs = ({ id }: NodeRecord) => work.get(id)?.workMs('read', TYPICAL_BYTES) ?? 1;
-  const sampledRequests = (some: readonly NodeRecord[], span: BucketSpan, partition?: number): WorkItem[] =>
-    some.flatMap(({ id }) => work.get(id)?.sampledRequests(span, partition) ?? []);
-  const evidenceOf = (node: NodeRecord, span: BucketSpan): Evidence => {
+export class Diagnosis {
+  readonly #run: FinishedRun;
+  readonly #comparers: Record<'busy' | 'stored' | WorkSeries, Comparer>;
+
+  constructor(run: FinishedRun) {
+    const { nodes, work } = run;
+    const workComparer = (series: WorkSeries) => peerComparer(nodes, ({ id }) => work.get(id)?.[series] ?? []);
+    this.#run = run;
+    this.#comparers = {
+      busy: peerComparer(nodes, ({ series }) => series.utilisation),
+      stored: peerComparer(nodes, ({ series }) => series.storedBytes),
+      ...recordOf(WORK_SERIES, workComparer),
+    };
+  }
+
+  /** Finds the cause of a hot node. `peersShare` is absent if no other data node ran for a whole bucket of the span. */
+  diagnoseNode(node: NodeRecord, span: BucketSpan, isSaturated: boolean): Pick<Hotspot, 'cause' | 'busy'> {
+    const { buckets, rangeLength } = this.#run;
+    const { own, peers } = this.#comparers.busy(node, span);
+    const overall = causeOfNode(this.#evidenceOf(node, span), rangeLength);
+    // A node that has collapsed works off a backlog and answers nothing. Its cause shows at the onset.
+    const onset = { from: span.from, to: Math.min(span.to, span.from + Math.ceil(ONSET_MS / buckets.widthMs)) };
+    return {
+      cause: overall.kind === 'unknown' ? causeOfNode(this.#evidenceOf(node, onset), rangeLength) : overall,
+      busy: { share: roundValue(own), ...(peers !== null && { peersShare: roundValue(peers) }), isSaturated },
+    };
+  }
+
+  diagnosePartition(partition: number, span: BucketSpan): HotspotCause {
+    return causeOfPartition(this.sampledRequests(this.#run.nodes, span, partition), this.#run.rangeLength);
+  }
+
+  sampledRequests(nodes: readonly NodeRecord[], span: BucketSpan, partition?: number): WorkItem[] {
+    return nodes.flatMap(({ id }) => this.#run.work.get(id)?.sampledRequests(span, partition) ?? []);
+  }
+
+  /**
+   * Whether over half of the work in a span goes to cache misses beyond the miss rate before the first node stopped.
+   */
+  hasColdCaches(span: BucketSpan): boolean {
+    const { nodes, work } = this.#run;
+    const total = (series: WorkSeries, within: BucketSpan) =>
+      sumSimple(Array.from(work.values(), (each) => sumOver(each[series], within)));
+    const stops = nodes.map(({ series }) => series.state.indexOf(DOWN)).filter((i) => i >= 0 && i < span.to);
+    if (stops.length === 0) return false;
+    const start = { from: 0, to: Math.min(...stops) };
+    const usualMs = (total('diskReadMs', span) * total('missMs', start)) / total('diskReadMs', start);
+    return total('missMs', span) - usualMs > total('clientMs', span) / 2;
+  }
+
+  #evidenceOf(node: NodeRecord, span: BucketSpan): Evidence {
+    const { nodes, work, faults, buckets } = this.#run;
+    const { busy, stored, clientMs, copyMs, diskReadMs, missMs } = this.#comparers;
     const others = nodes.filter((other) => other !== node);
     const compared = (compare: Comparer, unit = 1) => {
       const { own, peers } = compare(node, span);
+      // If no peer ran, none of the node's work is matched by theirs.
       return { own: own / unit, peers: (peers ?? 0) / unit };
     };
     const bytes = compared(stored);
-    // More reads than its peers get are another cause, so the misses of those do not count as cold.
+    // Extra reads are a cause of their own, so only as many reads as the peers get count towards a cold cache.
     const reads = compared(diskReadMs, buckets.widthMs);
     const misses = compared(missMs, buckets.widthMs);
+    const readMs = ({ id }: NodeRecord) => work.get(id)?.workMs('read', TYPICAL_BYTES) ?? 1;
     const isDuring = ({ startMs, endMs }: FaultRecord) =>
       startMs < buckets.startMs(span.to) && (endMs ?? Infinity) > buckets.startMs(span.from);
     return {
@@ -53,35 +100,8 @@ export function diagnosisOf({ nodes, work, faults, buckets, rangeLength }: Finis
       hasDeviceFault: faults.some(
         (fault) => DEVICE_FAULTS.includes(fault.kind) && fault.targets.includes(node.id) && isDuring(fault),
       ),
-      items: sampledRequests([node], span),
-      peersItems: () => sampledRequests(others, span),
+      items: this.sampledRequests([node], span),
+      peersItems: () => this.sampledRequests(others, span),
     };
-  };
-  return {
-    sampledRequests,
-    /**
-     * Whether most of the nodes' work in a span goes to misses that they did not have before the first of them stopped.
-     */
-    hasColdCaches(span: BucketSpan): boolean {
-      const total = (series: 'missMs' | 'diskReadMs' | 'clientMs', within: BucketSpan) =>
-        sumSimple(Array.from(work.values(), (each) => sumOver(each[series], within)));
-      const stops = nodes.map(({ series }) => series.state.indexOf(DOWN)).filter((i) => i >= 0 && i < span.to);
-      if (stops.length === 0) return false;
-      const start = { from: 0, to: Math.min(...stops) };
-      const usualMs = (total('diskReadMs', span) * total('missMs', start)) / total('diskReadMs', start);
-      return total('missMs', span) - usualMs > total('clientMs', span) / 2;
-    },
-    diagnosePartition: (partition: number, span: BucketSpan): HotspotCause =>
-      causeOfPartition(sampledRequests(nodes, span, partition), rangeLength),
-    diagnoseNode(node: NodeRecord, span: BucketSpan, isSaturated: boolean) {
-      const { own, peers } = busy(node, span);
-      const overall = causeOfNode(evidenceOf(node, span), rangeLength);
-      // A node that has collapsed works off a backlog and answers nothing. Its cause shows at the onset.
-      const onset = { from: span.from, to: Math.min(span.to, span.from + Math.ceil(ONSET_MS / buckets.widthMs)) };
-      return {
-        cause: overall.kind === 'unknown' ? causeOfNode(evidenceOf(node, onset), rangeLength) : overall,
-        busy: { share: roundValue(own), peersShare: roundValue(peers ?? 0), isSaturated },
-      };
-    },
-  };
+  }
 }

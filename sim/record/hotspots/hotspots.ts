@@ -7,10 +7,10 @@ import type { TrackedNode } from '../cluster/node-table.ts';
 import { roundValue } from '../round.ts';
 import type { Hotspot, NodeRecord, Overload, RunRecord } from '../schema.ts';
 import { dominantTenant } from './cause.ts';
-import { diagnosisOf } from './diagnosis.ts';
+import { Diagnosis } from './diagnosis.ts';
 import { HarmedRequests } from './harm.ts';
 import { type HotEpisode, type RunContext, toHotspot } from './hot-subject.ts';
-import { mergeOverlapping, saturatedEpisode } from './node-episodes.ts';
+import { mergeOverlapping, type NodeEpisode, saturatedEpisode } from './node-episodes.ts';
 import { type KeyFacts, NodeWork, type Served } from './node-work.ts';
 import { OverShare } from './over-share.ts';
 import { type BucketSpan, runningBuckets } from './peers.ts';
@@ -55,7 +55,7 @@ export class Hotspots {
     const nodes = all.filter(({ role }) => role === 'data');
     const buckets = this.#buckets;
     const { durationMs } = this.#scenario;
-    const diagnosis = diagnosisOf({
+    const diagnosis = new Diagnosis({
       nodes,
       buckets,
       work: this.#work,
@@ -67,21 +67,10 @@ export class Hotspots {
     const { hot, overloaded } = findSaturation(nodes, buckets);
     const ofNodes = hot.flatMap(({ node, spans }) => {
       const saturated = spans.map((span) => saturatedEpisode(node, span, nodes, buckets));
-      return mergeOverlapping([...overShare.filter(({ id }) => id === node.id), ...saturated], durationMs).map(
-        (episode) => {
-          const span = this.#spanOf(episode);
-          const found = diagnosis.diagnoseNode(node, span, episode.isSaturated === true);
-          return { ...toHotspot(episode, context), ...found, harm: this.harmed.at(node.id, span) };
-        },
-      );
+      const merged = mergeOverlapping([...overShare.filter(({ id }) => id === node.id), ...saturated], durationMs);
+      return merged.map((episode) => this.#nodeHotspot(node, episode, diagnosis, context));
     });
-    const ofKeys = episodes.flatMap((episode) => {
-      const { subject, id, partition } = episode;
-      const span = this.#spanOf(episode);
-      if (partition === undefined) return [];
-      const cause = subject === 'key' ? { kind: subject, firstKey: id } : diagnosis.diagnosePartition(partition, span);
-      return { ...toHotspot(episode, context), cause, harm: this.harmed.at(partition, span) };
-    });
+    const ofKeys = episodes.flatMap((episode) => this.#keyOrPartitionHotspot(episode, diagnosis, context) ?? []);
     const ranked: Hotspot[] = [...ofNodes, ...ofKeys].sort(
       (a, b) => b.harm.requests - a.harm.requests || a.startMs - b.startMs || byName(a.id, b.id),
     );
@@ -89,21 +78,34 @@ export class Hotspots {
       hotspots: ranked.slice(0, MAX_HOTSPOTS),
       omitted: this.overShare.omitted + Math.max(0, ranked.length - MAX_HOTSPOTS),
       hotNodeMs: this.overShare.hotNodeMs - this.#measuredMs(overShare) + this.#measuredMs(ofNodes),
-      overloads: overloaded.map((span) => ({
-        ...this.#overloadOf(span, nodes),
-        ...dominantTenant(diagnosis.sampledRequests(nodes, span)),
-        ...(diagnosis.hasColdCaches(span) && { hasColdCaches: true as const }),
-      })),
+      overloads: overloaded.map((span) => this.#overloadOf(span, nodes, diagnosis)),
     };
   }
 
-  #overloadOf(span: BucketSpan, nodes: readonly NodeRecord[]): Overload {
+  #nodeHotspot(node: NodeRecord, episode: NodeEpisode, diagnosis: Diagnosis, context: RunContext) {
+    const span = this.#spanOf(episode);
+    const found = diagnosis.diagnoseNode(node, span, episode.isSaturated === true);
+    return { ...toHotspot(episode, context), ...found, harm: this.harmed.at(node.id, span) };
+  }
+
+  /** Returns undefined for the episode of a node. */
+  #keyOrPartitionHotspot(episode: HotEpisode, diagnosis: Diagnosis, context: RunContext) {
+    const { subject, id, partition } = episode;
+    if (partition === undefined) return undefined;
+    const span = this.#spanOf(episode);
+    const cause = subject === 'key' ? { kind: subject, firstKey: id } : diagnosis.diagnosePartition(partition, span);
+    return { ...toHotspot(episode, context), cause, harm: this.harmed.at(partition, span) };
+  }
+
+  #overloadOf(span: BucketSpan, nodes: readonly NodeRecord[], diagnosis: Diagnosis): Overload {
     const shares = nodes.flatMap((node) => runningBuckets(node, span).map((i) => node.series.utilisation[i] ?? null));
     return {
       startMs: this.#buckets.startMs(span.from),
       endMs: Math.min(this.#scenario.durationMs, this.#buckets.startMs(span.to)),
       busyShare: roundValue(meanOf(shares) ?? 1),
       harm: this.harmed.at(null, span),
+      ...dominantTenant(diagnosis.sampledRequests(nodes, span)),
+      ...(diagnosis.hasColdCaches(span) && { hasColdCaches: true as const }),
     };
   }
 

@@ -16,19 +16,21 @@ export function findSaturation(nodes: readonly NodeRecord[], buckets: Buckets) {
   const busy = peerComparer(nodes, ({ series }) => series.utilisation);
   const queue = peerComparer(nodes, ({ series }) => series.queueMean);
   const served = peerComparer(nodes, ({ series }) => series.requests);
+  const havePeersHeadroom = (node: NodeRecord, span: BucketSpan) => {
+    const peersBusy = busy(node, span).peers;
+    const peersRequests = served(node, span).peers;
+    const waiting = queue(node, span);
+    if (peersBusy === null || peersRequests === null || waiting.peers === null) return false;
+    const hasLongQueue = waiting.own > LONG_QUEUE_RATIO * waiting.peers;
+    return peersBusy < (hasLongQueue ? SATURATED : headroomLimit(length * peersRequests));
+  };
   const overloaded = buckets.zeros();
   const hot = nodes.map((node) => {
     const marks = buckets.zeros();
     for (let from = 0; from + length <= buckets.count; from++) {
       const span = { from, to: from + length };
-      const { own, peers } = busy(node, span);
-      if (own <= SATURATED) continue;
-      const waiting = queue(node, span);
-      const limit =
-        waiting.own > LONG_QUEUE_RATIO * (waiting.peers ?? 0)
-          ? SATURATED
-          : headroomLimit(length * (served(node, span).peers ?? 0));
-      (peers !== null && peers < limit ? marks : overloaded).fill(1, span.from, span.to);
+      if (busy(node, span).own <= SATURATED) continue;
+      (havePeersHeadroom(node, span) ? marks : overloaded).fill(1, span.from, span.to);
     }
     return { node, spans: markedSpans(marks) };
   });

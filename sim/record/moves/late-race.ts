@@ -62,7 +62,8 @@ export class LateRace {
     const rival = this.#causes.size === 0 ? undefined : this.#describeRival(faults);
     if (rival === undefined) return undefined;
     const mayUndo =
-      this.#hasNodeReturned || faults.some(({ kind, endMs }) => (endMs ?? 0) > this.#untilMs && !GRAY_FAULTS.has(kind));
+      this.#hasNodeReturned ||
+      faults.some(({ kind, endMs }) => endMs !== null && endMs > this.#untilMs && !GRAY_FAULTS.has(kind));
     return {
       why: `it counts only until the traffic ended, since later transfers raced with ${rival}`,
       bytesInTraffic: this.#bytesInTraffic,

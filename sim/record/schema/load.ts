@@ -81,9 +81,9 @@ export const hotspotSchema = z.strictObject({
   cause: causeSchema.optional().describe('absent in older records, as is `harm`'),
   harm: harmSchema.optional(),
   busy: z
-    .strictObject({ share: z.number(), peersShare: z.number(), isSaturated: z.boolean() })
+    .strictObject({ share: z.number(), peersShare: z.number().optional(), isSaturated: z.boolean() })
     .optional()
-    .describe('of a node: its mean utilisation, and that of the other data nodes'),
+    .describe('of a node: its mean utilisation, and that of the other data nodes if any of them ran'),
 });
 
 /** What the data nodes were asked for in a window of time. */

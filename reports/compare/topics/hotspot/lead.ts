@@ -137,7 +137,8 @@ function describeHotspotLocation({ hotKey, hot, pattern, overload }: HotspotFind
     4,
   );
   const [verb, worst, them] = names.length === 1 ? ['is', '', 'it'] : ['are', 'the first is ', 'them'];
-  const load = `${worst}${formatPercent(busy.share)} busy ${formatSpan(span)}, its peers ${formatPercent(busy.peersShare)}`;
+  const peers = busy.peersShare === undefined ? '' : `, its peers ${formatPercent(busy.peersShare)}`;
+  const load = `${worst}${formatPercent(busy.share)} busy ${formatSpan(span)}${peers}`;
   const harm =
     harmShare > 0 ? `${formatPercent(harmShare)} of the slow or failed requests` : 'no slow or failed request';
   return [...found, `${nodes} ${verb} hot from ${describeCause(cause)}: ${load}, and ${harm} passed ${them}`];
