@@ -16,7 +16,7 @@ import { presentStudy, repeatCommand, type StudyOptions, stageLines, withStudyOp
 
 type Options = DurabilityOptions & Sampling & StudyOptions;
 
-/** Options that mean nothing without another one. */
+/** Pairs of an option and the other option that it requires. */
 const OPTION_PREREQUISITES: readonly (readonly [keyof Options, keyof Options])[] = [
   ...(['destroys', 'share', 'machines', 'period', 'only', 'each'] as const).map(
     (option) => [option, 'failures'] as const,
@@ -26,7 +26,7 @@ const OPTION_PREREQUISITES: readonly (readonly [keyof Options, keyof Options])[]
   ['repairSpeed', 'nodeData'],
 ];
 
-/** The causes of a loss grow exponentially with them. */
+/** The number of loss causes grows exponentially with the number of outage kinds. */
 const MAX_OUTAGES = 6;
 
 const MIB = 1024 * 1024;
@@ -144,7 +144,7 @@ function parseBytes(text: string): number | undefined {
   return byteSize.safeParse(text.replace(/\/s$/, '')).data;
 }
 
-/** The sign is required: 0.5 could mean a half, or half a percent. */
+/** The percent sign is required, because a bare 0.5 could mean a half or half a percent. */
 function parsePercent(text: string): number {
   return Number(/^(\d*\.?\d{1,9}) ?%$/.exec(text)?.[1]) / 100;
 }
@@ -154,7 +154,7 @@ function parsePartitions(text: string): number {
   return (count & (count - 1)) === 0 ? count : refuse(text, 'a power of two');
 }
 
-/** A mistyped duration must not pass for a word that no cause contains. */
+/** A mistyped duration is refused, or it would be taken for a word and silently match no outage. */
 function parseDestroyRule(text: string): string {
   return /^[\d<>]/.test(text) && parseDuration(text) === undefined
     ? refuse(text, 'all, no-end, a time such as 24h or 7d, or a word')

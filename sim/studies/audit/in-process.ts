@@ -13,7 +13,7 @@ export const runTrialsInProcess: RunTrials = async ({ root, loaded, variants, se
   return records;
 };
 
-/** What `compare` would say of these records. */
+/** The answer that `compare` would give for these records. */
 export function statementForRecords(records: readonly RunRecord[], baseline: string, sweep?: SweepAxis) {
   const comparison = comparisonSchema.parse({
     version: RECORD_VERSION,

@@ -16,12 +16,15 @@ import { assessDurability } from '../durability/durability.ts';
 import { questionOf } from '../durability/question.ts';
 import { runTrialsInProcess, statementForRecords } from './in-process.ts';
 
-/** Fewer seeds seldom name a winner. */
+/** With fewer seeds, a comparison seldom names a winner. */
 const SEEDS = 8;
 const RACKS = ['r1', 'r2', 'r3', 'r4'];
 const EQUAL_DISKS = new Array<number>(8).fill(4);
 
-/** Laws of what comparisons and studies answer. Each needs many runs, so few draws are held to them. */
+/**
+ * Laws that the answers of comparisons and studies must obey. Each needs many runs, so only a few drawn scenarios are
+ * checked against it.
+ */
 export const LAWS_OF_ANSWERS: readonly Law[] = [
   {
     name: 'answers',
@@ -93,7 +96,8 @@ export const LAWS_OF_ANSWERS: readonly Law[] = [
           const first = await rateWithout('r1');
           const other = await rateWithout(draws.pick(['r2', 'r3', 'r4']));
           const ofDisks = (0.75 * EQUAL_DISKS.length * 1_000) / seekMs;
-          // Other disks hold other keys, and a short run can carry a little more than its disks by queueing it.
+          // The tolerances are wide: each rack holds different keys, and a short run can exceed its disks' rate by
+          // queueing.
           return [
             checkEqual('capacity without r1', first, other, 0.25 * other),
             checkEqual('capacity', other, ofDisks, 0.4 * ofDisks),
@@ -115,7 +119,7 @@ export const LAWS_OF_ANSWERS: readonly Law[] = [
         });
       const [first, slower] = await risksWith(RACKS);
       const [other] = await risksWith(draws.sample([...RACKS, 'x', 'y'], 4));
-      // Each is an estimate with a 95 % interval. Chance does not part two intervals by a whole width.
+      // Each risk is an estimate with a 95 % interval. Chance alone does not separate two intervals by a whole width.
       const width = first.high - (first.low ?? 0);
       return [
         checkEqual('risk under other names of racks', other.high, first.high, 2 * width),

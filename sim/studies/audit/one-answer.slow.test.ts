@@ -74,7 +74,7 @@ describe('the commands agree on small-24', { timeout: 300_000 }, () => {
   });
 
   it('and play outages on its real bytes, as arithmetic has it', async () => {
-    // None lasts the ten minutes after which Ceph repairs.
+    // No outage here lasts the ten minutes after which Ceph starts to repair.
     const lines = [
       'host01,2026-01-01 10:00,5m',
       'host03,2026-01-21 10:00,8m',

@@ -10,12 +10,12 @@ import { LAWS_OF_ANSWERS } from './of-answers.ts';
 
 export const LAWS = [...LAWS_OF_ONE_RUN, ...LAWS_OF_TWINS, ...LAWS_OF_ANSWERS];
 
-/** Entry point of a thread that audits figures. It stands here because some laws judge the answers of studies. */
+/** Entry point of a thread that audits figures. It is in sim/studies because some laws check the answers of studies. */
 export default async function auditTask({ root, trial }: FuzzTask): Promise<Verdict | Unrunnable> {
   try {
     return await audit(trial, LAWS, (input, variant) => playWithTruth(root, input, variant, trial.seed));
   } catch (error) {
-    // Shrinking tries scenarios that are not valid.
+    // Shrinking may produce invalid scenarios, which are reported as unrunnable.
     if (isUserError(error) || error instanceof ZodError) return { mistake: error.message };
     throw error;
   }

@@ -15,7 +15,7 @@ const PRINT_USAGE = `process.on('exit', () => {
   console.log(Math.round((user + system) / 1e6), 's of processor time,', Math.round(kB * 1.024e-3), 'MB at the peak');
 });`;
 
-/** The whole command, in a process of its own, on a day in which one backend is slow for 12 s. */
+/** Benchmarks `compare backends` in a process of its own, on a day's log in which one backend is slow for 12 s. */
 export async function runBackendsBench(): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), 'evenkeel-day-'));
   try {

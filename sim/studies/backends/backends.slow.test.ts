@@ -27,7 +27,7 @@ it('names the slow backend and the directive, and saves a scenario that runs wit
     'faults=[{"kind":"disable","target":"10.0.0.4:80","at":0},' +
     '{"kind":"fast-errors","target":"data-4","at":1,"duration":9}]';
   const again = await compare(saved, '--variants', 'round-robin', '--seeds', '1', '--set', fewer, '--json');
-  // The second fault touches nothing, as a rare error of a log may.
+  // The second fault hits no request, as can happen with a rare error from a log, and must not fail the run.
   expect(again.code).toBe(0);
   const { folder, comparison } = JSON.parse(again.stdout);
   const { nodes } = JSON.parse(readFileSync(`${folder}/${comparison.trials[0].file}`, 'utf8'));

@@ -3,23 +3,23 @@ import type { ProxyName } from './log/proxied-request.ts';
 
 interface DefaultPolicy {
   readonly policy: string;
-  /** In which it is the default; '' for all. */
+  /** The proxy versions in which this policy is the default; '' for all versions. */
   readonly versions: string;
   readonly source: string;
 }
 
-/** What a proxy does unless its configuration says otherwise. */
+/** A proxy's behaviour with its default configuration. */
 interface Defaults {
-  /** The first counts where the log does not show which one wrote it. */
+  /** The default policies of the proxy's versions. The first is assumed if the log does not show which was in use. */
   readonly policies: readonly [DefaultPolicy, ...DefaultPolicy[]];
   readonly timeoutMs: number;
-  /** True if it has no time-out by default. The replay needs one. */
+  /** True if the proxy has no time-out by default, so that `timeoutMs` is assumed for the replay. */
   readonly isTimeoutAssumed?: true;
-  /** How many backends it tries if it cannot connect; null for all. */
+  /** How many backends the proxy tries if it cannot connect; null for all of them. */
   readonly tries: number | null;
-  /** How long it leaves a backend out after a failure. */
+  /** How long the proxy leaves a backend out after a failure. */
   readonly failTimeoutMs?: number;
-  /** Of time-out and tries, with the version that was read. */
+  /** The documentation from which the time-out and the tries were taken, with its version. */
   readonly source: string;
 }
 
@@ -80,11 +80,12 @@ export const PROXY_DEFAULTS: Readonly<Record<ProxyName, Defaults>> = {
   },
 };
 
-/** Where the default has changed between versions, the order of the picks shows which one wrote the log. */
+/** The proxy's default policy. If the default differs between versions, the order of picks in the log decides. */
 export function defaultPolicy(proxy: ProxyName, takesTurns: boolean | undefined): { policy: string; notice: Notice } {
   const { policies } = PROXY_DEFAULTS[proxy];
   const chosen = policies.find(({ policy }) => (policy === 'round-robin') === takesTurns) ?? policies[0];
-  // A rotation proves round robin. Other picks fit many policies.
+  // A rotation in the log proves round robin, but irregular picks fit many policies, so that guess gets a stronger
+  // note.
   const severity = chosen.policy === 'round-robin' ? 'detail' : 'decisive';
   return { policy: chosen.policy, notice: notice('policy-assumed', severity, { proxy, ...chosen }) };
 }

@@ -17,7 +17,7 @@ export function digestOf(text: string): string {
   return createHash('sha256').update(text).digest('hex').slice(0, 8);
 }
 
-/** Writes a scenario, and its arrivals beside it. */
+/** Writes a fitted scenario, and beside it the trace of its request arrivals. */
 export async function writeFit(path: string, scenario: object, arrivals: string): Promise<void> {
   const trace = arrivalsPath(path);
   const document = new Document(
@@ -34,7 +34,7 @@ export async function writeFit(path: string, scenario: object, arrivals: string)
   await writeWhole(path, `${FILE_HEADER}${DIGEST_PREFIX}${digestOf(body)}\n${body}`);
 }
 
-/** @throws UserError if saving a fit there would destroy someone's work */
+/** @throws UserError if saving a fit at this path would overwrite a file that the user wrote or edited */
 export async function checkSavePath(root: string, path: string): Promise<void> {
   if (!/\.ya?ml$/i.test(path))
     throw new UserError(`--save: found '${path}'; accepted: a file whose name ends in .yaml`);
@@ -54,7 +54,10 @@ export async function checkSavePath(root: string, path: string): Promise<void> {
   await check(arrivalsPath(path), (text) => ARRIVAL_LINE.test(text));
 }
 
-/** Earlier releases wrote no digest. */
+/**
+ * Whether a file is a saved fit that nobody has edited. Files of earlier releases have no digest, and count as
+ * unedited.
+ */
 function isUneditedFit(text: string): boolean {
   const [seal, ...body] = text.slice(FILE_HEADER.length).split('\n');
   return text.startsWith(FILE_HEADER) && (seal === '' || seal === DIGEST_PREFIX + digestOf(body.join('\n')));

@@ -18,15 +18,18 @@ import { summarizeStretch, summaryOf } from './summary.ts';
 import { resolveCurrentPolicy, resolveVariantName, variantsOf } from './variants.ts';
 
 export interface BackendsOptions extends SessionOptions, LogOptions {
-  /** The file for the fitted scenario. */
+  /** The file to which the fitted scenario is saved. */
   readonly save?: string;
 }
 
-/** A p99 of fewer answers rests on one or two of them. */
+/** With fewer answers, a p99 would rest on only one or two requests. */
 const MIN_ANSWERS = 300;
 const MAX_BACKENDS = 200;
 const MAX_HOURS = 26;
-/** With these, the replay would no longer be that of the log. They apply to the saved scenario. */
+/**
+ * Options that `compare backends` refuses, because the replay would no longer match the log. They work on the saved
+ * scenario.
+ */
 const UNSUPPORTED_OPTIONS = [
   'cluster',
   'failures',
@@ -51,10 +54,10 @@ export async function asksForBackends(
 }
 
 /**
- * Diagnoses a proxy's log, fits its backends, and plans the comparison of policies on them. Of a long log that is the
- * comparison in its worst stretch, which takes along the results of a usual one.
+ * Diagnoses a proxy's log, fits its backends, and plans the comparison of policies on them. For a long log, the plan
+ * covers the worst stretch, and carries the results of a typical stretch, which is run here.
  *
- * @param run - Runs the usual stretch into a folder. If that is interrupted, there is no plan.
+ * @param run - Runs the typical stretch into a folder. If that run is interrupted, no plan is returned.
  * @throws UserError or TrafficError on the first mistake
  */
 export async function planBackends(
@@ -72,7 +75,7 @@ export async function planBackends(
   const diagnosisOf = (stretch: ProxyLog) => {
     checkLogSize(trace, stretch);
     const diagnosis = diagnose(stretch, current);
-    // Too little may remain without long polls and quick 4xx answers.
+    // Check the size again, since removing long polls and quick 4xx answers may leave too few requests.
     checkLogSize(trace, diagnosis.log);
     return diagnosis;
   };
@@ -104,12 +107,12 @@ async function planStretch(
   const { set, slo, cache, out, seeds, shard, variants: named, save, current } = options;
   const fit = fitBackends(log, current, turns);
   const all = variantsOf(root, log.proxy, fit, options);
-  // An unknown name stays, to be refused.
+  // An unknown variant name is kept, so that planSession reports it.
   const isPlayed = (name: string) => name === current || !(name in all && isForecastVoid(name, findings));
   const variants = Object.fromEntries(Object.entries(all).filter(([name]) => isPlayed(name)));
   const scenario = { ...scenarioOf(fit), variants };
   const arrivals = formatArrivals(log, fit);
-  // Named by its content, so that the commands in an earlier report still repeat its trials.
+  // The file is named by its content, so that the commands in an earlier report still repeat that report's trials.
   const file = join(out, 'fits', `${digestOf(JSON.stringify(scenario) + arrivals)}.yaml`);
   await writeFit(resolve(root, file), scenario, arrivals);
   const session = await planSession(root, file, {
@@ -122,11 +125,11 @@ async function planStretch(
     ...(named && { variants: [...new Set([current, ...named.map(resolveVariantName)])].filter(isPlayed) }),
   });
   if (save !== undefined) await writeFit(resolve(root, save), scenario, arrivals);
-  // Warnings and replay speak of the scenario's data nodes and files, which the user did not write.
+  // The warnings and the replay summary are dropped: they describe a generated scenario, which the user never wrote.
   return { session: { ...session, warnings: [], replay: undefined }, fit, file: save ?? file };
 }
 
-/** Gives the path of the log. */
+/** Refuses the options that `compare backends` does not support, and returns the path of the log. */
 function checkOptionsAndGetLogPath({ trace, ...others }: BackendsOptions): string {
   if (trace === undefined)
     throw new UserError('compare backends: --trace is missing; accepted: the access log of a proxy');

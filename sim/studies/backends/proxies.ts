@@ -1,33 +1,36 @@
 import { mapValues } from '../../collections.ts';
 import type { ProxyName } from './log/proxied-request.ts';
 
-/** A policy of a proxy: the balancer that has its algorithm, and the configuration that chooses it. */
+/**
+ * A proxy's balancing policy: the evenkeel balancer with the same algorithm, and the configuration that turns it on.
+ */
 interface Policy {
   readonly balancer: string;
   readonly options?: Readonly<Record<string, unknown>>;
-  /** None for what a proxy does without a directive. */
+  /** The configuration lines that select the policy. Empty if it needs no directive. */
   readonly lines: readonly string[];
-  /** What else must hold for them to work. */
+  /** Any further requirement for the configuration lines to work. */
   readonly proviso?: string;
 }
 
 interface KnownProxy {
-  /** Where the lines of a policy go. */
+  /** The place in the proxy's configuration where a policy's lines go. */
   readonly section: string;
-  /** The simplest comes first. */
+  /** The proxy's policies by name, simplest first. */
   readonly policies: Readonly<Record<string, Policy>>;
 }
 
 const ALB_ALGORITHM = 'load_balancing.algorithm.type';
 const INGRESS_ALGORITHM = 'nginx.ingress.kubernetes.io/load-balance';
 
-/** Lets nginx's workers share their rotation and their counts. */
+/** This directive lets nginx's workers share their round-robin position and their connection counts. */
 const NGINX_ZONE = 'zone backends 1m;';
 const NEEDS_ZONE = `Several workers need one zone line there, such as \`${NGINX_ZONE}\``;
 
 export const PROXIES: Readonly<Record<ProxyName, KnownProxy>> = {
   nginx: {
-    // Below `keepalive` a policy ends keep-alive. Above a backup server, `random` and `hash` are fatal.
+    // The position matters: a policy below `keepalive` disables keep-alive, and `random` or `hash` above a backup
+    // server is an error.
     section: "nginx's upstream block, below the server lines and above any keepalive",
     policies: {
       'round-robin': { balancer: 'smooth-weighted-round-robin', lines: [] },
@@ -48,7 +51,7 @@ export const PROXIES: Readonly<Record<ProxyName, KnownProxy>> = {
     policies: {
       'round-robin': { balancer: 'haproxy-roundrobin', lines: ['balance roundrobin'] },
       'least-conn': { balancer: 'haproxy-leastconn', lines: ['balance leastconn'] },
-      // Like Envoy, HAProxy may draw one server twice.
+      // Like Envoy, HAProxy may draw the same server twice.
       'random-two': { balancer: 'weighted-least-request', lines: ['balance random(2)'] },
       hash: {
         balancer: 'haproxy-consistent',
@@ -106,7 +109,10 @@ export const PROXIES: Readonly<Record<ProxyName, KnownProxy>> = {
   },
 };
 
-/** How to choose each policy. Where the log shows nginx's workers on their own, the zone is one of the lines. */
+/**
+ * The configuration lines for each policy. If the log shows that nginx's workers balance independently, a `zone` line
+ * is added.
+ */
 export function policyDirectives(proxy: ProxyName, hasWorkers: boolean) {
   const { section, policies } = PROXIES[proxy];
   const settings = mapValues(policies, ({ lines, proviso }) =>
@@ -120,7 +126,7 @@ export function policyDirectives(proxy: ProxyName, hasWorkers: boolean) {
   return { section, directives: mapValues(settings, ({ lines }) => lines), provisos: Object.fromEntries(provisos) };
 }
 
-/** What the proxies call each policy, in lower case and without punctuation. */
+/** The proxies' own names for each policy, in lower case and without punctuation. */
 const SPELLINGS: Readonly<Record<string, RegExp>> = {
   'round-robin': /^(?:roundrobin|w?rr)$/,
   'least-conn': /^least(?:conn|connections|outstandingrequests)$/,
@@ -131,10 +137,12 @@ const SPELLINGS: Readonly<Record<string, RegExp>> = {
   hash: /^(?:hash(?:(?:requesturi)?consistent)?|uri|ringhash)$/,
 };
 
-/** The policy that a proxy spells so: `least-conn` for `least_conn;` and for `balance leastconn`. */
+/**
+ * Maps a proxy's spelling of a policy to evenkeel's name: both `least_conn;` and `balance leastconn` give `least-conn`.
+ */
 export function parsePolicyName(text: string, proxy?: ProxyName): string | undefined {
   const plain = text.toLowerCase().replace(/^\s*(?:balance |lb_policy:|strategy:)|[\s_;()$-]/g, '');
-  // HAProxy draws two unless it is given a number.
+  // HAProxy's `random` draws two servers by default.
   if (proxy === 'HAProxy' && plain === 'random') return 'random-two';
   return Object.keys(SPELLINGS).find((policy) => SPELLINGS[policy]?.test(plain));
 }

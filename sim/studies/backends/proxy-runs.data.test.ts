@@ -9,7 +9,7 @@ import { scratchFile } from './testdata/scratch-file.ts';
 
 const RUNS = needsShared('data/proxy-runs');
 
-/** Each log, and the names of the real runs that the forecasts are held to. */
+/** Each log, and the names of the real proxy runs against which its forecasts are checked. */
 const LOGS: [string, Record<string, string>][] = [
   [
     'nginx-round-robin',

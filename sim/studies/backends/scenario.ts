@@ -5,12 +5,14 @@ import type { BackendFit, Fit } from './fit/fit.ts';
 import type { Period } from './log/period.ts';
 import type { ProxyLog } from './log/read-log.ts';
 
-/** Every backend stores every key, and so many copies fill in about a second. */
+/**
+ * Every backend stores every key. Keys times backends are capped at this number, which takes about a second to fill.
+ */
 const MAX_COPIES = 120_000;
-/** A trial ends by reading every key, 16 at a time, and gives up after twice this. */
+/** A trial ends by reading every key back, 16 at a time, and gives up after twice this time. */
 const MAX_READ_BACK_MS = 1_800_000;
 const MAX_SLOTS = 4_096;
-/** Switches off a limit or a detector of the store that a proxy does not have. */
+/** A value so large that it turns off a limit or detector which the store has but a proxy does not. */
 const NEVER = 1e9;
 const NO_TIME = { kind: 'fixed', meanMs: 0.001 } as const;
 
@@ -18,7 +20,10 @@ export function backendNodeId(position: number): string {
   return `data-${position + 1}`;
 }
 
-/** The fit as a scenario: the gateway is the proxy, and each backend a data node whose disk has its queue. */
+/**
+ * Turns a fit into a scenario: the gateway plays the proxy, and each backend is a data node whose disk models its
+ * queue.
+ */
 export function scenarioOf({ backends, rules, durationMs }: Fit): Omit<ScenarioInput, 'traffic' | 'variants'> {
   const maxAttempts = rules.retries ? Math.min(rules.tries, backends.length) : 1;
   const deadlineMs = maxAttempts * rules.timeoutMs + 1_000;
@@ -92,11 +97,11 @@ function faultsOf({ service, outages, errors, absences }: BackendFit, target: st
 }
 
 /**
- * The arrivals as a trace of JSON lines. All are gets, since a proxy passes a write to one backend, too. If there are
- * too many URLs, the rarest share keys, which matters only to a hash.
+ * Formats the log's arrivals as a trace of JSON lines. All become gets, since a proxy sends a write to only one backend
+ * too. If there are too many URLs, the rarest share keys, which matters only to hash policies.
  */
 export function formatArrivals({ proxy, requests }: ProxyLog, { backends }: Fit): string {
-  // HAProxy hashes the path alone. A character takes up to three bytes.
+  // HAProxy hashes the path without its query. Keys are cut so that they fit even at three bytes a character.
   const keyOf = (target: string) =>
     (proxy === 'HAProxy' ? target.replace(/\?.*/, '') : target).slice(0, MAX_KEY_BYTES / 3).trim() || '/';
   const keys = requests.map(({ target }) => keyOf(target));

@@ -13,7 +13,7 @@ import { policyDirectives } from './proxies.ts';
 import { backendNodeId } from './scenario.ts';
 import type { Findings } from './signs/diagnose.ts';
 
-/** What the report needs of the log and its fit. */
+/** Summarises the log and its fit for the report. */
 export function summaryOf(
   log: ProxyLog,
   fit: Fit,

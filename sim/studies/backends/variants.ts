@@ -12,20 +12,28 @@ import type { ProxyName } from './log/proxied-request.ts';
 import { PROXIES, parsePolicyName } from './proxies.ts';
 import { backendNodeId } from './scenario.ts';
 
-/** The replay has one client, so a hash of its address is played as chance. Nothing is forecast for such a log. */
+/**
+ * The replay has only one client, so hashing by client address is simulated as a random pick. No forecast is given for
+ * it.
+ */
 const CLIENT_HASH_STAND_IN = { 'client-hash': { balancer: 'weighted-random', options: undefined } };
 
-/** A variant's name. evenkeel's own names come first: `ring-hash` is not Envoy's `RING_HASH`. */
+/**
+ * Resolves a name in `--variants`. evenkeel's balancer names take precedence: `ring-hash` is not Envoy's `RING_HASH`.
+ */
 export function resolveVariantName(text: string): string {
   return balancers.has(text) ? text : (parsePolicyName(text) ?? text);
 }
 
-/** The policy in use is first of all the proxy's: `random` has two draws in HAProxy. */
+/** Resolves `--current`. Here the proxy's meaning of `random` takes precedence: in HAProxy it draws two servers. */
 export function resolveCurrentPolicy(text: string, proxy: ProxyName): string {
   return text === 'random' ? (parsePolicyName(text, proxy) ?? text) : resolveVariantName(text);
 }
 
-/** The proxy's policies and the balancers that the user adds, the one in use first. */
+/**
+ * The variants to compare: the proxy's own policies and any balancers that the user adds, starting with the policy in
+ * use.
+ */
 export function variantsOf(
   root: string,
   proxy: ProxyName,
@@ -44,7 +52,7 @@ export function variantsOf(
     'least-outstanding': uncounted,
     'nginx-hash-consistent': { ...uncounted, servers },
   };
-  // A usual policy that this proxy lacks is played only if the user names it.
+  // A common policy that this proxy lacks is simulated only if the user names it.
   const asked = [current, ...named.map(resolveVariantName)];
   const lent = Object.entries({
     ...PROXIES[proxy === 'Istio' ? 'Envoy' : 'nginx'].policies,

@@ -25,33 +25,33 @@ import {
 } from './estimate.ts';
 
 interface Row extends Capacity {
-  /** Requests in the busiest second of the load that is carried. All other rates are means over the run. */
+  /** The request rate in the busiest second of the carried load. All other rates are means over the run. */
   readonly peakRate: number | null;
 }
 
-/** What `evenkeel capacity` found. */
+/** The result of `evenkeel capacity`. */
 export interface CapacityResult {
   readonly scenario: string;
   readonly sought: Sought;
-  /** A variant's number of data nodes where the rate is sought, and the rate where nodes are. */
+  /** The quantity that the search holds fixed: the variant's node count in a rate search, the rate in a node search. */
   readonly fixedQuantity: (variant: string) => number;
-  /** Such as `without faults`. */
+  /** The fault condition of the runs, in words, such as `without faults`. */
   readonly condition: string;
-  /** The best first. */
+  /** Each variant's capacity, best variant first. */
   readonly capacities: readonly Row[];
-  /** The easiest level that was tried. */
+  /** The lowest rate, or the largest node count, in the search range. */
   readonly easiest: number;
-  /** The level at which evenly loaded data nodes are always busy: over the whole run, and in its busiest second. */
+  /** The rate or node count at which evenly loaded data nodes are 100 % busy, at the mean load and at the peak load. */
   readonly saturation: { readonly mean: number; readonly peak: number };
-  /** If the leader has read caches: how many times as much its given nodes carry with them, at best. */
+  /** The most by which read caches multiply the best variant's capacity. Absent if that variant has no read cache. */
   readonly cacheGain?: number;
-  /** All probes of the first seed. */
+  /** All probe runs on the first seed, for the chart. */
   readonly curves: readonly (Probe & { readonly variant: string })[];
   readonly growth: Growth | undefined;
   /** The variant in use today. */
   readonly current: string;
   readonly notices: readonly Notice[];
-  /** How the cluster was read and resized. */
+  /** Notes for the report on how the cluster was imported and resized. */
   readonly method: readonly string[];
 }
 
@@ -59,10 +59,10 @@ export const UNITS = { rate: 'requests/s', nodes: 'data nodes' };
 const BOUND_SIGNS = { rate: '≥ ', nodes: '≤ ' };
 const AXIS_TITLES = { rate: 'mean requests/s', nodes: 'data nodes' };
 
-/** A busiest second beyond this multiple of the mean is more than chance. */
+/** Traffic has a real peak, not just random variation, if its busiest second exceeds this multiple of the mean rate. */
 const MAX_STEADY_PEAK_TO_MEAN = 1.25;
 
-/** As many lines as there are colours. */
+/** The chart draws at most one line for each colour of the palette. */
 const MAX_LINES = 8;
 
 export function capacityStudy(result: CapacityResult, command: string): Study {
@@ -111,7 +111,7 @@ export function capacityStudy(result: CapacityResult, command: string): Study {
   };
 }
 
-/** The variants of the picture, in its colours. */
+/** Ranks the variants that the chart shows, in the chart's colours. */
 function rankingOf({ sought, capacities }: CapacityResult): StudyRanking {
   return {
     title: sought === 'rate' ? 'Requests/s carried' : 'Data nodes needed',
@@ -127,7 +127,7 @@ function rankingOf({ sought, capacities }: CapacityResult): StudyRanking {
   };
 }
 
-/** What `--json` holds. `low` and `high` are the interval of `meanLimit`. */
+/** The figures that `capacity --json` prints. `low` and `high` are the 95 % interval of `meanLimit`. */
 export function capacityFigures({ sought, fixedQuantity, capacities, saturation, growth }: CapacityResult) {
   const capacity = capacities.map(({ variant, held, estimate, ...more }) => ({
     variant,
@@ -149,7 +149,7 @@ function hasPronouncedPeak({ variant, held, peakRate }: Row, { sought, fixedQuan
 function headlineOf(result: CapacityResult): string {
   const { sought, fixedQuantity, condition, capacities, easiest } = result;
   const [leader] = capacities;
-  // A condition is long only if it names faults.
+  // A condition that names faults can be too long for the headline, so there is a short fallback.
   const conditions = [condition, 'under these faults'];
   if (leader?.held == null) {
     const even = `even at ${formatNumber(easiest)} ${UNITS[sought]}`;
@@ -184,7 +184,7 @@ function explainHeadline(result: CapacityResult): readonly string[] {
   return [kept, ...(growth ? [describeGrowth(leader.held, growth)] : describeOtherVariants(result))];
 }
 
-/** Names the variants that are as good as the leader, and what the one in use today would lose. */
+/** Names the variants that are about as good as the best, and gives the capacity of the variant in use today. */
 function describeOtherVariants({
   sought,
   capacities: [leader, ...others],
@@ -244,7 +244,7 @@ function tableRowOf(
   { sought, growth, capacities }: CapacityResult,
 ): string[] {
   const bound = isOpen ? BOUND_SIGNS[sought] : '';
-  // The interval of a variant that stopped early is too wide to say anything.
+  // A variant that got fewer seeds than the leader has an interval too wide to be useful.
   const hasInterval = bySeed.length >= (capacities[0]?.bySeed.length ?? 0) && estimate?.low !== estimate?.high;
   const interval = estimate && hasInterval ? ` (${formatNumber(estimate.low)} to ${formatNumber(estimate.high)})` : '';
   return [

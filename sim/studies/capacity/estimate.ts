@@ -3,54 +3,60 @@ import { ln, log1p } from '../../math.ts';
 import type { Figure } from '../../record/schema.ts';
 import { LEVEL_RATIO } from './load-limit.ts';
 
-/** From the limits that single seeds had to each variant's capacity, and whether more seeds are needed. */
+/** Turns the limits found on single seeds into each variant's capacity, and decides whether more seeds are needed. */
 
-/** What is searched for: the most requests per second, or the fewest data nodes. */
+/** The quantity that the search looks for: the highest request rate, or the smallest number of data nodes. */
 export type Sought = 'rate' | 'nodes';
 
-/** An objective, and what one run measured. */
+/** An objective together with the value that one run measured for it. */
 export interface ObjectiveReading extends Pick<Figure, 'label' | 'unit' | 'value'> {
   readonly bound: 'min' | 'max';
   readonly limit: number;
   readonly isMet: boolean;
 }
 
-/** One run at one rate, or with one number of nodes. */
+/** The result of one run at one level. A level is a request rate or a number of data nodes. */
 export interface Probe {
   readonly level: number;
   readonly readings: readonly ObjectiveReading[];
   readonly isMet: boolean;
 }
 
-/** A variant's last probe that met the objectives and its first that did not, for each seed. */
+/** A variant's search result: for each seed, the last probe that met the objectives and the first that missed them. */
 export interface VariantLimits {
   readonly variant: string;
   readonly limits: readonly { readonly met: Probe | undefined; readonly missed: Probe | undefined }[];
-  /** The level that held in full trials; null if none did. */
+  /** The level at which full trials met the objectives; null if they missed them at every level. */
   readonly confirmed?: number | null;
 }
 
 export interface Capacity {
   readonly variant: string;
-  /** The level that meets the objectives on every seed; null if there is none. */
+  /** The rate or node count at which the variant meets the objectives on every seed; null if there is no such level. */
   readonly held: number | null;
-  /** The limit of each seed; null where not even the easiest level met the objectives. */
+  /** The capacity limit on each seed; null for a seed that missed the objectives even at the easiest level. */
   readonly bySeed: readonly (number | null)[];
-  /** Their mean with its 95 % interval, which includes `held`; null if a seed has no limit. */
+  /** The mean of the seeds' limits, with a 95 % interval widened to include `held`; null if a seed has no limit. */
   readonly estimate: { readonly value: number; readonly low: number; readonly high: number } | null;
-  /** On every seed even the hardest level met the objectives. */
+  /**
+   * True if every seed met the objectives even at the hardest level searched, so the real limit lies beyond the range.
+   */
   readonly isOpen: boolean;
-  /** Labels of the objectives that are missed first. */
+  /** The labels of the objectives that are missed first as the load rises. */
   readonly limitedBy: readonly string[];
 }
 
-/** Numbers of seeds after which the search may stop. */
+/** The search checks its precision after each of these seed counts, and stops once it is precise enough. */
 export const SEED_COUNTS: readonly number[] = [4, 6, 10];
 
-/** An interval within this share of the mean is narrow enough. */
+/** The search is precise enough when the confidence interval reaches at most this share of the mean to either side. */
 const MAX_RELATIVE_HALF_WIDTH = 0.1;
 
-/** @param levels - The easiest first. `held` is one of them, and so is an estimate of nodes. */
+/**
+ * Combines the limits of all seeds into a variant's capacity.
+ *
+ * @param levels - The searched rates or node counts, easiest first. `held` and node estimates are rounded to these.
+ */
 export function capacityOf(
   { variant, limits, confirmed }: VariantLimits,
   sought: Sought,
@@ -71,7 +77,7 @@ export function capacityOf(
   const worst = worstLimit(bySeed, sought);
   const held = confirmed ?? levels.findLast((level) => sought === 'rate' && level <= worst) ?? worst;
   const { value, low, high } = meanWithInterval(bySeed);
-  // Seeds may agree more closely than the levels lie, so the interval is at least as wide as the brackets.
+  // The seeds may agree more closely than the search can resolve, so the interval also covers the mean bracket.
   const meanLevel = (side: 'met' | 'missed') =>
     meanWithInterval(limits.map((each) => each[side]?.level ?? value)).value;
   const ends = [
@@ -92,9 +98,9 @@ export function capacityOf(
 }
 
 /**
- * The rate at which the first latency is likely to reach its limit. The inverse of a queue's latency falls linearly
- * with the load, to 0 at saturation. So this draws a line through the last two probes, or through the only one and
- * saturation.
+ * Predicts the rate at which the first latency objective reaches its limit. The inverse of a queue's latency falls
+ * linearly with load, to 0 at saturation. So this fits a line through the last two probes, or through the only probe
+ * and the saturation point.
  */
 export function predictLimit(probes: readonly Probe[], saturatedAt: number): number | undefined {
   const points = probes.slice(-2).flatMap(({ level, readings: [first], isMet }) => {
@@ -108,15 +114,15 @@ export function predictLimit(probes: readonly Probe[], saturatedAt: number): num
 }
 
 /**
- * Where the first objective reaches its limit between two rates. Latency is convex in load, so a straight line errs on
- * the safe side.
+ * Interpolates the rate at which an objective is first missed, between a passing and a failing probe. Latency is convex
+ * in load, so linear interpolation errs on the safe side.
  */
 function interpolateLimit(met: Probe, missed: Probe): number {
   const shares = missed.readings.map(({ isMet, value, limit }, i) => {
     const before = met.readings[i]?.value ?? null;
     if (isMet) return 1;
     const share = value === null || before === null ? 0 : (limit - before) / (value - before);
-    // A time that never ended misses its objective even with a value within the limit.
+    // An unfinished duration misses its objective even if its value is within the limit, so the share may be invalid.
     return share >= 0 && share <= 1 ? share : 0;
   });
   return met.level + Math.min(...shares) * (missed.level - met.level);
@@ -126,30 +132,30 @@ export function worstLimit(limits: readonly (number | null)[], sought: Sought): 
   return (sought === 'rate' ? Math.min : Math.max)(...limits.map(Number));
 }
 
-/** The best first. */
+/** Sorts the variants by capacity, best first. The mean over the seeds breaks ties. */
 export function rankCapacities(capacities: readonly Capacity[], sought: Sought): readonly Capacity[] {
   const merit = (level: number | null) => (level === null ? -Number.MAX_VALUE : sought === 'rate' ? level : -level);
   const meanOf = ({ held, bySeed }: Capacity) => (held === null ? null : meanWithInterval(bySeed.map(Number)).value);
   return capacities.toSorted((a, b) => merit(b.held) - merit(a.held) || merit(meanOf(b)) - merit(meanOf(a)));
 }
 
-/** Rounded levels lie not exactly one step apart. */
+/** A variant within one level of the leader is a contender. The margin is 1.5 levels because levels are rounded. */
 const MAX_CONTENDER_RATIO = 1 + 1.5 * (LEVEL_RATIO - 1);
 
-/** Whether a variant is so close to the leader that a closer search could put it ahead. */
+/** Whether a variant is so close to the leader that a finer search could put it ahead. */
 export function isCloseToLeader({ held }: Capacity, leader: Capacity | undefined, sought: Sought): boolean {
   if (held === null || leader?.held == null) return false;
   return sought === 'rate' ? held * MAX_CONTENDER_RATIO >= leader.held : held <= leader.held;
 }
 
-/** Whether the leader's capacity is known closely enough. */
+/** Whether the confidence interval of the best variant's capacity is narrow enough to stop adding seeds. */
 export function isPrecise([leader]: readonly Capacity[], sought: Sought): boolean {
   if (!leader?.estimate) return true;
   const { value, low, high } = leader.estimate;
   return (high - low) / 2 <= Math.max(MAX_RELATIVE_HALF_WIDTH * value, sought === 'nodes' ? 1 : 0);
 }
 
-/** Months until a load that grows by a share each month reaches a capacity; 0 if it has already. */
+/** Months until a load with compound monthly growth reaches the capacity; 0 if the cluster is already full. */
 export function monthsUntilFull(capacity: number, { fromRate, perMonth }: Growth): number {
   return Math.max(0, ln(capacity / fromRate) / log1p(perMonth));
 }

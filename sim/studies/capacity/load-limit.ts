@@ -1,12 +1,12 @@
 /** The search for the heaviest load at which one run meets its objectives. */
 
 /**
- * Neighbouring levels differ by this factor. Fixed levels let variants share arrivals, and repeated searches share
- * cached trials.
+ * Neighbouring search levels differ by this factor. With a fixed grid of levels, variants share their generated
+ * traffic, and repeated searches share cached trials.
  */
 export const LEVEL_RATIO = 1.05;
 
-/** Levels from `least` to `most`, ascending: whole numbers of at most three significant digits. */
+/** The search levels from `least` to `most`, ascending: whole numbers of at most three significant digits. */
 export function levelsBetween(least: number, most: number): readonly number[] {
   const levels = new Set([Math.ceil(least)]);
   for (let level = 1; level <= most; level *= LEVEL_RATIO) {
@@ -16,29 +16,33 @@ export function levelsBetween(least: number, most: number): readonly number[] {
   return [...levels];
 }
 
-/** The last level that met the objectives and the first that did not. Either is missing at its end of the levels. */
+/**
+ * The last probe that met the objectives and the first that missed them. One is undefined if the limit lies outside the
+ * search range.
+ */
 export interface Bracket<Probe> {
   readonly met: Probe | undefined;
   readonly missed: Probe | undefined;
 }
 
 export interface SearchHints<Probe> {
-  /** How many levels the two ends may lie apart. */
+  /** The search stops when the passing and the failing probe are at most this many levels apart. */
   readonly width?: number;
-  /** The result of an earlier search with a greater width. */
+  /** The result of an earlier, coarser search, which this search refines. */
   readonly known?: Bracket<Probe> | undefined;
-  /** Where the probes so far suggest that the limit lies. */
+  /** Predicts the limit from the probes so far, so that the next probe lands near it. */
   readonly predict?: ((probes: readonly Probe[]) => number | undefined) | undefined;
 }
 
-/** An aim may be wrong, so it is followed only so often, and only so many levels far. */
+/** A prediction may be wrong, so the search follows only a few predictions, and jumps only a few levels for each. */
 const MAX_PREDICTED_PROBES = 4;
 const MAX_PREDICTED_STRIDE = 8;
 
 /**
- * Gallops from the level nearest to a guess until the outcome changes, then bisects.
+ * Finds the level at which the objectives begin to fail: steps away from a first guess in growing strides until the
+ * outcome changes, then bisects.
  *
- * @param levels - Rates or numbers of nodes, the easiest first.
+ * @param levels - Rates or node counts, easiest first.
  */
 export async function findLimit<Probe extends { readonly level: number; readonly isMet: boolean }>(
   levels: readonly number[],
@@ -80,13 +84,13 @@ function clamp(value: number, least: number, most: number): number {
   return Math.min(most, Math.max(least, value));
 }
 
-/** Where the limit of the worst seed lies. An end is null while it is unknown. */
+/** The two levels between which the worst seed's limit lies. A bound is null while it is unknown. */
 export interface LimitRange {
   readonly met: number | null;
   readonly missed: number | null;
 }
 
-/** @param levels - The easiest first. */
+/** Narrows the brackets of all seeds to the range of the worst seed. `levels` must be sorted easiest first. */
 export function worstSeedRange(
   brackets: readonly Bracket<{ readonly level: number }>[],
   levels: readonly number[],
@@ -95,7 +99,7 @@ export function worstSeedRange(
     levels.find((level) => brackets.some((each) => each[side]?.level === level));
   const met = easiest('met');
   const missed = easiest('missed');
-  // A new seed may miss where all earlier ones met.
+  // A new seed may fail at a level that all earlier seeds passed.
   const isRefuted = met !== undefined && missed !== undefined && levels.indexOf(missed) <= levels.indexOf(met);
   return { met: isRefuted ? null : (met ?? null), missed: missed ?? null };
 }

@@ -6,10 +6,13 @@ import { CLIENT_FIGURES } from '../../record/figures.ts';
 import type { Objective } from '../compare/objectives.ts';
 import type { ObjectiveReading } from './estimate.ts';
 
-/** Latencies count only answered requests, so without this a cluster that refuses most of its load would meet them. */
+/**
+ * Latencies count only answered requests. Without an availability objective, a cluster that refuses most of its load
+ * would pass.
+ */
 const DEFAULT_AVAILABILITY: Objective = { figure: 'availability', limit: 0.999 };
 
-/** Those of the command line, then the scenario's for other figures. */
+/** The objectives from the command line, followed by the scenario's objectives for other figures. */
 export function statedObjectives({ slo }: Scenario, given: readonly Objective[]): readonly Objective[] {
   const own = Object.entries(slo)
     .filter(([figure]) => !given.some((each) => each.figure === figure))
@@ -21,7 +24,7 @@ export function statedObjectives({ slo }: Scenario, given: readonly Objective[])
   return [...given, ...own];
 }
 
-/** The stated objectives, with availability last. */
+/** The stated objectives, ending with availability, which is added if the user stated none. */
 export function objectivesWithAvailability(scenario: Scenario, given: readonly Objective[]): readonly Objective[] {
   const all = statedObjectives(scenario, given);
   if (all.length === 0)
@@ -34,10 +37,10 @@ export function needOnlyClientFigures(objectives: readonly Objective[]): boolean
   return objectives.every(({ figure }) => CLIENT_FIGURES.some(({ name }) => name === figure));
 }
 
-/** A probe ends once it has missed an objective by this factor. A closer miss is needed to interpolate. */
+/** A probe stops early once it misses an objective by this factor. Closer misses run to the end, for interpolation. */
 const EARLY_STOP_FACTOR = 3;
 
-/** When a probe has missed an objective beyond doubt. */
+/** The rules by which a probe stops early because it has clearly missed an objective. */
 export function earlyStopRules(objectives: readonly Objective[]): readonly ProbeStop[] {
   return objectives.flatMap(({ figure, limit, bound }): ProbeStop[] => {
     if (figure === DEFAULT_AVAILABILITY.figure && bound !== 'max')
@@ -48,7 +51,11 @@ export function earlyStopRules(objectives: readonly Objective[]): readonly Probe
   });
 }
 
-/** @throws UserError if an objective can't be judged on this run */
+/**
+ * Judges one run against each objective.
+ *
+ * @throws UserError if an objective can't be judged on this run
+ */
 export function readingsOf(
   { figures, stoppedBy }: ProbeRecord,
   objectives: readonly Objective[],
@@ -66,10 +73,9 @@ export function readingsOf(
       throw new UserError(
         `--slo: ${figure} gets better with more load; accepted: figures that get worse, such as getP99Ms`,
       );
-    // The other figures of a stopped probe decide nothing.
+    // A probe that stopped early misses only the objective that stopped it; its other figures are incomplete.
     if (stoppedBy !== undefined) return { label, unit, value, bound, limit, isMet: figure !== stoppedBy };
-    // A run that answered few requests has missed the objective. One that answered all, or got none, was not asked
-    // enough.
+    // A figure without samples is a miss if requests failed. If no request failed, the traffic does not measure it.
     if (value === null && (figures[DEFAULT_AVAILABILITY.figure]?.value ?? 1) === 1)
       throw new UserError(
         `--slo: ${figure} has no sample; accepted: a figure that this traffic measures, or a longer duration`,

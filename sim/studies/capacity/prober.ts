@@ -9,17 +9,17 @@ import type { ObjectiveReading, Probe } from './estimate.ts';
 import { earlyStopRules, needOnlyClientFigures, objectivesWithAvailability, readingsOf } from './objectives.ts';
 import type { CapacityPlan, PlanOptions } from './plan.ts';
 
-/** Plays one variant with one seed at one level, and judges it by the objectives. */
+/** Runs one variant with one seed at one rate or node count, and judges the run by the objectives. */
 export class Prober {
   readonly violated: (CheckResult & { readonly command: string })[] = [];
-  /** Share of the data nodes that `--lose` leaves. */
+  /** The share of the data nodes that is left after `--lose`. */
   survivingShare = 1;
   readonly #root: string;
   readonly #plan: CapacityPlan;
   readonly #run: RunTrials;
   readonly #probe: RunProbes;
   readonly #objectives: readonly Objective[];
-  /** Whether a full trial must still show which nodes are lost. */
+  /** True until a full trial has shown which nodes `--lose` takes down. */
   #isLossUnknown: boolean;
 
   constructor(root: string, plan: CapacityPlan, { slo = [], lose }: PlanOptions, run: RunTrials, probe: RunProbes) {
@@ -31,7 +31,7 @@ export class Prober {
     this.#isLossUnknown = lose !== undefined;
   }
 
-  /** As cheaply as the objectives allow. */
+  /** Runs a cheap probe, or a full trial if the objectives or the scenario need a complete record. */
   async probe(variant: string, seed: number, level: number): Promise<Probe> {
     const subject = await this.#subjectOf(variant, seed, level);
     const needsRecord =
@@ -43,7 +43,7 @@ export class Prober {
     return probeOf(level, readingsOf(record, this.#objectives));
   }
 
-  /** With recorder, checks and read-back. */
+  /** Runs a full trial, with the recorder, the checks and the final read-back of all keys. */
   async runFullTrial(variant: string, seed: number, level: number): Promise<Probe> {
     const record = onlyRecord(await this.#run(await this.#subjectOf(variant, seed, level)));
     for (const check of record.checks.filter(isViolated))
@@ -80,7 +80,7 @@ function probeOf(level: number, readings: readonly ObjectiveReading[]): Probe {
   return { level, readings, isMet: readings.every(({ isMet }) => isMet) };
 }
 
-/** Share of the data nodes that were not down from the start. */
+/** The share of the data nodes that did not crash at the start of the run. */
 function survivingShareOf({ nodes, faults }: RunRecord): number {
   const lost = faults
     .filter(({ kind, startMs }) => kind === 'crash' && startMs === 0)

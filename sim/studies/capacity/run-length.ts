@@ -3,29 +3,29 @@ import { type LoadSpec, loadsByPath } from '../../traffic/schema.ts';
 import type { Objective } from '../compare/objectives.ts';
 
 /**
- * How long a run must be to tell a load that lasts. Under an overload of a share x, the wait grows by x seconds each
- * second. So a run of length T stays within a latency limit L up to an overload of L / T.
+ * How long a run must be to show whether a load is sustainable. Under an overload of a share x, the queueing delay
+ * grows by x seconds each second. So a run of length T stays within a latency limit L up to an overload of L / T.
  */
 
-/** The overload that a run may overlook. */
+/** Runs are lengthened until they can overlook at most this much overload. */
 const MAX_UNDETECTED_OVERLOAD = 0.002;
 const MAX_MEASURED_MS = 60_000;
 
 const LATENCY_FIGURE = /P\d+Ms$/;
 
-/** The time to measure, in whole seconds. */
+/** The measuring time that a run needs to detect a slight overload, rounded up to whole seconds. */
 export function neededRunLengthMs(objectives: readonly Objective[]): number {
   const lengthsMs = latencyLimitsMs(objectives).map((limitMs) => limitMs / MAX_UNDETECTED_OVERLOAD);
   return 1_000 * Math.ceil(Math.min(MAX_MEASURED_MS, ...lengthsMs) / 1_000);
 }
 
-/** The overload that a run of this length can overlook; null without a latency limit. */
+/** The largest overload that a run of this length fails to detect; null without a latency objective. */
 export function undetectedOverload(objectives: readonly Objective[], measuredMs: number): number | null {
   const limitsMs = latencyLimitsMs(objectives);
   return limitsMs.length === 0 ? null : Math.min(...limitsMs) / measuredMs;
 }
 
-/** Whether a longer run asks the same question: its load is steady, and no objective is a sum over time. */
+/** A run may be lengthened only if its load is steady and no objective is a total that grows with time. */
 export function canLengthenRun({ traffic }: TrialScenario, objectives: readonly Objective[]): boolean {
   return (
     loadsByPath(traffic).every(([, load]) => isSteadyLoad(load)) &&

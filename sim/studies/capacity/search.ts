@@ -24,7 +24,7 @@ export interface SearchOptions extends PlanOptions {
   readonly slo?: readonly Objective[];
 }
 
-/** What is known while the search runs. */
+/** The progress of a running capacity search. */
 export interface SearchState {
   readonly stage: { readonly kind: 'searching'; readonly seeds: number } | ConfirmingStage;
   readonly ranges: readonly (LimitRange & { readonly variant: string })[];
@@ -36,19 +36,20 @@ interface ConfirmingStage {
   readonly level: number;
 }
 
-/** The search begins where data nodes are this busy in the busiest second. */
+/** The first probe uses the load at which the data nodes have this utilisation in the busiest second. */
 const FIRST_GUESS_UTILISATION = 0.7;
-/** Beyond this gain from caches, a few misses more than estimated change the limit greatly. */
+/** Larger estimated cache gains are not trusted, since a few extra misses would change the capacity greatly. */
 const MAX_TRUSTED_CACHE_GAIN = 4;
-/** A lighter load that is run for the picture only, as a share of the limit. */
+/** One extra probe runs at this share of the limit, so that the chart shows the curve before its knee. */
 const LIGHT_LOAD_SHARE = 0.4;
-/** Every variant gets so many seeds, since one gives no interval. */
+/** Every variant gets at least this many seeds, since a single seed gives no confidence interval. */
 const MIN_SEEDS = 2;
 
 /**
- * Finds the level at which each variant meets the objectives on every seed, and confirms the leader's in full trials.
+ * Finds the level at which each variant meets the objectives on every seed, and confirms the best variant's level in
+ * full trials.
  *
- * @param probe - Plays cheaper trials for the search; by default they are full ones.
+ * @param probe - Runs cheaper trials for the search. By default the search uses full trials.
  */
 export async function searchCapacity(
   root: string,
@@ -87,17 +88,17 @@ export async function searchCapacity(
 
 interface VariantSearch {
   readonly variant: string;
-  /** By the position of the seed. */
+  /** The bracket around each seed's limit, in the order of the seeds. */
   readonly limits: Bracket<Probe>[];
-  /** The probes of the first seed. */
+  /** The probes on the first seed, which the chart draws. */
   readonly curve: Probe[];
-  /** The level that held in full trials; null if none did. */
+  /** The level at which full trials met the objectives; null if they missed them at every level. */
   confirmed?: number | null;
 }
 
 /**
- * A further seed can only lower the level that holds on every seed. So a variant that is behind needs no more seeds,
- * unless the leader falls back to it.
+ * The capacity search over all variants. Capacity goes by the worst seed, so more seeds can only lower it. A variant
+ * that is behind therefore needs no more seeds, unless the leader falls back to its level.
  */
 class Search {
   readonly #plan: CapacityPlan;
@@ -121,7 +122,7 @@ class Search {
     this.#searches = plan.session.variants.map((variant) => ({ variant, limits: [], curve: [] }));
   }
 
-  /** The best first. */
+  /** Runs the search, and returns each variant's capacity, best first. */
   async run(): Promise<readonly Capacity[]> {
     const given = this.#givenSeeds;
     const rounds = given === undefined ? SEED_COUNTS.map(firstSeeds) : [given];
@@ -150,12 +151,14 @@ class Search {
     this.#reportState({ kind: 'searching', seeds: seeds.length });
   }
 
-  /** Rates are interpolated between the ends of a bracket, and numbers of nodes cannot be. */
+  /** A rate can be interpolated within a wide bracket, but a node count cannot. */
   #coarseWidth(): number {
     return this.#plan.sought === 'rate' ? 2 : 1;
   }
 
-  /** Gives all seeds to the baseline, and close brackets too to the variants that can lead. */
+  /**
+   * Runs all seeds for the baseline and for the variants that could still lead, and narrows the brackets of the latter.
+   */
   async #refineContenders(): Promise<void> {
     const { session, sought } = this.#plan;
     const refined = new Set<VariantSearch>();
@@ -176,7 +179,9 @@ class Search {
     }
   }
 
-  /** Narrows the limit of each seed to so many levels. New seeds begin at the mean limit of the earlier ones. */
+  /**
+   * Narrows each seed's bracket to `width` levels. The search on a new seed starts at the mean limit of earlier seeds.
+   */
   async #narrowLimits(search: VariantSearch, width: number): Promise<void> {
     const { sought, levels, saturation, cacheGains } = this.#plan;
     const { variant, limits, curve } = search;
@@ -209,7 +214,7 @@ class Search {
       curve.push(await this.#prober.probe(variant, this.#seeds[0] ?? 1, level));
   }
 
-  /** Full trials may lower the leader's level, and so put another variant in the lead. */
+  /** Confirms the best variant in full trials. These may lower its level, and so put another variant in the lead. */
   async #confirmLeader(): Promise<void> {
     for (;;) {
       const [leader] = this.#capacities();
@@ -225,11 +230,11 @@ class Search {
     const [easiest = 0] = levels;
     const seeds = this.#seeds.slice(0, bySeed.length);
     let hardest = seeds[bySeed.indexOf(held === null ? null : worstLimit(bySeed, sought))] ?? seeds[0] ?? 1;
-    // Without a level there is nothing to confirm, but a violated check may be the reason.
+    // A variant that passed no level still gets one full trial, since a violated check may be the reason.
     if (held === null) await this.#prober.runFullTrial(variant, hardest, easiest);
     for (let level = held, stride = 1; level !== null; stride *= 2) {
       this.#reportState({ kind: 'confirming', variant, level });
-      // The seed that is most likely to miss runs alone, which saves the others if it does.
+      // The seed that is most likely to fail runs first. If it fails, the other seeds need not run at this level.
       const others = seeds.filter((seed) => seed !== hardest);
       const missed =
         (await this.#firstFailingSeed(variant, [hardest], level)) ??
@@ -257,7 +262,7 @@ class Search {
 
   #reportState(stage: SearchState['stage']): void {
     this.#stage = stage;
-    // A seed whose first probe is still running is a hole in the list.
+    // `limits` has holes for seeds whose first probe is still running; Object.values skips them.
     const ranges = this.#searches.map(({ variant, limits }) => ({
       variant,
       ...worstSeedRange(Object.values(limits), this.#plan.levels),

@@ -4,11 +4,11 @@ import type { Scenario } from '../../experiment/scenario.ts';
 import { DEFAULT_WRITE_QUORUM } from '../../experiment/schema/cluster-code.ts';
 import { levelsBetween } from './load-limit.ts';
 
-/** The sizes in which a scenario's cluster can be built. */
+/** The sizes to which the search can scale a scenario's cluster. */
 interface ClusterSizes {
-  /** Numbers of data nodes, ascending. */
+  /** The possible numbers of data nodes, ascending. */
   readonly counts: readonly number[];
-  /** By path. */
+  /** The scenario settings, by path, that give the cluster this many data nodes. */
   settingsFor(count: number): Readonly<Record<string, unknown>>;
   readonly note: string;
 }
@@ -18,7 +18,7 @@ const UNCHANGED_PARTS_NOTE = 'Gateways, metadata and the number of partitions st
 export function clusterSizesOf(scenario: Scenario, most: number): ClusterSizes {
   const { cluster, faults } = scenario;
   if (Object.keys(cluster.data.overrides).length >= cluster.data.count) return sizesInWholeHosts(scenario, most);
-  // Each replica and rack needs a node, and the nodes that the scenario names must exist.
+  // The smallest cluster needs a node for each replica and each rack, and every node that the scenario names.
   const named = [...JSON.stringify([faults, cluster.data.overrides]).matchAll(/"data-(\d+)"/g)];
   const racks = cluster.zones.length * cluster.racksPerZone;
   return {
@@ -28,7 +28,9 @@ export function clusterSizesOf(scenario: Scenario, most: number): ClusterSizes {
   };
 }
 
-/** A cluster that describes each node, as an imported one does, loses whole hosts or gains copies of them. */
+/**
+ * Scales a cluster that describes each node, such as an imported one, by removing whole hosts or adding copies of them.
+ */
 function sizesInWholeHosts({ cluster, faults }: Scenario, most: number): ClusterSizes {
   const { zones, replication, writeQuorum, data } = cluster;
   const nodes = layOut(cluster).filter(({ role, standby }) => role === 'data' && !standby);
@@ -41,7 +43,8 @@ function sizesInWholeHosts({ cluster, faults }: Scenario, most: number): Cluster
   const order = hosts.flat();
   // A fault may name a node, host or rack that a smaller cluster lacks.
   const mayShrink = !/"(data-\d|host:|rack:)/.test(JSON.stringify(faults));
-  // Backends of a proxy have one partition, so a further node is of use only as a further replica.
+  // A proxy's backends are modelled as one partition, so an added node gets traffic only if it is also an added
+  // replica.
   const isMirrored = cluster.partitions === 1 && replication === data.count;
   const leastHosts = Math.max(isMirrored ? Math.max(2, writeQuorum) : replication, byZone.length);
   const fewest = mayShrink ? hosts.slice(0, leastHosts).flat().length : nodes.length;
@@ -67,7 +70,7 @@ function sizesInWholeHosts({ cluster, faults }: Scenario, most: number): Cluster
     settingsFor: (count) => {
       const overrides = Object.fromEntries(overridesFor(count).map((each, i) => [`data-${i + 1}`, each]));
       const replicas = isMirrored ? count : replication;
-      // The default quorum stays unwritten, so that it follows the code of a variant.
+      // The default write quorum is left unset, so that it follows each variant's erasure code.
       const quorum = writeQuorum !== DEFAULT_WRITE_QUORUM && { writeQuorum };
       const fields = { import: null, zones, replication: replicas, ...quorum, data: { ...data, count, overrides } };
       return {
@@ -79,7 +82,7 @@ function sizesInWholeHosts({ cluster, faults }: Scenario, most: number): Cluster
   };
 }
 
-/** Merges lists so that each beginning of the result holds about the same share of each. */
+/** Merges lists so that every prefix of the result holds about the same share of each list. */
 function interleaveEvenly<T>(lists: readonly (readonly T[])[]): readonly T[] {
   return lists
     .flatMap((list) => list.map((item, i) => ({ item, share: i / list.length })))

@@ -7,12 +7,12 @@ import { TrialCache } from '../../experiment/runner/trial-cache.ts';
 import { programFolder } from '../../installation.ts';
 
 /**
- * The text of a report. Like a trial it is a pure function of input and program, so it is kept among the trials.
+ * Renders a report's HTML. The page is a pure function of its input and the program, so it is kept in the trial cache.
  *
- * @param program - The folder of the built program. Sources that run as they are have no digest, and no cache.
+ * @param program - The folder of the built program. Without a build there is no digest, and so no caching.
  */
 export async function cachedPage(input: ReportInput, folder?: string, program = programFolder): Promise<string> {
-  // The chart libraries take half a second to load.
+  // The chart libraries take half a second to load, so they are imported only on a cache miss.
   const render = async () => (await import('../../../reports/page/report.ts')).renderReport(input);
   if (folder === undefined || program === undefined) return render();
   // The trials have already warned of a cache that cannot be written.
@@ -26,7 +26,7 @@ export async function cachedPage(input: ReportInput, folder?: string, program = 
 }
 
 async function pageCacheKey({ records, ...rest }: ReportInput, program: string): Promise<string> {
-  // The build names its chunks by their content.
+  // The build names its chunks by their content, so the file names identify the program.
   const chunks = (await readdir(program)).filter((name) => name.endsWith('.mjs')).sort();
   const hash = createHash('sha256');
   for (const part of [chunks, await pageScripts(), await pageStyle(), rest, ...records])

@@ -16,7 +16,10 @@ interface ScenarioAdaptation {
 
 const UNCHANGED: ScenarioAdaptation = { sets: [], warnings: [] };
 
-/** Adapts a shipped scenario that was written for copies to `--code`. What the user chose stays as it is. */
+/**
+ * Adapts a shipped scenario, written for replication, to the erasure codes of `--code`. The user's own settings are
+ * kept.
+ */
 export async function adaptScenarioToCodes(
   root: string,
   reference: string,

@@ -13,16 +13,19 @@ import { LONG_RUN_FIGURES } from '../../record/long-run-figures.ts';
 export interface Objective {
   readonly figure: string;
   readonly limit: number;
-  /** By default the side on which the figure gets worse. */
+  /** Whether the limit is a maximum or a minimum. By default it bounds the side on which the figure gets worse. */
   readonly bound?: 'max' | 'min';
 }
 
-/** `getP99Ms=50`, also `<=50ms`, `availability>=99.9%`, `bytesMoved=2gb`, and several by commas. */
+/**
+ * Parses `--slo`: comma-separated limits such as `getP99Ms=50`, `getP99Ms<=50ms`, `availability>=99.9%`,
+ * `bytesMoved=2gb`.
+ */
 export function parseObjectives(text: string, earlier: readonly Objective[] = []): readonly Objective[] {
   const objectives = text.split(',').map((each): Objective => {
     const [, figure, sign = '', written = ''] = /^\s*([\w.-]+)\s*([<>]=?|=)\s*([\d.].*?)\s*$/.exec(each) ?? [];
     const limit = Number(withNumbers(written, `slo.${figure}.max`));
-    // A wrong name makes the limit unreadable, since the name gives its unit.
+    // The figure's name determines the limit's unit, so an unreadable limit may really be a misspelt name.
     const isMisnamed = figure !== undefined && !figure.includes('.') && !Number.isFinite(limit);
     const [mistake] = isMisnamed ? unknownFigures('--slo', [figure], figureLabels([])) : [];
     if (mistake !== undefined) throw new UserError(mistake);
@@ -33,14 +36,14 @@ export function parseObjectives(text: string, earlier: readonly Objective[] = []
   return [...earlier, ...objectives];
 }
 
-/** The scenario's objectives, with these in place of its own for the same figures. */
+/** Merges the objectives of `--slo` into the scenario's, replacing the scenario's limits for the same figures. */
 export function withObjectives({ slo, figures = [] }: Scenario, given: readonly Objective[]): readonly Override[] {
   const optional = { ...CODE_FIGURES, ...CACHE_FIGURES, ...LONG_RUN_FIGURES };
   const further = Object.entries(optional).map(([name, each]) => ({ name, ...each }));
   const known = [...FIGURES, ...further, ...figures.flatMap(({ name }) => (typeof name === 'string' ? [] : name))];
   const limits: Record<string, object> = {};
   for (const { figure, limit, bound } of given) {
-    // A load's own figure has its name in front.
+    // A figure of a single load is prefixed with the load's name.
     const { unit, better } = known.find(({ name }) => figure === name || figure.endsWith(`.${name}`)) ?? {};
     if (unit === 'fraction' && limit > 1)
       throw new UserError(`--slo: ${figure}: found ${limit}; accepted: a share such as 0.999 or 99.9%`);

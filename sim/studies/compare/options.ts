@@ -11,7 +11,10 @@ export interface SessionOptions
     FileOptions,
     Readonly<Partial<Record<(typeof listNames)[number], string>>> {
   readonly seeds?: readonly number[] | 'auto';
-  /** The trials must be known beforehand, as for a baseline: `auto` then means the default number of seeds. */
+  /**
+   * True if the set of trials must be known in advance, as for a baseline. `auto` then means the default number of
+   * seeds.
+   */
   readonly isFixed?: boolean;
   readonly variants?: readonly string[];
   readonly set: readonly Override[];
@@ -24,14 +27,16 @@ export interface SessionOptions
   readonly timeScale?: number;
   readonly rate?: number;
   readonly jobs?: number;
-  /** Folder in which the records of trials are kept; false to run them all. */
+  /** The folder of the trial cache; false turns the cache off. */
   readonly cache: string | false;
-  /** Only this part of the trials; see `evenkeel merge`. */
+  /** Runs only this shard of the trials; `evenkeel merge` combines the shards. */
   readonly shard?: Shard;
   readonly out: string;
 }
 
-/** How a trace is read, and which part of it. Named as the fields in `sim/traffic/schema.ts` that they set. */
+/**
+ * How to read a trace, and which part of it. Each option sets the field of the same name in `sim/traffic/schema.ts`.
+ */
 export interface TraceOptions {
   readonly from?: number | string;
   readonly until?: number | string;
@@ -41,19 +46,22 @@ export interface TraceOptions {
   readonly unknownSize?: number;
 }
 
-/** Options that replace a part of the scenario, most with a file. */
+/** Options that replace a part of the scenario, mostly with the contents of a file. */
 interface FileOptions {
   readonly code?: readonly string[];
   /** A cluster description, as for `cluster.import`. */
   readonly cluster?: string;
   readonly failures?: string;
-  /** Bytes a second that a disk repairs or moves. */
+  /** The rate at which one disk repairs or moves data, in bytes a second. */
   readonly backfillRate?: number;
   /** The output of `evenkeel calibrate`. */
   readonly machine?: string;
 }
 
-/** What the options replace, except the traffic. `--set` comes last, since it may refer to what the others create. */
+/**
+ * Turns the command's options, except those for traffic, into scenario overrides. `--set` comes last, since it may
+ * refer to settings that the others create.
+ */
 export function overridesOf(options: SessionOptions): readonly Override[] {
   const { cluster, failures, machine, backfillRate, code = [], set } = options;
   const listed = (text: string | undefined) => text && parseValue(text);
@@ -78,7 +86,7 @@ function settingsToCompareCodes(codes: readonly string[]) {
   };
 }
 
-/** The scenario's own limits of transfers would take precedence. */
+/** Sets the backfill rate, and clears the scenario's own transfer limits, which would take precedence. */
 function settingsForBackfillRate(rate: number) {
   return { 'cluster.backfillRate': rate, 'cluster.settings.metadata.transfers': {} };
 }

@@ -58,7 +58,7 @@ export async function planSession(
       await withErrorPrefix(`${loaded.file}, variant ${name}`, () => checkTrial(root, variant));
   }
   const wanted = options.seeds ?? defaultSeeds ?? loaded.scenario.seeds;
-  // A curve needs the same seeds at every value.
+  // A sweep needs the same seeds at every value, so it never adds seeds round by round.
   const isSequential =
     wanted === 'auto' && !loaded.sweep && variants.length > 1 && options.shard === undefined && !options.isFixed;
   const fixed = wanted === 'auto' ? DEFAULT_SEEDS : wanted;
@@ -73,13 +73,13 @@ export async function planSession(
     seeds,
     ...(isSequential ? { nextRound: planNextRound } : {}),
     warnings: wordWarnings(warnings),
-    // No single load holds for all values.
+    // A sweep over traffic has no single replay rate to report.
     replay: loaded.sweep && isAt(loaded.sweep.axis, 'traffic') ? undefined : replay && { ...replay, borrowed },
     current: current ?? defaultCurrentVariant(loaded, variants),
   };
 }
 
-/** The scenario with all that the command line changes in it. */
+/** Loads the scenario with all the changes that the command line makes. */
 export async function loadSession(root: string, reference: string, options: SessionOptions): Promise<LoadedScenario> {
   const { sets, warnings } = await adaptScenarioToCodes(root, reference, options);
   let loaded = await loadWithOverrides(root, reference, { ...options, set: [...sets, ...options.set] });
@@ -112,7 +112,7 @@ function partsKeptFromScenario(loaded: LoadedScenario): ('cluster' | 'faults')[]
   return [...(hasCluster ? [] : ['cluster' as const]), ...(hasFaults ? [] : ['faults' as const])];
 }
 
-/** Under a sweep, the name of one of the scenario's variants stands for all its values. */
+/** The variants to run. In a sweep, a variant's name stands for that variant at all swept values. */
 function chosenVariants({ scenario, sweep, writtenOrder = [] }: LoadedScenario, names?: readonly string[]): string[] {
   const known = Object.keys(scenario.variants);
   const lineOf = (name: string) => sweep?.axis.lines.find((line) => line.name === name)?.variants ?? [name];
@@ -125,7 +125,7 @@ function planNextRound(comparison: Comparison, records: readonly RunRecord[]): R
   return round && { variants: round.variants, seeds: firstSeeds(round.seeds) };
 }
 
-/** The baseline, unless that is a custom algorithm under test. */
+/** The variant assumed to be in use today: the baseline, unless the baseline is a custom algorithm under test. */
 function defaultCurrentVariant(loaded: LoadedScenario, variants: readonly string[]): string {
   const { baseline } = loaded.scenario;
   const [first = ''] = variants;

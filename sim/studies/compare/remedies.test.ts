@@ -24,7 +24,9 @@ interface Machines {
 const SIMULATED: Machines = { seekMs: 4, networkMs: 0.8, mibPerS: 143 };
 const COUNT = 1_000;
 
-/** Latencies of idle machines: a get takes six messages, an access and the transfer; a put no access. */
+/**
+ * The latencies on idle machines: a get takes six messages, a disk access and the transfer; a put needs no disk access.
+ */
 function answersOf({ seekMs, networkMs, mibPerS }: Machines, largestMib: number) {
   const mib = Array.from({ length: COUNT }, (_, i) => (largestMib * (i + 1)) / COUNT);
   return [

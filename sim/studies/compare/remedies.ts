@@ -10,22 +10,22 @@ import { type ComparedTime, largestLogRatio, MAX_LATENCY_RATIO } from './resembl
 
 type Remedy = Resemblance['remedies'][number];
 
-/** Compares the times again, with one more `--set`. */
+/** Reruns the simulation with one more `--set`, and compares its latencies with the log's. */
 export type TrySetting = (set: Override) => Promise<readonly ComparedTime[]>;
 
-/** A setting on which latency depends linearly while queues are short. */
+/** A hardware setting on which latency depends linearly while queues are short. */
 interface MachineSetting {
   readonly path: string;
   /** The scenario's value, in a unit in which higher is slower. */
   readonly now: number;
-  /** The range of current hardware. */
+  /** The range of values that current hardware has. */
   readonly least: number;
   readonly most: number;
-  /** As a scenario writes it. */
+  /** Formats a value as a scenario file writes it. */
   write(value: number): unknown;
 }
 
-/** The simulated times for one value, in the order of the logged ones. */
+/** The simulated latencies for one value of a setting, in the same order as the logged latencies. */
 interface TriedValue {
   readonly value: number;
   readonly simulatedMs: readonly number[];
@@ -33,7 +33,7 @@ interface TriedValue {
 
 const MIB = 1024 * 1024;
 
-/** Times match if the worst is off by at most 1.4 ×: half of {@link MAX_LATENCY_RATIO} on a log scale. */
+/** Latencies match the log if the worst is off by at most 1.4 ×: half of {@link MAX_LATENCY_RATIO} on a log scale. */
 const MAX_MATCHING_ERROR = ln(MAX_LATENCY_RATIO) / 2;
 
 const MAX_TRIES = 4;
@@ -41,12 +41,12 @@ const MAX_TRIES = 4;
 /** Grid points in the search for the best value. */
 const GRID_STEPS = 200;
 
-/** Errors within 10 % count as equal. */
+/** Two settings fit the log equally well if their errors differ by less than 10 %. */
 const NEGLIGIBLE_ERROR = ln(1.1);
 
 /**
- * Finds single settings that bring the simulated times to the logged ones: the best, and those that the log cannot
- * distinguish from it. Each was tried in a run. Empty if no single setting does.
+ * Finds single hardware settings that bring the simulated latencies close to the logged ones: the best setting, and any
+ * that fit about as well. Each was verified by a run. Empty if no single setting is enough.
  */
 export async function findRemedies(
   cluster: ClusterSpec,
@@ -63,7 +63,7 @@ export async function findRemedies(
   return found.filter((each) => off(each) <= least + NEGLIGIBLE_ERROR).sort((one, other) => off(one) - off(other));
 }
 
-/** Disk access time, network latency and disk bandwidth. */
+/** The settings that are tried: disk access time, network latency and disk bandwidth. */
 function machineSettings({ data, network, zones, racksPerZone }: ClusterSpec): readonly MachineSetting[] {
   const { disk } = machineOf('data', data);
   const distance = zones.length > 1 ? 'cross-zone' : racksPerZone > 1 ? 'zone' : 'rack';
@@ -133,7 +133,7 @@ function interpolateBestValue(
 ): TriedValue {
   const at = (value: number): TriedValue => {
     const share = (value - one.value) / (other.value - one.value);
-    // Latency must stay positive.
+    // Extrapolation must not make a latency zero or negative.
     const between = (ms: number, i: number) => Math.max(0.01, ms + share * ((other.simulatedMs[i] ?? ms) - ms));
     return { value, simulatedMs: one.simulatedMs.map(between) };
   };

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { loggedTimes } from '../../record/operations.ts';
 import { compareTimes } from './resemblance-times.ts';
 
-/** Times of 1 to `most` ms, evenly. */
+/** Latencies spread evenly up to `most` ms. */
 const upTo = (most: number, count: number) => Array.from({ length: count }, (_, i) => (most * (i + 1)) / count);
 const timesOf = (op: string, tookMs: readonly number[]) => loggedTimes([{ op, tookMs }]);
 const compare = (logged: readonly number[], simulated: readonly number[], op = 'get') =>

@@ -8,12 +8,12 @@ type Latency = OperationRecord['latency'];
 export type ComparedTime = Resemblance['times'][number];
 
 /**
- * Simulated and logged times that differ by more than this factor do not describe the same cluster. Disks twice as slow
- * can multiply the lead of a balancer: see `sim/docs/reference/reports.md`.
+ * Simulated and logged latencies that differ by more than this factor do not describe the same cluster. Disks twice as
+ * slow can multiply the lead of a balancer: see `sim/docs/reference/reports.md`.
  */
 export const MAX_LATENCY_RATIO = 2;
 
-/** With fewer answers the interval of a p99 has no upper end. */
+/** With fewer samples, the confidence interval of a p99 has no upper bound. */
 export const MIN_SAMPLES = 400;
 
 const OPS = ['get', 'put'];
@@ -22,7 +22,7 @@ const QUANTILES = [0.5, 0.99];
 /** Standard errors to either side of a 95 % interval. */
 const Z_95 = 1.96;
 
-/** Median and p99 of the logged answers beside the simulated ones; empty if there are too few. */
+/** Compares the logged median and p99 latency with the simulated ones; empty if there are too few samples. */
 export function compareTimes(
   logged: Pick<LoggedTimes, 'gridMs' | 'operations'> | undefined,
   simulated: readonly { readonly op: string; readonly latency: Latency }[],
@@ -34,7 +34,7 @@ export function compareTimes(
     return QUANTILES.map((quantile) => {
       const log = estimateQuantile(ofLog, quantile);
       const run = estimateQuantile(ofRun, quantile);
-      // A log that writes whole ms gives 0 for 0.9.
+      // A log that writes whole milliseconds shows 0.9 ms as 0, so the interval is widened by the log's resolution.
       const gridMs = logged?.gridMs ?? 0;
       const lowMs = roundValue(Math.max(0, log.lowMs - gridMs));
       const highMs = roundValue(log.highMs + gridMs);
@@ -61,7 +61,7 @@ export function hasLatencyMismatch(times: readonly ComparedTime[]): boolean {
   return times.some(({ apart }) => apart !== 'no');
 }
 
-/** The largest error among the times, on a log scale. */
+/** The largest error of the simulated latencies against the logged ones, on a log scale. */
 export function largestLogRatio(times: readonly ComparedTime[], simulatedMs: readonly number[]): number {
   const off = times.map(({ loggedMs, highMs }, i) => ln((simulatedMs[i] ?? 0) / (loggedMs || highMs)));
   return Math.max(...off.map(Math.abs));

@@ -12,7 +12,7 @@ import { resemblanceOf } from './resemblance.ts';
 const REQUESTS = 500;
 const PER_S = 50;
 
-/** As web servers write it; `took` in ms. */
+/** A log line as web servers write it, with `took` in ms. */
 const lineOf = (i: number, took?: number) =>
   `198.51.100.${i % 9} - - [14/Mar/2026:09:00:${String(Math.floor(i / PER_S)).padStart(2, '0')} +0000] "GET /pics/${i}.jpg HTTP/1.1" 200 20000 "-" "-"${took === undefined ? '' : ` ${(took / 1_000).toFixed(3)}`}`;
 
@@ -43,7 +43,7 @@ async function writeLog(name: string, tookMs: (key: string) => number | undefine
 
 const load = (...sets: readonly string[]) => loadScenario(ROOT, join(folder, 'small.json'), sets.map(parseOverride));
 
-/** A log of the simulated cluster itself, with disks of its own. */
+/** A log recorded from the simulated cluster itself, with the given disk seek time. */
 async function logOf(seek: string): Promise<string> {
   await writeLog('plain.log', () => undefined);
   const tookMs = new Map<string, number>();

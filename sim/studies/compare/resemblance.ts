@@ -12,28 +12,28 @@ import type { TraceSpec } from '../../traffic/schema.ts';
 import { findRemedies } from './remedies.ts';
 import { compareTimes, hasLatencyMismatch, MAX_LATENCY_RATIO, MIN_SAMPLES } from './resemblance-times.ts';
 
-/** The log is played until this many gets were answered, within the two limits below. */
+/** The log is replayed for long enough to answer this many gets, but between MIN_REPLAY_MS and MAX_REPLAY_MS. */
 const WANTED_GETS = 5 * MIN_SAMPLES;
 const MAX_REPLAY_MS = 600_000;
-/** Queues need some time to form. */
+/** A shorter replay would end before queues have formed. */
 const MIN_REPLAY_MS = 3_000;
 const WARMUP_MS = 1_000;
 
-/** Utilisation from which data nodes count as overloaded. */
+/** Data nodes count as overloaded above this utilisation. */
 const OVERLOAD_UTILISATION = 0.9;
 
-/** A variant of a scenario, and how it may run. */
+/** The variant to compare with the log, and the options for running its trials. */
 interface Subject extends Pick<BatchPlan, 'root' | 'reference' | 'loaded' | 'jobs' | 'cache' | 'callLimitMs'> {
   readonly variant: string;
 }
 
 /**
- * Compares how long answers took in a recorded log with the simulated times. The scenario itself may play the log
- * faster and with faults, so the variant runs once more at the log's own pace and without faults. If the times are too
- * far apart, settings of the machines are tried.
+ * Compares the latencies in a recorded log with simulated ones. The scenario itself may play the log faster and with
+ * faults, so the variant runs once more at the log's own pace and without faults. If the latencies are too far apart,
+ * other hardware settings are tried.
  *
- * @param onNote - Gets a note on what takes time, and on why a comparison failed.
- * @returns undefined if the traffic is no log with such times, or has too few of them
+ * @param onNote - Receives a progress note, and the reason if the comparison fails.
+ * @returns undefined if the traffic is not a log with latencies, or the log has too few of them
  */
 export async function resemblanceOf(
   subject: Subject,
@@ -86,7 +86,7 @@ async function compareWithLog(
   };
 }
 
-/** With too few nodes for the log's load, no disk or network setting can match its times. */
+/** If the cluster has too few nodes for the log's load, no disk or network setting can match the logged latencies. */
 function isOverloaded({ nodes }: RunRecord): boolean {
   const busy = nodes.filter(({ role }) => role === 'data').flatMap(({ series }) => series.utilisation);
   return busy.reduce((sum, share) => sum + share, 0) > OVERLOAD_UTILISATION * busy.length;
@@ -99,7 +99,7 @@ function settingsForLoggedPace(
   warmup: number,
 ): readonly Override[] {
   const slowed = { traffic, faults: [], duration: traffic.duration, warmup };
-  // A variant may change a fault that is then no longer there.
+  // Variants' overrides of faults are dropped, since the faults that they refer to are removed.
   const variants = Object.keys(Object(valueAt(raw, 'variants'))).flatMap((name): Override[] => {
     const path = `variants.${name}.set`;
     const own = Object.entries(Object(valueAt(raw, path)));

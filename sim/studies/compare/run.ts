@@ -18,7 +18,7 @@ export interface SessionResult extends SessionTrials {
   readonly playground?: string;
 }
 
-/** The trials of a session with their records. */
+/** Runs the trials of a session, and returns their records. */
 export async function runSessionBatch(
   root: string,
   session: PlannedSession,

@@ -11,8 +11,8 @@ import type { SessionOptions } from './options.ts';
 const PACE_OPTIONS = ['--rate', '--time-scale'];
 
 /**
- * Loads a scenario with the traffic that the command line asks for. The pace of `--trace` is chosen here and
- * stored in the settings, so that workers and the repeat command use the same.
+ * Loads a scenario with the traffic that the command line asks for. The replay speed of `--trace` is chosen here and
+ * stored in the settings, so that the workers and the repeat command use the same speed.
  *
  * @throws UserError or TrafficError on the first mistake
  */
@@ -45,7 +45,7 @@ export async function loadWithTraffic(
   return loadScenario(root, reference, [...others, ...overrides('--trace', { traffic: withoutDefaults(played) })]);
 }
 
-/** A pace on the command line replaces the scenario's. */
+/** Clears the scenario's replay speed if the command line sets `--rate` or `--time-scale`. */
 export function clearTracePace(
   traffic: TrafficSpec,
   { rate, timeScale }: Partial<SessionOptions>,
@@ -54,7 +54,7 @@ export function clearTracePace(
   return overrides('study', { traffic: { ...traffic, rate: undefined, timeScale: undefined } });
 }
 
-/** The fields of the scenario's traffic that carry over to a trace. A profile's pace does not. */
+/** The fields of the scenario's traffic that still apply when `--trace` replaces it. A profile's rate is not kept. */
 function fieldsKeptForTrace(traffic: TrafficSpec, chosen: readonly Override[]): object {
   if ('loads' in traffic) return {};
   const { clients, duration, hottestKeyFactor, salt } = traffic;
@@ -62,7 +62,7 @@ function fieldsKeptForTrace(traffic: TrafficSpec, chosen: readonly Override[]): 
   return { clients, duration, hottestKeyFactor, salt, ...(hasPace ? { timeScale: traffic.timeScale } : {}) };
 }
 
-/** The user's own pace, or one that suits the cluster of the first variant. */
+/** The replay speed that the user gave, or else a speed that suits the cluster of the first variant. */
 async function choosePace(
   root: string,
   loaded: LoadedScenario,
@@ -80,7 +80,7 @@ async function choosePace(
   return { ...pace, loops: Math.max(pace.loops, trace.loops) };
 }
 
-/** Short enough to be read in a command. */
+/** Drops the fields that have their default value, which keeps the repeat command short. */
 function withoutDefaults(trace: TraceSpec): object {
   const defaults = new Map(Object.entries(trafficSchema.parse({ trace: trace.trace })));
   return Object.fromEntries(
@@ -96,7 +96,7 @@ function isTrafficOverride({ path }: Override): boolean {
   return path.startsWith('traffic.');
 }
 
-/** Options are named as the fields of traffic that they set. */
+/** The command-line option for a traffic field, such as `--time-scale` for `timeScale`. */
 function optionFor(field: string): Origin {
   return `--${field.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 }

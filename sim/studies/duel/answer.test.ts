@@ -12,7 +12,7 @@ interface Case {
   readonly violation?: DuelFigures['violation'];
 }
 
-/** Each has the given latency in its worst case, against 20 ms. */
+/** The answer of a duel in which each contestant has the given latency in its worst case, against 20 ms. */
 function answer(aMs: number, bMs: number, { letters = 1, custom, availability = 1, violation = null }: Case = {}) {
   const worstOf = (ms: number, subject: string, opponent: string) => ({
     ...judgeCase(

@@ -15,7 +15,7 @@ import type { DuelFigures, Standing, WorstCase } from './verdict.ts';
 
 type Compared = DuelFigures['figure'];
 
-/** With these the subject may well be worse, although its opponent is given no win. */
+/** With these objections a loss is not confirmed, yet the algorithm may well be worse than its opponent. */
 const INCONCLUSIVE_OBJECTIONS: readonly Objection[] = ['no-samples', 'unfinished', 'violated', 'fails-more'];
 
 export function duelStudy(figures: DuelFigures, command: string): Study {
@@ -65,7 +65,7 @@ export function duelStudy(figures: DuelFigures, command: string): Study {
   };
 }
 
-/** A confirmed loss comes first; of two, that of the user's own algorithm, or else the larger. */
+/** Orders the two worst cases: a confirmed loss first, then the user's own algorithm, then the larger loss. */
 function rankWorstCases([one, other]: DuelFigures['worst']): DuelFigures['worst'] {
   const size = ({ difference }: WorstCase) => Math.abs(difference?.relative?.value ?? 0);
   const lead =
@@ -75,7 +75,9 @@ function rankWorstCases([one, other]: DuelFigures['worst']): DuelFigures['worst'
   return lead > 0 ? [other, one] : [one, other];
 }
 
-/** The user asks where their own algorithm loses, so that is answered even if only its shipped opponent does. */
+/**
+ * True if no loss of the user's own algorithm was confirmed. The headline says so, even if its shipped opponent lost.
+ */
 function isCustomAlgorithmUnbeaten(worst: DuelFigures['worst']): boolean {
   const [first, second] = rankWorstCases(worst);
   return !first.isCustom && second.isCustom && !second.confirmed;

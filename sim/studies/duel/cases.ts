@@ -5,33 +5,33 @@ import type { Draws } from '../../search/draws.ts';
 import { FAULT_SOURCES } from '../../search/fault-sources.ts';
 import { Tolerance, withinTolerance } from '../../search/tolerance.ts';
 
-/** One difference from a healthy cluster under even, light traffic. */
+/** One way in which a duel's case differs from a healthy cluster under even, light traffic, such as a fault or skew. */
 export interface Ingredient {
-  /** A case has at most one of each kind. */
+  /** The kind of ingredient. A case has at most one ingredient of each kind. */
   readonly kind: string;
-  /** Fits after "with". It identifies the ingredient. */
+  /** A description that reads well after "with". It also serves as the ingredient's identity. */
   readonly text: string;
   readonly set?: readonly Setting[];
   readonly phase?: object;
   readonly fault?: FaultInput;
 }
 
-/** What a duel searches for: ingredients, in the order of their kinds. */
+/** A situation that a duel tries: a list of ingredients, sorted by kind. */
 export type Case = readonly Ingredient[];
 
-/** The cluster and traffic without ingredients. */
+/** The healthy cluster and traffic to which a case adds its ingredients. */
 interface Base {
   readonly nodes: number;
   readonly seconds: number;
   readonly rate: number;
-  /** Half of all faults are drawn from these kinds, to which algorithms of the family react. */
+  /** The fault kinds to which this algorithm family reacts. Half of all faults are drawn from these. */
   readonly favoured: readonly string[];
 }
 
-/** Two cores try so many cases in about half a minute. */
+/** The default number of cases, which takes about half a minute on two cores. */
 export const DEFAULT_CASES = 40;
 
-/** Moves take more time to show than queues, and fewer requests. */
+/** The base for placements and rebalancers: data moves need a longer run than queues do, but fewer requests. */
 const DATA_MOVEMENT_BASE: Base = { nodes: 9, seconds: 24, rate: 50, favoured: ['add-nodes', 'drain', 'set-weight'] };
 
 export const BASES: Readonly<Record<Family, Base>> = {
@@ -48,7 +48,7 @@ export const BASES: Readonly<Record<Family, Base>> = {
 /** Slow disks form queues with few requests, which keeps trials cheap. */
 const SEEK_MS = 12;
 
-/** The scenario of a case, still without contestants. */
+/** Builds the scenario of a case. The two competing algorithms are added later, as variants. */
 export function scenarioOf(family: Family, ingredients: Case): ScenarioInput {
   const { nodes, seconds, rate } = BASES[family];
   const faults = ingredients.flatMap(({ fault }) => fault ?? []);
@@ -76,12 +76,12 @@ const settingIngredient = (text: string, path: string, value: unknown): DrawnIng
 });
 
 const WEIGHTS = [0.1, 0.3, 0.5, 1, 1, 1, 1.5, 3, 5];
-/** Of disks, in times the usual speed. */
+/** The disk speeds to draw from, as multiples of the default speed. */
 const SPEEDS = [0.2, 0.25, 0.5, 0.5, 1, 1, 1, 2, 4];
 
-/** Draws a value for each node or for each zone, so that one case has small and large ones. */
+/** Draws a value for each node or for each zone, so that a single case mixes small and large values. */
 function drawForNodes(draws: Draws, { nodes }: Base, values: readonly number[]) {
-  // Nodes go round the three zones.
+  // Nodes are assigned to the three zones in turn, so node i is in zone i % 3.
   const [what, count] = draws.pick([
     ['zones', 3],
     ['nodes', nodes],
@@ -97,7 +97,10 @@ function drawForNodes(draws: Draws, { nodes }: Base, values: readonly number[]) 
 
 const seekTimeAtSpeed = (speed: number) => `${SEEK_MS / speed}ms`;
 
-/** Ingredients other than faults. The traffic that `fuzz` draws is made for conflicts, and is too thin for queues. */
+/**
+ * The ingredients that are not faults. The traffic of `fuzz` is not reused: it aims at conflicts, and is too light for
+ * queues.
+ */
 const CONDITIONS: Readonly<Record<string, (draws: Draws, base: Base) => DrawnIngredient>> = {
   load(draws, { rate }) {
     const raised = rate * draws.pick([1.25, 1.5, 2]);
@@ -153,7 +156,7 @@ const CONDITIONS: Readonly<Record<string, (draws: Draws, base: Base) => DrawnIng
     const { what, list, set } = drawForNodes(draws, base, SPEEDS);
     return { text: `${what} of ${list} × the speed`, set: set('disk.seek', seekTimeAtSpeed) };
   },
-  /** Disks of several generations, whose weights say so. */
+  /** Disks of several generations, with weights in proportion to their speeds. */
   generations(draws, base) {
     const { what, list, set } = drawForNodes(draws, base, SPEEDS);
     return {
@@ -168,7 +171,10 @@ const CONDITIONS: Readonly<Record<string, (draws: Draws, base: Base) => DrawnIng
   },
 };
 
-/** A fault as `fuzz` draws it, but long enough to show. It spares some data nodes, so that there is a choice. */
+/**
+ * Draws a fault as `fuzz` does, but long enough to have an effect. Some data nodes stay healthy, so that algorithms
+ * have a choice.
+ */
 function drawFault(draws: Draws, family: Family, kind: string): DrawnIngredient | undefined {
   const { nodes, seconds } = BASES[family];
   const cluster = scenarioSchema.shape.cluster.parse({ data: { count: nodes, standby: 1 } });
@@ -202,11 +208,14 @@ function drawKind(draws: Draws, family: Family): string {
   return draws.sample(draws.flipCoin(0.55) ? Object.keys(CONDITIONS) : faults, 1).join();
 }
 
-/** The case with an ingredient in place of any of its kind; unchanged if the store need not survive the result. */
+/**
+ * Adds an ingredient to a case, replacing any of the same kind. The case stays unchanged if the result would exceed the
+ * faults that the store must tolerate.
+ */
 function withIngredient(family: Family, ingredients: Case, added: Ingredient): Case {
   const others = ingredients.filter(({ kind }) => kind !== added.kind);
   const all = [...others, added].sort((a, b) => byName(a.kind, b.kind));
-  // An ingredient that another one overrides would be named, but not played.
+  // Two ingredients must not set the same path, or the overridden one would be reported without having any effect.
   const paths = all.flatMap(({ set = [] }) => set.map(({ path }) => path));
   if (new Set(paths).size < paths.length) return ingredients;
   return withinTolerance(scenarioOf(family, all)) ? all : ingredients;
@@ -217,20 +226,22 @@ function withRandomIngredient(draws: Draws, family: Family, ingredients: Case, k
   return drawn === undefined ? ingredients : withIngredient(family, ingredients, { kind, ...drawn });
 }
 
-/** Each condition and each favoured fault alone. Most weaknesses show under one, and then need no shrinking. */
+/**
+ * One case for each condition and each favoured fault. Most weaknesses need only one ingredient, and so no shrinking.
+ */
 export function singleIngredientCases(draws: Draws, family: Family): Case[] {
   const kinds = [...Object.keys(CONDITIONS), ...BASES[family].favoured];
   return draws.sample(kinds, kinds.length).map((kind) => withRandomIngredient(draws, family, [], kind));
 }
 
-/** Up to four ingredients: more would mask each other. */
+/** Draws a case of up to four ingredients; more would mask each other's effects. */
 export function drawCase(draws: Draws, family: Family): Case {
   let ingredients: Case = [];
   for (let left = draws.integer(2, 4); left > 0; left--) ingredients = withRandomIngredient(draws, family, ingredients);
   return ingredients;
 }
 
-/** A neighbour of a case: one ingredient is added, drawn again, or taken from another good case. */
+/** Mutates a case: one ingredient is added, redrawn, or borrowed from another high-scoring case. */
 export function mutateCase(draws: Draws, family: Family, ingredients: Case, other: Case): Case {
   const [borrowed] = draws.sample(other, 1);
   if (borrowed !== undefined && draws.flipCoin(0.3)) return withIngredient(family, ingredients, borrowed);
@@ -242,7 +253,7 @@ export function mutateCase(draws: Draws, family: Family, ingredients: Case, othe
   );
 }
 
-/** Equal for equal cases. */
+/** A string that identifies a case by its ingredients. */
 export function caseKey(ingredients: Case): string {
   return ingredients.map(({ text }) => text).join('; ');
 }

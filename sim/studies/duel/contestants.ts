@@ -14,7 +14,10 @@ export type Contestant = ReturnType<typeof oneAlgorithm>;
 
 const SHIPPED = { balancer: balancers, placement: placements, rebalancer: rebalancers };
 
-/** The family of a custom algorithm among these; else the first that ships the most of them. */
+/**
+ * Guesses the algorithm family of the contestants: that of a custom file, or else the family that ships most of the
+ * names.
+ */
 export async function familyOf(root: string, words: readonly string[]): Promise<Family> {
   const names = words.map((word) => /"name"\s*:\s*"([^"]*)"/.exec(word)?.[1] ?? word);
   for (const name of names.filter(isPath)) {
@@ -26,7 +29,7 @@ export async function familyOf(root: string, words: readonly string[]): Promise<
 }
 
 /**
- * Two algorithms, each written as an item of `--balancers`.
+ * Resolves the two contestants. Each is written like an item of `--balancers`.
  *
  * @throws UserError for an unknown name, or a file that holds no algorithm.
  */
@@ -39,18 +42,22 @@ export async function contestantsOf(root: string, family: Family, words: Pair<st
 async function contestantOf(root: string, family: Family, word: string): Promise<Contestant> {
   const choice = oneAlgorithm(family, word, root);
   if (isPath(choice.name)) await importPart(family, choice.name, word, family);
-  // Some placements refuse unequal weights, which the search draws.
+  // The search draws unequal weights, so placements that would refuse them are told to ignore them.
   const options = { unequalWeights: 'ignore', ...choice.options };
   const isWeightless = family === 'placement' && placements.get(choice.name)?.options.safeParse(options).success;
   return { ...choice, ...(isWeightless ? { options } : {}) };
 }
 
-/** Fit for the name of a scenario or a file. */
+/** A contestant's name in a form that is safe for scenario and file names. */
 export function slugOf({ variant }: Contestant): string {
   return (variant.toLowerCase().match(/[a-z0-9]+/g) ?? ['custom']).join('-').slice(0, 80);
 }
 
-/** @param folder - Of a scenario file that is kept: paths are relative to it, so that it works in another checkout. */
+/**
+ * The two contestants as a scenario's variants.
+ *
+ * @param folder - The folder of a saved scenario. Paths are made relative to it, so that it works in another checkout.
+ */
 export function variantsOf(family: Family, pair: Pair<Contestant>, folder?: string): ScenarioInput['variants'] {
   return Object.fromEntries(
     pair.map(({ variant, name: given, options }) => {

@@ -12,7 +12,7 @@ const p99 = (value: number, availability = 1): Outcome => ({
   violated: [],
 });
 
-/** The kinds of ingredients that a duel finds, where a model stands for the simulator. */
+/** The kinds of ingredients that a duel finds when a simple model replaces the simulator. */
 async function found(model: (has: (kind: string) => boolean, seed: number) => Pair<Outcome>) {
   const { worst } = await duel(
     { family: 'balancer', seed: 1, cases: 80, seeds: 3 },

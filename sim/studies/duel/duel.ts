@@ -7,11 +7,11 @@ import { Draws } from '../../search/draws.ts';
 import { chunkRemovals, type Reducer, shrink } from '../../search/shrink.ts';
 import { type Case, caseKey, drawCase, mutateCase, singleIngredientCases } from './cases.ts';
 
-/** What a duel needs of one trial. */
+/** The part of a trial's result that a duel needs. */
 export interface Outcome {
   readonly figure: Figure;
   readonly availability: number;
-  /** Ids of checks. */
+  /** The ids of the violated checks. */
   readonly violated: readonly string[];
 }
 
@@ -22,11 +22,11 @@ export type Play = (ingredients: Case, seed: number) => Promise<Pair<Outcome>>;
 
 export interface DuelPlan {
   readonly family: Family;
-  /** Of the draws. */
+  /** The seed from which the cases are drawn. */
   readonly seed: number;
   /** How many cases are tried. */
   readonly cases: number;
-  /** Seeds 1 to this confirm the findings. The search uses none of them. */
+  /** Findings are confirmed on seeds 1 to this number. The search itself uses other seeds. */
   readonly seeds: number;
 }
 
@@ -35,30 +35,30 @@ export interface Finding {
   readonly ingredients: Case;
   /** Number of ingredients before shrinking. */
   readonly drawn: number;
-  /** On the fresh seeds, in the order of the contestants. */
+  /** The outcomes on each confirmation seed, as pairs in the order of the contestants. */
   readonly outcomes: readonly Pair<Outcome>[];
 }
 
 export interface DuelResult {
-  /** In the order of the contestants. */
+  /** Each contestant's worst case, in the order of the contestants. */
   readonly worst: Pair<Finding>;
-  /** The case without ingredients, on the fresh seeds. */
+  /** The outcomes of the base case, which has no ingredients, on the confirmation seeds. */
   readonly plain: readonly Pair<Outcome>[];
-  /** Distinct cases that were tried before shrinking. */
+  /** The number of distinct cases that were tried before shrinking. */
   readonly tried: number;
 }
 
 const SEARCH_SEEDS = [1_000_001, 1_000_002, 1_000_003];
-/** Mutations adapt to the luck of the search's seeds, so the last choice is made on further ones. */
+/** Mutation overfits to the search seeds, so the final choice of a case uses additional seeds. */
 const FINAL_SEEDS = [...SEARCH_SEEDS, 1_000_004, 1_000_005, 1_000_006];
-/** A case with a smaller gap on one seed gets no further seed. */
+/** A case is dropped as soon as the gap between the contestants is smaller than this on any seed. */
 export const MIN_GAP = 0.01;
-/** Mutations of each contestant's worst cases in one generation. */
+/** How many mutations of each contestant's worst cases one generation tries. */
 const MUTATIONS_PER_GENERATION = 5;
-/** Share of its score that a case may lose by shrinking. */
+/** Shrinking may remove an ingredient if the case loses at most this share of its score. */
 const MAX_SHRINK_LOSS = 0.25;
 
-/** Added to both values before their ratio is taken, since a figure may be 0. */
+/** An offset for each unit, added to both values before their ratio is taken, since a figure may be 0. */
 const RATIO_OFFSETS: Readonly<Record<Figure['unit'], number>> = {
   ms: 1,
   s: 0.1,
@@ -87,7 +87,7 @@ export async function duel(plan: DuelPlan, playOnce: Play, onStage: (text: strin
   const add = (count: number, draw: () => Case) => {
     const wanted = Math.min(cases, tried.size + count);
     for (let attempt = 0; tried.size < wanted; attempt++) {
-      // A long search may have tried all likely neighbours of a case.
+      // A long search may have exhausted the likely mutations, so it falls back to random cases.
       const drawn = attempt < 20 * count ? draw() : drawCase(draws, family);
       tried.set(caseKey(drawn), drawn);
     }
@@ -122,7 +122,10 @@ export function forBothSides<T>(work: (contestant: 0 | 1) => Promise<T>): Promis
   return Promise.all([work(0), work(1)]);
 }
 
-/** The logarithm of how many times worse one contestant is; minus infinity where the other has not done its job. */
+/**
+ * The logarithm of how many times worse one contestant did. It is minus infinity if the opponent violated a check,
+ * failed more requests or did not finish.
+ */
 type Gap = (ingredients: Case, seed: number) => Promise<number>;
 
 function gapMeasurer(play: Play, side: 0 | 1): Gap {
@@ -140,12 +143,15 @@ export function logRatioGap([one, other]: Pair<Outcome>, side: 0 | 1): number {
 
 interface ScoredCase {
   readonly ingredients: Case;
-  /** The smallest gap over the search's seeds, so that one lucky seed wins nothing. */
+  /** The smallest gap between the contestants over the seeds so far, so that one lucky seed decides nothing. */
   score: number;
   readonly seedsLeft: number[];
 }
 
-/** The cases with the highest score. A further seed can only lower a score, so only cases that lead get one. */
+/**
+ * Finds the cases with the highest score. Another seed can only lower a score, so only the leading cases get more
+ * seeds.
+ */
 async function highestScoringCases(
   cases: readonly Case[],
   gap: Gap,

@@ -31,7 +31,7 @@ export interface MatchOptions {
   readonly onProgress: (progress: DuelProgress) => void;
 }
 
-/** A duel while it runs. */
+/** The progress of a running duel. */
 export interface DuelProgress {
   readonly stage: string;
   readonly trials: number;
@@ -46,7 +46,7 @@ export const DEFAULT_FIGURES: Readonly<Record<Family, string>> = {
 };
 
 function findFigure(name: string): DuelFigures['figure'] {
-  // An algorithm that leaves work undone would win in bytesMovedOverLeast.
+  // bytesMovedOverLeast is excluded, because an algorithm that leaves work undone would win on it.
   const known = FIGURES.filter((each) => each.better !== 'neither' && each.name !== 'bytesMovedOverLeast');
   const found = known.find((each) => each.name === name);
   if (found !== undefined) return { name, label: found.label, unit: found.unit, better: found.better };
@@ -54,7 +54,7 @@ function findFigure(name: string): DuelFigures['figure'] {
   throw new UserError(`--figure: found '${name}'${didYouMean(name, names)}; accepted: ${names.join(', ')}`);
 }
 
-/** The contestants, the figure and the output folder. */
+/** The setup of a duel: the contestants, the figure to compare and the output folder. */
 interface Match {
   readonly root: string;
   readonly folder: string;
@@ -142,7 +142,7 @@ async function runSearch(match: Match, options: MatchOptions) {
   }
 }
 
-/** Plays cases as scenarios, and adds to `violations`. */
+/** Returns a function that runs both contestants on a case, and appends any violated checks to `violations`. */
 function casePlayer({ family, pair, figure }: Match, run: RunScenario, violations: Violation[]): Play {
   return async (ingredients, seed) => {
     const records = await run({ ...scenarioOf(family, ingredients), variants: variantsOf(family, pair) }, seed);
@@ -194,7 +194,7 @@ function worstCaseName(contestant: Contestant): string {
   return `worst-for-${slugOf(contestant)}`;
 }
 
-/** Gives the command that replays the trial. */
+/** Saves the scenario of a failed trial, and returns the command that replays it. */
 async function saveFailure(match: Match, input: ScenarioInput, seed: number): Promise<string> {
   const file = await saveScenario(match, { ...input, name: FAILURE_SCENARIO, question: `What fails on seed ${seed}?` });
   return `${commandLine('run')} ${quoted(file)} --seeds ${seed},`;

@@ -3,7 +3,7 @@ import { shorten } from '../../../reports/answer/format.ts';
 import { variantColour } from '../../../reports/charts/parts/layers.ts';
 import type { DuelFigures } from './verdict.ts';
 
-/** A row for each case, with a mark for each run. `colours` go by `names`. */
+/** A chart with a row for each case and a mark for each run. `colours` is in the order of `names`. */
 export function duelChart(
   points: readonly { readonly title: string; readonly variant: string; readonly value: number }[],
   names: readonly string[],
@@ -34,7 +34,7 @@ export function duelChart(
         sort: null,
         title: null,
         scale: { paddingInner: 0.55, paddingOuter: 0.35 },
-        // Above its marks, a long name takes no width from them.
+        // A case's label is drawn above its marks, so that a long label takes no width from the plot.
         axis: {
           labelAlign: 'left',
           labelPadding: -4,

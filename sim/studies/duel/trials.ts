@@ -24,8 +24,8 @@ export class ContestantFailure extends Error {
 }
 
 /**
- * Lets a search run the scenarios that it draws. Results arrive in the order of the calls, so the first failure is the
- * same with any number of workers.
+ * Gives a search a function that runs scenarios on workers. Results arrive in the order of the calls, so the first
+ * failure is the same with any number of workers.
  *
  * @throws ContestantFailure
  */

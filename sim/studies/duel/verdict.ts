@@ -16,7 +16,7 @@ interface Trial {
   readonly violated: readonly string[];
 }
 
-/** One contestant in one case, over the fresh seeds. */
+/** One contestant's results in one case, over the confirmation seeds. */
 export type Standing = ReturnType<typeof standingOf>;
 
 /** Whether `subject` does worse than `opponent` in one case. */
@@ -24,9 +24,9 @@ export interface CaseVerdict {
   readonly confirmed: boolean;
   readonly subject: Standing;
   readonly opponent: Standing;
-  /** Of the subject to the opponent. */
+  /** The difference of the subject's figure from the opponent's. */
   readonly difference: PairedDifference | null;
-  /** Why it is not confirmed, and the same in words. */
+  /** Why the loss is not confirmed; null if it is. `reason` gives the same in words. */
   readonly objection: Objection | null;
   readonly reason: string | null;
 }
@@ -68,23 +68,23 @@ export function judgeCase(subject: Standing, opponent: Standing, better: Figure[
   };
 }
 
-/** The worst case that the search found for its subject. */
+/** The worst case that the search found for one contestant, with its verdict. */
 export interface WorstCase extends CaseVerdict {
   readonly ingredients: readonly string[];
   /** Number of ingredients before shrinking. */
   readonly drawn: number;
-  /** Whether the subject is the user's own file. */
+  /** Whether the losing contestant is the user's own algorithm. */
   readonly isCustom: boolean;
   readonly file: string;
   readonly command: string;
 }
 
-/** What `duel --json` prints. */
+/** The output of `duel --json`. */
 export interface DuelFigures {
   readonly family: string;
   readonly figure: Pick<Figure, 'label' | 'unit' | 'better'> & { readonly name: string };
   readonly worst: readonly [WorstCase, WorstCase];
-  /** The case without ingredients. */
+  /** The base case: a healthy cluster without any ingredient. */
   readonly base: Pick<CaseVerdict, 'subject' | 'opponent' | 'difference'> & {
     readonly nodes: number;
     readonly seconds: number;

@@ -2,17 +2,17 @@ import { meanOf } from '../../collections.ts';
 import { type Case, caseKey } from './cases.ts';
 import { logRatioGap, MIN_GAP, type Outcome, type Pair } from './duel.ts';
 
-/** The case in which a contestant has done worst yet. Further seeds may clear it. */
+/** The case in which a contestant has done worst so far. Further seeds may still refute it. */
 export interface WorstSoFar {
   readonly subject: string;
   readonly opponent: string;
   readonly ingredients: readonly string[];
-  /** The means of subject and opponent. */
+  /** The mean figure of the contestant, and that of its opponent. */
   readonly means: Pair<number | null>;
   readonly seeds: number;
 }
 
-/** Follows a search for its progress display. The search takes nothing from it. */
+/** Tracks each contestant's worst case for the progress display. It has no influence on the search. */
 export class WorstCaseTracker {
   readonly #names: Pair<string>;
   readonly #cases = new Map<string, { readonly ingredients: Case; readonly runs: Pair<Outcome>[] }>();
@@ -27,7 +27,7 @@ export class WorstCaseTracker {
     this.#cases.set(caseKey(ingredients), known);
   }
 
-  /** Of each contestant that has lost a case on all of its seeds. */
+  /** The worst case of each contestant that has lost some case on all seeds run so far. */
   get worst(): WorstSoFar[] {
     return ([0, 1] as const).flatMap((side) => {
       const other = side === 0 ? 1 : 0;

@@ -16,14 +16,16 @@ import { assumptionNotes, formatDriveAge, methodNotes, noticesOf } from './notes
 import { riskChart } from './picture.ts';
 
 const MAX_BRIEF_POOLS = 3;
-/** A smaller change of the risk, or of the size of a loss, is within what the assumptions leave open. */
+/**
+ * A change of the risk or of the size of a loss by less than this factor is within the uncertainty of the assumptions.
+ */
 const MIN_SIGNIFICANT_FACTOR = 2;
 
 type Risk = Pick<Row, 'probability' | 'low' | 'high'>;
 type Pool = DurabilityResult['pools'][number];
 type NamedRisk = Omit<Pool, 'dataShare'>;
 
-/** @param replay - The command that plays one loss. */
+/** Words the result of `evenkeel durability`. `replay` is the command that plays one data loss in the store. */
 export function durabilityStudy(
   result: DurabilityResult,
   file: string | undefined,
@@ -116,7 +118,7 @@ function describeMainCause({ durability: [base], pools: [worst, second], assumpt
   return `With ${second ? 'your pools' : formatRedundancy(base)} on ${counted(assumptions.cluster.nodes, 'disk')}, the ${cause}`;
 }
 
-/** The safest of the other designs, and its price. */
+/** Names the safest alternative design, and what it costs. */
 function describeSafestDesign([base, ...others]: readonly (Row & NamedRisk)[]): readonly string[] {
   const [best] = others.toSorted((a, b) => a.ratioToBase - b.ratioToBase);
   if (base === undefined || best === undefined) return [];
@@ -133,7 +135,7 @@ function describeSafestDesign([base, ...others]: readonly (Row & NamedRisk)[]): 
   return [capitalised(`with ${best.name} the risk is ${gain}${prices.length > 0 ? `, but ${prices[0]}` : ''}`)];
 }
 
-/** What a design changes. */
+/** Labels a design by how it differs from the base design. */
 function designLabel(row: Row, base: Row, pools: readonly Pool[]): string {
   const hasPools = pools.length > 1;
   if (row === base) return `base: ${hasPools ? `your ${pools.length} pools` : formatRedundancy(base)}`;

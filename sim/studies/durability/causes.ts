@@ -6,7 +6,7 @@ import { type Hazard, layoutsOf, type Model, type Strike, YEAR_MS } from './mode
 import { weightedDraw } from './statistics.ts';
 import type { StrikeSource } from './strike-source.ts';
 
-/** Events of one hazard that take part in a loss. */
+/** The events of one hazard that contribute to a data loss. */
 export interface CauseEvent extends Pick<Hazard, 'name' | 'scope' | 'assumedShare'> {
   readonly count: number;
 }
@@ -15,26 +15,28 @@ export interface CauseEvent extends Pick<Hazard, 'name' | 'scope' | 'assumedShar
 export interface Cause {
   readonly name: string;
   readonly events: readonly CauseEvent[];
-  /** The exact mean number of such losses in a year, as `Years.losses` counts them. */
+  /** The exact mean number of such losses in a year, counted as `YearSimulator.simulateYear` counts them. */
   readonly perYear: number;
-  /** The strikes of one such loss, in order of time. */
+  /** Draws the failure events of one such loss, in order of time. */
   draw(random: RandomStream): readonly Strike[];
 }
 
-/** The replicas, by their position in the set, that one event destroys. */
+/** The replicas that one event destroys, by their position in the replica set. */
 interface EventVictims {
   readonly source: StrikeSource;
   readonly positions: readonly number[];
 }
 
-/** One way to divide the replicas among events, for sets that have the same rate of it. */
+/**
+ * One way in which events can together destroy a fatal set of nodes, and its yearly rate over a family of such sets.
+ */
 interface LossPattern {
   readonly sets: SetFamily;
   readonly parts: readonly EventVictims[];
   readonly perYear: number;
 }
 
-/** All causes of loss that the hazards allow. */
+/** Lists every combination of failure events that can lose data. */
 export function causesOf(model: Model, sources: readonly StrikeSource[]): readonly Cause[] {
   const families = layoutsOf(model).flatMap((layout) => fatalSets(layout, model.nodes));
   const yearsOf = (part: EventVictims) => repairMsOf(part, model.repairMs) / YEAR_MS;
@@ -42,7 +44,7 @@ export function causesOf(model: Model, sources: readonly StrikeSource[]): readon
     const set = sets.pick();
     const rateOf = ({ source, positions }: EventVictims) => source.rateOf(nodesAt(set, positions));
     return divideAmongEvents(set.length, sources, (part) => rateOf(part) > 0).map((parts): LossPattern => {
-      // Any of the events may come last, and each of the others falls into its repair time before it.
+      // Any of the events may come last; each of the others must then have happened within its repair time before.
       const together = parts.reduce((chance, part) => chance * rateOf(part) * yearsOf(part), 1);
       return { sets, parts, perYear: sets.count * together * sumSimple(parts.map((part) => 1 / yearsOf(part))) };
     });
@@ -63,7 +65,10 @@ export function causesOf(model: Model, sources: readonly StrikeSource[]): readon
   );
 }
 
-/** Each replica either shares an event with earlier ones, or has an event of its own. */
+/**
+ * Lists the ways to divide replicas among failure events: each replica shares an event with earlier ones, or has its
+ * own.
+ */
 function divideAmongEvents(
   replicas: number,
   sources: readonly StrikeSource[],

@@ -6,14 +6,17 @@ import { domainsOf, type Hazard } from './model.ts';
 
 const MAX_DOMAINS_TRIED = 32;
 
-/** The hazard with the further wait that the store's rules give its repairs. */
+/** Adds to a hazard the extra wait before repair that the store's rules impose, such as waiting for an operator. */
 export function withRepairDelay(hazard: Hazard, nodes: readonly PlacementNode[], system: System): Hazard {
   const { diskMs, hostMs } = system.wait;
   if (usuallyNeedsOperator(hazard, nodes, system)) return { ...hazard, delayMs: OPERATOR_MS - diskMs };
   return hazard.unit === 'host' && hostMs > diskMs ? { ...hazard, delayMs: hostMs - diskMs } : hazard;
 }
 
-/** A hazard has one wait, so its usual event decides: the usual share of a domain, and one unit at least. */
+/**
+ * Whether a typical event of this hazard destroys so much that the store waits for an operator before it repairs. A
+ * typical event destroys the hazard's share of a domain, and at least one unit.
+ */
 function usuallyNeedsOperator({ scope, unit, severities }: Hazard, nodes: readonly PlacementNode[], system: System) {
   if (system.guard === undefined) return false;
   const [domainOf, unitOf] = [scope, unit].map((level) => domainsOf(nodes, level));

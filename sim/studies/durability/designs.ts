@@ -20,38 +20,41 @@ import { readCluster, type Topology } from '../../topology/read.ts';
 import type { Model } from './model.ts';
 import { type PlacedPool, placedPools } from './pools.ts';
 
-/** The data nodes, and the fields of a scenario's `cluster` that give them. */
+/** The data nodes of a design, and the fields of a scenario's `cluster` that produce them. */
 export interface Hardware {
   readonly fields: object;
   readonly nodes: readonly PlacementNode[];
-  /** Of `--cluster`, with its devices in the order of `nodes`. */
+  /** The topology read from `--cluster`, with its devices in the order of `nodes`. */
   readonly topology?: Topology | undefined;
-  /** With the disks of all classes, if these are of one. */
+  /** The whole cluster, if `nodes` holds only the disks of one device class. */
   readonly whole?: Hardware;
 }
 
 const choiceSchema = z.object({ name: z.string(), options: z.record(z.string(), z.unknown()).default({}) });
 type PlacementChoice = z.output<typeof choiceSchema> & { readonly label: string };
 
-/** A fixed time, or the bytes of a node and the rate at which each of its peers copies them. */
+/** A repair takes a fixed time, or follows from the bytes on a node and the rate at which each peer copies them. */
 export type Repair =
   | { readonly ms: number; readonly bytesPerS?: number }
   | { readonly bytes: number; readonly bytesPerS: number; readonly waitMs: number };
 
-/** One way to build the cluster: a row of the answer. */
+/** One way to build the cluster. Each design is a row in the answer's table. */
 export interface Design {
   readonly hardware: Hardware;
   readonly partitions: number;
   readonly code: Code;
   readonly placement: PlacementChoice;
-  /** The cluster's own pools, in place of the three above. Those then describe the largest. */
+  /**
+   * The imported cluster's own pools. They replace `partitions`, `code` and `placement`; `code` is then the largest
+   * pool's.
+   */
   readonly pools?: readonly PlacedPool[] | undefined;
   readonly repair: Repair;
-  /** Of all drives at the start of the year; null if they fail at one rate at any age. */
+  /** The age of all drives at the start of the year; null if the failure rate does not depend on age. */
   readonly ageYears: number | null;
 }
 
-/** Placements whose option `replicas` must be the cluster's. */
+/** Placements whose option `replicas` must equal the cluster's number of replicas. */
 const COPYSET_PLACEMENTS = ['copysets', 'tiered-replication'];
 
 const clusterSchema = z.object({ cluster: scenarioSchema.shape.cluster });
@@ -63,13 +66,13 @@ export function uniformHardware(count: number, zones: number, racksPerZone: numb
 interface DiskSelection {
   readonly class?: string | undefined;
   readonly hasCode: boolean;
-  /** Where the file says how its pools are placed, each is taken as it is. */
+  /** True to use the cluster's own pools, if the file says how they are placed. */
   readonly byPool: boolean;
 }
 
 /**
- * The listed disks, with the pools on them. Without pools, replicas stay within their device class, so this takes one:
- * as given, or else the one that holds most.
+ * Reads the disks and pools of `--cluster`. Without pools, replicas stay within a device class, so only one class is
+ * read: the one that the user named, or else the one that holds most data.
  */
 export async function importedHardware(root: string, file: string, wanted: DiskSelection) {
   const read = async (choice: Parameters<typeof readCluster>[1]): Promise<Hardware & { topology: Topology }> => {
@@ -91,7 +94,7 @@ export async function importedHardware(root: string, file: string, wanted: DiskS
 }
 
 function hardwareOf(fields: object): Hardware {
-  // Each design brings its own redundancy.
+  // Only the nodes matter here, since each design sets its own redundancy.
   const { cluster } = clusterSchema.parse({ cluster: fields });
   const nodes = layOut(cluster)
     .filter(({ role }) => role === 'data')
@@ -99,7 +102,7 @@ function hardwareOf(fields: object): Hardware {
   return { fields, nodes };
 }
 
-/** The placements of a list, as `compare --placements` reads it. */
+/** Parses a list of placements, in the syntax of `compare --placements`. */
 export function parsePlacements(list: string, root: string): readonly PlacementChoice[] {
   const [variants] = settingsOf(overrides('--placements', { placements: parseValue(list) }), root);
   const { data } = z.record(z.string(), z.object({ placement: choiceSchema })).safeParse(variants?.value);
@@ -107,7 +110,7 @@ export function parsePlacements(list: string, root: string): readonly PlacementC
   return Object.entries(data).map(([label, { placement }]) => ({ label, ...placement }));
 }
 
-/** The design as a scenario's `cluster`. */
+/** Writes a design as the `cluster` section of a scenario. */
 export function clusterOf({ hardware, partitions, code, placement: { name, options } }: Design): object {
   const size = COPYSET_PLACEMENTS.includes(name) ? { replicas: Math.max(2, code.width) } : {};
   return {
@@ -140,8 +143,8 @@ export async function replicaSets(design: Design, root: string): Promise<Model['
 }
 
 /**
- * A node's peers copy in parallel, so a placement with few replica sets repairs slowly. A code reads k shards for each
- * that it rebuilds.
+ * The repair time of a design. A node's peers copy in parallel, so a placement with few replica sets repairs slowly. An
+ * erasure code reads k shards for each shard that it rebuilds.
  */
 export function repairMsOf({ repair, code }: Design, sets: Model['sets']): number {
   if ('ms' in repair) return repair.ms;

@@ -25,7 +25,7 @@ export type DurabilityResult = Awaited<ReturnType<typeof assessDurability>>['res
 /** A design and its risk. `probability` and `low` are null where only an upper bound is known. */
 export type Row = DurabilityResult['durability'][0];
 
-/** More pools share the years of so many. */
+/** Up to this many pools each get the full number of simulated years. More pools divide that budget among them. */
 const MAX_FULLY_SAMPLED_POOLS = 4;
 
 export interface Sampling {
@@ -33,7 +33,7 @@ export interface Sampling {
   readonly seed: number;
 }
 
-/** Answers the question for each design, and gives a scenario in which the first one loses data. */
+/** Estimates the risk of each design, and builds a scenario in which the base design loses data. */
 export async function assessDurability(
   question: Question,
   effort: Sampling,
@@ -53,7 +53,7 @@ export async function assessDurability(
       const sets = hasBaseSets ? baseSets : await layoutsFor(design, root);
       others.push(assessDesign(question, design, sets, effort).row);
     } catch (error) {
-      // A placement that does not suit these nodes must not cost the answers for the others.
+      // A placement that refuses these nodes is skipped with a note, so that the other designs are still answered.
       if (!(error instanceof AlgorithmError) || error.fault.path?.startsWith('options')) throw error;
       refused.push(error.message);
     }
@@ -104,7 +104,7 @@ function poolRisks(question: Question, whole: ReturnType<typeof assessDesign>['r
       replicaSets,
       survivesLossOf,
       cause,
-      // By chance a part may come out above the whole.
+      // Sampling error can put one pool's risk above the whole cluster's, so it is capped.
       probability: row.probability && Math.min(row.probability, whole.probability ?? 1),
       low: row.low,
       high: row.high,
@@ -114,7 +114,7 @@ function poolRisks(question: Question, whole: ReturnType<typeof assessDesign>['r
   return risks.sort((a, b) => (b.probability ?? b.high) - (a.probability ?? a.high));
 }
 
-/** Names the store's waits. Those that add a day may change the decision. */
+/** Notices on how long the store waits before it repairs. Waiting a day for an operator may change the decision. */
 function waitNotices({ system }: Question, { hazards }: Model): readonly Notice[] {
   if (system === undefined) return [];
   const isDelayed = hazards.some(({ delayMs }) => delayMs);
@@ -124,9 +124,9 @@ function waitNotices({ system }: Question, { hazards }: Model): readonly Notice[
   ];
 }
 
-/** The base design's risk if the log's rate is taken after all; null unless a log was too short for that. */
+/** The base design's risk at the failure rate of a log that was too short to trust; null if no log was too short. */
 function riskAtLogRate(question: Question, layouts: readonly Layout[], effort: Sampling) {
-  // That no host was destroyed is what the defaults assume, too.
+  // A host log without any destroyed host agrees with the default assumptions, so it needs no second estimate.
   const short = question.logs.filter((log) => log.isTooShort && (log.hasDrives || log.destructive.length > 0));
   if (short.length === 0) return null;
   const logs = question.logs.map((log) => (short.includes(log) ? { ...log, isRateReplaced: false } : log));
@@ -160,7 +160,7 @@ function assessDesign(question: Question, design: Design, layouts: readonly Layo
     return { nodes, ...first, others, repairMs, hazards };
   };
   const estimate = (model: Model) => estimateLoss(model, years, seed);
-  // A log without a destructive outage bounds the rate from above only.
+  // A log in which no outage destroyed data gives only an upper bound on the failure rate.
   const rated = logs.filter(({ isRateReplaced }) => !isRateReplaced);
   const isBound = rated.length > 0 && rated.every(({ destructive }) => destructive.length === 0);
   const model = modelAt(isBound ? 'high' : undefined);
@@ -222,7 +222,7 @@ function assumptionsOf(
     drives: ageYears !== null || afr === 0 ? null : { perYear: afr, source: afr === DEFAULT_AFR ? DRIVE_SOURCE : null },
     outages: { kinds: outages, source: outages === PUBLISHED_OUTAGES ? OUTAGE_SOURCE : null },
     log,
-    /** The outages of whole hosts, where `log` has those of disks. */
+    /** The outages of whole hosts, if the log also has disk outages, which are then in `log`. */
     hostLog,
   };
 }

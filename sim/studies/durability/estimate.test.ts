@@ -17,7 +17,7 @@ function triplesOf(count: number): number[][] {
   return below(count).flatMap((c) => below(c).flatMap((b) => below(b).map((a) => [a, b, c])));
 }
 
-/** The interval holds the value, and is narrow enough for that to mean something. */
+/** Expects that the interval contains the true value, and is narrow enough to be meaningful. */
 function expectWithin(
   { low, high }: { readonly low: number; readonly high: number },
   value: number,
@@ -90,7 +90,7 @@ describe('the probability of a loss', () => {
       return { low: low / perYear, high: high / perYear };
     };
 
-    // The paper prints 0.15 % for the first; its formula gives 0.157 %.
+    // The paper prints 0.15 % for the first case, but its formula gives 0.157 %.
     it.each([
       [0.00157, 1],
       [0.0078, 5],
@@ -139,7 +139,7 @@ describe('the probability of a loss', () => {
     ['rare', 1e-4],
     ['common', 5],
   ])('has an interval that holds the exact value of a %s loss for 92 of 100 seeds or more', (_, perYear) => {
-    // Of 5 nodes that fail by a chance of one half, 3 or more do so half of the time.
+    // If each of 5 nodes fails with a chance of one half, 3 or more of them fail half of the time.
     const hazards = outageHazards([{ scope: 'zone', perYear, share: 0.5 }]);
     const model = { nodes: uniformHardware(5, 1, 1).nodes, sets: triplesOf(5), repairMs: 1, hazards };
     const exact = -Math.expm1(-perYear / 2);
@@ -162,7 +162,7 @@ describe('several pools, and repairs that wait', () => {
   it('adds the risks of pools on other nodes, each by its own redundancy', () => {
     const hazards = [independentFailures('drive', 'node', 0.02)];
     const model = { nodes, sets: [[0, 1]], others: [{ sets: [[1, 2, 3]], dataShards: 2 }], repairMs: DAY_MS, hazards };
-    // One fatal pair and three, each with 2λ²T.
+    // The pools have one and three fatal pairs, and each pair is lost at the rate 2λ²T.
     expectWithin(estimateLoss(model, 2_000, 1), (4 * 2 * 0.02 ** 2 * DAY_MS) / YEAR_MS, 0.02);
   });
 

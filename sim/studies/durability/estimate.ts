@@ -18,29 +18,29 @@ interface Estimate extends Interval {
   /** The cause with the largest share of the risk. */
   readonly cause: string;
   readonly causeEvents: Cause['events'];
-  /** The mean share of the data that a year with a loss loses. */
+  /** The mean share of all data that is lost in a year that has a loss. */
   readonly lostShare: number;
 }
 
-/** From this probability on, counting is about as precise as importance sampling, and cannot exceed 1. */
+/** From this loss probability on, plain counting is about as precise as importance sampling, and cannot exceed 1. */
 const MIN_PROBABILITY_FOR_COUNTING = 0.5;
 /**
- * Years that choose the method, and years of each cause that divide the effort. Neither enter the result, which they
- * would bias.
+ * Pilot years choose the method, and pilot years for each cause divide the sampling effort. Neither enters the result,
+ * which they would bias.
  */
 const PILOT_YEARS = 30;
 const PILOT_YEARS_PER_CAUSE = 4;
-/** Where losses are counted, only so many causes are weighed against each other. */
+/** With plain counting, the main cause is chosen among this many of the most frequent causes. */
 const MAX_COMPARED_CAUSES = 4;
 /**
- * Beyond so many events or node failures a year, fewer years are simulated: the interval widens instead of the wait.
+ * With more failures a year than this, fewer years are simulated, so that the interval widens instead of the run time.
  */
 const MAX_FAILURES_AT_FULL_EFFORT = 100;
 const MIN_YEARS = 100;
 const WHOLE_YEARS_SHARE = 0.2;
-/** A cause that would get less than this part of one year is bounded, not sampled. */
+/** A cause whose share of the sampling effort is less than this many years gets an upper bound instead of samples. */
 const MIN_YEARS_TO_SAMPLE = 0.5;
-/** An outcome that n samples never showed may still have a chance of 3 / n. */
+/** The rule of three: an outcome that n samples never showed may still have a chance of 3 / n. */
 const RULE_OF_THREE = 3;
 
 /**
@@ -87,7 +87,7 @@ export function estimateLoss(model: Model, wanted: number, seed: number): Estima
     pilots.push({ cause, size });
     total += size;
   }
-  // A cause adds at most its mean number of losses.
+  // A cause that was not sampled adds at most its mean number of losses to the probability.
   const unsampled = sumSimple(causes.slice(pilots.length).map(({ perYear }) => perYear));
   const strata = pilots.map(({ cause, size }) => {
     const samples = sample(cause, PILOT_YEARS_PER_CAUSE + Math.round((count * size) / total));
@@ -110,7 +110,9 @@ export function estimateLoss(model: Model, wanted: number, seed: number): Estima
   };
 }
 
-/** Counting ends a year at its first loss, so the size of a loss needs whole years of its own. */
+/**
+ * The mean size of a loss. Plain counting stops a year at its first loss, so this simulates extra years to their end.
+ */
 function meanLostShare(years: YearSimulator, count: number): number {
   const sizes: number[] = [];
   while (sizes.length < WHOLE_YEARS_SHARE * count) if (years.simulateYear([]) > 0) sizes.push(years.lostShare);
@@ -122,7 +124,10 @@ function mainCause(risks: readonly { readonly cause: Cause; readonly risk: numbe
   return { cause: name, causeEvents: events };
 }
 
-/** Plain counting. The Poisson interval of the rarer outcome is somewhat wider than the binomial one. */
+/**
+ * Estimates the probability by counting years with a loss. The Poisson interval is slightly wider than the binomial
+ * one.
+ */
 export function countLosses(years: YearSimulator, count: number): Interval {
   let lost = 0;
   for (let year = 0; year < count; year++) if (years.nextYearLosesData()) lost++;

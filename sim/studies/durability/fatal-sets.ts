@@ -7,24 +7,27 @@ import { weightedDraw } from './statistics.ts';
 
 type Nodes = readonly number[];
 
-/** Sets of nodes that are counted, not listed: one stripe of 8+3 has 330 fatal ones. */
+/** A family of node sets that is counted and sampled, but never listed: a single 8+3 stripe has 330 fatal sets. */
 export interface SetFamily {
   readonly count: number;
-  /** Each set by the same chance; without `random` the first. */
+  /** Draws one of the sets uniformly, or returns the first set if `random` is absent. */
   pick(random?: RandomStream): Nodes;
 }
 
-/** Nodes by zone, rack and host. Trees of one shape differ only in names, and list their nodes in matching order. */
+/**
+ * Nodes arranged by zone, rack and host. Trees of the same shape differ only in names, and list their nodes in matching
+ * order.
+ */
 interface Tree {
   readonly shape: string;
   readonly nodes: Nodes;
   readonly children: readonly Tree[];
 }
 
-/** Subsets of one shape, as positions in a tree's nodes. */
+/** The subsets of a tree's nodes that have the same shape, as positions in the tree's node list. */
 interface Subsets extends SetFamily {
   readonly size: number;
-  /** The shapes of what they take from the tree's children, sorted. */
+  /** The sorted shapes of the parts that each subset takes from the tree's children. */
   readonly parts: readonly string[];
 }
 
@@ -57,7 +60,9 @@ export function nodesAt(set: Nodes, positions: readonly number[]): Nodes {
   return positions.map((position) => set[position] ?? 0);
 }
 
-/** Groups sets by shape. Most repeat the pattern of an earlier one, which is cheaper to see than a tree is to build. */
+/**
+ * Groups replica sets by the shape of their domain tree. A cheap pattern key comes first, so that few trees are built.
+ */
 function groupSetsByShape(sets: Model['sets'], levels: readonly Nodes[]): readonly Model['sets'][] {
   const patternOf = (set: Nodes) => {
     const firsts: number[] = [];
@@ -84,7 +89,7 @@ function shapeOf(parts: readonly string[]): string {
   return `(${parts.join('')})`;
 }
 
-/** The subsets of up to `maxSize` nodes, by shape. */
+/** The subsets of a tree with up to `maxSize` nodes, grouped by shape. */
 function subsetsOf(tree: Tree, maxSize: number, known: Map<string, readonly Subsets[]>): readonly Subsets[] {
   if (tree.children.length === 0) return [EMPTY, { ...EMPTY, size: 1, pick: () => [0] }];
   let all = known.get(tree.shape);

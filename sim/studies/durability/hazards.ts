@@ -13,7 +13,7 @@ export interface DomainOutage {
   readonly share: number;
 }
 
-/** 20 rack failures a year among 1,800 servers, 40 to a rack, are 0.44 a rack. */
+/** The default outages. The rack rate is 20 rack failures a year among 1,800 servers at 40 a rack, or 0.44 per rack. */
 export const PUBLISHED_OUTAGES: readonly DomainOutage[] = [
   { scope: 'rack', perYear: 0.44, share: 0.01 },
   { scope: 'zone', perYear: 1, share: 0.01 },
@@ -22,12 +22,12 @@ export const OUTAGE_SOURCE =
   'The rates are those of rack and power distribution failures in a new Google cluster (J. Dean, 2008), the ' +
   'share is that of a power outage (A. Cidon et al., Copysets, 2013); combining them is an assumption';
 
-/** Each node, or each host, fails by itself. */
+/** The hazard that each node, or each host, fails independently of the others. */
 export function independentFailures(name: string, unit: Hazard['unit'], perYear: number): Hazard {
   return { name, scope: unit, unit, severities: [{ perYear, share: 1 }] };
 }
 
-/** One hazard for each outage. Several of one scope are numbered. */
+/** Turns each kind of outage into a hazard. Several outages of the same scope get numbered names. */
 export function outageHazards(outages: readonly DomainOutage[]): readonly Hazard[] {
   return outages.map((outage) => {
     const { scope, perYear, share } = outage;

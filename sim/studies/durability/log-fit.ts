@@ -13,27 +13,30 @@ const DISK_WORDS = ['disk', 'drive', 'ssd', 'hdd', 'nvme'];
 /** A log does not say which outages destroyed data. These rules are an assumption, which the answer states. */
 export const DEFAULT_DESTROY_RULES = ['no-end', '24h', ...DISK_WORDS];
 
-/** Causes that name a disk but leave its data intact. "Full disk failure" is not among them. */
+/** Matches outage causes such as "disk full", which leave the data intact. "Full disk failure" does not match. */
 const OUT_OF_SPACE = / (full(?! (disk|drive) \p{L})|space|quota|enospc) /u;
 
-/** For Google's format without its ADD events: in Google's cluster trace of 2011, 97 of 8,957 removals were final. */
+/**
+ * The share of removed machines that never returned, assumed for logs in Google's format without ADD events. It comes
+ * from Google's cluster trace of 2011.
+ */
 const FINAL_REMOVAL_SHARE = 97 / 8_957;
 
-/** Sizes of a burst with a smaller chance than this are left out. */
+/** Burst sizes with a smaller chance than this are left out of the model. */
 const MIN_CHANCE = 1e-15;
 const SMALL_SHARE = 0.1;
 
-/** Failures that begin within this time of the first are one burst. */
+/** Failures that begin within this time of a first failure count as one burst. */
 export const BURST_MS = 600_000;
 
-/** What a log does not say of itself. */
+/** The facts about a failure log that the user supplies, because the log does not state them. */
 export interface LogOptions {
-  /** Rules: `all`, `no-end`, a minimum duration, or words in the cause. */
+  /** The rules for which outages destroy data: `all`, `no-end`, a minimum duration, or words in the cause. */
   readonly destroys?: readonly string[];
   /** The chance that an outage that matches a rule destroys data. */
   readonly share?: number;
   readonly machines?: number | undefined;
-  /** In ms. */
+  /** The time that the log covers, in ms. */
   readonly period?: number;
 }
 
@@ -43,13 +46,15 @@ export interface LogFit {
   readonly periodMs: number;
   readonly hasEnds: boolean;
   readonly share: number;
-  /** The share is Google's, because the log shows that machines return, but not which. */
+  /** True if `share` is taken from Google's trace, because the log shows that machines return, but not which ones. */
   readonly isShareAssumed: boolean;
-  /** The outages that count as destroying data by that chance, in order of time. */
+  /** The outages that match a rule, in order of time. Each destroys data with the chance `share`. */
   readonly destructive: readonly Failure[];
-  /** How many of them each rule was the first to match. */
+  /** For each rule, the number of destructive outages that it was the first to match. */
   readonly byRule: readonly { readonly rule: string; readonly count: number }[];
-  /** The causes of those that count only because of a default word, most frequent first. */
+  /**
+   * The causes of outages that count as destructive only because of a default word such as "disk", most frequent first.
+   */
   readonly guessedCauses: readonly { readonly cause: string; readonly count: number }[];
   readonly perMachineYear: number;
   readonly singles: number;
@@ -57,8 +62,10 @@ export interface LogFit {
 }
 
 /**
- * @param whole - The log of which `logged` is a part. It gives the period.
- * @throws UserError if the options contradict the log, or it is too short to give a rate.
+ * Fits a failure rate and burst sizes to a log of outages.
+ *
+ * @param whole - The complete log, of which `logged` is a part. It determines the period covered.
+ * @throws UserError if the options contradict the log, or the log is too short to give a rate.
  */
 export function fitLog(logged: readonly Failure[], options: LogOptions, whole = logged): LogFit {
   const hasEnds = whole.some(({ endMs }) => endMs !== null);
@@ -104,7 +111,9 @@ export function fitLog(logged: readonly Failure[], options: LogOptions, whole = 
   };
 }
 
-/** An outage without an end is known to have lasted until `lastMs`, the last time in the log. */
+/**
+ * Whether an outage matches a rule. An outage without an end has lasted at least until `lastMs`, the end of the log.
+ */
 function matchesRule(rule: string, { startMs, endMs, cause }: Failure, lastMs: number): boolean {
   if (rule === 'all') return true;
   if (rule === 'no-end') return endMs === null;
@@ -115,12 +124,15 @@ function matchesRule(rule: string, { startMs, endMs, cause }: Failure, lastMs: n
   return words.includes(wanted) && (!OUT_OF_SPACE.test(words) || OUT_OF_SPACE.test(wanted));
 }
 
-/** Whole words without a plural s, so that `drive` matches "2 Drives" and "drive0" but not "driver". */
+/**
+ * Splits text into lower-case words without a plural s, so that `drive` matches "2 Drives" and "drive0" but not
+ * "driver".
+ */
 function normalizeWords(text: string): string {
   return ` ${(text.toLowerCase().match(/\p{L}+|\d+/gu) ?? [text]).join(' ')} `.replaceAll('s ', ' ');
 }
 
-/** A second line about a machine that is still down is the same failure. */
+/** Drops log entries about a machine that is still down, since they describe the same failure. */
 function withoutRepeats(failures: readonly Failure[]): readonly Failure[] {
   const downUntilMs = new Map<string, number>();
   return [...failures]
@@ -148,8 +160,8 @@ function burstsIn(failures: readonly Failure[], withinMs: number): Pick<LogFit, 
 }
 
 /**
- * The log's failures in a cluster of `units` machines, each of which fails as often as a logged one. A smaller cluster
- * is a random part of the logged machines; a larger one has more bursts of the same sizes.
+ * Scales the log's failures to a cluster of `units` machines, each of which fails as often as a logged machine. A
+ * smaller cluster is a random subset of the logged machines; a larger cluster has more bursts of the same sizes.
  *
  * @param bound - Takes every count at this end of its 95 % interval.
  */
@@ -161,8 +173,8 @@ export function logHazards(
 ): readonly Hazard[] {
   const perCount = YEAR_MS / (fit.machines * fit.periodMs);
   const atBound = (count: number) => (bound === undefined ? count : poissonInterval(count)[bound]);
-  // One rare size of burst may carry the whole risk, so each has its own interval. Thinned by a small share, similar
-  // sizes act alike.
+  // One rare burst size may carry the whole risk, so each size has its own interval. If few outages destroy data,
+  // similar sizes act alike and are grouped.
   const groups = fit.share > SMALL_SHARE ? fit.bursts.map((burst) => [burst]) : groupBurstsBySize(fit.bursts);
   const logged = [
     { size: 1, count: atBound(fit.singles) },
@@ -172,7 +184,7 @@ export function logHazards(
       return group.map(({ size, count }) => ({ size, count: factor * count }));
     }),
   ];
-  // Each outage of a burst destroys data by its own chance, which leaves a smaller burst.
+  // Each outage in a burst destroys data independently, so the destructive part of a burst is binomially smaller.
   const [singles, ...destructive] = Array.from({ length: logged.at(-1)?.size ?? 1 }, (_, i) => ({
     size: i + 1,
     count: sumSimple(logged.map(({ size, count }) => count * binomialChance(i + 1, size, fit.share))),
@@ -190,21 +202,24 @@ export function logHazards(
 }
 
 /**
- * Sizes 2 to 7, 8 to 31 and so on. Each class is a hazard, so that large bursts do not take the samples of small ones.
+ * Groups bursts into the sizes 2 to 7, 8 to 31 and so on. Each group is a hazard of its own, so that large bursts do
+ * not take all the samples from small ones.
  */
 function groupBurstsBySize(bursts: LogFit['bursts']): readonly LogFit['bursts'][] {
   return [...groupBy(bursts, ({ size }) => Math.floor(log2(2 * size) / 2)).values()];
 }
 
 /**
- * The fit for an upper bound. If the log clusters more than the model, all failures within one repair time count as a
- * burst.
+ * The fit to use for the upper bound. If logged failures cluster more than the model predicts, all failures within one
+ * repair time count as a burst.
  */
 export function upperBoundFit(fit: LogFit, repairMs: number): LogFit {
   return countClosePairs(fit, repairMs).isTooMany ? { ...fit, ...burstsIn(fit.destructive, repairMs) } : fit;
 }
 
-/** A test of the fit: pairs of machines that failed within one repair time, in the log and by the fitted rates. */
+/**
+ * Tests the fit by counting pairs of machines that failed within one repair time: in the log, and as the fit predicts.
+ */
 export function countClosePairs({ destructive, bursts, machines, periodMs }: LogFit, repairMs: number) {
   let seen = 0;
   for (const [i, { node, startMs }] of destructive.entries())

@@ -8,36 +8,38 @@ import { fitLog, type LogFit, type LogOptions } from './log-fit.ts';
 import { countDomains, type Hazard, YEAR_MS } from './model.ts';
 import { poissonInterval } from './statistics.ts';
 
-/** Fewer failures leave their rate open by a factor of 30 or more, and the risk by a power of that. */
+/**
+ * With fewer failures, the failure rate is uncertain by a factor of 30 or more, and the risk by a power of that factor.
+ */
 const MIN_FAILURES = 3;
-/** From here on the log's rate is taken even where the published one would explain it. */
+/** With this many failures, the log's own rate is used even if it is consistent with the published rate. */
 const ENOUGH_FAILURES = 10;
 
 export interface LogChoice extends LogOptions {
   readonly failures?: string;
-  /** 0 leaves the rate to the log, however short. */
+  /** The annual failure rate of a drive. 0 means that the log's rate is used, however short the log is. */
   readonly afr?: number;
   readonly only?: string;
   readonly each?: 'disk' | 'host';
 }
 
-/** The outages of one kind of unit. */
+/** The fitted outages of one kind of unit: disks or hosts. */
 export interface Log extends LogFit {
   readonly unit: Hazard['unit'];
   readonly machinesFrom: 'option' | 'cluster' | 'log';
-  /** Its units are single drives. A log of hosts with several does not show their failures. */
+  /** True if the log's units are single drives. A log of hosts with several drives does not show drive failures. */
   readonly hasDrives: boolean;
-  /** It has too few failures to give a rate. */
+  /** True if the log has too few failures to estimate a rate. */
   readonly isTooShort: boolean;
-  /** Another rate stands for its single failures, so only its bursts count. */
+  /** True if a given or published rate replaces the log's single failures, so that only the log's bursts count. */
   readonly isRateReplaced: boolean;
 }
 
 /**
- * Reads each outage as its disk or its host, and fits a rate to each kind, disks first. Where every host has one disk,
- * the two are one.
+ * Assigns each outage to a disk or a host, and fits a rate to each kind, disks first. If every host has one disk, there
+ * is only one kind.
  *
- * @param hasRate - The user gave the failure rate of drives.
+ * @param hasRate - True if the user gave the failure rate of drives.
  */
 export function fitLogsByUnit(
   all: readonly Failure[],
@@ -60,7 +62,7 @@ export function fitLogsByUnit(
     const named = new Set(own.map(({ node }) => node)).size;
     const population = unit === 'host' ? hosts : nodes.length;
     const isOfCluster = named <= population && (unit === 'host' ? own.every(({ isKnown }) => isKnown) : only === '');
-    // With both kinds, `--machines` counts the disks.
+    // If the log has both disks and hosts, `--machines` counts the disks, so it is scaled down for hosts.
     const given =
       options.machines && unit === 'host' && hasDisks
         ? Math.max(named, Math.round((options.machines * hosts) / nodes.length))
@@ -74,7 +76,10 @@ export function fitLogsByUnit(
   });
 }
 
-/** Outages of disks and hosts that the cluster has only in other classes. `--machines` counts all of the log's. */
+/**
+ * The outages to leave out because they belong to other device classes. None with `--machines`, which counts the whole
+ * log.
+ */
 export function outagesInOtherClasses(all: readonly Failure[], cluster: Hardware | undefined, options: LogChoice) {
   if (cluster?.whole === undefined || options.machines !== undefined) return [];
   const inWhole = failureIdentifier(cluster.whole, options);
@@ -82,7 +87,10 @@ export function outagesInOtherClasses(all: readonly Failure[], cluster: Hardware
   return all.filter((failure) => inWhole(failure).isKnown && !inClass(failure).isKnown);
 }
 
-/** Few failures in a large fleet do tell something: that its rate is below the usual one. */
+/**
+ * Whether a log has too few failures for a rate. Few failures in a large fleet are enough: they show a lower rate than
+ * usual.
+ */
 function hasTooFewFailures({ destructive: { length }, machines, periodMs, share }: LogFit, usualRate: number): boolean {
   const expected = (usualRate * machines * periodMs) / YEAR_MS / share;
   const { low, high } = poissonInterval(length);
@@ -98,7 +106,7 @@ function filterByPrefix(all: readonly Failure[], { only = '', failures: file }: 
   );
 }
 
-/** The cluster says what a name is, and gives it one spelling. Of other names, their form does. */
+/** Returns a function that finds a failure's disk or host in the cluster. An unknown name is classified by its form. */
 function failureIdentifier(cluster: Hardware | undefined, { each }: LogChoice) {
   const names = new NodeNames(
     cluster?.nodes.map((node, i) => ({ ...node, name: cluster.topology?.devices[i]?.name })) ?? [],

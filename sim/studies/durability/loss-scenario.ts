@@ -7,15 +7,16 @@ import { StrikeSource } from './strike-source.ts';
 const FIRST_CRASH_MS = 1_000;
 /** The repair time on the scenario's clock. The store waits this long before it replaces a node. */
 const REPAIR_MS = 10_000;
-/** Time for the store to notice the last crash. */
+/** The run goes on for this long after the last crash, so that the store notices it. */
 const TAIL_MS = 6_000;
-/** The lost partition is empty with a chance of e^-12. */
+/** With 12 keys per partition, the lost partition is empty only with a chance of e^-12. */
 const KEYS_PER_PARTITION = 12;
 const INITIAL_PARTITIONS = 64;
 
 /**
- * An ordinary scenario in which the real store loses data by this cause. Filling all partitions would take minutes, so
- * it has only the first ones, as few as the cause allows; their owners do not depend on the number of partitions.
+ * Builds an ordinary scenario in which the real store loses data by this cause. Filling all partitions would take
+ * minutes, so the scenario has only as many of the first partitions as the cause needs. Their owners do not depend on
+ * the number of partitions.
  */
 export async function lossScenario(
   design: Design,
@@ -33,7 +34,8 @@ export async function lossScenario(
     const small = { ...design, partitions };
     const layout = { sets: await replicaSets(small, root), dataShards: design.code.dataShards, others: [] };
     const causes = causesOf({ ...model, ...layout }, sources).toSorted((a, b) => b.perYear - a.perYear);
-    // The store keeps shards further apart than a pool's own rule may, which can rule its main cause out.
+    // evenkeel's store spreads shards more widely than a Ceph pool may, so the pool's main cause can be impossible
+    // here.
     const cause = causes.find(({ name }) => name === causeName) ?? (design.pools && causes[0]);
     if (cause) return scenarioOf(small, longestRepairMs(model), cause.draw(new SeededStream('loss', `loss/${seed}`)));
   }
@@ -44,7 +46,7 @@ function scenarioOf(design: Design, repairMs: number, strikes: readonly Strike[]
   const startMs = strikes[0]?.atMs ?? 0;
   const gone = new Set<number>();
   const faults = strikes.flatMap(({ atMs, cause, nodes }) => {
-    // A fault that crashes nothing would fail the run.
+    // Nodes that are already destroyed are left out, because a fault that crashes nothing would fail the run.
     const target = nodes.filter((node) => !gone.has(node)).map((node) => design.hardware.nodes[node]?.id);
     for (const node of nodes) gone.add(node);
     const at = Math.round(FIRST_CRASH_MS + (REPAIR_MS * (atMs - startMs)) / repairMs);

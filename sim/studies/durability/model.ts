@@ -3,14 +3,14 @@ import type { PlacementNode } from '../../algorithms/placements/placement.ts';
 export const DAY_MS = 86_400_000;
 export const YEAR_MS = 365.25 * DAY_MS;
 
-/** Failure domains, each within the next. */
+/** The levels of failure domains, from smallest to largest. */
 export const LEVELS = ['node', 'host', 'rack', 'zone', 'cluster'] as const;
 export type Level = (typeof LEVELS)[number];
 
 /** How often an event strikes a domain, and what it destroys there. */
 export type Severity = { readonly perYear: number } & (
-  | /** Each unit by this chance. */ { readonly share: number }
-  | /** Exactly `size` out of `among` units, which include those of the domain. */ {
+  | /** Each unit of the domain is destroyed independently with this chance. */ { readonly share: number }
+  | /** Exactly `size` units are destroyed, chosen among `among` units that include the domain's own. */ {
       readonly size: number;
       readonly among: number;
     }
@@ -20,29 +20,34 @@ export type Severity = { readonly perYear: number } & (
 export interface Hazard {
   readonly name: string;
   readonly scope: Level;
-  /** What is destroyed as a whole. */
+  /** The unit that an event destroys as a whole. */
   readonly unit: 'node' | 'host';
   readonly severities: readonly Severity[];
-  /** What its repairs take beyond the model's repair time, as when the store waits for an operator. */
+  /**
+   * The time that repairs of this hazard take beyond the model's repair time, as when the store waits for an operator.
+   */
   readonly delayMs?: number;
-  /** Of an assumed outage: the share of its hosts that it destroys. */
+  /** For an outage that is assumed rather than logged: the share of a domain's hosts that it destroys. */
   readonly assumedShare?: number | undefined;
 }
 
-/** Data of one redundancy. */
+/** The replica sets of all data that has the same redundancy. */
 export interface Layout {
   /** The distinct replica sets, all of one size, as positions in the model's nodes. */
   readonly sets: readonly (readonly number[])[];
   /** k of an erasure code; 1 by default, for copies. */
   readonly dataShards?: number;
-  /** Its share of all data; 1 by default. */
+  /** The share of all data that has this layout; 1 by default. */
   readonly share?: number;
 }
 
-/** Data is lost when the nodes destroyed within one repair time leave a replica set fewer than `dataShards`. */
+/**
+ * A cluster with its hazards. Data is lost when the nodes destroyed within one repair time leave a replica set with
+ * fewer than `dataShards` nodes.
+ */
 export interface Model extends Layout {
   readonly nodes: readonly PlacementNode[];
-  /** Further pools on the same nodes. */
+  /** The layouts of further pools on the same nodes. */
   readonly others?: readonly Layout[];
   readonly repairMs: number;
   readonly hazards: readonly Hazard[];
@@ -66,7 +71,7 @@ export interface Strike {
   readonly atMs: number;
   readonly cause: string;
   readonly delayMs: number;
-  /** Positions of the destroyed nodes. */
+  /** The destroyed nodes, as positions in the model's node list. */
   readonly nodes: readonly number[];
 }
 
@@ -85,7 +90,9 @@ export function countDomains(nodes: readonly PlacementNode[], level: Level): num
   return new Set(domainsOf(nodes, level)).size;
 }
 
-/** The largest kind of domain of which any one may be destroyed without a loss; null if not even a node. */
+/**
+ * The highest level of failure domain at which losing any single domain loses no data; null if even one node is fatal.
+ */
 export function survivedLevel(model: Model): Level | null {
   const isSurvived = (level: Level) => {
     const domainOf = domainsOf(model.nodes, level);

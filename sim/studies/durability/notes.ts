@@ -21,7 +21,9 @@ const MACHINES_FROM = {
   log: 'those that it names; if others never failed, the rate is too high',
 };
 
-/** The doubts that may change the decision, beside those of the files. */
+/**
+ * The notices on assumptions that may change the decision. Notices from reading the input files are added elsewhere.
+ */
 export function noticesOf({ durability: [base], atLogRate, refused, assumptions }: DurabilityResult): Notice[] {
   const { log, hostLog, drives } = assumptions;
   const logs = [log, hostLog].filter((each) => each !== null);
@@ -48,7 +50,7 @@ export function noticesOf({ durability: [base], atLogRate, refused, assumptions 
   ];
 }
 
-/** What the user's files and options were taken to mean. */
+/** Notes for the report on how the user's files and options were interpreted. */
 export function assumptionNotes({ durability, assumptions }: DurabilityResult): readonly string[] {
   const { log, hostLog, survival } = assumptions;
   return [

@@ -6,20 +6,21 @@ import type { ListedPool } from '../../topology/device.ts';
 import type { Topology } from '../../topology/read.ts';
 import type { Layout } from './model.ts';
 
-/** The causes of a loss grow exponentially with them. */
+/** Wider codes are refused, because the number of loss causes grows exponentially with the number of parity shards. */
 export const MAX_PARITY_SHARDS = 4;
 /**
- * A pool with more of its shards on other disks than the chosen ones lies elsewhere. Fewer are on disks that are down.
+ * A pool with a larger share of its shards outside the chosen disks is left out. A smaller share is put down to disks
+ * that are down.
  */
 const MAX_ABSENT_SHARE = 0.25;
 
-/** A pool on the disks that its store maps it to. */
+/** A pool, with the disks to which its store maps each PG. */
 export interface PlacedPool {
   readonly name: string;
   readonly code: Code;
-  /** Relative to the other pools'. */
+  /** The amount of data in the pool, relative to the other pools. */
   readonly data: number;
-  /** For each PG, positions in the topology's devices. */
+  /** The disks of each PG, as positions in the topology's device list. */
   readonly sets: Layout['sets'];
 }
 
@@ -31,7 +32,7 @@ export function placedPools({ pools, devices }: Topology) {
     const placed = used.flatMap((pool) => placedPool(pool, positions) ?? []).sort((a, b) => b.data - a.data);
     return { placed, leftOut: used.flatMap(({ name }) => (placed.some((pool) => pool.name === name) ? [] : name)) };
   } catch (error) {
-    // The rule is of a kind that cannot be mapped.
+    // The pool's CRUSH rule is of a kind that evenkeel cannot map.
     if (!(error instanceof InputError)) throw error;
     return { placed: [], leftOut: [] };
   }
@@ -41,7 +42,7 @@ function placedPool(pool: ListedPool, positions: ReadonlyMap<string, number>): P
   const [first = 1, parity] = pool.code.split('+').map(Number);
   const code = parity === undefined ? codeOf(1, first - 1) : codeOf(first, parity);
   if (code.parityShards > MAX_PARITY_SHARDS) return undefined;
-  // Where a rule finds too few disks, a PG has holes for good.
+  // If a CRUSH rule finds too few disks, the PG has permanent holes, which are dropped here.
   const pgs = pool.placements().map((disks) => disks.filter((name) => pool.disks.has(name) || positions.has(name)));
   const shards = pgs.flat();
   if (shards.filter((name) => !positions.has(name)).length > MAX_ABSENT_SHARE * shards.length) return undefined;
@@ -51,7 +52,7 @@ function placedPool(pool: ListedPool, positions: ReadonlyMap<string, number>): P
   return sets.length === 0 ? undefined : { name: pool.name, code, data: pool.share / code.overhead, sets };
 }
 
-/** Pools of one redundancy share a layout, in which equal sets count once. */
+/** Merges pools with the same redundancy into one layout, in which equal replica sets count once. */
 export function layoutsOfPools(pools: readonly PlacedPool[]): readonly Layout[] {
   const total = sumSimple(pools.map(({ data }) => data));
   const pgs = pools.flatMap(({ code: { dataShards }, data, sets }) =>

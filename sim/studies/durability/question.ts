@@ -29,40 +29,46 @@ export interface DurabilityOptions extends LogChoice, RepairOptions {
   readonly replicas?: readonly Code[];
   readonly code?: readonly Code[];
   readonly placements?: string;
-  /** In years. */
+  /** The drive ages to compare, in years. */
   readonly age?: readonly number[];
   readonly survival?: string;
   readonly model?: string;
   readonly outages?: readonly DomainOutage[];
 }
 
-/** The options with their files read and their defaults filled in. */
+/** The options of `evenkeel durability`, with their files read and their defaults filled in. */
 export interface Question {
   readonly base: Design;
-  /** Each differs from the base in one respect. */
+  /** The other designs. Each differs from the base design in one respect. */
   readonly alternatives: readonly Design[];
-  /** Failures a year of each node; 0 if the log gives the rate. */
+  /** The annual failure rate of each node; 0 if the log gives the rate. */
   readonly afr: number;
-  /** Replaces `afr` for designs with an age. */
+  /** The drives' survival curve, which replaces `afr` for designs with a drive age. */
   readonly survival: Survival;
   readonly outages: readonly DomainOutage[];
   readonly logs: readonly Log[];
   readonly timed: Repairs['timed'];
-  /** The store whose waits apply; undefined where the user gives the whole repair time. */
+  /** The storage system whose waits before repair apply; undefined if the user gives the whole repair time. */
   readonly system: System | undefined;
-  /** On the files, and on the repair time. */
+  /** Notices about the input files and the repair time. */
   readonly notices: readonly Notice[];
 }
 
-/** Without `--nodes`: the size without a log, and the limits within which it follows the log. */
+/**
+ * The node count without `--nodes`: `usual` if there is no log, or else the log's machine count within these limits.
+ */
 const NODES = { usual: 120, least: 3, most: 1_000 };
-/** About 100 replicas on a node, at three a partition. */
+/** With three replicas per partition, this gives about 100 replicas on a node. */
 const PARTITIONS_PER_NODE = 32;
 const MAX_COPYSET_NODES = 16;
 const DEFAULT_CODES = [codeOf(4, 2), codeOf(8, 3)];
 export const MAX_PARTITIONS = 65_536;
 
-/** @throws UserError for a file that cannot be read, or options that contradict each other. */
+/**
+ * Reads the files that the options name, and fills in the defaults.
+ *
+ * @throws UserError for a file that cannot be read, or options that contradict each other.
+ */
 export async function questionOf(options: DurabilityOptions, root: string): Promise<Question> {
   const { cluster, failures, zones = [3, 1], racks = 4, outages = PUBLISHED_OUTAGES } = options;
   const hasCode = (options.code ?? options.replicas) !== undefined;
@@ -110,7 +116,7 @@ export async function questionOf(options: DurabilityOptions, root: string): Prom
   };
 }
 
-/** As given; or else the cluster's own, and the usual numbers of copies. */
+/** The codes to compare: those that the user gave, or else the cluster's own followed by 3, 2 and 4 replicas. */
 function codesOf(options: DurabilityOptions, imported: Hardware | undefined, count: number, ofPool: Code | undefined) {
   const given = options.code ?? options.replicas;
   if (given) return { codes: given };

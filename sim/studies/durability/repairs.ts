@@ -21,14 +21,18 @@ export interface RepairOptions {
 }
 
 export interface Repairs {
-  /** That of the base design first. */
+  /** The repair times to compare, starting with the base design's. */
   readonly all: readonly Repair[];
   /** The disk whose loss `what-if` timed, and the wait before its repair. */
   readonly timed?: { readonly disk: string; readonly waitMs: number };
   readonly notices?: readonly Notice[];
 }
 
-/** As given; or else what `what-if` says of the disk that holds most. @throws UserError for a rate without bytes */
+/**
+ * The repair times that the user gave, or else the time that `what-if` finds for losing the disk with most data.
+ *
+ * @throws UserError if a rate is given without an amount of data
+ */
 export async function repairsOf(
   options: RepairOptions,
   topology: Topology | undefined,
@@ -38,7 +42,7 @@ export async function repairsOf(
   const { cluster, repairTime, backfillRate, repairSpeed = backfillRate?.toReversed(), nodeData } = options;
   const system = topology?.system ?? SYSTEMS.any;
   const waitMs = system.wait.diskMs;
-  // The usual times have room for a store's own wait, but not for an operator.
+  // The default repair times include a store's automatic wait, but not a wait for an operator.
   const usual = DEFAULT_REPAIR_HOURS.map((hours) => ({ ms: hours * HOUR_MS + (waitMs >= OPERATOR_MS ? waitMs : 0) }));
   if (repairTime && !nodeData) return { all: repairTime.map((ms) => ({ ms })) };
   if (repairSpeed && nodeData)

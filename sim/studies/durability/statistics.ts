@@ -22,7 +22,7 @@ function gammaQuantile(shape: number, z: number): number {
   return shape * root * root * root;
 }
 
-/** The mean at which a count of at most `count` has this chance. */
+/** Finds by bisection the Poisson mean at which a count of at most `count` has this chance. */
 function poissonMeanAt(count: number, chance: number): number {
   const logFactorials = Array.from({ length: count + 1 }, (_, k) => gammaln(k + 1));
   let low = 0;

@@ -5,13 +5,13 @@ import { log1p } from '../../math.ts';
 import { domainsOf, type Hazard, type Model, type Severity, type Strike } from './model.ts';
 import { weightedDraw } from './statistics.ts';
 
-/** The nodes that are destroyed together. */
+/** The nodes that are always destroyed together, such as the disks of one host. */
 type Unit = readonly number[];
 
 /** Draws the events of one hazard in one cluster. */
 export class StrikeSource {
   readonly hazard: Hazard;
-  /** Events in all domains together. */
+  /** The number of events a year, summed over all domains. */
   readonly perYear: number;
   readonly #domainOf: readonly number[];
   readonly #unitOf: Unit[] = [];
@@ -27,14 +27,14 @@ export class StrikeSource {
     this.perYear = this.#domains.length * this.rateOf([]);
   }
 
-  /** Events a year that destroy all these nodes at once. */
+  /** The yearly rate of events that destroy all these nodes at once. */
   rateOf(victims: readonly number[]): number {
     if (new Set(victims.map((node) => this.#domainOf[node])).size > 1) return 0;
     const { size } = this.#unitsOf(victims);
     return sumSimple(this.hazard.severities.map((severity) => rateOfDestroying(severity, size)));
   }
 
-  /** An event, given that it destroys at least these nodes. */
+  /** Draws an event, conditioned on it destroying at least the nodes in `victims`. */
   draw(atMs: number, random: RandomStream, victims: readonly number[] = []): Strike {
     const [first] = victims;
     const domain = first === undefined ? random.below(this.#domains.length) : this.#domainOf[first];
@@ -42,7 +42,7 @@ export class StrikeSource {
     const destroyed = this.#unitsOf(victims);
     const severity = weightedDraw(this.hazard.severities, (each) => rateOfDestroying(each, destroyed.size), random);
     if ('share' in severity) {
-      // The gaps between destroyed units are geometric, so survivors cost no draw.
+      // The gaps between destroyed units are geometrically distributed, so surviving units need no random draw.
       const meanGap = -1 / log1p(-severity.share);
       const gap = () => Math.floor(meanGap * random.exponential(1));
       for (let at = gap(); at < units.length; at += 1 + gap()) destroyed.add(units[at] ?? []);
@@ -64,7 +64,7 @@ export class StrikeSource {
   }
 }
 
-/** Events a year that destroy so many given units of a domain. */
+/** The yearly rate of events that destroy a specific set of `units` units in one domain. */
 function rateOfDestroying(severity: Severity, units: number): number {
   let rate = severity.perYear;
   for (let i = 0; i < units; i++)

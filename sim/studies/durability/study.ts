@@ -13,9 +13,9 @@ import { type DurabilityOptions, questionOf } from './question.ts';
 const LOSS_FILE = 'data-loss.yaml';
 
 /**
- * Answers `evenkeel durability`, and writes a scenario of one loss into `out`.
+ * Answers `evenkeel durability`, and writes a scenario of one data loss into `out`.
  *
- * @param command - The command line that repeats it.
+ * @param command - The command line that repeats the study.
  */
 export async function studyDurability(
   options: DurabilityOptions & Sampling & { readonly out: string },
@@ -29,12 +29,12 @@ export async function studyDurability(
   const file = resolve(root, out, LOSS_FILE);
   await writeOwn(file, 'scenario of a loss', stringify(scenario));
   const place = placeOf(root, file);
-  // Programs read `replicas` in `durability` as a number of copies, so codes that nobody asked for stand apart.
+  // Existing programs read `replicas` in `durability` as a number of copies, so default erasure codes go under `codes`.
   const isAsked = (row: Row, i: number) =>
     i === 0 || (options.code ?? options.replicas) !== undefined || row.code === String(row.replicas);
   const durability = result.durability.filter(isAsked);
   const codes = result.durability.filter((row, i) => !isAsked(row, i));
-  // These keys are older than `notices`.
+  // `cautions` and `logWarnings` repeat `notices` as text, for programs written against earlier releases.
   const worded = (severity: Severity) => result.notices.filter((each) => each.severity === severity).map(wordNotice);
   const assumptions = {
     ...result.assumptions,

@@ -11,13 +11,13 @@ import { didYouMean } from '../../names.ts';
 /** A Weibull survival curve of drives. */
 export interface Survival {
   readonly source: string;
-  /** Above 1, old drives fail more often than new ones. */
+  /** The Weibull shape. Above 1, old drives fail more often than new ones. */
   readonly shape: number;
   /** The cumulative hazard (−ln survival) at five years, and at the ends of its 95 % interval. */
   readonly hazard: { readonly middle: number; readonly low: number; readonly high: number };
 }
 
-/** What `readSurvival` gives for `results/survival.csv` of github.com/zachmayer/backblaze_analysis. */
+/** The curve that `readSurvival` fits to `results/survival.csv` of github.com/zachmayer/backblaze_analysis. */
 export const BACKBLAZE_SURVIVAL: Survival = {
   source: 'Backblaze’s drives to 2024',
   shape: 1.248,
@@ -25,7 +25,9 @@ export const BACKBLAZE_SURVIVAL: Survival = {
 };
 
 const TABLE_YEARS = 5;
-/** With fewer failures, a model's age at 97 % shows the width of its interval more than the shape of its curve. */
+/**
+ * For a drive model with fewer failures, the age at 97 % survival reflects sampling error more than the curve's shape.
+ */
 const MIN_FAILURES_FOR_SHAPE = 100;
 
 const COLUMNS = ['model', 'drive_days', 'failed', 'years_97pct', 'surv_5yr_lower', 'surv_5yr', 'surv_5yr_upper'];
@@ -36,7 +38,11 @@ export function afrAtAge({ shape, hazard }: Survival, years: number, bound?: 'lo
   return hazard[bound ?? 'middle'] * (share(years + 1) - share(years));
 }
 
-/** @throws UserError if the file is no survival table, or lacks the model. */
+/**
+ * Reads a table of drive models, and fits a survival curve to it.
+ *
+ * @throws UserError if the file is not a survival table, or lacks the model.
+ */
 export async function readSurvival(root: string, file: string, model?: string): Promise<Survival> {
   try {
     return fitSurvival(await readText(resolve(root, file)), model);
@@ -45,7 +51,7 @@ export async function readSurvival(root: string, file: string, model?: string): 
   }
 }
 
-/** The curve of one model, or of all in proportion to their drive-days. */
+/** Fits the survival curve of one drive model, or of all models weighted by their drive-days. */
 export function fitSurvival(text: string, model?: string): Survival {
   const all = parseDriveModels(text);
   const shape = fitWeibullShape(all);

@@ -10,7 +10,7 @@ export class YearSimulator {
   readonly #model: Model;
   readonly #random: RandomStream;
   readonly #pools: readonly LossCounter[];
-  /** For each node, the strikes that destroyed it within the last repair time. */
+  /** For each node, the number of failure events that destroyed it and are not repaired yet. */
   readonly #open: Int32Array;
 
   constructor(model: Model, random: RandomStream) {
@@ -21,21 +21,22 @@ export class YearSimulator {
     this.#pools = layoutsOf(model).map((layout) => new LossCounter(layout, this.#open));
   }
 
-  /** The share of the data that the last year lost. */
+  /** The share of the data that was lost in the last simulated year. */
   get lostShare(): number {
     return sumSimple(this.#pools.map((pool) => pool.lostShare));
   }
 
-  /** Whether a new year loses data. */
+  /** Simulates another year, and says whether it lost data. */
   nextYearLosesData(): boolean {
     return this.simulateYear([], 1) > 0;
   }
 
   /**
-   * The losses in a new year. A loss is a fatal set with one strike for each of its nodes, all within one repair time.
+   * Simulates another year, and counts its losses. A loss is a fatal set of nodes with one failure event for each node,
+   * all within one repair time.
    *
-   * @param planted - Strikes in addition to the random ones, in order of time.
-   * @param enough - The year ends at this count.
+   * @param planted - Failure events in addition to the random ones, in order of time.
+   * @param enough - The simulation stops at this number of losses.
    */
   simulateYear(planted: readonly Strike[], enough = Number.POSITIVE_INFINITY): number {
     const { repairMs } = this.#model;
@@ -60,7 +61,10 @@ export class YearSimulator {
     return losses;
   }
 
-  /** Strikes begin one repair time early: a running cluster may enter the year with repairs open. */
+  /**
+   * Draws a year's failure events. They begin one repair time early, since a cluster may enter the year with repairs
+   * open.
+   */
   *#drawStrikes(planted: readonly Strike[]): Generator<Strike> {
     const random = this.#random;
     const gapMs = YEAR_MS / sumSimple(this.sources.map(({ perYear }) => perYear));
@@ -77,16 +81,19 @@ export class YearSimulator {
   }
 }
 
-/** Finds the losses of one layout. */
+/** Counts the data losses among the replica sets of one layout. */
 class LossCounter {
   readonly fatal: number;
-  /** The numbers of the sets that have lost data. */
+  /** The indices of the replica sets that have lost data. */
   readonly lost = new Set<number>();
   readonly #layout: Layout;
   readonly #open: Int32Array;
-  /** For each node, its sets end to end, each as its number and its other nodes: this is the inner loop. */
+  /**
+   * For each node, its replica sets as one flat array: each set's index, then its other nodes. Flat for the inner
+   * loop's sake.
+   */
   readonly #setsOf: number[][];
-  /** Scratch: the ways to choose 0, 1, … nodes of a set with one open strike each. */
+  /** Scratch space: the number of ways to choose 0, 1, … nodes of a set, with one unrepaired failure for each. */
   readonly #ways: Float64Array;
 
   constructor(layout: Layout, open: Int32Array) {
@@ -107,7 +114,7 @@ class LossCounter {
     return (share * this.lost.size) / sets.length;
   }
 
-  /** The losses that the strike on this node completes. */
+  /** The number of data losses that a new failure of this node completes. */
   lossesCompletedBy(node: number): number {
     const width = this.#layout.sets[0]?.length ?? 0;
     const members = this.#setsOf[node] ?? [];
@@ -124,7 +131,7 @@ class LossCounter {
     return losses;
   }
 
-  /** The ways to choose the other nodes of a fatal set, and one open strike of each. */
+  /** Counts the ways to choose the other nodes of a fatal set, with one unrepaired failure for each. */
   #countCombinations(members: readonly number[], from: number, to: number): number {
     const ways = this.#ways.fill(0);
     ways[0] = 1;

@@ -7,9 +7,9 @@ import { ownersOf } from '../../algorithms/rebalancers/shared/layout.ts';
 import type { PlacementCall, PlanCall } from '../../experiment/replay/findings.ts';
 import type { NodeId } from '../../host.ts';
 
-/** What an answer means for each node. */
+/** Works out how a rebalancer's plan or a placement's answer affects each node. */
 
-/** `ownedBytes` and the shares count open moves as done, as metadata does when it judges a plan. */
+/** Each node's load before and after a plan. Moves in progress count as done, as they do for the metadata service. */
 export function effectOfPlan({ view, moves }: PlanCall) {
   const owned = totalsByNode(view.partitions, ownersOf, ({ bytes }) => bytes);
   const served = view.partitions.flatMap(({ replicas, readers = [], traffic }) =>
@@ -49,7 +49,7 @@ export function effectOfPlacement({ nodes, partitions }: PlacementCall, code: Co
       share: held(id) / (perWeight * node.weight) || 0,
     })),
     limit,
-    /** Owners for which metadata takes substitutes, to keep the limit. */
+    /** The chosen owners that the metadata service replaces, because one failure domain would hold too many shards. */
     refused: partitions.flatMap(({ partition, nodes: owners }) => {
       const kept = limit === undefined ? owners : withinLimit(limit, byId, partition, owners);
       return owners.filter((id) => !kept.includes(id)).map((id) => ({ partition, id }));

@@ -9,14 +9,18 @@ import type { Family } from '../../experiment/scenario.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import type { PlannedSession } from '../compare/plan.ts';
 
-/** The one trial of a session that is replayed. */
+/** The single trial that `replay` runs again. */
 export interface ReplayedTrial {
   readonly session: PlannedSession;
   readonly variant: ResolvedVariant;
   readonly seed: number;
 }
 
-/** Of several variants, an author means their own, and anyone else the baseline. @throws UserError for several seeds */
+/**
+ * Chooses the trial to replay: a variant with a custom algorithm if there is one, or else the baseline.
+ *
+ * @throws UserError if several seeds are given
+ */
 export function chooseTrial(session: PlannedSession): ReplayedTrial {
   const { loaded, variants, seeds, current } = session;
   const [seed = 1, ...more] = seeds;
@@ -32,7 +36,10 @@ export function chooseTrial(session: PlannedSession): ReplayedTrial {
 
 const FAMILY_PRIORITY = ['rebalancer', 'placement', 'balancer'] as const;
 
-/** The algorithm that a variant is about: the author's, the one that it sets, or else what the faults exercise. */
+/**
+ * The algorithm family that a variant tests: that of its custom algorithm, the one that it overrides, or else the one
+ * that its faults exercise.
+ */
 export function familyUnderTest({ scenario, settings }: ResolvedVariant): Family {
   const isSet = (family: Family) => Object.keys(settings).some((path) => path.startsWith(`cluster.${family}`));
   const own = FAMILY_PRIORITY.filter((family) => typeof scenario.cluster[family].name !== 'string');
@@ -40,7 +47,7 @@ export function familyUnderTest({ scenario, settings }: ResolvedVariant): Family
   return own.find(isSet) ?? own[0] ?? FAMILY_PRIORITY.find(isSet) ?? (movesData ? 'rebalancer' : 'balancer');
 }
 
-/** Replays a trial on a worker thread, under the checks of every trial. @throws UserError */
+/** Replays a trial on a worker thread, with the same guards as any other trial. @throws UserError */
 export async function explain(
   root: string,
   { session, variant, seed }: ReplayedTrial,

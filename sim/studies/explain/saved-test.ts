@@ -12,7 +12,8 @@ import type { ReplayedTrial } from './explain.ts';
 import { formatMoment } from './words/screen.ts';
 
 /**
- * Checks before the replay that its call can be saved as a vitest test, and returns what saves it.
+ * Checks, before the replay starts, that the algorithm's call can be saved as a vitest test. Returns the function that
+ * saves it.
  *
  * @throws UserError
  */
@@ -99,7 +100,7 @@ function view(): RebalanceView {
   return { type: 'RebalanceView', helpers: 'rebalancerOf, risingMoves', body };
 }
 
-/** Heartbeats bring more fields than the type has, which TypeScript refuses in a literal. */
+/** Drops the extra traffic fields that heartbeats carry, since TypeScript refuses unknown fields in a literal. */
 function withDeclaredFieldsOnly(partition: RebalancePartition): RebalancePartition {
   const traffic = partition.traffic?.map(({ requestsPerS, bytesPerS, writtenBytesPerS, topKeyPerS }) => ({
     requestsPerS,
@@ -136,7 +137,7 @@ function arrayLiteral(values: readonly unknown[], indent: string): string {
   return `[\n${values.map((value) => `${indent}  ${toLiteral(value)},\n`).join('')}${indent}]`;
 }
 
-/** JSON has no -Infinity, which is the `movedMs` of a partition that never moved. */
+/** Formats a value as source code. JSON cannot express -Infinity, the `movedMs` of a partition that never moved. */
 function toLiteral(value: unknown): string {
   const whole = { depth: null, maxArrayLength: null, maxStringLength: null };
   return inspect(structuredClone(value), { ...whole, compact: true, breakLength: Infinity });

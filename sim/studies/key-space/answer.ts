@@ -17,10 +17,13 @@ const KINDS = {
   tail: { label: 'sequential writes', scenario: 'sequential-keys' },
 };
 
-/** With fewer, a pattern could hide below the count that rules out chance. */
+/** With fewer requests, a real hot spot may not stand out from chance. */
 const MIN_REQUESTS = 600;
 
-/** @param flags - The options with which the log was read. */
+/**
+ * The `compare` commands that try remedies for the hot spots found. `flags` are the options with which the log was
+ * read.
+ */
 export function remedyCommands({ origin, keyMap }: MappedTrace, flags: readonly string[]): string[] {
   const scenarios = new Set(keyMap.patterns.map(({ kind }) => KINDS[kind].scenario));
   const trace = ['--trace', origin.path, ...flags].map(quoted).join(' ');

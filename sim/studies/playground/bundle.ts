@@ -12,7 +12,7 @@ import { isPackaged, programFolder } from '../../installation.ts';
 import { PACKED_SOURCES, sourceFolder } from '../../packed-sources.ts';
 import type { Obstacle } from './obstacle.ts';
 
-/** A package has these among its packed sources, so it needs no second, built simulator. */
+/** The playground's entry points. The npm package ships them as sources, so it needs no second, prebuilt simulator. */
 export const PLAYGROUND_SOURCES = {
   application: 'sim/studies/playground/browser/app.ts',
   simulator: 'sim/studies/playground/browser/worker.ts',
@@ -27,7 +27,7 @@ const BROWSER_BUILD_OPTIONS = {
   logLevel: 'silent',
 } as const satisfies BuildOptions;
 
-/** Both scripts are packed. */
+/** The application's and the simulator's scripts are stored compressed. */
 const bundleSchema = z.object({
   application: z.object({ packed: z.string(), digest: z.string(), style: z.string() }),
   simulator: z.string(),
@@ -37,7 +37,7 @@ export type Bundle = z.infer<typeof bundleSchema>;
 
 let built: Promise<Bundle> | undefined;
 
-/** The code that all playgrounds share. It is kept in the folder `cache` until evenkeel changes. */
+/** Returns the code that all playground pages share. It is cached in the folder `cache` until evenkeel changes. */
 export function sharedBundle(cache: string | undefined): Promise<Bundle> {
   built ??= loadOrBuildBundle(cache);
   return built;
@@ -45,7 +45,7 @@ export function sharedBundle(cache: string | undefined): Promise<Bundle> {
 
 async function loadOrBuildBundle(cache: string | undefined): Promise<Bundle> {
   if (cache === undefined || programFolder === undefined) return buildSharedBundle();
-  // The name of a checkout's program changes with each of its scripts.
+  // In a checkout, the built program's folder name already changes with any script, so only the CSS is hashed too.
   const sources = await readFile(
     isPackaged ? PACKED_SOURCES : join(sourceFolder(), PLAYGROUND_SOURCES.style),
     'latin1',
@@ -56,7 +56,7 @@ async function loadOrBuildBundle(cache: string | undefined): Promise<Bundle> {
     return bundleSchema.extend({ key: z.literal(key) }).parse(JSON.parse(await readFile(file, 'utf8')));
   } catch {
     const bundle = await buildSharedBundle();
-    // The trials have warned already of a cache that can't be written. A file of the user's only costs a new build.
+    // A failed write needs no warning: the trials already gave one. A user's file of this name is left alone.
     if (isReplaceable(file, 'bundle of a playground'))
       await writeWhole(file, JSON.stringify({ key, ...bundle }), { sync: false }).catch(() => {});
     return bundle;
@@ -83,15 +83,15 @@ async function buildSharedBundle(): Promise<Bundle> {
 }
 
 export interface CustomCode {
-  /** Declares the function that browser/worker.ts calls. */
+  /** JavaScript that declares `customCode`, the function that browser/worker.ts calls. */
   readonly script: string;
-  /** What it uses that may give other results in a browser than in Node. */
+  /** The functions in the custom code, such as Math.pow, that may give different results in a browser than in Node. */
   readonly unportable: readonly string[];
 }
 
 const UNPORTABLE = /\bMath\.(a?(sin|cos|tan)h?|atan2|cbrt|exp|expm1|hypot|log(1p|2|10)?|pow)\b|\*\*|\blocaleCompare\b/g;
 
-/** The user's parts, with all that they import but evenkeel. */
+/** Bundles the user's custom algorithms for a browser, with all their imports except evenkeel itself. */
 export async function bundleCustomCode(files: readonly string[], root: string): Promise<CustomCode | Obstacle> {
   const declared = (code: string) => `function customCode(module, require) {\n${code}\n}`;
   if (files.length === 0) return { script: declared(''), unportable: [] };
@@ -103,11 +103,11 @@ export async function bundleCustomCode(files: readonly string[], root: string): 
     const options = { format: 'cjs', minify: true, keepNames: true, stdin: { contents, resolveDir: root } } as const;
     const { outputFiles } = await build({ ...BROWSER_BUILD_OPTIONS, ...options, external: ['evenkeel'] });
     const code = outputFiles[0]?.text ?? '';
-    // A package may ask first whether there is one.
+    // A package that tests `typeof Buffer` first also works without Buffer.
     if (/\bBuffer\./.test(code) && !code.includes('typeof Buffer')) return { kind: 'needs-node', what: 'Buffer' };
     return { script: declared(code), unportable: [...new Set(code.match(UNPORTABLE))] };
   } catch (error) {
-    // The first line only counts the errors.
+    // The first line of esbuild's message only counts the errors, so the second is reported.
     const [count = '', first = count] = messageOf(error).split('\n');
     return { kind: 'not-bundled', what: first };
   }

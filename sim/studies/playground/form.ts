@@ -6,7 +6,7 @@ import { SECOND_MS } from '../../units.ts';
 import type { Choice, PlaygroundConfig } from './model/config.ts';
 import { minReplaceAfterMs } from './model/repair.ts';
 
-/** A browser plays about as fast as Node, so a longer run would take minutes. */
+/** A browser simulates about as fast as Node, so a longer run would take minutes. */
 const MAX_DURATION_MS = 600 * SECOND_MS;
 const VARIANT = 'variant';
 
@@ -28,7 +28,9 @@ ${seconds('replace', replaceAfterMs, minReplaceAfterMs(timing), MAX_DURATION_MS)
 <p class="buttons"><button id="run">Run</button> <button id="stop" type="button">Stop</button></p></form>`;
 }
 
-/** The first menu chooses between the variants and the families, and the second within them. */
+/**
+ * The menus of one compared side. The first chooses variants or an algorithm family; the second chooses within that.
+ */
 function renderSideMenus(choices: readonly Choice[], chosen: string | undefined, index: number): Html {
   const place = index === 0 ? 'First side' : 'Second side';
   const kinds = groupBy(choices, ({ algorithm }) => algorithm?.family ?? VARIANT);

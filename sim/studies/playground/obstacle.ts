@@ -8,7 +8,7 @@ export type Obstacle =
   | { readonly kind: 'program'; readonly name: string }
   | { readonly kind: 'needs-node' | 'not-bundled'; readonly what: string };
 
-/** What keeps a browser from playing this variant, whatever its code. */
+/** The reason why a browser cannot run this variant's scenario, if any. Custom code is checked separately. */
 export function obstacleIn({ scenario }: ResolvedVariant): Obstacle | undefined {
   if (loadsByPath(scenario.traffic).some(([, load]) => 'trace' in load)) return { kind: 'log' };
   return isLongRun(scenario) ? { kind: 'long-run' } : undefined;

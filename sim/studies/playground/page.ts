@@ -14,7 +14,7 @@ import type { Plan } from './plan.ts';
 
 export async function playgroundPage(scenario: Scenario, plan: Plan, bundle: Bundle, custom: CustomCode) {
   const { config } = plan;
-  // Outages that are sped up speed up the repair of the reader's faults too.
+  // If a failure log is sped up, the repair of faults that the reader adds is sped up too, so the page warns of it.
   const outages = speedUpNotices(scaledToOutages(scenario, [])).map(wordNotice);
   const links = html`<a href="report.html">Report</a><a href="#" aria-current="true">Playground</a>`;
   const body = html`${topBar(links)}<main><p class="eyebrow"><b>${config.name}</b> · the simulator runs in this page</p>

@@ -6,15 +6,17 @@ import type { CustomPartInfo } from './model/config.ts';
 
 /** Gives each custom part of a scenario a path, by which YAML can name it. */
 export class PartFiles {
-  /** The loaded parts by path from the root. */
+  /** The loaded custom parts, by their path from the project's root. */
   readonly parts = new Map<string, { readonly origin: PartOrigin }>();
-  /** Files to write, with their texts. Each exports a part that stands in a TypeScript scenario itself. */
+  /**
+   * The modules to write, as text by file name. Each re-exports a part that is defined inline in a TypeScript scenario.
+   */
   readonly extracts = new Map<string, string>();
   readonly #files = new Map<PartOrigin, string>();
   readonly #root: string;
   readonly #folder: string;
 
-  /** @param folder - Where extracts go. */
+  /** @param folder - The folder for the modules that re-export inline parts. */
   constructor(root: string, folder: string) {
     this.#root = root;
     this.#folder = folder;
@@ -27,7 +29,7 @@ export class PartFiles {
     });
   }
 
-  /** The value at these steps from the top of a scenario, with paths in place of parts. */
+  /** Replaces each custom part within a scenario value by its file path. `steps` locates the value in the scenario. */
   replacePartsWithPaths(value: unknown, steps: readonly string[] = []): unknown {
     if (isLoaded(value)) return this.#pathOf(value, steps);
     if (Array.isArray(value)) return value.map((item, i) => this.replacePartsWithPaths(item, [...steps, String(i)]));

@@ -26,7 +26,7 @@ export interface Question {
   /** The report's folder. */
   readonly folder: string;
   readonly loaded: LoadedScenario;
-  /** The page opens with the first two that it can play. */
+  /** The variants to offer. The page opens with the first two that a browser can run. */
   readonly variants: readonly string[];
   readonly seed: number;
   readonly figure?: string | null;
@@ -38,7 +38,7 @@ export interface Plan {
   readonly leftOut: readonly { readonly variant: string; readonly obstacle: Obstacle }[];
 }
 
-/** Gathers what a page needs to play these variants. */
+/** Gathers the data that a playground page needs to run these variants. */
 export async function planPlayground(question: Question): Promise<Plan | Obstacle> {
   const { root, folder, loaded, variants, seed, figure } = question;
   const compared = variants.map((name) => resolveVariant(loaded, name));
@@ -78,7 +78,7 @@ export async function planPlayground(question: Question): Promise<Plan | Obstacl
   return { config, files, leftOut };
 }
 
-/** The scenario with these variants only. Each value of a sweep becomes an ordinary variant. */
+/** The scenario as plain data, with only the given variants. Each value of a sweep becomes an ordinary variant. */
 function toWrittenScenario(
   loaded: LoadedScenario,
   variants: readonly ResolvedVariant[],
@@ -92,7 +92,7 @@ function toWrittenScenario(
     const base = line?.name ?? name;
     const variant = Object(files.replacePartsWithPaths(own[base], ['variants', base]));
     if (axis === undefined || line === undefined) return variant;
-    // An option needs the long form of its algorithm.
+    // Sweeping an algorithm's option needs the algorithm written as `{ name, options }`, so the whole choice is set.
     const algorithm = families.map((family) => `cluster.${family}`).find((path) => isAt(axis, path));
     if (algorithm !== undefined)
       return withValue(variant, algorithm, files.replacePartsWithPaths(valueAt(scenario, algorithm)));
@@ -102,7 +102,7 @@ function toWrittenScenario(
   return { ...top, variants: Object.fromEntries(entries), baseline: variants[0]?.name };
 }
 
-/** A variant is offered only if the YAML gives back what the comparison ran. */
+/** Whether reading the YAML back gives the same variant that the comparison ran. Other variants are not offered. */
 function survivesYamlRoundTrip(variant: ResolvedVariant, readBack: (name: string) => ResolvedVariant): boolean {
   try {
     return trialInputKey(readBack(variant.name)) === trialInputKey(variant);

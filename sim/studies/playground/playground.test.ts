@@ -33,7 +33,7 @@ async function planned(reference: string, values: object = {}) {
   return { loaded, variants, plan: await planPlayground({ root: HOME, folder, loaded, variants, seed: 1 }) };
 }
 
-/** A side, by default the last variant, as compared and as the real loader reads it from the copy. */
+/** One variant, by default the last, both as it was compared and as the real loader reads it from the copied YAML. */
 async function copied(reference: string, values: object, edits: Partial<Edits> = {}) {
   const { loaded, variants, plan } = await planned(reference, values);
   if ('kind' in plan) throw new Error(plan.kind);

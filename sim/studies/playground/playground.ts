@@ -11,7 +11,7 @@ import type { Obstacle } from './obstacle.ts';
 import { playgroundPage } from './page.ts';
 import { planPlayground } from './plan.ts';
 
-/** Writes the playground of a comparison into its folder. Gives its path, or why there is none. */
+/** Writes a comparison's playground page into its folder. Returns the page's path, or the reason why there is none. */
 export async function writePlayground(
   root: string,
   { loaded }: Pick<PlannedSession, 'loaded'>,

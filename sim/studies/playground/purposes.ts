@@ -1,6 +1,6 @@
 import type { Family } from '../../experiment/scenario.ts';
 
-/** The groups of the menu, after the manual's tables of algorithms. */
+/** The groups in the algorithm menus. They follow the manual's tables of algorithms. */
 export const PURPOSES: Readonly<Record<Family, Readonly<Record<string, string>>>> = {
   balancer: {
     'Short queues':
@@ -28,7 +28,7 @@ export const PURPOSES: Readonly<Record<Family, Readonly<Record<string, string>>>
   },
 };
 
-/** These algorithms in the order of the menu. One that no group names comes last. */
+/** Sorts algorithms into the menu's groups. Algorithms that belong to no group come last. */
 export function sortByPurpose(family: Family, names: readonly string[]) {
   const known = Object.entries(PURPOSES[family]).flatMap(([purpose, list]) =>
     list.split(' ').flatMap((name) => (names.includes(name) ? { name, purpose } : [])),

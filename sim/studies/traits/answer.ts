@@ -14,9 +14,9 @@ import { SEEDS } from './measure.ts';
 import type { MeasuredCost, TraitsFigures } from './result.ts';
 import type { Examination, ExaminedAlgorithm, GradedTrait } from './study.ts';
 
-/** Weak traits of a group that the terminal shows without `--verbose`. */
+/** Without `--verbose`, the terminal shows at most this many weak traits of each group. */
 const MAX_BRIEF_WEAKNESSES = 2;
-/** Well above the few kB by which two weighings differ. */
+/** The smallest growth reported as a memory leak: well above the few kB by which two measurements differ. */
 const MIN_LEAK_BYTES = 32_000;
 
 function countGrades({ traits }: Pick<ExaminedAlgorithm, 'traits'>, ...grades: Grade[]): number {
@@ -24,8 +24,8 @@ function countGrades({ traits }: Pick<ExaminedAlgorithm, 'traits'>, ...grades: G
 }
 
 /**
- * The traits that it does not do well. First come those that no algorithm should lack, then those that most of the
- * others have.
+ * The traits that an algorithm does not do well, most serious first: traits that every algorithm should have, then
+ * those that most other algorithms have.
  */
 export function weaknessesOf(own: ExaminedAlgorithm, others: readonly ExaminedAlgorithm[]): GradedTrait[] {
   const weight = ({ name, grade, scale }: GradedTrait) => {
@@ -36,7 +36,7 @@ export function weaknessesOf(own: ExaminedAlgorithm, others: readonly ExaminedAl
   return own.traits.filter(({ grade }) => grade !== 'well').sort((a, b) => weight(b) - weight(a));
 }
 
-/** The time of the most frequent call on the large cluster, and the memory held there. */
+/** Two costs on the large cluster: the time of the most frequent call, and the memory held. */
 function mainCosts({ costs }: ExaminedAlgorithm): readonly [MeasuredCost, MeasuredCost] {
   return [itemAt(costs, costs.length / 2), itemAt(costs, costs.length - 1)];
 }
@@ -50,7 +50,7 @@ function formatTrait({ value, scale }: GradedTrait): string {
   return value === null ? 'fails' : formatTraitValue(value, scale.unit);
 }
 
-/** The algorithm with the lowest value. */
+/** The algorithm for which `read` gives the lowest value; undefined if none was measured. */
 function algorithmWithLowest(
   algorithms: readonly ExaminedAlgorithm[],
   read: (algorithm: ExaminedAlgorithm) => number | null | undefined,
@@ -80,7 +80,10 @@ export function traitsStudy({ family, algorithms }: Examination, command: string
   return { question, notices, command, ...answer };
 }
 
-/** Fewer backends cannot need more memory, unless it grows with the calls and updates, of which their run has more. */
+/**
+ * Detects a memory leak. The small cluster's run makes more calls and updates, so only a leak lets it use more memory
+ * than the large one.
+ */
 function leakNotices({ name, costs }: ExaminedAlgorithm): Notice[] {
   const [smallBytes, largeBytes] = costs.filter(({ unit }) => unit === 'bytes').map(({ value }) => value);
   if (smallBytes == null || largeBytes == null || smallBytes < 2 * largeBytes + MIN_LEAK_BYTES) return [];
@@ -182,7 +185,7 @@ function answerForAllAlgorithms(algorithms: readonly ExaminedAlgorithm[]) {
   };
 }
 
-/** The matrix, and below it the costs with their ratio to the lowest. */
+/** Renders the traits page: the matrix of grades, and below it each cost with its ratio to the lowest. */
 export function traitsPage({ algorithms }: Examination, study: Study): Promise<string> {
   const { headline, why, notes, details } = answerOfStudy(study);
   const own = itemAt(algorithms, 0);

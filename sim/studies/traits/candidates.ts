@@ -15,7 +15,7 @@ export interface Candidate {
   readonly source: Source;
 }
 
-/** One shipped algorithm of each kind that is in wide use. */
+/** The default rivals: one shipped algorithm of each kind that is in wide use. */
 const DEFAULT_RIVALS: Readonly<Record<Family, string>> = {
   balancer: 'least-outstanding,power-of-two,peak-ewma,ring-hash',
   placement: 'ring,weighted-rendezvous,jump,crush',
@@ -23,9 +23,9 @@ const DEFAULT_RIVALS: Readonly<Record<Family, string>> = {
 };
 
 /**
- * The algorithms that are asked about, then those of the list, or else the usual ones.
+ * The algorithms to examine: the user's own, then those of a list such as `--balancers`, or else the default rivals.
  *
- * @throws UserError if none is named, or one does not exist
+ * @throws UserError if no algorithm is named, or a name is unknown
  */
 export async function candidatesOf(root: string, words: readonly string[], lists: AlgorithmLists) {
   const listed = families.find((family) => lists[`${family}s`] !== undefined);

@@ -8,7 +8,9 @@ import type { Family } from '../../experiment/scenario.ts';
 import type { Cost, Work } from './costs.ts';
 import type { Choice } from './measure.ts';
 
-/** A batch of calls is long enough for the timer, and short enough that most are not interrupted. */
+/**
+ * Calls are timed in batches of this length: long enough for the timer, and short enough that most are not interrupted.
+ */
 const BATCH_MS = 0.2;
 const SAMPLE_MS = 3;
 const WARM_UP_MS = 30;
@@ -21,14 +23,15 @@ function processorMs(): number {
 }
 
 /**
- * On a busy machine the wall clock can make a call of a few ms twenty times longer. The process's other threads rest
- * meanwhile. Windows counts processor time too coarsely.
+ * Calls are timed by processor time, since on a busy machine the wall clock can make a short call twenty times longer.
+ * The process's other threads are idle meanwhile. Windows counts processor time too coarsely, so it uses the wall
+ * clock.
  */
 const CLOCK = process.platform === 'win32' ? {} : { now: processorMs };
 
 const CALLS = { balancer: 'pick', placement: 'replicas', rebalancer: 'plan' } as const;
 
-/** Returns a function that takes one sample: the ms of a call, or the bytes that the algorithm holds. */
+/** Returns a function that takes one sample of a cost: the time of a call in ms, or the algorithm's memory in bytes. */
 export function costSampler(family: Family, name: string, choice: Choice, cost: Cost): () => number {
   const clock = { nowMs: 0 };
   const watch = new CallWatch(family, name, { random: seededStream(1), nowMs: () => clock.nowMs });
@@ -44,13 +47,14 @@ export function costSampler(family: Family, name: string, choice: Choice, cost: 
     });
   return () => {
     const readings = [weigh(), weigh()];
-    // A collection may also free the compiler's data, or miss some, so a reading counts once another one agrees.
+    // Garbage collection may also free compiler data, or miss some garbage, so a reading counts only once another
+    // agrees.
     while (readings.length < MAX_MEMORY_READINGS && confirmedReading(readings) === undefined) readings.push(weigh());
     return confirmedReading(readings) ?? median(readings);
   };
 }
 
-/** The last reading, if an earlier one is close to it. */
+/** The last memory reading, if an earlier reading is close to it. */
 function confirmedReading(readings: readonly number[]): number | undefined {
   const [last = 0, ...earlier] = readings.toReversed();
   return earlier.some((bytes) => Math.abs(bytes - last) <= AGREEMENT_BYTES + 0.02 * last) ? last : undefined;
@@ -79,17 +83,20 @@ let collectGarbage: (() => void) | undefined;
 function usedBytes(): number {
   if (collectGarbage === undefined) setFlagsFromString('--expose-gc');
   collectGarbage ??= runInNewContext('gc');
-  // The memory of typed arrays is freed one collection late.
+  // Collect twice, because the memory of typed arrays is freed one collection late.
   collectGarbage?.();
   collectGarbage?.();
   const { heapUsed, arrayBuffers } = process.memoryUsage();
   return heapUsed + arrayBuffers;
 }
 
-/** What is freed when the result of `build` is dropped. Unlike growth, that leaves out the code compiled meanwhile. */
+/**
+ * Measures the memory that is freed when the result of `build` is dropped. Unlike heap growth, this leaves out compiled
+ * code.
+ */
 function heldBytes(build: () => unknown): number {
   const holder: unknown[] = [];
-  // A function of its own leaves no reference in this frame.
+  // Building in a separate function leaves no reference to the result in this stack frame.
   const fill = () => holder.push(build());
   fill();
   const bytes = usedBytes();

@@ -7,31 +7,34 @@ import { equalWeights, itemAt, times } from '../../algorithms/traits/trait.ts';
 import type { Family } from '../../experiment/scenario.ts';
 import { balancerOf, type Choice, placementOf, rebalancerOf } from './measure.ts';
 
-/** The work whose time and memory are measured, on a small and a large cluster. It runs without the guards. */
+/**
+ * The workloads whose time and memory are measured, on a small and a large cluster. They run without the contract
+ * guards.
+ */
 
 export interface Work {
-  /** One call. */
+  /** Makes one call of the algorithm. */
   step(position: number): void;
-  /** What the algorithm keeps alive. */
+  /** The algorithm's instance, whose memory is measured. */
   readonly held?: unknown;
 }
 
 export interface Cost {
   readonly name: string;
-  /** Of a time: the call, and the cluster in which it is made. */
+  /** For a time cost: the call that is timed, and the size of the cluster, both in words. */
   readonly timed?: { readonly call: string; readonly among: string };
-  /** For memory, the calls to make before it is weighed. Absent for a time. */
+  /** For a memory cost: how many calls to make before the memory is measured. Absent for a time cost. */
   readonly steps?: number;
-  /** The algorithm's clock is `clock`. */
+  /** Builds the algorithm and its workload. The algorithm reads the time from `clock`. */
   prepare(choice: Choice, clock: { nowMs: number }): Work;
 }
 
-/** A call that takes longer is not repeated, since a race takes 48 samples. */
+/** A slower call is timed only once, since comparing two revisions takes 48 samples. */
 export const MAX_CALL_MS = 250;
 
 const SMALL_CLUSTER = 8;
 const LARGE_CLUSTER = 300;
-/** Requests that are open at any time. */
+/** The number of requests in flight at any time. */
 const OPEN_REQUESTS = 16;
 const REQUESTS = times(4_096, (i) => ({ key: `/item/${i}`, keyHash: hashKey(`/item/${i}`) }));
 
@@ -55,7 +58,9 @@ function createBackends(count: number, first = 0): OwnBackend[] {
   }));
 }
 
-/** A gateway that does no more than the contract asks, so that the time is the balancer's. */
+/**
+ * A minimal gateway that does only what the balancer's contract demands, so that the measured time is the balancer's.
+ */
 class BareGateway {
   readonly balancer: Balancer;
   readonly #clock: { nowMs: number };
@@ -70,7 +75,7 @@ class BareGateway {
     this.update(table);
   }
 
-  /** Picks once, since a balancer may put off its work until then. */
+  /** Updates the backends and then picks once, since a balancer may defer rebuilding until the next pick. */
   update(table: readonly OwnBackend[]): void {
     this.#table = table;
     this.balancer.update(table);
@@ -98,7 +103,7 @@ class BareGateway {
 }
 
 function balancerCosts(size: number): Cost[] {
-  /** Replacing all backends again and again shows state that outlives them. */
+  /** Replacing all backends repeatedly reveals a balancer that keeps state for removed backends. */
   const stepsPerTable = size === SMALL_CLUSTER ? 20 : 250;
   return [
     {

@@ -9,12 +9,14 @@ import { type ExaminedTrait, failedTraits } from './measure.ts';
 import type { Kind, Question, Reply, Source, Task } from './worker.ts';
 
 const WORKER = 'sim/studies/traits/worker.ts';
-/** A compiler in the background holds and frees up to 400 kB at any time, and falls behind on a busy machine. */
+/**
+ * V8's background compiler is turned off: it allocates and frees up to 400 kB at any time, and lags on a busy machine.
+ */
 const V8_FLAGS = measuredV8Flags(['--no-concurrent-recompilation']);
-/** Each takes the whole limit of a call, so an algorithm that keeps hanging is given up. */
+/** Each hang costs the full call time-out, so an algorithm is given up after this many hangs. */
 const MAX_HANGS = 2;
 
-/** Measures algorithms on a thread of its own, which it replaces if one of them hangs or exhausts it. */
+/** Measures algorithms on a worker thread, and replaces the thread if an algorithm hangs or runs out of memory. */
 export class Examiner {
   readonly #interrupt: AbortSignal;
   #thread: Promise<WorkerPool<Task, Reply<unknown>>> | undefined;
@@ -26,7 +28,7 @@ export class Examiner {
     for (const flag of V8_FLAGS) setFlagsFromString(flag);
   }
 
-  /** Loads the algorithm. */
+  /** Loads the algorithm, and says whether it is shipped, a module or an external program. */
   kindOf(source: Source): Promise<Reply<Kind>> {
     return this.#ask(source, 'kind');
   }
@@ -49,7 +51,7 @@ export class Examiner {
     return this.#ask(source, { cost });
   }
 
-  /** Ends the thread. A further question starts a new one, on which code is compiled anew. */
+  /** Ends the worker thread. The next request starts a new thread, which compiles all code afresh. */
   async stop(): Promise<void> {
     const thread = this.#thread;
     this.#thread = undefined;

@@ -16,14 +16,14 @@ import { highest, type Reading, type Trait, type TraitGroup, times, total } from
 import type { Family } from '../../experiment/scenario.ts';
 import { messageOf } from '../../experiment/user-error.ts';
 
-/** Raise it when a run or a scale changes, so that no gate compares values of different runs. */
+/** Raise this version when a trait's run or scale changes, so that the gate never compares incompatible values. */
 export const TRAITS_VERSION = 1;
 
 export const SEEDS = 8;
 
 export const TRAITS = { balancer: BALANCER_TRAITS, placement: PLACEMENT_TRAITS, rebalancer: REBALANCER_TRAITS };
 
-/** An algorithm as a scenario chooses it: a shipped one's name or a definition, and its options. */
+/** An algorithm as a scenario chooses it: a shipped algorithm's name or a custom definition, with its options. */
 export interface Choice {
   readonly name: string | object;
   readonly options?: unknown;
@@ -31,7 +31,7 @@ export interface Choice {
 
 export interface ExaminedTrait extends MeasuredTrait {
   readonly group: string;
-  /** Of the seed whose value is nearest to the mean. Absent after a failure. */
+  /** The picture from the seed whose value is nearest to the mean. Absent if the run failed. */
   readonly picture?: Reading['picture'];
 }
 
@@ -49,7 +49,7 @@ export function rebalancerOf({ name, options }: Choice): RebalancerSubject {
   return () => createRebalancer(name as string | RebalancerDefinition<unknown>, options);
 }
 
-/** One function for each trait of the family, in order, that measures it. An algorithm that throws fails the trait. */
+/** Returns one measuring function for each trait of the family, in order. An algorithm that throws fails the trait. */
 export function measurementsOf(family: Family, choice: Choice, firstSeed = 1): (() => ExaminedTrait)[] {
   const bound = <Subject>(groups: readonly TraitGroup<Subject>[], subject: Subject) =>
     groups.flatMap(({ title, traits }) => traits.map((trait) => () => measureTrait(title, trait, subject, firstSeed)));
@@ -58,7 +58,7 @@ export function measurementsOf(family: Family, choice: Choice, firstSeed = 1): (
   return bound(REBALANCER_TRAITS, rebalancerOf(choice));
 }
 
-/** Each trait of the family, as it is when its run has failed. */
+/** Returns every trait of the family, marked as failed. */
 export function failedTraits(family: Family, failure = ''): ExaminedTrait[] {
   return TRAITS[family].flatMap(({ title, traits }) => traits.map((trait) => failedTrait(title, trait, failure)));
 }
@@ -84,7 +84,7 @@ function measureTrait<Subject>(
   }
 }
 
-/** Keeps baselines short. */
+/** Values are rounded to keep baseline files short. */
 function roundToFourDecimals(value: number): number {
   return Math.round(1e4 * value) / 1e4;
 }

@@ -1,7 +1,7 @@
-/** What `traits --json` prints. It imports nothing, so that the package's declarations stay small. */
+/** The output of `traits --json`. This file imports nothing, so that the package's type declarations stay small. */
 export interface TraitsFigures {
   readonly family: 'balancer' | 'placement' | 'rebalancer';
-  /** Those that were asked about come first. */
+  /** The algorithms that the user asked about come first. */
   readonly algorithms: readonly {
     readonly name: string;
     readonly isOwn: boolean;
@@ -27,6 +27,6 @@ export interface MeasuredCost {
   readonly name: string;
   readonly timed?: { readonly call: string; readonly among: string } | undefined;
   readonly unit: 'ms' | 'bytes';
-  /** Null for a program, and where the algorithm failed or was too slow to be weighed. */
+  /** Null for an external program, and if the algorithm failed or was too slow to measure. */
   readonly value: number | null;
 }

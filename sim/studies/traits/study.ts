@@ -18,7 +18,7 @@ export interface GradedTrait extends ExaminedTrait {
 
 export interface ExaminedAlgorithm {
   readonly name: string;
-  /** Whether it was asked about, rather than put beside those. */
+  /** True if the user asked about this algorithm; false if it was added for comparison. */
   readonly isOwn: boolean;
   readonly kind: Kind;
   readonly traits: readonly GradedTrait[];
@@ -27,13 +27,17 @@ export interface ExaminedAlgorithm {
 
 export interface Examination {
   readonly family: Family;
-  /** Those that were asked about come first. */
+  /** The algorithms that the user asked about come first. */
   readonly algorithms: readonly ExaminedAlgorithm[];
 }
 
 const TIMING_ROUNDS = 3;
 
-/** @throws UserError if an algorithm cannot be built, or fails in every run */
+/**
+ * Measures the traits and the costs of each algorithm.
+ *
+ * @throws UserError if an algorithm cannot be built, or fails in every run
+ */
 export async function examineAlgorithms(
   family: Family,
   candidates: readonly Candidate[],

@@ -10,7 +10,7 @@ import { costSampler } from './cost-sampler.ts';
 import { COSTS } from './costs.ts';
 import { type Choice, type ExaminedTrait, measurementsOf } from './measure.ts';
 
-/** Where a thread finds an algorithm, since code cannot be sent to it. */
+/** Tells a worker thread where to load an algorithm from, since code cannot be sent between threads. */
 export type Source = { readonly root: string; readonly family: Family } & (
   | { readonly scenario: string; readonly variant: string }
   | { readonly name: string; readonly options?: object | undefined }
@@ -26,7 +26,7 @@ export interface Task {
 
 export type Kind = 'shipped' | 'module' | 'program';
 
-/** Errors lose their class between threads. */
+/** A failure is sent as text, because errors lose their class between threads. */
 export type Reply<Answer> = { readonly answer: Answer } | { readonly failure: string };
 
 interface Loaded {
@@ -78,7 +78,7 @@ async function choiceOf(source: Source): Promise<Choice> {
   return (cluster as Record<Family, Choice>)[family];
 }
 
-/** The runs make 200,000 calls, so what an algorithm prints would bury the answer. */
+/** Measuring makes 200,000 calls, so an algorithm's own console output would bury the answer. */
 function silenceConsole(): void {
   for (const method of ['log', 'info', 'debug', 'warn', 'error'] as const) console[method] = () => {};
 }

@@ -11,7 +11,7 @@ async function growthOf(question: Partial<Question>) {
   return { ...result.growth, result };
 }
 
-/** The dumps of small-24 with so many times its data. */
+/** The dumps of small-24, with its data multiplied by `factor`. */
 function grown(factor: number): string {
   const scaled = (key: string, value: unknown) =>
     typeof value === 'number' && /^(kb_used|stored|bytes_used|num_bytes)/.test(key)

@@ -6,24 +6,30 @@ import { DAY_MS } from '../../units.ts';
 import type { GrowthRate, Question } from './question.ts';
 import type { DiskFill, Growth, HostShare, Stage, WhatIf } from './result.ts';
 
-/** All data grows alike, so a disk's share of the new data is its share of the old. A factor is how far it may. */
+/**
+ * Forecasts when disks are full. All data grows at the same rate, so each disk keeps its share. A factor here is how
+ * many times the data may grow.
+ */
 
 const CURVE_POINTS = 24;
 
-/** The host whose loss stops fitting first. A factor of 1 or less means that it does not fit today. */
+/**
+ * The host whose loss is the first that no longer fits as data grows. A factor of 1 or less means that it does not fit
+ * today.
+ */
 export interface HostLoss {
   readonly host: string;
   readonly factor: number;
-  /** Too few hosts are left for all shards, however empty they are. */
+  /** True if losing the host leaves too few hosts to place all shards, however empty they are. */
   readonly isUnplaced?: boolean;
-  /** If every host was lost in turn: how many are as badly off today. */
+  /** How many hosts' losses fail in the same way today. Set only if the loss of every host was assessed. */
   readonly share?: HostShare;
 }
 
-/** A cluster once its moves are done. */
+/** A cluster after all its moves have finished. */
 export interface SettledCluster {
   readonly disks: readonly DiskFill[];
-  /** Undefined for a cluster of one host. */
+  /** The host whose loss fits worst; undefined for a cluster of one host. */
   readonly hostLoss: HostLoss | undefined;
 }
 
@@ -31,7 +37,7 @@ function storedBytesOn({ capacityBytes, percent, otherPercent = 0 }: DiskFill): 
   return (capacityBytes * (percent - otherPercent)) / 100;
 }
 
-/** By how much the data on these disks may grow until they are at their limits, if they share it as they like. */
+/** The factor by which the data on these disks may grow until they all reach their limits, if it is spread ideally. */
 export function pooledGrowthFactor(disks: readonly DiskFill[]): number {
   const room = disks.map((disk) => storedBytesOn({ ...disk, percent: disk.limitPercent }));
   const stored = sumSimple(disks.map(storedBytesOn));
@@ -50,9 +56,10 @@ export function daysToGrowBy(factor: number, rate: GrowthRate, storedBytes: numb
 }
 
 /**
- * When disks are full: as the cluster is, after the change, and after the plan, as far as the question has them.
+ * Adds a forecast of when disks are full: for the cluster as it is, after the change, and after the plan, where these
+ * apply.
  *
- * @param settle - Answers a part of the question.
+ * @param settle - Gives the cluster's final state for one of these stages.
  * @throws UserError for an empty cluster
  */
 export async function withGrowth(

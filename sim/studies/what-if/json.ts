@@ -7,7 +7,7 @@ import type { EachLoss, WhatIf } from './result.ts';
 export function jsonOf(result: WhatIf | EachLoss) {
   const warnings = result.notices.flatMap(warningsOf);
   if ('each' in result || result.fits !== null) return { ...result, warnings };
-  // The capacities are made up, so only bytes are given.
+  // The listing had no capacities, so the percentages are made up, and only bytes are given.
   const disks = result.disks.map(({ name, host, group, isIn, capacityBytes, percentBefore, percent }) => ({
     name,
     host,
@@ -22,7 +22,7 @@ export function jsonOf(result: WhatIf | EachLoss) {
   return { ...result, fullest: { ...result.fullest, percent: null }, disks, warnings };
 }
 
-/** The key `warnings` is older than `notices`, and has the doubts about the input in a flat form. */
+/** Flattens a notice about the input into the form of the `warnings` key, which programs of earlier releases read. */
 function warningsOf(notice: Notice): readonly object[] {
   const { kind, severity, facts } = notice;
   if (kind === 'store-rule' || kind === 'placement-differs') return [];

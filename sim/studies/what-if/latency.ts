@@ -10,16 +10,16 @@ import { type OnStage, type Question, ratesOf, throttledProgress } from './quest
 import type { Latency } from './result.ts';
 import { nodeId, storeTrial } from './store-trial.ts';
 
-/** A window costs its length times the number of disks. */
+/** The cost of a latency window is its length times the number of disks, and is capped at this product. */
 const MAX_WINDOW_DISK_MS = 2_000_000;
 const MIN_WINDOW_MS = 4_000;
 const MAX_WINDOW_MS = 30_000;
-/** So that neither gateways nor a few keys are the bottleneck. */
+/** Gateways and keys scale with the number of disks, so that neither becomes the bottleneck. */
 const DISKS_PER_GATEWAY = 50;
 const KEYS_PER_DISK = 20;
 export const GET_BYTES = 64_000;
 
-/** One pool before the change, and while most is moving. */
+/** One pool at two moments: before the change, and while the most data is moving. */
 export interface LatencyScene {
   readonly pool: string;
   readonly code: string;
@@ -29,7 +29,7 @@ export interface LatencyScene {
   readonly during: Moment;
 }
 
-/** Plays the traffic against evenkeel's full store at both moments. */
+/** Measures client latency by playing the traffic against evenkeel's full store, before and during the change. */
 export async function measureLatency(
   scene: LatencyScene,
   question: Question,

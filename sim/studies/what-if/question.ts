@@ -10,29 +10,31 @@ export interface Question extends TraceOptions {
   readonly cluster: string;
   readonly drain?: readonly string[];
   readonly remove?: readonly string[];
-  /** `each:host` stands for every host, one at a time. */
+  /** The disks or failure domains to lose. `each:host` means every host, one at a time. */
   readonly lose?: readonly string[];
   readonly reweight?: readonly { readonly target: string; readonly factor: number }[];
   readonly add?: readonly { readonly like: string; readonly count: number; readonly under: string | undefined }[];
   readonly pgNum?: readonly { readonly pool: string; readonly count: number }[];
   readonly after?: string;
-  /** The wanted fill of the fullest disk as a share of 1; true for as low as pays. */
+  /** The target fill of the fullest disk, as a share of 1; true means as low as is worth the data moved. */
   readonly balance?: number | true | undefined;
-  /** These two and `class` limit a plan for Ceph. */
+  /** `pool`, `maxBytes` and `class` restrict a balancing plan for Ceph. */
   readonly pool?: readonly string[];
   readonly maxBytes?: number;
   /** The slowest and the fastest rate of a disk, in bytes a second. */
   readonly backfillRate?: readonly [number, number];
   readonly maxBackfills?: number;
-  /** Of each host, in bytes a second. */
+  /** The network bandwidth of each host, in bytes a second. */
   readonly network?: number;
   readonly trace?: string;
-  /** Requests a second. */
+  /** The client load for measuring latency, in requests a second. */
   readonly rate?: number;
   readonly growth?: GrowthRate;
-  /** In place of the store's own, as a share of 1. */
+  /** A fill limit that replaces the storage system's own, as a share of 1. */
   readonly limit?: number;
-  /** These four say what a listing of disks does not. This is the bytes of a disk of mean weight. */
+  /**
+   * The capacity of a disk of mean weight, in bytes. This and the next three options supply what a disk listing lacks.
+   */
   readonly capacity?: number;
   readonly code?: string;
   readonly class?: string;
@@ -41,14 +43,14 @@ export interface Question extends TraceOptions {
 
 export const PERIOD_DAYS = { day: 1, week: 7, month: 365.25 / 12, year: 365.25 };
 
-/** What is added in so many days: a share of what is there then, or bytes on the disks. */
+/** The growth per period of `days`: a share of the data stored by then, or a fixed number of bytes on the disks. */
 export type GrowthRate = { readonly days: number } & ({ readonly share: number } | { readonly bytes: number });
 
 export type OnStage = (stage: string) => Promise<void>;
 
 const MAX_SILENCE_MS = 10_000;
 
-/** Reports the share of a stage that is done, if the stage takes long. */
+/** Returns a callback that reports a stage's progress, but at most once every ten seconds. */
 export function throttledProgress(stage: string, onStage: OnStage): (share: number) => void {
   let saidMs = performance.now();
   return (share) => {
@@ -64,7 +66,10 @@ export interface Rates {
   readonly backfillsPerDisk: number;
 }
 
-/** The slow and the fast case. The defaults are hard disks, Ceph's `osd_max_backfills`, and 10 Gbit/s. */
+/**
+ * The backfill rates of the slow and the fast case. The defaults assume hard disks, Ceph's default `osd_max_backfills`,
+ * and 10 Gbit/s.
+ */
 export function ratesOf({ backfillRate = USUAL_BACKFILL_RATES, maxBackfills = 1, network = 1.25e9 }: Question) {
   const at = (diskBytesPerS: number): Rates => ({
     diskBytesPerS,
@@ -90,7 +95,7 @@ export function findTarget<T extends { readonly type: string; readonly name: str
   throw new UserError(`${flag}: found '${target}'; accepted: ${accepted}${didYouMean(target, names)}`);
 }
 
-/** @throws UserError that lists the names */
+/** Finds an item by name. @throws UserError that lists the known names */
 export function findNamed<T>(flag: string, name: string, known: readonly T[], nameOf: (each: T) => string): T {
   const found = known.find((each) => nameOf(each) === name);
   if (found !== undefined) return found;
@@ -99,7 +104,7 @@ export function findNamed<T>(flag: string, name: string, known: readonly T[], na
   throw new UserError(`${flag}: found '${name}'; accepted: ${accepted}${didYouMean(name, names)}`);
 }
 
-/** Runs work, and blames its input errors on the path that an option gave. */
+/** Returns a wrapper that turns input errors into user errors which name this option and its file. */
 export function blameErrorsOn(flag: string, path: string) {
   return async <T>(work: () => T | Promise<T>): Promise<T> => {
     try {

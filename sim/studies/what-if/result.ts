@@ -5,21 +5,23 @@ import type { GrowthRate, Rates } from './question.ts';
 export interface DiskFill {
   readonly name: string;
   readonly host: string;
-  /** Disks of one group share a picture: a device class, within a CRUSH root if there are several. */
+  /**
+   * The disk's device class, prefixed by its CRUSH root if there are several roots. Each group gets its own picture.
+   */
   readonly group: string;
   readonly capacityBytes: number;
-  /** Whether it is in service after the change. */
+  /** Whether the disk is in service after the change. */
   readonly isIn: boolean;
   readonly percentBefore: number;
   readonly percent: number;
   readonly limitPercent: number;
-  /** The part of its fill that is not the store's. */
+  /** The part of the disk's fill that is other data than the store's. */
   readonly otherPercent?: number;
 }
 
 export interface ShardMove {
   readonly partition: string;
-  /** Null for a shard that had no place. */
+  /** The source disk; null if the shard had no disk before. */
   readonly from: string | null;
   readonly to: string;
   readonly bytes: number;
@@ -28,7 +30,7 @@ export interface ShardMove {
 export interface Bottleneck {
   readonly name: string;
   readonly kind: 'disk' | 'link';
-  /** What it carries, and how long this alone takes. */
+  /** The bytes that the bottleneck carries, and the time that carrying them takes. */
   readonly work?: { readonly direction: 'in' | 'out'; readonly bytes: number; readonly ms: number };
 }
 
@@ -37,10 +39,10 @@ export interface Duration extends Rates {
   readonly bottleneck: Bottleneck | null;
 }
 
-/** Null where a window has too few requests. */
+/** The request figures of a latency window. A figure is null if the window has too few requests. */
 type Requests = Readonly<Record<'getP50Ms' | 'getP99Ms' | 'availability', number | null>>;
 
-/** What clients of evenkeel's store feel. */
+/** Client latency in evenkeel's store, before and during the change. */
 export interface Latency {
   readonly pool: string;
   readonly requestsPerS: number;
@@ -52,36 +54,36 @@ export interface Latency {
 
 /** Counts of partitions; Ceph calls them PGs. */
 export interface Health {
-  /** They lack a shard until it is rebuilt. */
+  /** Partitions that lack a shard until it is rebuilt. */
   readonly degraded: number;
-  /** Of those: too few shards to serve clients meanwhile. */
+  /** Degraded partitions that have too few shards to serve clients. */
   readonly inactive: number;
-  /** Too few shards to rebuild the others. */
+  /** Partitions that have too few shards left to be rebuilt. */
   readonly lost: number;
-  /** No disk is found for one of their shards. */
+  /** Partitions with a shard for which no disk is found. */
   readonly unplaced: number;
 }
 
 /** How much more a pool can store until a disk is full, without compression or padding. */
 export interface PoolCapacity {
-  /** By the PGs that each disk has. */
+  /** The free space according to the PGs that each disk really has. */
   readonly usableBytes: number;
-  /** By CRUSH weights, as `ceph df` estimates it. */
+  /** The free space according to CRUSH weights, which is how `ceph df` estimates MAX AVAIL. */
   readonly maxAvailBytes: number;
 }
 
 export interface Plan {
   readonly goalPercent: number | null;
-  /** The fullest of the disks that the plan may use. */
+  /** The final fill of the fullest disk among those that the plan may use. */
   readonly reachedPercent: number;
   readonly upmapEntries: number;
-  /** The outcome of the other changes alone. */
+  /** The outcome of the other changes without the plan. */
   readonly without: { readonly bytesToMove: number; readonly fullestPercent: number };
-  /** At the end, without the plan and with it. */
+  /** Each pool's free space after all moves: `before` without the plan, and `after` with it. */
   readonly pools: readonly { readonly name: string; readonly before: PoolCapacity; readonly after: PoolCapacity }[];
-  /** What to run before and after `plan.sh`, and before `undo.sh`. */
+  /** The commands to run before and after `plan.sh`, and before `undo.sh`. */
   readonly commands: Readonly<Record<'before' | 'after' | 'beforeUndo', readonly string[]>>;
-  /** The fullest disk as `moves` are made in order. */
+  /** The fill of the fullest disk as the moves are made in order. */
   readonly curve: readonly { readonly bytes: number; readonly percent: number }[];
 }
 
@@ -90,22 +92,28 @@ interface Point {
   readonly percent: number;
 }
 
-/** Of all hosts, those whose loss does not fit today; or those whose loss cannot be repaired, if the worst is one. */
+/**
+ * How many of all hosts cannot be lost today. If the worst loss cannot be repaired at all, only such losses are
+ * counted.
+ */
 export interface HostShare {
   readonly failing: number;
   readonly hosts: number;
 }
 
-/** When a cluster is full. Days count from now, and are 0 for what holds already. */
+/** The forecast of when a cluster is full. Days count from now, and are 0 for a limit that is already reached. */
 interface Outlook {
-  /** The one that reaches its limit first, and its fill today. */
+  /** The disk that reaches its limit first. `percent` is its fill today. */
   readonly disk: string;
   readonly percent: number;
   readonly limitPercent: number;
   readonly daysToLimit: number;
-  /** If the disks of its group shared the data evenly. */
+  /** The days until the limit if the disks of that disk's group were filled evenly. */
   readonly daysToAllFull: number;
-  /** From when the loss of this host no longer fits, and the fill of `disk` then. Null with one host. */
+  /**
+   * The day from which the loss of this host no longer fits, and the fill of `disk` on that day. Null for a single
+   * host.
+   */
   readonly hostLoss:
     | (Point & { readonly host: string; readonly isUnplaced: boolean; readonly share: HostShare | null })
     | null;
@@ -117,7 +125,7 @@ export interface Stage extends Outlook {
   readonly curve: readonly Point[];
 }
 
-/** The outlook after all that the question asks for, and after each part of it. */
+/** The growth forecast after all requested changes, and for each stage on the way there. */
 export interface Growth extends Outlook {
   readonly rate: GrowthRate;
   readonly stages: readonly Stage[];
@@ -138,10 +146,16 @@ interface Outcome extends Totals, ReturnType<typeof fitOf> {
 }
 
 export interface WhatIf extends Omit<Outcome, 'fits'> {
-  /** Null if a listing gives no capacities. The fills then mean nothing, and the JSON has null for them. */
+  /**
+   * Whether the data fits. Null if a listing gives no capacities; the fills then mean nothing, and are null in the
+   * JSON.
+   */
   readonly fits: boolean | null;
   readonly placement: 'ceph' | 'evenkeel';
-  /** On evenkeel's placement: whose limit it is, and of how many seeds this is the worst. */
+  /**
+   * Set for a disk listing: the storage system, its fill limit, and the number of seeds of which this outcome is the
+   * worst.
+   */
   readonly listing?: {
     readonly system: string;
     readonly limitName: string;
@@ -149,16 +163,18 @@ export interface WhatIf extends Omit<Outcome, 'fits'> {
     readonly seeds: number;
   };
   readonly pools: readonly (Totals & { readonly name: string })[];
-  /** What was pending at the time of the dumps, and the PGs in `backfill_toofull`. */
+  /** The backfill that was pending at the time of the dumps, and the number of PGs in `backfill_toofull`. */
   readonly underWay?: Totals & { readonly tooFull: number };
-  /** What moves when the drained disks are later removed from CRUSH. */
+  /** The data that moves when the drained disks are later removed from CRUSH. */
   readonly secondWave?: Totals;
-  /** Whether `--balance` makes it fit. It is tried where the rules leave room. */
+  /**
+   * Whether `--balance` would make the data fit. Set only if disks are overfull although the CRUSH rules leave room.
+   */
   readonly balanceFits?: boolean;
-  /** Null if no data moves. */
+  /** How long the moves take at the fast and at the slow backfill rate; null if no data moves. */
   readonly duration: { readonly fast: Duration; readonly slow: Duration } | null;
   readonly plan: Plan | null;
-  /** Set if a long run stopped before all had moved. */
+  /** Set if the simulation got stuck before all data had moved. */
   readonly unfinished?: { readonly leftBytes: number; readonly why: string };
   readonly latency?: Latency;
   readonly hasRealSizes: boolean;
@@ -175,7 +191,7 @@ export interface Loss extends Outcome {
 /** The answer to `--lose each:TYPE`. */
 export interface EachLoss extends Pick<WhatIf, 'placement' | 'limitPercent' | 'notices'> {
   readonly each: string;
-  /** Worst first. */
+  /** The outcome of each loss, worst first. */
   readonly losses: readonly Loss[];
 }
 
@@ -193,7 +209,11 @@ export function fullestFirst(disks: readonly DiskFill[]): readonly DiskFill[] {
   return disks.filter(({ isIn }) => isIn).sort((a, b) => b.percent - a.percent);
 }
 
-/** @param missingByRules - Without it, any disk can take the data of any other. */
+/**
+ * Works out whether the data fits below the disks' limits, and by how much it misses.
+ *
+ * @param missingByRules - Computes the missing space under the placement rules. Without it, any disk can take any data.
+ */
 export function fitOf(disks: readonly DiskFill[], { unplaced }: Health, missingByRules?: () => number) {
   const inService = fullestFirst(disks);
   const over = inService.filter(({ percent, limitPercent }) => percent > limitPercent);
@@ -212,7 +232,7 @@ export function fitOf(disks: readonly DiskFill[], { unplaced }: Health, missingB
     limitPercent,
     disksOverLimit: over.length,
     bytesOverLimit: excessOf(over),
-    /** What stays above the limit wherever the shards lie. */
+    /** The bytes that exceed the limit however the shards are placed. */
     bytesMissing: Math.min(missing, excessOf(over)),
   };
 }

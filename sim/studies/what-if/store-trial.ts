@@ -6,7 +6,7 @@ import { readableIssues } from '../../input/readable-issues.ts';
 
 const NAME = 'what-if';
 
-/** A trial of evenkeel's own store, from the fields of a scenario. @throws UserError if the store refuses them */
+/** Builds a trial of evenkeel's own store from the fields of a scenario. @throws UserError if the fields are invalid */
 export function storeTrial(root: string, fields: object): Trial {
   const raw = { name: NAME, question: NAME, hypothesis: NAME, variants: { [NAME]: {} }, ...fields };
   const { data: scenario, error } = scenarioSchema.safeParse(raw, { reportInput: true });

@@ -19,7 +19,7 @@ const LISTING_CHANGES = ['drain', 'lose', 'reweight', 'add', 'balance', 'growth'
 /**
  * Answers `evenkeel what-if`, and writes the scripts of a plan into `out`.
  *
- * @param command - The command line that repeats it.
+ * @param command - The command line that repeats the study.
  */
 export async function studyWhatIf(
   question: Question & { readonly out: string },
@@ -63,7 +63,11 @@ async function answerQuestion(question: Question, root: string, command: string,
   return { result, scripts: assessed.scripts, worded };
 }
 
-/** @throws UserError for options that do not suit this kind of cluster */
+/**
+ * Says whether `--cluster` is a folder of Ceph dumps rather than a disk listing.
+ *
+ * @throws UserError for options that do not suit this kind of cluster
+ */
 async function checkOptionsForClusterKind(question: Question, root: string): Promise<boolean> {
   const found = await stat(resolve(root, question.cluster)).catch(() => undefined);
   if (found === undefined) return false;

@@ -20,7 +20,7 @@ const CHANGES = {
   'a drain with a plan': { drain: ['host0'], balance: true },
 } as const;
 
-/** From reading the dumps to the result, without the page. */
+/** Benchmarks `what-if` from reading the dumps to the result, without rendering the page. */
 export async function runWhatIfBench(): Promise<string> {
   const cluster = await mkdtemp(join(tmpdir(), 'evenkeel-what-if-'));
   try {
@@ -40,7 +40,7 @@ export async function runWhatIfBench(): Promise<string> {
   }
 }
 
-/** The example's erasure-coded pool as 8+2 on a large cluster, which is 70 % full and was never balanced. */
+/** Builds the dumps of a large cluster with one 8+2 pool, which is 70 % full and was never balanced. */
 async function largeDumps(): Promise<readonly object[]> {
   const { osdDump, crushDump } = await readDumps('scenarios/examples/small-24');
   const [root] = crushDump.buckets;

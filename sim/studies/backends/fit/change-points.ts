@@ -1,20 +1,20 @@
 import { mean } from 'simple-statistics';
 
-/** A stretch needs this many values to have a mean of its own. */
+/** A segment of the series needs at least this many values to get a mean of its own. */
 const MIN_LENGTH = 8;
-/** The squared z-score from which a stretch differs from the rest. It is high since all stretches are tried. */
+/** The squared z-score from which a segment differs from the rest. It is high because all segments are tested. */
 const MIN_SCORE = 40;
 
 /**
- * The positions at which the mean of a series changes, ascending. It cuts out the stretch that differs most from the
- * rest, and goes on in each part: circular binary segmentation (Olshen and others, 2004).
+ * Finds the positions at which the mean of a series changes, ascending. It cuts out the segment that differs most from
+ * the rest, and recurses into each part: circular binary segmentation (Olshen and others, 2004).
  */
 export function changePoints(values: readonly number[]): readonly number[] {
   if (values.length < 2 * MIN_LENGTH) return [];
   const sums = [0];
   for (const [i, value] of values.entries()) sums.push((sums[i] ?? 0) + value);
   const sumOf = (from: number, until: number) => (sums[until] ?? 0) - (sums[from] ?? 0);
-  // Steps between neighbours show the noise, whatever the means are.
+  // The noise is estimated from differences between neighbouring values, which shifts of the mean hardly affect.
   const steps = values.slice(1).map((value, i) => value - (values[i] ?? 0));
   const variance = Math.max(1e-4, mean(steps.map((step) => step * step)) / 2);
 

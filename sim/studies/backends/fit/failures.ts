@@ -8,26 +8,29 @@ import { isAnswered, type Visit } from './visits.ts';
 /** A period in which a share of a backend's attempts failed. */
 export interface FailurePeriod extends Period {
   readonly share: number;
-  /** The usual time that a failed attempt took. */
+  /** The median time that a failed attempt took. */
   readonly afterMs: number;
 }
 
 /** A period in which the proxy sent a backend nothing. */
 export interface Pause extends Period {
-  /** When the last attempt before it failed; undefined if it follows no failure. */
+  /** When the backend's last attempt before the pause failed; undefined if the pause follows no failure. */
   readonly failedMs: number | undefined;
 }
 
-/** Failures belong to one outage while fewer answers than this lie between them. */
+/** Failures belong to the same outage while fewer than this many successful answers lie between them. */
 const MIN_ANSWERS_BETWEEN = 10;
-/** Fewer failures are scattered errors, unless the proxy left the backend out for them. */
+/** Fewer failures count as scattered errors, not as an outage, unless the proxy took the backend out of rotation. */
 const MIN_FAILURES = 5;
-/** Scattered errors bunch by chance. An outage needs this log-likelihood ratio against their Poisson rate. */
+/** Scattered errors can bunch by chance, so an outage needs this log-likelihood ratio against their Poisson rate. */
 const MIN_LOG_LIKELIHOOD_RATIO = 15;
-/** A random balancer passes a backend over this often less than once in ten million turns. */
+/**
+ * A backend that misses this many turns in a row is paused: under a random balancer the chance is below 1 in 10
+ * million.
+ */
 const MIN_MISSED_TURNS = 25;
 
-/** The periods in which a backend was idle, yet missed its turn many times over. */
+/** Finds the periods in which the proxy skipped an idle backend for many turns in a row. */
 export function findIdlePeriods(
   visits: readonly Visit[],
   all: readonly ProxiedRequest[],
@@ -44,7 +47,7 @@ export function findIdlePeriods(
     const untilMs = visit?.atMs ?? (all.at(-1)?.atMs ?? 0) + 1;
     const isAfterFailure = failedMs >= fromMs;
     const missed = (countBefore(untilMs) - countBefore(isAfterFailure ? fromMs : busyUntilMs)) / turn;
-    // A failure makes a pause likely, so that less proof is needed.
+    // A pause is likely after a failure, so fewer missed turns are enough evidence.
     if (missed >= MIN_MISSED_TURNS / (isAfterFailure ? 3 : 1))
       pauses.push({ fromMs, untilMs, failedMs: isAfterFailure ? failedMs : undefined });
     if (visit === undefined) break;
@@ -55,7 +58,9 @@ export function findIdlePeriods(
   return pauses;
 }
 
-/** Outages, and the errors outside them as one share of the whole log. */
+/**
+ * Splits a backend's failures into outages and scattered errors. The errors become one failure rate over the whole log.
+ */
 export function findOutagesAndErrors(visits: readonly Visit[], pauses: readonly Pause[], endMs: number) {
   const runs: { first: number; last: number; failures: number }[] = [];
   for (const [i, visit] of visits.entries()) {
@@ -85,12 +90,12 @@ export function findOutagesAndErrors(visits: readonly Visit[], pauses: readonly 
   return { outages, errors };
 }
 
-/** It ends midway between the last failed attempt and the next success: the log says nothing of that time. */
+/** Turns a run of failures into an outage, which ends midway between the last failed attempt and the next success. */
 function outageOf(run: readonly Visit[], nextMs: number | undefined, endMs: number): FailurePeriod {
   const fromMs = run[0]?.atMs ?? 0;
   const { atMs = 0, tookMs = 0 } = run.at(-1) ?? {};
   const untilMs = Math.max(atMs + 1, nextMs === undefined ? endMs : (Math.min(atMs + tookMs, nextMs) + nextMs) / 2);
-  // By time, not by attempts: a proxy seldom tries a backend that is down.
+  // The failing share is measured by time, not by attempts, because a proxy seldom tries a backend that is down.
   const upMs = sum(run.map((visit, i) => (isAnswered(visit) ? (run[i + 1]?.atMs ?? untilMs) - visit.atMs : 0)));
   return { fromMs, untilMs, share: 1 - upMs / (untilMs - fromMs), afterMs: median(failedAttemptDurations(run)) };
 }

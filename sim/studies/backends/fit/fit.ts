@@ -7,19 +7,22 @@ import { inferSlots, splitWaitAndService } from './slots.ts';
 import { isAnswered, type Visit, visitsByBackend } from './visits.ts';
 import { inferWeights } from './weights.ts';
 
-/** A backend as a first-in, first-out queue before a number of slots. */
+/** The model of one backend: a first-in, first-out queue in front of a number of service slots. */
 export interface BackendFit {
   readonly name: string;
   readonly weight: number;
   readonly slots: number;
-  /** False if the log shows no queue on it, so that `slots` is a guess. */
+  /** False if the log never shows a queue on this backend, so that `slots` is a guess. */
   readonly hasQueued: boolean;
   readonly service: ServiceTime;
-  /** When it was slower than its peers, and by how much. */
+  /** The periods in which the backend was slower than its peers, and by how much. */
   readonly slow: readonly Spell[];
   readonly outages: readonly FailurePeriod[];
   readonly errors: readonly FailurePeriod[];
-  /** When a health check or an operator kept it out of rotation, as they would under any policy. */
+  /**
+   * The periods in which a health check or an operator kept the backend out of rotation, as they would under any
+   * policy.
+   */
   readonly absences: readonly Period[];
 }
 
@@ -30,8 +33,10 @@ export interface Fit {
 }
 
 /**
- * @param policy - The one under which the log was written. The log has at least one answer.
- * @param turns - All that the policy dealt out, with the requests that are not replayed.
+ * Fits a queueing model to each backend in a proxy's log. The log must have at least one answered request.
+ *
+ * @param policy - The balancing policy under which the log was written.
+ * @param turns - All requests that the policy distributed, including those that are not replayed.
  */
 export function fitBackends(log: ProxyLog, policy: string, turns = log.requests): Fit {
   const { requests } = log;
@@ -44,7 +49,7 @@ export function fitBackends(log: ProxyLog, policy: string, turns = log.requests)
   const seen = groups.map(([name, visits], i) => {
     const { slots = 1, hasQueued = false } = queues[i] ?? {};
     const services = splitWaitAndService(visits.filter(isAnswered), slots);
-    // Under a hash, a backend is idle whenever its keys are.
+    // Under a hash policy, a backend is idle whenever its keys get no requests, so only pauses after a failure count.
     const pauses = findIdlePeriods(visits, requests, groups.length).filter(
       (each) => each.failedMs !== undefined || policy !== 'hash',
     );
@@ -83,7 +88,9 @@ export function fitBackends(log: ProxyLog, policy: string, turns = log.requests)
   return { backends, rules, durationMs };
 }
 
-/** The replay has its own time-outs in the queue of a slow backend, and another policy may avoid them. */
+/**
+ * Drops the time-outs in a slow backend's queue. The replay produces those itself, and another policy may avoid them.
+ */
 function withoutQueueTimeouts(visits: readonly Visit[], slow: readonly Spell[]): readonly Visit[] {
   let isSlow = false;
   return visits.filter(({ outcome, atMs }) => {

@@ -10,13 +10,15 @@ export interface ProxyRules {
   readonly timeoutMs: number;
   /** Whether a failed request goes to another backend. */
   readonly retries: boolean;
-  /** To how many in all, if it does. */
+  /** The most backends that one request is tried on, if the proxy retries. */
   readonly tries: number;
   /** How long a backend is left out after a failed attempt; 0: not at all. */
   readonly failTimeoutMs: number;
 }
 
-/** The proxy's defaults, unless the log shows other rules at work. */
+/**
+ * Infers the proxy's time-out and retry rules from the log. Where the log shows nothing, the proxy's defaults apply.
+ */
 export function inferProxyRules(
   { proxy, requests }: ProxyLog,
   visits: readonly Visit[],
@@ -24,7 +26,8 @@ export function inferProxyRules(
 ): ProxyRules {
   const { timeoutMs, tries, failTimeoutMs = 0 } = PROXY_DEFAULTS[proxy];
   const unanswered = visits.filter((visit) => !isAnswered(visit));
-  // Clients that give up act like a time-out without retries. The proxy's own rules come first where they show.
+  // A client that gives up looks like a time-out without retries, so such attempts count only if there are no other
+  // failures.
   const seenByProxy = unanswered.filter(({ status }) => status !== CLIENT_LEFT);
   const failed = seenByProxy.length > 0 ? seenByProxy : unanswered;
   const retried = failed.filter(({ isRetried }) => isRetried).length;
@@ -35,7 +38,7 @@ export function inferProxyRules(
   const leftOutMs = pauses.map(({ failedMs = Infinity, untilMs }) => untilMs - failedMs).filter((ms) => ms > 0);
   const isPassive = failTimeoutMs > 0 && leftOutMs.length > 0;
   return {
-    // A backend may answer 504 itself, sooner than other requests succeed.
+    // A 504 that came sooner than other requests succeeded is the backend's own answer, not the proxy's time-out.
     timeoutMs: Math.ceil(loggedMs > 0.9 * longestMs ? loggedMs : Math.max(timeoutMs, 2 * longestMs)),
     retries: failed.length + redispatched === 0 ? tries !== 1 : retried + redispatched > failed.length - retried,
     tries: Math.max(

@@ -11,28 +11,34 @@ export interface Spell extends Period {
 }
 
 export interface ServiceTime {
-  /** Mean and percentiles outside its spells. */
+  /** The mean service time outside slow periods. `percentiles` describes the same times. */
   readonly meanMs: number;
   readonly percentiles: Readonly<Record<string, number>>;
   readonly spells: readonly Spell[];
 }
 
-/** Logs round to a ms, so 0 stands for about this. */
+/** Logs round to whole milliseconds, so a logged 0 is taken as this service time. */
 const MIN_SERVICE_MS = 0.3;
-/** A smaller change of the mean is no spell. */
+/** A period counts as slow only if its mean service time is at least this multiple of the normal one. */
 const MIN_SPELL_FACTOR = 1.15;
-/** With fewer services outside spells, those inside help to give the distribution its shape. */
+/**
+ * With fewer samples outside slow periods, the samples inside are rescaled and also used for the distribution's shape.
+ */
 const MIN_SHAPE_SAMPLES = 200;
-/** A backend is called slow from this multiple of its peers' time. */
+/** A backend is reported as slow from this multiple of its peers' service time. */
 const MIN_SLOW_FACTOR = 1.4;
-/** A spell that costs less service time, such as twice the time for a second, is replayed but not named. */
+/**
+ * A slow period that adds less service time than this, such as one second at half speed, is replayed but not reported.
+ */
 const MIN_LOST_MS = 1_500;
 
-/** @param services - At least one, in order of time. */
+/**
+ * Fits a backend's service time distribution and its slow periods. `services` must be non-empty and in order of time.
+ */
 export function fitServiceTime(services: readonly Service[], endMs: number): ServiceTime {
   const floorMs = Math.max(MIN_SERVICE_MS, min(services.map(({ waitMs, serviceMs }) => waitMs + serviceMs)));
   const times = services.map(({ serviceMs }) => Math.max(floorMs, serviceMs));
-  // A spell at the end of the log lasts until its queue has drained.
+  // A slow period at the end of the log lasts until the backend's queue has drained.
   const drainedMs = services.reduce((last, { startMs, serviceMs }) => Math.max(last, startMs + serviceMs), endMs);
   const cuts = changePoints(times.map((ms) => ln(1 + ms)));
   const edges = cuts.map((at) => mean(services.slice(at - 1, at + 1).map(({ startMs }) => startMs)));
@@ -53,7 +59,10 @@ export function fitServiceTime(services: readonly Service[], endMs: number): Ser
   };
 }
 
-/** The simulator draws straight lines between percentiles, so they crowd in the tail, where the curve bends. */
+/**
+ * The simulator interpolates linearly between percentiles, so more of them are taken in the tail, where the curve
+ * bends.
+ */
 function percentilesOf(times: number[]): Readonly<Record<string, number>> {
   const shares = Array.from({ length: 18 }, (_, i) => i / 20);
   for (let above = 0.1; above * times.length > 0.5; above *= 0.7) shares.push(1 - above);
@@ -65,7 +74,9 @@ function percentilesOf(times: number[]): Readonly<Record<string, number>> {
   return Object.fromEntries(quantile(times, shares).map(entry));
 }
 
-/** When a backend was slow beside its peers. A hold-up of all of them is the fault of none. */
+/**
+ * Finds the periods in which a backend was slower than its peers. A slowdown of all backends at once does not count.
+ */
 export function slowSpells(
   own: ServiceTime,
   services: readonly Service[],
@@ -77,7 +88,7 @@ export function slowSpells(
     const untilMs = Math.min(edges[i + 1] ?? endMs, endMs);
     const others = peers.flatMap((each) => meanTimesWithin(each, { fromMs, untilMs }) ?? []);
     if (others.length === 0) return [];
-    // Not the median, since half of the backends may be slow.
+    // The peers' 30th percentile is used instead of the median, since half of the backends may be slow.
     const usual = (time: 'serviceMs' | 'loggedMs') =>
       Math.max(
         1,
@@ -86,7 +97,7 @@ export function slowSpells(
           0.3,
         ),
       );
-    // Where the backends are no queues, service times are artefacts. The logged times must agree.
+    // If backends do not behave as queues, the derived service times are artefacts, so the logged latencies must agree.
     const loggedMs = meanTimesWithin(services, { fromMs, untilMs })?.loggedMs ?? 0;
     if (loggedMs < MIN_SPELL_FACTOR * usual('loggedMs')) return [];
     const ownMs = own.meanMs * (own.spells.find((spell) => spell.fromMs === fromMs)?.factor ?? 1);
@@ -95,7 +106,7 @@ export function slowSpells(
   return significantSpells(relative);
 }
 
-/** When all backends were slow at once. */
+/** The periods in which all backends were slow at once. */
 export function periodsWhenAllWereSlow(all: readonly ServiceTime[]): readonly Period[] {
   const overlap = (a: Period, b: Period) => ({
     fromMs: Math.max(a.fromMs, b.fromMs),
@@ -110,7 +121,7 @@ export function periodsWhenAllWereSlow(all: readonly ServiceTime[]): readonly Pe
     );
 }
 
-/** The spells that are worth naming. Those that follow each other become one. */
+/** Keeps the slow periods that are worth reporting, and merges adjacent ones. */
 function significantSpells(spells: readonly Spell[]): readonly Spell[] {
   const slow: Spell[] = [];
   for (const spell of spells.filter(({ factor }) => factor >= MIN_SLOW_FACTOR)) {

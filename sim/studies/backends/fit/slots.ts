@@ -3,23 +3,28 @@ import { ln } from '../../../math.ts';
 import { firstWhere } from '../../../traffic/trace/sorted-order.ts';
 import type { Visit } from './visits.ts';
 
-/** A visit, split into its wait for a slot and its service. */
+/** A request's time on a backend, split into its wait for a slot and its service time. */
 export interface Service {
   readonly startMs: number;
   readonly waitMs: number;
   readonly serviceMs: number;
-  /** Requests that were open on the backend when this one came. */
+  /** The number of requests that were open on the backend when this request arrived. */
   readonly open: number;
 }
 
-/** A queue shows if it lowers the scatter of services by this much. */
+/** A queue counts as observed if assuming one lowers the negative log-likelihood of the service times by this much. */
 const MIN_EVIDENCE = 4;
-/** Share of the waiting requests whose service may seem impossibly short, since a log's times are inexact. */
+/**
+ * A log's times are inexact, so this share of the queued requests may seem to have an impossibly short service time.
+ */
 const MAX_TOO_SHORT_SHARE = 0.1;
-/** So many services in a row have about the same usual time. */
+/** This many consecutive requests are assumed to have about the same typical service time. */
 const GROUP_SIZE = 10;
 
-/** First in, first out: a request starts when it has come and all but `slots` − 1 earlier ones have ended. */
+/**
+ * Splits latencies into wait and service, first in, first out: a request starts once it has arrived and at most `slots`
+ * − 1 earlier requests are still open.
+ */
 export function splitWaitAndService(visits: readonly Visit[], slots: number): readonly Service[] {
   const ends: number[] = [];
   const after = (ms: number) => firstWhere(0, ends.length, (i) => (ends[i] ?? 0) > ms);
@@ -33,14 +38,15 @@ export function splitWaitAndService(visits: readonly Visit[], slots: number): re
 }
 
 /**
- * How many requests each backend serves at once. A backend whose queue never showed gets the slots of its peers if its
- * times allow that, and else the most that were ever open on one backend: the log vouches for no more.
+ * Infers how many requests each backend serves at once. A backend that never showed a queue gets its peers' slot count
+ * if its latencies allow that, or else the highest concurrency that the log shows on any backend.
  *
  * @param errorMs - How far off the log's times may be.
  */
 export function inferSlots(backends: readonly (readonly Visit[])[], errorMs: number) {
   const times = backends.filter(({ length }) => length > 0).map((visits) => visits.map(({ tookMs }) => tookMs));
-  // The shortest service over the median. A queue lowers it, so it comes from a backend with little of that.
+  // The ratio of the shortest service time to the median. Queueing lowers it, so it is taken from a backend with little
+  // queueing.
   const shortest = quantile(
     times.map((ms) => quantile(ms, 0.01) / Math.max(1, median(ms))),
     0.75,
@@ -55,7 +61,10 @@ export function inferSlots(backends: readonly (readonly Visit[])[], errorMs: num
   });
 }
 
-/** With too few slots, requests would end before their turn. With too many, waits would count as service. */
+/**
+ * Finds the slot count that best explains a backend's latencies. With too few slots, requests would end before their
+ * turn; with too many, waits would count as service time.
+ */
 function fitQueue(visits: readonly Visit[], shortest: number, errorMs: number) {
   const peak = 1 + splitWaitAndService(visits, Infinity).reduce((most, { open }) => Math.max(most, open), 0);
   const fewest = firstWhere(1, peak, (slots) => {
@@ -72,7 +81,10 @@ function fitQueue(visits: readonly Visit[], shortest: number, errorMs: number) {
   return { ...best, peak, hasQueued: best.scatter < withoutQueue - MIN_EVIDENCE };
 }
 
-/** The usual time is the least median of the groups around, since a slow spell may begin or end among them. */
+/**
+ * Adds each request's typical service time: the lowest median among nearby groups, since a slow period may begin or end
+ * there.
+ */
 function withTypicalServiceMs(services: readonly Service[]) {
   const medians = chunk(
     services.map(({ serviceMs }) => serviceMs),
@@ -84,7 +96,10 @@ function withTypicalServiceMs(services: readonly Service[]) {
   });
 }
 
-/** How much services vary among their neighbours, as a negative log-likelihood. The right waits leave the least. */
+/**
+ * How much the service times vary among neighbouring requests, as a negative log-likelihood. The true slot count
+ * minimises it.
+ */
 function serviceTimeScatter(visits: readonly Visit[], slots: number): number {
   const groups = chunk(
     splitWaitAndService(visits, slots).map(({ serviceMs }) => serviceMs),

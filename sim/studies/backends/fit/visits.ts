@@ -2,7 +2,7 @@ import { groupBy } from '../../../collections.ts';
 import { byName } from '../../../names.ts';
 import type { Attempt, ProxiedRequest } from '../log/proxied-request.ts';
 
-/** An attempt, as its backend saw it. */
+/** One attempt of a request, as its backend saw it. */
 export interface Visit extends Attempt {
   readonly atMs: number;
   readonly request: ProxiedRequest;
@@ -14,7 +14,7 @@ export function isAnswered({ outcome }: Attempt): boolean {
   return outcome === 'answered';
 }
 
-/** The visits of each backend in order of time. Backends are sorted as people list them: b2 before b10. */
+/** Groups the attempts by backend, in order of time. Backends are in natural sort order: b2 before b10. */
 export function visitsByBackend(requests: readonly ProxiedRequest[]): readonly [string, readonly Visit[]][] {
   const visits: Visit[] = [];
   for (const request of requests) {

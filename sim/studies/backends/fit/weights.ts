@@ -1,14 +1,14 @@
 import { min } from 'simple-statistics';
 import type { ProxiedRequest } from '../log/proxied-request.ts';
 
-/** Weights hold in each of so many parts of a log. Shares that follow the load do not. */
+/** Weights must hold in each of this many parts of the log, which rules out shares that merely follow the load. */
 const PARTS = 4;
 const MAX_SMALLEST_WEIGHT = 5;
 
 /**
- * The whole weights under which round robin gives the backends their shares; undefined if there are none.
+ * Infers the integer weights under which round robin gives the backends their logged shares; undefined if none fit.
  *
- * @param requests - Those that came while all backends were in rotation.
+ * @param requests - The requests that arrived while all backends were in rotation.
  */
 export function inferWeights(
   backends: readonly string[],

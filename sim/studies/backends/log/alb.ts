@@ -4,7 +4,10 @@ import { attemptOf, CLIENT_LEFT, type ProxyEntry } from './proxied-request.ts';
 
 const CLIENT_CLOSED = 460;
 
-/** A line has the time of the answer, and near its end that of the request. A failed attempt has no duration. */
+/**
+ * Parses an AWS ALB log line. It begins with the time of the answer, and has the request's time near its end. A failed
+ * attempt has no duration.
+ */
 export function parseAlbLine(
   { timeMs, status, tookMs: totalMs }: LoggedRequest,
   tokens: Tokens,

@@ -8,7 +8,9 @@ import { appendedFields, nginxReader } from './nginx.ts';
 import type { ProxyEntry } from './proxied-request.ts';
 import { parseTraefikJson, parseTraefikText } from './traefik.ts';
 
-/** Gives undefined if the request was meant for no backend, or the server is none of the known proxies. */
+/**
+ * Parses a log line of any known proxy. Undefined if the request was not meant for a backend, or the proxy is unknown.
+ */
 type ProxyEntryReader = (
   format: string,
   request: LoggedRequest,

@@ -4,11 +4,13 @@ import { attemptOf, CLIENT_LEFT, hasValue, type ProxyEntry } from './proxied-req
 
 type EnvoyFields = Readonly<Record<string, string | undefined>>;
 
-/** Response flags: no healthy backend or a full circuit breaker; a broken connection; a time-out. */
+/**
+ * Envoy's response flags for no healthy backend or a full circuit breaker, and for a broken connection or a time-out.
+ */
 const UNSERVED = /\b(?:UH|UO)\b/;
 const BROKEN = /\b(?:UC|UF|UR|UPE|LR|UT|SI|UMSDR)\b/;
 
-/** gRPC's statuses in order of their numbers, each with the HTTP status of that meaning. */
+/** gRPC's status codes in numeric order, each with the equivalent HTTP status. */
 const GRPC = Object.entries({
   ok: 200,
   canceled: CLIENT_LEFT,
@@ -31,7 +33,10 @@ const GRPC = Object.entries({
 const GRPC_BY_NAME = new Map(GRPC);
 const GRPC_PATH = /^\/(?:\w+\.)+[A-Z]\w*\/[A-Z]\w*$/;
 
-/** Istio's lines have up to three more fields before the bytes, the last one in quotes, and name the cluster. */
+/**
+ * Reads the fields of Envoy's default log format. Istio's lines have up to three more fields before the byte counts,
+ * the last in quotes, and also name the cluster.
+ */
 export function envoyFields(tokens: Tokens): EnvoyFields {
   const more = [3, 2, 1].find((count) => tokens.isQuoted(3 + count)) ?? 0;
   const last = tokens.text(tokens.count - 1).replace(/^grpc[\w-]*=|"/g, '');
@@ -45,7 +50,7 @@ export function envoyFields(tokens: Tokens): EnvoyFields {
 
 export function parseEnvoyLine(request: LoggedRequest, fields: EnvoyFields): ProxyEntry | undefined {
   const { upstream_host: host = '', upstream_cluster: pool, response_flags: flags = '' } = fields;
-  // The service time ends with the answer's header, so it only stands in for the duration.
+  // Envoy's upstream service time ends at the response header, so it is used only if the log has no duration.
   const serviceMs = Number.parseFloat(fields['upstream_service_time'] ?? fields['x-envoy-upstream-service-time'] ?? '');
   const uploadMs = Number(fields['request_duration']) || 0;
   const tookMs = request.tookMs >= 0 ? Math.max(0, request.tookMs - uploadMs) : serviceMs;

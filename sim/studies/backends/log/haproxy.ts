@@ -2,7 +2,10 @@ import type { LoggedRequest } from '../../../traffic/readers/logged-request.ts';
 import type { Tokens } from '../../../traffic/readers/shared/tokens.ts';
 import { attemptOf, CLIENT_LEFT, type ProxyEntry } from './proxied-request.ts';
 
-/** https://docs.haproxy.org/2.8/configuration.html#8.2.3, and 8.5 for the state at the end. */
+/**
+ * Parses HAProxy's HTTP log format: https://docs.haproxy.org/2.8/configuration.html#8.2.3, and 8.5 for the termination
+ * state.
+ */
 export function parseHaproxyLine({ timeMs, status }: LoggedRequest, tokens: Tokens): ProxyEntry | undefined {
   const [pool, backend = '<NOSRV>'] = tokens.text(3).split('/');
   const [endedBy = '-', phase, cookie] = tokens.text(9);
@@ -25,7 +28,8 @@ export function parseHaproxyLine({ timeMs, status }: LoggedRequest, tokens: Toke
     attempts: hasBackend ? [attemptOf(backend, tookMs, hasLeft ? CLIENT_LEFT : status, isBroken)] : [],
     isRedispatched: retries.startsWith('+'),
     isSticky: cookie === 'V',
-    // The log counts the requests ahead in the queue, so the first one shows only by its wait.
+    // HAProxy logs the number of requests ahead in the queue, so the first queued request shows only by its waiting
+    // time.
     isQueued: phase === 'Q' || tokens.text(11) !== '0/0' || (queueMs > 1 && Number(retries) === 0),
     openAtHeader: timers.includes('+') ? Number(open) - 1 : undefined,
   };

@@ -4,7 +4,7 @@ import type { NamedFields } from '../../../traffic/readers/format.ts';
 import type { LoggedRequest } from '../../../traffic/readers/logged-request.ts';
 import { attemptOf, hasValue, type ProxyEntry } from './proxied-request.ts';
 
-/** Usual names of nginx's variables in log formats. */
+/** The names that log formats commonly give to nginx's variables. */
 const NAMES = {
   address: ['upstream_addr', 'upstream_address', 'uaddr', 'upstream', 'backend', 'ua'],
   status: ['upstream_status', 'ustatus', 'us'],
@@ -16,7 +16,7 @@ const NAMES = {
 };
 
 const TAIL = /" \d{3} (?:\d+|-) (.*)$/;
-/** `name=value` or a bare value. Without quotes or brackets, a list goes on after `, ` and ` : `. */
+/** Matches `name=value` or a bare value. An unquoted list continues after `, ` and ` : `. */
 const FIELD = /(?:([a-z_]+)(?:=|: |:(?=["\d])))?(?:"([^"]*)"|\[([^\]]*)\](?!:)|((?:, (?![a-z_]+=)| : |\S)+))/gi;
 const ADDRESS = /^(?:[\d.]+:\d+|\[[\da-f:.]+\]:\d+|unix:\S+)(?:$|, | : )/i;
 const SECONDS = /^(?:(?:\d{1,6}\.\d{3}|-)(?:, | : |$))+$/;
@@ -34,7 +34,7 @@ export function appendedFields(line: string): NamedFields {
   return fields;
 }
 
-/** Reads nginx's upstream variables by their names, or else by their form. */
+/** Returns a parser of nginx's upstream variables, which it recognises by their names, or else by their form. */
 export function nginxReader() {
   const layouts = new Map<string, Layout>();
   return (request: LoggedRequest, line: string, fields: NamedFields): ProxyEntry | undefined => {
@@ -79,7 +79,10 @@ function fieldLayoutOf(fields: NamedFields) {
   return { columns, namesAddress, isIngress: names.includes('proxy_upstream_name') };
 }
 
-/** Without names, the request's time includes the upstream's, which includes its times to connect and to the header. */
+/**
+ * Finds the request time and the upstream times. Unnamed fields are told apart by size: the request time includes the
+ * upstream time, which includes the times to connect and to the header.
+ */
 function requestAndUpstreamTimes(
   texts: readonly string[],
   attempts: number,
@@ -98,7 +101,10 @@ function requestAndUpstreamTimes(
   };
 }
 
-/** One entry for each attempt. After ` : ` an internal redirect went to another pool. */
+/**
+ * Splits an nginx upstream variable into one value for each attempt. Values after ` : ` belong to an internal redirect,
+ * and are dropped.
+ */
 function splitAttempts(text = ''): readonly string[] {
   if (!text.includes(' ')) return hasValue(text) ? [text] : [];
   const [first = ''] = text.split(' : ');

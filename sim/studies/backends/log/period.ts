@@ -1,4 +1,4 @@
-/** A part of a log's time. */
+/** A time interval within a log. */
 export interface Period {
   readonly fromMs: number;
   readonly untilMs: number;

@@ -4,7 +4,7 @@ import { UserError } from '../../../experiment/user-error.ts';
 import { noticeIf } from '../../../input/notices.ts';
 import type { ProxyEntry } from './proxied-request.ts';
 
-/** A backend in a pool. Requests that no backend took have a member without one. */
+/** A backend as a member of a pool. Requests that no backend took count for a member with an empty backend name. */
 interface Member {
   readonly id: number;
   readonly pool: string | undefined;
@@ -12,19 +12,19 @@ interface Member {
   requests: number;
 }
 
-/** A site may have a folder for each user. */
+/** Caps the memory for URL folders, since a site may have a folder for each user. */
 const MAX_FOLDERS = 100_000;
 
 /**
- * Sorts the requests of a log into pools. If the log names none, backends belong together if they serve the same first
- * folder of the same site, and one of them lends the pool its name.
+ * Sorts the requests of a log into backend pools. If the log names no pools, backends belong together if they serve the
+ * same top-level URL folder of the same site, and the pool is named after one of its backends.
  */
 export class Pools {
   readonly #members = new Map<string, Member>();
   readonly #parents = new Map<string, string>();
   readonly #servedBy = new Map<string, string>();
 
-  /** Counts a request, and gives the id of its member. */
+  /** Counts a request, and returns the id of the pool member that served it. */
   add({ pool, attempts }: ProxyEntry, host: string, target: string): number {
     const peer =
       pool === undefined ? this.#mergeBackendsOfFolder(host + (/^\/[^/?]*\//.exec(target)?.[0] ?? ''), attempts) : '';
@@ -36,12 +36,13 @@ export class Pools {
   }
 
   /**
-   * The ids of a pool's members; undefined if the log has no backends.
+   * Chooses the pool to analyse, and returns the ids of its members; undefined if the log has no backends.
    *
-   * @param wanted - A pool or one of its backends; by default the busiest pool that has several.
+   * @param wanted - The name of a pool or of one of its backends. The default is the busiest pool with several
+   * backends.
    */
   choose(wanted: string | undefined) {
-    // Under a hash, no two backends may share a folder.
+    // Under a hash policy, no two backends may ever share a folder. All backends then form one pool.
     const nameOf = ({ pool, backend }: Member) => pool ?? (this.#parents.size === 0 ? '' : this.#rootOf(backend));
     const pools = Array.from(groupBy(this.#members.values(), nameOf), ([name, members]) => ({
       name,
@@ -66,7 +67,7 @@ export class Pools {
     };
   }
 
-  /** Gives a backend that serves the folder. */
+  /** Puts the backends that serve the same URL folder into one pool, and returns one of them. */
   #mergeBackendsOfFolder(folder: string, attempts: ProxyEntry['attempts']): string {
     for (const { backend } of attempts) {
       const known = this.#servedBy.get(folder);

@@ -5,49 +5,55 @@ export interface Attempt {
   readonly backend: string;
   readonly tookMs: number;
   readonly status: number;
-  /** `failed` is no whole answer, or a status from 500. At a `timeout`, proxy or client stopped waiting. */
+  /**
+   * `failed` means an incomplete answer or a 5xx status. `timeout` means that the proxy or the client stopped waiting.
+   */
   readonly outcome: 'answered' | 'failed' | 'timeout';
 }
 
-/** What a line says of a request's way through a proxy. A flag is undefined if the log has no field for it. */
+/**
+ * One log line's account of how a request passed through a proxy. A flag is undefined if the log has no field for it.
+ */
 export interface ProxyEntry {
   readonly proxy: ProxyName;
-  /** The group of backends, if the log names it. */
+  /** The name of the backend pool, if the log has it. */
   readonly pool?: string | undefined;
-  /** The line's most exact time, and how long before it the request arrived. */
+  /** The most exact time stamp in the line. The request arrived `ageMs` before it. */
   readonly stampMs: number;
   readonly ageMs: number;
-  /** Orders the lines of one time stamp, if their order in the file does not. */
+  /** A sequence number that orders lines with the same time stamp, if their order in the file does not. */
   readonly serial?: number;
   /** Time in the proxy before the first attempt that the line lists. */
   readonly waitMs?: number;
-  /** In order; none if the proxy failed the request because no backend could take it. */
+  /** The attempts in order. Empty if the proxy failed the request because no backend could take it. */
   readonly attempts: readonly Attempt[];
   /** True if earlier attempts went to backends that the line does not name. */
   readonly isRedispatched?: boolean;
   /** True if a cookie chose the backend. */
   readonly isSticky?: boolean | undefined;
-  /** True if it met the proxy's limit on open requests. */
+  /** True if the request had to wait because of the proxy's limit on open requests. */
   readonly isQueued?: boolean | undefined;
   /** True for a gRPC call whose own status is not logged. */
   readonly lacksStatus?: boolean;
-  /** The pool's other open requests, if the line was written before the answer's body. */
+  /**
+   * The number of other open requests in the pool. Set only if the line was logged before the response body was sent.
+   */
   readonly openAtHeader?: number | undefined;
 }
 
 export interface ProxiedRequest extends Omit<ProxyEntry, 'stampMs' | 'ageMs' | 'proxy'> {
-  /** From the first arrival. */
+  /** The arrival time, counted from the first request's arrival. */
   readonly atMs: number;
-  /** As the client sent it: proxies hash it without decoding. */
+  /** The URL as the client sent it, since proxies hash it without decoding. */
   readonly target: string;
   readonly client: string;
-  /** Of the answer; -1 if the log lacks them. */
+  /** The size of the response; -1 if the log does not have it. */
   readonly sentBytes: number;
 }
 
 type Attempted = Pick<ProxyEntry, 'attempts' | 'waitMs'>;
 
-/** nginx's status for a client that left before its answer. All readers use it. */
+/** nginx's status for a client that closed the connection before its answer. The parsers of all proxies use it. */
 export const CLIENT_LEFT = 499;
 export const SWITCHING_PROTOCOLS = 101;
 
@@ -75,7 +81,7 @@ export function latencyOf({ waitMs = 0, attempts }: Attempted): number {
   return attempts.reduce((ms, { tookMs }) => ms + tookMs, waitMs);
 }
 
-/** Whether a field has a value; undefined without the field. */
+/** Whether a log field has a value other than `-`; undefined if the log lacks the field. */
 export function hasValue(text: string | undefined): boolean | undefined {
   return text === undefined ? undefined : text !== '' && text !== '-';
 }

@@ -17,14 +17,14 @@ import { Survey, type SurveyedRequest, toSurveyedRequest } from './survey.ts';
 /** The requests that a proxy passed to one pool of backends, in a log or a stretch of it. */
 export interface ProxyLog {
   readonly proxy: ProxyName;
-  /** In order of arrival. */
+  /** The requests in order of arrival. */
   readonly requests: readonly ProxiedRequest[];
-  /** The WebSockets that were open meanwhile. */
+  /** The WebSocket connections that were open during this part of the log. */
   readonly sockets: readonly ProxiedRequest[];
   /** The first arrival on the log's own clock, in ms since 1970. */
   readonly clockMs: number;
   readonly hasWholeSeconds: boolean;
-  /** The pool's part of the whole log. */
+  /** The pool's request count and duration over the whole log, not just this stretch. */
   readonly whole: { readonly requests: number; readonly durationMs: number };
   readonly notices: readonly Notice[];
 }
@@ -34,10 +34,10 @@ export interface LogOptions extends TraceOptions {
   readonly pool?: string;
 }
 
-/** Their survey takes about 600 MB. */
+/** The first pass over this many requests takes about 600 MB. */
 const MAX_REQUESTS = 20_000_000;
 
-/** The reader's other notices are about objects, which a proxy does not know. */
+/** The trace reader's notices that also matter for a proxy's log. The others are about stored objects. */
 const LINE_NOTICE_KINDS: readonly NoticeKind[] = [
   'fields-unread',
   'weights-unread',
@@ -54,8 +54,8 @@ const HOW_TO_LOG = `accepted: a log of nginx, HAProxy (option httplog), Envoy, T
 type Line = ProxyEntry & Pick<ProxiedRequest, 'target' | 'client' | 'sentBytes'>;
 
 /**
- * Reads a log twice: first to choose a pool and its stretches, then to keep their requests. Of a long log it gives the
- * worst stretch, and a usual one beside it.
+ * Reads a proxy's log in two passes: first to choose a pool and the stretches to replay, then to load their requests.
+ * For a long log it returns the worst stretch, and a typical one as `usual`.
  *
  * @throws UserError or TrafficError if the log is unreadable, too long, or names no backends
  */
@@ -71,7 +71,7 @@ export async function readProxyLog(
     const request = survey.get(row - skipped);
     for (const { period, lines } of kept) {
       const entry = members.has(request.member) && belongsToPeriod(period, request) ? read() : undefined;
-      // A part of a line would keep its whole chunk of the file in memory.
+      // The strings are cloned, because a substring would keep its whole chunk of the file in memory.
       if (entry !== undefined) lines.push(structuredClone({ ...entry, target, client, sentBytes }));
     }
   });
@@ -82,7 +82,10 @@ export async function readProxyLog(
   return { ...logOf(worst?.lines), usual: usual && logOf(usual.lines) };
 }
 
-/** How far off a log's times may be. Those of n random events in a second miss even steps by about 1 / (2 √n) s. */
+/**
+ * How far off a log's times may be. With whole seconds, n requests a second are spread evenly, which is off by about 1
+ * / (2 √n) s.
+ */
 export function clockErrorMs({ hasWholeSeconds, requests }: ProxyLog): number {
   return hasWholeSeconds ? 500 / Math.sqrt((1_000 * requests.length) / durationOf({ requests })) : 1;
 }
@@ -91,7 +94,10 @@ export function durationOf({ requests }: Pick<ProxyLog, 'requests'>): number {
   return Math.ceil(requests.at(-1)?.atMs ?? 0) + 1;
 }
 
-/** Numbers the requests of a log. Reading a passage is the costly part, so the listener decides on that. */
+/**
+ * Calls the listener for each request of a log. Parsing the proxy's fields is costly, so it happens only if the
+ * listener asks.
+ */
 function scanProxyEntries(
   path: string,
   options: ScanOptions,
@@ -104,7 +110,7 @@ function scanProxyEntries(
   return scanTrace(path, { ...options, onRequest }, () => {});
 }
 
-/** The survey's rows begin after the `skipped` ones before `--from`. */
+/** The first pass over a log. The survey's rows start after the `skipped` rows that lie before `--from`. */
 async function surveyLog(path: string, options: LogOptions & ScanOptions) {
   const part = await selectedPeriod(path, options);
   const survey = new Survey();
@@ -134,7 +140,9 @@ async function surveyLog(path: string, options: LogOptions & ScanOptions) {
   return { survey, skipped: skipped ?? 0, members: pool.ids, notices };
 }
 
-/** By arrival: cut by the times at which lines were written, a part would lose its slowest requests. */
+/**
+ * Requests are assigned to a period by arrival. Going by the time of logging would drop a period's slowest requests.
+ */
 function belongsToPeriod(period: Period, { atMs, tookMs, ending }: Omit<SurveyedRequest, 'member'>): boolean {
   return ending === 'socket' ? atMs < period.untilMs && atMs + tookMs >= period.fromMs : isWithin(period, atMs);
 }
@@ -162,7 +170,10 @@ async function selectedPeriod(path: string, { from, until, ...options }: TraceOp
   };
 }
 
-/** The lines of one second are in the order of their exact times, unless they are numbered. */
+/**
+ * Spreads lines with the same whole-second time stamp evenly over that second, by sequence number or else in file
+ * order.
+ */
 function spreadOverSeconds(lines: readonly Line[]): readonly Line[] {
   return [...groupBy(lines, ({ stampMs }) => stampMs)].flatMap(([secondMs, all]) =>
     all

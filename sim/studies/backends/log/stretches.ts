@@ -5,28 +5,31 @@ import { firstWhere } from '../../../traffic/trace/sorted-order.ts';
 import type { Period } from './period.ts';
 import type { SurveyedRequest } from './survey.ts';
 
-/** A stretch holds a minute's requests, within these bounds. Every trial replays them all. */
+/** A stretch holds about a minute's requests, within these bounds. Every trial replays a whole stretch. */
 const MIN_REQUESTS = 12_000;
 const MAX_REQUESTS = 100_000;
-/** A stretch consists of so many blocks, which hold equally many requests. */
+/** The log is cut into blocks with equal numbers of requests, and a stretch is this many consecutive blocks. */
 const BLOCKS_PER_STRETCH = 12;
-/** A slow request scores a point for each doubling of the log's p90, up to the score of an error. */
+/**
+ * To find the worst stretch, an error scores this much, and a slow request one point for each doubling beyond the log's
+ * p90, up to the same score.
+ */
 const ERROR_SCORE = 5;
 const RETRY_SCORE = 1;
 
-/** The parts of a log to replay: all of it, or its worst stretch and then a usual one. */
+/** Chooses the parts of a log to replay: all of a short log, or else its worst stretch and a typical one. */
 export function chooseStretches(requests: () => Iterable<SurveyedRequest>) {
   const column = new Column(Float64Array);
   const sample: number[] = [];
   for (const { atMs, tookMs } of requests()) {
-    // A prime, so that the sample does not keep step with a rotation.
+    // The sampling interval is a prime, so that it does not fall in step with round robin.
     if (column.length % 211 === 0) sample.push(tookMs);
     column.push(atMs);
   }
   const times = column.take(column.length).sort();
   const whole = { requests: times.length, durationMs: (times.at(-1) ?? 0) - (times[0] ?? 0) };
   const size = Math.min(MAX_REQUESTS, Math.max(MIN_REQUESTS, (60_000 * whole.requests) / (1 + whole.durationMs)));
-  // From three stretches on, a second one always fits beside the worst.
+  // A log longer than three stretches always has room for a second stretch beside the worst.
   if (whole.requests <= 3 * size) return { whole, stretches: [{ fromMs: -Infinity, untilMs: Infinity }] };
   const length = Math.floor((BLOCKS_PER_STRETCH * whole.requests) / size);
   const starts = Array.from({ length }, (_, i) => times[Math.floor((i * whole.requests) / length)] ?? 0);
@@ -53,8 +56,8 @@ function scoreBlocks(
     if (ending !== 'failed')
       block.refusals.set(member, (block.refusals.get(member) ?? 0) + Number(ending === 'refused' || tookMs < quickMs));
   }
-  // A crawler's 404s, and answers at once, come from all backends alike.
-  // Only one backend's excess, beyond chance, is an error.
+  // A crawler's 404s and instant answers come from all backends alike, so only one backend's significant excess counts
+  // as errors.
   return blocks.map(({ score, refusals }) => {
     const [most = 0, ...others] = [...refusals.values()].sort((a, b) => b - a);
     const usual = others[others.length >> 1] ?? most;
@@ -62,7 +65,7 @@ function scoreBlocks(
   });
 }
 
-/** The first blocks of both stretches. */
+/** Returns the index of the first block of the worst stretch, and that of a typical stretch. */
 function findWorstAndUsualStretch(scores: number[]): readonly number[] {
   const usualScore = median(scores);
   const excess = scores.map((score) => score - usualScore);
@@ -71,7 +74,8 @@ function findWorstAndUsualStretch(scores: number[]): readonly number[] {
     .map((_, first) => sum(excess.slice(first, first + BLOCKS_PER_STRETCH)));
   const highest = max(totals);
   const peak = totals.indexOf(highest);
-  // A replay starts with empty queues, so the stretch begins before the trouble does, if it stays half as bad.
+  // A replay starts with empty queues, so the stretch is moved back to before the trouble began, if it keeps half its
+  // score.
   const isCalm = (block: number) => (excess[block] ?? 0) < (0.1 * highest) / BLOCKS_PER_STRETCH;
   let onset = peak;
   while (!isCalm(onset) && (totals[onset - 1] ?? -Infinity) > highest / 2) onset--;

@@ -3,16 +3,16 @@ import { isClientErrorStatus, isServed, isWebSocket, latencyOf, type ProxyEntry 
 
 const ENDINGS = ['served', 'refused', 'retried', 'failed', 'socket'] as const;
 
-/** As much of a request as the choice of stretches needs. */
+/** The few fields of a request that are needed to choose the stretches. */
 export interface SurveyedRequest {
   readonly atMs: number;
   readonly tookMs: number;
-  /** Its backend and pool. */
+  /** The id of the pool member, which identifies the request's backend and pool. */
   readonly member: number;
   readonly ending: (typeof ENDINGS)[number];
 }
 
-/** The requests of a log by their row, in 17 bytes each. */
+/** A compact table of a log's requests, at 17 bytes a row. */
 export class Survey {
   readonly #atMs = new Column(Float64Array);
   readonly #tookMs = new Column(Float32Array);
@@ -26,13 +26,13 @@ export class Survey {
     this.#endings.set(row, ENDINGS.indexOf(ending));
   }
 
-  /** A row that was not set has the member -1. */
+  /** Reads a row. A row that was never set has the member -1. */
   get(row: number): SurveyedRequest {
     const ending = ENDINGS[this.#endings.get(row)] ?? 'served';
     return { atMs: this.#atMs.get(row), tookMs: this.#tookMs.get(row), member: this.#members.get(row), ending };
   }
 
-  /** The requests of these members, without WebSockets. */
+  /** The requests that went to these pool members, without WebSockets. */
   *requestsOf(members: ReadonlySet<number>): Iterable<SurveyedRequest> {
     for (let row = 0; row < this.#members.length; row++) {
       const request = this.get(row);

@@ -2,7 +2,7 @@ import type { LoggedRequest } from '../../../traffic/readers/logged-request.ts';
 import { jsonLine } from '../../../traffic/readers/shared/json-line.ts';
 import { attemptOf, type ProxyEntry, SWITCHING_PROTOCOLS } from './proxied-request.ts';
 
-/** The request's number, its router, the backend's URL and the duration. */
+/** The end of a Traefik log line: the request's number, its router, the backend's URL and the duration. */
 const TAIL = /" (\d+) "([^"]*)" "(\w+:\/\/[^"]+|-)" (\d+)ms$/;
 
 export function parseTraefikText(request: LoggedRequest, line: string): ProxyEntry | undefined {
@@ -18,7 +18,7 @@ export function parseTraefikJson(request: LoggedRequest, line: string): ProxyEnt
   return entry && { ...entry, isRedispatched: Number(fields['RetryAttempts']) > 0 };
 }
 
-/** Traefik stamps a request's start, and logs no status for a connection that it upgraded. */
+/** Traefik's time stamp is the start of the request, and it logs no status for a connection upgraded to a WebSocket. */
 function traefikEntry({ timeMs, status }: LoggedRequest, pool: string | undefined, url: string, tookMs: number) {
   if ((url === '-' && status !== 503) || tookMs < 0) return undefined;
   const backend = url.replace(/^\w+:\/\/|\/$/g, '');

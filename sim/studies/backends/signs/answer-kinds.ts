@@ -11,14 +11,19 @@ export interface UsualAnswer {
   readonly tookMs: number;
 }
 
-/** A rarer route counts with its first folder, and a rarer folder with all others. */
+/**
+ * A route with fewer requests is grouped with its top-level folder, and a folder with fewer is grouped with all the
+ * rest.
+ */
 const MIN_REQUESTS_PER_KIND = 20;
 const MIN_ANSWERS_PER_BACKEND = 3;
 const MAX_BODY_SHARE = 0.5;
-/** These depend on what the client has or asks for. */
+/** These statuses depend on the client's cache or range request, so they say nothing about the backend. */
 const CLIENT_DEPENDENT_STATUSES = [206, 304];
 
-/** Gives the usual answer to a request of the same kind; undefined if only one backend answers such requests. */
+/**
+ * Returns a look-up of the typical answer to requests of the same kind; undefined if only one backend serves that kind.
+ */
 export function usualAnswers(backends: ByBackend): (visit: Visit) => UsualAnswer | undefined {
   const answers = backends
     .flat()
@@ -29,7 +34,7 @@ export function usualAnswers(backends: ByBackend): (visit: Visit) => UsualAnswer
       .filter(({ length }) => length >= MIN_ANSWERS_PER_BACKEND)
       .map(typicalAnswer)
       .sort((a, b) => b.tookMs - a.tookMs);
-    // Most backends may be the ones that answer at once.
+    // The reference is one of the slower backends, since the faulty ones, which answer instantly, may be the majority.
     const model = slowestFirst.length < 2 ? undefined : slowestFirst[Math.floor((slowestFirst.length - 1) / 3)];
     for (const visit of kind) usual.set(visit, model);
   }
@@ -44,7 +49,10 @@ export function typicalAnswer(visits: readonly Visit[]): UsualAnswer {
   };
 }
 
-/** Whether an answer has another status or a far smaller body. A 200 in place of a redirect or an error is no fault. */
+/**
+ * Whether an answer has an unusual status or a far smaller body. A 200 in place of a redirect or an error is not
+ * unusual.
+ */
 export function isUnusualAnswer({ status, request: { sentBytes } }: Visit, usual: UsualAnswer | undefined): boolean {
   if (usual === undefined) return false;
   if (status !== usual.status) return status !== 200 || usual.status < 300;

@@ -6,8 +6,9 @@ import { type ByBackend, openRequestCounter, shareOf, withRelativeLatency } from
 const MIN_FACTOR = 1.5;
 
 /**
- * Whether a URL is faster on a backend that has just served it. Each URL is compared with itself, since popular ones
- * may simply be cheap. Its first request is left out: that also misses a common cache, which no hash would help.
+ * Detects per-backend caches: is a URL faster on a backend that has just served it? Each URL is compared with itself,
+ * since popular URLs may simply be cheap. A URL's first request is ignored, since it also misses a shared cache, where
+ * hashing would not help.
  */
 export function cacheSign(backends: ByBackend): readonly Sign[] {
   const uses = backends.flatMap((visits) => {
@@ -15,7 +16,7 @@ export function cacheSign(backends: ByBackend): readonly Sign[] {
     const usualOpen = median(visits.map(({ atMs }) => open(atMs)));
     const lastUse = new Map<string, number>();
     return withRelativeLatency(visits).map(({ visit: { atMs, request }, cost }, i) => {
-      // The backend's requests since it last served the URL; all that the log has, if it never did.
+      // `since` counts the backend's requests since it last served this URL, or since the start of the log.
       const last = lastUse.get(request.target);
       lastUse.set(request.target, i);
       const isCalm = open(atMs) <= usualOpen;
@@ -30,14 +31,14 @@ export function cacheSign(backends: ByBackend): readonly Sign[] {
     if (warm === undefined || cold === undefined || cold.since < 3 * warm.since) return [];
     return { ratio: cold.cost / warm.cost, warm: warm.since, cold: cold.since };
   });
-  // A small cache shows only in the warmest pairs, and a large one in the coldest.
+  // A small cache shows only in the most recently served URLs, and a large one only in the least recently served.
   const thirds = [pairs.toSorted((a, b) => a.warm - b.warm), pairs.toSorted((a, b) => b.cold - a.cold)];
   const samples = [pairs, ...thirds.map((sorted) => sorted.slice(0, sorted.length / 3))];
   const factor = Math.max(...samples.map((sample) => significantMedianRatio(sample.map(({ ratio }) => ratio))));
   return factor >= MIN_FACTOR ? [{ kind: 'cache', factor }] : [];
 }
 
-/** The median ratio, if a sign test puts it four standard errors above 1. */
+/** The median ratio, if a sign test puts it four standard errors above 1; otherwise 1. */
 function significantMedianRatio(ratios: number[]): number {
   return (2 * shareOf(ratios, (ratio) => ratio > 1) - 1) * Math.sqrt(ratios.length) > 4 ? median(ratios) : 1;
 }

@@ -21,14 +21,16 @@ export type Findings = Pick<LoggedBackends, 'signs' | 'suspects' | 'unseen'>;
 export interface Diagnosis extends Findings {
   /** The part of the log that is fitted and replayed. */
   readonly log: ProxyLog;
-  /** All requests, on the same clock. */
+  /** All requests, including those that are not replayed, on the same clock as `log`. */
   readonly turns: readonly ProxiedRequest[];
 }
 
 const MIN_STICKY_SHARE = 0.2;
 const MIN_QUEUED_SHARE = 0.05;
 
-/** Looks for what a replay on plain queues would get wrong. `policy` is the one that the user takes the log for. */
+/**
+ * Looks for signs in a log that a replay on plain queues would get wrong. `policy` is the policy assumed to be in use.
+ */
 export function diagnose(whole: ProxyLog, policy: string): Diagnosis {
   const { requests, clockMs } = whole;
   const picks = pickPatternOfLog(whole);
@@ -37,7 +39,7 @@ export function diagnose(whole: ProxyLog, policy: string): Diagnosis {
   const backends = visitListsOf(requests);
   const isPinned = isByUrl || bypasses.some(({ kind }) => kind === 'sticky');
   const shedding = sheddingSign(backends, clockMs);
-  // A backend that sheds more than the others is weaker, and taking it out would make things worse.
+  // A backend that sheds more load than the others is weaker, not failing; removing it would make things worse.
   const failing = failingBackends(isPinned ? backends.map(oncePerUrl) : backends, clockMs).filter(
     ({ status }) => !shedding.some((sign) => sign.status === status),
   );
@@ -47,7 +49,7 @@ export function diagnose(whole: ProxyLog, policy: string): Diagnosis {
     .map((visits) => visits.filter((visit) => isAnswered(visit) && !isClientErrorStatus(visit)))
     .filter(({ length }) => length > 0);
   const isRoundRobin = policy === 'round-robin';
-  // Stickiness and a queue upset the rotation, too.
+  // Sticky sessions and a queue in the proxy also disturb the order of picks, which then says nothing about the policy.
   const byPolicy = bypasses.length === 0 ? picks : undefined;
   const suspects = [...wrongPolicySuspects(policy, byPolicy), ...suspectsOf(log, answers)];
   const timed = suspects.some(({ kind }) => kind === 'header-times') ? [] : answers;
@@ -66,13 +68,16 @@ export function diagnose(whole: ProxyLog, policy: string): Diagnosis {
   return { log, turns, signs, suspects, unseen: undetectableSigns(whole, isRoundRobin, isByUrl) };
 }
 
-/** Whether the backends take turns or are drawn; undefined if the picks show neither. */
+/**
+ * True if the backends are picked in rotation, false if they are picked irregularly; undefined if the log shows
+ * neither.
+ */
 export function looksLikeRoundRobin(log: ProxyLog): boolean | undefined {
   const picks = pickPatternOfLog(log);
   if (policyBypassSigns(log.requests, picks).length > 0) return undefined;
   if (picks.kind === 'rotation' || picks.kind === 'irregular') return picks.kind === 'rotation';
   if (picks.kind !== 'rotations') return undefined;
-  // Two draws that look at the load drift as little as several rotations do, but keep no exact shares.
+  // Power-of-two drifts as little as several independent rotations do, but only rotations keep exact shares.
   const names = visitsByBackend(log.requests).map(([name]) => name);
   return inferWeights(names, log.requests) !== undefined;
 }
@@ -83,7 +88,7 @@ function pickPatternOfLog(log: ProxyLog): PickPattern {
   return classifyPicks(visitListsOf([...requests, ...sockets.filter(({ atMs }) => atMs >= 0)]), blur);
 }
 
-/** What either stretch shows holds for the log. */
+/** Merges the findings of the worst and the typical stretch. A sign in either stretch holds for the whole log. */
 export function mergeFindings(worst: Findings, usual: Findings | undefined): Findings {
   const topicOf = (each: Sign | Suspect) =>
     [each.kind, 'backend' in each && [each.backend, each.isReplayed], 'route' in each && each.route === null].join();
@@ -95,7 +100,7 @@ export function mergeFindings(worst: Findings, usual: Findings | undefined): Fin
   };
 }
 
-/** What picks a backend in place of the policy. */
+/** Signs that something other than the policy picks the backend: sticky sessions, or a queue in the proxy. */
 function policyBypassSigns(requests: readonly ProxiedRequest[], picks: PickPattern): readonly Sign[] {
   const sticky = shareOf(requests, ({ isSticky }) => isSticky);
   const queued = shareOf(requests, ({ isQueued }) => isQueued);
@@ -106,7 +111,9 @@ function policyBypassSigns(requests: readonly ProxiedRequest[], picks: PickPatte
   return signs;
 }
 
-/** A replay of the wrong policy may match by luck, so the picks are held against the policy, too. */
+/**
+ * Checks the logged order of picks against the assumed policy, since a replay of the wrong policy may match by luck.
+ */
 function wrongPolicySuspects(policy: string, picks: PickPattern | undefined): readonly Suspect[] {
   const other = (seen: string): Suspect[] => [{ kind: 'other-policy', policy: seen }];
   if (picks?.kind === 'by-url' && !isHashPolicy(policy)) return other('hash');
@@ -128,7 +135,9 @@ function visitListsOf(requests: readonly ProxiedRequest[]): ByBackend {
   return visitsByBackend(requests).map(([, visits]) => visits);
 }
 
-/** A popular URL that is missing is not the fault of the backend to which it is pinned. */
+/**
+ * Counts each URL and status once, so that a popular missing URL is not blamed on the backend to which it is pinned.
+ */
 function oncePerUrl(visits: readonly Visit[]): readonly Visit[] {
   return uniqueBy(visits, ({ request, status }) => `${status} ${request.target}`);
 }

@@ -7,15 +7,19 @@ import { isClientErrorStatus } from '../log/proxied-request.ts';
 import { isUnusualAnswer, typicalAnswer, usualAnswers } from './answer-kinds.ts';
 import { type ByBackend, shareOf } from './measures.ts';
 
-/** By so much a backend's share of failures must exceed that of the others, and with this log-likelihood ratio. */
+/**
+ * A backend is failing if its failure share exceeds the others' by this much, with a log-likelihood ratio of
+ * MIN_EVIDENCE.
+ */
 const MIN_EXCESS = 0.05;
 const MIN_EVIDENCE = 18;
-/** Answers that are unlike the others' take at most this share of the usual time, if they are a fault. */
+/** Unusual answers count as a fault only if they take less than this share of the typical latency. */
 const MAX_TIME_SHARE = 0.5;
 
 /**
- * Backends that, at any time, refuse requests which the others serve, or answer them far faster and otherwise. Also
- * those that still pass errors to clients at the end. An outage that is over needs no diagnosis: the replay has it.
+ * Finds failing backends: those that refuse requests which their peers serve, those that give much faster and different
+ * answers, and those that still return errors at the end of the log. An outage that is over is not reported, since the
+ * replay models it.
  */
 export function failingBackends(backends: ByBackend, clockMs: number): readonly SignOf<'failing-backend'>[] {
   const isError = ({ outcome, isRetried }: Visit) => outcome === 'failed' && !isRetried;
@@ -49,7 +53,7 @@ export function failingBackends(backends: ByBackend, clockMs: number): readonly 
 
 type Run = ReturnType<typeof failingRuns>[number];
 
-/** The runs of visits that failed more often than the others did meanwhile, the surest first. */
+/** Finds the runs of requests in which a backend failed more often than its peers did, strongest evidence first. */
 function failingRuns(visits: readonly Visit[], others: readonly Visit[], fails: (visit: Visit) => boolean) {
   const cuts = changePoints(visits.map((visit) => Number(fails(visit))));
   const runs = [0, ...cuts].flatMap((from, i) => {

@@ -7,7 +7,7 @@ import { withoutIds } from './routes.ts';
 
 const MIN_SHARE = 0.005;
 
-/** nginx's "no live upstreams": it has left out every backend for its failures, and answers 502 by itself. */
+/** Detects nginx's "no live upstreams": nginx has marked every backend as failed, and answers 502 by itself. */
 export function markedDownSign({ proxy, requests }: ProxyLog): readonly Sign[] {
   const count = requests.filter(({ attempts }) => attempts.length === 0).length;
   const failing = requests.filter(({ attempts }) => attempts.some(({ outcome }) => outcome !== 'answered'));

@@ -3,31 +3,31 @@ import { groupBy } from '../../../collections.ts';
 import { firstWhere } from '../../../traffic/trace/sorted-order.ts';
 import type { Visit } from '../fit/visits.ts';
 
-/** The visits of each backend, in order of time. */
+/** The requests that reached each backend, in order of time. */
 export type ByBackend = readonly (readonly Visit[])[];
 
 const MIN_PAIRS = 50;
-/** So many visits in a row meet about the same queue and the same spell. */
+/** This many consecutive requests on a backend see about the same queue length and the same speed. */
 const NEIGHBOUR_GROUP_SIZE = 30;
 
 export function shareOf<T>(items: readonly T[], holds: (item: T) => boolean | undefined): number {
   return items.filter(holds).length / Math.max(1, items.length);
 }
 
-/** Gives how many of the values are below a limit. */
+/** Returns a function that counts how many of the values are below a limit. */
 export function counterOfValuesBelow(values: readonly number[]): (limit: number) => number {
   const sorted = Float64Array.from(values).sort();
   return (limit) => firstWhere(0, sorted.length, (i) => (sorted[i] ?? 0) >= limit);
 }
 
-/** Gives how many of the visits were open just before a time. */
+/** Returns a function that counts how many of the requests were open just before a given time. */
 export function openRequestCounter(visits: readonly Pick<Visit, 'atMs' | 'tookMs'>[]): (ms: number) => number {
   const begun = counterOfValuesBelow(visits.map(({ atMs }) => atMs));
   const ended = counterOfValuesBelow(visits.map(({ atMs, tookMs }) => atMs + tookMs));
   return (ms) => begun(ms) - ended(ms);
 }
 
-/** 0 where chance could explain it. */
+/** The correlation of the pairs, or 0 if it is not statistically significant. */
 export function significantCorrelation(pairs: readonly (readonly [number, number])[]): number {
   if (pairs.length < MIN_PAIRS) return 0;
   const found = sampleCorrelation(
@@ -37,7 +37,7 @@ export function significantCorrelation(pairs: readonly (readonly [number, number
   return Math.abs(found) * Math.sqrt(pairs.length) > 4 ? found : 0;
 }
 
-/** Each pair less the means of its group, which takes the group's own effect out of a correlation. */
+/** Subtracts each group's means from its pairs, which removes the differences between groups from a correlation. */
 export function centreWithinGroups<T>(
   items: readonly T[],
   groupOf: (item: T) => unknown,
@@ -51,14 +51,17 @@ export function centreWithinGroups<T>(
   });
 }
 
-/** A backend's visits, each with its time over that of its quicker neighbours. A slow spell leaves this cost alone. */
+/**
+ * Gives each request a cost: its latency relative to the faster requests around it. A slow period does not change that
+ * cost.
+ */
 export function withRelativeLatency(visits: readonly Visit[]) {
   return chunk([...visits], NEIGHBOUR_GROUP_SIZE).flatMap((group) => {
     const quickMs = quantile(
       group.map(({ tookMs }) => tookMs),
       0.25,
     );
-    // Logs round to a ms.
+    // Adding 1 ms avoids a division by 0, since logs round to whole milliseconds.
     return group.map((visit) => ({ visit, cost: (1 + visit.tookMs) / (1 + quickMs) }));
   });
 }

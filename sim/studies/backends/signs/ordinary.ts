@@ -7,16 +7,19 @@ import { durationOf, type ProxyLog } from '../log/read-log.ts';
 import { type ByBackend, medianMs } from './measures.ts';
 import { longPolls } from './routes.ts';
 
-/** Long connections mislead a policy from this share of the time that ordinary requests are usually open. */
+/**
+ * Long-lived connections mislead a policy once their total open time exceeds this share of that of ordinary requests.
+ */
 const MIN_LONG_CONNECTION_SHARE = 0.4;
-/** A 4xx in less than this share of the usual time has passed the queue by. */
+/** A 4xx that took less than this share of the typical latency never waited in the backend's queue. */
 const MAX_REFUSAL_COST = 0.2;
 
 /**
- * The log without the requests that take no slot: WebSockets, long polls and quick 4xx answers. A request whose
- * connection was dropped arrives when it did connect, or the others would seem to pass it in the queue.
+ * Removes the requests that occupy no service slot: WebSockets, long polls and quick 4xx answers. A request whose first
+ * connection was dropped is moved to the time at which it did connect, or later requests would seem to overtake it in
+ * the queue.
  *
- * @param keepsRefusals - True if a backend is to blame for the 4xx.
+ * @param keepsRefusals - True if a backend is to blame for the 4xx answers, which then stay in.
  */
 export function keepOrdinaryRequests(
   log: ProxyLog,
@@ -56,7 +59,7 @@ export function keepOrdinaryRequests(
     ...leftOut('polls', polls.size),
     ...leftOut('refusals', log.requests.length - requests.length - polls.size),
   ];
-  // The replay begins with its first request, and all times of the fit count from that.
+  // The replay begins with the first remaining request, so all times are shifted to count from it.
   const startMs = requests[0]?.atMs ?? 0;
   const shifted = (request: ProxiedRequest) => ({ ...request, atMs: request.atMs - startMs });
   return {
@@ -70,7 +73,7 @@ export function keepOrdinaryRequests(
   };
 }
 
-/** The whole seconds of its last attempt count as a wait in the proxy. */
+/** Treats the whole seconds of a request's last attempt as time spent reconnecting, not as time on the backend. */
 function withReconnectAsWait(request: ProxiedRequest): ProxiedRequest {
   const { attempts, waitMs = 0 } = request;
   const last = attempts.at(-1);

@@ -3,18 +3,24 @@ import type { Sign, SignOf } from '../../../record/schema.ts';
 import { isAnswered, type Visit } from '../fit/visits.ts';
 import { type ByBackend, counterOfValuesBelow, medianMs, openRequestCounter, shareOf } from './measures.ts';
 
-/** Below this share of all attempts, the replay's own errors and its p99 hold. */
+/** Overload that affects a smaller share of all attempts is ignored, since it does not change the replay's p99. */
 const MIN_SHARE = 0.005;
 const MIN_COUNT = 10;
 const SHEDDING_STATUSES = [429, 503];
-/** The chance that a refused request met more open ones than a served request did. It is a half for other errors. */
+/**
+ * Refusals count as load shedding if a refused request saw more open requests than a served one with this probability.
+ * For unrelated errors it is 0.5.
+ */
 const MIN_BUSIER_PROBABILITY = 0.72;
 /** A client that cannot connect tries again after a second. */
 const RECONNECT_MS = 1_000;
 const GAP_MS = 300;
 const MIN_LISTEN_QUEUE = 4;
 
-/** Whether most backends refuse requests at once when many are open, and how full the others are then. */
+/**
+ * Detects load shedding: most backends refuse requests at once when many are open. Also measures how full the other
+ * backends were then.
+ */
 export function sheddingSign(backends: ByBackend, clockMs: number): readonly SignOf<'shedding'>[] {
   const all = backends.flat();
   const usualMs = medianMs(all.filter((visit) => isAnswered(visit) && !SHEDDING_STATUSES.includes(visit.status)));
@@ -49,8 +55,8 @@ export function sheddingSign(backends: ByBackend, clockMs: number): readonly Sig
 }
 
 /**
- * The visits whose connection a full listen queue dropped. They came when their backend was busiest, and took whole
- * seconds longer than any other, so that a gap lies below them.
+ * Finds the requests whose connection was dropped by a full listen queue. They arrived when their backend was busiest,
+ * and took whole seconds longer than the rest, which leaves a gap in the latency distribution.
  */
 export function droppedConnects(backends: ByBackend): readonly Visit[] {
   return backends.flatMap((visits) => {

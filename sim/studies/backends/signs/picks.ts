@@ -4,30 +4,40 @@ import { type ByBackend, openRequestCounter, shareOf } from './measures.ts';
 
 /** How the proxy picked its backends, as far as their order in the log shows. */
 export type PickPattern =
-  /** At a low load, least connections rotates, too. */
+  /** At low load, least-connections also picks backends in rotation. */
   | { readonly kind: 'rotation'; readonly mayBeLeastOpen: boolean }
   | { readonly kind: 'rotations'; readonly drift: number }
   | { readonly kind: 'by-client'; readonly share: number }
   | { readonly kind: 'by-url' | 'least-open' | 'irregular' };
 
 const MIN_SAMPLES = 50;
-/** From this share of the way between chance and always, repeats stay on their backend. */
+/**
+ * Repeated URLs or clients count as pinned to a backend if they return to it this far between chance (0) and always
+ * (1).
+ */
 const MIN_AFFINITY = 0.5;
 const MIN_LEAST_OPEN_SHARE = 0.93;
-/** Turns are counted in windows of about so many requests. */
+/** Each backend's picks are counted in windows of about this many requests. */
 const WINDOW = 40;
 const MAX_STRICT_DRIFT = 0.5;
 const MAX_DRIFT_GROWTH = 4.5;
-/** With more blur, the log does not show which requests were open at a pick. */
+/**
+ * If time stamps can misplace a request by more positions than this, the log does not show which requests were open at
+ * a pick.
+ */
 const MAX_BLUR = 0.5;
 
-/** @param blur - By how many places a request may be out of order, since the log's times are inexact. */
+/**
+ * Classifies the order in which the proxy picked its backends.
+ *
+ * @param blur - By how many positions a request may be out of order, since the log's times are inexact.
+ */
 export function classifyPicks(backends: ByBackend, blur: number): PickPattern {
   const turns = backends.flatMap((visits, backend) => visits.map((visit) => ({ visit, backend })));
   turns.sort((a, b) => a.visit.atMs - b.visit.atMs);
   const order = turns.map(({ backend }) => backend);
   const count = backends.length;
-  // One of these sizes holds whole rounds, whatever the weights are.
+  // Many window sizes are tried, so that one of them holds whole rounds of round robin, whatever the weights are.
   const sizes = Array.from({ length: Math.max(21, count) }, (_, i) => Math.max(WINDOW, 4 * count) + i);
   const near = min(sizes.map((size) => pickCountDrift(order, count, size, 0.5)));
   const leastOpen = blur < MAX_BLUR ? leastOpenShare(backends) : undefined;
@@ -35,7 +45,8 @@ export function classifyPicks(backends: ByBackend, blur: number): PickPattern {
   const far = pickCountDrift(order, count, size, 0.3);
   const chance = sum(backends.map(({ length }) => (length * length) / (order.length * order.length)));
   const byChance = (2 * size * (1 - chance)) / count;
-  // Each rotation is off by less than a round, however long the window. Other picks drift ever further.
+  // Under round robin, counts are off by less than one round however long the window is. Under other policies they keep
+  // drifting.
   const isBounded = far < Math.min(MAX_DRIFT_GROWTH * near, byChance / 3);
   if (near <= MAX_STRICT_DRIFT + (far < byChance / 3 ? (1.25 * blur) / count : 0))
     return { kind: 'rotation', mayBeLeastOpen: (leastOpen ?? 1) > 0.7 };
@@ -48,7 +59,7 @@ export function classifyPicks(backends: ByBackend, blur: number): PickPattern {
   return isBounded ? { kind: 'rotations', drift: Math.sqrt(near) } : { kind: 'irregular' };
 }
 
-/** The squared change of a backend's count from one window to the next. A quantile of it passes over outages. */
+/** The squared change of the backends' pick counts from one window to the next. Taking a quantile ignores outages. */
 function pickCountDrift(order: readonly number[], backends: number, size: number, share: number): number {
   const windows = Array.from({ length: Math.floor(order.length / size) }, (_, i) => {
     const counts = new Array<number>(backends).fill(0);
@@ -62,7 +73,10 @@ function pickCountDrift(order: readonly number[], backends: number, size: number
   return changes.length === 0 ? Infinity : quantile(changes, share);
 }
 
-/** Of the picks at which a fair share of the backends was busier than the idlest, those that went to an idlest. */
+/**
+ * The share of picks that went to a least busy backend, among the picks at which at least half of the backends were
+ * busier.
+ */
 function leastOpenShare(backends: ByBackend): number | undefined {
   const counters = backends.map(openRequestCounter);
   const picks = backends.flatMap((visits, own) =>
@@ -75,7 +89,7 @@ function leastOpenShare(backends: ByBackend): number | undefined {
   return picks.length < MIN_SAMPLES ? undefined : shareOf(picks, Boolean);
 }
 
-/** The share of a URL's or client's requests that went where its previous one did. */
+/** The share of a URL's or a client's requests that went to the same backend as its previous request. */
 function affinityShare(visits: readonly Visit[], key: 'target' | 'client'): number {
   const last = new Map<string, string>();
   const repeats = visits.flatMap(({ request, backend }) => {

@@ -5,13 +5,16 @@ import type { Visit } from '../fit/visits.ts';
 import { type ByBackend, medianMs, openRequestCounter, shareOf, withRelativeLatency } from './measures.ts';
 
 const MIN_VISITS = 5;
-/** A long poll takes at least so long, and so many times as long as the quicker requests beside it. */
+/** A long poll takes at least this long, and at least MIN_POLL_COST times as long as the faster requests around it. */
 const MIN_POLL_MS = 2_000;
 const MIN_POLL_COST = 20;
-/** From this ratio of their times, routes are of very different cost. */
+/** Routes count as very different in cost from this ratio of their latencies. */
 const MIN_COST_RATIO = 3;
 
-/** Routes whose requests wait for an event, and hold no slot meanwhile. The busiest comes first. */
+/**
+ * Finds the routes of long polls, whose requests wait for an event without occupying a slot. The busiest route comes
+ * first.
+ */
 export function longPolls(backends: ByBackend) {
   return routesOf(backends, withoutIds)
     .filter(({ cost, visits }) => cost >= MIN_POLL_COST && medianMs(visits) >= MIN_POLL_MS)
@@ -19,7 +22,7 @@ export function longPolls(backends: ByBackend) {
     .sort((a, b) => b.visits.length - a.visits.length);
 }
 
-/** The dearest route or URL, if costs differ so much that a hash would spread the work unlike the requests. */
+/** Names the most expensive route or URL, if costs differ so much that a hash policy would spread the work unevenly. */
 export function costlyRouteSuspects(backends: ByBackend): readonly Suspect[] {
   const all = backends.flat();
   const timeOf = (visits: readonly Visit[]) => sum(visits.map(({ tookMs }) => tookMs));
@@ -33,7 +36,7 @@ export function costlyRouteSuspects(backends: ByBackend): readonly Suspect[] {
   return factor >= MIN_COST_RATIO ? [{ kind: 'routes', route: dearest.route, factor }] : [];
 }
 
-/** Rare paths count as their folder. */
+/** Groups requests by route, with each route's median cost. Rare paths are grouped by their folder. */
 function routesOf(backends: ByBackend, nameOf: (path: string) => string) {
   const named = groupBy(backends.flatMap(withRelativeLatency), ({ visit }) =>
     nameOf(visit.request.target.replace(/\?.*/, '')),
@@ -49,7 +52,10 @@ export function withoutIds(path: string): string {
   return path.replace(/[^/]+/g, (part) => (/\d/.test(part) && !/^v\d+$|^[\w.]+\.[A-Z]\w+$/.test(part) ? '*' : part));
 }
 
-/** Heavy work does: on most backends, other requests are far slower while most of it is open. */
+/**
+ * Tells heavy requests from long polls: while many heavy requests are open, other requests on most backends are far
+ * slower.
+ */
 function delaysOtherRequests(long: ReadonlySet<Visit>, backends: ByBackend): boolean {
   const isDelayed = (visits: readonly Visit[]) => {
     const open = openRequestCounter(visits.filter((visit) => long.has(visit)));

@@ -11,7 +11,10 @@ import {
 const MIN_CORRELATION = 0.18;
 const MIN_SUCCESSIVE_CORRELATION = 0.2;
 
-/** Whether latency follows the other backends' open requests, among visits that found equally many on their own. */
+/**
+ * Detects a bottleneck that all backends share: latency rises with the other backends' open requests, at equal load on
+ * the own backend.
+ */
 export function sharedBottleneckSign(backends: ByBackend, hasWholeSeconds: boolean): readonly Sign[] {
   const all = backends.flat();
   const open = openRequestCounter(all);
@@ -25,14 +28,15 @@ export function sharedBottleneckSign(backends: ByBackend, hasWholeSeconds: boole
     );
   });
   const correlation = significantCorrelation(pairs);
-  // Whole seconds blur the counts of open requests so that they follow latency anyway. The latencies stay exact.
+  // With whole-second time stamps, open counts correlate with latency anyway, so a second test uses only the exact
+  // latencies.
   const isSure =
     correlation >= MIN_CORRELATION &&
     (!hasWholeSeconds || successiveLatencyCorrelation(all, rank) >= MIN_SUCCESSIVE_CORRELATION);
   return isSure ? [{ kind: 'shared-bottleneck', correlation }] : [];
 }
 
-/** The correlation of a latency with that of the next answer, where another backend gave it. */
+/** The correlation between the latencies of consecutive answers that came from different backends. */
 function successiveLatencyCorrelation(visits: readonly Visit[], rank: (ms: number) => number): number {
   const byEnd = visits.toSorted((a, b) => a.atMs + a.tookMs - (b.atMs + b.tookMs));
   return significantCorrelation(

@@ -12,7 +12,9 @@ import {
 } from './measures.ts';
 import { costlyRouteSuspects } from './routes.ts';
 
-/** What the replay leaves out and the log hints at, the likeliest cause of a mismatch first. */
+/**
+ * Lists effects that the log hints at but the replay does not model, starting with the likeliest cause of a mismatch.
+ */
 export function suspectsOf(log: ProxyLog, answers: ByBackend): readonly Suspect[] {
   const { requests, hasWholeSeconds } = log;
   const unserved = requests.filter(({ attempts }) => attempts.length === 0).length;
@@ -29,13 +31,16 @@ export function suspectsOf(log: ProxyLog, answers: ByBackend): readonly Suspect[
   return found.filter((suspect) => suspect !== false);
 }
 
-/** The proxy counted far more open requests than the logged times allow by Little's law. */
+/**
+ * Detects latencies logged without the body transfer: the proxy counted far more open requests than Little's law
+ * allows.
+ */
 function omitsBodyTransferTime({ requests }: ProxyLog): boolean {
   const counted = requests.flatMap(({ openAtHeader }) => openAtHeader ?? []);
   return counted.length > 0 && mean(counted) > 1 + (1.5 * sum(requests.map(latencyOf))) / durationOf({ requests });
 }
 
-/** Fewer requests arrive while many are open. */
+/** Detects closed-loop clients: fewer requests arrive while many are open. */
 function isClosedLoop(backends: ByBackend, durationMs: number): boolean {
   const all = backends.flat();
   const stepMs = Math.max(medianMs(all), durationMs / all.length);
@@ -45,7 +50,9 @@ function isClosedLoop(backends: ByBackend, durationMs: number): boolean {
   return significantCorrelation(times.map((ms) => [open(ms), begun(ms + stepMs) - begun(ms)])) < -0.25;
 }
 
-/** Most of the slowest requests ended in a bunch, after their backend had been silent. */
+/**
+ * Detects stalls: most of the slowest requests ended together, after their backend had answered nothing for a while.
+ */
 function hasStalls(backends: ByBackend): boolean {
   const all = backends.flat();
   if (all.length === 0) return false;
@@ -67,7 +74,10 @@ function hasStalls(backends: ByBackend): boolean {
   return shareOf(slowest, (ended) => ended(-2) === ended(-5) && ended(1) - ended(-2) >= 4) > 0.5;
 }
 
-/** On a backend that seems idle, a latency follows the previous one more than an older one: there is a hidden queue. */
+/**
+ * Detects load that is not in the log: on a seemingly idle backend, consecutive latencies correlate, as in a hidden
+ * queue.
+ */
 function hasUnloggedLoad(backends: ByBackend): boolean {
   const rank = counterOfValuesBelow(backends.flat().map(({ tookMs }) => tookMs));
   const atLag = (lag: number) =>

@@ -2,7 +2,7 @@ import type { LoggedBackends } from '../../../record/schema.ts';
 import type { ProxyLog } from '../log/read-log.ts';
 import { shareOf } from './measures.ts';
 
-/** The signs that a log cannot show, each with the field that would, or else with the place to look. */
+/** Lists the problems that this log cannot reveal, each with the field to log or the place to look instead. */
 export function undetectableSigns(log: ProxyLog, isRoundRobin: boolean, isByUrl: boolean): LoggedBackends['unseen'] {
   const { proxy, requests, hasWholeSeconds } = log;
   const isNginx = proxy === 'nginx' || proxy === 'ingress-nginx';

@@ -5,19 +5,22 @@ export interface Mock {
   readonly perS?: number;
   readonly seconds?: number;
   readonly slots?: number;
-  /** The backends in one round, from 0. */
+  /** The order of the backends in one round of round robin, numbered from 0. */
   readonly round?: readonly number[];
   readonly slowFactor?: number;
-  /** Whether it answers 500 at once instead. */
+  /** True if the troubled backend answers 500 at once instead of being slow. */
   readonly fails?: boolean;
-  /** Service takes this, and an exponential time that brings the mean to 100 ms. */
+  /** The minimum service time. An exponentially distributed time is added, which brings the mean to 100 ms. */
   readonly floorMs?: number;
   readonly seed?: number;
-  /** When the 12 s of its trouble begin, if not at 15 s. */
+  /** The second at which the troubled backend's 12 s of trouble begin; 15 by default. */
   readonly spellAtS?: number;
   /** Whether all backends share one set of slots. */
   readonly isShared?: boolean;
-  /** With so many requests open, a backend answers 503, or lets a client connect again after a second. */
+  /**
+   * With this many requests open, a backend answers 503, or drops the connection so that the client retries after a
+   * second.
+   */
   readonly limit?: { readonly open: number; readonly beyond: 'refuse' | 'drop' };
   /** Changes a request. `chance` gives numbers from 0 to 1. */
   readonly alter?: (request: MockRequest, chance: () => number) => Partial<MockRequest> | false;
@@ -31,13 +34,13 @@ interface MockRequest {
   readonly serviceMs: number;
   readonly status?: number;
   readonly bytes?: number;
-  /** True if it needs no slot. */
+  /** True if the request occupies no service slot. */
   readonly isIdle?: boolean;
 }
 
 const START_MS = Date.UTC(2026, 2, 14, 9);
 
-/** The log that nginx would write. */
+/** The access log that nginx would write for these mock backends. */
 export function mockLog(mock: Mock = {}): string {
   const { perS = 50, seconds = 45, slots = 2, round = [0, 1, 2, 3], slowFactor = 1, floorMs = 60, seed = 1 } = mock;
   const random = new Kernel(String(seed)).stream('mock');

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 
-/** A path in a folder that lasts as long as the test, with this text in it if there is one. */
+/** A path in a temporary folder that is removed after the test. If text is given, the file is written. */
 export function scratchFile(name: string, text?: string): string {
   const folder = mkdtempSync(join(tmpdir(), 'evenkeel-backends-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));

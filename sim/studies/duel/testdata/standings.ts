@@ -1,7 +1,7 @@
 import seedrandom from 'seedrandom';
 import { standingOf } from '../verdict.ts';
 
-/** Ten seeds around a latency. */
+/** A contestant's results on ten seeds, scattered around this latency. */
 export function around(ms: number, variant: string) {
   const random = seedrandom.alea(variant);
   const figure = () => ({ label: 'p99', unit: 'ms', better: 'lower', value: ms * Math.exp(random()) }) as const;

@@ -9,7 +9,7 @@ import { describePlacementInFull, summarizePlacement } from './placement.ts';
 import { describePlanInFull, summarizePlan } from './plan.ts';
 import { fitToLine, formatMoment, trialHeading } from './screen.ts';
 
-/** One algorithm in full, and a line on each of the others. */
+/** Describes the chosen algorithm's last call in full, and the last call of each other algorithm in one line. */
 export function describeMoment(subject: ReplayedTrial, moment: Moment): string {
   const { scenario } = subject.variant;
   const { family, balancer, placement, rebalancer } = moment;

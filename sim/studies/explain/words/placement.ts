@@ -14,7 +14,7 @@ export function summarizePlacement({ partitions }: PlacementCall): string {
   return `placed ${counted(partitions.length, 'partition')}${changed}`;
 }
 
-/** Nodes and partitions have the names of the report. */
+/** Describes a placement's call. Nodes and partitions are named as in the report, without the seed's salt. */
 export function describePlacementInFull(call: PlacementCall, cluster: ClusterSpec): string[] {
   const { salt, partitions, before } = call;
   const { nodes, limit, refused } = effectOfPlacement(call, clusterCode(cluster));
@@ -37,7 +37,7 @@ export function describePlacementInFull(call: PlacementCall, cluster: ClusterSpe
       node: ({ id }) => nodeName(ids([id]), cluster),
       'zone/rack': ({ zone, rack }) => `${zone}/${rack}`,
       weight: ({ weight }) => formatNumber(weight),
-      // A call that failed has placed only some partitions.
+      // A failed call has placed only some partitions, so its counts would mislead.
       ...(call.failure === undefined && {
         replicas: ({ replicas }) => String(replicas),
         '× share': ({ share }) => share.toFixed(2),

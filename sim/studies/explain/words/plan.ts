@@ -42,12 +42,18 @@ export function describePlanInFull(call: PlanCall, cluster: ClusterSpec): string
   ];
 }
 
-/** A node that the plan overfills matters as much as one that is too full now. */
+/**
+ * A node's share before or after the plan, whichever is further from fair, so that newly overfilled nodes are listed
+ * too.
+ */
 function mostUnevenShare({ share, shareAfter }: { readonly share: number; readonly shareAfter: number }): number {
   return Math.abs(shareAfter - 1) > Math.abs(share - 1) ? shareAfter : share;
 }
 
-/** Every rule gets its line, the refusals first. Examples share the room that is left. */
+/**
+ * Lists the planned moves by verdict, refusals first. Each reason gets a line, and example moves fill the remaining
+ * lines.
+ */
 function describePlannedMoves({ moves, serving, whyNone, view, isDryRun }: PlanCall): string[] {
   const sizeOf = (partition: number) => formatBytes(view.partitions[partition]?.bytes ?? 0);
   const describe = ({ partition, from, to, cause, why }: Move) =>

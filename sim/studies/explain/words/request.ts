@@ -22,14 +22,14 @@ const PHASES: Readonly<Record<Step['phase'], string>> = {
   shared: 'held there, not followed further',
 };
 
-/** Shared work is not followed, but the kind of node says what it is. */
+/** Describes a step of a request. Work shared between requests is not traced, so it is named by the kind of node. */
 function describePhase({ phase, node, work }: Step): string {
   if (phase === 'shared' && node.startsWith('metadata')) return 'the Raft log and its quorum';
   if (phase === 'shared' && node.startsWith('gateway')) return 'queue of the gateway, or a new map';
   return phase === 'shared' && work === 'block.add' ? 'a sync that writes share' : PHASES[phase];
 }
 
-/** With the shorter ones between them, these fill a screen. */
+/** This many long steps, with the groups of short steps between them, fill one screen. */
 const MAX_STEPS = 7;
 const MIN_SHARE = 0.002;
 
@@ -61,7 +61,7 @@ export function describeSlowestRequest(subject: ReplayedTrial, request: SlowestR
   ].join('\n');
 }
 
-/** The longest steps stand alone, and the others together until the next of them. */
+/** Gives each of the longest steps a row of its own, and merges the shorter steps between them into one row. */
 function groupShortSteps(steps: readonly Step[], latencyMs: number): Step[][] {
   const longest = steps.filter(({ ms }) => ms >= MIN_SHARE * latencyMs).sort((a, b) => b.ms - a.ms);
   const alone = new Set<Step | undefined>(longest.slice(0, MAX_STEPS));

@@ -4,7 +4,7 @@ import type { ClusterSpec } from '../../../experiment/scenario.ts';
 import { momentWord } from '../../../units.ts';
 import type { ReplayedTrial } from '../explain.ts';
 
-/** What the screens share. Each fits 30 lines of 100 columns, whatever the size of the cluster. */
+/** Helpers for the output of `replay`, which fits 30 lines of 100 columns whatever the size of the cluster. */
 
 const MAX_ROWS = 8;
 
@@ -12,7 +12,7 @@ export function formatMoment(atMs: number | null): string {
   return atMs === null ? 'before 0 s' : `at ${momentWord(atMs, ' ')}`;
 }
 
-/** One line, whatever an author or a log has put into the text. */
+/** Cuts text to one terminal line, and removes control characters that an algorithm or a log may have put into it. */
 export function fitToLine(text: string): string {
   const flat = text.replace(/\p{Cc}+/gu, ' ');
   return flat.length > MAX_COLUMNS ? `${flat.slice(0, MAX_COLUMNS - 1)}…` : flat;
@@ -24,13 +24,13 @@ export function trialHeading({ session, variant, seed }: ReplayedTrial): string 
   return fitToLine(`${variant.scenario.name}, variant ${variant.name}, seed ${seed}${hint}`);
 }
 
-/** Algorithms see ids. The user's own name stands beside it. */
+/** A node's id, which is what algorithms see, followed by the user's own name for the node. */
 export function nodeName(id: string, { data }: ClusterSpec): string {
   const name = data.overrides[id]?.name;
   return name === undefined ? id : `${id} (${name})`;
 }
 
-/** A table of all nodes, or of those that rank highest and lowest. */
+/** A table of all nodes, or in a large cluster only of the nodes that rank highest and lowest. */
 export function nodeTable<Node>(
   nodes: readonly Node[],
   rank: (node: Node) => number,
@@ -48,7 +48,7 @@ export function nodeTable<Node>(
   ]);
 }
 
-/** At most so many indented lines. */
+/** Indents the texts and keeps at most `most` lines, the last of which counts the omitted texts. */
 export function firstLinesIndented(texts: readonly string[], most: number): string[] {
   const shown = texts.length <= most ? texts : [...texts.slice(0, most - 1), `… ${texts.length - most + 1} more`];
   return most < Math.min(2, texts.length) ? [] : shown.map((text) => fitToLine(`  ${text}`));

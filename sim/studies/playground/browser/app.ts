@@ -21,7 +21,7 @@ import { findElement, onClick } from './elements.ts';
 import { figuresTable, trialStatusLine } from './results.ts';
 import { TrialWorker } from './trial-worker.ts';
 
-/** Plays both sides after each edit, and shows what they give. */
+/** The playground's controller: reruns both compared sides after each edit, and shows the results. */
 class Playground {
   readonly #config: PlaygroundConfig;
   readonly #workers: readonly TrialWorker[];
@@ -37,19 +37,22 @@ class Playground {
     },
   });
   #trials = new Map<string, TrialState>();
-  /** The runs on show, with their films. */
+  /** The runs that the player shows. `#films` holds their animations. */
   #records: readonly Footage[] = [];
   #films: readonly Film[] = [];
-  /** By side, while the first trials play. */
+  /** The partial recording of each side, shown while the first trials are still running. */
   readonly #footage = new Map<string, { readonly footage: Footage; readonly untilMs: number }>();
   #hasResults = false;
   #isPressed = false;
-  /** Whether the picture is of earlier edits. */
+  /** True while the picture still shows a run from before the latest edit. */
   #isStale = false;
   #keepsPlayerTime = false;
-  /** The moment to show once the trials are done. */
+  /** The simulated time to which the player jumps once the trials are done. */
   #nextMs: number | undefined;
-  /** A node was just lost. The duration may grow once to hold its repair, which the picture then opens with. */
+  /**
+   * Set after the reader has destroyed a node. The run may be lengthened once so that the repair fits in, and the
+   * player then opens on the repair.
+   */
   #repair: 'unmeasured' | 'fitted' | undefined;
 
   constructor(config: PlaygroundConfig, simulator: string) {
@@ -58,7 +61,7 @@ class Playground {
     this.#config = config;
     this.#form = new EditForm(config.timing, () => this.run());
     this.#workers = [new TrialWorker(script), new TrialWorker(script)];
-    // A tile that is drawn again between press and release would get no click.
+    // Redrawing pauses while the pointer is down, because a tile that is replaced mid-click would get no click event.
     picture.addEventListener('pointerdown', () => {
       this.#isPressed = true;
     });
@@ -70,7 +73,7 @@ class Playground {
   }
 
   run(): void {
-    // Half of an outdated pair must not replace the picture.
+    // Clear the old trials first, or stopping one side would show the other side's outdated result.
     this.#trials.clear();
     this.#stop();
     const edits = this.#form.read();
@@ -128,7 +131,7 @@ class Playground {
     findElement('main', HTMLElement).classList.toggle('stale', this.#isStale);
   }
 
-  /** The first picture waits for no trial: it follows the side that is behind, until the reader takes over. */
+  /** Shows the first trials while they run. The player follows the slower side until the reader picks a time. */
   #showFootage(side: string, message: { readonly footage: Footage; readonly untilMs: number }): void {
     this.#footage.set(side, message);
     if (this.#isPressed) return;
@@ -168,7 +171,7 @@ class Playground {
   #actionButtons({ side, id, name, atMs }: Selection): Node {
     const buttons = document.createDocumentFragment();
     const film = this.#films[side];
-    // The picture knows a node by the user's name for it, which need not be a valid target.
+    // The picture identifies a node by the user's name for it, but a fault needs the node's id.
     const nodes = this.#records[side]?.nodes ?? [];
     const node = nodes.find((each) => each.name === id) ?? nodes.find((each) => each.id === id);
     if (film === undefined || node === undefined) return buttons;
@@ -177,7 +180,7 @@ class Playground {
       button.addEventListener('click', () => {
         this.#form.addFault(action, { id: node.id, name }, Math.min(atMs, film.durationMs - 1));
         if (isMachineLoss(action)) this.#repair = 'unmeasured';
-        // The next frame is the first that shows nothing but the time after the fault.
+        // Jump one frame ahead, to the first frame that lies wholly after the fault.
         this.#nextMs = Math.min(atMs + film.frameMs, film.durationMs - 1);
         this.#keepsPlayerTime = true;
       });

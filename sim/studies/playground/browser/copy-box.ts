@@ -1,7 +1,7 @@
 import type { EditedScenario } from '../model/edit.ts';
 import { findElement, onClick } from './elements.ts';
 
-/** Shows the edited scenario, and hands it to the clipboard. */
+/** Shows the edited scenario, and copies it to the clipboard. */
 export class CopyBox {
   readonly #yaml = findElement('#yaml', HTMLElement);
   readonly #notice = findElement('#copied', HTMLElement);

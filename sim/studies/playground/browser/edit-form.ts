@@ -3,7 +3,7 @@ import type { AddedFault, Edits, Timing } from '../model/config.ts';
 import { durationForLoss, isMachineLoss, minReplaceAfterMs } from '../model/repair.ts';
 import { findElement } from './elements.ts';
 
-/** What the reader can do to a node. */
+/** A fault that the reader can inject into a node. */
 export interface FaultAction extends Pick<AddedFault, 'kind' | 'mode'> {
   readonly verb: string;
   /** The part of the node that is slowed. */
@@ -24,7 +24,7 @@ export const OTHER_NODE_ACTIONS: readonly FaultAction[] = [
 
 const SLOW_FACTOR = 10;
 
-/** The reader's choices. They are kept nowhere but in its fields. */
+/** The form with the reader's edits. Its input fields are the only place where the edits are stored. */
 export class EditForm {
   readonly #form = findElement('#edits', HTMLFormElement);
   readonly #duration = findElement('[name="duration"]', HTMLInputElement);
@@ -46,7 +46,7 @@ export class EditForm {
     });
   }
 
-  /** Undefined if a field is wrong; the browser then says why. */
+  /** Reads the edits from the form. Undefined if a field is invalid; the browser then shows why. */
   read(): Edits | undefined {
     for (const at of this.#form.querySelectorAll('[name="at"]'))
       at.setAttribute('max', String((readFieldMs(this.#duration) - 1) / 1_000));
@@ -69,7 +69,10 @@ export class EditForm {
     };
   }
 
-  /** A loss also shortens the wait for its repair, unless the reader has set it, and makes room for the repair. */
+  /**
+   * Adds a fault to the form. Losing a machine also shortens the wait before repair, unless the reader has set it, and
+   * lengthens the run so that the repair is seen.
+   */
   addFault({ verb, kind, mode, slowed }: FaultAction, node: { id: string; name: string }, atMs: number): void {
     const seconds = Math.min(Math.round(atMs), readFieldMs(this.#duration) - 1) / 1_000;
     const lasting = html`<input name="for" type="number" min="0.001" max="3600" step="any" placeholder="∞">`;
@@ -94,7 +97,7 @@ ${isMachineLoss({ mode }) ? html`<span>for good</span>` : html`<label>for ${last
     this.#onChange();
   }
 
-  /** Raises the duration, as far as its field allows. False if it stays. */
+  /** Raises the run's duration, up to the field's maximum. Returns false if the duration did not change. */
   raiseDuration(durationMs: number): boolean {
     const seconds = Math.min(durationMs / 1_000, Number(this.#duration.max));
     if (!(seconds > this.#duration.valueAsNumber)) return false;
@@ -102,7 +105,9 @@ ${isMachineLoss({ mode }) ? html`<span>for good</span>` : html`<label>for ${last
     return true;
   }
 
-  /** A side has a menu for each kind of choice. Only the visible one counts. */
+  /**
+   * Each side has a menu of variants and one for each algorithm family. Only the selected menu is visible and enabled.
+   */
   #showChosenMenus(): void {
     for (const side of this.#form.querySelectorAll('.side')) {
       const kind = side.querySelector('select')?.value;

@@ -24,7 +24,7 @@ function describeState(state: TrialState): Html | string {
   }
 }
 
-/** @param colourOf - Gives the colour of a side. */
+/** The table of figures for the finished runs, with their warnings below it. */
 export function figuresTable(
   records: readonly RunRecord[],
   added: readonly AddedFault[],

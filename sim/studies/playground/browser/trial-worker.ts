@@ -1,12 +1,12 @@
 import type { TrialRequest, WorkerMessage } from '../model/simulator.ts';
 
-/** Runs one trial at a time in a Web Worker. An idle worker is kept, since its code is compiled by then. */
+/** Runs one trial at a time in a Web Worker. An idle worker is reused, since its code is already compiled. */
 export class TrialWorker {
   readonly #script: string;
   #worker: Worker | undefined;
   #listener: ((message: WorkerMessage) => void) | undefined;
 
-  /** @param script - The address of the simulator. */
+  /** @param script - The URL of the simulator's script. */
   constructor(script: string) {
     this.#script = script;
   }
@@ -18,7 +18,7 @@ export class TrialWorker {
     this.#worker.postMessage(request);
   }
 
-  /** A trial never yields, so only the end of its worker stops it. */
+  /** A running trial never yields to the event loop, so the only way to stop it is to terminate its worker. */
   stop(last: WorkerMessage = { kind: 'stopped' }): void {
     if (this.#listener === undefined) return;
     this.#worker?.terminate();
@@ -28,7 +28,7 @@ export class TrialWorker {
 
   #start(): Worker {
     const worker = new Worker(this.#script);
-    // What an ended worker has sent may still arrive.
+    // Messages from a terminated worker may still arrive, and are ignored.
     worker.addEventListener('message', ({ data }) => worker === this.#worker && this.#onMessage(data));
     worker.addEventListener('error', ({ message }) => {
       if (worker === this.#worker) this.stop({ kind: 'failed', why: message || 'the browser starts no Web Worker' });

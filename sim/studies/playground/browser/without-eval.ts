@@ -1,4 +1,4 @@
 import { z } from 'zod';
 
-// The page's policy forbids eval, which zod would try when the first schema is made.
+// The page's content security policy forbids eval, which zod would try when it builds its first schema.
 z.config({ jitless: true });

@@ -3,7 +3,7 @@ import { installAmbient } from '../../../experiment/custom/ambient.ts';
 import * as evenkeel from '../../../index.ts';
 import { type CustomModules, runSide, type TrialRequest } from '../model/simulator.ts';
 
-/** The user's custom parts as one CommonJS module. It is appended to this script, which is the same for all pages. */
+/** The user's custom algorithms as one CommonJS module. Each page appends this function to the shared worker script. */
 declare function customCode(module: object, require: () => object): void;
 
 installAmbient();

@@ -2,7 +2,7 @@ import type { PartOrigin } from '../../../experiment/custom/parts.ts';
 import type { Family } from '../../../experiment/scenario.ts';
 import type { Profile } from '../../../traffic/profile/schema.ts';
 
-/** All that a playground holds beside code: inputs of trials as JSON, and no result. */
+/** The data embedded in a playground page: the inputs of its trials as JSON. It holds no results. */
 export interface PlaygroundConfig {
   readonly name: string;
   /** The scenario as YAML, with the command line's settings, its imported cluster and its outages written out. */
@@ -10,19 +10,19 @@ export interface PlaygroundConfig {
   readonly profiles: Readonly<Record<string, Profile>>;
   readonly parts: readonly CustomPartInfo[];
   readonly choices: readonly Choice[];
-  /** The variant that said in the comparison which nodes `hottest` stands for. */
+  /** The variant whose run decided, in the comparison, which nodes the fault target `hottest` stands for. */
   readonly scout: string | undefined;
-  /** Whether a drain would start a long run, which the page does not play. */
+  /** True if the cluster has imported data, so that a drain would start a long run, which the page cannot play. */
   readonly hasImportedBytes: boolean;
   readonly initialEdits: Edits;
   readonly timing: Timing;
-  /** The figure that decided the comparison, which the picture follows. */
+  /** The figure that decided the comparison. The picture plots this figure. */
   readonly figure: string;
-  /** How `run` is started in the project. */
+  /** The command line that starts `evenkeel run` in the user's project. */
   readonly runCommand: string;
 }
 
-/** The times of the first variant; of `downAfterMs`, the longest of all. */
+/** The timing settings of the first variant, except `downAfterMs`, which is the longest of all variants. */
 export interface Timing {
   readonly durationMs: number;
   readonly warmupMs: number;
@@ -30,33 +30,33 @@ export interface Timing {
   readonly replaceAfterMs: number;
 }
 
-/** A custom part. Its `file` is the path by which the YAML names it. */
+/** Describes a custom algorithm or other custom part. `file` is the path by which the YAML refers to it. */
 export interface CustomPartInfo extends Pick<PartOrigin, 'kind' | 'name' | 'file' | 'label'> {
   readonly namesNodes: boolean;
 }
 
-/** What one side can show: a variant, as it is or with another shipped algorithm. */
+/** An entry in a side's menu: a variant, either unchanged or with one algorithm replaced by a shipped one. */
 export interface Choice {
   readonly name: string;
-  /** The name, quoted for the shell. */
+  /** The choice's name, quoted for the shell. */
   readonly shellWord: string;
   readonly variant: string;
   readonly algorithm?: { readonly family: Family; readonly name: string; readonly purpose: string };
 }
 
-/** What the reader has chosen. */
+/** The reader's changes to the scenario. */
 export interface Edits {
-  /** Names of one or two choices. */
+  /** The names of the one or two choices that are compared. */
   readonly sides: readonly string[];
   readonly seed: number;
   readonly loadFactor: number;
-  /** These two are undefined while they are the scenario's own. */
+  /** The duration and the wait before repair are undefined until the reader changes them. */
   readonly durationMs?: number | undefined;
   readonly replaceAfterMs?: number | undefined;
   readonly faults: readonly AddedFault[];
 }
 
-/** A fault as scenarios write it, with times in ms. */
+/** A fault that the reader added, in the scenario's format, with times in ms. */
 export interface AddedFault {
   readonly kind: 'crash' | 'slow-disk' | 'slow-cpu' | 'drain';
   readonly mode?: 'machine' | undefined;

@@ -10,7 +10,9 @@ import { isMachineLoss } from './repair.ts';
 import { scaledTraffic } from './scaled-traffic.ts';
 import { toYaml, type WrittenScenario, type WrittenVariant, withValue } from './written.ts';
 
-/** The edited scenario as a file. The page plays this very text, so the command cannot play anything else. */
+/**
+ * The edited scenario as a YAML file. The page runs this same text, so the command reproduces the page's run exactly.
+ */
 export interface EditedScenario {
   readonly file: string;
   readonly yaml: string;
@@ -31,7 +33,7 @@ function applyEdits(config: PlaygroundConfig, choices: readonly Choice[], edits:
   const isAsWritten = loadFactor === 1 && faults.length === 0 && (durationMs ?? replaceAfterMs) === undefined;
   const original: WrittenScenario = parse(config.yaml);
   const variantOf = ({ variant, algorithm }: Pick<Choice, 'variant' | 'algorithm'>): WrittenVariant => {
-    // What a variant expects holds only for the scenario as its author wrote it.
+    // A variant's expectations hold only for the unedited scenario, so any edit drops them.
     const { expect, ...own } = original.variants[variant] ?? {};
     if (algorithm === undefined) return isAsWritten ? { ...own, expect } : own;
     return withValue({ ...own, [algorithm.family]: undefined }, `cluster.${algorithm.family}`, algorithm.name);
@@ -39,7 +41,7 @@ function applyEdits(config: PlaygroundConfig, choices: readonly Choice[], edits:
   const kept = config.scout === undefined ? choices : [{ name: config.scout, variant: config.scout }, ...choices];
   let scenario: WrittenScenario = {
     ...original,
-    // Under the same name, its run would replace the report and this page.
+    // The copy needs a new name, or running it would overwrite the original report and this page.
     name: `${config.name}-edited`,
     variants: Object.fromEntries(kept.map((choice) => [choice.name, variantOf(choice)])),
     baseline: kept[0]?.name,
@@ -69,7 +71,7 @@ function setInEachVariant(scenario: WrittenScenario, path: string, value: unknow
   return { ...scenario, variants: mapValues(scenario.variants, (variant) => withValue(variant, path, value)) };
 }
 
-/** Changes a field for all variants: at the top, unless one of them sets it. */
+/** Changes a scenario field for all variants: at the top level, or in each variant if any variant overrides it. */
 function changeField(scenario: WrittenScenario, field: string, change: (value: unknown) => unknown): WrittenScenario {
   const settingsOf = ({ set = {} }: WrittenVariant) => Object.entries(set).map(([path, value]) => ({ path, value }));
   const settings = Object.values(scenario.variants).flatMap(settingsOf);

@@ -15,15 +15,15 @@ import { formatMs } from '../../../units.ts';
 import type { AddedFault } from './config.ts';
 import { durationForMoves } from './repair.ts';
 
-/** Metadata takes about so long to declare a node down. */
+/** The metadata service takes about this long to declare a node down. */
 const FAILURE_DETECTION_MS = 5_000;
 
-/** The figures of the runs on show, with what a report would warn of. It names no winner. */
+/** The figures of the displayed runs, with the warnings that a report would give. One seed names no winner. */
 export function summarizeRuns(records: readonly RunRecord[], added: readonly AddedFault[]) {
   const comparison = comparisonOf(records);
   const card = scorecard(comparison, records);
   const rows = card.rows.filter(isRowShown).map((row, headline) => ({ ...row, headline }));
-  // Provisos cover only the figures that are asked for.
+  // Caveats are produced only for figures that the scenario asks for, so all displayed figures count as asked for.
   const fitness = { ...card.fitness, asked: rows.map(({ figure }) => figure) };
   const compared = { comparison, records, card: { ...card, rows, fitness } };
   const warmupMs = Math.max(...records.map(({ scenario }) => scenario.warmupMs));
@@ -57,7 +57,7 @@ export function summarizeRuns(records: readonly RunRecord[], added: readonly Add
   };
 }
 
-/** What the scenario asks for, and what the reader's faults may change. */
+/** The table shows the figures that the scenario asks for, and those that an added fault may change. */
 function isRowShown({ headline, figure, cells }: ScorecardRow): boolean {
   if (headline !== null || figure === 'availability') return true;
   return (

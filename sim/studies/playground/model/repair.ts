@@ -2,31 +2,33 @@ import type { RunRecord } from '../../../record/schema.ts';
 import { SECOND_MS } from '../../../units.ts';
 import type { AddedFault, Timing } from './config.ts';
 
-/** Gives a repair the time that it needs to be seen. */
+/** Works out how long a playground run must be for a repair to be visible. */
 
-/** Shown after the start of a repair whose length is not known yet, and after the end of one that is. */
+/**
+ * A run lasts this long past the start of a repair of unknown length, and AFTERMATH_MS past the end of a measured one.
+ */
 const ASSUMED_REPAIR_MS = 10 * SECOND_MS;
 const AFTERMATH_MS = 3 * SECOND_MS;
 
-/** A machine that stays down has lost its data. */
+/** Whether a fault destroys a machine together with its data. */
 export function isMachineLoss({ mode }: Pick<AddedFault, 'mode'>): boolean {
   return mode === 'machine';
 }
 
-/** The shortest wait that metadata accepts. */
+/** The shortest wait before repair that the metadata service accepts. */
 export function minReplaceAfterMs({ downAfterMs }: Timing): number {
   return 2 * downAfterMs;
 }
 
-/** A duration in which the repair of a node that is lost at this time begins. */
+/** A run duration long enough to show the start of the repair after a node is lost at `atMs`. */
 export function durationForLoss(atMs: number, { downAfterMs, replaceAfterMs }: Timing): number {
   return roundUpToSeconds(atMs + downAfterMs + replaceAfterMs + ASSUMED_REPAIR_MS);
 }
 
-/** A duration that holds the moves which these runs finished after their traffic; undefined if there were none. */
+/** A run duration that covers the data moves which finished after the traffic ended; undefined if none did. */
 export function durationForMoves(records: readonly RunRecord[]): number | undefined {
   const ends = records.flatMap(({ ledger, durability, scenario }) =>
-    // The ledger lists only the first moves, but redundancy is back only after the last repair.
+    // If the ledger omits later moves, the end of the last repair comes from the spans of lost redundancy.
     [...ledger.entries, ...(ledger.omitted > 0 ? durability.spans : [])].flatMap(({ endMs }) =>
       endMs !== null && endMs > scenario.durationMs ? endMs : [],
     ),

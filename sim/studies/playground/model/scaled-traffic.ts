@@ -3,7 +3,7 @@ import { recordedRate } from '../../../traffic/profile/profile-plan.ts';
 import { type LoadSpec, trafficSchema } from '../../../traffic/schema.ts';
 import { findProfile, type PlaygroundConfig } from './config.ts';
 
-/** Written traffic with `factor` times the requests at every moment, in each of its loads. */
+/** Scales a scenario's traffic, so that each of its loads sends `factor` times as many requests at every moment. */
 export function scaledTraffic(written: unknown, factor: number, config: Pick<PlaygroundConfig, 'profiles'>): object {
   const times = (rate: number) => Number((rate * factor).toPrecision(6));
   const changesOf = (load: LoadSpec): object => {

@@ -11,12 +11,12 @@ import { type CustomPartInfo, type Edits, findProfile, type PlaygroundConfig } f
 import { type EditedScenario, editedScenarioOf } from './edit.ts';
 import { trialInputKey, variantResolver } from './written.ts';
 
-/** Asks for the trial of one side. */
+/** The message that asks a worker to run the trial of one side. */
 export interface TrialRequest {
   readonly config: PlaygroundConfig;
   readonly edits: Edits;
   readonly side: string;
-  /** The page has no picture yet, and shows the run while it plays. */
+  /** True if the page has no picture yet, and so wants partial recordings while the trial runs. */
   readonly wantsFootage: boolean;
 }
 
@@ -31,13 +31,16 @@ export type WorkerMessage =
   | { readonly kind: 'copy'; readonly copy: EditedScenario }
   | { readonly kind: 'footage'; readonly footage: Footage; readonly untilMs: number };
 
-/** The exports of the kit's custom parts, in their order. */
+/** The exports of each custom part's module, in the order of the config's `parts`. */
 export type CustomModules = readonly Readonly<Record<string, unknown>>[];
 
-/** A change of the other side, or a step back, needs no new trial. */
+/** Recent trials are cached, so editing only the other side, or undoing an edit, needs no new run. */
 const recordCache = new LRUCache<string, RunRecord>({ max: 4 });
 
-/** Plays one side. The copy comes first, so that a trial that fails or hangs can be repeated too. */
+/**
+ * Runs the trial of one side. The edited scenario is sent first, so that even a trial that fails or hangs can be
+ * repeated.
+ */
 export async function runSide(
   request: TrialRequest,
   modules: CustomModules,
@@ -61,7 +64,7 @@ export async function runSide(
   }
 }
 
-/** Footage is copied to the page, so it is sent only after each such share of the run. */
+/** Partial recordings are costly to copy to the page, so one is sent only each time the run advances by this share. */
 const FOOTAGE_INTERVAL_SHARE = 0.04;
 
 function progressWatcher({ wantsFootage }: TrialRequest, send: (message: WorkerMessage) => void): TrialWatcher {
@@ -82,7 +85,7 @@ function progressWatcher({ wantsFootage }: TrialRequest, send: (message: WorkerM
   };
 }
 
-/** The loader has seen to it that the default export is a definition, or else exactly one other. */
+/** The scenario loader has already checked that the default export, or exactly one other export, is a definition. */
 function loadCustomPart({ namesNodes, ...origin }: CustomPartInfo, module: CustomModules[number] = {}): object {
   const main = Object(module['default']);
   const definition = [main, main.default, ...Object.values(module), ...Object.values(main)].find(isDefinition);

@@ -6,19 +6,19 @@ import { isAt } from '../../../experiment/scenario-file/override.ts';
 import { parseScenario, parseVariant, withScout } from '../../../experiment/variant.ts';
 import { isObject } from '../../../input/fields.ts';
 
-/** Scenarios as plain data, in which custom parts are paths. */
+/** Scenarios as plain data, in which file paths stand for custom parts. */
 
 export type WrittenVariant = ScenarioInput['variants'][string];
 export type WrittenScenario = Readonly<Record<string, unknown>> & Pick<ScenarioInput, 'name' | 'variants'>;
 
-/** Loaded custom parts by path. */
+/** The loaded custom parts, by file path. */
 export type PartsByPath = ReadonlyMap<string, object>;
 
 export function toYaml(scenario: WrittenScenario): string {
   return stringify(scenario, { aliasDuplicateObjects: false, lineWidth: 100 });
 }
 
-/** Resolves the variants of a YAML text as the loader does. @throws UserError */
+/** Parses a scenario's YAML, and returns a function that resolves its variants as the loader does. @throws UserError */
 export function variantResolver(yaml: string, parts: PartsByPath): (name: string) => ResolvedVariant {
   const withParts = (value: unknown): unknown => {
     if (typeof value === 'string') return parts.get(value) ?? value;
@@ -30,7 +30,7 @@ export function variantResolver(yaml: string, parts: PartsByPath): (name: string
   const loaded = { file, raw, scenario: parseScenario(file, raw, []), overrides: [] };
   const known = new Map<string, ResolvedVariant>();
   const variantOf = (name: string) => {
-    // Only stored records need a digest.
+    // The digest can stay empty, because only records that are written to disk need one.
     const variant = known.get(name) ?? { ...parseVariant(loaded, name), digest: '' };
     known.set(name, variant);
     return variant;
@@ -38,13 +38,13 @@ export function variantResolver(yaml: string, parts: PartsByPath): (name: string
   return (name) => withScout(loaded, name, variantOf);
 }
 
-/** Equal for two variants only if their trials take the same course. */
+/** A cache key that is equal for two variants only if their trials would run identically. */
 export function trialInputKey({ scenario, defect, scout }: ResolvedVariant): string {
   const { name, predictions, ...played } = scenario;
   return JSON.stringify([played, defect?.id, scout && trialInputKey(scout)]);
 }
 
-/** The variant with a value in place of all that it sets at this path and below. */
+/** Returns the variant with `value` set at `path`, replacing whatever the variant set at or below that path. */
 export function withValue(variant: WrittenVariant, path: string, value: unknown): WrittenVariant {
   const others = Object.entries(variant.set ?? {}).filter(([each]) => !isAt({ path: each }, path));
   return { ...variant, set: Object.fromEntries([...others, [path, value]]) };

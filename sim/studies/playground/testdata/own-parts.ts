@@ -1,6 +1,6 @@
 import { at, type PlacementDefinition, defineScenario, hashFraction, ln, placementByScore, z } from '../../../index.ts';
 
-/** It names a node, which changes how a seed lays out the cluster. */
+/** A placement that names a node, which changes how a seed lays out the cluster. */
 const favouring = (factor: number): PlacementDefinition<unknown> => ({
   name: 'favouring',
   summary: 'Rendezvous hashing with another weight for one node.',

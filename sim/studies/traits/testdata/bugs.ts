@@ -8,7 +8,7 @@ import { type ExaminedTrait, failedTraits, measurementsOf } from '../measure.ts'
 /** Pairs of healthy and faulty algorithms. */
 export const BUGS = join(HOME, 'sim/algorithms/testdata/bugs');
 
-/** One trait of a definition, or of a shipped algorithm. */
+/** Measures one trait of a custom definition or of a shipped algorithm. */
 export function measureOne(family: Family, algorithm: string | object, trait: string, firstSeed = 1): ExaminedTrait {
   const name = typeof algorithm === 'string' ? algorithm : completed(algorithm);
   const position = failedTraits(family).findIndex((each) => each.name === trait);

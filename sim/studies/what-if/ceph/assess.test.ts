@@ -34,7 +34,7 @@ describe('a change of a Ceph cluster', () => {
   it('takes the backfill-full ratio of the dump, and says how much room is missing', async () => {
     const dumps = dumpsOf(SMALL);
     dumps['osd-dump'].backfillfull_ratio = 0.5;
-    // 184 TB are 60 % full.
+    // The cluster's 184 TB are 60 % full.
     expect((await ask({ cluster: folderWith(dumps) })).result.bytesMissing / 1e12).toBeCloseTo(18.4, 3);
   });
 

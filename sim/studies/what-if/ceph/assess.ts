@@ -21,7 +21,7 @@ import { settleCeph } from './settle.ts';
 
 const PAUSING_FLAGS = ['nobackfill', 'norebalance', 'norecover'];
 
-/** Answers the question for a folder of Ceph's dumps. @throws UserError */
+/** Answers a what-if question for a folder of Ceph dumps. @throws UserError */
 export async function assessCeph(question: Question, root: string, onStage: OnStage) {
   await onStage('mapping the PGs');
   const loaded = await loadCluster(question, root);
@@ -78,7 +78,10 @@ function pendingBackfillTotals({ dumped: { pgs, map } }: LoadedCluster) {
   return { ...totalsOf(pending), tooFull: pgs.filter(isTooFull).length };
 }
 
-/** A drained disk keeps its CRUSH weight. Removing it later lowers that of its host, and shards move once more. */
+/**
+ * The data that moves when drained disks are later removed. They keep their CRUSH weight until then, so removal lowers
+ * their host's weight, and shards move again.
+ */
 function movesAfterLaterRemoval(cluster: Cluster, drain: readonly string[]) {
   const drained = withEntriesOf(cluster.map, cluster.pgs);
   const map = withoutWeight(

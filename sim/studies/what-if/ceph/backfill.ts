@@ -6,27 +6,30 @@ import { type Move, upDisks } from '../pgs/moves.ts';
 import type { Rates } from '../question.ts';
 import type { Bottleneck } from '../result.ts';
 
-/** Rates are shared out again when this share of the running backfills has ended. */
+/** Bandwidth is divided anew each time this share of the running backfills has ended. */
 const STEP_SHARE = 0.04;
-/** The order in which PGs queue is luck. It matters most where they are few, and there several orders are cheap. */
+/**
+ * The order in which PGs queue is random, so several orders are simulated. That matters most with few PGs, where it is
+ * cheap.
+ */
 const MAX_ORDERS = 21;
 const MAX_BACKFILLS_PLAYED = 4000;
 
-/** One direction of a disk, or of a host's link. */
+/** One direction of a disk, or of a host's network link. */
 interface Channel extends Resource, Omit<Bottleneck, 'work'> {
   readonly direction: 'in' | 'out';
-  /** All that it has to carry. */
+  /** The total bytes that this disk or link has to carry. */
   bytes: number;
-  /** The backfills that hold a reservation on it. */
+  /** The number of backfills that hold a reservation on this disk. */
   reserved: number;
-  /** Those that wait for one, degraded PGs first. */
+  /** The backfills that are waiting for a reservation, degraded PGs first. */
   readonly queue: Backfill[];
 }
 
-/** All moves of one PG. Its bytes are those of one shard. */
+/** The backfill of one PG, with all its moves. Its byte counts are those of a single shard. */
 interface Backfill extends Flow<Channel> {
   readonly moves: readonly Move[];
-  /** In the order in which it takes them. */
+  /** The disks on which the backfill needs a reservation, in the order in which it takes them. */
   readonly reservations: readonly Channel[];
   readonly isDegraded: boolean;
   held: number;
@@ -35,9 +38,9 @@ interface Backfill extends Flow<Channel> {
 }
 
 /**
- * Plays the moves as flows, as if no disk filled up, and returns the run of median length.
+ * Simulates the moves as flows, assuming that no disk fills up.
  *
- * @returns also the backfills that start at once; undefined if no data moves
+ * @returns the duration of the median run, and the backfills that start at once; undefined if no data moves
  */
 export function playBackfill(moves: readonly Move[], disks: Cluster['disks'], rates: Rates) {
   const channels = new Channels(rates);
@@ -59,7 +62,10 @@ export function playBackfill(moves: readonly Move[], disks: Cluster['disks'], ra
   return bottleneck && run && { duration: { ...rates, ms: 1000 * run.seconds, bottleneck }, first: run.first };
 }
 
-/** As in Ceph, a PG keeps the reservations that it has while it queues for the next. */
+/**
+ * Runs the backfills to their end. As in Ceph, a PG keeps the reservations that it has while it queues for the next
+ * one.
+ */
 function simulateBackfills(backfills: readonly Backfill[], { backfillsPerDisk }: Rates) {
   let running: Backfill[] = [];
   const proceed = (backfill: Backfill) => {
@@ -99,7 +105,7 @@ function actingPrimaryOf({ pool, osds }: Pg, holders: readonly Disk[]): Disk | u
   return staying.find(({ id }) => id === osds[0]) ?? (old && staying.includes(old) ? staying[0] : old);
 }
 
-/** Returns the seconds that pass. */
+/** Advances the running backfills until the next few have ended, and returns the elapsed seconds. */
 function advanceBackfills(running: readonly Backfill[]): number {
   const rates = fairRates(running);
   for (const [i, backfill] of running.entries()) backfill.bytesPerS = rates[i]?.bytesPerS ?? 0;
@@ -109,7 +115,10 @@ function advanceBackfills(running: readonly Backfill[]): number {
   return seconds;
 }
 
-/** The primary sends all shards. It has a copy itself; a coded shard it fetches, or rebuilds from k others. */
+/**
+ * Works out which disks and links a PG's backfill uses. The primary sends every shard: its own copy, or an
+ * erasure-coded shard that it fetches or rebuilds from k others.
+ */
 function backfillOf(pg: Pg, moves: readonly Move[], disks: Cluster['disks'], channels: Channels): Backfill {
   const holders = upDisks(pg.before, disks);
   const primary = actingPrimaryOf(pg, holders);

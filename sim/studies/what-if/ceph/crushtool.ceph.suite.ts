@@ -15,7 +15,7 @@ it.each([...Array(24).keys()])('maps as crushtool under straw buckets and weight
     const real = crushtool(`-i map --test --show-mappings --rule ${rule} --num-rep 4 --min-x 0 --max-x 255`);
     const mapping = await mappingOf({ cluster: dumpsAround(crush, rule) });
     expect(Object.values(mapping).map((osds) => `[${osds}]`)).toEqual(real.match(/\[.*\]/g));
-    // Raising the version leaves the straws as they are, which only the places of the PGs show.
+    // Raising straw_calc_version leaves existing straw values unchanged, which only the PGs' locations reveal.
     const raised = { ...crush, tunables: { ...crush.tunables, straw_calc_version: 1 } };
     const pgs = Object.entries(mapping).map(([pgid, up]) => ({ pgid, up, stat_sum: { num_bytes: 0 } }));
     expect(await mappingOf({ cluster: dumpsAround(raised, rule, { pgs }) })).toEqual(mapping);

@@ -9,7 +9,11 @@ import { blameErrorsOn, findNamed, type OnStage, type Question, throttledProgres
 import type { EachLoss, Loss } from '../result.ts';
 import { guardNoticesFor } from './guard.ts';
 
-/** Loses each OSD, or each bucket of a type, by itself, on top of the other changes. @throws UserError */
+/**
+ * Assesses the loss of each OSD, or of each CRUSH bucket of a type, one at a time, on top of the other changes.
+ *
+ * @throws UserError
+ */
 export async function assessEachLoss(
   type: string,
   question: Question,
@@ -65,7 +69,10 @@ function worstFirst(a: Loss, b: Loss): number {
   );
 }
 
-/** Marking an OSD out changes only the PGs that chose it. A rule of several blocks may choose more than it shows. */
+/**
+ * Marks OSDs as lost, and remaps only the PGs that used them. PGs under a multi-step rule are always remapped, since
+ * such a rule may choose OSDs that its result does not show.
+ */
 export function withoutDisks(cluster: Cluster, lost: ReadonlySet<number>): Cluster {
   const map = withLost(cluster.map, [...lost]);
   const rules = new Map<number, PoolRule>();

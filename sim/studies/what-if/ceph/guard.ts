@@ -4,7 +4,9 @@ import { guardNotices, isGuarded } from '../../../topology/rules.ts';
 import { SYSTEMS } from '../../../topology/systems.ts';
 import type { Cluster } from '../pgs/cluster.ts';
 
-/** Says so if Ceph would not mark one of these sets of lost OSDs out by itself. */
+/**
+ * Warns if Ceph would not automatically mark one of these sets of lost OSDs out, so that repair waits for an operator.
+ */
 export function guardNoticesFor({ map }: Pick<Cluster, 'map'>, losses: readonly (readonly number[])[]): Notice[] {
   const rackType = map.crush.types.find(({ name }) => name === 'rack')?.type_id ?? Infinity;
   const disks = Array.from(locationsIn(map.crush), ([osd, { path }]) => {

@@ -9,13 +9,13 @@ import { eventually, LoopbackCeph, OSDS } from '../testdata/loopback-ceph.ts';
 const SEED = process.env['CEPH_SEED'] ?? '1';
 const ceph = new LoopbackCeph();
 
-/** Three hosts, and an OSD of a fourth. */
+/** Draws three hosts, and one OSD of a fourth host. */
 function drawn(purpose: string) {
   const [first = 0, ...hosts] = shuffle([0, 1, 2, 3, 4, 5], seedrandom(`${SEED} ${purpose}`));
   return { osd: 2 * first, hosts: hosts.slice(0, 3), host: `h${hosts[0]}` };
 }
 
-/** Waits until all PGs are in such a state, and two reports in a row agree on them and on the disks. */
+/** Waits until all PGs match this state, and two consecutive reports agree on the PGs and the disks. */
 function steady(state: RegExp) {
   let last: unknown;
   return eventually(async () => {
@@ -58,7 +58,7 @@ async function planned(question: Question) {
 
 const entries = async () => (await ceph.json('osd dump')).pg_upmap_items;
 
-/** Each shard that the answer moves is one that Ceph has yet to move, and there is no other. */
+/** Expects that the answer's moves are exactly the shards that Ceph still has to move. */
 function expectMoves({ moves }: WhatIf, pgs: readonly { pgid: string; acting: readonly number[] }[]) {
   const actings = new Map(pgs.map(({ pgid, acting }) => [pgid, acting]));
   return eventually(async () => {

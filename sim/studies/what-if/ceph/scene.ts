@@ -11,7 +11,10 @@ import { totalsOf } from '../result.ts';
 import { nodeId } from '../store-trial.ts';
 import { playBackfill } from './backfill.ts';
 
-/** The pool that moves most, with the backfills that start at once. Undefined if nothing moves. */
+/**
+ * The scene for measuring latency: the pool that moves most data, with the backfills that start at once. Undefined if
+ * nothing moves.
+ */
 export function latencySceneOf(
   { disks, pgs }: Cluster,
   moves: readonly Move[],
@@ -27,7 +30,7 @@ export function latencySceneOf(
     { length: Math.min(MAX_PARTITIONS, nextPowerOfTwo(alive.length)) },
     (_, partition) => alive[stableMod(partition, alive.length)],
   );
-  // The store knows no holes. A shard that is already missing lies on a made-up disk that is down, numbered from -1.
+  // evenkeel's store cannot represent a missing shard, so it is put on a made-up disk that is down, with a negative id.
   const holdersOf = ({ before }: Pg) => {
     let hole = 0;
     return Array.from({ length: pool.size }, (_, position) => disks.get(before[position] ?? -1)?.id ?? --hole);

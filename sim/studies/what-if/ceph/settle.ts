@@ -7,7 +7,7 @@ import { allMoves, healthOf, isLost } from '../pgs/moves.ts';
 import { outcomeOf } from '../pgs/outcome.ts';
 import { withoutDisks } from './each-loss.ts';
 
-/** Lets all shards arrive, and then loses each host as Ceph would remap it. */
+/** Lets all moves finish, and then finds the host whose loss fits worst when Ceph remaps its PGs. */
 export function settleCeph(cluster: Cluster, onProgress: (share: number) => void): SettledCluster {
   const fills = new Fills(cluster, allMoves(cluster));
   const arrived: Cluster = {

@@ -20,7 +20,9 @@ import { type ListingRuns, playListing } from './play.ts';
 import { assumedCapacityBytes } from './scenario.ts';
 import { settleListing } from './settle.ts';
 
-/** Answers the question by long runs on evenkeel's own placement, for a file that lists disks. @throws UserError */
+/**
+ * Answers a what-if question for a file that lists disks, by long runs on evenkeel's own placement. @throws UserError
+ */
 export async function assessListing(question: Question, root: string, onStage: OnStage) {
   const topology = await readListing(question, root);
   const played = await playListing(topology, question, root, onStage);
@@ -34,7 +36,8 @@ export async function assessListing(question: Question, root: string, onStage: O
       ...outcome.notices,
     ],
   };
-  // The settled disks have their bytes and sizes, and only the speed and the redundancy stay as asked.
+  // The settled disks already have their sizes and fills, so only the backfill rate and the code carry over from the
+  // question.
   const { cluster, code, backfillRate } = question;
   const losing = (settled: Topology, host: string) =>
     playListing(

@@ -4,7 +4,10 @@ import type { Device } from '../../../topology/device.ts';
 import { findTarget, type Question } from '../question.ts';
 import { nodeId } from '../store-trial.ts';
 
-/** The changes as the faults of a scenario whose data nodes are `devices`: the listed ones, then the new. */
+/**
+ * Turns the requested changes into the faults of a scenario. Its data nodes are the listed disks, followed by the new
+ * ones.
+ */
 export function changesAsFaults(listed: readonly Device[], question: Question) {
   const { drain = [], lose = [], reweight = [] } = question;
   const domains = domainsOf(listed);
@@ -33,7 +36,7 @@ export function changesAsFaults(listed: readonly Device[], question: Question) {
   ];
   return {
     devices,
-    /** With the weights that they end with. */
+    /** The same disks, with their weights after the change. */
     reweighted: devices.map((each) => ({ ...each, weight: (factors.get(each) ?? 1) * each.weight })),
     lostDevices: lost,
     faults: faults.filter(({ target }) => target.length > 0).map((fault) => ({ ...fault, at: '1s' })),
@@ -42,7 +45,10 @@ export function changesAsFaults(listed: readonly Device[], question: Question) {
   };
 }
 
-/** Disks and racks may have the same name in several places, so each is also known by its path. */
+/**
+ * Lists the disks, hosts, racks and zones that a change can name. Disk and rack names may repeat, so each is also
+ * listed by its path.
+ */
 function domainsOf(devices: readonly Device[]) {
   const level = (type: string, nameOf: (device: Device) => string, parentOf: (device: Device) => string = () => '') =>
     [...groupBy(devices, nameOf)].flatMap(([name, members]) => {

@@ -12,9 +12,13 @@ import type { Start } from '../../../experiment/long-run/start/start.ts';
 
 type FillOf = (node: LayoutNode, moreBytes?: number) => number;
 
-/** The start of a long run whose rebalancer relieves the fullest disk until that is at `goalPercent`, or stuck. */
+/**
+ * Gives a long run a rebalancer that moves shards off the fullest disk until that disk is at `goalPercent`, or no move
+ * helps.
+ */
 export function withFullestFirst(start: Start, goalPercent: number): Start {
-  // A listed fill is no whole number of shards. A negative rest fades as shards leave, so it does not count.
+  // A listed fill is not a whole number of shards, which leaves a remainder. A negative remainder fades as shards
+  // leave, so it is ignored.
   const rests = new Map(start.usedBytes);
   for (const id of start.owners.flat()) rests.set(id, (rests.get(id) ?? 0) - start.replicaBytes);
   const fillOf: FillOf = (node, moreBytes = 0) => fullPercent(node, Math.max(0, rests.get(node.id) ?? 0) + moreBytes);

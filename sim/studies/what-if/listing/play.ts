@@ -28,13 +28,19 @@ import { changesAsFaults } from './changes.ts';
 import { withFullestFirst } from './fullest-first.ts';
 import { longTrial } from './scenario.ts';
 
-/** A layout of more disks takes long, and its fullest disk varies little: others are tried only near the limit. */
+/**
+ * A larger cluster is slow to simulate and its fullest disk varies little, so it gets more seeds only when that disk is
+ * near the limit.
+ */
 const MAX_DISKS_ON_ALL_SEEDS = 200;
 const NEAR_LIMIT_PERCENT = 5;
 
 export type ListingRuns = Awaited<ReturnType<typeof playListing>>;
 
-/** Plays the changes as long runs. The layout is luck, so the outcome is that of the worst seed. @throws UserError */
+/**
+ * Simulates the changes as long runs. The layout of partitions is random, so the worst seed's outcome is reported.
+ * @throws UserError
+ */
 export async function playListing(topology: Topology, question: Question, root: string, onStage: OnStage) {
   const changes = changesAsFaults(topology.devices, question);
   const usual = usualSpeed(topology.system, question.drain !== undefined);
@@ -67,7 +73,7 @@ export async function playListing(topology: Topology, question: Question, root: 
   const { seed, run, outcome, duration: fast } = worst;
   const { name: system, avoidsFullDisks } = topology.system;
   const { replication, writeQuorum, dataShards } = run.start.settings;
-  // What moves is a mean like its time, so that the two fit each other.
+  // The data moved is a mean over the seeds, like the duration, so that the two figures are consistent.
   const meanMoved = (field: 'bytesToMove' | 'shardsToMove') =>
     outcome.unfinished ? outcome[field] : Math.round(mean(outcomes.map((each) => each[field])));
   const moved = { bytesToMove: meanMoved('bytesToMove'), shardsToMove: meanMoved('shardsToMove') };
@@ -78,16 +84,16 @@ export async function playListing(topology: Topology, question: Question, root: 
       pools: outcome.pools.map((pool) => ({ ...pool, ...moved })),
       listing: { system, limitName: fillLimitOf(run, topology).name, avoidsFullDisks, seeds },
     },
-    /** In the order of the outcome's disks. */
+    /** The disks with their final weights, in the order of `outcome.disks`. */
     devices: changes.reweighted,
     lost: changes.lostDevices,
     copies: replication,
-    /** Undefined for an erasure code. */
+    /** An erasure code has no write quorum to report. */
     writeQuorum: dataShards === 1 ? writeQuorum : undefined,
     async durations() {
       const isOneRate = fast.diskBytesPerS === rates.slow.diskBytesPerS;
       const slow = isOneRate ? fast : (await play('slow', seed)).duration;
-      // Times are the mean of the seeds, as in a comparison. One that got stuck keeps its own.
+      // Times are scaled to the mean of the seeds, as in a comparison. A run that got stuck keeps its own time.
       const scale = outcome.unfinished ? 1 : mean(times) / fast.ms;
       return { fast: { ...fast, ms: scale * fast.ms }, slow: { ...slow, ms: scale * slow.ms } };
     },
@@ -103,7 +109,9 @@ function compareByHarm(a: Outcome, b: Outcome): number {
   return a.health.lost - b.health.lost || stuck || a.fullest.percent - b.fullest.percent;
 }
 
-/** evenkeel's own store keeps a reserve for repairs. */
+/**
+ * The fill limit of the storage system. evenkeel's own store has a separate limit for repairs, which may use a reserve.
+ */
 function fillLimitOf({ start, copies }: LongRun, { system }: Topology): System['limit'] {
   if (system.name !== SYSTEMS.evenkeel.name) return system.limit;
   const setting = copies.repairedBytes > 0 ? 'repair' : 'noBackfill';
@@ -128,7 +136,7 @@ function outcomeOf(
   const health = healthOf(run, changes);
   const fit = fitOf(disks, health);
   const limit = fit.limitPercent / 100;
-  // A long run expects new disks to get their full share, but a goal asks for less.
+  // A long run counts as stuck until new disks have their full share, but reaching the `--balance` goal is enough here.
   const meetsGoal = typeof question.balance === 'number' && fit.fullest.percent <= 100 * question.balance;
   const isDone = meetsGoal && fit.fits && obstacle?.kind === 'planner';
   return {
@@ -215,7 +223,7 @@ function healthOf({ start, metadata: { state } }: LongRun, { lost, remaining }: 
   };
 }
 
-/** A move keeps the position of its shard. A shard that moved twice is listed once. */
+/** Lists the moved shards by comparing owners position by position, so a shard that moved twice is listed once. */
 function movesOf({ start, metadata: { state } }: LongRun): readonly ShardMove[] {
   const names = new Map(start.disks.map(({ id, name }) => [id, name]));
   return state.partitions.flatMap(({ number, replicas }) =>

@@ -23,7 +23,7 @@ const cassandra = (load: string) =>
     ...times(6, (n) => `UN  10.0.0.${n}  ${load}  16  50.0%  id-${n}  r1`),
   );
 
-/** Nodes by their used and total GiB. */
+/** An Elasticsearch listing of nodes, each given by its used and total GiB. */
 const elasticsearch = (...nodes: readonly (readonly [number, number])[]) =>
   fileOf(
     'disk.indices disk.used disk.total node',

@@ -11,12 +11,12 @@ import type { changesAsFaults } from './changes.ts';
 
 type Changes = ReturnType<typeof changesAsFaults>;
 
-/** The made-up capacity of a mean disk, if neither the listing nor the question has one. */
+/** A made-up capacity for a disk of mean weight, if neither the listing nor `--capacity` gives one. */
 export function assumedCapacityBytes(topology: Topology, { capacity, stored }: Question): number | undefined {
   return capacity === undefined ? assumedRoom(topology, stored) : undefined;
 }
 
-/** A long run in which only the given rates limit the transfers. */
+/** Builds the trial of a long run in which only the given rates limit the transfers. */
 export function longTrial(topology: Topology, changes: Changes, question: Question, rates: Rates, root: string): Trial {
   const room = assumedCapacityBytes(topology, question);
   const { zones, data } = layOutDevices(changes.devices, { each: 'disk', capacity: room ?? question.capacity });
@@ -39,7 +39,7 @@ export function longTrial(topology: Topology, changes: Changes, question: Questi
     network: { bandwidthPerS: rates.hostBytesPerS },
     settings: { metadata: { transfers: { perNode: rates.backfillsPerDisk } } },
   };
-  // A scenario needs some traffic. The rates are what the real clients leave.
+  // A scenario must have traffic, so this is minimal. The backfill rates already allow for the real clients' load.
   const traffic = { rate: 1, keys: { count: 1 }, sizes: { kind: 'fixed', bytes: 1 }, mix: { get: 1 } };
   const fields = { duration: '60s', traffic, faults: changes.faults, cluster };
   return storeTrial(root, withSystemRules(fields, topology, { isGuest: true, isRoomAssumed: room !== undefined }).raw);

@@ -6,9 +6,10 @@ import { firstDiskToFill, pooledGrowthFactor, type SettledCluster } from '../gro
 import type { ListingRuns } from './play.ts';
 
 /**
- * Plays the loss of one host after the change. Playing each would take too long, so arithmetic picks the host.
+ * Simulates the loss of one host after the change. Trying every host would take too long, so an estimate picks the
+ * worst.
  *
- * @param play - Loses a host of this cluster.
+ * @param play - Simulates the loss of a host in the given cluster.
  */
 export async function settleListing(
   topology: Topology,
@@ -44,7 +45,10 @@ export async function settleListing(
   return { disks, hostLoss: { host, factor: pooledGrowthFactor(after.disks.filter(({ name }) => heirs.has(name))) } };
 }
 
-/** With no more zones or racks than copies, each has its part of every partition, and must rebuild that within. */
+/**
+ * The disks that take over a lost host's data. With no more zones or racks than copies, the data must stay in the same
+ * zone or rack.
+ */
 function disksThatTakeOver(lost: readonly Device[], all: readonly Device[], copies: number): readonly Device[] {
   let heirs = all.filter((device) => !lost.includes(device));
   for (const domainOf of [({ zone }: Device) => zone, ({ zone, rack }: Device) => `${zone}/${rack}`]) {

@@ -8,10 +8,10 @@ import { loseOperation, type Operation, removeOperation, reweightOperation, spli
 import { bucketsOf, findPool, osdsOf } from './targets.ts';
 
 /**
- * The map after all changes, with the commands that lead there and back.
+ * Applies all changes to the OSD map, and lists the Ceph commands that make them and undo them.
  *
- * @param dumps - With those of `--after`, to which the other changes apply.
- * @returns also, for each OSD of `--add`, the one that it is modelled on
+ * @param dumps - The dumps, including those of `--after`, on top of which the other changes apply.
+ * @returns also `models`: for each OSD that `--add` creates, the existing OSD that it is modelled on
  */
 export function changedMap(dumped: OsdMap, dumps: Dumps, question: Question) {
   const { reweight = [], remove = [], drain, lose, pgNum = [] } = question;
@@ -39,20 +39,22 @@ export function changedMap(dumped: OsdMap, dumps: Dumps, question: Question) {
   return {
     map: after(operations),
     models,
-    /** It has all upmap entries of the dump. */
+    /** The map with new hosts but before the other changes. It still has all upmap entries of the dump. */
     start,
     commands: [...commands, ...operations.flatMap((operation) => operation.commands)],
     emptied: backs.flatMap(({ osds }) => osds).filter(canReturn),
     waysBack: backs.flatMap((back) => back.commands),
-    /** The map once the emptied disks are back. */
+    /** The map as it will be once the drained or removed disks are brought back. */
     lasting: () => withValidUpmaps(after(operations.filter(({ back }) => !back))),
   };
 }
 
-/** No single command makes these changes, so comments stand for them. */
+/**
+ * Applies `--after` and `--add`. No single Ceph command makes these changes, so the command list gets comments instead.
+ */
 function mapWithNewHosts(dumped: OsdMap, dumps: Dumps, { after, add = [] }: Question) {
   let map: OsdMap = { ...osdMapOf(dumps), oldStraws: withCrush(dumped, dumps.crushDump).oldStraws };
-  // An edited CRUSH map may bring disks that no OSD map knows yet.
+  // An edited CRUSH map may contain disks that the OSD map does not have yet.
   const known = new Set([...map.osds.keys(), ...locationsIn(dumped.crush).keys()]);
   map = withNewOsds(
     map,

@@ -8,21 +8,21 @@ import type { DiskFill } from '../result.ts';
 export interface Disk extends Omit<DiskFill, 'percent' | 'percentBefore' | 'limitPercent'> {
   readonly id: number;
   readonly deviceClass: string;
-  /** Before the change. */
+  /** The bytes used before the change. */
   readonly usedBytes: number;
-  /** Whether it can be read after the change. */
+  /** Whether the disk can still be read after the change. */
   readonly isUp: boolean;
 }
 
-/** A PG that lies on `before` and is bound for `osds`. */
+/** A PG whose data is on the OSDs in `before`, and has to move to those in `osds`. */
 export interface Pg extends MappedPg {
   /** Ceph's acting set at the time of the dumps. */
   readonly before: readonly number[];
-  /** As in `ceph pg dump`; empty without it. */
+  /** The PG's state in `ceph pg dump`; empty if that dump is missing. */
   readonly state: string;
-  /** What a backfill sends. */
+  /** The bytes that a backfill sends for one shard. */
   readonly shardBytes: number;
-  /** What a shard takes on a disk, after compression and padding. */
+  /** The bytes that one shard takes on a disk, after compression and padding. */
   readonly diskBytes: number;
 }
 
@@ -31,7 +31,7 @@ export interface Cluster {
   readonly map: OsdMap;
   readonly disks: ReadonlyMap<number, Disk>;
   readonly pgs: readonly Pg[];
-  /** The backfill-full ratio. */
+  /** Ceph's backfill-full ratio, or the user's `--limit`. */
   readonly limit: number;
 }
 
@@ -39,7 +39,10 @@ export function inService({ disks }: Pick<Cluster, 'disks'>): Disk[] {
   return [...disks.values()].filter(({ isIn }) => isIn);
 }
 
-/** A PG that is split off starts on the OSDs of its parent. New pools are empty, and left out. */
+/**
+ * Maps the PGs under the changed OSD map. A PG created by a split starts on its parent's OSDs. New pools are empty, and
+ * left out.
+ */
 export function remappedPgs(pgs: readonly Pg[], before: OsdMap, after: OsdMap): readonly Pg[] {
   for (const old of before.pools)
     if (
@@ -58,7 +61,12 @@ export function remappedPgs(pgs: readonly Pg[], before: OsdMap, after: OsdMap): 
   });
 }
 
-/** @param newCapacityOf - For a disk without a size in `usage`. If it gives none, the CRUSH weight decides. */
+/**
+ * Builds the cluster's disks, with their sizes, used bytes and state after the change.
+ *
+ * @param newCapacityOf - The size of a disk that `usage` lacks. If it gives none, the size follows from the CRUSH
+ * weight.
+ */
 export function disksOf(
   { map: before, pgs }: Pick<Cluster, 'map' | 'pgs'>,
   after: OsdMap,

@@ -14,9 +14,9 @@ export function dumpedPgs(dumps: Dumps) {
   const temporary = new Map(dumps.osdDump.pg_temp.map(({ pgid, osds }) => [pgid, osds]));
   const actingOf = (pg: MappedPg) => {
     const { state = '', acting } = dumps.pgDump?.get(pg.id) ?? {};
-    // Such a PG may have a full acting set, of disks that never got its data.
+    // A down or incomplete PG may list a full acting set of disks that never got its data.
     if (/\b(down|incomplete)\b/.test(state)) return [];
-    // A stale PG has had no live disk to report a newer place.
+    // A stale PG has no live OSD to report a newer location, so its dumped acting set is still current.
     const isCurrent = !otherwise.has(pg) || state.includes('stale');
     const osds = (isCurrent ? acting : undefined) ?? temporary.get(pg.id) ?? pg.osds;
     return isMappedTo(pg, osds, map) ? pg.osds : osds;
@@ -42,7 +42,10 @@ export function upOsds(osds: readonly number[], map: OsdMap): readonly number[] 
   return osds.filter((osd) => map.osds.get(osd)?.isUp);
 }
 
-/** Ceph's lists leave out the OSDs that are down, and the order of copies does not matter. */
+/**
+ * Whether a PG maps to the listed OSDs. OSDs that are down are ignored, as in Ceph's lists, and so is the order of
+ * replicas.
+ */
 function isMappedTo({ pool, osds }: MappedPg, listed: readonly number[], map: OsdMap): boolean {
   const keyOf = (some: readonly number[]) =>
     upOsds(some, map)
@@ -52,7 +55,10 @@ function isMappedTo({ pool, osds }: MappedPg, listed: readonly number[], map: Os
   return listed === osds || keyOf(listed) === keyOf(osds);
 }
 
-/** Only the places in `ceph pg dump` can tell which straw buckets still have their old straws. */
+/**
+ * Finds the mapping that agrees best with `ceph pg dump`, the only evidence of which straw buckets still use old straw
+ * values.
+ */
 function bestMapping(dumps: Dumps) {
   const mappingBy = (map: OsdMap) => {
     const mapped = mapPgs(map);

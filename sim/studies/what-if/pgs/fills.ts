@@ -3,7 +3,7 @@ import { type Move, movesOf, staysUndersized } from './moves.ts';
 
 /** How full each disk is as shards move, as a share of 1. */
 export class Fills {
-  /** By id; an array, because sorting by it is the inner loop of a plan. */
+  /** Used bytes by OSD id. This is an array because sorting by it is the planner's inner loop. */
   readonly #usedBytes: number[] = [];
   readonly #inService: readonly Disk[];
   readonly #disks: Cluster['disks'];
@@ -12,7 +12,7 @@ export class Fills {
     this.#disks = disks;
     this.#inService = inService({ disks });
     for (const { id, usedBytes } of disks.values()) this.#usedBytes[id] = usedBytes;
-    // A pool whose size was lowered deletes copies that go nowhere.
+    // If a pool's size was lowered, its surplus copies are deleted, which frees space without any move.
     for (const pg of pgs.filter(({ before, pool }) => before.length > pool.size)) {
       if (staysUndersized(pg, disks)) continue;
       const needed = [...pg.osds, ...movesOf(pg, disks).map(({ from }) => from?.id)];

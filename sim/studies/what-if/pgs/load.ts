@@ -9,7 +9,7 @@ import { dumpNotices } from './notices.ts';
 
 export type LoadedCluster = Awaited<ReturnType<typeof loadCluster>>;
 
-/** Reads the dumps and makes the changes. @throws UserError */
+/** Reads Ceph's dumps, and applies the requested changes to the map. @throws UserError */
 export async function loadCluster(question: Question, root: string) {
   const inCluster = blameErrorsOn('--cluster', question.cluster);
   const inAfter = question.after === undefined ? inCluster : blameErrorsOn('--after', question.after);

@@ -4,11 +4,11 @@ interface Arc {
   back?: Arc;
 }
 
-/** A node of a network whose capacities are whole numbers. */
+/** A node of a flow network whose capacities are whole numbers. */
 export class FlowNode {
   readonly arcs: Arc[] = [];
 
-  /** @returns `to` */
+  /** Adds an arc of this capacity to `to`, by default a new node, and returns `to`. */
   addArc(capacity: number, to = new FlowNode()): FlowNode {
     const arc: Arc = { to, left: capacity };
     arc.back = { to: this, left: 0, back: arc };
@@ -18,7 +18,7 @@ export class FlowNode {
   }
 }
 
-/** Sends as much as fits, by Dinitz's algorithm, and returns what the source has left. */
+/** Computes the maximum flow by Dinitz's algorithm, and returns the capacity that the source could not send. */
 export function maxFlowShortfall(source: FlowNode, sink: FlowNode): number {
   for (;;) {
     const depths = new Map([[source, 0]]);

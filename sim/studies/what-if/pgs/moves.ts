@@ -3,13 +3,15 @@ import type { Cluster, Disk, Pg } from './cluster.ts';
 
 export interface Move {
   readonly pg: Pg;
-  /** Undefined if the shard had no place. If this disk is down, the shard is rebuilt from the others. */
+  /** The source disk; undefined if the shard had no disk. If the disk is down, the shard is rebuilt from the others. */
   readonly from: Disk | undefined;
   readonly to: Disk;
   readonly bytes: number;
 }
 
-/** A copy moves if its OSD is new to the PG; a shard of an erasure code if the OSD at its position differs. */
+/**
+ * Whether the OSD already has this shard. Any replica will do, but an erasure-coded shard must be at the same position.
+ */
 export function alreadyHoldsShard({ pool, before }: Pg, position: number, osd: number): boolean {
   return pool.isErasureCoded ? before[position] === osd : before.includes(osd);
 }
@@ -22,7 +24,7 @@ function liveShards({ before }: Pg, disks: Cluster['disks']): number {
   return before.reduce((count, osd) => count + (disks.get(osd)?.isUp ? 1 : 0), 0);
 }
 
-/** Some of its acting disks lack objects, which they fetch by the log and not by a backfill. */
+/** Whether some OSDs of the PG lack objects, which they fetch by log-based recovery rather than by backfill. */
 export function isRecovering({ state }: Pg): boolean {
   return /recover(ing|y_)|unfound/.test(state);
 }
@@ -35,17 +37,21 @@ export function isLost(pg: Pg, disks: Cluster['disks']): boolean {
   return liveShards(pg, disks) < pg.pool.dataShards;
 }
 
-/** Such a PG never gets clean, so Ceph keeps its old shards beside the new ones. */
+/**
+ * Whether a PG ends with too few live OSDs. It then never becomes clean, so Ceph keeps its old shards beside the new
+ * ones.
+ */
 export function staysUndersized({ osds, pool }: Pg, disks: Cluster['disks']): boolean {
   return osds.length < pool.size || osds.some((osd) => !disks.get(osd)?.isUp);
 }
 
-/** A shard without a new place stays where it is. */
+/** The moves that take a PG to its new OSDs. A shard for which no new OSD was found stays where it is. */
 export function movesOf(pg: Pg, disks: Cluster['disks']): readonly Move[] {
   const { pool, rule, before, osds } = pg;
   if (osds.every((osd, position) => osd === before[position]) || isLost(pg, disks)) return [];
   let current = before;
-  // Any leaving copy could stand for the source; one that keeps the rule lets the moves be made one by one.
+  // Any departing replica could count as the source. One that keeps the CRUSH rule is preferred, so that moves can be
+  // made one by one.
   const copyReplacedBy = (osd: number, position: number) => {
     const leaving = [...current.slice(position), ...current.slice(0, position)].filter((old) => !osds.includes(old));
     const source = leaving.find((old) => rule.keepsSpread(current, old, osd)) ?? leaving[0];

@@ -9,16 +9,16 @@ import { type Cluster, inService } from './cluster.ts';
 import { type Dumped, upOsds } from './dumped-pgs.ts';
 import { isRecovering } from './moves.ts';
 
-/** Metadata and copies under way explain a difference between pools and disks up to this share. */
+/** Pool totals and disk totals may differ by up to this share, because of metadata and copies in progress. */
 const MAX_SIZE_MISMATCH = 0.1;
 
-/** A disk that uses this much more of its size beyond its shards than its peers do holds something else. */
+/** A disk holds stray data if its usage beyond its shards exceeds its peers' by this share of its capacity. */
 const MIN_STRAY_DATA_SHARE = 0.015;
 
-/** Plugins that rebuild a shard from less than k others. */
+/** Erasure code plugins that can rebuild a shard from fewer than k others. */
 const LOCAL_CODES = ['lrc', 'shec', 'clay'];
 
-/** Where the dumps contradict each other, or something that the answer assumes. */
+/** Notices on where the dumps contradict each other, or contradict an assumption of the answer. */
 export function dumpNotices(dumps: Dumps, dumped: Dumped, changed: Cluster): readonly Notice[] {
   const { crushDump, osdDf, pgDump } = dumps;
   const { map, pgs, mappedOtherwise } = dumped;
@@ -60,7 +60,10 @@ function sizeNotices({ osdDf }: Dumps, { map, pgs }: Dumped): readonly Notice[] 
     : [];
 }
 
-/** While PGs lack a disk, Ceph keeps shards that no acting set lists. Partly copied ones would look the same. */
+/**
+ * Detects old shards that Ceph keeps outside any acting set while PGs are undersized. Partly copied shards would look
+ * the same.
+ */
 function oldCopyNotices({ osdDf }: Dumps, { map, pgs }: Dumped): readonly Notice[] {
   if (!pgs.some(({ state }) => state.includes('undersized'))) return [];
   const held = new Map<number, number>();

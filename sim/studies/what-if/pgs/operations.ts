@@ -14,11 +14,11 @@ import {
 import { findTarget } from '../question.ts';
 import { osdsOf, targetsIn } from './targets.ts';
 
-/** One change of the map. A monitor drops invalid upmap entries after each, so their order matters. */
+/** One change of the OSD map. Ceph's monitor drops invalid upmap entries after each change, so the order matters. */
 export interface Operation {
   readonly apply: (map: OsdMap) => OsdMap;
   readonly commands: readonly string[];
-  /** Set for a drain or a removal, which must be taken back before a plan is undone. */
+  /** The commands that reverse a drain or a removal. They must run before a plan is undone. */
   readonly back?: { readonly osds: readonly number[]; readonly commands: readonly string[] };
 }
 
@@ -53,12 +53,15 @@ export function removeOperation(start: OsdMap, target: string): Operation {
   };
 }
 
-/** `ceph osd crush reweight` overwrites the OSD's values in weight sets, so these follow it. */
+/**
+ * The commands that restore an OSD's CRUSH weight, and then its weight-set values, which `ceph osd crush reweight`
+ * overwrites.
+ */
 function restoreWeightCommands({ crush, pools }: OsdMap, osd: number): readonly string[] {
   const host = realBuckets(crush).find(({ items }) => items.some(({ id }) => id === osd));
   if (host === undefined) return [];
   const at = host.items.findIndex(({ id }) => id === osd);
-  // Ceph rounds a weight down to its fixed point.
+  // Round up, because Ceph rounds a weight down to its fixed-point format.
   const printed = (weight = 0) => Math.ceil((1e5 * weight) / FULL_WEIGHT) / 1e5;
   const inSets = Object.entries(crush.choose_args).flatMap(([key, args]) => {
     const pool = pools.find(({ id }) => `${id}` === key);

@@ -4,7 +4,7 @@ import { Fills } from './fills.ts';
 import { allMoves, healthOf } from './moves.ts';
 import { bytesMissing } from './room.ts';
 
-/** How the cluster ends once all shards have moved. */
+/** The cluster's fills and health once all shards have moved. */
 export function outcomeOf(cluster: Cluster, moves = allMoves(cluster)) {
   const fills = new Fills(cluster, moves);
   const health = healthOf(cluster);

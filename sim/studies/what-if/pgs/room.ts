@@ -7,9 +7,9 @@ import { FlowNode, maxFlowShortfall } from './max-flow.ts';
 import { isLost, isTooFull, type Move } from './moves.ts';
 
 /**
- * The bytes that stay above the limit wherever the rules let shards lie. Each pool flows through its failure domains
- * to the disks, and a domain takes no more shards of a PG than the rule gives it. Shards count as divisible, so this is
- * a lower bound.
+ * The bytes that exceed the fill limit under any placement that the CRUSH rules allow. This is a maximum-flow problem:
+ * each pool flows through its failure domains to the disks, and a domain takes no more shards of a PG than the rule
+ * allows. Shards count as divisible, so the result is a lower bound.
  */
 export function bytesMissing(cluster: Cluster, end: Fills): number {
   const { disks, pgs, limit } = cluster;
@@ -55,8 +55,9 @@ export function bytesMissing(cluster: Cluster, end: Fills): number {
 }
 
 /**
- * The PGs that never find room on all their targets, though every other backfill ends first. Ceph reserves more than a
- * shard's size, so where it has refused a PG, a target must get emptier before that PG counts as free.
+ * Counts the PGs that never find room on all their target disks, even after every other backfill has ended. Ceph
+ * reserves more than a shard's size, so a PG that it has already refused stays blocked until one of its targets gets
+ * emptier.
  */
 export function countBlockedPgs(cluster: Cluster, moves: readonly Move[], dumped: readonly Pg[]): number {
   const fills = new Fills(cluster);

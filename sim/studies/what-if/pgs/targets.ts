@@ -1,7 +1,7 @@
 import { locationsIn, type OsdMap, osdName, type Pool, realBuckets } from '../../../topology/ceph/osd-map/osd-map.ts';
 import { findNamed, findTarget } from '../question.ts';
 
-/** By name, or else by id. @throws UserError */
+/** Finds a pool by name, or else by id. @throws UserError */
 export function findPool(flag: string, text: string, { pools }: OsdMap): Pool {
   const byId = pools.some(({ name }) => name === text) ? undefined : pools.find(({ id }) => `${id}` === text);
   return byId ?? findNamed(flag, text, pools, ({ name }) => name);

@@ -6,14 +6,14 @@ import { allMoves, alreadyHoldsShard } from '../pgs/moves.ts';
 import { canMoveSingly } from './move-order.ts';
 import type { Scope } from './scope.ts';
 
-/** Disks that are tried for making room, once no disk can take a shard of the fullest. */
+/** If no disk can take a shard from the fullest disk, the planner tries to make room on up to this many disks. */
 const MAX_DETOURS = 16;
 /** A shard below this share of its disk is not worth an upmap entry. */
 const MIN_SHARD_SHARE = 1e-4;
 
 interface Shard {
   readonly pg: Pg;
-  /** The planned OSDs of its PG, shared with the PG's other shards. */
+  /** The planned OSDs of the shard's PG. All shards of the PG share this array. */
   readonly osds: number[];
   readonly position: number;
 }
@@ -25,17 +25,17 @@ interface Step {
 }
 
 /**
- * The cluster with upmap entries that bring the fullest disk of each rule to the goal, or as near as a greedy search
- * comes.
+ * Plans upmap entries that bring the fullest disk of each CRUSH rule down to the goal, or as near as a greedy search
+ * gets.
  *
- * A pool is full when its fullest disk is, so each point off that disk frees a point of its whole group. Without a goal
- * the plan ends where further moves would copy more bytes than they free.
+ * A pool is full when its fullest disk is, so each percentage point taken off that disk frees a point on its whole
+ * group of disks. Without a goal, the plan ends where further moves would copy more bytes than they free.
  */
 export function balanceCluster(cluster: Cluster, scope: Scope): Cluster {
   const { goal } = scope;
   const planner = new Planner(cluster, scope);
   planner.avoidShardSwaps([...scope.disks]);
-  // A group comes before those within it, whose moves then cannot raise its peak.
+  // A group of disks is balanced before its subgroups, whose moves then cannot raise its peak fill.
   const groups = diskGroupsOf(scope).sort(
     (a, b) => planner.fills.peak(b) - planner.fills.peak(a) || b.length - a.length,
   );
@@ -48,7 +48,10 @@ export function balanceCluster(cluster: Cluster, scope: Scope): Cluster {
   return { ...cluster, pgs: cluster.pgs.map((pg) => planner.withPlannedUpmap(pg)) };
 }
 
-/** The sets of disks that rules take. A pool of tiny shards, such as the manager's, joins no others into one. */
+/**
+ * The distinct sets of disks that the CRUSH rules choose from. Pools of tiny shards, such as the manager's, are
+ * ignored.
+ */
 function diskGroupsOf({ pgs, disks }: Scope): Disk[][] {
   const smallest = Math.min(...disks.map(({ capacityBytes }) => capacityBytes));
   const blocks = new Set(
@@ -82,14 +85,17 @@ class Planner {
     }
   }
 
-  /** The PG as Ceph maps it with the planned entry. */
+  /** Returns the PG as Ceph would map it with its planned upmap entry. */
   withPlannedUpmap(pg: Pg): Pg {
     const osds = this.#shardsOf.get(pg)?.[0]?.osds ?? pg.osds;
     const isSame = osds.every((osd, position) => alreadyHoldsShard({ ...pg, before: pg.osds }, position, osd));
     return isSame ? pg : { ...pg, ...withUpmap(pg, pairsFor(pg.raw, osds) ?? pg.pairs, this.#cluster.map) };
   }
 
-  /** Where CRUSH makes shards trade places, keeps all but those that must leave their disks, if pairs can do that. */
+  /**
+   * Where CRUSH would make a PG's shards swap disks, moves only the shards that must leave, if upmap pairs can express
+   * that.
+   */
   avoidShardSwaps(usable: Disk[]): void {
     const { disks } = this.#cluster;
     for (const [pg, shards] of this.#shardsOf) {
@@ -114,9 +120,9 @@ class Planner {
   }
 
   /**
-   * Relieves the fullest disk again and again, then takes back the last steps as far as they did not pay.
+   * Repeatedly moves shards off the fullest disk, then undoes the last moves if they copied more than they gained.
    *
-   * @param price - The drop of the fullest disk that is worth one byte.
+   * @param price - The drop in the fullest disk's fill that justifies copying one byte.
    */
   lowerPeakFill(group: Disk[], goal: number, price: number): void {
     let best = this.fills.peak(group);
@@ -128,7 +134,7 @@ class Planner {
       if (steps.length === 0) break;
       unpaid.push(...steps);
       const peak = this.fills.peak(group);
-      // Above the limit backfills stop, so there any gain pays.
+      // Backfills stop above the fill limit, so there any gain is worth its cost.
       const cost = best > this.#cluster.limit ? 0 : price * sumSimple(unpaid.map(addedBytes));
       if (best - peak > cost) [best, unpaid] = [peak, []];
     }
@@ -146,7 +152,7 @@ class Planner {
     return group.sort((a, b) => this.fills.of(a) - this.fills.of(b));
   }
 
-  /** Takes a shard off a disk, and leaves every disk that it touches below the old fill of this one. */
+  /** Moves a shard off a disk, making room elsewhere if needed. Every disk involved ends below this disk's old fill. */
   #relieve(disk: Disk, targets: readonly Disk[], goal: number): readonly Step[] {
     const fill = this.fills.of(disk);
     const direct = this.#moveOneShard(disk, targets, goal, goal) ?? this.#moveOneShard(disk, targets, goal, fill);
@@ -162,11 +168,12 @@ class Planner {
     return [];
   }
 
-  /** Moves one shard to a disk that stays below `ceiling`. `targets` has the emptiest first. */
+  /** Moves one shard to a disk that stays below `ceiling`. `targets` must be sorted emptiest first. */
   #moveOneShard(from: Disk, targets: readonly Disk[], goal: number, ceiling: number): Step | undefined {
     const excess = (this.fills.of(from) - goal) * from.capacityBytes;
     const isSettled = ({ pg, position }: Shard) => Number(alreadyHoldsShard(pg, position, from.id));
-    // Shards that must move anyway cost nothing. Then comes the smallest that reaches the goal, or else the largest.
+    // Prefer shards that must move anyway, since they cost nothing; then the smallest that reaches the goal, or else
+    // the largest.
     const misfit = ({ pg: { diskBytes } }: Shard) => (diskBytes >= excess ? -1 / diskBytes : 1 / diskBytes);
     for (const shard of this.#movableShards(from).sort(
       (a, b) => isSettled(a) - isSettled(b) || misfit(a) - misfit(b),
@@ -181,7 +188,10 @@ class Planner {
     return [...(this.#shardsOn.get(id) ?? [])].filter(({ pg }) => pg.diskBytes >= MIN_SHARD_SHARE * capacityBytes);
   }
 
-  /** The disk that holds the shard today, which saves the move; or else the one that ends emptiest. */
+  /**
+   * Chooses a shard's target: the disk that holds it today, which saves the move, or else the disk that ends up
+   * emptiest.
+   */
   #targetOf(shard: Shard, from: Disk, targets: readonly Disk[], ceiling: number): Disk | undefined {
     const { pg, position } = shard;
     const takes = (to: Disk, below: number) =>
@@ -228,7 +238,7 @@ class Planner {
   }
 }
 
-/** 0 if the shard moves anyway, and negative if the step lets it stay. */
+/** The extra bytes that a step copies: 0 if the shard moves anyway, and negative if the step lets it stay. */
 function addedBytes({ shard: { pg, position }, from, to }: Step): number {
   return (
     pg.shardBytes * (Number(alreadyHoldsShard(pg, position, from.id)) - Number(alreadyHoldsShard(pg, position, to.id)))

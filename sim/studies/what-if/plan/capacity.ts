@@ -7,7 +7,7 @@ import type { PoolCapacity } from '../result.ts';
 
 type Share = readonly [osd: number, share: number];
 
-/** By pool id: how much more each pool can store, if no other grows, until a disk reaches the full ratio. */
+/** How much more each pool can store before a disk reaches the full ratio, if no other pool grows. Keyed by pool id. */
 export function capacitiesOf({ pgs, disks }: Cluster, fills: Fills, fullRatio: number): Map<number, PoolCapacity> {
   const untilFull = (shares: readonly Share[]) => {
     const limits = [...groupBy(shares, ([osd]) => disks.get(osd))].flatMap(([disk, own]) =>

@@ -2,11 +2,14 @@ import { NUMBERED_STEPS } from '../../../topology/ceph/osd-map/dumps.ts';
 import { type Crush, fixedWeight, type OsdMap } from '../../../topology/ceph/osd-map/osd-map.ts';
 
 /**
- * Scripts compare a cluster with the plan by facts, which are lines of the form `subject: value`. This file words them
- * twice: from a map, and in awk from what `ceph` prints. They hold no names, so no name can become a command.
+ * The generated scripts compare a live cluster with the plan by facts: lines of the form `subject: value`. This file
+ * produces them twice: from an OSD map, and in awk from the output of `ceph`. Facts hold only ids and numbers, so that
+ * no name from a cluster can inject a command.
  */
 
-/** `subject: value`, or several values of which one must hold. `none` stands for an absent fact. */
+/**
+ * Formats a fact as `subject: value`. With several values, any one of them may hold. `none` stands for an absent fact.
+ */
 export function fact(subject: string, ...values: readonly (string | number)[]): string {
   return `${subject}: ${[...new Set(values.map((value) => String(value) || 'none'))].join(' | ')}`;
 }
@@ -22,7 +25,7 @@ export function poolFacts({ pools }: OsdMap): readonly string[] {
 }
 
 export function crushFacts({ crush, pools }: OsdMap): readonly string[] {
-  // The version of straws changes no mapping by itself.
+  // straw_calc_version is left out, because changing it does not by itself change any mapping.
   const { straw_calc_version: _, ...tunables } = crush.tunables;
   const rules = crush.rules.filter(({ rule_id }) => pools.some(({ rule }) => rule === rule_id));
   return [
@@ -49,7 +52,9 @@ function formatRuleStep({ op, item, num, type }: Crush['rules'][number]['steps']
   return `${op}(${item ?? num},${types.find(({ name }) => name === type)?.type_id ?? 0})`;
 }
 
-/** Reads any number of JSON objects, cut at each quote, into `v` by path, and the lengths of lists into `n`. */
+/**
+ * A JSON parser in awk. It splits its input at each quote, and stores values in `v` by path, and list lengths in `n`.
+ */
 const READ_JSON = String.raw`
 function path() {
   if (list[depth]) key[depth] = ++n[above[depth]]

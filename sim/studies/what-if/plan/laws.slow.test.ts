@@ -20,7 +20,7 @@ it.each([...Array(48).keys()])('a plan keeps its promises after a random change:
   ];
   const dumps = recorded(CLUSTERS[seed % CLUSTERS.length] ?? '');
   dumps['osd-dump'].backfillfull_ratio = 0.6 + 0.3 * random();
-  // With this, data stays where it is when the plan's entries are added to the map.
+  // pg_temp pins the data where it is while the plan's entries are added to the map.
   dumps['osd-dump'].pg_temp = dumps['pg-dump'].pg_stats.map(({ pgid, acting }: Record<string, unknown>) => ({
     pgid,
     osds: acting,

@@ -4,7 +4,7 @@ import type { Cluster, Disk, Pg } from '../pgs/cluster.ts';
 import { Fills } from '../pgs/fills.ts';
 import { allMoves, type Move, movesOf } from '../pgs/moves.ts';
 
-/** Where the shards of PGs lie while their moves are made one by one. */
+/** Tracks where each PG's shards are while its moves are made one by one. */
 class MoveProgress {
   readonly #osds = new Map<Pg, readonly number[]>();
 
@@ -15,7 +15,7 @@ class MoveProgress {
     if (from && rule.keepsSpread(osds, from.id, to.id)) return true;
     if (osds.includes(to.id)) return false;
     if (osds.length < raw.length) return rule.isNoCloser(this.#osdsAfter(move), pg.osds);
-    // An old upmap entry may have broken the rule, which this move restores.
+    // An old upmap entry may have broken the CRUSH rule, and this move may restore it.
     return rule.spreadOf(this.#osdsAfter(move)) === rule.spreadOf(raw);
   }
 
@@ -33,7 +33,9 @@ class MoveProgress {
   }
 }
 
-/** False if only several moves together keep the rule, as when two shards trade hosts. */
+/**
+ * Whether a PG's moves can be made one at a time without breaking its CRUSH rule. Two shards that swap hosts cannot.
+ */
 export function canMoveSingly(pg: Pg, disks: Cluster['disks']): boolean {
   const progress = new MoveProgress();
   const open = new Set(movesOf(pg, disks));
@@ -46,8 +48,8 @@ export function canMoveSingly(pg: Pg, disks: Cluster['disks']): boolean {
 }
 
 /**
- * Orders the moves so that each keeps the rule and finds room, and relieves the fullest disk as early as that allows.
- * The moves of a PG that cannot be made singly stand together.
+ * Orders the moves so that each keeps the CRUSH rule and finds room, and the fullest disk is relieved as early as
+ * possible. If a PG's moves cannot be made one at a time, they stay together.
  */
 export function orderedMoves(cluster: Cluster): readonly Move[] {
   const moves = allMoves(cluster);
@@ -76,7 +78,7 @@ export function orderedMoves(cluster: Cluster): readonly Move[] {
   const ordered: Move[] = [];
   for (;;) {
     queues = queues.filter(([, queue]) => queue.length > 0).sort(([a], [b]) => urgency(b) - urgency(a));
-    // Where disks wait for each other to make room, one must rise above its final fill for a while.
+    // If disks wait for each other to make room, one of them must temporarily exceed its final fill.
     const batch = takeBelow(level) ?? takeBelow(cluster.limit) ?? takeBelow(Infinity) ?? takeFirst(() => true);
     if (batch === undefined) return ordered;
     for (const move of batch) {

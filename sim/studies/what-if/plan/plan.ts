@@ -14,7 +14,7 @@ import { upmapScripts } from './scripts.ts';
 
 const MAX_CURVE_POINTS = 400;
 
-/** Plans a balance on top of the other changes. @throws UserError */
+/** Plans upmap entries that balance the cluster, on top of the other changes. @throws UserError */
 export function planBalance(loaded: LoadedCluster, question: Question) {
   const { cluster: changed, osdDump, change } = loaded;
   const scope = scopeOf(loaded, question);

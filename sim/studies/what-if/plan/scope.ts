@@ -4,16 +4,16 @@ import { isLost, staysUndersized } from '../pgs/moves.ts';
 import { findPool } from '../pgs/targets.ts';
 import { findNamed, type Question } from '../question.ts';
 
-/** What a plan may touch, and where it stops. */
+/** The PGs and disks that a balancing plan may touch, and the goal at which it stops. */
 export interface Scope {
   readonly goal: number | undefined;
   readonly pgs: readonly Pg[];
   readonly disks: readonly Disk[];
-  /** Beyond what moves without the plan. */
+  /** The most bytes that the plan may move, on top of what moves without the plan. */
   readonly maxBytes: number;
 }
 
-/** @throws UserError */
+/** Applies `--pool`, `--class` and `--max-bytes` to a plan. @throws UserError */
 export function scopeOf({ cluster, dumped }: LoadedCluster, question: Question): Scope {
   const { balance, maxBytes = Infinity } = question;
   const pools = question.pool?.map((name) => findPool('--pool', name, cluster.map)) ?? cluster.map.pools;
@@ -23,7 +23,8 @@ export function scopeOf({ cluster, dumped }: LoadedCluster, question: Question):
   const used = inService(cluster).filter(({ id }) => blocks.some(({ osds }) => osds.has(id)));
   const only = question.class && findNamed('--class', question.class, used, (disk) => disk.deviceClass).deviceClass;
   const placed = new Map(dumped.map.pools.map(({ id, placedPgs }) => [id, placedPgs]));
-  // A monitor drops the entry of a PG whose place a split is still to change. Moving a short PG would free nothing.
+  // The monitor drops the upmap entry of a PG that a pending split will remap, and moving an undersized PG frees no
+  // space.
   const isMovable = (pg: Pg) => pg.seed < (placed.get(pg.pool.id) ?? 0) && !staysUndersized(pg, cluster.disks);
   return {
     goal: balance === true ? undefined : balance,

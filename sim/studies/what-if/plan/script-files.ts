@@ -5,8 +5,8 @@ import { isReplaceable, makeFolder, moveOwn, requireReplaceable, writeWhole } fr
 const NAMES = ['plan.sh', 'undo.sh'];
 
 /**
- * Writes the scripts of an answer, which may have none. Those of an earlier answer move to `earlier/N`: its plan must
- * not be taken for this one's, and its `undo.sh` may be the only way back.
+ * Writes the scripts of an answer, if it has any. The scripts of an earlier answer move to `earlier/N`: the old plan
+ * must not be mistaken for the new one, and the old `undo.sh` may be the only way back.
  *
  * @throws WriteError
  */
@@ -20,7 +20,7 @@ export async function replaceScripts(folder: string, scripts: Readonly<Record<st
   for (const name of Object.keys(scripts)) requireReplaceable(join(folder, name), 'script of a plan');
   if (old.length > 0) await makeFolder(aside);
   for (const name of old) moveOwn(join(folder, name), join(aside, name), 'script of a plan');
-  // A plan must never lie there without its undoing.
+  // undo.sh is written first, so that plan.sh never exists without it.
   for (const [name, text] of Object.entries(scripts).reverse()) await writeWhole(join(folder, name), text);
   return { written: Object.keys(scripts).map((name) => join(folder, name)), aside: old.length > 0 ? aside : undefined };
 }

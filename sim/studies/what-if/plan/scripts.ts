@@ -13,7 +13,10 @@ look() { json=$(ask osd dump && ask osd crush dump) && facts=$(printf '%s\n' "$j
 expect() { { printf '%s\n--\n' "$facts"; cat; } | LC_ALL=C awk '${COMPARE_FACTS}' >&2; }
 `;
 
-/** Shell scripts by file name. Each checks the cluster, changes its upmap entries, and checks that they were kept. */
+/**
+ * Generates plan.sh and undo.sh. Each checks the cluster, changes its upmap entries, and checks that the monitor kept
+ * them.
+ */
 export function upmapScripts(loaded: LoadedCluster, cluster: Cluster, remapped: readonly Pg[]): Record<string, string> {
   const planned = withEntriesOf(cluster.map, cluster.pgs);
   return { 'plan.sh': planScript(loaded, planned, remapped), 'undo.sh': undoScript(loaded, planned, remapped) };
@@ -61,7 +64,10 @@ function planScript({ osdDump, change, cluster }: LoadedCluster, planned: OsdMap
   ]);
 }
 
-/** A command that fails does not end it: the others still help, and the last check names what is left. */
+/**
+ * Generates undo.sh. It goes on after a failed command, since the other commands still help, and its last check lists
+ * what is left.
+ */
 function undoScript({ osdDump, change, cluster }: LoadedCluster, planned: OsdMap, remapped: readonly Pg[]): string {
   const { start, emptied } = change;
   const lasting = change.lasting();
@@ -75,7 +81,7 @@ function undoScript({ osdDump, change, cluster }: LoadedCluster, planned: OsdMap
       'Bring the drained disks in again first, as the answer says: until then the monitor drops their entries.',
       emptied.map((osd) => fact(osdName(osd), 'in')),
     ),
-    // An entry cannot name a lost OSD once that is purged.
+    // An upmap entry cannot name an OSD that has been purged, so each command has a fallback without lost OSDs.
     ...Array.from(ids, (id) => [...new Set([upmapCommand(id, start), upmapCommand(id, lasting)])].join(' || ')),
     ...wholes.map((id) => `ceph osd pg-upmap ${id} ${lasting.upmaps.get(id)?.join(' ')}`),
     others.length === 0
@@ -132,7 +138,7 @@ function pgUpmapFact(pg: string, { upmaps }: OsdMap): string {
   return fact(`pg_upmap of ${pg}`, upmaps.get(pg)?.join(' ') ?? '');
 }
 
-/** The command replaces the whole entry of a PG, so it repeats the pairs that stay. */
+/** The Ceph command that sets a PG's upmap entry. It replaces the whole entry, so it repeats the pairs that stay. */
 function upmapCommand(pg: string, map: OsdMap): string {
   const pairs = formatUpmapPairs(pg, map);
   return pairs === '' ? `ceph osd rm-pg-upmap-items ${pg}` : `ceph osd pg-upmap-items ${pg} ${pairs}`;

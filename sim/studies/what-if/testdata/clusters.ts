@@ -62,7 +62,7 @@ export function withScripts(cluster: string, scripts: readonly string[]): string
   for (const [, pgid, ids = ''] of scripts.join('').matchAll(/^ceph osd (?:rm-)?pg-upmap-items (\S+)([ \d]*)/gm)) {
     const pairs = ids.matchAll(/(\d+) (\d+)/g);
     const mappings = Array.from(pairs, ([, from, to]) => ({ from: Number(from), to: Number(to) }));
-    // The last entry of a PG counts.
+    // If a PG has several entries, the last one counts.
     dumps['osd-dump'].pg_upmap_items.push({ pgid, mappings });
   }
   return folderWith(dumps);

@@ -84,7 +84,7 @@ const monitor = `v2:127.0.0.1:${await freePort()}`;
       this.#daemons.set(`${kind}.${id}`, spawn('setpriv', words, { ...this.#options, stdio: 'ignore' }));
   }
 
-  /** After SIGTERM an OSD can start again with its data. */
+  /** Stops a daemon. After SIGTERM an OSD can start again with its data. */
   async stopDaemon(name: string, signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
     const daemon = this.#daemons.get(name);
     if (daemon?.kill(signal)) await once(daemon, 'exit');

@@ -12,10 +12,13 @@ case "$*" in
 esac
 `;
 
-/** What `ceph` prints. `later` is the OSD map from the first change on; with `failing` each change fails. */
+/**
+ * The answers of a fake `ceph` command. `later` is the OSD map after the first change; `failing` makes every change
+ * fail.
+ */
 export type Answers = Partial<Record<'map' | 'later' | 'crush' | 'balancer' | 'failing', unknown>>;
 
-/** Runs a script against a `ceph` that prints files and notes all other commands. */
+/** Runs a script against a fake `ceph`, which prints prepared dumps and records all other commands. */
 export function runScript(script: string | undefined, answers: Answers) {
   const cwd = folderWith({ script, ceph: CEPH, changes: '', balancer: { active: false }, ...answers });
   chmodSync(join(cwd, 'ceph'), 0o755);

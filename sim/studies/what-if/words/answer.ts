@@ -25,7 +25,7 @@ const MAX_POOL_ROWS = 6;
 const BRIEF_DISK_ROWS = 4;
 const MAX_DISK_ROWS = 8;
 
-/** @param scripts - The paths of the plan and of its undoing, if there is a plan. */
+/** Words the result of `evenkeel what-if`. `scripts` holds the paths of plan.sh and undo.sh, if there is a plan. */
 export function whatIfStudy(result: WhatIf, question: Question, command: string, scripts: readonly string[]): Study {
   const changes = describeChanges(question);
   const { plan, growth, disks, fits, placement } = result;
@@ -91,7 +91,7 @@ function keyFiguresOf(result: WhatIf): readonly KeyFigure[] {
   ];
 }
 
-/** Each group of disks has a panel to itself, the one with the fullest disk first. */
+/** One picture panel for each group of disks, starting with the group that has the fullest disk. */
 function diskPanels({ disks }: WhatIf, changes: string): readonly DiskPanel[] {
   const groups = groupBy(disks, ({ group }) => group);
   return Array.from(new Set(fullestFirst(disks).map(({ group }) => group)), (group) => {
@@ -111,7 +111,7 @@ function diskPanels({ disks }: WhatIf, changes: string): readonly DiskPanel[] {
 
 function poolTable({ pools, plan }: WhatIf): Study['table'] {
   const sorted = pools.toSorted((a, b) => b.bytesToMove - a.bytesToMove);
-  // A plan changes the capacity of pools that it does not move, too.
+  // With a plan, all pools are listed, since a plan also changes the free space of pools that it does not move.
   const rest = sorted.length > MAX_POOL_ROWS && !plan ? sorted.splice(MAX_POOL_ROWS - 1) : [];
   const sum = (key: 'shardsToMove' | 'bytesToMove') => rest.reduce((total, pool) => total + pool[key], 0);
   if (rest.length > 0)

@@ -49,7 +49,7 @@ function describeHostLoss({ hostLoss }: Growth): readonly string[] {
   return [`For ${failing} of the ${hosts} hosts (${failing > 1 ? 'worst: ' : ''}${host}), a loss ${fails}`];
 }
 
-/** The hosts whose loss does not fit today, or else the one whose loss stops fitting first. */
+/** Says how many hosts cannot be lost today, or else names the host whose loss stops fitting first. */
 export function describeFailingHosts({ host, share }: NonNullable<Growth['hostLoss']>): string {
   if (share === null || share.failing < 2) return shorten(host, 24);
   return share.failing === share.hosts ? 'any host' : `${share.failing} of ${share.hosts} hosts`;

@@ -13,7 +13,7 @@ import { type DiskFill, fullestFirst, type WhatIf } from '../result.ts';
 import { growthFindings } from './growth.ts';
 import { describeChanges, formatDurationRange, formatFill, formatPartitionCount, hasDoubtfulInput } from './phrases.ts';
 
-/** The answer and its reason. The worst comes first: lost, inactive, does not fit. */
+/** The headline and its reason. The worst finding leads: lost data, then inactive PGs, then data that does not fit. */
 export function headlineAndReason(result: WhatIf, question: Question): { headline: string; why: readonly string[] } {
   const { health, fits, growth } = result;
   const changes = describeChanges(question);

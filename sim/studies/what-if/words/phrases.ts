@@ -3,7 +3,7 @@ import type { NoticeKind } from '../../../notices/notice.ts';
 import type { Question } from '../question.ts';
 import type { WhatIf } from '../result.ts';
 
-/** Empty if the question names no change. */
+/** Describes the requested changes, such as "draining host03"; empty if there are none. */
 export function describeChanges({
   drain,
   remove,
@@ -50,7 +50,7 @@ export function formatFill(percent: number): string {
   return `${percent.toFixed(1)} %`;
 }
 
-/** These can overturn good news. */
+/** These notices cast doubt on the input, so a good result is worded as "seems to fit". */
 const DOUBT_NOTICE_KINDS: readonly NoticeKind[] = [
   'stretch-mode',
   'mapped-otherwise',
