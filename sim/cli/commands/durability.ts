@@ -32,12 +32,22 @@ const MAX_OUTAGES = 6;
 const MIB = 1024 * 1024;
 
 export function durabilityCommand(): Command {
-  const size = numberBetween(parseBytes, MIB / 16, Number.MAX_SAFE_INTEGER, 'a size from 64kb, such as 20mb or 8tb');
-  const command = new Command('durability')
-    .description(
-      'estimate the probability to lose data within a year. The first value of each list is ' +
-        'the base design; each further value adds a row',
-    )
+  const command = new Command('durability').description(
+    'estimate the probability to lose data within a year. The first value of each list is ' +
+      'the base design; each further value adds a row',
+  );
+  addDesignOptions(command);
+  addRepairOptions(command);
+  addFailureRateOptions(command);
+  addFailureLogOptions(command);
+  command
+    .option('--years <n>', 'years to simulate for each estimate', wholeBetween(200, 1_000_000), 2_000)
+    .option('--seed <n>', 'seed of the simulation', parseWhole, 1);
+  return withStudyOptions(command).action(runDurability);
+}
+
+function addDesignOptions(command: Command): void {
+  command
     .addOption(new Option('--cluster <path>', `your cluster: ${CLUSTER_FILES}`).conflicts(['nodes', 'zones', 'racks']))
     .option('--class <name>', 'only its disks of this device class; by default the one that holds most')
     .option('--nodes <n>', "data nodes (default: 120, or the log's machines up to 1000)", wholeBetween(1, 20_000))
@@ -46,7 +56,12 @@ export function durabilityCommand(): Command {
     .option('--partitions <n>', 'a power of two (default: about 32 a node)', parsePartitions)
     .option('--code <list>', 'numbers of replicas, and erasure codes (default: 3,2,4,4+2,8+3)', parseCodes)
     .addOption(new Option('--replicas <list>', 'the same as --code').argParser(parseCodes).conflicts('code'))
-    .option('--placements <list>', 'all, names, and paths of your own (default: weighted-rendezvous,copysets)')
+    .option('--placements <list>', 'all, names, and paths of your own (default: weighted-rendezvous,copysets)');
+}
+
+function addRepairOptions(command: Command): void {
+  const size = numberBetween(parseBytes, MIB / 16, Number.MAX_SAFE_INTEGER, 'a size from 64kb, such as 20mb or 8tb');
+  command
     .option(
       '--repair-time <list>',
       'from a failure to full redundancy (default: by what-if for a --cluster, else 6h,1h,24h)',
@@ -62,7 +77,11 @@ export function durabilityCommand(): Command {
         .argParser(listOf(size))
         .conflicts('repairTime'),
     )
-    .option('--node-data <size>', 'data on a node, such as 8tb, which its peers copy at that rate', size)
+    .option('--node-data <size>', 'data on a node, such as 8tb, which its peers copy at that rate', size);
+}
+
+function addFailureRateOptions(command: Command): void {
+  command
     .option(
       '--afr <percent>',
       "annual failure rate of a node (default: Backblaze's 1.69%, or the log's); 0% takes the log's, even from few failures",
@@ -79,7 +98,11 @@ export function durabilityCommand(): Command {
       '--outages <list>',
       'correlated outages as domain:per-year:hosts-destroyed, or none (default: rack:0.44:1%,zone:1:1%)',
       parseOutages,
-    )
+    );
+}
+
+function addFailureLogOptions(command: Command): void {
+  command
     .option('--failures <file>', 'fit the failure rate and bursts to this log of outages')
     .option(
       '--destroys <list>',
@@ -103,10 +126,7 @@ export function durabilityCommand(): Command {
         'disk',
         'host',
       ]),
-    )
-    .option('--years <n>', 'years to simulate for each estimate', wholeBetween(200, 1_000_000), 2_000)
-    .option('--seed <n>', 'seed of the simulation', parseWhole, 1);
-  return withStudyOptions(command).action(runDurability);
+    );
 }
 
 async function runDurability(options: Options, command: Command): Promise<void> {

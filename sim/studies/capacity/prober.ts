@@ -7,7 +7,8 @@ import { type CheckResult, isViolated, type RunRecord } from '../../record/schem
 import type { Objective } from '../compare/objectives.ts';
 import type { ObjectiveReading, Probe } from './estimate.ts';
 import { earlyStopRules, needOnlyClientFigures, objectivesWithAvailability, readingsOf } from './objectives.ts';
-import type { CapacityPlan, PlanOptions } from './plan.ts';
+import type { CapacityPlan } from './plan.ts';
+import type { PlanOptions } from './run-settings.ts';
 
 /** Runs one variant with one seed at one rate or node count, and judges the run by the objectives. */
 export class Prober {

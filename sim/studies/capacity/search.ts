@@ -17,8 +17,10 @@ import {
   worstLimit,
 } from './estimate.ts';
 import { type Bracket, findLimit, type LimitRange, worstSeedRange } from './load-limit.ts';
-import { type CapacityPlan, type PlanOptions, peakRateOf } from './plan.ts';
+import type { CapacityPlan } from './plan.ts';
 import { Prober } from './prober.ts';
+import type { PlanOptions } from './run-settings.ts';
+import { peakRateOf } from './traffic-rate.ts';
 
 export interface SearchOptions extends PlanOptions {
   readonly slo?: readonly Objective[];

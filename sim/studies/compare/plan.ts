@@ -41,29 +41,10 @@ export async function planSession(
   defaultSeeds?: number,
 ): Promise<PlannedSession> {
   const loaded = await loadSession(root, reference, options);
-  const known = Object.keys(loaded.scenario.variants);
   const variants = chosenVariants(loaded, options.variants);
   const { current } = options;
-  const named = variants.map((name) => ['variants', name] as const);
-  for (const [option, name] of current === undefined ? named : [...named, ['current', current] as const]) {
-    if (!known.includes(name))
-      throw new UserError(
-        `--${option}: found '${name}'; accepted in ${loaded.scenario.name}: ${known.join(', ')}${didYouMean(name, known)}`,
-      );
-  }
-  for (const name of variants) {
-    const variant = resolveVariant(loaded, name);
-    // Custom algorithms run only on workers, which can be terminated if they hang.
-    if (!hasCustomAlgorithms(variant.scenario))
-      await withErrorPrefix(`${loaded.file}, variant ${name}`, () => checkTrial(root, variant));
-  }
-  const wanted = options.seeds ?? defaultSeeds ?? loaded.scenario.seeds;
-  // A sweep needs the same seeds at every value, so it never adds seeds round by round.
-  const isSequential =
-    wanted === 'auto' && !loaded.sweep && variants.length > 1 && options.shard === undefined && !options.isFixed;
-  const fixed = wanted === 'auto' ? DEFAULT_SEEDS : wanted;
-  const seeds =
-    typeof fixed === 'number' ? firstSeeds(isSequential ? seedsOfFirstRound(variants.length) : fixed) : fixed;
+  await checkVariants(root, loaded, variants, current);
+  const { seeds, isSequential } = chooseSeeds(loaded, variants, options, defaultSeeds);
   const { warnings, replay } = await lint(root, loaded, variants, options.seeds && seeds.length);
   const borrowed = isShipped(await findScenario(root, reference)) ? partsKeptFromScenario(loaded) : [];
   return {
@@ -77,6 +58,46 @@ export async function planSession(
     replay: loaded.sweep && isAt(loaded.sweep.axis, 'traffic') ? undefined : replay && { ...replay, borrowed },
     current: current ?? defaultCurrentVariant(loaded, variants),
   };
+}
+
+/** @throws UserError if `--variants` or `--current` names an unknown variant, or a variant's trial cannot be set up */
+async function checkVariants(
+  root: string,
+  loaded: LoadedScenario,
+  variants: readonly string[],
+  current: string | undefined,
+): Promise<void> {
+  const known = Object.keys(loaded.scenario.variants);
+  const named = variants.map((name) => ['variants', name] as const);
+  for (const [option, name] of current === undefined ? named : [...named, ['current', current] as const]) {
+    if (!known.includes(name))
+      throw new UserError(
+        `--${option}: found '${name}'; accepted in ${loaded.scenario.name}: ${known.join(', ')}${didYouMean(name, known)}`,
+      );
+  }
+  for (const name of variants) {
+    const variant = resolveVariant(loaded, name);
+    // Custom algorithms run only on workers, which can be terminated if they hang.
+    if (!hasCustomAlgorithms(variant.scenario))
+      await withErrorPrefix(`${loaded.file}, variant ${name}`, () => checkTrial(root, variant));
+  }
+}
+
+/** The seeds to run first. `isSequential` is true if later rounds may add seeds until the comparison is decided. */
+function chooseSeeds(
+  loaded: LoadedScenario,
+  variants: readonly string[],
+  options: SessionOptions,
+  defaultSeeds: number | undefined,
+) {
+  const wanted = options.seeds ?? defaultSeeds ?? loaded.scenario.seeds;
+  // A sweep needs the same seeds at every value, so it never adds seeds round by round.
+  const isSequential =
+    wanted === 'auto' && !loaded.sweep && variants.length > 1 && options.shard === undefined && !options.isFixed;
+  const fixed = wanted === 'auto' ? DEFAULT_SEEDS : wanted;
+  const seeds =
+    typeof fixed === 'number' ? firstSeeds(isSequential ? seedsOfFirstRound(variants.length) : fixed) : fixed;
+  return { seeds, isSequential };
 }
 
 /** Loads the scenario with all the changes that the command line makes. */

@@ -47,7 +47,7 @@ export function trialLimits(root: string, { jobs, cache }: Pick<SessionOptions, 
   return { ...(jobs === undefined ? {} : { jobs }), ...(cache === false ? {} : { cache: resolve(root, cache) }) };
 }
 
-/** Writes the report of a batch of trials, and the index over all reports beside it. Gives the report's path. */
+/** Writes the report of a batch of trials, and updates the index of all reports. Returns the report's path. */
 export async function writeReports(
   root: string,
   { folder, comparison, records }: SessionTrials,

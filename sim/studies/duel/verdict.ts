@@ -44,8 +44,8 @@ export function standingOf(variant: string, trials: readonly Trial[]) {
 }
 
 /**
- * Applies the test of `compare`. Only one direction counts, which halves its error, so both findings of a duel together
- * keep {@link ALPHA}.
+ * Applies the significance test of `compare`, one-sided. That halves its error rate, so the two findings of a duel
+ * together stay within {@link ALPHA}.
  */
 export function judgeCase(subject: Standing, opponent: Standing, better: Figure['better']): CaseVerdict {
   const difference = pairedDifference(opponent.values, subject.values);

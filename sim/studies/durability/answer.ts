@@ -34,22 +34,8 @@ export function durabilityStudy(
 ): Study {
   const [base] = result.durability;
   const { nodes, hosts } = result.assumptions.cluster;
-  const designs = result.durability.map((row) => ({ ...row, name: designLabel(row, base, result.pools) }));
-  const pools = result.pools.map((pool) => ({
-    ...pool,
-    name: `· ${shorten(pool.name, 24)}: ${formatRedundancy(pool)}`,
-  }));
-  const rowsWith = (most: number): readonly NamedRisk[] =>
-    designs.flatMap<NamedRisk>((row, i) => (i === 0 && pools.length > 1 ? [row, ...pools.slice(0, most)] : row));
-  const cellsOf = (row: NamedRisk) => [
-    row.name,
-    formatRisk(row),
-    formatRatio(probabilityOrBound(row) / probabilityOrBound(base)),
-    formatPercent(row.lostShare),
-    `${formatNumber(row.storageOverhead)} ×`,
-    `${row.repairReadsPerByte} ×`,
-  ];
-  const all = rowsWith(Infinity);
+  const all = designAndPoolRows(result, Infinity);
+  const brief = designAndPoolRows(result, MAX_BRIEF_POOLS);
   return {
     subject:
       file === undefined
@@ -57,7 +43,7 @@ export function durabilityStudy(
         : `${basename(file)}: ${counted(nodes, 'disk')} on ${counted(hosts, 'host')}`,
     question: 'How likely is a loss of data within a year?',
     headline: `The chance of losing data within a year is ${base.probability === null || base.probability > 0.999 ? '' : 'about '}${formatRisk(base)}`,
-    why: [describeMainCause(result), ...describeSafestDesign(designs)],
+    why: [describeMainCause(result), ...describeSafestDesign(labelledDesigns(result))],
     notices: [...result.notices, ...noticesOf(result)],
     keyFigures: [
       { label: 'Loss within a year', value: formatRisk(base), note: formatInterval(base) },
@@ -66,29 +52,17 @@ export function durabilityStudy(
     ],
     table: {
       head: ['design', 'loss in a year', 'ratio to base', 'size of a loss', 'storage', 'repair reads'],
-      rows: all.map(cellsOf),
+      rows: all.map((row) => riskCells(row, base)),
     },
-    briefRows: rowsWith(MAX_BRIEF_POOLS).map(cellsOf),
+    briefRows: brief.map((row) => riskCells(row, base)),
     picture: {
       title: 'What each change does to the risk',
       caption:
         'Further left is safer. A dot is an estimate, a bar its 95 % interval, a triangle an ' +
         'upper bound. The dashed line marks the base design.',
-      spec: (widthPx) => riskChart(rowsWith(MAX_BRIEF_POOLS), widthPx),
+      spec: (widthPx) => riskChart(brief, widthPx),
     },
-    details: [
-      {
-        title: 'How each design loses data',
-        head: ['design', '95 % interval', 'replica sets', 'survives the loss of', 'main cause'],
-        rows: all.map((row) => [
-          row.name,
-          formatInterval(row),
-          formatNumber(row.replicaSets),
-          row.survivesLossOf === null ? 'nothing' : `a ${row.survivesLossOf}`,
-          row.cause,
-        ]),
-      },
-    ],
+    details: [causesTable(all)],
     more: [
       `To play one loss in evenkeel’s store: ${replay}`,
       'The size of a loss is a share of all data. Storage is per byte of data, repair reads per byte rebuilt',
@@ -96,6 +70,46 @@ export function durabilityStudy(
       ...methodNotes(result),
     ],
     command,
+  };
+}
+
+function labelledDesigns({ durability, pools }: DurabilityResult) {
+  return durability.map((row) => ({ ...row, name: designLabel(row, durability[0], pools) }));
+}
+
+/** One row for each design. If the cluster has several pools, up to `maxPools` of them follow the base design. */
+function designAndPoolRows(result: DurabilityResult, maxPools: number): readonly NamedRisk[] {
+  const pools = result.pools.map((pool) => ({
+    ...pool,
+    name: `· ${shorten(pool.name, 24)}: ${formatRedundancy(pool)}`,
+  }));
+  return labelledDesigns(result).flatMap<NamedRisk>((row, i) =>
+    i === 0 && pools.length > 1 ? [row, ...pools.slice(0, maxPools)] : row,
+  );
+}
+
+function riskCells(row: NamedRisk, base: Risk): string[] {
+  return [
+    row.name,
+    formatRisk(row),
+    formatRatio(probabilityOrBound(row) / probabilityOrBound(base)),
+    formatPercent(row.lostShare),
+    `${formatNumber(row.storageOverhead)} ×`,
+    `${row.repairReadsPerByte} ×`,
+  ];
+}
+
+function causesTable(rows: readonly NamedRisk[]) {
+  return {
+    title: 'How each design loses data',
+    head: ['design', '95 % interval', 'replica sets', 'survives the loss of', 'main cause'],
+    rows: rows.map((row) => [
+      row.name,
+      formatInterval(row),
+      formatNumber(row.replicaSets),
+      row.survivesLossOf === null ? 'nothing' : `a ${row.survivesLossOf}`,
+      row.cause,
+    ]),
   };
 }
 

@@ -139,36 +139,19 @@ function afrOf({ afr, survival }: Question, { ageYears }: Design, bound?: 'low' 
   return ageYears === null ? afr : afrAtAge(survival, ageYears, bound);
 }
 
-function assessDesign(question: Question, design: Design, layouts: readonly Layout[], { years, seed }: Sampling) {
-  const { outages, logs, system } = question;
+function assessDesign(question: Question, design: Design, layouts: readonly Layout[], sampling: Sampling) {
   const { code, hardware, pools } = design;
   const [first = { sets: [] }, ...others] = layouts;
   const { nodes } = hardware;
   const repairMs = repairMsOf(design, first.sets);
-  const modelAt = (bound?: 'low' | 'high'): Model => {
-    const logged = logs.flatMap((log, i) => {
-      const fit = bound === 'high' ? upperBoundFit(log, repairMs) : log;
-      return logHazards(fit, log.unit, countDomains(nodes, log.unit), bound)
-        .filter(({ scope }) => !log.isRateReplaced || scope === 'cluster')
-        .map((hazard) => (i === 0 ? hazard : { ...hazard, name: `${hazard.name} (hosts)` }));
-    });
-    const hazards = [
-      ...logged,
-      independentFailures('drive failure', 'node', afrOf(question, design, bound)),
-      ...outageHazards(outages),
-    ].map((hazard) => (system ? withRepairDelay(hazard, nodes, system) : hazard));
-    return { nodes, ...first, others, repairMs, hazards };
-  };
-  const estimate = (model: Model) => estimateLoss(model, years, seed);
-  // A log in which no outage destroyed data gives only an upper bound on the failure rate.
-  const rated = logs.filter(({ isRateReplaced }) => !isRateReplaced);
-  const isBound = rated.length > 0 && rated.every(({ destructive }) => destructive.length === 0);
-  const model = modelAt(isBound ? 'high' : undefined);
-  const middle = estimate(model);
-  const hasUncertainRates =
-    rated.length > 0 || logs.some(({ destructive }) => destructive.length > 1) || design.ageYears !== null;
-  const [least, most] =
-    hasUncertainRates && !isBound ? [estimate(modelAt('low')), estimate(modelAt('high'))] : [middle, middle];
+  const modelAt = (bound?: 'low' | 'high'): Model => ({
+    nodes,
+    ...first,
+    others,
+    repairMs,
+    hazards: hazardsOf(question, design, repairMs, bound),
+  });
+  const { model, risk } = estimateWithUncertainRates(question, design, modelAt, sampling);
   return {
     model,
     row: {
@@ -186,15 +169,57 @@ function assessDesign(question: Question, design: Design, layouts: readonly Layo
       ageYears: design.ageYears,
       afr: afrOf(question, design),
       replicaSets: sumSimple(layouts.map(({ sets }) => sets.length)),
-      probability: isBound ? null : middle.probability,
-      low: isBound ? null : Math.min(least.low, middle.low),
-      high: Math.max(most.high, middle.high),
-      lostShare: middle.lostShare,
-      cause: middle.cause,
-      causeEvents: middle.causeEvents,
-      method: middle.method,
+      ...risk,
     },
   };
+}
+
+/** The hazards of a design. With `bound`, all failure rates are taken at that end of their 95 % intervals. */
+function hazardsOf(question: Question, design: Design, repairMs: number, bound?: 'low' | 'high'): Model['hazards'] {
+  const { outages, logs, system } = question;
+  const { nodes } = design.hardware;
+  const logged = logs.flatMap((log, i) => {
+    const fit = bound === 'high' ? upperBoundFit(log, repairMs) : log;
+    return logHazards(fit, log.unit, countDomains(nodes, log.unit), bound)
+      .filter(({ scope }) => !log.isRateReplaced || scope === 'cluster')
+      .map((hazard) => (i === 0 ? hazard : { ...hazard, name: `${hazard.name} (hosts)` }));
+  });
+  return [
+    ...logged,
+    independentFailures('drive failure', 'node', afrOf(question, design, bound)),
+    ...outageHazards(outages),
+  ].map((hazard) => (system ? withRepairDelay(hazard, nodes, system) : hazard));
+}
+
+/**
+ * Estimates a design's risk, with an interval that also covers the uncertainty of rates from logs and survival curves.
+ */
+function estimateWithUncertainRates(
+  { logs }: Question,
+  design: Design,
+  modelAt: (bound?: 'low' | 'high') => Model,
+  { years, seed }: Sampling,
+) {
+  const estimate = (model: Model) => estimateLoss(model, years, seed);
+  const rated = logs.filter(({ isRateReplaced }) => !isRateReplaced);
+  // A log in which no outage destroyed data gives only an upper bound on the failure rate.
+  const isBound = rated.length > 0 && rated.every(({ destructive }) => destructive.length === 0);
+  const model = modelAt(isBound ? 'high' : undefined);
+  const middle = estimate(model);
+  const hasUncertainRates =
+    rated.length > 0 || logs.some(({ destructive }) => destructive.length > 1) || design.ageYears !== null;
+  const [least, most] =
+    hasUncertainRates && !isBound ? [estimate(modelAt('low')), estimate(modelAt('high'))] : [middle, middle];
+  const risk = {
+    probability: isBound ? null : middle.probability,
+    low: isBound ? null : Math.min(least.low, middle.low),
+    high: Math.max(most.high, middle.high),
+    lostShare: middle.lostShare,
+    cause: middle.cause,
+    causeEvents: middle.causeEvents,
+    method: middle.method,
+  };
+  return { model, risk };
 }
 
 function assumptionsOf(

@@ -62,28 +62,47 @@ export function estimateLoss(model: Model, wanted: number, seed: number): Estima
   );
   const count = Math.max(MIN_YEARS, Math.round(wanted * Math.min(1, MAX_FAILURES_AT_FULL_EFFORT / failures)));
   const causes = [...causesOf(model, years.sources)].sort((a, b) => b.perYear - a.perYear);
-  const sample = (cause: Cause, length: number) =>
+  const sample: SampleYears = (cause, length) =>
     Array.from({ length }, () => ({
       weight: cause.perYear / years.simulateYear(cause.draw(random)),
       lost: years.lostShare,
     }));
-  const pilot = (cause: Cause) => sample(cause, PILOT_YEARS_PER_CAUSE).map(({ weight }) => weight);
-  if (countLosses(years, PILOT_YEARS).probability >= MIN_PROBABILITY_FOR_COUNTING) {
-    const likely = causes.slice(0, MAX_COMPARED_CAUSES);
-    const risks = likely.map((cause) => ({ cause, risk: mean(pilot(cause)) }));
-    return {
-      ...countLosses(years, count),
-      method: 'counting',
-      ...mainCause(risks),
-      lostShare: meanLostShare(years, count),
-    };
-  }
+  return countLosses(years, PILOT_YEARS).probability >= MIN_PROBABILITY_FOR_COUNTING
+    ? estimateByCounting(years, causes, sample, count)
+    : estimateByImportanceSampling(causes, sample, count);
+}
 
+/** Simulates years with one planted loss of a cause. The mean of their weights is the risk from that cause. */
+type SampleYears = (cause: Cause, years: number) => { readonly weight: number; readonly lost: number }[];
+
+function pilotWeights(cause: Cause, sample: SampleYears): number[] {
+  return sample(cause, PILOT_YEARS_PER_CAUSE).map(({ weight }) => weight);
+}
+
+function estimateByCounting(
+  years: YearSimulator,
+  causes: readonly Cause[],
+  sample: SampleYears,
+  count: number,
+): Estimate {
+  const risks = causes
+    .slice(0, MAX_COMPARED_CAUSES)
+    .map((cause) => ({ cause, risk: mean(pilotWeights(cause, sample)) }));
+  return {
+    ...countLosses(years, count),
+    method: 'counting',
+    ...mainCause(risks),
+    lostShare: meanLostShare(years, count),
+  };
+}
+
+/** Divides `count` simulated years among the causes, which must be sorted by their frequency, highest first. */
+function estimateByImportanceSampling(causes: readonly Cause[], sample: SampleYears, count: number): Estimate {
   const pilots = [];
   let total = 0;
   for (const cause of causes) {
     if (cause.perYear < (MIN_YEARS_TO_SAMPLE * total) / count) break;
-    const size = rootMeanSquare(pilot(cause));
+    const size = rootMeanSquare(pilotWeights(cause, sample));
     pilots.push({ cause, size });
     total += size;
   }

@@ -4,7 +4,7 @@ import { meanOf } from '../../collections.ts';
 import type { Family } from '../../experiment/scenario.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import type { Candidate } from './candidates.ts';
-import { COSTS, MAX_CALL_MS, unitOf } from './costs.ts';
+import { COSTS, type Cost, MAX_CALL_MS, unitOf } from './costs.ts';
 import { Examiner } from './examiner.ts';
 import type { ExaminedTrait } from './measure.ts';
 import type { MeasuredCost } from './result.ts';
@@ -51,25 +51,35 @@ export async function examineAlgorithms(
       measured.push({ ...candidate, ...(await gradeTraits(examiner, candidate)), costs: [] as MeasuredCost[] });
     }
     onProgress('costs, in turns');
-    for (const cost of COSTS[family]) {
-      const unit = unitOf(cost);
-      const entries = measured.map((algorithm) => ({ algorithm, samples: [] as number[] }));
-      for (let round = 0; round < (unit === 'ms' ? TIMING_ROUNDS : 1); round++)
-        for (const { algorithm, samples } of entries) {
-          const known =
-            unit === 'ms' ? samples : algorithm.costs.flatMap((each) => (each.unit === 'ms' && each.value) || []);
-          if (algorithm.kind === 'program' || samples.length < round || known.some((ms) => ms > MAX_CALL_MS)) continue;
-          const reply = await examiner.sample(algorithm.source, cost.name);
-          if ('answer' in reply) samples.push(reply.answer);
-        }
-      for (const { algorithm, samples } of entries) {
-        const value = samples.length === 0 ? null : medianWithInterval(samples).value;
-        algorithm.costs.push({ name: cost.name, timed: cost.timed, unit, value });
-      }
-    }
+    for (const cost of COSTS[family]) await measureCost(examiner, cost, measured);
     return { family, algorithms: measured.map(({ source, ...algorithm }) => algorithm) };
   } finally {
     await examiner.stop();
+  }
+}
+
+/**
+ * Appends one cost to each algorithm's `costs`. The algorithms take turns, so that a busy machine affects all alike.
+ */
+async function measureCost(
+  examiner: Examiner,
+  cost: Cost,
+  algorithms: readonly (Candidate & { readonly kind: Kind; readonly costs: MeasuredCost[] })[],
+): Promise<void> {
+  const unit = unitOf(cost);
+  const entries = algorithms.map((algorithm) => ({ algorithm, samples: [] as number[] }));
+  for (let round = 0; round < (unit === 'ms' ? TIMING_ROUNDS : 1); round++)
+    for (const { algorithm, samples } of entries) {
+      const knownTimesMs =
+        unit === 'ms' ? samples : algorithm.costs.flatMap((each) => (each.unit === 'ms' && each.value) || []);
+      if (algorithm.kind === 'program' || samples.length < round || knownTimesMs.some((ms) => ms > MAX_CALL_MS))
+        continue;
+      const reply = await examiner.sample(algorithm.source, cost.name);
+      if ('answer' in reply) samples.push(reply.answer);
+    }
+  for (const { algorithm, samples } of entries) {
+    const value = samples.length === 0 ? null : medianWithInterval(samples).value;
+    algorithm.costs.push({ name: cost.name, timed: cost.timed, unit, value });
   }
 }
 

@@ -42,14 +42,7 @@ export function keepOrdinaryRequests(
     .filter((request) => !polls.has(request) && !isQuickRefusal(request))
     .map((request) => (late.has(request) ? withReconnectAsWait(request) : request));
 
-  const endMs = durationOf(log);
-  const openMs = (all: readonly ProxiedRequest[]) =>
-    sum(all.map((each) => Math.max(0, Math.min(endMs, each.atMs + latencyOf(each)) - Math.max(0, each.atMs))));
-  const signOf = (long: readonly ProxiedRequest[], route: string | null): Sign[] => {
-    if (openMs(long) <= MIN_LONG_CONNECTION_SHARE * usualMs * requests.length) return [];
-    const share = openMs(long) / (openMs(log.requests) + openMs(log.sockets));
-    return [{ kind: 'long-connections', route, count: long.length, share }];
-  };
+  const maxHarmlessMs = MIN_LONG_CONNECTION_SHARE * usualMs * requests.length;
   const isStretch = log.whole.requests > log.requests.length;
   const leftOut = (what: 'sockets' | 'polls' | 'refusals', count: number) =>
     noticeIf(count > 0, 'left-out-of-replay', { what, count, isStretch });
@@ -68,9 +61,24 @@ export function keepOrdinaryRequests(
       .map(shifted)
       .filter(({ atMs }) => atMs >= 0)
       .sort((a, b) => a.atMs - b.atMs),
-    sockets: signOf(log.sockets, null),
-    polls: signOf([...polls], routes[0]?.route ?? ''),
+    sockets: longConnectionSign(log, log.sockets, null, maxHarmlessMs),
+    polls: longConnectionSign(log, [...polls], routes[0]?.route ?? '', maxHarmlessMs),
   };
+}
+
+/** Reports long-lived connections if together they were open for longer than `maxHarmlessMs`. */
+function longConnectionSign(
+  log: ProxyLog,
+  long: readonly ProxiedRequest[],
+  route: string | null,
+  maxHarmlessMs: number,
+): Sign[] {
+  const endMs = durationOf(log);
+  const openMs = (all: readonly ProxiedRequest[]) =>
+    sum(all.map((each) => Math.max(0, Math.min(endMs, each.atMs + latencyOf(each)) - Math.max(0, each.atMs))));
+  if (openMs(long) <= maxHarmlessMs) return [];
+  const share = openMs(long) / (openMs(log.requests) + openMs(log.sockets));
+  return [{ kind: 'long-connections', route, count: long.length, share }];
 }
 
 /** Treats the whole seconds of a request's last attempt as time spent reconnecting, not as time on the backend. */

@@ -57,19 +57,7 @@ export async function playListing(topology: Topology, question: Question, root: 
     const outcome = outcomeOf(run, summary, topology, changes, question);
     return { seed, run, outcome, duration: durationOf(run, summary, rates[pace]) };
   };
-  const isOpen = ({ fits, fullest, limitPercent }: Outcome) =>
-    topology.devices.length <= MAX_DISKS_ON_ALL_SEEDS ||
-    (fits === true && fullest.percent > limitPercent - NEAR_LIMIT_PERCENT);
-  let seeds = 1;
-  let worst = await play('fast', seeds);
-  const times = [worst.duration.ms];
-  const outcomes = [worst.outcome];
-  while (seeds < DEFAULT_SEEDS && isOpen(worst.outcome)) {
-    const next = await play('fast', ++seeds);
-    times.push(next.duration.ms);
-    outcomes.push(next.outcome);
-    if ((compareByHarm(next.outcome, worst.outcome) || next.duration.ms - worst.duration.ms) > 0) worst = next;
-  }
+  const { worst, seeds, times, outcomes } = await findWorstSeed(topology, (seed) => play('fast', seed));
   const { seed, run, outcome, duration: fast } = worst;
   const { name: system, avoidsFullDisks } = topology.system;
   const { replication, writeQuorum, dataShards } = run.start.settings;
@@ -99,6 +87,27 @@ export async function playListing(topology: Topology, question: Question, root: 
     },
     scene: () => latencySceneOf(run),
   };
+}
+
+/** Runs seeds for as long as another one could change the answer, and keeps only the worst seed's run in memory. */
+async function findWorstSeed<Run extends { readonly outcome: Outcome; readonly duration: Duration }>(
+  topology: Topology,
+  play: (seed: number) => Promise<Run>,
+) {
+  const needsMoreSeeds = ({ fits, fullest, limitPercent }: Outcome) =>
+    topology.devices.length <= MAX_DISKS_ON_ALL_SEEDS ||
+    (fits === true && fullest.percent > limitPercent - NEAR_LIMIT_PERCENT);
+  let seeds = 1;
+  let worst = await play(seeds);
+  const times = [worst.duration.ms];
+  const outcomes = [worst.outcome];
+  while (seeds < DEFAULT_SEEDS && needsMoreSeeds(worst.outcome)) {
+    const next = await play(++seeds);
+    times.push(next.duration.ms);
+    outcomes.push(next.outcome);
+    if ((compareByHarm(next.outcome, worst.outcome) || next.duration.ms - worst.duration.ms) > 0) worst = next;
+  }
+  return { worst, seeds, times, outcomes };
 }
 
 type Outcome = Omit<WhatIf, 'duration'>;

@@ -75,15 +75,7 @@ export function disksOf(
 ): Cluster['disks'] {
   const old = locationsIn(before.crush);
   const now = locationsIn(after.crush);
-  const bytesPerWeight = [...old].flatMap(([id, { weight }]) => {
-    const { isUp, reweight } = before.osds.get(id) ?? {};
-    if (!isUp || !reweight || weight === 0) return [];
-    const bytes = usage.get(id)?.capacityBytes;
-    if (bytes) return bytes / weight;
-    throw new InputError(`lacks the size of ${osdName(id)} in \`ceph osd df\`; accepted: all OSDs that are up and in`);
-  });
-  if (bytesPerWeight.length === 0) throw new InputError('has no OSD that is up and in; accepted: a running cluster');
-  const scale = median(bytesPerWeight);
+  const bytesPerWeight = medianBytesPerWeight(before, usage);
   const classes = new Map([...before.crush.devices, ...after.crush.devices].map((each) => [each.id, each.class]));
   const hasOneRoot = new Set(Array.from(now.values(), ({ path }) => path[0])).size === 1;
   const held = new Map<number, number>();
@@ -102,7 +94,9 @@ export function disksOf(
       deviceClass,
       group: hasOneRoot ? deviceClass : `${path[0]?.name ?? ''} ${deviceClass}`.trim(),
       capacityBytes:
-        usage.get(id)?.capacityBytes || newCapacityOf(id) || Math.round((weight || (old.get(id)?.weight ?? 0)) * scale),
+        usage.get(id)?.capacityBytes ||
+        newCapacityOf(id) ||
+        Math.round((weight || (old.get(id)?.weight ?? 0)) * bytesPerWeight),
       // `ceph osd df` shows zeros for an OSD that is out or down, whatever it holds.
       usedBytes: (usage.get(id)?.capacityBytes ? usage.get(id)?.usedBytes : held.get(id)) ?? 0,
       isUp,
@@ -110,4 +104,17 @@ export function disksOf(
     };
   });
   return new Map(disks.sort((a, b) => a.id - b.id).map((disk) => [disk.id, disk]));
+}
+
+/** The bytes of disk capacity that one unit of CRUSH weight stands for in this cluster. */
+function medianBytesPerWeight(map: OsdMap, usage: Dumps['osdDf']): number {
+  const bytesPerWeight = [...locationsIn(map.crush)].flatMap(([id, { weight }]) => {
+    const { isUp, reweight } = map.osds.get(id) ?? {};
+    if (!isUp || !reweight || weight === 0) return [];
+    const bytes = usage.get(id)?.capacityBytes;
+    if (bytes) return bytes / weight;
+    throw new InputError(`lacks the size of ${osdName(id)} in \`ceph osd df\`; accepted: all OSDs that are up and in`);
+  });
+  if (bytesPerWeight.length === 0) throw new InputError('has no OSD that is up and in; accepted: a running cluster');
+  return median(bytesPerWeight);
 }

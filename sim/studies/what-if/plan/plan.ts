@@ -16,7 +16,7 @@ const MAX_CURVE_POINTS = 400;
 
 /** Plans upmap entries that balance the cluster, on top of the other changes. @throws UserError */
 export function planBalance(loaded: LoadedCluster, question: Question) {
-  const { cluster: changed, osdDump, change } = loaded;
+  const { cluster: changed, osdDump } = loaded;
   const scope = scopeOf(loaded, question);
   const cluster = balanceCluster(changed, scope);
   const moves = orderedMoves(cluster);
@@ -29,7 +29,6 @@ export function planBalance(loaded: LoadedCluster, question: Question) {
   const fillsWithout = new Fills(changed, unplanned);
   const capacities = capacitiesOf(cluster, fills, osdDump.full_ratio);
   const capacitiesWithout = capacitiesOf(changed, fillsWithout, osdDump.full_ratio);
-  const pause = change.commands.length > 0 && !osdDump.flags.includes('nobackfill');
   const plan: Plan = {
     goalPercent: scope.goal === undefined ? null : 100 * scope.goal,
     reachedPercent: 100 * fills.peak(scope.disks),
@@ -40,18 +39,7 @@ export function planBalance(loaded: LoadedCluster, question: Question) {
       const after = capacities.get(id);
       return before && after ? { name, before, after } : [];
     }),
-    commands: {
-      before: [
-        'ceph balancer off',
-        ...(isAtLeast(osdDump.require_min_compat_client, 'luminous')
-          ? []
-          : ['ceph osd set-require-min-compat-client luminous']),
-        ...(pause ? ['ceph osd set nobackfill'] : []),
-        ...change.commands,
-      ],
-      after: pause ? ['ceph osd unset nobackfill'] : [],
-      beforeUndo: change.waysBack,
-    },
+    commands: commandsAroundScripts(loaded),
     curve: peakFillCurve(cluster, moves),
   };
   const notices = [
@@ -64,6 +52,22 @@ export function planBalance(loaded: LoadedCluster, question: Question) {
     plan,
     notices,
     scripts: remapped.length > 0 ? upmapScripts(loaded, cluster, remapped) : {},
+  };
+}
+
+function commandsAroundScripts({ osdDump, change }: LoadedCluster): Plan['commands'] {
+  const pause = change.commands.length > 0 && !osdDump.flags.includes('nobackfill');
+  return {
+    before: [
+      'ceph balancer off',
+      ...(isAtLeast(osdDump.require_min_compat_client, 'luminous')
+        ? []
+        : ['ceph osd set-require-min-compat-client luminous']),
+      ...(pause ? ['ceph osd set nobackfill'] : []),
+      ...change.commands,
+    ],
+    after: pause ? ['ceph osd unset nobackfill'] : [],
+    beforeUndo: change.waysBack,
   };
 }
 

@@ -1,0 +1,110 @@
+import { type LoadedScenario, resolveVariant } from '../../experiment/load.ts';
+import { importedBytes } from '../../experiment/real-size.ts';
+import type { Scenario } from '../../experiment/scenario.ts';
+import { isAt, type Override, overrides } from '../../experiment/scenario-file/override.ts';
+import { UserError } from '../../experiment/user-error.ts';
+import { type Notice, notice } from '../../notices/notice.ts';
+import type { Objective } from '../compare/objectives.ts';
+import type { SessionOptions } from '../compare/options.ts';
+import { loadSession } from '../compare/plan.ts';
+import { statedObjectives } from './objectives.ts';
+import { canLengthenRun, neededRunLengthMs } from './run-length.ts';
+
+export interface PlanOptions extends SessionOptions {
+  readonly lose?: string;
+  readonly withFaults?: true;
+}
+
+/** The changes to a scenario that all runs of a capacity search share. */
+interface RunSettings {
+  readonly sets: Override[];
+  readonly notices: Notice[];
+  /** The faults of the runs in words, such as `without faults`. */
+  readonly condition: string;
+}
+
+/** After nodes are lost, the metadata service elects a leader and declares them down within this time. */
+const FAILOVER_MS = 8_000;
+const NO_FAULTS = overrides('study', { faults: [] });
+
+/** Decides which faults the runs of a capacity search have, and how long the runs are. @throws UserError */
+export async function chooseRunSettings(
+  root: string,
+  reference: string,
+  options: PlanOptions,
+  slo: readonly Objective[],
+): Promise<RunSettings & { readonly objectives: readonly Objective[] }> {
+  const wantsFaults =
+    options.withFaults === true || options.failures !== undefined || options.set.some((set) => isAt(set, 'faults'));
+  // A shorter `--set duration` may cut off the scenario's faults. That is no error if they are left out anyway.
+  const loaded = await loadSession(root, reference, options).catch((error: unknown) => {
+    if (wantsFaults) throw error;
+    return loadSession(root, reference, { ...options, set: [...options.set, ...NO_FAULTS] }).catch(() =>
+      Promise.reject(error),
+    );
+  });
+  const { scenario } = loaded;
+  const objectives = statedObjectives(scenario, slo);
+  const neededMs = mayChangeDuration(loaded, options, objectives) ? neededRunLengthMs(objectives) : 0;
+  const { sets, notices, condition } = faultAndLengthSettings(scenario, wantsFaults, options.lose, neededMs);
+  // Imported data would start a long run, whose sample windows miss the failover and most of the traffic.
+  if (scenario.cluster.stored === undefined && importedBytes(scenario.cluster) > 0) {
+    sets.push(...overrides('study', { 'cluster.stored': 'none' }));
+    if (wantsFaults) notices.push(notice('capacity-moves-only-objects', 'decisive', {}));
+  }
+  return { sets, notices, condition, objectives };
+}
+
+function mayChangeDuration(loaded: LoadedScenario, options: PlanOptions, objectives: readonly Objective[]): boolean {
+  return (
+    !options.set.some((set) => isAt(set, 'duration')) &&
+    Object.entries(loaded.scenario.variants).every(
+      ([name, { set }]) =>
+        !('duration' in set || 'warmup' in set) && canLengthenRun(resolveVariant(loaded, name).scenario, objectives),
+    )
+  );
+}
+
+/**
+ * Sets the faults and the length of each run. The scenario's faults are kept only if the user asks for them. The nodes
+ * that `--lose` names are down for the whole run.
+ *
+ * @param neededMs - The minimum measuring time. A run with faults is not lengthened, since that would dilute them.
+ */
+function faultAndLengthSettings(
+  { faults, variants, cluster, warmup, duration }: Scenario,
+  wantsFaults: boolean,
+  lose: string | undefined,
+  neededMs: number,
+): RunSettings {
+  const hasVariantFaults = Object.values(variants).some(({ set }) =>
+    Object.keys(set).some((path) => isAt({ path }, 'faults')),
+  );
+  const keepsFaults = hasVariantFaults || (wantsFaults && faults.length > 0);
+  const sets = keepsFaults ? [] : [...NO_FAULTS];
+  const notices: Notice[] =
+    keepsFaults || faults.length === 0 ? [] : [notice('capacity-faults-left-out', 'decisive', {})];
+  const through = keepsFaults ? ["through the scenario's faults"] : [];
+  const measuredFrom = lose === undefined ? warmup : Math.max(warmup, FAILOVER_MS);
+  const lengthened = Math.max(duration, keepsFaults ? 0 : measuredFrom + neededMs);
+  if (lengthened > duration) {
+    sets.push(...overrides('study', { duration: lengthened }));
+    notices.push(notice('capacity-lengthened', 'detail', { fromMs: duration, toMs: lengthened }));
+  }
+  if (lose === undefined) return { sets, notices, condition: through[0] ?? 'without faults' };
+  if (Object.values(variants).some((variant) => 'faults' in variant.set))
+    throw new UserError(
+      '--lose: found variants that set their own faults; accepted: variants that share them, as --balancers makes',
+    );
+  const end = Math.max(lengthened, 2 * measuredFrom);
+  const loss = { kind: 'crash', target: lose, at: 0, duration: end };
+  sets.push(
+    ...overrides('--lose', { faults: [...(keepsFaults ? faults : []), loss], warmup: measuredFrom, duration: end }),
+  );
+  notices.push(notice('capacity-failover-skipped', 'detail', { lost: lose, skippedMs: measuredFrom }));
+  if (cluster.metadata.count === 1) {
+    sets.push(...overrides('--lose', { 'cluster.metadata.count': 3 }));
+    notices.push(notice('capacity-three-metadata', 'decisive', {}));
+  }
+  return { sets, notices, condition: [`with ${lose} lost`, ...through].join(' and ') };
+}
