@@ -11,7 +11,7 @@ export function daysSinceEpoch(year: number, month: number, day: number): number
   return era * 146097 + dayOfEra - 719468;
 }
 
-/** The day of a moment given in ms from 1970, in UTC: `1995-08-01`. The inverse, from the same source. */
+/** Formats a time in ms since 1970 as a UTC date, such as `1995-08-01`. It inverts {@link daysSinceEpoch}. */
 export function dayOf(epochMs: number): string {
   const days = Math.floor(epochMs / 86_400_000) + 719468;
   const era = Math.floor(days / 146097);

@@ -12,7 +12,7 @@ const FORMS: readonly RegExp[] = [
   /^(?<day>\d{1,2})[-/. ]+(?<month>[a-z]{3,9})\.?[-/, ]+(?<year>\d{4})$/i,
   /^(?<month>[a-z]{3,9})\.? +(?<day>\d{1,2}),? +(?<year>\d{4})$/i,
 ];
-/** 01/02/2024 in Europe, and in America. */
+/** The two readings of a date such as 01/02/2024: day first as in Europe, and month first as in America. */
 const SLASHED: readonly RegExp[] = [
   /^(?<day>\d{1,2})[-/](?<month>\d{1,2})[-/](?<year>\d{4})$/,
   /^(?<month>\d{1,2})[-/](?<day>\d{1,2})[-/](?<year>\d{4})$/,
@@ -22,28 +22,31 @@ const CLOCK =
   /(?:T|[\s:,]+)(\d{1,2}):(\d{2})(?::(\d{2}(?:[.,]\d+)?))?(?:\s*([ap])\.?m\.?)?\s*(?:Z|UTC|GMT|([+-])(\d{2}):?(\d{2})?)?$/i;
 
 /**
- * A reader for dates, which gives ms since 1970. Whether 01/02/2024 is in January or February is decided by the
- * samples.
- *
- * @throws InputError that says what was found, and what is accepted or how to write it
+ * Returns a parser that converts dates to ms since 1970. The samples decide whether 01/02/2024 is in January or
+ * February. The parser throws an InputError for an invalid or ambiguous date.
  */
 export function datesLike(samples: readonly string[]): (text: string) => number {
-  const slashed = samples.map((text) => split(text)[0]).filter((date) => SLASHED.some((form) => form.test(date)));
-  const orders = SLASHED.filter((form) => slashed.every((date) => dayIn(form, date) !== undefined));
-  // Most lines of a log share the day of the line before.
+  const slashed = samples
+    .map((text) => splitDateAndClock(text)[0])
+    .filter((date) => SLASHED.some((form) => form.test(date)));
+  const orders = SLASHED.filter((form) => slashed.every((date) => dayByForm(form, date) !== undefined));
+  // The last parsed day is cached, because most lines of a log have the same date as the line before.
   let last = { date: '', day: 0 };
   return (text) => {
-    const [date, clockMs] = split(text);
-    if (date !== last.date || date === '') last = { date, day: dayOf(date, orders) };
+    const [date, clockMs] = splitDateAndClock(text);
+    if (date !== last.date || date === '') last = { date, day: parseDay(date, orders) };
     if (Number.isNaN(last.day + clockMs))
       throw new InputError(`found '${text}'; accepted: a time such as 2024-05-13T08:15:00Z, or seconds since 1970`);
     return last.day * DAY_MS + clockMs;
   };
 }
 
-/** The date of a text, and ms from its midnight in UTC, NaN if there is no such time of the day. */
-function split(text: string): [date: string, clockMs: number] {
-  const plain = /^\d{4}-/.test(text) ? text : tidy(text);
+/**
+ * Splits a timestamp into its date and the ms since that date's midnight in UTC. The ms are NaN for an invalid time of
+ * day.
+ */
+function splitDateAndClock(text: string): [date: string, clockMs: number] {
+  const plain = /^\d{4}-/.test(text) ? text : normaliseDate(text);
   const clock = CLOCK.exec(plain);
   if (clock === null) return [plain.trim(), 0];
   const [, hour = '', minute, second = '0', half, sign, zoneHours = '0', zoneMinutes = '0'] = clock;
@@ -55,8 +58,8 @@ function split(text: string): [date: string, clockMs: number] {
   return [plain.slice(0, clock.index), clockMs];
 }
 
-/** Without brackets and weekday, the year beside the month, and colons within the time of the day. */
-function tidy(text: string): string {
+/** Removes brackets and the weekday, moves the year next to the month, and inserts colons into a compact time. */
+function normaliseDate(text: string): string {
   return text
     .replace(/^[\s[]+|[\s\]]+$/g, '')
     .replace(/^(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*\.?,? +/i, '')
@@ -65,20 +68,22 @@ function tidy(text: string): string {
 }
 
 /**
- * Days from 1970 to this date, NaN if it is none. @throws InputError if it can be two, and no other cell shows which
+ * The days from 1970 to this date; NaN if the text is not a date.
+ *
+ * @throws InputError if the order of day and month is ambiguous.
  */
-function dayOf(date: string, orders: readonly RegExp[]): number {
-  const [day = Number.NaN, other = day] = [...FORMS, ...orders].flatMap((form) => dayIn(form, date) ?? []);
+function parseDay(date: string, orders: readonly RegExp[]): number {
+  const [day = Number.NaN, other = day] = [...FORMS, ...orders].flatMap((form) => dayByForm(form, date) ?? []);
   if (Object.is(day, other)) return day;
   const [a, b] = [day, other].map((each) => isoDay(each * DAY_MS));
   throw new InputError(`found '${date}', which can be ${a} or ${b}; write it like that`);
 }
 
-function dayIn(form: RegExp, date: string): number | undefined {
+function dayByForm(form: RegExp, date: string): number | undefined {
   const { year = '', month = '', day = '' } = form.exec(date)?.groups ?? {};
   const number = /^\d/.test(month) ? Number(month) : MONTHS.indexOf(month.slice(0, 3).toLowerCase()) + 1;
   const found = daysSinceEpoch(Number(year), number, Number(day));
-  // 31 April would be 1 May.
+  // The date is converted back as a check, because 31 April would otherwise pass as 1 May.
   const exists =
     number >= 1 && number <= 12 && day !== '' && isoDay(found * DAY_MS).endsWith(`-${day.padStart(2, '0')}`);
   return exists ? found : undefined;

@@ -1,7 +1,7 @@
 import { isObject } from './fields.ts';
 import { InputError } from './input-error.ts';
 
-/** A line that opens an object or a list of objects. A shell's prompt, `[root@mon ~]#`, does not. */
+/** Matches a line that opens a JSON object or a list of objects, but not a shell prompt such as `[root@mon ~]#`. */
 const START = /^[ \t]*(?:\{|\[\s*[{\]])/gm;
 const STRING_OR_BRACKET = /"[^"\\]*(?:\\.[^"\\]*)*"|[[\]{}]/g;
 
@@ -42,8 +42,8 @@ function endOfValue(text: string, start: number): number {
  */
 export function readAsTable<T>(text: string, read: (csv: string) => T): T {
   const rows = jsonIn(text)
-    .flatMap((value) => listIn(value) ?? [value])
-    .map((entry) => new Map(fieldsOf(entry)));
+    .flatMap((value) => findObjectList(value) ?? [value])
+    .map((entry) => new Map(flattenFields(entry)));
   if (rows.length === 0) throw new InputError('is an empty JSON list');
   const titles = [...new Set(rows.flatMap((row) => [...row.keys()]))];
   const quoted = (cell = '') => `"${cell.replaceAll('"', '""').replace(/[\r\n]+/g, ' ')}"`;
@@ -57,21 +57,21 @@ export function readAsTable<T>(text: string, read: (csv: string) => T): T {
   }
 }
 
-function listIn(value: unknown): readonly unknown[] | undefined {
+function findObjectList(value: unknown): readonly unknown[] | undefined {
   if (Array.isArray(value)) return value.every(isObject) ? value : undefined;
   return isObject(value)
     ? Object.values(value)
-        .map(listIn)
+        .map(findObjectList)
         .find((list) => list?.length)
     : undefined;
 }
 
-/** Nested fields come first, so that an outer one of the same name replaces them. */
-function fieldsOf(value: unknown): [title: string, cell: string][] {
+/** Flattens an object into columns. An outer field replaces a nested field of the same name. */
+function flattenFields(value: unknown): [title: string, cell: string][] {
   const fields = Object.entries(isObject(value) ? value : {});
   const plain = fields.filter(([, field]) => !isObject(field));
   return [
-    ...fields.flatMap(([, field]) => fieldsOf(field)),
+    ...fields.flatMap(([, field]) => flattenFields(field)),
     ...plain.map(([title, field]): [string, string] => [title, String(field ?? '')]),
   ];
 }

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { didYouMean } from '../names.ts';
 
-/** A found value as messages show it: short, on one line. */
+/** Formats a value for an error message, on one line and cut to 60 characters. */
 export function show(value: unknown): string {
   const text = typeof value === 'string' ? JSON.stringify(value) : String(JSON.stringify(value) ?? value);
   return text.length > 60 ? `${text.slice(0, 57)}...` : text;

@@ -1,6 +1,6 @@
 /** An error in a user's file. */
 export class InputError extends Error {
-  /** Without the file's name: `is a zip archive; unpack it: unzip FILE`, or what is wrong with a line. */
+  /** The message without the file's name, such as `is a zip archive; unpack it: unzip FILE`. */
   readonly what: string;
   readonly line: number | undefined;
 
@@ -10,7 +10,7 @@ export class InputError extends Error {
     this.line = line;
   }
 
-  /** The message for people, with the name of the file. */
+  /** The full message for the user, with the file's name filled in. */
   about(file: string): string {
     if (this.line !== undefined) return `${file}:${this.line}: ${this.what}`;
     const argument = /^[\w./-]+$/.test(file) ? file : `'${file}'`;
@@ -18,7 +18,7 @@ export class InputError extends Error {
   }
 }
 
-/** Adds the number of the line to an InputError that has none. */
+/** Runs `act`, and adds this line number to any InputError that has none. */
 export function atLine<T>(line: number, act: () => T): T {
   try {
     return act();
@@ -28,7 +28,7 @@ export function atLine<T>(line: number, act: () => T): T {
   }
 }
 
-/** Adds the name of the column to an InputError. */
+/** Runs `read`, and adds the column's name to any InputError. */
 export function inField<T>(field: string, read: () => T): T {
   try {
     return read();

@@ -3,7 +3,10 @@ import { type Notice, type NoticeFacts, type NoticeKind, notice, type Severity }
 type NamingKind = { [Kind in NoticeKind]: NoticeFacts[Kind] extends { names: unknown } ? Kind : never }[NoticeKind];
 type Others<Facts> = Facts extends unknown ? Omit<Facts, 'names'> : never;
 
-/** What a reader assumed or dropped may change the decision, unless it says otherwise. */
+/**
+ * One notice if the condition holds, else none. It is decisive by default, since a parser's assumptions may change the
+ * answer.
+ */
 export function noticeIf<Kind extends NoticeKind>(
   isSo: boolean,
   kind: Kind,
@@ -13,7 +16,7 @@ export function noticeIf<Kind extends NoticeKind>(
   return isSo ? [notice(kind, severity, facts) as Notice] : [];
 }
 
-/** One notice about these names; none without any. */
+/** One notice that lists these names, or no notice if there are no names. */
 export function naming<Kind extends NamingKind>(
   kind: Kind,
   all: Iterable<string>,

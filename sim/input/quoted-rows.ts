@@ -1,9 +1,9 @@
-/** A quote that is open for more lines was never meant to open a cell. */
+/** A quote that stays open for more lines than this is taken as a stray character. */
 const MAX_LINES = 100;
 
 /**
- * Joins the lines of a table into rows: a quoted cell may hold line breaks. A line whose quote is not closed at the end
- * of a cell stays by itself, so that it is refused and swallows no others.
+ * Joins the lines of a table into rows, because a quoted cell may contain line breaks. A line with an unclosed quote
+ * stays a row of its own, so that it is rejected without swallowing the lines after it.
  */
 export class QuotedRows {
   readonly #isWhole: RegExp;
@@ -19,7 +19,7 @@ export class QuotedRows {
     this.#isOpen = separator.startsWith(' ') ? /(?!)/ : new RegExp(`^(?:${cell}${mark})*${opened}$`, 'u');
   }
 
-  /** The rows that these further lines complete. */
+  /** Takes further lines, and returns the rows that are now complete. */
   take(more: readonly string[], isLast: boolean): string[] {
     const lines = [...this.#waiting, ...more];
     const rows: string[] = [];

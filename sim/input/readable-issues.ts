@@ -4,7 +4,7 @@ import { closestName, suggestion } from '../names.ts';
 export interface ReadableIssue {
   readonly path: PropertyKey[];
   readonly message: string;
-  /** Path and message in one. */
+  /** The path and the message joined into one line. */
   readonly line: string;
 }
 
@@ -33,14 +33,14 @@ const TYPES: Readonly<Record<string, string>> = {
   record: 'an object',
 };
 
-/** The value found and what is accepted. Custom messages are kept; zod's defaults are rephrased. */
+/** Words a zod issue as the value found and the values accepted. Custom messages are kept unchanged. */
 export function issueText(issue: z.core.$ZodIssue): string {
   if (issue.code === 'custom' || /accepted/.test(issue.message)) return issue.message;
   const found = issue.input === undefined ? 'missing' : `found ${JSON.stringify(issue.input)}`;
-  return `${found}; accepted: ${accepts(issue)}`;
+  return `${found}; accepted: ${describeAccepted(issue)}`;
 }
 
-function accepts(issue: z.core.$ZodIssue): string {
+function describeAccepted(issue: z.core.$ZodIssue): string {
   switch (issue.code) {
     case 'invalid_type':
       return TYPES[issue.expected] ?? issue.expected;
@@ -51,7 +51,7 @@ function accepts(issue: z.core.$ZodIssue): string {
     case 'too_big':
       return `${issue.inclusive === false ? 'less than' : 'at most'} ${issue.maximum}`;
     case 'invalid_union': {
-      const ways = issue.errors.flatMap(([first]) => (first === undefined ? [] : [accepts(first)]));
+      const ways = issue.errors.flatMap(([first]) => (first === undefined ? [] : [describeAccepted(first)]));
       return ways.length === 0 ? issue.message.replace(/^.*Expected /, '') : [...new Set(ways)].join(' or ');
     }
     default:
@@ -59,7 +59,7 @@ function accepts(issue: z.core.$ZodIssue): string {
   }
 }
 
-/** Suggests the closest of the known names, or else lists them all. Starts with a semicolon. */
+/** A message suffix that suggests the closest known name, or else lists all known names. It starts with a semicolon. */
 export function knownNames(found: string, known: readonly string[]): string {
   if (known.length === 0) return '';
   return suggestion(closestName(found, known), ';', '"') || `; known: ${known.join(', ')}`;

@@ -2,51 +2,51 @@ import { atLine, InputError } from './input-error.ts';
 import { lineCount, rowsOf } from './quoted-rows.ts';
 
 /**
- * Tables as people, Windows and spreadsheets save them. The first lines show the separator, the header and how each
- * column is written; `numbersLike` and `timesLike` make a reader of such samples. A cell that could mean two things is
- * decided by the rest of its column, or refused with its value and an unambiguous way to write it. No clock here:
- * recorded traffic is read in virtual time.
+ * Parses tables as people, Windows and spreadsheets save them. The first lines reveal the separator, the header and
+ * each column's notation. An ambiguous cell is resolved by the rest of its column, or rejected with advice on how to
+ * write it. This code must not use the clock, because recorded traffic is read during a simulation.
  */
 
 /**
- * Names of the columns of a table. Letter case, blanks and punctuation are ignored: `object_size` is also
+ * The accepted titles of each column. Letter case, blanks and punctuation are ignored, so `object_size` also matches
  * `Object Size`.
  */
 export type Aliases<Column extends string> = Readonly<Record<Column, readonly string[]>>;
 
 export interface TableOptions<Column extends string> {
-  /** The columns of a table without a header. */
+  /** The order of the columns, for a table that has no header. */
   readonly order?: readonly Column[];
   /** A column that may hold the separator without quotes, if it is the last. */
   readonly rest?: Column;
-  /** A title may end in a hint, as `Start (UTC)` does. The caller must read any unit in it. */
+  /**
+   * Whether a title may end in a hint in brackets, as in `Start (UTC)`. The caller must interpret any unit in the hint.
+   */
   readonly hasHints?: boolean;
 }
 
 /** How a table is laid out, found from its first lines. */
 export interface TableShape<Column extends string> {
-  /** Rows above the first one of data: titles and the header. See `rowsOf`. */
+  /** The number of rows before the data begins, including the header. */
   readonly head: number;
   /** Index of each column; absent if the table lacks it. */
   readonly columns: Readonly<Partial<Record<Column, number>>>;
   /** Title of a column; undefined if the table lacks it. */
   title(column: Column): string | undefined;
-  /** Titles of the other columns. */
+  /** The titles of the columns that match no alias. */
   readonly ignored: readonly string[];
-  /** A character, or blanks: two at least, or one. */
+  /** The cell separator: one character, or two blanks for columns that are separated by at least two blanks. */
   readonly separator: string;
   /** The cells of a column in the first lines, from which `numbersLike` and `timesLike` infer its notation. */
   samples(column: Column): readonly string[];
   /**
-   * The cells of a line, without quotes and the blanks around them; undefined for a line that is no row, such as an
-   * empty one or a comment.
+   * The cells of a line, without quotes and surrounding blanks. Undefined for an empty line, a rule or a comment.
    *
-   * @throws InputError if it has more cells than the table has columns, or a quote that isn't closed
+   * @throws InputError if the line has too many cells, or an unclosed quote.
    */
   cells(line: string): readonly string[] | undefined;
 }
 
-/** A whole table. */
+/** A table with all its rows parsed. */
 export interface Table<Column extends string> extends Omit<TableShape<Column>, 'cells'> {
   readonly rows: readonly Row<Column>[];
 }
@@ -54,27 +54,26 @@ export interface Table<Column extends string> extends Omit<TableShape<Column>, '
 export interface Row<Column extends string> {
   /** Line number in the file, from 1. */
   readonly line: number;
-  /** '' where the cell is empty or the table lacks the column. */
+  /** The cell's text; '' if the cell is empty or the table lacks the column. */
   cell(column: Column): string;
 }
 
 const SEPARATORS = [',', ';', '\t', '|', '  ', ' '];
-/** Empty lines, those that rule tables drawn by shells and wikis, and the fences of code. */
+/** Matches lines without data: empty lines, the rules of tables drawn by shells and wikis, and code fences. */
 const NO_ROW = /^[-+=|:\s]*$|^```/;
 /** Labels of sums in a spreadsheet. */
 const TOTAL = /^(?:grand |sub-?)?(?:totals?|sum|summe|gesamt|average|avg|mean):?$/i;
-/** A sum may have a unit: `48 TB`, `3h 20m`, `12 disks`. */
+/** Matches the cells of a row of totals, which may have units: `48 TB`, `3h 20m`, `12 disks`. */
 const QUANTITY = /^\P{L}*$|^\d\P{L}*\p{L}+(?: \d+ ?\p{L}+)*$/u;
 /** A number or a time cannot be a column title. */
 const NUMBER = /^[-\d.,:+]+$|^[-\d./]+[ T]\d\d?:/;
-/** Most lines that are searched for the header. */
+/** The header must be within this many lines of the start. */
 const MAX_LINES = 100;
 
 /**
- * The layout of a table as people, Windows and spreadsheets save it: any separator, titles above the header, columns in
- * any order.
+ * Detects a table's layout. It allows any separator, title lines above the header, and columns in any order.
  *
- * @returns undefined if no line names one of the columns, and no order is given
+ * @returns Undefined if no line names a known column and no `order` is given.
  */
 export function tableShapeOf<Column extends string>(
   lines: readonly string[],
@@ -89,7 +88,7 @@ export function tableShapeOf<Column extends string>(
   return best?.shape;
 }
 
-/** A whole table at once, without its totals. @throws InputError with the number of a malformed line */
+/** Parses a whole table, and skips rows of totals. @throws InputError with the number of a malformed line */
 export function tableOf<Column extends string>(
   text: string,
   aliases: Aliases<Column>,
@@ -117,21 +116,26 @@ function isTotal(cells: readonly string[]): boolean {
 
 interface Layout<Column extends string> {
   readonly shape: TableShape<Column>;
-  /** Columns that the header names. */
+  /** The number of known columns that the header names. */
   readonly known: number;
-  /** Rows of another width than the header's. */
+  /** The number of rows whose cell count differs from the header's. */
   readonly misfits: number;
 }
 
-/** The layout if this separates the cells; undefined if it can't. */
+/** Tries one separator on the lines. Undefined if the lines do not form a table with that separator. */
 function layoutOf<Column extends string>(
   lines: readonly string[],
   separator: string,
   aliases: Aliases<Column>,
   { order, rest, hasHints }: TableOptions<Column>,
 ): Layout<Column> | undefined {
-  const rows = rowsOf(lines, separator).map((line) => (NO_ROW.test(line) ? [] : (split(line, separator) ?? [])));
-  let header = { at: -1, known: 0, titles: order ?? ([] as readonly string[]), columns: positions(order ?? []) };
+  const rows = rowsOf(lines, separator).map((line) => (NO_ROW.test(line) ? [] : (splitCells(line, separator) ?? [])));
+  let header = {
+    at: -1,
+    known: 0,
+    titles: order ?? ([] as readonly string[]),
+    columns: columnsByPosition(order ?? []),
+  };
   for (const [at, cells] of rows.entries()) {
     const titles = cells.map((cell) => cell.replace(/^[#\uFEFF\s]+/, ''));
     const bare = hasHints ? titles.map((title) => title.replace(/[([].*[)\]]$/, '')) : [];
@@ -156,12 +160,12 @@ function layoutOf<Column extends string>(
     samples: (column) => body.flatMap((cells) => cells[columns[column] ?? cells.length] || []),
     cells(line) {
       if (NO_ROW.test(line)) return undefined;
-      const cells = split(line, separator);
+      const cells = splitCells(line, separator);
       if (cells === undefined) throw new InputError('opens a quote that is not closed');
       if (cells[0] === '' && cells.every((cell) => cell === '')) return undefined;
       if (cells.length < titles.length && line.startsWith('#')) return undefined;
       if (cells.length <= titles.length || cells.slice(titles.length).every((cell) => cell === '')) return cells;
-      if (isRest) return split(line, separator, titles.length);
+      if (isRest) return splitCells(line, separator, titles.length);
       throw new InputError(
         `found ${cells.length} cells; accepted: ${titles.length}, as the table has columns (a cell that holds '${separator}' needs quotes)`,
       );
@@ -170,7 +174,7 @@ function layoutOf<Column extends string>(
   return { shape, known, misfits };
 }
 
-function positions<Column extends string>(order: readonly Column[]): Partial<Record<Column, number>> {
+function columnsByPosition<Column extends string>(order: readonly Column[]): Partial<Record<Column, number>> {
   const columns: Partial<Record<Column, number>> = {};
   for (const [position, column] of order.entries()) columns[column] = position;
   return columns;
@@ -184,16 +188,16 @@ export function columnsOf<Column extends string>(
   const plain = titles.map(plainTitle);
   const columns: Partial<Record<Column, number>> = {};
   for (const column of Object.keys(aliases) as Column[]) {
-    const name = plainNames(aliases[column]).find((alias) => plain.includes(alias));
+    const name = normalisedAliases(aliases[column]).find((alias) => plain.includes(alias));
     if (name !== undefined) columns[column] = plain.indexOf(name);
   }
   return columns;
 }
 
-/** Every one of a file's first lines is tried as its header, with every separator. */
+/** Caches normalised aliases, because each of a file's first lines is tried as the header with every separator. */
 const plainAliases = new WeakMap<readonly string[], readonly string[]>();
 
-function plainNames(names: readonly string[]): readonly string[] {
+function normalisedAliases(names: readonly string[]): readonly string[] {
   const plain = plainAliases.get(names) ?? names.map(plainTitle);
   plainAliases.set(names, plain);
   return plain;
@@ -206,8 +210,11 @@ export function plainTitle(title: string): string {
     .replace(/[^\p{L}\p{N}%]+/gu, '');
 }
 
-/** The cells of a line, the last of `most` with all that follows; undefined if a quote isn't closed. */
-function split(line: string, separator: string, most?: number): string[] | undefined {
+/**
+ * Splits a line into at most `most` cells, of which the last takes the rest of the line. Undefined if a quote is not
+ * closed.
+ */
+function splitCells(line: string, separator: string, most?: number): string[] | undefined {
   if (separator.trim() === '' && separator !== '\t') return line.trim().split(separator === ' ' ? / +/ : / {2,}/);
   if (most === undefined && !line.includes('"')) return line.split(separator).map((cell) => cell.trim());
   const cells: string[] = [];

@@ -8,18 +8,15 @@ export type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be' | 'windows-1252';
 /** Characters 0x80 to 0x9f of windows-1252, which latin-1 lacks. Some Node versions decode windows-1252 as latin-1. */
 const WINDOWS_1252 = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ';
 
-/**
- * Bytes that are searched for the zeros of UTF-16, which stand beside each Latin letter, if there is no byte-order
- * mark.
- */
-const LOOKED_AT = 4096;
+/** The number of leading bytes that are inspected to detect a binary format, or UTF-16 without a byte-order mark. */
+const SAMPLE_BYTES = 4096;
 
-/** The encoding of a text, by how it begins. UTF-8 also means that the start is plain ASCII. */
+/** Detects a text's encoding from its first bytes. Plain ASCII counts as UTF-8. */
 export function encodingOf(start: Buffer): Encoding {
   if (start[0] === 0xff && start[1] === 0xfe) return 'utf-16le';
   if (start[0] === 0xfe && start[1] === 0xff) return 'utf-16be';
   const zeros: [even: number, odd: number] = [0, 0];
-  const looked = start.subarray(0, LOOKED_AT);
+  const looked = start.subarray(0, SAMPLE_BYTES);
   for (const [at, byte] of looked.entries()) if (byte === 0) zeros[at % 2 === 0 ? 0 : 1]++;
   const [even, odd] = zeros;
   const many = looked.length / 4;
@@ -44,8 +41,10 @@ const TSHARK =
   'tshark -r FILE -Y http.request -T fields -E header=y -e frame.time_epoch -e http.request.method -e http.request.uri';
 const ZIP = 'PK\x03\x04';
 
-/** Binary files: name, how to convert to text, signature, and its position. */
-const FOREIGN: readonly (readonly [what: string, remedy: string, mark: string, at?: number])[] = [
+/**
+ * Known binary formats, each with its name, advice on converting it to text, its signature, and the signature's offset.
+ */
+const BINARY_FORMATS: readonly (readonly [what: string, remedy: string, mark: string, at?: number])[] = [
   ['a zip archive', 'unpack it: unzip FILE', ZIP],
   ['compressed by bzip2', 'unpack it: bunzip2 FILE', 'BZh'],
   ['compressed by xz', 'unpack it: unxz FILE', '\xfd7zXZ\0'],
@@ -76,8 +75,8 @@ const FOREIGN: readonly (readonly [what: string, remedy: string, mark: string, a
  * `is a zip archive; unpack it: unzip FILE`.
  */
 export function foreignFile(start: Buffer): string | undefined {
-  const bytes = start.toString('latin1', 0, LOOKED_AT);
-  const [what, remedy, mark] = FOREIGN.find(([, , signature, at = 0]) => bytes.startsWith(signature, at)) ?? [];
+  const bytes = start.toString('latin1', 0, SAMPLE_BYTES);
+  const [what, remedy, mark] = BINARY_FORMATS.find(([, , signature, at = 0]) => bytes.startsWith(signature, at)) ?? [];
   if (what === undefined) return undefined;
   if (mark === ZIP && /\[Content_Types\]\.xml|opendocument\.spreadsheet/.test(bytes))
     return 'is a workbook; save the sheet as CSV';
@@ -86,7 +85,7 @@ export function foreignFile(start: Buffer): string | undefined {
 
 const MIB = 1024 * 1024;
 
-/** The largest text that is read as a whole, unpacked. */
+/** The size limit for a file that is read into memory whole, after decompression. */
 const MAX_BYTES = 256 * MIB;
 
 const REASONS: Readonly<Record<string, string>> = {
@@ -98,19 +97,19 @@ const REASONS: Readonly<Record<string, string>> = {
   Z_DATA_ERROR: 'is damaged: its gzip stream can not be decompressed',
 };
 
-/** Why Node could not read a file, in the words of an InputError. */
+/** Explains why Node could not read a file, as the text of an InputError. */
 export function whyUnreadable(error: Error): string {
   const code = 'code' in error ? String(error.code) : '';
   return REASONS[code] ?? `can't be read: ${error.message}`;
 }
 
 /**
- * A whole text file, plain or gzip, in any encoding.
+ * Reads a whole text file, plain or gzipped, and detects its encoding.
  *
- * @throws InputError if it can't be read, is larger than `mostBytes`, or is no text
+ * @throws InputError if the file is unreadable, larger than `mostBytes`, or not text.
  */
 export async function readText(path: string, mostBytes = MAX_BYTES): Promise<string> {
-  const bytes = await contentOf(path, mostBytes);
+  const bytes = await readUnpacked(path, mostBytes);
   const foreign = foreignFile(bytes);
   if (foreign !== undefined) throw new InputError(foreign);
   const text = decode(bytes);
@@ -119,7 +118,7 @@ export async function readText(path: string, mostBytes = MAX_BYTES): Promise<str
   return text.normalize('NFC');
 }
 
-async function contentOf(path: string, mostBytes: number): Promise<Buffer> {
+async function readUnpacked(path: string, mostBytes: number): Promise<Buffer> {
   const chunks: Buffer[] = [];
   let length = 0;
   const keep = async (source: AsyncIterable<Buffer>) => {

@@ -1,9 +1,9 @@
 import { type Notice, notice } from '../notices/notice.ts';
 import { InputError } from './input-error.ts';
 
-/** `UTC`, `GMT+2`, `(-05:30)`. */
+/** Matches a UTC offset in a column title, such as `UTC`, `GMT+2` or `(-05:30)`. */
 const OFFSET = /(?:\b(?:UTC|GMT) ?|[([])([+−-]) ?(\d\d?)(?::?(\d\d))?|\b(?:UTC|GMT)\b/i;
-/** `CET`, `Europe/Berlin`, `local time`. Such a name may stand for several offsets, by season or by country. */
+/** Matches a zone name such as `CET`, `Europe/Berlin` or `local time`. Its offset may vary by season or by country. */
 const NAME =
   /(?<=[([].*)\b(?:[A-Z]{1,3}T|MES?Z|MSK|[A-Z][a-z]{3,}\/[\w/]+|[Ll]ocal|Eastern|Central|Mountain|Pacific)\b/;
 const WITH_OFFSET = /:\d\d(?:[.,]\d+)?(?: ?[ap]\.?m\.?)?\s*(?:Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)$/i;
@@ -17,15 +17,15 @@ export function zoneIn(title = ''): string | undefined {
   return `${sign === '+' ? '+' : '-'}${hours.padStart(2, '0')}:${minutes}`;
 }
 
-/** A time with the offset of its column, unless it has its own. */
+/** Appends the column's UTC offset to a time that has no offset of its own. */
 export function inZone(time: string, zone: string | undefined): string {
   return zone !== undefined && isOffset(zone) && lacksOffset(time) ? `${time} ${zone}` : time;
 }
 
 /**
- * Says where these times, each {@link inZone}, may be on different clocks.
+ * Warns if these times, which have passed through {@link inZone}, may be in different time zones.
  *
- * @throws InputError if a zone's offset is needed, and its name does not give it
+ * @throws InputError if times of a named zone are mixed with others, since the name does not give the offset.
  */
 export function zoneNotices(times: readonly string[], zones: readonly (string | undefined)[]): Notice[] {
   const bare = times.find(lacksOffset);

@@ -3,7 +3,7 @@ import { parseByteSize, parseDuration } from '../units.ts';
 import { accepted } from './fields.ts';
 import type { TimeUnit } from './moments.ts';
 
-/** A number from 0, or a text that `parse` knows. */
+/** A schema that accepts a non-negative number, or a text that `parse` understands. */
 export function quantity<Parsed extends number | string>(what: string, parse: (value: string) => Parsed | undefined) {
   const wrong = accepted(what);
   return z.union([z.number(), z.string()], wrong).transform((value, context) => {
@@ -23,7 +23,7 @@ export const positiveDuration = duration.refine((value) => value > 0, 'accepted:
 /** A size: a number of bytes, or a text with a unit. Gives bytes, 0 or more. */
 export const byteSize = quantity("bytes from 0, or a text such as '512b', '64kb', '64 KiB', '1gb'", parseByteSize);
 
-/** The units that times of a trace can have; `us` is µs on a keyboard without it. */
+/** The accepted units of a trace's times. `us` is the ASCII spelling of µs. */
 export const TIME_UNITS = ['s', 'ms', 'us', 'µs', 'ns'] as const;
 
 export const timeUnit = z

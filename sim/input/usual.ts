@@ -1,6 +1,6 @@
 /**
- * Whether something holds for a file's samples, but for a few odd ones: one, or a tenth, and fewer than half. How all
- * lines are read must not hang on a single line.
+ * Whether a condition holds for nearly all samples of a file. One sample or a tenth of them may fail, but fewer than
+ * half, so that a single odd line does not decide how the whole file is read.
  */
 export function isUsual<T>(samples: readonly T[], holds: (sample: T, at: number) => boolean): boolean {
   const odd = samples.length - samples.filter(holds).length;

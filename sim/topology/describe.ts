@@ -6,7 +6,10 @@ import { codeName } from './redundancy.ts';
 
 const MAX_ZONE_NAMES = 5;
 
-/** `read as a table: 6 disks, 3 hosts, no racks, 2 zones (a, b); capacity 16 TB, used 4.6 TB` */
+/**
+ * Summarises a cluster in one line, such as `read as a table: 6 disks, 3 hosts, no racks, 2 zones (a, b); capacity 16
+ * TB, used 4.6 TB`.
+ */
 export function describeTopology({ format, devices, settings }: Topology): string {
   const distinct = (name: (device: Device) => string) => [...new Set(devices.map(name))].filter((each) => each !== '');
   const zones = distinct(({ zone }) => zone);

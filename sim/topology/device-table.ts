@@ -36,36 +36,36 @@ type Column = keyof typeof COLUMNS;
 
 const HEALTHY = /^(?:up|in|ok|un|online|active|healthy|normal|ready|running|live|alive|good|in service)?$/i;
 
-/** Titles that may say how many disks a line stands for, whether they serve, or how much they may hold. */
-const TELLING =
+/** Matches titles of unused columns that may change the answer: disk counts, health states and capacity limits. */
+const SIGNIFICANT_TITLES =
   /^(?:up|in|out|down)$|disks|drives|osds|\bcount\b|qty|quantity|drain|decom|health|stat[eu]|limit|reserv/i;
-const OF_REDUNDANCY = /^(?:rf|ec|code)$|replica|copies|erasure|redundan/i;
+const REDUNDANCY_TITLES = /^(?:rf|ec|code)$|replica|copies|erasure|redundan/i;
 /** The share of a disk by which rounded sizes may fail to add up. */
 const ROUNDING = 0.03;
 
-/** The first of these that tells disks apart gives the zones. */
+/** Zones are read from the first of these columns that has more than one value. */
 const ZONE_COLUMNS = ['zone', 'datacenter', 'room', 'region'] as const;
 
 /**
- * A table with a header and a line for each disk or host; undefined if it has neither weights nor capacities.
+ * Parses a table with a header and one line for each disk or host. Undefined if it has neither weights nor capacities.
  *
- * @throws InputError naming line and column
+ * @throws InputError that names the line and the column.
  */
-export function deviceTable(text: string): Listing | undefined {
+export function parseDeviceTable(text: string): Listing | undefined {
   const table = tableOf(text, COLUMNS, { hasHints: true });
   if (table?.columns.weight === undefined && table?.columns.capacity === undefined) return undefined;
-  const place = placesIn();
+  const place = locationReader();
   const levels = ZONE_COLUMNS.filter((column) => table.columns[column] !== undefined);
   const divides = (column: Column) => new Set(table.rows.map((row) => place(row, column))).size > 1;
   const zone = levels.find(divides) ?? levels[0] ?? 'zone';
   const unused = [...table.ignored, ...levels.flatMap((level) => (level !== zone && table.title(level)) || [])];
-  const titled = groupBy(unused, (title) => [OF_REDUNDANCY, TELLING].find((kind) => kind.test(title)));
+  const titled = groupBy(unused, (title) => [REDUNDANCY_TITLES, SIGNIFICANT_TITLES].find((kind) => kind.test(title)));
   const unusedOf = (kind?: RegExp) =>
     naming('columns-unused', titled.get(kind) ?? [], {}, kind ? 'decisive' : 'detail');
-  const notices = [...unusedOf(TELLING), ...unusedOf()];
+  const notices = [...unusedOf(SIGNIFICANT_TITLES), ...unusedOf()];
   const sizes = (column: 'capacity' | 'used' | 'free', wholes: readonly number[] = []) => {
     try {
-      return sizesIn(table, column, wholes);
+      return readSizes(table, column, wholes);
     } catch (error) {
       // Beside weights, a column such as `size` or `usage` may mean something else.
       const isNeeded =
@@ -75,9 +75,9 @@ export function deviceTable(text: string): Listing | undefined {
       return [];
     }
   };
-  const weight = numbersOf(table, 'weight');
+  const weight = numberReader(table, 'weight');
   const capacities = sizes('capacity');
-  const reweight = numbersOf(table, 'reweight');
+  const reweight = numberReader(table, 'reweight');
   const used = sizes('used', capacities);
   const free = capacities.length > 0 ? sizes('free', capacities) : [];
   const freeTitle = table.title('free');
@@ -107,10 +107,17 @@ export function deviceTable(text: string): Listing | undefined {
       });
     }),
   );
-  return { devices, notices: [...notices, ...doubtsAbout(table, devices)], codeNotices: unusedOf(OF_REDUNDANCY) };
+  return {
+    devices,
+    notices: [...notices, ...spreadsheetNotices(table, devices)],
+    codeNotices: unusedOf(REDUNDANCY_TITLES),
+  };
 }
 
-/** What is neither used nor free is reserved, or another program's. */
+/**
+ * A disk's usage. Space that is neither used nor free is reserved or belongs to another program, and counts as
+ * `otherBytes`.
+ */
 function usageOf(capacityBytes?: number, usedBytes?: number, freeBytes?: number): Partial<Device> {
   if (capacityBytes === undefined || freeBytes === undefined) return { capacityBytes, usedBytes };
   const takenBytes = Math.max(0, capacityBytes - freeBytes);
@@ -119,8 +126,8 @@ function usageOf(capacityBytes?: number, usedBytes?: number, freeBytes?: number)
   return { capacityBytes, usedBytes: usedBytes ?? takenBytes };
 }
 
-/** What spreadsheets do to a table: they save a merged cell once, and 80 % as 0.8. */
-function doubtsAbout(table: Table<Column>, devices: readonly Device[]): Notice[] {
+/** Notices about likely damage from a spreadsheet, which saves a merged cell only once, and 80 % as 0.8. */
+function spreadsheetNotices(table: Table<Column>, devices: readonly Device[]): Notice[] {
   const hosts = (isSo: (device: Device) => boolean) => devices.filter(isSo).map(({ host }) => host);
   const levels = (['zone', 'rack'] as const).filter((level) => devices.some((each) => each[level]));
   const fillOf = ({ usedBytes = 0, capacityBytes }: Device) => usedBytes / (capacityBytes || Infinity);
@@ -153,12 +160,12 @@ function unitInTitle(table: Table<Column>, column: Column): string | undefined {
   const short = title.replace(/(?:kilo|mega|giga|tera|peta)(?=bytes?)|(?:ki|me|gi|te|pe)bi(?=bytes?)/, (prefix) =>
     prefix.endsWith('bi') ? `${prefix[0]}i` : prefix.charAt(0),
   );
-  // `GBytes` holds `bytes` too.
+  // `bytes` is tried last, because titles such as `GBytes` contain it too.
   return ['%', ...UNITS.toReversed()].find((unit) => short.includes(unit));
 }
 
-/** Bytes by row; none if the table lacks the column. Percentages refer to `wholes`. */
-function sizesIn(table: Table<Column>, column: Column, wholes: readonly number[]): number[] {
+/** The size in bytes in each row of a column; empty if the table lacks the column. Percentages refer to `wholes`. */
+function readSizes(table: Table<Column>, column: Column, wholes: readonly number[]): number[] {
   const title = table.title(column);
   if (title === undefined) return [];
   const counts = table.samples(column).map((cell) => splitSize(cell)[0]);
@@ -177,7 +184,7 @@ function sizesIn(table: Table<Column>, column: Column, wholes: readonly number[]
 }
 
 /** Reads location names case-insensitively, keeping the first spelling. */
-function placesIn(): (row: Row<Column>, column: Column) => string {
+function locationReader(): (row: Row<Column>, column: Column) => string {
   const spellings = new Map<string, string>();
   return ({ cell }, column) => {
     const plain = `${column} ${cell(column).normalize('NFKC').toLowerCase()}`;
@@ -188,7 +195,7 @@ function placesIn(): (row: Row<Column>, column: Column) => string {
 }
 
 /** Reads the numbers of a column; undefined if the table lacks it. */
-function numbersOf(table: Table<Column>, column: Column): (row: Row<Column>) => number | undefined {
+function numberReader(table: Table<Column>, column: Column): (row: Row<Column>) => number | undefined {
   const { columns, samples, separator } = table;
   if (columns[column] === undefined) return () => undefined;
   const numberOf = numbersLike(samples(column), separator);

@@ -2,85 +2,88 @@ import type { Notice } from '../notices/notice.ts';
 import type { System } from './systems.ts';
 
 export interface Device {
-  /** What its operators call it, such as `osd.5`. */
+  /** The name by which operators know the disk, such as `osd.5`. */
   readonly name: string;
-  /** Its share of the data, in proportion to the others'; Ceph gives TiB. */
+  /** The disk's share of the data, relative to the other disks. Ceph's weights are TiB. */
   readonly weight: number;
   readonly root: string;
   readonly host: string;
-  /** '' where the cluster has none. */
+  /** The disk's rack; '' if the cluster has no racks. */
   readonly rack: string;
   readonly zone: string;
   /** Ceph's device class, such as `ssd`; '' where the file doesn't say. */
   readonly deviceClass: string;
-  /** Absent where the file doesn't say. */
+  /** The disk's capacity; absent if the file does not give it. */
   readonly capacityBytes?: number | undefined;
   readonly usedBytes?: number | undefined;
-  /** The part of `usedBytes` that is not the store's: it takes room, and never moves. */
+  /** The part of `usedBytes` that belongs to other programs. It takes up space, and never moves. */
   readonly otherBytes?: number | undefined;
-  /** In the listing's words, such as `down` or `leaving`; absent if it is in normal service. */
+  /** The disk's state as the listing words it, such as `down` or `leaving`. Absent for a disk in normal service. */
   readonly state?: string | undefined;
 }
 
 /** What a file says about a cluster. */
 export interface Listing {
   readonly devices: readonly Device[];
-  /** How it stores data, where the file says so, by the names of a scenario's fields. */
+  /** The cluster's redundancy settings, as far as the file gives them, named like the fields of a scenario. */
   readonly settings?: {
     readonly replication?: number;
     readonly code?: string | undefined;
     readonly writeQuorum?: number | undefined;
     readonly partitions?: number;
   };
-  /** What the file holds that was left out or may mislead. */
+  /** Notices about contents of the file that were left out or may mislead. */
   readonly notices?: readonly Notice[];
-  /** Those about redundancy, which lapse once the user states it. */
+  /** Notices about redundancy. They are dropped if the user states the redundancy. */
   readonly codeNotices?: readonly Notice[];
-  /** In place of the system's usual limit. */
+  /** The cluster's own disk fill limit, which replaces the default of its storage system. */
   readonly limitFill?: number;
   readonly pools?: readonly ListedPool[];
 }
 
 export interface ListedPool {
   readonly name: string;
-  /** `3` for copies, or `8+3`. */
+  /** The pool's redundancy: `3` for three copies, or `8+3` for an erasure code. */
   readonly code: string;
-  /** With fewer shards it takes no writes. */
+  /** With fewer shards than this, the pool accepts no writes. */
   readonly minSize: number;
-  /** Its part of the disks' data, relative to the other pools'. */
+  /** The pool's share of the stored data, relative to the other pools. */
   readonly share: number;
-  /** The names of the disks that it may use. */
+  /** The names of the disks that the pool may use. */
   readonly disks: ReadonlySet<string>;
-  /** The kinds of domain over which its rule spreads shards, such as `host`. */
+  /** The kinds of failure domain over which the pool's rule spreads shards, such as `host`. */
   readonly spreadsOver: readonly string[];
   /** For each PG, the disks that the store maps it to. @throws InputError for a rule that is not supported */
   placements(): readonly (readonly string[])[];
 }
 
-/** The output of one tool. */
+/** A parser for the output of one storage system's listing command. */
 export interface ListingFormat {
-  /** The command that prints it. */
+  /** The command that prints this format. */
   readonly name: string;
   readonly system: System;
   readonly signature: RegExp;
-  /** @throws InputError */
+  /** Parses the command's output. @throws InputError */
   read(text: string): Listing;
 }
 
 export const TIB = 1024 * 1024 * 1024 * 1024;
 
-/** A device of which a listing says only this much. By default it is named after its host, and weighs its TiB. */
+/**
+ * Builds a device from the fields that a listing gives. By default it is named after its host, and its weight is its
+ * capacity in TiB.
+ */
 export function deviceOn(host: string, known: Partial<Device>): Device {
   const weight = (known.capacityBytes ?? 0) / TIB;
   return { name: host, host, weight, root: '', zone: '', rack: '', deviceClass: '', ...known };
 }
 
-/** The bytes on a disk that are the store's. */
+/** The bytes that the store itself holds on a disk. */
 export function storedOn({ usedBytes = 0, otherBytes = 0 }: Device): number {
   return usedBytes - otherBytes;
 }
 
-/** Replaces any code and quorum of the scenario. */
+/** The settings for plain replication. They override the scenario's erasure code and write quorum. */
 export function copies(replication: number): NonNullable<Listing['settings']> {
   return { replication, code: undefined, writeQuorum: replication === 1 ? 1 : undefined };
 }

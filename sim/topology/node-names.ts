@@ -44,7 +44,10 @@ export class NodeNames {
   }
 }
 
-/** The last label of a domain begins with a letter, unlike in `osd.5` and `192.0.2.1`. */
+/**
+ * Removes the domain from a host name. A domain's last label begins with a letter, so `osd.5` and `192.0.2.1` stay
+ * intact.
+ */
 function withoutDomain(name: string): string {
   return name.replace(/\.(?:[\w-]+\.)*[a-z][\w-]*\.?$/, '');
 }

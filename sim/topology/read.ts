@@ -4,36 +4,39 @@ import { hasJson } from '../input/embedded-json.ts';
 import { InputError } from '../input/input-error.ts';
 import { readText } from '../input/text.ts';
 import { devicesIn } from './ceph/bucket-tree.ts';
-import { crushMap } from './ceph/crush-text.ts';
+import { parseCrushMap } from './ceph/crush-text.ts';
 import { dumpListing } from './ceph/folder.ts';
 import { readDumps } from './ceph/osd-map/dumps.ts';
 import { RULES_UNUSED } from './ceph/pools.ts';
-import { cephJson } from './ceph/tree-json.ts';
+import { listingFromCephJson } from './ceph/tree-json.ts';
 import { cephText } from './ceph/tree-text.ts';
 import type { Device, Listing } from './device.ts';
-import { deviceTable } from './device-table.ts';
+import { parseDeviceTable } from './device-table.ts';
 import { cassandra } from './listings/cassandra.ts';
 import { elasticsearch } from './listings/elasticsearch.ts';
 import { evenkeel } from './listings/evenkeel.ts';
 import { garage } from './listings/garage.ts';
 import { hdfs } from './listings/hdfs.ts';
 import { swift } from './listings/swift.ts';
-import { redundancyOn } from './redundancy.ts';
+import { chooseRedundancy } from './redundancy.ts';
 import { type DeviceFilter, selectDevices } from './select.ts';
 import { withDisksShared } from './shared-disks.ts';
 import { SYSTEMS, type System } from './systems.ts';
 
 /** A user's cluster, as every `--cluster` and `cluster.import` sees it. */
 export interface Topology extends Required<Pick<Listing, 'devices' | 'settings' | 'notices' | 'pools'>> {
-  /** What the file was read as. */
+  /** The name of the format that was detected. */
   readonly format: string;
   readonly system: System;
 }
 
 interface Choice extends DeviceFilter {
-  /** The user has stated copies or a code. */
+  /** Whether the user has stated the number of copies or an erasure code. */
   readonly hasCode?: boolean;
-  /** Each pool is taken with its own redundancy and rule, so no note is made of their differences. */
+  /**
+   * Whether the caller treats each pool by its own redundancy and rule, which makes notices on their differences
+   * unnecessary.
+   */
   readonly byPool?: boolean;
 }
 
@@ -49,17 +52,17 @@ export async function isFolder(path: string): Promise<boolean> {
   return (await stat(path).catch(() => undefined))?.isDirectory() ?? false;
 }
 
-/** @throws InputError if no disk matches */
+/** Parses a listing in any supported format. @throws InputError if no disk matches the filter */
 export function readTopology(text: string, choice: Choice = {}): Topology {
-  // Mails quote a listing, and web pages keep its columns by no-break spaces.
-  return topologyOf(listingOf(text.replace(/^(?:> ?)+/gm, '').replaceAll('\u00a0', ' ')), choice);
+  // Removes the quote marks of mails and the no-break spaces of web pages from a pasted listing.
+  return topologyOf(recogniseListing(text.replace(/^(?:> ?)+/gm, '').replaceAll('\u00a0', ' ')), choice);
 }
 
 function topologyOf(listing: Recognised, choice: Choice): Topology {
   const { format, system, limitFill = system.limit.fill, pools = [] } = listing;
   const shared = withDisksShared(listing.devices);
   const selected = selectDevices(shared.devices, choice);
-  const pooled = redundancyOn(selected.devices, pools);
+  const pooled = chooseRedundancy(selected.devices, pools);
   const parts: Partial<Listing>[] = [listing, shared, selected, choice.byPool ? {} : pooled];
   return {
     format,
@@ -76,13 +79,13 @@ function topologyOf(listing: Recognised, choice: Choice): Topology {
 
 const FORMATS = [cephText, evenkeel, cassandra, elasticsearch, swift, hdfs, garage];
 
-function listingOf(text: string): Recognised {
+function recogniseListing(text: string): Recognised {
   const known = FORMATS.find(({ signature }) => signature.test(text));
   if (known !== undefined) return { format: known.name, system: known.system, ...known.read(text) };
   if (/^device \d+ /m.test(text))
-    return { format: 'a CRUSH map', system: SYSTEMS.ceph, devices: devicesIn(crushMap(text)), ...RULES_UNUSED };
-  if (hasJson(text)) return { format: "Ceph's JSON", system: SYSTEMS.ceph, ...cephJson(text) };
-  const table = deviceTable(text);
+    return { format: 'a CRUSH map', system: SYSTEMS.ceph, devices: devicesIn(parseCrushMap(text)), ...RULES_UNUSED };
+  if (hasJson(text)) return { format: "Ceph's JSON", system: SYSTEMS.ceph, ...listingFromCephJson(text) };
+  const table = parseDeviceTable(text);
   if (table !== undefined) return { format: 'a table', system: SYSTEMS.any, ...table };
   const commands = FORMATS.map(({ name }) => name).join(', ');
   throw new InputError(`has no column weight or capacity; accepted: a table with one, or the output of ${commands}`);

@@ -9,9 +9,9 @@ import { OPERATOR_MS, SYSTEMS, type System, throttleOf } from './systems.ts';
 
 /** Applies a store's rules to its listed disks. */
 
-/** No hard disk holds more. */
+/** No single hard disk is larger than this, so a larger device must be a whole node. */
 const MAX_DISK_BYTES = 50e12;
-/** A disk of unknown size gets room for so many times what the fullest holds. */
+/** A disk of unknown size is assumed to have this many times the space that the fullest disk uses. */
 const ASSUMED_ROOM = 20;
 
 /** Names a rule that an answer has used, with its source. */
@@ -19,22 +19,22 @@ export function ruleNotice({ name, sources }: System, used: StoreRule, severity:
   return notice('store-rule', severity, { system: name, source: sources[used.rule] ?? null, ...used });
 }
 
-/** Whether the store waits for an operator when these disks are down at once. */
+/** Whether the store waits for an operator, instead of repairing by itself, when these disks are down at once. */
 export function isGuarded<Disk extends Pick<Device, 'zone' | 'rack'>>(
   { guard }: System,
   all: readonly Disk[],
   down: ReadonlySet<Disk>,
 ): boolean {
   if (guard === undefined || down.size === 0) return false;
-  // The share is tested before each disk goes out, so the last one may take the cluster below it.
+  // The store tests the share before it marks each disk out, so the last disk may take the cluster below the minimum.
   if (all.length - down.size + 1 < guard.minInShare * all.length) return true;
   const racks = groupBy(all, ({ zone, rack }) => `${zone}/${rack}`);
   return [...racks.values()].some((rack) => rack.every((disk) => down.has(disk)));
 }
 
 /**
- * A capacity for the disk of mean weight that never binds, for a listing that gives none. Undefined where the
- * listing does, where `stored` is a share of it, and for Ceph, whose weights are TiB.
+ * For a listing without capacities, assumes a capacity (for a disk of mean weight) so large that no disk fills up.
+ * Undefined if the listing has capacities, if `stored` is a percentage, and for Ceph, whose weights are TiB.
  */
 export function assumedRoom({ devices, system }: Topology, stored: unknown): number | undefined {
   const isShare = typeof stored === 'string' && stored.endsWith('%');
@@ -53,12 +53,12 @@ export function waitNotice(system: System, severity: Severity): Notice {
   return ruleNotice(system, { rule: 'wait', diskMs, hostMs, isByOperator: hostMs >= OPERATOR_MS }, severity);
 }
 
-/** Nothing for a store without a guard. */
+/** A notice on the store's guard against mass repair; empty if the store has no such guard. */
 export function guardNotices(system: System, by: Extract<StoreRule, { rule: 'guard' }>['by'], severity: Severity) {
   return system.guard ? [ruleNotice(system, { rule: 'guard', ...system.guard, by }, severity)] : [];
 }
 
-/** The rules that set the time of a change. */
+/** Notices on the store's rules that determine how long a change takes. */
 export function paceNotices(system: System, isDraining: boolean, hasRate: boolean): Notice[] {
   const bytesPerS = hasRate ? undefined : throttleOf(system, isDraining);
   return [
@@ -67,7 +67,10 @@ export function paceNotices(system: System, isDraining: boolean, hasRate: boolea
   ];
 }
 
-/** For an answer that takes the usual rate of a hard disk: many stores list whole nodes, with a dozen disks each. */
+/**
+ * Warns if a listed device is too large to be one disk. Many stores list whole nodes, for which a hard disk's rate is
+ * too low.
+ */
 export function largeNodeNotices(system: System, devices: readonly Device[]): Notice[] {
   const bytes = devices.reduce((most, each) => Math.max(most, each.capacityBytes ?? each.usedBytes ?? 0), 0);
   const isThrottled = system.name === SYSTEMS.evenkeel.name || throttleOf(system, false) !== undefined;

@@ -9,13 +9,14 @@ export interface DeviceFilter {
   readonly root?: string | undefined;
   readonly class?: string | undefined;
   /**
-   * Data does not move between classes, so a question about moves takes one: of the disks and hosts that it names, or
-   * else of all, the class that holds most. `setting` is how the user chooses another.
+   * Restricts the selection to one device class, because data does not move between classes. It takes the class with
+   * the most data among the `named` disks and hosts, or else among all disks. `setting` names the option that chooses
+   * another class.
    */
   readonly oneClass?: { readonly named: readonly string[]; readonly setting: string };
 }
 
-/** The disks that a run takes, and notices on the others. @throws InputError if there are none */
+/** Selects the disks for a run, with notices about the disks left out. @throws InputError if no disk is selected */
 export function selectDevices(listed: readonly Device[], { root, class: wanted, oneClass }: DeviceFilter) {
   const found = listed.filter(({ weight }) => weight > 0);
   const all = found.filter(({ deviceClass }) => wanted === undefined || deviceClass === wanted);
@@ -34,7 +35,9 @@ export function selectDevices(listed: readonly Device[], { root, class: wanted, 
   const isTaken = (each: Device) => each.root === rooted[0]?.root && (!taken || each.deviceClass === taken);
   const devices = rooted.filter(isTaken);
   const left = rooted.filter((each) => !isTaken(each));
-  const atRisk = spares(oneClass?.named ?? [], devices, left) ? [] : left.filter(({ usedBytes }) => usedBytes !== 0);
+  const atRisk = namesOnlySelectedDevices(oneClass?.named ?? [], devices, left)
+    ? []
+    : left.filter(({ usedBytes }) => usedBytes !== 0);
   const gone = listed.filter((each) => each.weight === 0 && isTaken(each) && (each.state || each.usedBytes));
   const isEmptied = ({ state, usedBytes }: Device) => state === 'out' && !usedBytes;
   const inStates = (some: readonly Device[]) => some.map(({ name, state = null }) => ({ name, state }));
@@ -51,10 +54,10 @@ export function selectDevices(listed: readonly Device[], { root, class: wanted, 
         'hosts-unnamed',
         {},
       ),
-      ...noticeIf(atRisk.length > 0, 'classes-at-risk', { ...ofClass, others: classFills(atRisk) }),
+      ...noticeIf(atRisk.length > 0, 'classes-at-risk', { ...ofClass, others: maxFillByClass(atRisk) }),
       ...noticeIf(ailing.length > 0, 'disks-as-healthy', { disks: ailing }),
       ...noticeIf(holding.length > 0, 'disks-left-out', { disks: holding, haveData: true }),
-      ...naming('disks-repeated', repeated(devices), {}),
+      ...naming('disks-repeated', repeatedDiskNames(devices), {}),
       ...naming('roots-left-out', otherRoots, {}),
       ...noticeIf(left.length > atRisk.length, 'classes-left-out', { ...ofClass, disks: left.length }, 'detail'),
       ...noticeIf(emptied.length > 0, 'disks-left-out', { disks: emptied, haveData: false }, 'detail'),
@@ -62,14 +65,21 @@ export function selectDevices(listed: readonly Device[], { root, class: wanted, 
   };
 }
 
-/** Whether a question names only disks and hosts that were taken whole. A rack, or a log, may strike any class. */
-function spares(named: readonly string[], taken: readonly Device[], left: readonly Device[]): boolean {
+/**
+ * Whether a question names only disks and hosts that are wholly in the selection. A rack or an outage log may affect
+ * any class.
+ */
+function namesOnlySelectedDevices(
+  named: readonly string[],
+  taken: readonly Device[],
+  left: readonly Device[],
+): boolean {
   const has = (some: readonly Device[], wanted: string) =>
     some.some(({ name, host }) => [name, host, `${host}/${name}`].includes(wanted.replace(/^(?:host|disk):/, '')));
   return named.length > 0 && named.every((name) => /^data-\d+$/.test(name) || (has(taken, name) && !has(left, name)));
 }
 
-function classFills(devices: readonly Device[]) {
+function maxFillByClass(devices: readonly Device[]) {
   return Array.from(
     groupBy(devices, ({ deviceClass }) => deviceClass || 'no class'),
     ([name, own]) => {
@@ -79,8 +89,8 @@ function classFills(devices: readonly Device[]) {
   );
 }
 
-/** Disks without a name of their own have that of their host, and so may repeat. */
-function repeated(devices: readonly Device[]): string[] {
+/** The disks that are listed more than once. Disks that are named after their host may repeat, and are skipped. */
+function repeatedDiskNames(devices: readonly Device[]): string[] {
   const named = devices.filter(({ name, host }) => name !== host);
   const byPath = groupBy(named, ({ name, host }) => `${host}/${name}`);
   return [...byPath].flatMap(([path, { length }]) => (length > 1 ? path : []));

@@ -1,10 +1,10 @@
 import { InputError } from '../input/input-error.ts';
 import { bytesPer, splitSize } from '../units.ts';
 
-/** No disk is smaller, so a lower number is in some unit that the file does not name. */
+/** No disk has fewer bytes than this, so a smaller number without a unit cannot be in bytes. */
 export const MIN_UNITLESS_BYTES = 1e8;
 
-/** A size as tools print it: without thousands separators, but with the decimal mark of their locale. */
+/** Parses a size as tools print it: without thousands separators, but with the decimal mark of their locale. */
 export function printedBytes(text: string, kilo: 1000 | 1024): number {
   const [count, unit] = splitSize(text);
   const bytes = Math.round(Number(count.replace(',', '.')) * bytesPer(unit || 'b', kilo));

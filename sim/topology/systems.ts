@@ -1,45 +1,51 @@
 import { DAY_MS, MINUTE_MS } from '../units.ts';
 
-/** The rules that decide an answer. Each store names its sources by them. */
+/** The names of the store's rules that can decide an answer. They are the keys of `System.sources`. */
 type Rule = 'limit' | 'wait' | 'guard' | 'quorum' | 'sender' | 'rate';
 
-/** What a store does unless its operator says otherwise. No listing of disks shows it. */
+/** The default behaviour of a storage system, which a listing of its disks does not show. */
 export interface System {
-  /** '' for a table, which may describe any store. */
+  /** The system's name; '' for a plain table, which may describe any store. */
   readonly name: string;
-  /** Data fits if no disk ends above this share, or each that does has `maxFreeBytes` left. */
+  /** The disk fill limit. Data fits if every disk ends at or below `fill`, or still has `maxFreeBytes` free. */
   readonly limit: { readonly fill: number; readonly name: string; readonly maxFreeBytes?: number };
-  /** It picks another disk where one is at the limit. A store that places by hash cannot. */
+  /** Whether the store picks another disk when one is at the limit. A store that places by hash cannot do that. */
   readonly avoidsFullDisks: boolean;
-  /** For how long a disk is down before its data is rebuilt elsewhere, and one whose whole host is down. */
+  /**
+   * How long the store waits before it rebuilds a down disk's data: `diskMs` for a single disk, `hostMs` if its whole
+   * host is down.
+   */
   readonly wait: { readonly diskMs: number; readonly hostMs: number };
-  /** By itself it gives up no whole rack, and no disk while less than this share of all disks is in. */
+  /**
+   * A guard against mass repair: the store never marks a whole rack out by itself, nor any disk once fewer than
+   * `minInShare` of the disks are in.
+   */
   readonly guard?: { readonly minInShare: number };
   /** How many of the copies a write needs. */
   readonly quorum: 'one' | 'half' | 'majority';
   /** Which holder of a replica sends it to its new owner. */
   readonly sender: 'least-busy' | 'former-owner';
-  /** Its own throttle for a node. A limit on sending binds only where one node sends all. */
+  /** The store's default throttle for each node. An outbound limit matters only if a single node sends all the data. */
   readonly rate?: { readonly bytesPerS: number; readonly isOutbound: boolean };
   /** The setting or document behind each rule, and its version. A rule without one is assumed. */
   readonly sources: Readonly<Partial<Record<Rule, string>>>;
 }
 
-/** Bytes a second for one disk: the range of public reports on Ceph with hard disks. */
+/** The range of backfill rates for one disk, in bytes a second, from public reports on Ceph with hard disks. */
 export const USUAL_BACKFILL_RATES = [11e6, 60e6] as const;
 
-/** Where a store waits for an operator, that is assumed to take so long. */
+/** The assumed response time of an operator, for stores that wait for one. */
 export const OPERATOR_MS = DAY_MS;
 
 const MIB = 1024 * 1024;
 
-const after = (ms: number) => ({ diskMs: ms, hostMs: ms });
+const uniformWait = (ms: number) => ({ diskMs: ms, hostMs: ms });
 
 const ANY: System = {
   name: '',
   limit: { fill: 0.9, name: 'the assumed limit' },
   avoidsFullDisks: false,
-  wait: after(10 * MINUTE_MS),
+  wait: uniformWait(10 * MINUTE_MS),
   quorum: 'majority',
   sender: 'least-busy',
   sources: {},
@@ -65,7 +71,7 @@ export const SYSTEMS = {
     name: 'Elasticsearch',
     limit: { fill: 0.85, name: 'Elasticsearch’s low watermark', maxFreeBytes: 200 * 1024 * MIB },
     avoidsFullDisks: true,
-    wait: after(MINUTE_MS),
+    wait: uniformWait(MINUTE_MS),
     quorum: 'one',
     rate: { bytesPerS: 40 * MIB, isOutbound: false },
     sources: {
@@ -79,7 +85,7 @@ export const SYSTEMS = {
     ...ANY,
     name: 'HDFS',
     avoidsFullDisks: true,
-    wait: after(10.5 * MINUTE_MS),
+    wait: uniformWait(10.5 * MINUTE_MS),
     quorum: 'one',
     sources: {
       wait: 'twice dfs.namenode.heartbeat.recheck-interval and ten heartbeats, Hadoop 3.2',
@@ -89,7 +95,7 @@ export const SYSTEMS = {
   cassandra: {
     ...ANY,
     name: 'Cassandra',
-    wait: after(OPERATOR_MS),
+    wait: uniformWait(OPERATOR_MS),
     sender: 'former-owner',
     rate: { bytesPerS: 25e6, isOutbound: true },
     sources: {
@@ -108,14 +114,14 @@ export const SYSTEMS = {
   garage: {
     ...ANY,
     name: 'Garage',
-    wait: after(OPERATOR_MS),
+    wait: uniformWait(OPERATOR_MS),
     sources: { wait: 'garage layout remove, Garage 1.2', quorum: 'consistency_mode, Garage 1.2' },
   },
-  /** The simulator runs this very store, so its own settings give limits and speeds. */
+  /** evenkeel's own store. The simulator runs its real code, so limits and speeds come from its settings. */
   evenkeel: {
     ...ANY,
     name: 'evenkeel',
-    wait: after(MINUTE_MS),
+    wait: uniformWait(MINUTE_MS),
     sources: { limit: 'its settings', wait: 'replaceAfterMs', quorum: 'writeQuorum' },
   },
 } as const satisfies Record<string, System>;
@@ -129,7 +135,7 @@ export function writeQuorumOf({ quorum }: System, copies: number): number {
   return { one: 1, half: Math.ceil(copies / 2), majority: Math.floor(copies / 2) + 1 }[quorum];
 }
 
-/** The store's own throttle, if it binds the change. */
+/** The store's own throttle in bytes a second; undefined if none applies to this kind of change. */
 export function throttleOf({ rate }: System, isDraining: boolean): number | undefined {
   return rate && (isDraining || !rate.isOutbound) ? rate.bytesPerS : undefined;
 }

@@ -24,7 +24,9 @@ interface Leaf {
   readonly above: readonly Bucket[];
 }
 
-/** The devices below all roots. Those without weight or capacity are out of the cluster, and weigh 0. */
+/**
+ * Lists the devices below all roots. A device without weight or capacity is out of the cluster, and gets the weight 0.
+ */
 export function devicesIn(buckets: ReadonlyMap<string, Bucket>): Device[] {
   const held = new Set([...buckets.values()].flatMap(({ children }) => children));
   const leaves: Leaf[] = [];
@@ -39,7 +41,7 @@ export function devicesIn(buckets: ReadonlyMap<string, Bucket>): Device[] {
   // Ceph keeps a shadow of each root for each class of devices: `default~ssd`.
   for (const name of buckets.keys()) if (!held.has(name) && !name.includes('~')) visit(name, []);
   return [...groupBy(leaves, rootOf).values()].flatMap((tree) => {
-    const skipped = undividedLevels(tree.filter(({ device }) => weightOf(device) > 0).map(levelsOf));
+    const skipped = countUndividedLevels(tree.filter(({ device }) => weightOf(device) > 0).map(levelsOf));
     return tree.map((leaf) => deviceOf(leaf, levelsOf(leaf).slice(skipped)));
   });
 }
@@ -48,7 +50,7 @@ function weightOf({ weight = 0, capacityBytes }: Bucket): number {
   return capacityBytes === 0 ? 0 : weight;
 }
 
-/** The output for a single host or room has no root. */
+/** The root bucket above a device. Ceph's output for a single host or room has no root. */
 function rootOf({ above }: Leaf): Bucket | undefined {
   return above.find(({ type }) => type === 'root');
 }
@@ -57,8 +59,11 @@ function levelsOf(leaf: Leaf): readonly Bucket[] {
   return leaf.above.filter((bucket) => bucket !== rootOf(leaf) && bucket.type !== 'host');
 }
 
-/** The number of top levels with one bucket that lie above a level with several zones; 0 if there is no such level. */
-function undividedLevels(paths: readonly (readonly Bucket[])[]): number {
+/**
+ * Counts the top levels of the hierarchy that have only one bucket, above the first level with several zones. Returns 0
+ * if no level has several zones.
+ */
+function countUndividedLevels(paths: readonly (readonly Bucket[])[]): number {
   for (let depth = 0; ; depth++) {
     const level = new Set(paths.map((path) => path[depth]));
     if ([...level].every((bucket) => bucket === undefined || RACKS.has(bucket.type))) return 0;

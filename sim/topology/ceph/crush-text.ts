@@ -5,7 +5,7 @@ const BUCKET = /^(\w[\w-]*) (\S+) \{$/;
 const ITEM = /^item (\S+)(?: weight ([\d.]+))?/;
 
 /** Parses the output of `crushtool -d`. Ignores rules, tunables and choose_args. */
-export function crushMap(text: string): Map<string, Bucket> {
+export function parseCrushMap(text: string): Map<string, Bucket> {
   const buckets = new Map<string, Bucket>();
   let open: { readonly name: string; readonly type: string; readonly children: string[] } | undefined;
   for (const line of text.split('\n').map((each) => each.replace(/#.*/, '').trim())) {

@@ -7,12 +7,15 @@ import { mapPgs } from './osd-map/pg-mapping.ts';
 
 export const RULES_UNUSED: Partial<Listing> = { notices: [notice('crush-rules-unused', 'detail', {})] };
 
-/** Single pools can be stretched without the mode. */
+/** Whether the cluster is in stretch mode, or has a pool that is stretched without that mode. */
 export function isStretched({ stretch_mode, pools }: Dumps['osdDump']): boolean {
   return stretch_mode?.stretch_mode_enabled || pools.some((pool) => pool.peering_crush_bucket_count);
 }
 
-/** What Ceph's maps say beyond the disks. Without `df`, a pool is as large as its number of shards. */
+/**
+ * Reads the pools, the fill limit and notices from Ceph's maps. Without `df`, a pool's size is estimated by its number
+ * of shards.
+ */
 export function storageOf(dumps: Pick<Dumps, 'osdDump' | 'crushDump'> & Partial<Dumps>): Partial<Listing> {
   const { osdDump, crushDump, df } = dumps;
   const hasData = [...(df?.values() ?? [])].some(({ stored }) => stored > 0);

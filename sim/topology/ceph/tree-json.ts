@@ -27,7 +27,9 @@ const nodeSchema = z.object({
 
 export type TreeNode = z.infer<typeof nodeSchema>;
 
-/** `ceph osd crush dump`, and within `ceph report`. Weights are fixed point, 65,536 to a TiB. */
+/**
+ * The output of `ceph osd crush dump`, which is also part of `ceph report`. Weights are fixed point, 65,536 to a TiB.
+ */
 const dumpSchema = z.object({
   devices: z.array(z.object({ id: z.number(), name: z.string(), class: z.string().optional() })),
   buckets: z.array(
@@ -40,7 +42,7 @@ const dumpSchema = z.object({
   ),
 });
 
-/** `ceph report`, which includes the reweights. */
+/** The output of `ceph report`, which includes the OSDs' reweights. */
 const reportSchema = z.object({
   crushmap: dumpSchema,
   osdmap: z
@@ -51,7 +53,7 @@ const reportSchema = z.object({
 const ACCEPTED = 'accepted: what ceph osd df tree -f json prints';
 
 /** Parses the hierarchy that Ceph's commands print as JSON. @throws InputError on any other text */
-export function cephJson(text: string): Listing {
+export function listingFromCephJson(text: string): Listing {
   const value = parseCephJson(text);
   const fields = isObject(value) ? value : {};
   const nodes = Array.isArray(value) ? value : fields['nodes'];
@@ -59,19 +61,19 @@ export function cephJson(text: string): Listing {
     const strays = z.array(nodeSchema).safeParse(fields['stray']).data ?? [];
     const holders = strays.flatMap(({ name, kb_used }) => (kb_used ? name : []));
     const strayed = naming('nodes-left-out', holders, { why: 'no-bucket' });
-    return treeListing(parsed(z.array(nodeSchema).min(1), nodes, 'nodes'), strayed);
+    return treeListing(parseOrThrow(z.array(nodeSchema).min(1), nodes, 'nodes'), strayed);
   }
   if (fields['crushmap'] !== undefined) {
-    const { crushmap, osdmap } = parsed(reportSchema, value, '');
+    const { crushmap, osdmap } = parseOrThrow(reportSchema, value, '');
     const maps = mapsInReport(fields);
-    return { devices: devicesIn(ofDump(crushmap, osdmap)), ...(maps ? storageOf(maps) : RULES_UNUSED) };
+    return { devices: devicesIn(bucketsFromDump(crushmap, osdmap)), ...(maps ? storageOf(maps) : RULES_UNUSED) };
   }
   if (fields['buckets'] !== undefined)
-    return { devices: devicesIn(ofDump(parsed(dumpSchema, value, ''))), ...RULES_UNUSED };
+    return { devices: devicesIn(bucketsFromDump(parseOrThrow(dumpSchema, value, ''))), ...RULES_UNUSED };
   throw new InputError(`has neither nodes nor buckets; ${ACCEPTED}`);
 }
 
-function parsed<Schema extends z.ZodType>(schema: Schema, value: unknown, place: string): z.output<Schema> {
+function parseOrThrow<Schema extends z.ZodType>(schema: Schema, value: unknown, place: string): z.output<Schema> {
   const result = schema.safeParse(value);
   if (result.success) return result.data;
   const [issue] = result.error.issues;
@@ -82,7 +84,7 @@ function parsed<Schema extends z.ZodType>(schema: Schema, value: unknown, place:
 export function treeListing(nodes: readonly TreeNode[], notices: readonly Notice[]): Listing {
   const spared = nodes.flatMap(({ name, primary_affinity = 1 }) => (primary_affinity < 1 ? name : []));
   return {
-    devices: devicesIn(ofTree(nodes)),
+    devices: devicesIn(bucketsFromTree(nodes)),
     notices: [...notices, ...naming('affinity-unused', spared, {}, 'detail')],
   };
 }
@@ -92,7 +94,7 @@ function stateOf(status = 'up', reweight = 1): string | undefined {
   return status === 'up' ? undefined : status;
 }
 
-function ofTree(nodes: readonly TreeNode[]): Map<string, Bucket> {
+function bucketsFromTree(nodes: readonly TreeNode[]): Map<string, Bucket> {
   const names = new Map(nodes.map(({ id, name }) => [id, name]));
   const buckets = nodes.map((node): [string, Bucket] => [
     node.name,
@@ -110,13 +112,13 @@ function ofTree(nodes: readonly TreeNode[]): Map<string, Bucket> {
       usedBytes: node.kb_used === undefined ? undefined : node.kb_used * 1024,
     },
   ]);
-  // Without `tree` the command prints disks alone.
+  // Plain `ceph osd df` prints only disks and no buckets, so a root is added.
   const isFlat = nodes.every(({ id }) => id >= 0);
   const root: Bucket = { name: 'default', type: 'root', children: [...names.values()] };
   return new Map(isFlat ? [...buckets, ['default', root]] : buckets);
 }
 
-export function ofDump(
+export function bucketsFromDump(
   { devices, buckets }: z.infer<typeof dumpSchema>,
   osdmap?: z.infer<typeof reportSchema>['osdmap'],
 ): Map<string, Bucket> {

@@ -11,9 +11,12 @@ const ACCEPTED = 'accepted: whole lines as ceph prints them, or ceph osd df tree
 const ROW = /^\s*-?\d+\s+\S/;
 const SIZE_OR_WORD = /[\d.]+ (?:[KMGTPE]i)?B\b|\S+/g;
 
-/** Ceph's default types, from the top. They give the tree where a paste has lost its indentation. */
+/** Ceph's default bucket types, from the top down. They restore the tree if pasted text has lost its indentation. */
 const TYPES = ['root', 'region', 'zone', 'datacenter', 'room', 'pod', 'pdu', 'row', 'rack', 'chassis', 'host', 'osd'];
-/** A size has as few as two digits. A weight that is this close to it is the same size with more. */
+/**
+ * Ceph may print a size with only two digits. If the CRUSH weight is within this share of it, the weight is used as the
+ * exact size.
+ */
 const SIZE_ROUNDING = 0.05;
 const WEIGHT_ROUNDING = 0.01;
 
@@ -28,8 +31,8 @@ export const cephText: ListingFormat = {
   system: SYSTEMS.ceph,
   signature: HEADER,
   read(text) {
-    const rows = rowsIn(text.split(/\r\n|\n|\r/));
-    nest(rows);
+    const rows = parseRows(text.split(/\r\n|\n|\r/));
+    linkChildren(rows);
     const nodes = rows.map(({ node }) => node);
     const weights = new Map(nodes.map(({ id, crush_weight = 0 }) => [id, crush_weight]));
     const short = nodes.filter(
@@ -41,7 +44,7 @@ export const cephText: ListingFormat = {
   },
 };
 
-function rowsIn(lines: readonly string[]): Row[] {
+function parseRows(lines: readonly string[]): Row[] {
   const [head = 0, second] = lines.flatMap((line, at) => (HEADER.test(line) ? at : []));
   if (second !== undefined)
     throw new InputError('found a second table; accepted: one, best that of ceph osd df tree', { line: second + 1 });
@@ -49,11 +52,11 @@ function rowsIn(lines: readonly string[]): Row[] {
   const titles = header.replace('UP/DOWN', 'STATUS').replace('PRIMARY-AFFINITY', 'PRI-AFF').trim().split(/\s+/);
   const end = lines.findIndex((line, at) => at > head && /^\s*TOTAL\s|^\S*[$#] /.test(line));
   return lines.flatMap((line, at) =>
-    at > head && (end < 0 || at < end) && ROW.test(line) ? atLine(at + 1, () => rowOf(line, titles)) : [],
+    at > head && (end < 0 || at < end) && ROW.test(line) ? atLine(at + 1, () => parseRow(line, titles)) : [],
   );
 }
 
-function rowOf(line: string, titles: readonly string[]): Row {
+function parseRow(line: string, titles: readonly string[]): Row {
   const cells: string[] = line.match(SIZE_OR_WORD) ?? [];
   if (titles[1] === 'CLASS' && /^[\d.]+$/.test(cells[1] ?? '')) cells.splice(1, 0, '');
   const cell = (title: string) => cells[titles.indexOf(title)];
@@ -96,9 +99,11 @@ function usageOf(weight: number, size?: string, used?: string, percent?: number)
 }
 
 /** Adds each row to the children of the bucket above it. */
-function nest(rows: readonly Row[]): void {
+function linkChildren(rows: readonly Row[]): void {
   const top = rows[0]?.indent ?? 0;
-  const isIndented = rows.every(({ indent, node }) => (indent - top) % 4 === 0 && (indent > top || !isInner(node)));
+  const isIndented = rows.every(
+    ({ indent, node }) => (indent - top) % 4 === 0 && (indent > top || !isWeightedDisk(node)),
+  );
   const depthOf = ({ node: { type }, indent }: Row) => {
     if (isIndented || TYPES.includes(type)) return isIndented ? indent : TYPES.indexOf(type);
     throw new InputError(`has lost its indentation, which shows where a ${type} belongs; ${ACCEPTED}`);
@@ -111,7 +116,10 @@ function nest(rows: readonly Row[]): void {
   }
 }
 
-/** Only a stray disk, which has no weight, stands at the top. */
-function isInner({ id, crush_weight }: TreeNode): boolean {
+/**
+ * Whether a node is a disk with a weight. Such a disk is always inside a bucket; only stray disks stand at the top
+ * level.
+ */
+function isWeightedDisk({ id, crush_weight }: TreeNode): boolean {
   return id >= 0 && crush_weight !== 0;
 }

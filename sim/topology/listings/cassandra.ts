@@ -9,7 +9,10 @@ import { SYSTEMS } from '../systems.ts';
 import { eachLine } from './lines.ts';
 
 const STATE = /^[UDX?][NLJMS]\s/;
-/** Address, load, tokens, ownership and rack. A cluster with one token a node has no column of tokens. */
+/**
+ * Matches a node's line: address, load, tokens, ownership and rack. Clusters with one token a node print no token
+ * count.
+ */
 const NODE = /^\S+\s+(\S+)\s+(\?|[\d.,]+\s?[a-z]+)\s+(?:(\d+)\s)?\s*(\S+)\s+\S.*\s(\S+)$/i;
 const STATES: Readonly<Record<string, string>> = {
   D: 'down',
@@ -24,7 +27,10 @@ const STATES: Readonly<Record<string, string>> = {
 const ROUNDING = 0.001;
 const USUAL_COPIES = 3;
 
-/** Cassandra and ScyllaDB. A datacenter is a zone, and a node weighs its tokens over the mean of its datacenter. */
+/**
+ * The listing of Cassandra and ScyllaDB. A datacenter becomes a zone, and a node's weight is its token count relative
+ * to its datacenter's mean.
+ */
 export const cassandra: ListingFormat = {
   name: 'nodetool status',
   system: SYSTEMS.cassandra,
@@ -65,7 +71,10 @@ export const cassandra: ListingFormat = {
   },
 };
 
-/** The effective ownership of a datacenter adds up to its replication factor. Plain `Owns` says nothing of it. */
+/**
+ * Derives the replication factor from effective ownership, which adds up to that factor in each datacenter. A plain
+ * `Owns` column does not show it.
+ */
 function redundancyOf(owned: ReadonlyMap<string, number[]>): Partial<Listing> {
   const factors = Array.from(owned, ([zone, shares]) => {
     const factor = Math.round(sum(shares));

@@ -14,14 +14,14 @@ type Row = Readonly<Record<string, unknown>>;
 const DEFAULT_TITLES = 'shards disk.indices disk.used disk.avail disk.total disk.percent host ip node'.split(' ');
 /** Later versions of Elasticsearch 8 add three columns after the first, and one at the end. */
 const NEWER_TITLES = ['shards', 'shards.undesired', 'write load', 'forecast', ...DEFAULT_TITLES.slice(1), 'node.role'];
-/** The balancer's own estimates. */
+/** Columns with the forecasts of Elasticsearch's own balancer, which are ignored without a notice. */
 const IRRELEVANT = /forecast$/;
-/** By the letter in `node.role`. Shards stay within their tier. */
+/** The data tier for each letter in `node.role`. Shards stay within their tier. */
 const TIERS = { h: 'hot', w: 'warm', c: 'cold', f: 'frozen' };
 const MAX_SHARD_RATIO = 1.2;
 const FIVE_SIZES = /(?: +[\d.]+[kmgtp]?b){5} /;
 
-/** Elasticsearch and OpenSearch, as text or JSON. They list no zones. */
+/** The listing of Elasticsearch and OpenSearch, as text or JSON. It has no zones. */
 export const elasticsearch: ListingFormat = {
   name: '_cat/allocation',
   system: SYSTEMS.elasticsearch,
@@ -66,14 +66,14 @@ export const elasticsearch: ListingFormat = {
         ...naming('nodes-without-shards', shardless, {}),
         ...naming('nodes-left-out', unsized, { why: 'no-disk' }),
         ...naming('columns-unused', unused, {}, 'detail'),
-        ...unequalShards(shardBytes),
+        ...unequalShardNotices(shardBytes),
       ],
       codeNotices: [notice('copies-unlisted', 'decisive', {})],
     };
   },
 };
 
-/** Only `disk.indices` moves. */
+/** A node's disk usage. Only `disk.indices` can move; the other used bytes count as `otherBytes`. */
 function usageOf(row: Row, capacityBytes: number): Partial<Device> {
   const bytes = (title: string) => (row[title] == null ? undefined : printedBytes(String(row[title]), 1024));
   const free = bytes('disk.avail');
@@ -91,8 +91,11 @@ function tierOf(roles: string): string {
   return tiers.join('+') || (roles.includes('s') ? 'content' : '');
 }
 
-/** A run cuts the used bytes into equal partitions, so its counts follow the listed ones only if shards are alike. */
-function unequalShards(meanBytes: readonly number[]): Notice[] {
+/**
+ * Warns if shard sizes differ much between nodes. A run uses partitions of equal size, so its counts then differ from
+ * the listed shard counts.
+ */
+function unequalShardNotices(meanBytes: readonly number[]): Notice[] {
   const leastBytes = Math.min(...meanBytes);
   const mostBytes = Math.max(...meanBytes);
   return noticeIf(mostBytes > MAX_SHARD_RATIO * leastBytes, 'shards-unequal', { leastBytes, mostBytes });
@@ -109,7 +112,7 @@ function eachRow(text: string, add: (row: Row) => void): void {
       return add({ node: 'UNASSIGNED', shards: cells.find((cell) => Number(cell) > 0) });
     const node = titles.indexOf('node');
     const spare = cells.length - titles.length;
-    // Empty cells vanish among the blanks, and a node's name may hold blanks.
+    // A row with empty cells has fewer words than there are titles, and a node name with blanks gives it more.
     if (spare < 0) return add({ node: node === 0 ? cells[0] : cells.at(node - titles.length) });
     if (node >= 0) cells.splice(node, spare + 1, cells.slice(node, node + spare + 1).join(' '));
     add(Object.fromEntries(titles.map((title, at) => [title, cells[at]])));

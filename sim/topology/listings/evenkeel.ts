@@ -28,7 +28,7 @@ const statusSchema = z.object({
   nodes: z.array(nodeSchema, accepted('a list of nodes')),
 });
 
-/** A cluster that `serve` runs. */
+/** The listing of a cluster that `evenkeel serve` runs. */
 export const evenkeel: ListingFormat = {
   name: 'evenkeel status --json',
   system: SYSTEMS.evenkeel,

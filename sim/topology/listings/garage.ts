@@ -5,10 +5,15 @@ import { printedBytes } from '../sizes.ts';
 import { SYSTEMS } from '../systems.ts';
 import { eachLine } from './lines.ts';
 
-/** Id, tags, zone and capacity. Older versions give a plain weight, and tags without brackets. */
+/**
+ * Matches a node's line: id, tags, zone and capacity. Older versions print a plain weight, and tags without brackets.
+ */
 const NODE = /^([\da-f]{16})\S*\s+(?:\[(.*)\]\s+|(\S+)\s+)??(\S+)\s+(gateway|[\d.]+ ?[kmgtp]?i?b|\d+$)/i;
 
-/** Garage. A node is named by its id, and its host by a tag that no other node has. It lists no used bytes. */
+/**
+ * The listing of Garage, which has no used bytes. A node is named by its id, and its host by a tag that no other node
+ * has.
+ */
 export const garage: ListingFormat = {
   name: 'garage layout show',
   system: SYSTEMS.garage,

@@ -4,10 +4,10 @@ import { type Device, deviceOn, type ListingFormat } from '../device.ts';
 import { SYSTEMS } from '../systems.ts';
 import { eachLine } from './lines.ts';
 
-/** Counts in the report's head that are 0 in a healthy cluster. */
+/** Matches non-zero counts of missing, corrupt or under-replicated blocks in the report's summary. */
 const DAMAGE = /^\s*((?:Under replicated|Low redundancy|Missing) block[\w ]*|Block[\w ]* corrupt[\w ]*): ([1-9]\d*)/gm;
 
-/** HDFS. In a location such as `/dc1/rack2`, the last part is the rack and the rest the zone. */
+/** The listing of HDFS. In a location such as `/dc1/rack2`, the last part is the rack and the rest is the zone. */
 export const hdfs: ListingFormat = {
   name: 'dfsadmin -report',
   system: SYSTEMS.hdfs,
@@ -15,7 +15,7 @@ export const hdfs: ListingFormat = {
   read(text) {
     const devices: Device[] = [];
     const gone: string[] = [];
-    const nodes = datanodesIn(text);
+    const nodes = parseDatanodes(text);
     for (const [address, { fields, isDead }] of nodes) {
       const host = fields.get('Hostname') ?? address.replace(/:\d+(?: .*)?$/, '');
       const bytes = (field: string) => Number.parseInt(fields.get(field) ?? '', 10);
@@ -58,8 +58,8 @@ export const hdfs: ListingFormat = {
   },
 };
 
-/** By address. A node that is being decommissioned is listed twice. */
-function datanodesIn(text: string) {
+/** Parses each datanode's fields, keyed by address, because a node that is being decommissioned is listed twice. */
+function parseDatanodes(text: string) {
   const nodes = new Map<string, { readonly fields: ReadonlyMap<string, string>; readonly isDead: boolean }>();
   let fields = new Map<string, string>();
   let isDead = false;

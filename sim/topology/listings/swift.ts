@@ -4,14 +4,20 @@ import { copies, type Device, deviceOn, type ListingFormat } from '../device.ts'
 import { SYSTEMS } from '../systems.ts';
 import { eachLine } from './lines.ts';
 
-/** Region, zone, address, name, weight and partitions. Older versions lack the region or the second address. */
+/**
+ * Matches a device's line: region, zone, address, name, weight and partitions. Older versions lack the region or the
+ * second address.
+ */
 const DEVICE = /^\d+\s+(?:(\d+)\s+)?(\d+)\s+(\S+?)(?::|\s+)\d+\s+(?:\S+(?::|\s+)\d+\s+)??(\S+)\s+(\d+\.\d+)\s+(\d+)/;
-/** A ring with more replicas is likely that of an erasure code, whose k it does not show. */
+/** A ring with more replicas than this probably uses an erasure code, whose parameters the listing does not show. */
 const MAX_COPIES = 4;
 /** Percent by which a device's partitions may differ from its weight in a ring that has settled. */
 const MAX_BALANCE = 10;
 
-/** OpenStack Swift. It keeps replicas apart by region first, so several regions are the zones, and its zones racks. */
+/**
+ * The listing of OpenStack Swift. Swift separates replicas by region first, so with several regions, regions become
+ * zones and zones become racks.
+ */
 export const swift: ListingFormat = {
   name: 'swift-ring-builder',
   system: SYSTEMS.swift,

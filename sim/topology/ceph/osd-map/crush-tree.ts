@@ -6,7 +6,7 @@ import { type Bucket, type Crush, FULL_WEIGHT, fixedWeight, type OsdMap, type Po
 /** The key of the weight set that serves every pool without one of its own. */
 export const COMPAT = '-1';
 
-/** The tree below a dumped bucket, as CRUSH draws from it for one pool. @throws InputError */
+/** Builds the CRUSH tree below a dumped bucket, with the weight sets of one pool. @throws InputError */
 export function treeOf(top: Bucket, { crush, oldStraws }: OsdMap, pool: Pool): CrushBucket {
   const buckets = new Map(crush.buckets.map((bucket) => [bucket.id, bucket]));
   const args = new Map((crush.choose_args[pool.id] ?? crush.choose_args[COMPAT])?.map((arg) => [arg.bucket_id, arg]));
@@ -41,8 +41,8 @@ export function ambiguousStraws({ buckets, tunables }: Crush): readonly number[]
 }
 
 /**
- * The length of each item's straw, which dumps leave out. It grows from one weight to the next higher. Version 0
- * miscounts the heavier items where weights are equal or 0.
+ * Computes each item's straw length, which dumps leave out. Heavier items get longer straws. Version 0 of Ceph's
+ * algorithm miscounts the heavier items if weights are equal or 0.
  *
  * Source: Ceph, `crush_calc_straw`.
  */
@@ -57,7 +57,8 @@ function strawsOf({ items }: Bucket, version: number): Uint32Array {
   let lighter = 0;
   for (const weight of rising) {
     const rivals = rivalsAt(weight);
-    // Ceph multiplies in 32 bits here. Cutting a straw to 16 binary places hides the last bit of the power.
+    // Ceph multiplies in 32 bits here. Straws are truncated to 16 binary places, so the last bit of `pow` does not
+    // matter.
     if (below > 0) length *= pow(1 / (below / (below + (Math.imul(rivals, weight - lighter) >>> 0))), 1 / rivals);
     lengths.set(weight, length * FULL_WEIGHT);
     below += (weight - lighter) * rivals;

@@ -11,7 +11,7 @@ import { parseCephJson } from '../json.ts';
 
 const MAX_POOL_SIZE = 64;
 
-/** Names are printed, and a terminal would obey control characters. */
+/** A name with its control characters replaced, because names are printed to the terminal. */
 const name = z.string().transform((text) => text.replace(/\p{Cc}/gu, ' '));
 const count = z.int().min(0);
 const bytes = z.number().min(0);
@@ -133,7 +133,7 @@ const osdDf = z.object({ nodes: diskUsage, stray: diskUsage.default([]) }).trans
   );
 });
 
-/** Before Nautilus there is no `stored`, and `bytes_used` means the same. */
+/** Before Ceph Nautilus, a pool's statistics have no `stored`, and `bytes_used` has that meaning. */
 const poolStats = z.preprocess(
   (stats) => (isObject(stats) ? { stored: stats['bytes_used'], ...stats } : stats),
   z.object({ stored: bytes, bytes_used: bytes.optional() }),
@@ -173,7 +173,7 @@ const SCHEMAS = { osdDump, crushDump, osdDf, df, pgDump };
 type Kind = keyof typeof SCHEMAS;
 type AllDumps = { readonly [K in Kind]: z.output<(typeof SCHEMAS)[K]> };
 
-/** What Ceph's commands print about a cluster, as far as it decides where data lies and how large it is. */
+/** The parsed output of the Ceph commands that show where data is placed and how large it is. */
 export type Dumps = Omit<AllDumps, 'pgDump'> & Partial<AllDumps>;
 
 const COMMANDS: Readonly<Record<Kind, string>> = {
@@ -184,16 +184,18 @@ const COMMANDS: Readonly<Record<Kind, string>> = {
   pgDump: 'ceph pg dump pgs -f json > pg-dump.json',
 };
 
-/** @throws InputError that names the command for each missing file */
+/** Reads a folder of Ceph's dumps. @throws InputError that names the command for each missing dump */
 export async function readDumps(folder: string): Promise<Dumps> {
-  const found = await dumpsIn(folder);
+  const found = await findDumps(folder);
   const { osdDump, crushDump, osdDf, df } = found;
   if (osdDump && crushDump && osdDf && df) return { ...found, osdDump, crushDump, osdDf, df };
   const missing = (['osdDump', 'crushDump', 'osdDf', 'df'] as const).filter((kind) => !found[kind]);
   throw new InputError(`lacks the output of:${missing.map((kind) => `\n  ${COMMANDS[kind]}`).join('')}`);
 }
 
-/** The maps within `ceph report`; undefined if it is too old or was cut down. */
+/**
+ * The OSD map and the CRUSH map within the output of `ceph report`. Undefined if the report is too old or incomplete.
+ */
 export function mapsInReport(report: object): Pick<Dumps, 'osdDump' | 'crushDump'> | undefined {
   const { data } = z.object({ osdmap: osdDump, crushmap: crushDump }).safeParse(report);
   return data && { osdDump: data.osdmap, crushDump: data.crushmap };
@@ -201,12 +203,12 @@ export function mapsInReport(report: object): Pick<Dumps, 'osdDump' | 'crushDump
 
 /** Reads a folder that holds only the maps that have changed. */
 export async function readChangedDumps(folder: string): Promise<Partial<Dumps>> {
-  const found = await dumpsIn(folder);
+  const found = await findDumps(folder);
   if (found.osdDump || found.crushDump) return found;
   throw new InputError(`has no map; accepted: one or both of\n  ${COMMANDS.osdDump}\n  ${COMMANDS.crushDump}`);
 }
 
-async function dumpsIn(folder: string): Promise<Partial<Dumps>> {
+async function findDumps(folder: string): Promise<Partial<Dumps>> {
   const entries = await readdir(folder, { withFileTypes: true }).catch((error: NodeJS.ErrnoException) => {
     throw new InputError(error.code === 'ENOTDIR' ? 'is a file; accepted: a folder' : whyUnreadable(error));
   });
@@ -214,7 +216,7 @@ async function dumpsIn(folder: string): Promise<Partial<Dumps>> {
   const dumps: Partial<Dumps> = {};
   const sources = new Map<Kind, string>();
   for (const file of files.map((entry) => entry.name).sort()) {
-    const fields = fieldsOf(await readJson(folder, file));
+    const fields = topLevelFields(await readJson(folder, file));
     const kind = kindOf(fields);
     if (kind === undefined) continue;
     const { data, error } = SCHEMAS[kind].safeParse(fields, { reportInput: true });
@@ -227,7 +229,10 @@ async function dumpsIn(folder: string): Promise<Partial<Dumps>> {
   return dumps;
 }
 
-/** Notes and binary maps are skipped. A damaged dump is not: without an optional one the answer would differ. */
+/**
+ * Reads one file of the folder. Notes and binary maps are skipped, but a damaged dump is an error, because even an
+ * optional dump changes the answer.
+ */
 async function readJson(folder: string, file: string): Promise<unknown> {
   let text = '';
   try {
@@ -241,9 +246,11 @@ async function readJson(folder: string, file: string): Promise<unknown> {
   }
 }
 
-/** The list of PGs stands alone, at the top or within `pg_map`, depending on command and release. */
-function fieldsOf(json: unknown): Readonly<Record<string, unknown>> {
-  if (someHas(json, 'pgid')) return { pg_stats: json };
+/**
+ * Depending on the command and the Ceph release, the PG list is the whole JSON, a top-level field, or inside `pg_map`.
+ */
+function topLevelFields(json: unknown): Readonly<Record<string, unknown>> {
+  if (anyItemHasField(json, 'pgid')) return { pg_stats: json };
   if (!isObject(json)) return {};
   return isObject(json['pg_map']) ? json['pg_map'] : json;
 }
@@ -251,11 +258,11 @@ function fieldsOf(json: unknown): Readonly<Record<string, unknown>> {
 function kindOf(fields: Readonly<Record<string, unknown>>): Kind | undefined {
   if ('osds' in fields && 'pools' in fields) return 'osdDump';
   if ('buckets' in fields) return 'crushDump';
-  if (someHas(fields['nodes'], 'kb')) return 'osdDf';
-  if (someHas(fields['pools'], 'stats')) return 'df';
-  return someHas(fields['pg_stats'], 'stat_sum') ? 'pgDump' : undefined;
+  if (anyItemHasField(fields['nodes'], 'kb')) return 'osdDf';
+  if (anyItemHasField(fields['pools'], 'stats')) return 'df';
+  return anyItemHasField(fields['pg_stats'], 'stat_sum') ? 'pgDump' : undefined;
 }
 
-function someHas(list: unknown, field: string): boolean {
+function anyItemHasField(list: unknown, field: string): boolean {
   return Array.isArray(list) && list.some((item) => isObject(item) && field in item);
 }

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { sumSimple } from 'simple-statistics';
 import { type Bucket, type Crush, FULL_WEIGHT, fixedWeight, type OsdMap, type Pool, realName } from './osd-map.ts';
 
-/** As `ceph osd reweight`; 0 marks the OSDs out. */
+/** Changes the map as `ceph osd reweight` does. A factor of 0 marks the OSDs out. */
 export function withReweight(map: OsdMap, osds: readonly number[], factor: number): OsdMap {
   return withState(map, osds, { reweight: Math.trunc(factor * FULL_WEIGHT) });
 }
@@ -21,21 +21,21 @@ function withState(map: OsdMap, ids: readonly number[], state: { reweight: numbe
   return { ...map, osds };
 }
 
-/** As `ceph osd crush reweight` to 0. */
+/** Sets the CRUSH weight of these OSDs to 0, as `ceph osd crush reweight` does. */
 export function withoutWeight(map: OsdMap, osds: readonly number[]): OsdMap {
   const crush = structuredClone(map.crush);
   for (const osd of osds) setWeight(crush, osd, 0);
   return withCrush(map, crush);
 }
 
-/** Ceph computes the straws of a bucket anew when its items change. */
+/** Replaces the CRUSH map. Like Ceph, it recomputes the straws of each bucket whose items have changed. */
 export function withCrush(map: OsdMap, crush: Crush): OsdMap {
   const itemsOf = ({ buckets }: Crush, id: number) => buckets.find((bucket) => bucket.id === id)?.items;
   const unchanged = [...map.oldStraws].filter((id) => isDeepStrictEqual(itemsOf(crush, id), itemsOf(map.crush, id)));
   return { ...map, crush, oldStraws: new Set(unchanged) };
 }
 
-/** As `ceph osd pool set` of `pg_num` and `pgp_num`. */
+/** Sets a pool's target number of PGs, as `ceph osd pool set` does for `pg_num` and `pgp_num`. */
 export function withTarget(map: OsdMap, { id }: Pool, pgs: number): OsdMap {
   return {
     ...map,
@@ -52,21 +52,22 @@ export function withSplitsDone(map: OsdMap): OsdMap {
 }
 
 /**
- * Adds a host with the disks of `model` below `parent`. OSDs and buckets get the lowest free ids, as from a monitor.
+ * Adds a copy of the host `model` below `parent`. New OSDs and buckets get the lowest free ids, as a monitor assigns
+ * them.
  *
- * @returns the map, and for each new OSD the one that it is modelled on
+ * @returns The new map, and for each new OSD the OSD that it copies.
  */
 export function withHostLike(map: OsdMap, model: Bucket, parent: Bucket, name: string) {
   const crush = structuredClone(map.crush);
   const takenOsds = new Set([...map.osds.keys(), ...crush.buckets.flatMap(({ items }) => items.map(({ id }) => id))]);
-  const copies = new Map(model.items.map(({ id }) => [id, takeFree(takenOsds, 0, 1)]));
+  const copies = new Map(model.items.map(({ id }) => [id, allocateId(takenOsds, 0, 1)]));
   for (const [old, id] of copies)
     crush.devices.push({ id, class: crush.devices.findLast((device) => device.id === old)?.class ?? '' });
   const takenBuckets = new Set(crush.buckets.map(({ id }) => id));
   const shadows = crush.buckets.filter((bucket) => bucket.id !== model.id && realName(bucket) === model.name);
   for (const bucket of [model, ...shadows]) {
     const suffix = bucket.name.slice(model.name.length);
-    const id = takeFree(takenBuckets, -1, -1);
+    const id = allocateId(takenBuckets, -1, -1);
     const items = bucket.items.map((item) => ({ ...item, id: copies.get(item.id) ?? item.id }));
     crush.buckets.push({ ...bucket, id, name: name + suffix, items });
     const above = crush.buckets.find((each) => each.name === parent.name + suffix);
@@ -84,7 +85,7 @@ export function withHostLike(map: OsdMap, model: Bucket, parent: Bucket, name: s
   };
 }
 
-function takeFree(taken: Set<number>, first: number, step: number): number {
+function allocateId(taken: Set<number>, first: number, step: number): number {
   let id = first;
   while (taken.has(id)) id += step;
   taken.add(id);
@@ -95,29 +96,38 @@ function weightOf(items: Bucket['items']): number {
   return sumSimple(items.map(({ weight }) => weight));
 }
 
-function placesOf({ buckets }: Crush, id: number) {
+function positionsInBuckets({ buckets }: Crush, id: number) {
   return buckets
     .map((bucket) => ({ bucket, at: bucket.items.findIndex((item) => item.id === id) }))
     .filter(({ at }) => at >= 0);
 }
 
-/** Sets the weight of an item, also in weight sets, and renews the sums above it as a monitor does. */
+/**
+ * Sets an item's weight, also in the weight sets, and updates the weights of the buckets above it as a monitor does.
+ */
 function setWeight(crush: Crush, id: number, weight: number, isSum = false): void {
-  for (const { bucket, at } of placesOf(crush, id)) {
+  for (const { bucket, at } of positionsInBuckets(crush, id)) {
     bucket.items[at] = { id, weight };
     setWeight(crush, bucket.id, weightOf(bucket.items), true);
     for (const args of Object.values(crush.choose_args)) {
       const sets = args.find(({ bucket_id }) => bucket_id === bucket.id)?.weight_set ?? [];
       if (!isSum) for (const weights of sets) weights[at] = weight / FULL_WEIGHT;
-      if (sets.length > 0) passUp(crush, args, bucket.id, sets);
+      if (sets.length > 0) propagateWeightSets(crush, args, bucket.id, sets);
     }
   }
 }
 
-/** Enters the sums of a bucket's weight sets in those above it. A bucket that has none gets them now. */
-function passUp(crush: Crush, args: Crush['choose_args'][string], id: number, sets: readonly number[][]): void {
+/**
+ * Writes the sums of a bucket's weight sets into the weight sets of its ancestors, and creates any that are missing.
+ */
+function propagateWeightSets(
+  crush: Crush,
+  args: Crush['choose_args'][string],
+  id: number,
+  sets: readonly number[][],
+): void {
   const sums = sets.map((weights) => sumSimple(weights.map(fixedWeight)) / FULL_WEIGHT);
-  for (const { bucket, at } of placesOf(crush, id)) {
+  for (const { bucket, at } of positionsInBuckets(crush, id)) {
     const arg = args.find(({ bucket_id }) => bucket_id === bucket.id) ?? {
       bucket_id: bucket.id,
       weight_set: [],
@@ -128,6 +138,6 @@ function passUp(crush: Crush, args: Crush['choose_args'][string], id: number, se
       arg.weight_set = sums.map(() => bucket.items.map(({ weight }) => weight / FULL_WEIGHT));
     if (arg.weight_set.length !== sums.length) continue;
     arg.weight_set = arg.weight_set.map((weights, position) => weights.with(at, sums[position] ?? 0));
-    passUp(crush, args, bucket.id, arg.weight_set);
+    propagateWeightSets(crush, args, bucket.id, arg.weight_set);
   }
 }

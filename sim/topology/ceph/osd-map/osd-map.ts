@@ -15,7 +15,7 @@ export type Bucket = Crush['buckets'][number];
 export interface Pool {
   readonly id: number;
   readonly name: string;
-  /** Shards of a PG. The copies of a replicated pool count as shards. */
+  /** The number of shards of each PG. The copies of a replicated pool count as shards. */
   readonly size: number;
   /** With fewer shards a PG stops serving clients. */
   readonly minSize: number;
@@ -24,9 +24,9 @@ export interface Pool {
   readonly isErasureCoded: boolean;
   readonly rule: number;
   readonly pgs: number;
-  /** `pgp_num`: PGs beyond it lie with their parents. */
+  /** Ceph's `pgp_num`. PGs beyond this number are placed on the same OSDs as their parent PGs. */
   readonly placedPgs: number;
-  /** The manager takes `pgs` and `placedPgs` to these in steps. */
+  /** The values towards which Ceph's manager gradually changes `pgs` and `placedPgs`. */
   readonly target: { readonly pgs: number; readonly placedPgs: number };
   readonly hashesPoolId: boolean;
 }
@@ -36,10 +36,12 @@ export interface UpmapPair {
   readonly to: number;
 }
 
-/** All that decides which OSDs hold a placement group (PG). */
+/** The parts of Ceph's cluster state that decide which OSDs hold a placement group (PG). */
 export interface OsdMap {
   readonly crush: Crush;
-  /** Straw buckets that have not changed since `straw_calc_version` was 0. No dump tells which they are. */
+  /**
+   * The straw buckets that have not changed since `straw_calc_version` was 0. No dump records which buckets these are.
+   */
   readonly oldStraws: ReadonlySet<number>;
   readonly pools: readonly Pool[];
   /** A reweight of 0 marks an OSD out. */
@@ -50,7 +52,7 @@ export interface OsdMap {
   readonly upmapItems: ReadonlyMap<string, readonly UpmapPair[]>;
 }
 
-/** @throws InputError for a map that cannot be followed exactly */
+/** Builds the OSD map from Ceph's dumps. @throws InputError if its placement cannot be reproduced exactly */
 export function osdMapOf({ osdDump, crushDump }: Pick<Dumps, 'osdDump' | 'crushDump'>): OsdMap {
   const pgs = osdDump.pools.reduce((sum, pool) => sum + Math.max(pool.pg_num, pool.pg_num_target ?? 0), 0);
   if (pgs > MAX_PGS) throw new InputError(`has ${pgs} PGs; accepted: at most ${MAX_PGS}`);
@@ -97,7 +99,7 @@ function dataShardsOf(pool: DumpedPool, { erasure_code_profiles }: Dumps['osdDum
   return k;
 }
 
-/** Maps may be edited by hand. */
+/** Checks that the CRUSH buckets form a valid tree, since users may edit maps by hand. */
 function requireTree({ buckets, choose_args }: Crush): void {
   const byId = new Map(buckets.map((bucket) => [bucket.id, bucket]));
   if (byId.size < buckets.length) throw new InputError('has two buckets with one id; accepted: distinct ids');
@@ -130,7 +132,7 @@ export function isMerging({ pgs, placedPgs, target }: Pool): boolean {
   return target.pgs < pgs || target.placedPgs < placedPgs;
 }
 
-/** Releases are named in the order of the alphabet. */
+/** Whether a Ceph release is the wanted one or newer. Ceph names its releases in alphabetical order. */
 export function isAtLeast(release: string, wanted: 'luminous' | 'quincy'): boolean {
   return release !== 'unknown' && release >= wanted;
 }

@@ -3,18 +3,21 @@ import type { OsdMap, Pool, UpmapPair } from './osd-map.ts';
 import { PoolRule } from './pool-rule.ts';
 
 export interface MappedPg {
-  /** Such as `3.1f`. */
+  /** The PG's id, such as `3.1f`. */
   readonly id: string;
   readonly pool: Pool;
   readonly seed: number;
   readonly rule: PoolRule;
-  /** The result of CRUSH alone. */
+  /** The OSDs that CRUSH chooses, before upmap entries are applied. */
   readonly raw: readonly number[];
-  /** With upmaps, and including OSDs that are down. A shard without a place is missing, or `noItem` under `indep`. */
+  /**
+   * The OSDs after upmap entries are applied, including OSDs that are down. An unplaced shard is left out, or is
+   * `noItem` under `indep`.
+   */
   readonly osds: readonly number[];
-  /** What a monitor keeps of the PG's `pg_upmap_items`. */
+  /** The PG's `pg_upmap_items` that a monitor would keep. */
   readonly pairs: readonly UpmapPair[];
-  /** The same of its `pg_upmap`. */
+  /** The PG's `pg_upmap` entry, if a monitor would keep it; otherwise empty. */
   readonly whole: readonly number[];
 }
 
@@ -39,7 +42,7 @@ export function mapPg(map: OsdMap, pool: Pool, rule: PoolRule, seed: number): Ma
   return withUpmap({ id, pool, seed, rule, raw, osds: raw, pairs: [], whole: [] }, map.upmapItems.get(id) ?? [], map);
 }
 
-/** The map without the upmap entries that a monitor drops. A later change does not bring them back. */
+/** Removes the upmap entries that a monitor would drop. A later change of the map does not restore them. */
 export function withValidUpmaps(map: OsdMap): OsdMap {
   const hasEntry = (id: string) => map.upmapItems.has(id) || map.upmaps.has(id);
   const pgs = map.pools.flatMap((pool) => {
@@ -64,7 +67,7 @@ export function withUpmap(pg: MappedPg, pairs: readonly UpmapPair[], map: OsdMap
   const plain = { ...pg, osds: raw, pairs: [], whole: [] };
   const isOut = (osd: number) => !map.osds.get(osd)?.reweight;
   const whole = map.upmaps.get(id);
-  // Such an entry has no effect, but stays.
+  // A `pg_upmap` entry that names an out OSD has no effect, but the monitor keeps it.
   if (whole?.some(isOut)) return { ...plain, whole };
   if (whole ? whole.length !== pool.size : pairs.length === 0) return plain;
   const osds = [...(whole ?? raw)];
@@ -92,7 +95,7 @@ export function pgId(pool: Pool, seed: number): string {
   return `${pool.id}.${seed.toString(16)}`;
 }
 
-/** The PG, among `count`, that a hash or the seed of a finer PG falls into. */
+/** Ceph's stable modulo: maps a hash, or the seed of a child PG, to one of `count` PGs. */
 export function stableMod(seed: number, count: number): number {
   const range = nextPowerOfTwo(count);
   return seed % range < count ? seed % range : seed % (range / 2);

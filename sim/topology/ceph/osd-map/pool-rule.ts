@@ -6,13 +6,13 @@ import { InputError } from '../../../input/input-error.ts';
 import { treeOf } from './crush-tree.ts';
 import { type Crush, type Location, locationsIn, type OsdMap, type Pool, realName } from './osd-map.ts';
 
-/** Several times what Ceph's own rules take for a PG that cannot be placed. */
+/** The limit on CRUSH's tries for one PG. It is several times what Ceph's default rules need to give up on a PG. */
 const MAX_TRIES_PER_PG = 20_000;
 const SPARE_TRIES = 200_000;
 
 type DumpedRule = Crush['rules'][number];
 
-/** One `choose` or `chooseleaf`. */
+/** One `choose` or `chooseleaf` step of a CRUSH rule. */
 interface Level {
   readonly count: number;
   readonly isLeaf: boolean;
@@ -26,7 +26,7 @@ export interface Block {
   readonly levels: Level[];
 }
 
-/** The CRUSH rule of a pool: where it puts a PG, and which other places it allows. */
+/** A pool's CRUSH rule. It maps PGs to OSDs, and checks whether other placements would satisfy the rule. */
 export class PoolRule {
   readonly blocks: readonly Block[];
   readonly #osds: OsdMap['osds'];
@@ -43,11 +43,11 @@ export class PoolRule {
     if (!rule) throw new InputError(`lacks the rule ${pool.rule} of the pool ${pool.name} in its CRUSH map`);
     this.#osds = osds;
     this.#poolName = pool.name;
-    this.#steps = rule.steps.map((step) => stepOf(step, rule, map, pool));
+    this.#steps = rule.steps.map((step) => parseStep(step, rule, map, pool));
     this.blocks = blocksOf(this.#steps, pool.size, crush);
     this.#result = new Int32Array(pool.size);
     const { tunables } = crush;
-    this.#mapper = new CrushMapper(takenBy(this.#steps), pool.size, {
+    this.#mapper = new CrushMapper(takenBuckets(this.#steps), pool.size, {
       chooseTotalTries: tunables.choose_total_tries,
       chooseLocalTries: tunables.choose_local_tries,
       chooseLocalFallbackTries: tunables.choose_local_fallback_tries,
@@ -58,7 +58,7 @@ export class PoolRule {
     this.#mapper.grantTries(SPARE_TRIES);
   }
 
-  /** @throws InputError if CRUSH would search for hours */
+  /** The OSDs that CRUSH chooses for an input. @throws InputError if CRUSH would search for hours */
   osdsOf(input: number): readonly number[] {
     this.#mapper.grantTries(MAX_TRIES_PER_PG);
     try {
@@ -73,7 +73,7 @@ export class PoolRule {
     }
   }
 
-  /** The block that places the shard at this position, which lies on `osd`. */
+  /** Finds the block of the rule that places the shard at this position on this OSD. */
   blockOf(position: number, osd: number): Block | undefined {
     let end = 0;
     for (const block of this.blocks) {
@@ -83,15 +83,15 @@ export class PoolRule {
     return undefined;
   }
 
-  /** Whether some of a PG's shards lie no closer together than `all` of them, at every step. */
+  /** Whether the OSDs in `some` put no more shards into one failure domain than `all` do, at every step of the rule. */
   isNoCloser(some: readonly number[], all: readonly number[]): boolean {
-    const most = (osds: readonly number[], level: Level) => Math.max(...sharing(osds, level));
+    const most = (osds: readonly number[], level: Level) => Math.max(...shardsPerDomain(osds, level));
     return this.blocks.every(({ levels }) => levels.every((level) => most(some, level) <= most(all, level)));
   }
 
   /**
-   * Whether a monitor keeps an upmap entry with this result. Its check is weaker than the rule: of "three racks, two
-   * hosts in each" it does not count the hosts in a rack.
+   * Whether a monitor would keep an upmap entry that gives these OSDs. The monitor's check is weaker than the rule: for
+   * "three racks, two hosts in each" it does not count the hosts in a rack.
    *
    * Source: Ceph, `OSDMap::check_pg_upmaps` and `CrushWrapper::verify_upmap`.
    */
@@ -111,12 +111,18 @@ export class PoolRule {
     return osds.every(isUsable);
   }
 
-  /** The numbers of shards that share a domain, at each step. Two sets are spread alike if this text is equal. */
+  /**
+   * Encodes how many shards share each failure domain at each step. Two sets of OSDs are spread alike if their texts
+   * are equal.
+   */
   spreadOf(osds: readonly number[]): string {
-    return this.blocks.flatMap(({ levels }) => levels.map((level) => sharing(osds, level))).join(';');
+    return this.blocks.flatMap(({ levels }) => levels.map((level) => shardsPerDomain(osds, level))).join(';');
   }
 
-  /** Whether a PG on `osds` is spread as before, at every step of the rule, once one shard has moved. */
+  /**
+   * Whether moving one shard of a PG from `from` to `to` keeps its spread over failure domains at every step of the
+   * rule.
+   */
   keepsSpread(osds: readonly number[], from: number, to: number): boolean {
     const keeps = ({ domains }: Level) => {
       const source = domains.get(from)?.realName;
@@ -136,11 +142,11 @@ export function placesIn(levels: readonly Level[]): number {
   return levels.reduce((product, { count }) => product * count, 1);
 }
 
-function sharing(osds: readonly number[], { domains }: Level): readonly number[] {
+function shardsPerDomain(osds: readonly number[], { domains }: Level): readonly number[] {
   return Array.from(groupBy(osds, (osd) => domains.get(osd)?.realName).values(), ({ length }) => length).sort();
 }
 
-function stepOf(
+function parseStep(
   { op, item, num, type }: DumpedRule['steps'][number],
   rule: DumpedRule,
   map: OsdMap,
@@ -168,7 +174,7 @@ function stepOf(
   };
 }
 
-function takenBy(steps: readonly CrushStep[]): readonly CrushBucket[] {
+function takenBuckets(steps: readonly CrushStep[]): readonly CrushBucket[] {
   return steps.flatMap((step) => (step.op === 'take' ? step.bucket : []));
 }
 
@@ -179,7 +185,7 @@ function blocksOf(steps: readonly CrushStep[], size: number, crush: Crush): read
       crush,
       crush.buckets.filter(({ id }) => tops.some((top) => top.id === id)).sort((a, b) => a.id - b.id),
     );
-  const all = [...below(takenBy(steps))];
+  const all = [...below(takenBuckets(steps))];
   const blocks: Block[] = [];
   for (const step of steps) {
     if (step.op === 'take') blocks.push({ osds: below([step.bucket]), levels: [] });
