@@ -140,7 +140,7 @@ export function tableRowsOf({ figures }: Pick<GateResult, 'figures'>) {
 
 function tableRowOf(row: JudgedFigure) {
   const { judgement, label, unit, note, worstSeed } = row;
-  // The mean of a broken budget may well be within its limits.
+  // A broken budget shows its worst seed, because the mean over the seeds may be within the limits.
   const { base, head } = worstSeed ?? row;
   const value = (figure: number | null, atLeast?: true) => (unit === null ? '' : formatValue(figure, unit, atLeast));
   return {

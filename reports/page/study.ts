@@ -9,7 +9,7 @@ import { type Html, html, rawHtml } from './html.ts';
 
 /** The picture is drawn twice, so that its labels stay legible on a phone. */
 const WIDTHS_PX = { desktop: 830, phone: 368 };
-/** A table with more columns does not fit beside the picture. */
+/** A table with more columns than this does not fit beside the picture. */
 const MAX_COLUMNS_BESIDE = 3;
 
 /** Renders a study as a self-contained page without scripts, in the style of a report. */

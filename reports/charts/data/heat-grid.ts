@@ -36,7 +36,7 @@ export function heatGrids(records: readonly RunRecord[]) {
   });
 }
 
-/** Ids and names of the busiest node of each variant, then of the second busiest, and so on. */
+/** Picks `count` nodes by rank: first the busiest node of each variant, then the second busiest of each, and so on. */
 function busiestNodesOfAllVariants(records: readonly RunRecord[], count: number) {
   const ranked = records
     .flatMap((record) => [...nodesByUtilisation(record, { startMs: 0, endMs: record.scenario.durationMs }).entries()])

@@ -15,7 +15,7 @@ import {
 import { HEAT_METRICS, type HeatMetric } from './model.ts';
 import { naturalOrder, zoneName } from './names.ts';
 
-/** With more nodes than this, the busiest are shown, and quantiles for the rest. */
+/** With more nodes than this, the heatmap shows only the busiest nodes, plus rows with quantiles over all nodes. */
 const MAX_NODES = 58;
 const MIN_NODES = 24;
 const QUANTILES = [1, 0.95, 0.75, 0.5, 0.25, 0];

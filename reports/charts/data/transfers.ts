@@ -3,7 +3,9 @@ import type { RunRecord } from '../../../sim/record/schema.ts';
 import type { Transfer } from './model.ts';
 import { naturalOrder, zoneName } from './names.ts';
 
-/** With more nodes than this, the busiest are shown singly, and the others are summed by zone, or over all zones. */
+/**
+ * With more nodes than this, the transfer matrix shows only the busiest nodes singly, and sums up the others by zone.
+ */
 const MAX_LINES = 24;
 const MAX_SINGLE_NODES = 16;
 /** A node that moved less than this share of the busiest node's bytes gets no row or column of its own. */

@@ -26,7 +26,7 @@ export function gateMarkdown(result: GateResult): string {
   return joinParagraphs([
     `## ${escapeMarkdown(gateHeadline(result))}`,
     markdownList(result.violated.map(describeViolation)),
-    markdownTable(HEAD, judged.map(cellsOf)),
+    markdownTable(HEAD, judged.map(markdownCells)),
     markdownList(unjudged),
     markdownList(describeWallClock(result)),
     markdownList([...traits.shown.map((row) => `${row.judgement}: ${describeTrait(row)}`), ...traits.sentences]),
@@ -39,7 +39,7 @@ export function gateMarkdown(result: GateResult): string {
   ]);
 }
 
-function cellsOf({ judgement, where, figure, before, now, change, sure, allowed, note }: Row) {
+function markdownCells({ judgement, where, figure, before, now, change, sure, allowed, note }: Row) {
   return [
     judgement === 'regressed' ? bold(judgement) : judgement,
     where,

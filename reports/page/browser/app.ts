@@ -34,7 +34,7 @@ export class Application {
     this.page = page;
     this.#programme = programme;
     const stage = document.getElementById('motion');
-    this.#player = stage && new Player(stage, { onTime: (atMs) => this.#mark(atMs / page.time.msPerUnit) });
+    this.#player = stage && new Player(stage, { onTime: (atMs) => this.#markTime(atMs / page.time.msPerUnit) });
     this.#view = fromFragment(page, location.hash, 600);
   }
 
@@ -47,12 +47,12 @@ export class Application {
   }
 
   async start(specs: Readonly<Record<string, Spec>>): Promise<void> {
-    this.#listen();
+    this.#addListeners();
     listenToHeatGrids(this.page);
     this.#events = EventList.on(this);
     const anchor = location.hash.slice(1);
     this.#showAll();
-    this.#follow(anchor);
+    this.#followAnchor(anchor);
     for (const chart of CHARTS) {
       // Yield, so that the page is painted and answers while its charts load.
       await new Promise((resolve) => setTimeout(resolve));
@@ -72,18 +72,18 @@ export class Application {
   zoomTo(from: number, to: number): void {
     if (to - from < this.page.time.width) return;
     this.#undo.push({ from: this.choice.from, to: this.choice.to });
-    this.#window(Math.max(0, from), Math.min(this.page.time.end, to));
+    this.#setTimeWindow(Math.max(0, from), Math.min(this.page.time.end, to));
   }
 
   undo(): void {
     const before = this.#undo.pop();
-    if (before) this.#window(before.from, before.to);
+    if (before) this.#setTimeWindow(before.from, before.to);
   }
 
   /** Moves the cluster picture to a time, and marks that time in all time charts. */
   moveTo(at: number): void {
     this.#player?.seek(at * this.page.time.msPerUnit);
-    this.#mark(at);
+    this.#markTime(at);
   }
 
   /** Moves the cluster picture to a time, and scrolls to the picture. */
@@ -92,8 +92,8 @@ export class Application {
     location.hash = 'motion';
   }
 
-  #mark(at: number): void {
-    this.#choose({ at });
+  #markTime(at: number): void {
+    this.#updateChoice({ at });
     this.hover(-1);
   }
 
@@ -112,21 +112,21 @@ export class Application {
     requestAnimationFrame(() => {
       this.#hoverQueued = false;
       for (const live of this.charts.values()) if (live.figure.closest('.view.shown')) live.hover(this.#instant);
-      this.#showWindow();
+      this.#showTimeWindow();
     });
   }
 
-  #window(from: number, to: number): void {
-    this.#choose({ from, to });
+  #setTimeWindow(from: number, to: number): void {
+    this.#updateChoice({ from, to });
     for (const live of this.charts.values()) {
       void live.zoom(this.choice);
       live.fillTable();
     }
     this.#events?.show();
-    this.#showWindow();
+    this.#showTimeWindow();
   }
 
-  #choose(change: Partial<Choice>): void {
+  #updateChoice(change: Partial<Choice>): void {
     this.change({ choice: { ...this.choice, ...change } });
   }
 
@@ -140,7 +140,7 @@ export class Application {
     );
   }
 
-  #showWindow(): void {
+  #showTimeWindow(): void {
     const { time } = this.page;
     const { from, to } = this.choice;
     const print = (value: number): string => formatMs(value * time.msPerUnit);
@@ -166,10 +166,10 @@ export class Application {
     }
     document.documentElement.dataset['theme'] = theme === '' ? systemTheme() : theme;
     this.#events?.show();
-    this.#showWindow();
+    this.#showTimeWindow();
   }
 
-  #listen(): void {
+  #addListeners(): void {
     document.addEventListener('click', (event) => {
       if (!(event.target instanceof Element)) return;
       const row = event.target.closest('[data-variant]');
@@ -181,8 +181,8 @@ export class Application {
       else if (act === 'reset') this.zoomTo(0, this.page.time.end);
       else if (act === 'theme') this.#toggleTheme();
       else if (act === 'window') this.zoomTo(Number(from), Number(to));
-      else if (act === 'save') void this.#save(button, value ?? '');
-      else if (name !== undefined && value !== undefined) this.#switch(name, value);
+      else if (act === 'save') void this.#saveChart(button, value ?? '');
+      else if (name !== undefined && value !== undefined) this.#applySwitch(name, value);
     });
     const menu = document.querySelector('select');
     menu?.addEventListener('change', () => this.#chooseVariant(menu.selectedIndex));
@@ -191,9 +191,9 @@ export class Application {
     });
     matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => this.#showControls());
     addEventListener('hashchange', ({ newURL }) => {
-      // A pending update may have replaced the address since.
+      // The event's URL is used, because a delayed update may have changed `location` since the event fired.
       const { hash } = new URL(newURL);
-      if (this.#follow(hash.slice(1))) return;
+      if (this.#followAnchor(hash.slice(1))) return;
       this.change(fromFragment(this.page, hash, this.choice.widthPx));
       this.#showAll();
     });
@@ -203,7 +203,7 @@ export class Application {
    * Opens the view that contains the element with this id, and keeps the reader's selection. False if no view contains
    * it.
    */
-  #follow(id: string): boolean {
+  #followAnchor(id: string): boolean {
     const name = viewOf(id);
     if (name === undefined) return false;
     this.#player?.stop();
@@ -222,7 +222,7 @@ export class Application {
   }
 
   #chooseVariant(variant: number): void {
-    this.#choose({ variant });
+    this.#updateChoice({ variant });
     unfoldVariant(variant);
     this.#showVariant([...this.charts.values()].filter(({ chart }) => chart.ofOneVariant));
   }
@@ -236,13 +236,13 @@ export class Application {
     this.#showControls();
   }
 
-  #switch(name: string, value: string): void {
+  #applySwitch(name: string, value: string): void {
     const heat = HEAT_METRICS.find((metric) => metric === value);
     const imbalance = IMBALANCE_METRICS.find((metric) => metric === value);
-    if (name === 'role') this.#choose({ role: value });
-    else if (name === 'operation') this.#choose({ operation: value });
-    else if (name === 'heat' && heat) this.#choose({ heat });
-    else if (name === 'imbalance' && imbalance) this.#choose({ imbalance });
+    if (name === 'role') this.#updateChoice({ role: value });
+    else if (name === 'operation') this.#updateChoice({ operation: value });
+    else if (name === 'heat' && heat) this.#updateChoice({ heat });
+    else if (name === 'imbalance' && imbalance) this.#updateChoice({ imbalance });
     for (const live of this.charts.values()) {
       if (live.chart.switches(this.page).some((group) => group.name === name)) void live.show(this.choice);
     }
@@ -254,7 +254,7 @@ export class Application {
     this.#showControls();
   }
 
-  async #save(button: HTMLButtonElement, form: string): Promise<void> {
+  async #saveChart(button: HTMLButtonElement, form: string): Promise<void> {
     const live = this.charts.get(button.closest<HTMLElement>('[data-chart]')?.dataset['chart'] ?? '');
     if (live === undefined) return;
     await saveChart(live, form, `${this.page.scenario.replace(/[^\w-]+/g, '-').slice(0, 60)}-${live.chart.id}`);

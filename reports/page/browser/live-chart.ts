@@ -27,7 +27,7 @@ export class LiveChart {
       expr: expressionInterpreter,
       hover: false,
     });
-    this.#fill(choice);
+    this.#loadData(choice);
     figure.querySelector('details.behind')?.addEventListener('toggle', () => this.fillTable());
     this.#choice = choice;
   }
@@ -40,7 +40,7 @@ export class LiveChart {
     await this.view.initialize(holder).runAsync();
     this.plot.querySelector(':scope > svg')?.replaceWith(holder);
     this.plot.classList.add('live');
-    this.#describe(this.#choice);
+    this.#updateLabels(this.#choice);
   }
 
   /** The width of the plotting area at the page's current size. */
@@ -53,13 +53,13 @@ export class LiveChart {
   /** Redraws the chart's data, title and hint for a new selection. */
   async show(choice: Choice): Promise<void> {
     this.#choice = choice;
-    this.#fill(choice);
-    this.#describe(choice);
+    this.#loadData(choice);
+    this.#updateLabels(choice);
     this.fillTable();
     await this.view.runAsync();
   }
 
-  #describe(choice: Choice): void {
+  #updateLabels(choice: Choice): void {
     const title = this.figure.querySelector('.title');
     const look = this.figure.querySelector('.look');
     if (title) title.textContent = chartTitle(this.chart, this.#page, choice);
@@ -101,11 +101,11 @@ export class LiveChart {
 
   /** Left edge of the plotting area within the plot's element, px. */
   get leftPx(): number {
-    return this.view.origin()[0] + padding(this.view).left;
+    return this.view.origin()[0] + paddingOf(this.view).left;
   }
 
   get topPx(): number {
-    return this.view.origin()[1] + padding(this.view).top;
+    return this.view.origin()[1] + paddingOf(this.view).top;
   }
 
   fillTable(): void {
@@ -117,7 +117,7 @@ export class LiveChart {
     return tableOf(this.chart, this.#page, this.#choice);
   }
 
-  #fill(choice: Choice): void {
+  #loadData(choice: Choice): void {
     const data = this.chart.data(this.#page, { ...choice, widthPx: this.widthPx });
     for (const [name, rows] of Object.entries(data))
       this.view.data(
@@ -129,7 +129,7 @@ export class LiveChart {
   }
 }
 
-function padding(view: View): { left: number; top: number } {
+function paddingOf(view: View): { left: number; top: number } {
   const value = view.padding();
   return typeof value === 'number'
     ? { left: value, top: value }

@@ -39,14 +39,15 @@ export class Player {
   constructor(element: HTMLElement, hooks: PlayerHooks = {}) {
     this.#element = element;
     this.#hooks = hooks;
-    element.addEventListener('click', ({ target }) => target instanceof Element && this.#press(target));
-    element.addEventListener('keydown', (event) => this.#type(event));
+    element.addEventListener('click', ({ target }) => target instanceof Element && this.#onClick(target));
+    element.addEventListener('keydown', (event) => this.#onKeyDown(event));
     // Playback stops on a press, because an element that is redrawn before the release gets no click event.
     element.addEventListener('pointerdown', ({ target }) => {
       if (target instanceof Element && target.closest('.tile, .node-card, input')) this.stop();
     });
     element.addEventListener('input', ({ target }) => {
-      if (target instanceof HTMLInputElement && target.matches('.timeline input')) this.#go(target.valueAsNumber);
+      if (target instanceof HTMLInputElement && target.matches('.timeline input'))
+        this.#goToFrame(target.valueAsNumber);
     });
     new ResizeObserver(() => {
       if (element.clientWidth !== this.#widthPx) requestAnimationFrame(() => this.#draw());
@@ -101,7 +102,7 @@ export class Player {
     return node === undefined ? null : { side, id, name: node.name, atMs: this.#atMs };
   }
 
-  #go(frame: number): void {
+  #goToFrame(frame: number): void {
     const { frameMs, endMs } = this.#clock;
     this.#hasMoved = true;
     this.seek(Math.min(endMs, (frame + 0.5) * frameMs));
@@ -111,33 +112,33 @@ export class Player {
   /**
    * Starts or stops playback. The first playback begins at time 0, because the page opens at a moment late in the run.
    */
-  #toggle(): void {
+  #togglePlayback(): void {
     if (this.#timer !== undefined) return this.stop();
     const { frame, last } = this.#clock;
-    if (!this.#hasMoved || frame >= last) this.#go(0);
-    const advance = () => (this.#clock.frame < last ? this.#go(this.#clock.frame + 1) : this.stop());
+    if (!this.#hasMoved || frame >= last) this.#goToFrame(0);
+    const advance = () => (this.#clock.frame < last ? this.#goToFrame(this.#clock.frame + 1) : this.stop());
     this.#timer = setInterval(advance, PLAY_MS / (last + 1));
     this.#find('[data-clock="play"]')?.setAttribute('aria-pressed', 'true');
   }
 
-  #step(isForward: boolean): void {
+  #stepToEvent(isForward: boolean): void {
     const { films, frameMs, frame, last } = this.#clock;
     const frames = eventTimes(films).map((atMs) => Math.floor(atMs / frameMs));
     this.stop();
-    this.#go(
+    this.#goToFrame(
       isForward ? (frames.find((each) => each > frame) ?? last) : (frames.findLast((each) => each < frame) ?? 0),
     );
   }
 
-  #press(target: Element): void {
+  #onClick(target: Element): void {
     const tile = target.closest('.tile');
     const control = target.getAttribute('data-clock');
-    if (tile !== null) this.#choose(tile);
-    else if (control === 'play' || target.closest('.panels')) this.#toggle();
-    else if (control !== null) this.#step(control === 'next');
+    if (tile !== null) this.#selectTile(tile);
+    else if (control === 'play' || target.closest('.panels')) this.#togglePlayback();
+    else if (control !== null) this.#stepToEvent(control === 'next');
   }
 
-  #choose(tile: Element): void {
+  #selectTile(tile: Element): void {
     const side = Number(tile.closest('.panel')?.getAttribute('data-side'));
     const node = this.#reels[side]?.film.nodes[Number(tile.getAttribute('data-node'))];
     this.stop();
@@ -146,13 +147,13 @@ export class Player {
     this.#hooks.onSelect?.(this.#selection);
   }
 
-  #type(event: KeyboardEvent): void {
+  #onKeyDown(event: KeyboardEvent): void {
     const { target, key } = event;
     if (!(target instanceof SVGElement && target.matches('.tile'))) return;
-    const tiles = this.#tiles();
+    const tiles = this.#findTiles();
     const step = ARROWS[key];
     if (step !== undefined) tiles[tiles.indexOf(target) + step]?.focus();
-    else if (key === 'Enter' || key === ' ') this.#choose(target);
+    else if (key === 'Enter' || key === ' ') this.#selectTile(target);
     else return;
     event.preventDefault();
   }
@@ -161,11 +162,11 @@ export class Player {
     // A hidden element has no width but may still be printed, so the last known width is kept.
     this.#widthPx = this.#element.clientWidth || this.#widthPx;
     if (this.#reels.length === 0 || this.#widthPx === 0) return;
-    const focused = this.#tiles().findIndex((tile) => tile.matches(':focus'));
+    const focused = this.#findTiles().findIndex((tile) => tile.matches(':focus'));
     for (const [name, part] of Object.entries(timeDependentParts(this.#reels, this.#atMs, this.#widthPx)))
-      this.#fill(name, part.text);
+      this.#fillPart(name, part.text);
     // All tiles together are one tab stop. The arrow keys move between them.
-    for (const [i, tile] of this.#tiles().entries()) {
+    for (const [i, tile] of this.#findTiles().entries()) {
       Object.assign(tile, { role: 'button', ariaPressed: 'false', tabIndex: i === Math.max(0, focused) ? 0 : -1 });
       if (i === focused) tile.focus({ preventScroll: true });
     }
@@ -182,17 +183,17 @@ export class Player {
     if (!film) return;
     const index = film.nodes.findIndex(({ id }) => id === selection.id);
     const place = film.blocks.flatMap(({ tiles }) => tiles).findIndex(({ nodes }) => nodes.includes(index));
-    this.#tiles(`[data-side="${selection.side}"]`)[place]?.setAttribute('aria-pressed', 'true');
-    this.#fill('card', nodeCard(film, index, this.#atMs)?.text ?? '');
+    this.#findTiles(`[data-side="${selection.side}"]`)[place]?.setAttribute('aria-pressed', 'true');
+    this.#fillPart('card', nodeCard(film, index, this.#atMs)?.text ?? '');
     if (this.#hooks.actions) this.#find('.actions')?.replaceChildren(this.#hooks.actions(selection));
   }
 
-  #fill(part: string, markup: string): void {
+  #fillPart(part: string, markup: string): void {
     const place = this.#find(`[data-part="${part}"]`);
     if (place) place.innerHTML = markup;
   }
 
-  #tiles(within = ''): SVGElement[] {
+  #findTiles(within = ''): SVGElement[] {
     return [...this.#element.querySelectorAll<SVGElement>(`${within} .tile`)];
   }
 

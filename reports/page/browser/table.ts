@@ -2,7 +2,7 @@ import { formatNumber } from '../../answer/format.ts';
 import type { Cell, Chart } from '../../charts/chart.ts';
 import type { Choice, PageData } from '../../charts/data/model.ts';
 
-/** Longer tables slow the browser down. */
+/** Tables with more rows than this slow the browser down. */
 const MAX_ROWS = 1500;
 
 /** A chart's data as a table, limited to the zoomed time window. */

@@ -21,7 +21,7 @@ export function firstScreen(parts: PageParts, picture?: Picture): Html {
   const { card, drawn, record, statement, short } = parts;
   const { answer } = statement;
   const { headline, why } = short;
-  const details = [...short.notes.map(({ text }) => sentenceHtml(text)), ...remarks(parts)];
+  const details = [...short.notes.map(({ text }) => sentenceHtml(text)), ...remarksBelowRanking(parts)];
   return html`<header class="page"><p class="eyebrow"><b>${record.scenario.name}</b> · ${describeComparisonSize(parts)}</p>
 <h1>${record.scenario.question}</h1>
 <p class="answer">${withWholeQuantities(headline)}</p>
@@ -57,7 +57,7 @@ function shownVariantsNote(shown: Scorecard, { variants, fitness }: Scorecard): 
  * The remarks below the ranking: the load for which the results hold, links to details, and a folded list of further
  * findings.
  */
-function remarks({ card, page, short, comparison: { live, resemblance, backends } }: PageParts): Html[] {
+function remarksBelowRanking({ card, page, short, comparison: { live, resemblance, backends } }: PageParts): Html[] {
   const { load, parting } = card;
   const more = [...short.more, ...describeMetastable(card, true), ...short.details.map(({ text }) => text)];
   return [

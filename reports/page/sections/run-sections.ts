@@ -81,7 +81,7 @@ export function limitationsSection(
   drawings: ReadonlyMap<string, Drawing>,
 ): Html {
   const [first] = shown;
-  // One note that nothing moved is enough.
+  // If nothing moved, only the first of the missing charts on moves gets a note.
   const implied = drawings.has('moves') ? [] : CHARTS_BY_SECTION.moves.slice(1).map(({ id }) => id);
   // The backends of a proxy are not data nodes, and their caches are unknown.
   if (page.isProxy) implied.push('caches');
