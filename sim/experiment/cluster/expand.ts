@@ -10,7 +10,7 @@ import { assumedRoom } from '../../topology/rules.ts';
 import { SYSTEMS } from '../../topology/systems.ts';
 import { scenarioSchema } from '../scenario.ts';
 import { DEFAULT_WRITE_QUORUM } from '../schema/cluster-code.ts';
-import { importSchema } from '../schema/cluster-import.ts';
+import { type Import, importSchema } from '../schema/cluster-import.ts';
 import { UserError } from '../user-error.ts';
 import { type Rewritten, type Warning, warning, warningsAt } from '../warning.ts';
 import { targetsIn } from './fault-targets.ts';
@@ -45,73 +45,116 @@ export async function withImportedCluster(
   // `--set cluster.import=null` turns a scenario's import off.
   if (wanted === null) return { raw: { ...raw, cluster }, warnings: [] };
   const where = `${place}: cluster.import`;
-  const parsed = importSchema.safeParse(typeof wanted === 'string' ? { file: wanted } : wanted);
-  if (!parsed.success) {
-    const mistakes = parsed.error.issues.map(({ path, message }) => `${[where, ...path].join('.')}: ${message}`);
-    throw new UserError(mistakes.join('\n'));
-  }
-  const { file: name, ...options } = parsed.data;
+  const { file: name, ...options } = parseImport(wanted, where);
   const path = resolve(workingDir, name);
   try {
-    const found = existsSync(path) ? path : resolve(dirname(file), name);
-    const isGuest = setPaths.includes('cluster.import');
-    const isChosen = (field: string) => (isGuest ? setPaths.includes(`cluster.${field}`) : field in cluster);
-    const choice = { ...options, hasCode: isChosen('replication') || isChosen('code') };
-    const listed = await readCluster(found, choice);
-    const isLong = willRunLong(raw, listed);
-    const oneClass = { named: targetsIn(faultsIn(raw) ?? []), setting: 'cluster.import.class' };
-    const topology =
-      isLong && classesOf(listed.devices).length > 1 ? await readCluster(found, { ...choice, oneClass }) : listed;
-    const room = isLong && options.capacity === undefined ? assumedRoom(topology, cluster['stored']) : undefined;
-    const layout = layOutDevices(topology.devices, { ...options, capacity: room ?? options.capacity });
-    const { zones, data } = layout;
-    const settings = listedSettings(topology, isChosen);
-    const replicas = cappedReplicas(data.count, { ...cluster, ...settings });
-    const own = isObject(cluster['data']) ? cluster['data'] : {};
-    const overrides = { ...data.overrides, ...standbyNodes(layout, own) };
-    for (const [node, override] of Object.entries(isObject(own['overrides']) ? own['overrides'] : {}))
-      overrides[node] = withOverride(overrides[node], override);
-    const imported = {
-      ...cluster,
-      ...(setPaths.includes('cluster.partitions')
-        ? {}
-        : importedPartitions({ ...raw, cluster: { ...cluster, ...settings } }, topology)),
-      ...settings,
-      ...replicas,
-      zones,
-      data: { weight: data.weight, ...own, count: data.count, overrides },
-    };
-    const keepsFaults = setPaths.some((set) => set.split('.')[0] === 'faults');
-    const { faults, warnings } = keepsFaults ? { faults: {}, warnings: [] } : retargetFaults(data.count, raw, own);
-    const expanded = { ...raw, ...faults, cluster: imported };
-    const isGuessed = options.capacity === undefined && isFillGuessed(topology, isLong);
-    const assumedBytes = room === undefined ? layout.meanDiskBytes : null;
+    const request = { raw, cluster, options, setPaths };
+    const { topology, isLong } = await readTopology(existsSync(path) ? path : resolve(dirname(file), name), request);
     // A long run names the placement in its answer, so it needs no such remark.
-    const placed = topology.system.name === SYSTEMS.ceph.name && !isLong ? NOT_CRUSH : '';
-    const isRoomAssumed = room !== undefined;
-    const ruled = isLong ? withSystemRules(expanded, topology, { isGuest, isRoomAssumed }) : undefined;
-    return {
-      raw: ruled?.raw ?? expanded,
-      warnings: [
-        ...warningsAt('cluster.import', [...topology.notices, ...(ruled?.rules ?? [])]),
-        ...(isGuessed ? [warning('cluster.import.capacity', 'no-capacities', { assumedBytes })] : []),
-        ...(lacksBytes(raw, topology) ? [NO_BYTES] : []),
-        ...warningsOf(topology.devices, replicas),
-        ...warnings,
-      ],
-      reading: `${basename(name)}, ${describeTopology(topology)}${placed}`,
-      topology,
-    };
+    const remark = topology.system.name === SYSTEMS.ceph.name && !isLong ? NOT_CRUSH : '';
+    const reading = `${basename(name)}, ${describeTopology(topology)}${remark}`;
+    return { ...scenarioOn(topology, isLong, request), reading, topology };
   } catch (error) {
     throw error instanceof InputError ? new UserError(`${where}: ${error.about(name)}`) : error;
   }
 }
 
+type Fields = Readonly<Record<string, unknown>>;
+
+/** An unvalidated scenario that imports its cluster. */
+interface ImportRequest {
+  readonly raw: Fields;
+  /** The scenario's `cluster`, without `import`. */
+  readonly cluster: Fields;
+  readonly options: Omit<Import, 'file'>;
+  /** The paths set on the command line. */
+  readonly setPaths: readonly string[];
+}
+
+function parseImport(wanted: unknown, where: string): Import {
+  const parsed = importSchema.safeParse(typeof wanted === 'string' ? { file: wanted } : wanted);
+  if (parsed.success) return parsed.data;
+  const mistakes = parsed.error.issues.map(({ path, message }) => `${[where, ...path].join('.')}: ${message}`);
+  throw new UserError(mistakes.join('\n'));
+}
+
+/** Whether the command line supplies the cluster, so that the scenario was written for a different cluster. */
+function isForOtherCluster({ setPaths }: ImportRequest): boolean {
+  return setPaths.includes('cluster.import');
+}
+
+/** Whether the user has chosen a field of `cluster` for the imported cluster itself. */
+function isChosen(request: ImportRequest, field: string): boolean {
+  return isForOtherCluster(request) ? request.setPaths.includes(`cluster.${field}`) : field in request.cluster;
+}
+
+function isRedundancyChosen(request: ImportRequest): boolean {
+  return isChosen(request, 'replication') || isChosen(request, 'code');
+}
+
+/** Reads the cluster's file. A long run gets the disks of only one device class. */
+async function readTopology(file: string, request: ImportRequest): Promise<{ topology: Topology; isLong: boolean }> {
+  const choice = { ...request.options, hasCode: isRedundancyChosen(request) };
+  const topology = await readCluster(file, choice);
+  const isLong = willRunLong(request.raw, topology);
+  if (!isLong || classesOf(topology.devices).length <= 1) return { topology, isLong };
+  const oneClass = { named: targetsIn(faultsIn(request.raw) ?? []), setting: 'cluster.import.class' };
+  return { topology: await readCluster(file, { ...choice, oneClass }), isLong };
+}
+
+/** Rewrites the scenario for the imported disks, and warns of everything that had to be assumed or changed. */
+function scenarioOn(topology: Topology, isLong: boolean, request: ImportRequest): Rewritten {
+  const { raw, options, setPaths } = request;
+  const room = isLong && options.capacity === undefined ? assumedRoom(topology, request.cluster['stored']) : undefined;
+  const layout = layOutDevices(topology.devices, { ...options, capacity: room ?? options.capacity });
+  const { cluster, replicas } = clusterOn(topology, layout, request);
+  const keepsFaults = setPaths.some((set) => set.split('.')[0] === 'faults');
+  const { faults, warnings } = keepsFaults
+    ? { faults: {}, warnings: [] }
+    : retargetFaults(layout.data.count, raw, fieldsOf(request.cluster['data']));
+  const expanded = { ...raw, ...faults, cluster };
+  const context = { isForOtherCluster: isForOtherCluster(request), isRoomAssumed: room !== undefined };
+  const withRules = isLong ? withSystemRules(expanded, topology, context) : undefined;
+  const isGuessed = options.capacity === undefined && isFillGuessed(topology, isLong);
+  const assumedBytes = room === undefined ? layout.meanDiskBytes : null;
+  return {
+    raw: withRules?.raw ?? expanded,
+    warnings: [
+      ...warningsAt('cluster.import', [...topology.notices, ...(withRules?.rules ?? [])]),
+      ...(isGuessed ? [warning('cluster.import.capacity', 'no-capacities', { assumedBytes })] : []),
+      ...(lacksBytes(raw, topology) ? [NO_BYTES] : []),
+      ...warningsOf(topology.devices, replicas),
+      ...warnings,
+    ],
+  };
+}
+
+/** The scenario's `cluster` with the imported data nodes. `replicas` is set if replication had to be lowered. */
+function clusterOn(topology: Topology, layout: ReturnType<typeof layOutDevices>, request: ImportRequest) {
+  const { raw, cluster, setPaths } = request;
+  const { zones, data } = layout;
+  const settings = listedSettings(topology, request);
+  const replicas = cappedReplicas(data.count, { ...cluster, ...settings });
+  const own = fieldsOf(cluster['data']);
+  const overrides = { ...data.overrides, ...standbyNodes(layout, own) };
+  for (const [node, override] of Object.entries(fieldsOf(own['overrides'])))
+    overrides[node] = withOverride(overrides[node], override);
+  const partitions = setPaths.includes('cluster.partitions')
+    ? {}
+    : importedPartitions({ ...raw, cluster: { ...cluster, ...settings } }, topology);
+  const dataNodes = { weight: data.weight, ...own, count: data.count, overrides };
+  return { cluster: { ...cluster, ...partitions, ...settings, ...replicas, zones, data: dataNodes }, replicas };
+}
+
+function fieldsOf(value: unknown): Fields {
+  return isObject(value) ? value : {};
+}
+
 /** The imported file's settings, without those that the user has chosen for this cluster. */
-function listedSettings({ settings }: Topology, isChosen: (field: string) => boolean): object {
+function listedSettings({ settings }: Topology, request: ImportRequest): object {
   // The file's write quorum holds only for the file's replication or code.
-  const hasOtherRedundancy = isChosen('replication') || isChosen('code');
-  const applies = (field: string) => !isChosen(field) && (field === 'partitions' || !hasOtherRedundancy);
+  const applies = (field: string) =>
+    !isChosen(request, field) && (field === 'partitions' || !isRedundancyChosen(request));
   // The default quorum stays unwritten, so that it follows the code of a variant.
   const listed = { ...settings, ...(settings.writeQuorum === DEFAULT_WRITE_QUORUM && { writeQuorum: undefined }) };
   return Object.fromEntries(Object.entries(listed).filter(([field]) => applies(field)));
@@ -119,8 +162,8 @@ function listedSettings({ settings }: Topology, isChosen: (field: string) => boo
 
 /** Merges the scenario's override into an imported node. Overriding one field of the disk keeps its other fields. */
 function withOverride(imported: unknown, own: unknown): object {
-  const base = isObject(imported) ? imported : {};
-  const change = isObject(own) ? own : {};
+  const base = fieldsOf(imported);
+  const change = fieldsOf(own);
   const disk =
     isObject(base['disk']) && isObject(change['disk']) ? { disk: { ...base['disk'], ...change['disk'] } } : {};
   return { ...base, ...change, ...disk };
@@ -138,16 +181,12 @@ function standbyNodes({ data, standby }: ReturnType<typeof layOutDevices>, writt
   return Object.fromEntries(nodes);
 }
 
-function faultsIn(raw: Readonly<Record<string, unknown>>) {
+function faultsIn(raw: Fields) {
   return z.array(z.looseObject({})).safeParse(raw['faults']).data;
 }
 
 /** Retargets faults that name nodes of the scenario's synthetic cluster. */
-function retargetFaults(
-  count: number,
-  raw: Readonly<Record<string, unknown>>,
-  synthetic: Readonly<Record<string, unknown>>,
-) {
+function retargetFaults(count: number, raw: Fields, synthetic: Fields) {
   const before = z.object({ count: z.number(), standby: z.number().default(0) }).safeParse(synthetic).data;
   const written = faultsIn(raw);
   if (before === undefined || written === undefined) return { faults: {}, warnings: [] };
@@ -161,7 +200,7 @@ interface Replicas {
 }
 
 /** Caps replication at the number of nodes; undefined if no cap is needed. */
-function cappedReplicas(count: number, cluster: Readonly<Record<string, unknown>>): Replicas | undefined {
+function cappedReplicas(count: number, cluster: Fields): Replicas | undefined {
   const { replication, writeQuorum } = scenarioSchema.shape.cluster.shape;
   const asked = replication.safeParse(cluster['replication']).data ?? 0;
   if (asked <= count || cluster['code'] !== undefined) return undefined;

@@ -55,7 +55,7 @@ export function usualSpeed(system: System, isDraining: boolean) {
 
 interface ImportContext {
   /** The scenario was written for another cluster, so the listed system's speed replaces the scenario's. */
-  readonly isGuest: boolean;
+  readonly isForOtherCluster: boolean;
   /** The disks' capacities are assumed, and so large that no disk fills up. */
   readonly isRoomAssumed: boolean;
 }
@@ -67,7 +67,7 @@ interface ImportContext {
 export function withSystemRules(
   raw: object,
   { system, devices, pools }: Topology,
-  { isGuest, isRoomAssumed }: ImportContext,
+  { isForOtherCluster, isRoomAssumed }: ImportContext,
 ) {
   const listing: Scenario['listing'] = {
     system: system.name,
@@ -80,15 +80,10 @@ export function withSystemRules(
   const own = cluster.settings?.metadata ?? {};
   const has = (...kinds: string[]) => faults.some(({ kind = '' }) => kinds.includes(kind));
   const isDraining = has('drain', 'leave');
-  const takesRate = isGuest && !needsDefaultPace(written) && cluster['backfillRate'] === undefined;
+  const takesRate = isForOtherCluster && !needsDefaultPace(written) && cluster['backfillRate'] === undefined;
   const backfillRate = takesRate ? usualSpeed(system, isDraining).backfillRate[1] : cluster['backfillRate'];
   const perNode = Math.round(devices.length / (cluster.data?.count ?? devices.length));
-  const ownLimit = own.capacity?.['noBackfill'];
-  const limits = devices.map(({ capacityBytes = 0 }) => limitOn(system.limit, capacityBytes || 1));
-  const limit = limits.reduce((a, b) => Math.max(a, b));
-  const capacity = capacityThresholds(typeof ownLimit === 'number' ? ownLimit : limit, system.avoidsFullDisks);
-  const { fill, maxFreeBytes } = system.limit;
-  const isUneven = own.capacity === undefined && maxFreeBytes !== undefined && limits.some((each) => each < limit);
+  const fillLimit = fillLimitRules(system, devices, own.capacity);
   const replay = has('failure-log') ? replayRules(system, own['replaceAfterMs'] !== undefined) : undefined;
   const transfers = {
     ...(backfillRate !== undefined && perNode > 1 && { perNode }),
@@ -98,18 +93,17 @@ export function withSystemRules(
   const metadata = {
     ...replay?.wait,
     ...own,
-    // The capacity thresholds must stay in order, so a scenario that sets any but `noBackfill` keeps all its own.
-    ...(capacity && Object.keys(own.capacity ?? {}).every((level) => level === 'noBackfill') && { capacity }),
+    ...fillLimit.settings,
     ...(Object.keys(transfers).length > 0 && { transfers }),
     // Only evenkeel holds back repairs when much of a zone is down, so that guard is relaxed for other systems.
-    ...((isGuest || replay) && { zoneGuard: { wholeZone: true, maxFraction: 1, ...replay?.guard, ...own.zoneGuard } }),
+    ...((isForOtherCluster || replay) && {
+      zoneGuard: { wholeZone: true, maxFraction: 1, ...replay?.guard, ...own.zoneGuard },
+    }),
   };
   const rules: Notice[] = [
     ...paceNotices(system, isDraining, !takesRate),
     ...(takesRate ? largeNodeNotices(system, devices) : []),
-    ...(limit > fill && maxFreeBytes && !own.capacity
-      ? [ruleNotice(system, { rule: 'limit', fill, maxFreeBytes }, 'decisive')]
-      : []),
+    ...fillLimit.notices,
     ...(replay?.rules ??
       (has('crash')
         ? guardNotices(system, 'operator', losesGuardedRack(written, system, devices) ? 'decisive' : 'detail')
@@ -118,11 +112,7 @@ export function withSystemRules(
   return {
     raw: {
       ...raw,
-      listing: {
-        ...listing,
-        limitName: own.capacity ? 'capacity.noBackfill' : system.limit.name,
-        ...(isUneven && { limit: { fill, maxFreeBytes } }),
-      },
+      listing: { ...listing, ...fillLimit.listing },
       cluster: {
         ...cluster,
         ...(pools.length === 0 && quorumIn(written, system)),
@@ -131,6 +121,37 @@ export function withSystemRules(
       },
     },
     rules,
+  };
+}
+
+/**
+ * How full the system lets a disk get: as metadata's settings, as fields of the scenario's `listing`, and as notices.
+ *
+ * @param own - The capacity thresholds that the scenario sets itself.
+ */
+function fillLimitRules(
+  system: System,
+  devices: Topology['devices'],
+  own: Readonly<Record<string, unknown>> | undefined,
+) {
+  const ownLimit = own?.['noBackfill'];
+  const limits = devices.map(({ capacityBytes = 0 }) => limitOn(system.limit, capacityBytes || 1));
+  const limit = limits.reduce((a, b) => Math.max(a, b));
+  const capacity = capacityThresholds(typeof ownLimit === 'number' ? ownLimit : limit, system.avoidsFullDisks);
+  const { fill, maxFreeBytes } = system.limit;
+  const isUneven = own === undefined && maxFreeBytes !== undefined && limits.some((each) => each < limit);
+  // The capacity thresholds must stay in order, so a scenario that sets any but `noBackfill` keeps all its own.
+  const isReplaceable = Object.keys(own ?? {}).every((level) => level === 'noBackfill');
+  return {
+    settings: { ...(capacity && isReplaceable && { capacity }) },
+    listing: {
+      limitName: own ? 'capacity.noBackfill' : system.limit.name,
+      ...(isUneven && { limit: { fill, maxFreeBytes } }),
+    },
+    notices:
+      limit > fill && maxFreeBytes && !own
+        ? [ruleNotice(system, { rule: 'limit', fill, maxFreeBytes }, 'decisive')]
+        : [],
   };
 }
 

@@ -54,60 +54,114 @@ export function longRunInput({ variant, seed, hottest }: Trial, plan: TrafficPla
  * long run's figures of moves and redundancy, its decisions, and the section `longRun`.
  */
 export function playLongTrial(trial: Trial, plan: TrafficPlan, watcher: LongRunWatcher = {}): RunRecord {
-  const moving = (share: number, run: LongRun) => {
+  const played = playMoves(trial, plan, watcher);
+  return recordOf(trial, played, playCalmWindows(trial, plan, played, watcher));
+}
+
+/** A long run whose moves have been played, with the window of its busiest moment. */
+interface PlayedMoves {
+  readonly input: LongRunInput;
+  /** The first run of the moves, without the latency limit. The busiest moment is taken from this run. */
+  readonly unthrottled: LongRun;
+  /** The run that the record describes: a second run if the latency limit slows transfers, otherwise the first. */
+  readonly run: LongRun;
+  /** The rate of one transfer under the latency limit; undefined if the limit did not slow transfers. */
+  readonly throttledBytesPerS: number | undefined;
+  readonly atStart: Moment;
+  /** The busiest moment, or the start if no data moved and no replica was missing. */
+  readonly busiest: Moment;
+  readonly during: Window;
+}
+
+/** Plays the moves and their busiest moment, and then the moves again if the latency limit slowed them there. */
+function playMoves(trial: Trial, plan: TrafficPlan, watcher: LongRunWatcher): PlayedMoves {
+  const beginAct = (name: Act['name']) => (kernel: Kernel) => watcher.onAct?.({ name, kernel });
+  const onStep = (share: number, run: LongRun) => {
     watcher.onProgress?.('moving the data', share);
     watcher.onLongStep?.(run);
   };
-  const acting = (name: Act['name']) => (kernel: Kernel) => watcher.onAct?.({ name, kernel });
-  const measuring = (window: number) => (share: number) =>
-    watcher.onProgress?.('measuring latency', (window + share) / WINDOWS);
   const input = longRunInput(trial, plan, watcher.tap);
-  const { owners, disks, settings, replicaBytes } = input.start;
-  const unthrottled = new LongRun(input, acting('moves')).play(moving);
+  const { owners, disks, settings } = input.start;
+  const unthrottled = new LongRun(input, beginAct('moves')).play(onStep);
   watcher.onAct?.(undefined);
+
   const { moment } = unthrottled.busiest;
   const down = disks.filter(({ standby }) => standby).map(({ id }) => id);
   const atStart = { owners, down, transfers: [] };
-  const during = playWindow(trial, plan, moment ?? atStart, {
+  const busiest = moment ?? atStart;
+  const during = playWindow(trial, plan, busiest, {
     tap: watcher.tap,
-    onKernel: acting('window'),
-    onProgress: measuring(0),
+    onKernel: beginAct('window'),
+    onProgress: windowProgress(watcher, 0),
   });
-  const pace = moment && throttledRateIn(during, moment, settings.transfers.leastBytesPerSecond);
-  const run =
-    pace === undefined
-      ? unthrottled
-      : new LongRun(
-          { ...input, hottest: unthrottled.hottest.chosen, paceBytesPerS: pace },
-          acting('throttled moves'),
-        ).play(moving);
-  watcher.onAct?.(undefined);
 
+  const throttledBytesPerS = moment && throttledRateIn(during, moment, settings.transfers.leastBytesPerSecond);
+  let run = unthrottled;
+  if (throttledBytesPerS !== undefined) {
+    const throttled = { ...input, hottest: unthrottled.hottest.chosen, paceBytesPerS: throttledBytesPerS };
+    run = new LongRun(throttled, beginAct('throttled moves')).play(onStep);
+  }
+  watcher.onAct?.(undefined);
+  return { input, unthrottled, run, throttledBytesPerS, atStart, busiest, during };
+}
+
+/** The figures of requests before the first fault and after the last move. */
+interface CalmWindows {
+  readonly before: RunRecord['figures'];
+  readonly after: RunRecord['figures'];
+  /** Whether the cluster ends with other owners or other running nodes than it began with. */
+  readonly hasChanged: boolean;
+}
+
+function playCalmWindows(
+  trial: Trial,
+  plan: TrafficPlan,
+  { run, atStart, busiest, during }: PlayedMoves,
+  watcher: LongRunWatcher,
+): CalmWindows {
   const figuresAt = (calm: Moment, window: number) =>
-    isSameMoment(calm, moment ?? atStart) ? during.record.figures : calmFigures(trial, plan, calm, measuring(window));
+    isSameMoment(calm, busiest)
+      ? during.record.figures
+      : calmFigures(trial, plan, calm, windowProgress(watcher, window));
   const before = figuresAt(atStart, 1);
   const atEnd = finalMomentIfChanged(run, atStart);
-  const after = atEnd === undefined ? before : figuresAt(atEnd, 2);
+  return { before, after: atEnd === undefined ? before : figuresAt(atEnd, 2), hasChanged: atEnd !== undefined };
+}
 
+/** Reports the progress of one window as part of the progress of all windows. */
+function windowProgress(watcher: LongRunWatcher, window: number): (share: number) => void {
+  return (share) => watcher.onProgress?.('measuring latency', (window + share) / WINDOWS);
+}
+
+function longRunSection(
+  { input, unthrottled, run, throttledBytesPerS, busiest }: PlayedMoves,
+  { before, hasChanged }: CalmWindows,
+): LongRunRecord {
   const longRun: LongRunRecord = { ...summaryOf(run, input), windowAtMs: roundTime(unthrottled.busiest.atMs) };
-  if (atEnd !== undefined) longRun.hasChanged = true;
+  if (hasChanged) longRun.hasChanged = true;
+  if (throttledBytesPerS === undefined) return longRun;
+  longRun.throttled = {
+    bytesPerSecond: throttledBytesPerS,
+    unthrottledEndMs: roundTime(unthrottled.history.lastChangeMs),
+  };
+  // Moves other than repairs start only while get p99 is under its limit. If p99 is over the limit even without any
+  // transfer, they never start.
+  const hasMoves = busiest.transfers.some(({ from }) => from !== undefined && !busiest.down.includes(from));
   const p99Ms = before['getP99Ms']?.value ?? null;
-  if (pace !== undefined) {
-    longRun.throttled = { bytesPerSecond: pace, unthrottledEndMs: roundTime(unthrottled.history.lastChangeMs) };
-    // Moves other than repairs start only while get p99 is under its limit. If p99 is over the limit even without any
-    // transfer, they never start.
-    const hasMoves = moment?.transfers.some(({ from }) => from !== undefined && !moment.down.includes(from));
-    if (hasMoves && (p99Ms ?? 0) > settings.transfers.clientP99LimitMs) longRun.obstacle ??= { kind: 'latency' };
-  }
-  const record = withoutStaging(during.record, moment ?? atStart, replicaBytes);
+  const isOverLimit = p99Ms !== null && p99Ms > input.start.settings.transfers.clientP99LimitMs;
+  if (hasMoves && isOverLimit) longRun.obstacle ??= { kind: 'latency' };
+  return longRun;
+}
+
+/** Combines the record of the busiest window with the results of the long run and of the calm windows. */
+function recordOf(trial: Trial, played: PlayedMoves, calm: CalmWindows): RunRecord {
+  const { input, unthrottled, run, busiest, during } = played;
+  const { before, after } = calm;
+  const longRun = longRunSection(played, calm);
+  const record = withoutStaging(during.record, busiest, input.start.replicaBytes);
   // Mixes the window's fingerprint into the long run's: a stream's name is part of the kernel's fingerprint.
   run.kernel.stream(record.fingerprint);
-  const availability = availabilityOf(run, {
-    before,
-    during: record.figures,
-    after,
-    staged: unthrottled,
-  });
+  const availability = availabilityOf(run, { before, during: record.figures, after, staged: unthrottled });
   longRun.availabilityAfter = availability.afterwards;
   const guards = guardNoticesOf(run, trial);
   const workLeft = workLeftOf(run, longRun.obstacle);

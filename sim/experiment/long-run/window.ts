@@ -3,11 +3,11 @@ import { blockName, partitionOf } from '../../algorithms/hashes/hash.ts';
 import type { PlannedMove, Rebalancer } from '../../algorithms/rebalancers/rebalancer.ts';
 import { checkIds } from '../../check/check-set.ts';
 import { mapValues } from '../../collections.ts';
+import type { NodeId, TraceEvent } from '../../host.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import type { WorldEvent } from '../../simulator/events.ts';
 import { FaultInjector } from '../../simulator/faults/injector.ts';
 import { Kernel } from '../../simulator/kernel/kernel.ts';
-import type { TraceListener } from '../../simulator/world.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
 import type { StoredObject } from '../../traffic/request.ts';
@@ -62,79 +62,112 @@ interface WindowWatcher {
  * Plays the traffic against the real store, set up as the cluster was at one moment of a long run. The store holds only
  * the traffic's objects, and as many blocks as the moment's transfers can copy meanwhile.
  */
-export function playWindow(
-  { variant, ...trial }: Trial,
-  plan: TrafficPlan,
-  moment: Moment,
-  { tap, onKernel, onProgress }: WindowWatcher = {},
-): Window {
-  const { duration, warmup } = playedSpan(variant.scenario);
-  const spec = clusterAtMoment(withCacheSizes(variant.scenario, plan).cluster, moment);
-  const scenario = { ...variant.scenario, duration, warmup, faults: [], cluster: spec };
-  const kernel = new Kernel(String(trial.seed));
-  const seen = { fromMs: Infinity, copiedBytes: 0, isThrottled: false };
-  onKernel?.(kernel);
-  const onEvent: TraceListener = (node, traced) => {
-    observation.onEvent(node, traced);
-    const event = traced as StoreEvent;
-    if (event.kind === 'copied' && kernel.nowMs >= seen.fromMs) seen.copiedBytes += event.sizeBytes;
-    seen.isThrottled ||= event.kind === 'decision' && event.by === 'throttle';
-  };
-  // Only the balancer is tapped, because the window replaces the variant's placement and rebalancer.
-  const { balancer } = tappedCluster({ ...spec, layout: 'fixed' }, trial.seed, tap);
-  const cluster = new Cluster(kernel, { ...scenario, cluster: { ...spec, balancer } }, onEvent, partitionOf, tap);
-  const observation = new Observation({ ...trial, variant: { ...variant, scenario } }, kernel, cluster, plan);
-  const runUntil = (isDone: () => boolean) => {
-    if (!kernel.runUntil(isDone, kernel.nowMs + MAX_SETUP_MS))
-      throw new UserError(`${scenario.name}/${variant.name}: the store could not be set up to measure latency`);
-  };
-  const preload = observation.preload.bind(observation);
-  cluster.start();
-  runUntil(() => cluster.ready);
-  fill(cluster, { ...scenario, fill: scenario.fill ?? 'fastest' }, plan, runUntil, preload);
-  const leadMs = 2 * metadataOf(spec).heartbeatMs;
-  fillInBulk(cluster, fillerObjects(spec, moment, leadMs + duration), runUntil, preload);
-  recreateMoment(cluster, spec, moment, runUntil);
+export function playWindow(trial: Trial, plan: TrafficPlan, moment: Moment, watcher: WindowWatcher = {}): Window {
+  const run = new WindowRun(trial, plan, moment, watcher);
+  return run.playTraffic(run.setUp());
+}
 
-  const originMs = Math.ceil((kernel.nowMs + leadMs) / observation.everyMs) * observation.everyMs;
-  kernel.run(originMs);
-  warmCaches(cluster, spec, plan, trial.seed);
-  const faults = new FaultInjector(
-    cluster.world,
-    faultRegistry(() => cluster),
-    [],
-  );
-  observation.begin(originMs, faults);
-  for (const id of moment.down) if (cluster.world.has(id)) observation.onEvent(id, ALREADY_DOWN);
-  seen.fromMs = originMs + SETTLING_SHARE * duration;
-  const loads = observation.keys.watched(plan.loads((purpose) => kernel.stream(purpose)));
-  const driver = new TrafficDriver(
-    kernel,
-    cluster.clients,
-    loads,
-    originMs,
-    observation.onLoadOperation.bind(observation),
-  );
-  driver.start();
-  for (let percent = 1; percent <= 100; percent++) {
-    kernel.run(originMs + duration * (percent / 100));
-    onProgress?.(percent / 100);
+class WindowRun {
+  readonly #trial: Trial;
+  readonly #plan: TrafficPlan;
+  readonly #moment: Moment;
+  readonly #watcher: WindowWatcher;
+  readonly #kernel: Kernel;
+  readonly #cluster: Cluster;
+  readonly #observation: Observation;
+  /** Copied bytes are counted from this time on, when the latency limit has settled on a rate. */
+  #countFromMs = Infinity;
+  #copiedBytes = 0;
+  #isThrottled = false;
+
+  constructor({ variant, ...trial }: Trial, plan: TrafficPlan, moment: Moment, watcher: WindowWatcher) {
+    const { duration, warmup } = playedSpan(variant.scenario);
+    const spec = clusterAtMoment(withCacheSizes(variant.scenario, plan).cluster, moment);
+    const scenario = { ...variant.scenario, duration, warmup, faults: [], cluster: spec };
+    this.#trial = { ...trial, variant: { ...variant, scenario } };
+    this.#plan = plan;
+    this.#moment = moment;
+    this.#watcher = watcher;
+    this.#kernel = new Kernel(String(trial.seed));
+    watcher.onKernel?.(this.#kernel);
+    // Only the balancer is tapped, because the window replaces the variant's placement and rebalancer.
+    const { balancer } = tappedCluster({ ...spec, layout: 'fixed' }, trial.seed, watcher.tap);
+    this.#cluster = new Cluster(
+      this.#kernel,
+      { ...scenario, cluster: { ...spec, balancer } },
+      (node, event) => this.#onEvent(node, event),
+      partitionOf,
+      watcher.tap,
+    );
+    this.#observation = new Observation(this.#trial, this.#kernel, this.#cluster, plan);
   }
-  observation.end();
-  const copiedBytesPerS = (1_000 * seen.copiedBytes) / ((1 - SETTLING_SHARE) * duration);
-  kernel.runUntil(() => driver.answered >= driver.sent, kernel.nowMs + MAX_LINGER_MS);
-  observation.close();
-  const { sent, answered, openWrites, openByLoad } = driver;
-  const end = { faults, sent, answered, openWrites, openByLoad, readBack: [], requests: undefined };
-  const record = observation.record({ ...end, fingerprint: kernel.fingerprint() });
-  const builtIn = checkIds();
-  return {
-    record: {
-      ...record,
-      checks: record.checks.filter(({ id }) => CLIENT_CHECKS.includes(id) || !builtIn.includes(id)),
-    },
-    throttledBytesPerS: seen.isThrottled ? copiedBytesPerS : undefined,
-  };
+
+  /** Starts and fills the store, and recreates the moment in it. Returns the kernel's time at the window's time 0. */
+  setUp(): number {
+    const { name, scenario } = this.#trial.variant;
+    const spec = scenario.cluster;
+    const kernel = this.#kernel;
+    const cluster = this.#cluster;
+    const runUntil = (isDone: () => boolean) => {
+      if (!kernel.runUntil(isDone, kernel.nowMs + MAX_SETUP_MS))
+        throw new UserError(`${scenario.name}/${name}: the store could not be set up to measure latency`);
+    };
+    const preload = this.#observation.preload.bind(this.#observation);
+    cluster.start();
+    runUntil(() => cluster.ready);
+    fill(cluster, { ...scenario, fill: scenario.fill ?? 'fastest' }, this.#plan, runUntil, preload);
+    const leadMs = 2 * metadataOf(spec).heartbeatMs;
+    fillInBulk(cluster, fillerObjects(spec, this.#moment, leadMs + scenario.duration), runUntil, preload);
+    recreateMoment(cluster, spec, this.#moment, runUntil);
+    const { everyMs } = this.#observation;
+    const originMs = Math.ceil((kernel.nowMs + leadMs) / everyMs) * everyMs;
+    kernel.run(originMs);
+    warmCaches(cluster, spec, this.#plan, this.#trial.seed);
+    return originMs;
+  }
+
+  playTraffic(originMs: number): Window {
+    const { duration } = this.#trial.variant.scenario;
+    const kernel = this.#kernel;
+    const cluster = this.#cluster;
+    const observation = this.#observation;
+    const registry = faultRegistry(() => cluster);
+    const faults = new FaultInjector(cluster.world, registry, []);
+    observation.begin(originMs, faults);
+    for (const id of this.#moment.down) if (cluster.world.has(id)) observation.onEvent(id, ALREADY_DOWN);
+    this.#countFromMs = originMs + SETTLING_SHARE * duration;
+    const loads = observation.keys.watched(this.#plan.loads((purpose) => kernel.stream(purpose)));
+    const onLoadOperation = observation.onLoadOperation.bind(observation);
+    const driver = new TrafficDriver(kernel, cluster.clients, loads, originMs, onLoadOperation);
+    driver.start();
+    for (let percent = 1; percent <= 100; percent++) {
+      kernel.run(originMs + duration * (percent / 100));
+      this.#watcher.onProgress?.(percent / 100);
+    }
+    observation.end();
+    const copiedBytesPerS = (1_000 * this.#copiedBytes) / ((1 - SETTLING_SHARE) * duration);
+    const record = this.#finishRecord(driver, faults);
+    return { record, throttledBytesPerS: this.#isThrottled ? copiedBytesPerS : undefined };
+  }
+
+  /** Waits for the open requests, and builds the record with only those checks that hold in a window. */
+  #finishRecord(driver: TrafficDriver, faults: FaultInjector): RunRecord {
+    const kernel = this.#kernel;
+    kernel.runUntil(() => driver.answered >= driver.sent, kernel.nowMs + MAX_LINGER_MS);
+    this.#observation.close();
+    const { sent, answered, openWrites, openByLoad } = driver;
+    const end = { faults, sent, answered, openWrites, openByLoad, readBack: [], requests: undefined };
+    const record = this.#observation.record({ ...end, fingerprint: kernel.fingerprint() });
+    const builtIn = checkIds();
+    return { ...record, checks: record.checks.filter(({ id }) => CLIENT_CHECKS.includes(id) || !builtIn.includes(id)) };
+  }
+
+  #onEvent(node: NodeId, traced: TraceEvent): void {
+    this.#observation.onEvent(node, traced);
+    const event = traced as StoreEvent;
+    if (event.kind === 'copied' && this.#kernel.nowMs >= this.#countFromMs) this.#copiedBytes += event.sizeBytes;
+    this.#isThrottled ||= event.kind === 'decision' && event.by === 'throttle';
+  }
 }
 
 /** The cluster with the moment's owners, empty disks, and a planner that starts nothing by itself. */

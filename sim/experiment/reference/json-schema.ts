@@ -30,16 +30,40 @@ import { importSchema } from '../schema/cluster-import.ts';
  * schemas of those steps are joined into one. Rules that span several fields are checked only by the loader.
  */
 export function scenarioJsonSchema(): z.core.JSONSchema.JSONSchema {
-  const { cluster, variants, checks } = scenarioSchema.shape;
-  const { data } = cluster.shape;
-  const { arrivals, keys, sizes, mix, phases } = generatedSchema.shape;
-  const balancer = algorithmOf(balancers).describe('picks the replica for a read');
-  const placement = algorithmOf(placements).describe('maps partitions to nodes');
-  const rebalancer = algorithmOf(rebalancers).describe('decides which partitions move');
-  const algorithms = z.object({ balancer, placement, rebalancer }).partial().shape;
-  const kinds = faultRegistry(() => undefined).kinds();
-  const fault = z.union([...kinds.map(faultOf), failureLogSchema]);
-  const load = z.union([
+  const parts = separatelyValidatedParts();
+  // Draft 7 is the newest JSON Schema version that all editors support.
+  const schema = z.toJSONSchema(fullScenarioSchema(parts), {
+    io: 'input',
+    target: 'draft-7',
+    metadata: namedDefinitions(parts),
+    // Zod omits the default of a field with a transform, such as a duration. Here the transformed value is valid input
+    // too.
+    override: ({ zodSchema, jsonSchema }) => {
+      if (zodSchema instanceof z.ZodDefault) jsonSchema.default ??= zodSchema.def.defaultValue;
+    },
+  });
+  allowUnits(schema);
+  return { title: 'evenkeel scenario', ...schema };
+}
+
+/** The schemas of the fields that the loader validates in separate steps. */
+function separatelyValidatedParts() {
+  const faultKinds = faultRegistry(() => undefined).kinds();
+  return {
+    balancer: algorithmOf(balancers).describe('picks the replica for a read'),
+    placement: algorithmOf(placements).describe('maps partitions to nodes'),
+    rebalancer: algorithmOf(rebalancers).describe('decides which partitions move'),
+    fault: z.union([...faultKinds.map(faultOf), failureLogSchema]),
+    load: loadSchema(),
+  };
+}
+
+type Parts = ReturnType<typeof separatelyValidatedParts>;
+
+/** The schema of one load: generated traffic, a trace or a profile. */
+function loadSchema() {
+  const { keys } = generatedSchema.shape;
+  return z.union([
     ...[
       generatedSchema,
       generatedSchema.omit({ rate: true, herd: true }).extend({ arrivals: closedLoopSchema }),
@@ -58,8 +82,14 @@ export function scenarioJsonSchema(): z.core.JSONSchema.JSONSchema {
       .meta({ title: 'trace' }),
     profileTrafficSchema.meta({ title: 'profile' }),
   ]);
+}
+
+function fullScenarioSchema({ balancer, placement, rebalancer, fault, load }: Parts) {
+  const { cluster, variants, checks } = scenarioSchema.shape;
+  const { data } = cluster.shape;
+  const algorithms = z.object({ balancer, placement, rebalancer }).partial().shape;
   const loads = z.record(z.string(), load).describe('several loads at once, by name, each with the fields of traffic');
-  const scenario = scenarioSchema.extend({
+  return scenarioSchema.extend({
     $schema: z.string().optional(),
     cluster: z.strictObject({
       ...cluster.shape,
@@ -79,7 +109,13 @@ export function scenarioJsonSchema(): z.core.JSONSchema.JSONSchema {
     faults: z.array(fault).optional(),
     variants: z.record(z.string(), variants.unwrap().valueType.extend(algorithms)).optional(),
   });
-  const metadata = new Keywords({
+}
+
+/** The schemas that the JSON Schema defines once under a name and refers to elsewhere. */
+function namedDefinitions({ balancer, placement, rebalancer, fault, load }: Parts): Keywords {
+  const { data } = scenarioSchema.shape.cluster.shape;
+  const { arrivals, keys, sizes, mix, phases } = generatedSchema.shape;
+  return new Keywords({
     balancer,
     placement,
     rebalancer,
@@ -99,19 +135,6 @@ export function scenarioJsonSchema(): z.core.JSONSchema.JSONSchema {
     distribution: distributionSchema,
     serviceTime: serviceTimeSchema,
   });
-  // Draft 7 is the newest JSON Schema version that all editors support.
-  const schema = z.toJSONSchema(scenario, {
-    io: 'input',
-    target: 'draft-7',
-    metadata,
-    // Zod omits the default of a field with a transform, such as a duration. Here the transformed value is valid input
-    // too.
-    override: ({ zodSchema, jsonSchema }) => {
-      if (zodSchema instanceof z.ZodDefault) jsonSchema.default ??= zodSchema.def.defaultValue;
-    },
-  });
-  allowUnits(schema);
-  return { title: 'evenkeel scenario', ...schema };
 }
 
 /**

@@ -1,18 +1,11 @@
-import { execFile } from 'node:child_process';
-import { createHash } from 'node:crypto';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
-import { version } from '../../installation.ts';
 import { readOwnRecord } from '../../record/read.ts';
 import type { Comparison, RunRecord } from '../../record/schema.ts';
-import { RECORD_VERSION } from '../../record/schema.ts';
 import { trialsOfShard } from '../../record/shard.ts';
-import { hasCustomAlgorithms } from '../custom/parts.ts';
-import { resolveVariant } from '../load.ts';
 import { UserError } from '../user-error.ts';
 import { type BatchPlan, nextBatchId, plannedTrials, type Round, taskOf } from './batch-plan.ts';
 import { CachedTrials } from './cached-trials.ts';
-import { reproductionCommand } from './command.ts';
+import { comparisonOf } from './comparison.ts';
 import { inputsDigest } from './inputs-digest.ts';
 import { describeFailure, runTasks } from './run-tasks.ts';
 import { StagedFolder } from './staged-folder.ts';
@@ -58,119 +51,194 @@ export async function runBatch(plan: BatchPlan, progress: BatchProgress, interru
   const shard = plan.shard && { ...plan.shard, inputs: await inputsDigest(plan) };
   const files = plannedTrials(plan).map(({ file }) => file);
   const staged = await StagedFolder.claim(plan.outDir, plan.loaded.scenario.name, files);
-  const place = { batchId: nextBatchId(), folder: staged.path };
-  const tasks: TrialTask[] = [];
-  const reports: TrialReport[] = [];
-  const failures: TrialFailure[] = [];
-  const onReport = (report: TrialReport, isCached = false) => {
-    reports.push(report);
-    progress.onTrial(report, reports.length, isCached);
-    if (progress.onResults === undefined || shard !== undefined) return;
-    const surviving = tasks.filter(({ variant }) => hasNotFailed(variant));
-    const comparable = comparableSeeds(seeds, surviving, survivingReports());
-    if (comparable.includes(report.seed)) progress.onResults(() => resultsOn(comparable));
-  };
-  const onFailure = (failure: TrialFailure) => {
-    failures.push(failure);
-    progress.onFailure?.(failure);
-  };
-  const cached = await openCache(plan, progress);
-  const fresh: TrialTask[] = [];
-  const records = new Map<string, Promise<RunRecord>>();
-  let { seeds } = plan;
-  /** The seeds of the last look at a sequential batch, and whether it decided the answer. */
-  let lastLook: { readonly seeds: readonly number[]; readonly isFinal: boolean } | undefined;
-  const hasNotFailed = (name: string) => !failures.some(({ variant }) => variant === name);
-  const survivingPlan = () => ({ ...plan, seeds, variants: plan.variants.filter(hasNotFailed) });
-  /** Workers end in any order; the comparison lists trials seed by seed. */
-  const survivingReports = () =>
-    reports
-      .filter(({ variant }) => hasNotFailed(variant))
+  const batch = new Batch(plan, progress, { staged, shard, cached: await openCache(plan, progress) });
+  await batch.run(interrupt);
+  return batch.publish();
+}
+
+/** The state of a running batch: its planned, finished and failed trials. */
+class Batch {
+  readonly #plan: BatchPlan;
+  readonly #progress: BatchProgress;
+  readonly #staged: StagedFolder;
+  readonly #shard: Comparison['shard'];
+  readonly #cached: CachedTrials | undefined;
+  readonly #id = nextBatchId();
+  readonly #tasks: TrialTask[] = [];
+  /** The tasks that were not in the cache. */
+  readonly #uncached: TrialTask[] = [];
+  readonly #reports: TrialReport[] = [];
+  readonly #failures: TrialFailure[] = [];
+  readonly #recordsByFile = new Map<string, Promise<RunRecord>>();
+  /** The seeds of the current round. */
+  #seeds: readonly number[];
+  /** The seeds on which a sequential batch was last evaluated, and whether that decided the answer. */
+  #lastLook: { readonly seeds: readonly number[]; readonly isFinal: boolean } | undefined;
+
+  constructor(
+    plan: BatchPlan,
+    progress: BatchProgress,
+    { staged, shard, cached }: { staged: StagedFolder; shard: Comparison['shard']; cached: CachedTrials | undefined },
+  ) {
+    this.#plan = plan;
+    this.#progress = progress;
+    this.#staged = staged;
+    this.#shard = shard;
+    this.#cached = cached;
+    this.#seeds = plan.seeds;
+  }
+
+  /** Runs all rounds. An interrupt is not an error once a trial has finished. */
+  async run(interrupt: AbortSignal): Promise<void> {
+    try {
+      await runTasks(this.#rounds(), this.#plan, interrupt, {
+        onReport: (report) => this.#onReport(report, false),
+        onFailure: (failure) => {
+          this.#failures.push(failure);
+          this.#progress.onFailure?.(failure);
+        },
+        onProgress: (trial) => this.#progress.onProgress?.(trial),
+      });
+      this.#refuseFatalFailures();
+    } catch (error) {
+      if (!interrupt.aborted || this.#reports.length === 0) {
+        this.#staged.drop();
+        throw error;
+      }
+    } finally {
+      this.#progress.onEnd?.();
+    }
+  }
+
+  /** Stores the new records in the cache, and moves the comparison and its records into the output folder. */
+  async publish(): Promise<BatchResult> {
+    const shard = this.#shard;
+    const kept = this.#survivingReports();
+    const surviving = this.#survivingPlan();
+    const { name, warmup: warmupMs, duration: durationMs } = surviving.loaded.scenario;
+    // A shard may have no samples by chance, so shards are checked only when they are merged.
+    const why = shard === undefined ? nothingMeasured(kept, { name, warmupMs, durationMs }) : undefined;
+    if (why !== undefined) {
+      this.#staged.drop();
+      throw new UserError(why);
+    }
+    await this.#cached?.keep(this.#uncached, kept);
+    const planned = this.#survivingTasks().length;
+    const complete = kept.length === planned && (surviving.nextRound === undefined || this.#lastLook?.isFinal === true);
+    const seeds = [...(this.#lastLook?.seeds ?? wholeSeeds(surviving, kept))];
+    const comparison = {
+      ...(await comparisonOf(surviving, kept)),
+      ...(complete ? {} : { interrupted: { planned, seeds } }),
+      failures: this.#failures,
+      ...(shard === undefined ? {} : { shard }),
+    };
+    return { folder: await this.#staged.publish(comparison), comparison, complete };
+  }
+
+  /** Yields the tasks of each round that the cache does not have. */
+  async *#rounds(): AsyncIterable<readonly TrialTask[]> {
+    for (let round: Round | undefined = this.#plan; round !== undefined; round = await this.#nextRound()) {
+      this.#seeds = round.seeds;
+      yield await this.#restoreCached(this.#addTasks(round));
+    }
+  }
+
+  async #nextRound(): Promise<Round | undefined> {
+    const { nextRound } = this.#plan;
+    if (nextRound === undefined || this.#survivingPlan().variants.length === 0) return undefined;
+    const { comparison, records } = await this.#resultsOn(this.#seeds);
+    const round = nextRound(comparison, records);
+    this.#lastLook = { seeds: this.#seeds, isFinal: round === undefined };
+    return round;
+  }
+
+  /** Plans the trials of a round that no earlier round had, and returns their tasks. */
+  #addTasks(round: Round): readonly TrialTask[] {
+    const open = plannedTrials(this.#plan, round).filter(
+      ({ variant, seed }) => !this.#tasks.some((task) => task.variant === variant && task.seed === seed),
+    );
+    const trials = this.#shard === undefined ? open : trialsOfShard(open, this.#shard);
+    const added = trials.map((trial) => taskOf(this.#plan, trial, { batchId: this.#id, folder: this.#staged.path }));
+    this.#tasks.push(...added);
+    this.#progress.onStart(this.#tasks.length, this.#plan.nextRound !== undefined);
+    return added;
+  }
+
+  /** Reports the tasks that are in the cache as finished, and returns the tasks that must still run. */
+  async #restoreCached(tasks: readonly TrialTask[]): Promise<readonly TrialTask[]> {
+    const toRun: TrialTask[] = [];
+    for (const task of tasks) {
+      const report = await this.#cached?.restore(task);
+      if (report === undefined) toRun.push(task);
+      else this.#onReport(report, true);
+    }
+    this.#uncached.push(...toRun);
+    const all = this.#tasks.length;
+    if (toRun.length < tasks.length)
+      this.#progress.onNote?.(
+        `${all - this.#uncached.length} of ${all} trials ran before: taken from ${this.#plan.cache}`,
+      );
+    return toRun;
+  }
+
+  #onReport(report: TrialReport, isCached: boolean): void {
+    this.#reports.push(report);
+    this.#progress.onTrial(report, this.#reports.length, isCached);
+    if (this.#progress.onResults === undefined || this.#shard !== undefined) return;
+    const comparable = comparableSeeds(this.#seeds, this.#survivingTasks(), this.#survivingReports());
+    if (comparable.includes(report.seed)) this.#progress.onResults(() => this.#resultsOn(comparable));
+  }
+
+  /** Throws if every variant has failed, or if any variant has failed in a shard. */
+  #refuseFatalFailures(): void {
+    const message = this.#failures.map(describeFailure).join('\n');
+    if (this.#failures.length === this.#plan.variants.length) throw new UserError(message);
+    if (this.#failures.length > 0 && this.#shard !== undefined)
+      throw new UserError(
+        `${message}\n--shard: the other shards would still include this variant; ` +
+          'fix the variant or choose others with --variants',
+      );
+  }
+
+  /** The comparison and records of the finished trials on these seeds. */
+  async #resultsOn(seeds: readonly number[]) {
+    const trials = this.#survivingReports().filter(({ seed }) => seeds.includes(seed));
+    const comparison = await comparisonOf({ ...this.#survivingPlan(), seeds }, trials);
+    const records = await Promise.all(trials.map(({ file }) => this.#readRecord(file)));
+    return { comparison: { ...comparison, failures: this.#failures }, records };
+  }
+
+  #readRecord(file: string): Promise<RunRecord> {
+    const record = this.#recordsByFile.get(file) ?? readOwnRecord(join(this.#staged.path, file));
+    this.#recordsByFile.set(file, record);
+    return record;
+  }
+
+  #hasFailed(variant: string): boolean {
+    return this.#failures.some((failure) => failure.variant === variant);
+  }
+
+  /** The plan with the current seeds, and without the variants that have failed. */
+  #survivingPlan(): BatchPlan {
+    const variants = this.#plan.variants.filter((variant) => !this.#hasFailed(variant));
+    return { ...this.#plan, seeds: this.#seeds, variants };
+  }
+
+  #survivingTasks(): readonly TrialTask[] {
+    return this.#tasks.filter(({ variant }) => !this.#hasFailed(variant));
+  }
+
+  /** The finished trials of the variants that have not failed, seed by seed, whatever order the workers ended in. */
+  #survivingReports(): readonly TrialReport[] {
+    const { variants } = this.#plan;
+    const seeds = this.#seeds;
+    return this.#reports
+      .filter(({ variant }) => !this.#hasFailed(variant))
       .sort(
         (a, b) =>
-          seeds.indexOf(a.seed) - seeds.indexOf(b.seed) ||
-          plan.variants.indexOf(a.variant) - plan.variants.indexOf(b.variant),
+          seeds.indexOf(a.seed) - seeds.indexOf(b.seed) || variants.indexOf(a.variant) - variants.indexOf(b.variant),
       );
-  const recordOf = ({ file }: TrialReport) => {
-    const record = records.get(file) ?? readOwnRecord(join(staged.path, file));
-    records.set(file, record);
-    return record;
-  };
-  const resultsOn = async (seeds: readonly number[]) => {
-    const trials = survivingReports().filter(({ seed }) => seeds.includes(seed));
-    const comparison = { ...(await comparisonOf({ ...survivingPlan(), seeds }, trials)), failures };
-    return { comparison, records: await Promise.all(trials.map(recordOf)) };
-  };
-  const nextRound = async () => {
-    if (plan.nextRound === undefined || !plan.variants.some(hasNotFailed)) return undefined;
-    const results = await resultsOn(seeds);
-    const round = plan.nextRound(results.comparison, results.records);
-    lastLook = { seeds, isFinal: round === undefined };
-    return round;
-  };
-  /** The trials of each round that the cache does not have. */
-  async function* rounds(): AsyncIterable<readonly TrialTask[]> {
-    for (let round: Round | undefined = plan; round !== undefined; round = await nextRound()) {
-      ({ seeds } = round);
-      const open = plannedTrials(plan, round).filter(
-        ({ variant, seed }) => !tasks.some((task) => task.variant === variant && task.seed === seed),
-      );
-      const added = (shard === undefined ? open : trialsOfShard(open, shard)).map((trial) =>
-        taskOf(plan, trial, place),
-      );
-      tasks.push(...added);
-      progress.onStart(tasks.length, plan.nextRound !== undefined);
-      const earlier = fresh.length;
-      for (const task of added) {
-        const known = await cached?.restore(task);
-        if (known === undefined) fresh.push(task);
-        else onReport(known, true);
-      }
-      if (fresh.length - earlier < added.length)
-        progress.onNote?.(
-          `${tasks.length - fresh.length} of ${tasks.length} trials ran before: taken from ${plan.cache}`,
-        );
-      yield fresh.slice(earlier);
-    }
   }
-  try {
-    await runTasks(rounds(), plan, interrupt, {
-      onReport,
-      onFailure,
-      onProgress: (trial) => progress.onProgress?.(trial),
-    });
-    if (failures.length === plan.variants.length) throw new UserError(failures.map(describeFailure).join('\n'));
-    if (failures.length > 0 && shard !== undefined)
-      throw new UserError(
-        `${failures.map(describeFailure).join('\n')}\n--shard: the other shards would still include this variant; fix the variant or choose others with --variants`,
-      );
-  } catch (error) {
-    if (!interrupt.aborted || reports.length === 0) {
-      staged.drop();
-      throw error;
-    }
-  } finally {
-    progress.onEnd?.();
-  }
-  const kept = survivingReports();
-  const surviving = survivingPlan();
-  const { name, warmup: warmupMs, duration: durationMs } = plan.loaded.scenario;
-  // A shard may have no samples by chance, so shards are checked only when they are merged.
-  const why = shard === undefined ? nothingMeasured(kept, { name, warmupMs, durationMs }) : undefined;
-  if (why !== undefined) {
-    staged.drop();
-    throw new UserError(why);
-  }
-  await cached?.keep(fresh, kept);
-  const planned = tasks.filter(({ variant }) => surviving.variants.includes(variant)).length;
-  const complete = kept.length === planned && (plan.nextRound === undefined || lastLook?.isFinal === true);
-  const comparison = {
-    ...(await comparisonOf(surviving, kept)),
-    ...(complete ? {} : { interrupted: { planned, seeds: [...(lastLook?.seeds ?? wholeSeeds(surviving, kept))] } }),
-    failures,
-    ...(shard === undefined ? {} : { shard }),
-  };
-  return { folder: await staged.publish(comparison), comparison, complete };
 }
 
 /**
@@ -194,69 +262,6 @@ function wholeSeeds({ seeds, variants }: BatchPlan, trials: readonly TrialReport
   return whole.length > 0 ? whole : trials.slice(0, 1).map(({ seed }) => seed);
 }
 
-async function comparisonOf(plan: BatchPlan, trials: readonly TrialReport[]): Promise<Omit<Comparison, 'failures'>> {
-  return {
-    version: RECORD_VERSION,
-    scenario: plan.loaded.scenario.name,
-    digest: combinedDigest(plan),
-    command: reproductionCommand(
-      'compare',
-      plan.reference,
-      plan.loaded.overrides,
-      plan.variants,
-      plan.nextRound ? 'auto' : plan.seeds,
-      plan.variants.map((name) => resolveVariant(plan.loaded, name).scout?.name).find(Boolean),
-    ),
-    variants: [...plan.variants],
-    baseline: baselineOf(plan),
-    own: plan.variants.filter((name) => hasCustomAlgorithms(resolveVariant(plan.loaded, name).scenario)),
-    seeds: [...plan.seeds],
-    ...(plan.nextRound === undefined ? {} : { sequential: true }),
-    trials: trials.map(({ variant, seed, file, fingerprint }) => ({ variant, seed, file, fingerprint })),
-    warnings: [...(plan.warnings ?? [])],
-    ...(plan.resemblance === undefined ? {} : { resemblance: plan.resemblance }),
-    ...(plan.backends === undefined ? {} : { backends: plan.backends }),
-    ...(plan.replay === undefined ? {} : { replay: plan.replay }),
-    ...(plan.loaded.sweep === undefined ? {} : { sweep: plan.loaded.sweep.axis }),
-    environment: await environment(plan.root),
-  };
-}
-
 async function openCache({ cache, ...plan }: BatchPlan, progress: BatchProgress): Promise<CachedTrials | undefined> {
   return cache === undefined ? undefined : CachedTrials.open({ ...plan, cache }, (text) => progress.onNote?.(text));
-}
-
-function baselineOf({ loaded, variants }: BatchPlan): string {
-  const { baseline } = loaded.scenario;
-  const chosen = baseline !== undefined && variants.includes(baseline) ? baseline : variants[0];
-  if (chosen === undefined) throw new UserError('--variants: found none; accepted: at least one');
-  return chosen;
-}
-
-function combinedDigest({ loaded, variants }: BatchPlan): string {
-  const hash = createHash('sha256');
-  for (const name of variants) hash.update(resolveVariant(loaded, name).digest);
-  return hash.digest('hex').slice(0, 16);
-}
-
-/**
- * The versions that produced a comparison. It has no timestamps, so that a comparison has the same bytes whenever it
- * runs. The revision is null outside a git checkout, and ends in `+` if there are uncommitted changes.
- */
-async function environment(root: string): Promise<Comparison['environment']> {
-  return {
-    evenkeel: version(),
-    node: process.versions.node,
-    revision: await revision(root),
-  };
-}
-
-async function revision(root: string): Promise<string | null> {
-  const git = async (...args: string[]) => (await promisify(execFile)('git', ['-C', root, ...args])).stdout.trim();
-  try {
-    const [commit, changes] = await Promise.all([git('rev-parse', '--short=12', 'HEAD'), git('status', '--porcelain')]);
-    return changes === '' ? commit : `${commit}+`;
-  } catch {
-    return null;
-  }
 }

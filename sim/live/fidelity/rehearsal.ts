@@ -1,4 +1,4 @@
-import type { OperatorOrders } from '../../experiment/faults/operator-orders.ts';
+import type { OperatorOrders } from '../../experiment/faults/operations/operator-orders.ts';
 import { type ClusterSpec, scenarioSchema } from '../../experiment/scenario.ts';
 import type { NodeId } from '../../host.ts';
 import type { StoreClient } from '../../store/client/client.ts';

@@ -100,82 +100,51 @@ function parseProgramOptions(program: Program, options: unknown): Options {
 function balancerOf(program: Program, context: BalancerContext, options: Options): Balancer {
   const { methods = [], wantsSeed = true } = program.describe();
   const instance = program.nextInstance();
+  // Every call names the instance and the time. Spreading these fields into each call would be slow on Node 20.
+  const withHeader = <Fields extends object>(fields: Fields) =>
+    Object.assign({ instance, nowMs: context.nowMs(), reportMs: context.reportMs?.() }, fields);
   let table: readonly Backend[] = [];
-  const named = (field: string, id: string, among: readonly Backend[]) => {
-    const found = among.find((backend) => backend.id === id);
-    if (found !== undefined) return found;
-    const problem = `${field}: found ${JSON.stringify(id)}; accepted: one of ${among.map(({ id }) => id).join(', ')}`;
-    throw program.failure({ kind: 'invalid', problem });
-  };
   const sendProbes = (ids: readonly string[] = []) => {
-    for (const id of ids) context.probe?.(named('probe', id, table));
+    for (const id of ids) context.probe?.(findBackend(program, 'probe', id, table));
   };
   const seed = wantsSeed ? context.random.below(0x1_0000_0000) : undefined;
-  program.tell('create', {
-    instance,
-    nowMs: context.nowMs(),
-    reportMs: context.reportMs?.(),
-    options,
-    seed,
-    seat: context.seat,
-  });
+  program.tell('create', withHeader({ options, seed, seat: context.seat }));
   return {
     update(backends) {
       table = backends;
-      program.tell('update', {
-        instance,
-        nowMs: context.nowMs(),
-        reportMs: context.reportMs?.(),
-        backends: backends.map(publicFields),
-      });
+      program.tell('update', withHeader({ backends: backends.map(publicFields) }));
     },
     pick(eligible, { key, keyHash }, pickId) {
       if (eligible.length === 0) throw new RangeError('eligible: found none, accepted: at least one backend');
-      const { backend, probe } = program.ask('pick', {
-        instance,
-        nowMs: context.nowMs(),
-        reportMs: context.reportMs?.(),
-        key,
-        keyHash,
-        pickId,
-        eligible: eligible.map(publicFields),
-      });
+      const { backend, probe } = program.ask(
+        'pick',
+        withHeader({ key, keyHash, pickId, eligible: eligible.map(publicFields) }),
+      );
       sendProbes(probe);
-      return named('backend', backend, eligible);
+      return findBackend(program, 'backend', backend, eligible);
     },
     onDone: (backend, outcome, latencyMs, pickId) =>
-      program.tell('onDone', {
-        instance,
-        nowMs: context.nowMs(),
-        reportMs: context.reportMs?.(),
-        backend: publicFields(backend),
-        outcome,
-        latencyMs,
-        pickId,
-      }),
+      program.tell('onDone', withHeader({ backend: publicFields(backend), outcome, latencyMs, pickId })),
     ...(methods.includes('onFeedback') && {
       onFeedback: (backend, feedback) =>
-        program.tell('onFeedback', {
-          instance,
-          nowMs: context.nowMs(),
-          reportMs: context.reportMs?.(),
-          backend: publicFields(backend),
-          feedback,
-        }),
+        program.tell('onFeedback', withHeader({ backend: publicFields(backend), feedback })),
     }),
     ...(methods.includes('refresh') && {
       refresh(healthy) {
-        const { pauseMs, probe } = program.ask('refresh', {
-          instance,
-          nowMs: context.nowMs(),
-          reportMs: context.reportMs?.(),
-          healthy: healthy.map(publicFields),
-        });
+        const { pauseMs, probe } = program.ask('refresh', withHeader({ healthy: healthy.map(publicFields) }));
         sendProbes(probe);
         return pauseMs ?? Infinity;
       },
     }),
   };
+}
+
+/** The backend that a program's answer names. @throws PartFailure if it is not among `among` */
+function findBackend(program: Program, field: string, id: string, among: readonly Backend[]): Backend {
+  const found = among.find((backend) => backend.id === id);
+  if (found !== undefined) return found;
+  const problem = `${field}: found ${JSON.stringify(id)}; accepted: one of ${among.map(({ id }) => id).join(', ')}`;
+  throw program.failure({ kind: 'invalid', problem });
 }
 
 /** Copies only the public fields of a backend; the gateway's own objects hold more than a balancer may know. */

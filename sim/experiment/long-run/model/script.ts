@@ -8,8 +8,8 @@ import type { MetadataReply, MetadataRequest } from '../../../store/messages/met
 import type { MetadataView } from '../../../store/metadata/view.ts';
 import { machineOf } from '../../cluster/machines.ts';
 import { faultSpecs } from '../../faults/faults.ts';
+import type { Console } from '../../faults/operations/operator-orders.ts';
 import { faultRegistry } from '../../faults/operations.ts';
-import type { Console } from '../../faults/operator-orders.ts';
 import type { TrialScenario } from '../../scenario.ts';
 import { UserError } from '../../user-error.ts';
 import type { Disk } from '../start/disks.ts';

@@ -42,5 +42,8 @@ export function longTrial(topology: Topology, changes: Changes, question: Questi
   // A scenario must have traffic, so this is minimal. The backfill rates already allow for the real clients' load.
   const traffic = { rate: 1, keys: { count: 1 }, sizes: { kind: 'fixed', bytes: 1 }, mix: { get: 1 } };
   const fields = { duration: '60s', traffic, faults: changes.faults, cluster };
-  return storeTrial(root, withSystemRules(fields, topology, { isGuest: true, isRoomAssumed: room !== undefined }).raw);
+  return storeTrial(
+    root,
+    withSystemRules(fields, topology, { isForOtherCluster: true, isRoomAssumed: room !== undefined }).raw,
+  );
 }

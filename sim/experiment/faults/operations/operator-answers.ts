@@ -1,7 +1,7 @@
-import { OPERATOR } from '../../record/schema.ts';
-import type { StoreEvent } from '../../store/events.ts';
-import type { AdminPlanned, AdminState, AdminTraced, BlockTrace, NodeStatus } from '../../store/messages/admin.ts';
-import type { MetadataReply } from '../../store/messages/metadata.ts';
+import { OPERATOR } from '../../../record/schema.ts';
+import type { StoreEvent } from '../../../store/events.ts';
+import type { AdminPlanned, AdminState, AdminTraced, BlockTrace, NodeStatus } from '../../../store/messages/admin.ts';
+import type { MetadataReply } from '../../../store/messages/metadata.ts';
 
 /** A line of the answer to an operator's query, in the format in which the record stores decisions. */
 type AnswerLine = Extract<StoreEvent, { kind: 'decision' }>;

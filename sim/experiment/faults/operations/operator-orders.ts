@@ -1,6 +1,6 @@
-import type { Clock, TimerHandler, Timers, Trace } from '../../host.ts';
-import type { MetadataReply, MetadataRequest } from '../../store/messages/metadata.ts';
-import type { MetadataHandler } from '../../store/metadata/channel.ts';
+import type { Clock, TimerHandler, Timers, Trace } from '../../../host.ts';
+import type { MetadataReply, MetadataRequest } from '../../../store/messages/metadata.ts';
+import type { MetadataHandler } from '../../../store/metadata/channel.ts';
 
 const DEADLINE_MS = 10_000;
 const RETRY_MS = 1_000;

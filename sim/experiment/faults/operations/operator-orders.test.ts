@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { TimerHandler, TraceEvent } from '../../host.ts';
-import type { MetadataReply, MetadataRequest } from '../../store/messages/metadata.ts';
-import type { MetadataHandler } from '../../store/metadata/channel.ts';
+import type { TimerHandler, TraceEvent } from '../../../host.ts';
+import type { MetadataReply, MetadataRequest } from '../../../store/messages/metadata.ts';
+import type { MetadataHandler } from '../../../store/metadata/channel.ts';
 import { type Console, OperatorOrders } from './operator-orders.ts';
 
 const done: MetadataReply = { kind: 'admin.done', epoch: 1 };

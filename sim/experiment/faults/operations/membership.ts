@@ -1,0 +1,129 @@
+import { z } from 'zod';
+import { defineFault } from '../../../simulator/faults/fault.ts';
+import { NODE_ORDER, orderEach } from './node-orders.ts';
+import type { ClusterSource } from './operated-cluster.ts';
+import { OperatorOrders } from './operator-orders.ts';
+
+/** Operations that change the members of the cluster, their weights or the metadata leader. */
+
+export function addNodes() {
+  return defineFault({
+    kind: 'add-nodes',
+    summary:
+      'starts standby nodes (`cluster.data.standby`, numbered after the others), which register and receive their share of the data',
+    counts: 'nodes started',
+    target: 'nodes',
+    acceptedTargets: 'standby nodes, which are numbered after the others; raise cluster.data.standby to have more',
+    duration: 'none',
+    params: {},
+    describe: ({ target }) => `add ${target}`,
+    start: ({ world, targets }) => {
+      const started = targets.filter((node) => world.start(node.id)).length;
+      return { stop: () => {}, effects: () => started };
+    },
+  });
+}
+
+export function drain(cluster: ClusterSource) {
+  return defineFault({
+    kind: 'drain',
+    summary: 'asks metadata to move all data off nodes, which then leave; cancelled after the duration, if any',
+    counts: 'orders accepted',
+    target: 'nodes',
+    duration: 'optional',
+    params: {},
+    describe: ({ target }) => `drain ${target}`,
+    start: ({ targets }) => {
+      const orders = new OperatorOrders(cluster());
+      for (const { id } of targets) orders.give({ kind: 'admin.drain', node: id, epoch: 'any' });
+      return {
+        stop: () => {
+          for (const { id } of targets) orders.give({ kind: 'admin.undrain', node: id, epoch: 'any' });
+        },
+        effects: () => orders.accepted,
+        refusal: () => orders.refusal,
+      };
+    },
+  });
+}
+
+export function setWeight(cluster: ClusterSource) {
+  return defineFault({
+    kind: 'set-weight',
+    summary: "changes the nodes' share of the data, but not their hardware",
+    ...NODE_ORDER,
+    params: {
+      weight: z
+        .number()
+        .positive()
+        .describe('1 is an equal share; in an imported cluster, use the unit of its weights'),
+    },
+    describe: ({ target, params }) => `weight of ${target} to ${params.weight}`,
+    start: ({ targets, params }) =>
+      orderEach(cluster, targets, (orders, node) =>
+        orders.give({ kind: 'admin.weight', node, weight: params.weight, epoch: 'any' }),
+      ),
+  });
+}
+
+export function transferLeader(cluster: ClusterSource) {
+  return defineFault({
+    kind: 'transfer-leader',
+    summary: 'transfers leadership of the metadata service to the target',
+    ...NODE_ORDER,
+    describe: ({ target }) => `transfer leadership to ${target}`,
+    start: ({ targets }) =>
+      orderEach(cluster, targets, (orders, to) => orders.give({ kind: 'admin.lead', to, epoch: 'any' })),
+  });
+}
+
+export function leave(cluster: ClusterSource) {
+  return defineFault({
+    kind: 'leave',
+    summary: 'asks nodes to leave: they keep serving until metadata has moved all their data away',
+    counts: 'nodes that asked',
+    target: 'nodes',
+    duration: 'none',
+    params: {},
+    describe: ({ target }) => `${target} leaves`,
+    start: ({ targets }) => {
+      const leavers = targets.flatMap(({ id }) => cluster()?.dataNodes.get(id) ?? []);
+      for (const node of leavers) node.leave();
+      return {
+        stop: () => {},
+        effects: () => leavers.filter(({ stay }) => stay !== 'staying').length,
+        refusal: () => leavers.find(({ whyKept }) => whyKept)?.whyKept,
+      };
+    },
+  });
+}
+
+export function addMetadataMember(cluster: ClusterSource) {
+  return defineFault({
+    kind: 'add-metadata-member',
+    summary: 'starts standby metadata nodes (`cluster.metadata.standby`) and adds them to the group, one at a time',
+    ...NODE_ORDER,
+    acceptedTargets: 'standby nodes, which are numbered after the others; raise cluster.metadata.standby to have more',
+    describe: ({ target }) => `add ${target} to metadata`,
+    start: ({ world, targets }) => {
+      for (const { id } of targets) world.start(id);
+      // A node is admitted only after it has asked to join, which it does once it has started.
+      return orderEach(cluster, targets, (orders, member) =>
+        orders.give({ kind: 'admin.member', change: 'add', member, epoch: 'any' }, 'until accepted'),
+      );
+    },
+  });
+}
+
+export function removeMetadataMember(cluster: ClusterSource) {
+  return defineFault({
+    kind: 'remove-metadata-member',
+    summary: 'removes nodes from the metadata group, one at a time; their processes keep running',
+    ...NODE_ORDER,
+    describe: ({ target }) => `remove ${target} from metadata`,
+    start: ({ targets }) =>
+      orderEach(cluster, targets, (orders, member) =>
+        orders.give({ kind: 'admin.member', change: 'remove', member, epoch: 'any' }, 'until accepted'),
+      ),
+  });
+}

@@ -1,0 +1,18 @@
+import type { NodeId } from '../../../host.ts';
+import type { ActiveFault } from '../../../simulator/faults/fault.ts';
+import type { ClusterSource } from './operated-cluster.ts';
+import { OperatorOrders } from './operator-orders.ts';
+
+/** The common fields of operations that send metadata one order for each target node. */
+export const NODE_ORDER = { counts: 'orders accepted', target: 'nodes', duration: 'none', params: {} } as const;
+
+/** Starts an operation by giving one order for each target node. */
+export function orderEach(
+  cluster: ClusterSource,
+  targets: readonly { readonly id: NodeId }[],
+  give: (orders: OperatorOrders, node: NodeId) => void,
+): ActiveFault {
+  const orders = new OperatorOrders(cluster());
+  for (const { id } of targets) give(orders, id);
+  return { stop: () => {}, effects: () => orders.accepted, refusal: () => orders.refusal };
+}
