@@ -28,6 +28,9 @@ export const isPackaged = programFolder === PACKAGED_PROGRAM;
 /** The module that lets a process or thread import TypeScript. */
 export const TYPESCRIPT_LOADERS = pathToFileURL(join(HOME, 'sim/experiment/typescript-loaders.mjs')).href;
 
+/** The index of the manual, as a path from {@link HOME}. */
+export const MANUAL = 'sim/docs/README.md';
+
 export function version(): string {
   return String(JSON.parse(readFileSync(join(HOME, 'package.json'), 'utf8')).version);
 }

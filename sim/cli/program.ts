@@ -1,5 +1,6 @@
+import { join } from 'node:path';
 import { Command, type CommanderError } from 'commander';
-import { commandLine, isPackaged, version } from '../installation.ts';
+import { commandLine, HOME, isPackaged, MANUAL, version } from '../installation.ts';
 import { COMMANDS, GROUPS } from './command-list.ts';
 
 /** Exit code for wrong usage, as for all bad input. */
@@ -22,15 +23,15 @@ export async function program(words: readonly string[]): Promise<Command> {
       const { quiet, json } = command.optsWithGlobals<{ readonly quiet?: true; readonly json?: true }>();
       if (quiet !== true && json !== true) (await import('./output/progress.ts')).showReadings();
     });
-  showExamples(root, ['compare web-day --open', 'init', 'compare --help']);
-  for (const [name, { group, summary, examples, needsSources, load }] of Object.entries(COMMANDS)) {
+  addExamplesAndManual(root, ['compare web-day --open', 'init', 'compare --help'], MANUAL);
+  for (const [name, { group, summary, page, examples, needsSources, load }] of Object.entries(COMMANDS)) {
     if (needsSources && isPackaged) continue;
     const command = words.includes(name) || words.includes('completion') ? await load() : new Command(name);
-    showExamples(command, examples);
+    addExamplesAndManual(command, examples, page);
     for (const sub of command.commands) {
       const call = `${name} ${sub.name()}`;
       const own = examples.filter((example) => example.startsWith(call));
-      showExamples(sub, own.length > 0 ? own : [call]);
+      addExamplesAndManual(sub, own.length > 0 ? own : [call], page);
     }
     acceptQuiet(command);
     root.addCommand(command.summary(summary).helpGroup(GROUPS[group]));
@@ -47,8 +48,9 @@ function acceptQuiet(command: Command): void {
   for (const sub of command.commands) acceptQuiet(sub);
 }
 
-function showExamples(command: Command, examples: readonly string[]): void {
-  command.addHelpText('after', `\nExamples:\n${examples.map((example) => `  ${commandLine(example)}`).join('\n')}`);
+function addExamplesAndManual(command: Command, examples: readonly string[], page: string): void {
+  const lines = examples.map((example) => `  ${commandLine(example)}`);
+  command.addHelpText('after', `\nExamples:\n${lines.join('\n')}\n\nManual: ${join(HOME, page)}`);
 }
 
 function exitOnBadUsage(command: Command): void {

@@ -1,6 +1,6 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 // esbuild keeps the working directory at which it was first imported, and these tests delete theirs.
 import 'esbuild';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
@@ -90,8 +90,18 @@ it.each([
   expect(await evenkeel('list')).toEqual({ code: 2, stdout: '', stderr: expect.stringMatching(message) });
 });
 
-it.each(Object.keys(COMMANDS))('shows examples of %s', async (name) => {
-  expect((await evenkeel(name, '--help')).stdout).toContain(`Examples:\n  npx --no-install evenkeel ${name}`);
+it.each(Object.keys(COMMANDS))('shows examples of %s, and where its page is', async (name) => {
+  const { stdout } = await evenkeel(name, '--help');
+  expect(stdout).toContain(`Examples:\n  npx --no-install evenkeel ${name}`);
+  expect(await readFile(/^Manual: (.*)/m.exec(stdout)?.[1] ?? '', 'utf8')).toMatch(/^# /);
+});
+
+it("names the manual's index in the help, in the output of init and in its scenario", async () => {
+  const index = async (text: string, folder: string) =>
+    readFile(resolve(root, folder, /Manual: (.*)/.exec(text)?.[1] ?? ''), 'utf8');
+  expect(await index((await evenkeel('--help')).stdout, '.')).toMatch(/^# The manual/);
+  expect(await index((await evenkeel('init')).stdout, '.')).toMatch(/^# The manual/);
+  expect(await index(await read('scenarios/my-cluster.yaml'), 'scenarios')).toMatch(/^# The manual/);
 });
 
 it.each([

@@ -279,7 +279,7 @@ const variantSchema = strict({
   rebalancer: rebalancer.optional(),
   code: codeSchema.optional(),
   set: z.record(z.string(), z.unknown()).default({}).describe('overrides, by path in the scenario'),
-  defect: text.optional().describe('runs the store with a planted defect, by its name in sim/search/README.md'),
+  defect: text.optional().describe('runs the store with this planted defect; an unknown name lists all'),
   expect: expectation.optional(),
 });
 

@@ -142,7 +142,7 @@ const GROUPS: readonly BenchmarkGroup[] = [
   },
   {
     name: 'questions',
-    about: "processor time of the README's commands; in turns with the checkout that EVENKEEL_AGAINST names",
+    about: "processor time of the manual's table of questions; in turns with the checkout that EVENKEEL_AGAINST names",
     alone: true,
     run: () => questionsTable(process.env['EVENKEEL_AGAINST']),
   },

@@ -1,19 +1,21 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { sum } from 'simple-statistics';
 import { Bench } from 'tinybench';
-import { HOME } from '../../installation.ts';
+import { HOME, MANUAL } from '../../installation.ts';
 
 /** The words of each command's line that say which question it is, since another checkout may ask it otherwise. */
 const QUESTION =
   /--failures|--sweep|--drain|--lose(?: each)?|--balancers|backends|hot-spot|rack-loss|capacity|traits|duel|durability|gate/g;
 const WITHOUT_CACHE = /\b(traits|duel|what-if|durability)\b/;
 
-/** The demo, and the first command in each row of the README's table of questions. */
+/** The demo, and the first command in each row of the manual's table of questions. */
 function questionsIn(checkout: string): ReadonlyMap<string, string> {
-  const [table = ''] = /^\| question \|.*?\n\n/ms.exec(readFileSync(join(checkout, 'README.md'), 'utf8')) ?? [];
+  // Older checkouts have the table in their README.
+  const page = join(checkout, existsSync(join(checkout, MANUAL)) ? MANUAL : 'README.md');
+  const [table = ''] = /^\| question \|.*?\n\n/ms.exec(readFileSync(page, 'utf8')) ?? [];
   const commands = [...table.matchAll(/\| `(npm [^`]+)`/g)].map(([, command = '']) => command);
   return new Map(['npm start', ...commands].map((command) => [command.match(QUESTION)?.join(' ') ?? command, command]));
 }
@@ -44,7 +46,7 @@ function secondsOf(checkout: string, command: string): number {
   }
 }
 
-/** By question: processor seconds in this checkout and, in turns with it, in another one whose README asks it too. */
+/** By question: processor seconds in this checkout and, in turns with it, in another one that asks it too. */
 export function* timeQuestions(against: string | undefined): Generator<readonly [string, number, number | undefined]> {
   // The first command in a checkout builds the program.
   for (const checkout of [HOME, against ?? HOME]) processorMs(checkout, 'npm run evenkeel -- --version');

@@ -19,20 +19,23 @@ faults: [
 ],
 \`\`\`
 
-Each kind in the tables is a verb in camel case. A second group comes after the target, the fault's own fields come last. YAML and JSON have the same as plain data:
-\`{ at: 10s, kind: crash, target: data-3, duration: 6s }\`. Without a \`duration\` a fault lasts to the end of the run.
+Each kind in the tables is a verb in camel case. A second group comes after the target, and the fault's own fields come
+last. YAML and JSON have the same as plain data: \`{ at: 10s, kind: crash, target: data-3, duration: 6s }\`. Without a
+\`duration\`, a fault lasts to the end of the run.
 
 | target | strikes |
 | --- | --- |
 | \`data-3\` | this node |
 | \`zone:a\`, \`rack:a/1\`, \`host:h1\` | the servers there, not the clients |
 | \`role:data\`, \`role:client\`, \`all\` | all nodes of this role, or all |
-| \`leader\`, \`hottest\`, \`replicas-of:KEY\`, \`partition:7\` | the nodes in that role when the fault begins: metadata's leader, the busiest running data node, the nodes that hold this. \`hottest\` is found once a seed, in the baseline (or the first variant without custom code), and is that node in all variants. The others are roles; the answer says so if they differ |
-| \`rack-of:hottest\`, \`rack-of:data-3\` | the nodes of that one's role in its rack; on its host, if the cluster has only one rack |
+| \`leader\`, \`replicas-of:KEY\`, \`partition:7\` | metadata's leader, or the nodes that hold this, when the fault begins. The answer says so if variants differ in them |
+| \`hottest\` | the busiest running data node of the baseline (or of the first variant without custom code), and the same node in all variants |
+| \`rack-of:hottest\`, \`rack-of:data-3\` | the nodes of the same role in that node's rack; on its host, if the cluster has only one rack |
 | \`{ random: 2, of: 'role:data' }\` | two of these, drawn by the seed |
 | a list | all of these |
 
-The run counts what each entry affected. An entry that affected nothing fails the run, since the scenario then tested something else.
+The run counts what each entry affected. An entry that affected nothing fails the run, because the scenario then
+tested something else.
 `;
 
 const LOG = `## A recorded failure log
@@ -54,12 +57,14 @@ const LOG = `## A recorded failure log
 const PACE = `
 ### Weeks in a minute
 
-A short run plays a log faster; a [long run](../guides/your-cluster.md) plays it at its real pace, unless you set \`repairTime\`.
-That is how long your cluster takes to copy what a lost machine held. The store then keeps pace with the log: heartbeats, waits and copies are sped up as much as the outages. So redundancy is
-restored before the next outage, or not, as in your cluster. With \`--failures\` it is set by \`--set faults.0.repairTime=3h\`, and is 6 hours by default. An entry without \`fit\` and \`repairTime\` repairs at real speed, while days of
-the log pass; evenkeel warns of it.
+A short run plays a log faster, and speeds up heartbeats, waits and copies as much as the outages. So redundancy is
+restored before the next outage, or not, as in your cluster. \`repairTime\` says how long your cluster takes to copy what
+a lost machine held; with \`--failures\` it is 6 hours, unless you add \`--set faults.0.repairTime=3h\`. An entry with
+neither \`fit\` nor \`repairTime\` repairs at real speed while days of the log pass, and gets a warning.
 
-\`fit\` leaves out the time in which nothing changes. Requests are never sped up, so latencies and availability are those around outages, not those of the whole log.
+\`fit\` leaves out the time in which nothing changes. Requests are never sped up, so latencies and availability are those
+around outages, not those of the whole log. A [long run](../guides/long-runs.md) plays the log at its real pace, unless
+you set \`repairTime\`.
 `;
 
 it('the manual lists exactly the registered faults', async () => {

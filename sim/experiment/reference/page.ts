@@ -4,8 +4,9 @@ const INTRODUCTION = `# Settings
 
 <!-- Written from the schemas by: npm test -- reference --update -->
 
-Every field of a [scenario](scenarios.md), except [faults](faults.md). Set one in the file, in a variant's \`set\`, or with
-\`--set cluster.settings.gateway.attemptTimeoutMs=2s\`. \`npm run evenkeel -- list settings timeout\` searches them.
+Every field of a [scenario](scenarios.md), except [faults](faults.md). Set one in the file, in a variant's \`set\`, or
+with \`--set cluster.settings.gateway.attemptTimeoutMs=2s\`. \`npx --no-install evenkeel list settings timeout\` searches
+them.
 
 - A *time* is a number of ms, or a text such as \`250ms\`, \`60s\` or \`2h\`.
 - A *size* is a number of bytes, or a text such as \`64kb\` or \`1tb\`; 1 kb is 1,024 bytes. Reports count in

@@ -745,7 +745,7 @@ export type SettingHints = {
     code?: string | number;
     /** overrides, by path in the scenario */
     set?: Record<string, unknown>;
-    /** runs the store with a planted defect, by its name in sim/search/README.md */
+    /** runs the store with this planted defect; an unknown name lists all */
     defect?: string;
     /** the expected outcome on every seed; any other fails the run */
     expect?: {

@@ -7,7 +7,7 @@ import { type Family, families } from '../../../experiment/scenario.ts';
 import { CONFIG_FILES } from '../../../experiment/scenario-file/config.ts';
 import { UserError } from '../../../experiment/user-error.ts';
 import { writeWhole } from '../../../files.ts';
-import { commandLine, HOME, isCheckout } from '../../../installation.ts';
+import { commandLine, HOME, isCheckout, MANUAL } from '../../../installation.ts';
 import { git } from '../../gate/git.ts';
 import { algorithmFiles, LANGUAGES, type Language } from './init-algorithm.ts';
 import { CONFIG, EXAMPLES, workflow } from './init-files.ts';
@@ -38,9 +38,10 @@ export function initCommand(): Command {
 async function init(root: string, chosen: readonly Family[], language: Language): Promise<string> {
   if (isCheckout(root))
     throw new UserError("init: found evenkeel's own checkout; accepted: a project that has evenkeel installed");
-  const schema = relative(join(root, 'scenarios'), join(HOME, SCHEMA)).replaceAll('\\', '/');
+  const fromScenarios = (file: string) => relative(join(root, 'scenarios'), join(HOME, file)).replaceAll('\\', '/');
+  const header = `# yaml-language-server: $schema=${fromScenarios(SCHEMA)}\n# Manual: ${fromScenarios(MANUAL)}\n`;
   const files = {
-    ...Object.fromEntries(chosen.flatMap((family) => exampleFiles(family, language, schema))),
+    ...Object.fromEntries(chosen.flatMap((family) => exampleFiles(family, language, header))),
     [CONFIG_FILES.find((file) => existsSync(join(root, file))) ?? 'evenkeel.config.json']: CONFIG,
     '.github/workflows/evenkeel.yml': workflow(await mainBranch(root)),
   };
@@ -66,15 +67,17 @@ See what your algorithm does well and badly, compare it with known ones, test it
   ${chosen.map((family) => commandLine(`compare scenarios/${EXAMPLES[family].name}.yaml --open`)).join('\n  ')}
   npx --no-install vitest run scenarios
   ${commandLine("gate accept --reason 'The first version'")}
+
+Manual: ${relative(root, join(HOME, MANUAL))}
 `;
 }
 
-function exampleFiles(family: Family, language: Language, schema: string): [file: string, text: string][] {
+function exampleFiles(family: Family, language: Language, header: string): [file: string, text: string][] {
   const { name, scenario } = EXAMPLES[family];
   const { entry, files } = algorithmFiles(family, language);
   const text = scenario.replace(`my-${family}.ts`, entry);
   return [
-    [`scenarios/${name}.yaml`, `# yaml-language-server: $schema=${schema}\n${text}`],
+    [`scenarios/${name}.yaml`, header + text],
     ...Object.entries(files).map(([file, source]): [string, string] => [`scenarios/${file}`, source]),
   ];
 }
