@@ -70,7 +70,7 @@ describe.concurrent.each(['README.md', ...pagesIn('sim/docs')])('%s', (page) => 
 /** A project with the files that examples name. All projects share the checkout's cache of trials. */
 async function createProject(): Promise<string> {
   const project = await mkdtemp(join(tmpdir(), 'evenkeel-docs-'));
-  for (const folder of ['scenarios', 'reports/baseline'])
+  for (const folder of ['scenarios/examples', 'scenarios/profiles'])
     await cp(join(HOME, folder), join(project, folder), { recursive: true });
   await mkdir(join(HOME, '.evenkeel'), { recursive: true });
   await symlink(join(HOME, '.evenkeel'), join(project, '.evenkeel'));
