@@ -1,4 +1,4 @@
-/** Round widths in ms, from 10 ms to a day. */
+/** Bucket widths that are easy to read, from 10 ms to a day. */
 const NICE_WIDTHS_MS = [
   10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 15_000, 30_000, 60_000, 120_000, 300_000, 600_000, 900_000,
   1_800_000, 3_600_000, 7_200_000, 14_400_000, 21_600_000, 43_200_000, 86_400_000,
@@ -23,7 +23,7 @@ export class Buckets {
     this.count = Math.max(1, Math.ceil(durationMs / widthMs));
   }
 
-  /** Start of bucket `index`, which is the end of the one before. */
+  /** The start of bucket `index`, which is also the end of the previous bucket. */
   startMs(index: number): number {
     return index * this.widthMs;
   }
@@ -34,8 +34,8 @@ export class Buckets {
   }
 
   /**
-   * Groups the buckets into windows of at least `minBuckets`, or as near as the run allows. None spans the end of
-   * warm-up. Gives the index of the first bucket after each.
+   * Groups the buckets into windows of at least `minBuckets`, if the run is long enough. No window spans the end of
+   * warm-up. Returns the index of the first bucket after each window.
    */
   windowEnds(minBuckets: number, warmupMs: number): ReadonlySet<number> {
     const firstMeasured = Math.min(this.count, Math.ceil(warmupMs / this.widthMs));

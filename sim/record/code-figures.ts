@@ -12,7 +12,7 @@ export const CODE_FIGURES = {
 
 interface CodeCosts {
   readonly repairBytesRead: Reading;
-  /** Reads of a block from shards, and those among them that had to be decoded. */
+  /** Counts of the blocks that were read from shards: in all, and degraded reads, which had to be decoded. */
   readonly stripeReads: { readonly all: number; readonly degraded: number };
 }
 

@@ -9,7 +9,7 @@ import { absent, exact, exactOrAbsent, exactOrLowerBound, type Reading } from '.
 import { timeToRecoverMs } from './recovery.ts';
 import type { FaultRecord, Figure, RunRecord, RunState } from './schema.ts';
 
-/** Inputs of the figures: most of the finished record, and what it does not hold. */
+/** Everything that the figures are computed from: most of the finished record, and counters that it does not store. */
 export interface FigureInputs extends Pick<RunRecord, 'operations' | 'phases' | 'imbalance'> {
   readonly durationMs: number;
   readonly warmupMs: number;
@@ -30,11 +30,14 @@ export interface FigureInputs extends Pick<RunRecord, 'operations' | 'phases' | 
   readonly redundancy: ReducedTimes;
   /** Leaders of metadata that were elected after warm-up. */
   readonly elections: number;
-  /** Attempts that ended after warm-up: of clients, at the longest step of each operation, and retries of gateways. */
+  /**
+   * Attempts after warm-up. Each operation counts the client's attempts at its most retried step, and each retry of a
+   * gateway counts too.
+   */
   readonly attempts: number;
   /** Operations that ended after warm-up. */
   readonly endedOperations: number;
-  /** Gets and heads that ended after warm-up, and those among them that sent no request to metadata. */
+  /** Counts of the gets and heads that ended after warm-up: in all, and without a request to metadata. */
   readonly lookups: { readonly reads: number; readonly cached: number };
   readonly runState: RunState | null;
 }
@@ -132,7 +135,7 @@ export const FIGURES: readonly FigureRule[] = [
   figureRule('timeToRecoverMs', 'Time to recover', 'ms', 'lower', timeToRecoverMs),
 ];
 
-/** Computes {@link FIGURES}, or those of them with these names. */
+/** Computes all {@link FIGURES}, or only the named figures. */
 export function figuresOf(run: FigureInputs, names?: readonly string[]): Record<string, Figure> {
   return computeFigures(
     FIGURES.filter(({ name }) => names?.includes(name) !== false),
@@ -163,7 +166,7 @@ function moveRule(name: keyof FigureInputs['moves'], label: string, unit: Figure
   return figureRule(name, label, unit, better, ({ moves }) => moves[name]);
 }
 
-/** Histograms round, so the p99 of the whole could otherwise end a hair above that of its worst part. */
+/** The worst p99 is never below the p99 of the whole run, which the rounding of histograms could otherwise cause. */
 function worstP99(run: FigureInputs): Reading {
   const whole = latencyQuantile(run, 'all', 0.99);
   return whole.value === null || run.worstP99Ms === null ? whole : exact(Math.max(whole.value, run.worstP99Ms));
@@ -185,7 +188,7 @@ function operationRatio(part: number | undefined, whole: number | undefined): Re
   return part !== undefined && whole !== undefined && whole > 0 ? exact(part / whole) : absent(NO_OPERATIONS);
 }
 
-/** Absent if less than one sample is above the quantile. */
+/** A latency quantile is absent if the run has too few samples for even one to lie above it. */
 function latencyQuantile(run: ClientResults, op: string, q: number): Reading {
   const latency = run.operations.find((one) => one.op === op)?.latency;
   const needed = Math.round(1 / (1 - q));

@@ -4,7 +4,7 @@ export interface SparseHistogram {
   readonly unitMs: number;
   /** Numbers of the buckets that are not empty, ascending. */
   readonly index: readonly number[];
-  /** How many values each of them holds. */
+  /** The number of values in each bucket of `index`. */
   readonly count: readonly number[];
 }
 
@@ -23,14 +23,14 @@ const RANGE_BITS = 44;
 const INT32_LIMIT = 2147483648;
 /** Values that don't fit 31 bits are scaled by 2^16 before the bit tricks; the index grows by as many octaves. */
 const WIDE_BITS = 16;
-/** Above the number of any bucket. */
+/** A sentinel that is greater than every bucket index. */
 const NO_BUCKET = 1 << 30;
 
 /**
- * Counts durations in log-linear buckets: linear within each power of two, as HdrHistogram does (Gil Tene).
- * The bucket is found by counting leading zeros, so a record costs a few ns and allocates nothing. Memory is
- * fixed (19 KB by default). Count, least, greatest and mean are exact (to the unit); merging is exact and
- * doesn't depend on its order. A bucket holds up to 2^32 − 1 values.
+ * Counts durations in log-linear buckets: linear within each power of two, as HdrHistogram does (Gil Tene). The bucket
+ * is found by counting leading zeros, so recording a value costs a few ns and allocates nothing. Memory is fixed (19 KB
+ * by default). Count, minimum, maximum and mean are exact (to the unit); merging is exact and doesn't depend on its
+ * order. A bucket holds up to 2^32 − 1 values.
  */
 export class Histogram {
   readonly subBucketBits: number;
@@ -39,13 +39,13 @@ export class Histogram {
   readonly #linearBits: number;
   readonly #buckets: Uint32Array;
   #count = 0;
-  /** In units: an integer, hence exact below 2^53. */
+  /** The sum of all values in whole units, so it is exact below 2^53. */
   #sum = 0;
   #minMs = Number.POSITIVE_INFINITY;
   #maxMs = Number.NEGATIVE_INFINITY;
   /** Lowest non-empty bucket. */
   #lowest = NO_BUCKET;
-  /** Highest non-empty bucket. Latencies fill few of thousands, so all loops run between these two. */
+  /** Highest non-empty bucket. Latencies fill only a few of the thousands of buckets, so loops skip the empty ends. */
   #highest = -1;
 
   constructor(options: HistogramOptions = {}) {
@@ -67,17 +67,17 @@ export class Histogram {
     return this.#count;
   }
 
-  /** Exact; null while empty. */
+  /** The exact value, not that of a bucket; null while the histogram is empty. */
   get minMs(): number | null {
     return this.#count === 0 ? null : this.#minMs;
   }
 
-  /** Exact; null while empty. */
+  /** The exact value, not that of a bucket; null while the histogram is empty. */
   get maxMs(): number | null {
     return this.#count === 0 ? null : this.#maxMs;
   }
 
-  /** Exact but for the rounding of each value to the unit; null while empty. */
+  /** The mean is exact except that each value is rounded to the unit. It is null while the histogram is empty. */
   get meanMs(): number | null {
     return this.#count === 0 ? null : (this.#sum / this.#count) * this.unitMs;
   }
@@ -111,8 +111,8 @@ export class Histogram {
   }
 
   /**
-   * The least value that at least `quantile` of all values don't exceed: the middle of its bucket, within the
-   * exact least and greatest. `quantile` is in 0..1; null while empty.
+   * Returns a quantile (0 to 1) as the midpoint of its bucket, clamped to the exact minimum and maximum. Null while the
+   * histogram is empty.
    */
   quantileMs(quantile: number): number | null {
     if (!(quantile >= 0 && quantile <= 1)) {
@@ -169,8 +169,8 @@ export class Histogram {
   }
 
   /**
-   * Reads buckets back. A sparse histogram lacks the exact mean, minimum and maximum;
-   * without `exact` they come from the midpoints of its buckets. Throws a RangeError that names an invalid field.
+   * Rebuilds a histogram from its sparse form. A sparse histogram lacks the exact mean, minimum and maximum; without
+   * `exact` they come from the midpoints of its buckets. Throws a RangeError that names an invalid field.
    */
   static fromSparse(
     sparse: SparseHistogram,
@@ -188,7 +188,7 @@ export class Histogram {
     return histogram;
   }
 
-  /** Adds buckets of the same unit and precision, each at its midpoint. */
+  /** Adds a sparse histogram of the same unit and precision. Each value counts as the midpoint of its bucket. */
   addSparse(sparse: SparseHistogram): void {
     if (sparse.index.length !== sparse.count.length) {
       throw new RangeError(
@@ -219,7 +219,7 @@ export class Histogram {
     if (highest > this.#highest) this.#highest = highest;
   }
 
-  /** Bucket of a whole number of units of any size. */
+  /** The bucket index of a value in whole units, which may exceed 31 bits. */
   #bucketIndexOf(units: number): number {
     if (units >= INT32_LIMIT)
       return this.#bucketIndexOf(Math.floor(units / (1 << WIDE_BITS))) + (WIDE_BITS << this.subBucketBits);

@@ -9,9 +9,9 @@ type BucketResults = Omit<SpanResults, 'latency'> & { readonly latency: SparseHi
 /** Results of client operations over several consecutive buckets. */
 export interface SpanResults {
   readonly requests: number;
-  /** Failed, or of unknown outcome. */
+  /** Operations that failed or whose outcome is unknown. */
   readonly notOk: number;
-  /** Only operations that ended `ok` count. */
+  /** Latencies of the operations that ended `ok`. */
   readonly latency: Histogram;
 }
 
@@ -27,14 +27,14 @@ export class LatencyTrack {
     this.#buckets = buckets;
   }
 
-  /** Takes the results of bucket `index`. Copies `latency`. */
+  /** Stores the results of bucket `index`, with a copy of the histogram. */
   closeBucket(index: number, requests: number, notOk: number, latency: Histogram): void {
     this.#results[index] = { requests, notOk, latency: latency.toSparse() };
   }
 
   /**
-   * Cuts the buckets from `from` on into spans of at least {@link MIN_P99_SAMPLES} requests each. Yields them in order,
-   * each with the index of the next bucket; the last one may be short of requests.
+   * Merges consecutive buckets, starting at `from`, into spans of at least {@link MIN_P99_SAMPLES} requests. Each span
+   * comes with the index of the next bucket. The last span may have fewer requests.
    */
   *spans(from: number): Generator<SpanResults & { readonly next: number }> {
     for (let next = from; next < this.#buckets.count; ) {

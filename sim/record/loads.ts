@@ -25,10 +25,7 @@ export function figureLabels(loads: readonly string[]): ReadonlyMap<string, stri
   ]);
 }
 
-/**
- * Figures of each load, if there are several: they show which load suffers from another. Memory is bounded by their
- * number.
- */
+/** Computes figures for each named load of a scenario, which show whether one load suffers from another. */
 export class LoadFigures {
   readonly #operations = new Map<string, Operations>();
   readonly #warmupMs: number;
@@ -44,7 +41,7 @@ export class LoadFigures {
     this.#endMs = durationMs;
   }
 
-  /** An operation of a load ended. */
+  /** Counts a finished operation towards its load. */
   record(load: string, ended: EndedOperation, nowMs: number): void {
     const calledMs = nowMs - ended.latencyMs;
     if (calledMs < this.#endMs) this.#operations.get(load)?.record(ended, calledMs >= this.#warmupMs, false);

@@ -7,10 +7,10 @@ import { roundNullable, roundValue } from './round.ts';
 import type { LoggedTimes, OperationRecord } from './schema.ts';
 import { WorstP99 } from './worst-p99.ts';
 
-/** A client operation ended. */
+/** The event with which a client reports a finished operation. */
 export type OperationEvent = Extract<StoreEvent, { kind: 'operation' }>;
 
-/** The part of it that is counted. */
+/** The fields of a finished operation that go into the statistics. */
 export type EndedOperation = Pick<OperationEvent, 'op' | 'status' | 'latencyMs'>;
 
 const OPS = ['get', 'put', 'head', 'delete', 'list', 'copy'] as const;
@@ -19,25 +19,25 @@ const LATENCIES = ['p50Ms', 'p99Ms', 'maxMs'] as const;
 
 /** Requests that neither got an answer nor timed out at their client. */
 export interface Unanswered {
-  /** Their client's process ended. */
+  /** Requests that were lost because their client's process ended. */
   readonly clientEnded: number;
-  /** Their client still waited when the run ended. */
+  /** Requests that were still waiting for an answer when the run ended. */
   readonly stillOpen: number;
-  /** How many of them were of a known kind; the others are in the totals of all kinds only. */
+  /** Unanswered requests by kind of operation, where the kind is known. The rest count only under 'all'. */
   readonly byOp: Readonly<Partial<Record<OperationEvent['op'], number>>>;
 }
 
 /**
- * Counts and latencies of client operations: altogether (those called after warm-up) and by time bucket (of their
- * end, warm-up included). Latency is that of operations that ended `ok`: a fast error must not look like a fast
- * answer. Operations that end after the last bucket are in the totals only.
+ * Counts and latencies of client operations. The totals cover operations that started after warm-up. The series count
+ * each operation in the bucket in which it ended, warm-up included. Only operations that ended `ok` have a latency,
+ * because a fast error must not look like a fast answer.
  */
 export class Operations {
   readonly #all: OperationStats;
   readonly #byOp: Record<OperationEvent['op'], OperationStats>;
-  /** Operations that ended after the time axis. */
+  /** The number of operations that ended after the last bucket. They are in the totals, but in no series. */
   late = 0;
-  /** Latencies of all kinds together. */
+  /** Latencies of all kinds of operations together, by bucket. */
   readonly track: LatencyTrack;
   readonly worstP99 = new WorstP99();
 
@@ -47,7 +47,10 @@ export class Operations {
     this.#byOp = recordOf(OPS, () => new OperationStats(buckets));
   }
 
-  /** `measured`: called after warm-up. `inAxis`: ended within the time axis. */
+  /**
+   * Counts a finished operation: in the totals if it started after warm-up (`measured`), and in the series if it ended
+   * before the last bucket did (`inAxis`).
+   */
   record(event: EndedOperation, measured: boolean, inAxis: boolean): void {
     const stats = this.#byOp[event.op];
     if (measured) stats.total.record(event);
@@ -56,12 +59,12 @@ export class Operations {
     else this.late++;
   }
 
-  /** Requests of unknown kind and outcome, for the series alone: {@link addUnanswered} adds them to the totals. */
+  /** Adds lost requests to the current bucket only. {@link addUnanswered} adds them to the totals when the run ends. */
   addUnknownToBucket(unknown: number): void {
     this.#all.bucket.unknown += unknown;
   }
 
-  /** The outcome and the start of these requests are unknown: they count as unknown. */
+  /** Adds unanswered requests to the totals, as operations of unknown outcome. */
   addUnanswered({ clientEnded, stillOpen, byOp }: Unanswered): void {
     let rest = clientEnded + stillOpen;
     for (const op of OPS) {
@@ -83,13 +86,13 @@ export class Operations {
     this.#all.closeBucket(index);
   }
 
-  /** 'all' first, then each kind that was called at all. */
+  /** Returns the record of 'all' first, then a record for each kind of operation that occurred. Call it once. */
   finish(): OperationRecord[] {
     for (const op of OPS) this.#all.total.merge(this.#byOp[op].total);
     return this.toRecords();
   }
 
-  /** The same while the run goes on, except that the totals of 'all' are still empty. */
+  /** Returns the operations' records so far. Until {@link finish}, the totals of 'all' are incomplete. */
   toRecords(): OperationRecord[] {
     const isUsed = ({ requests, series }: OperationRecord) => requests > 0 || series.requests.some(Boolean);
     return [this.#all.toRecord('all'), ...OPS.map((op) => this.#byOp[op].toRecord(op)).filter(isUsed)];
@@ -160,7 +163,7 @@ class OperationStats {
   }
 }
 
-/** Steps of a latency curve on a nines axis: tenths, then seven steps a nine, to five nines. */
+/** The quantiles of the latency curve: every tenth up to 0.8, then seven steps for each further nine, up to 0.99999. */
 const QUANTILES: readonly number[] = [
   ...[0, 10, 20, 30, 40, 50, 60, 70, 80].map((percent) => percent / 100),
   ...[1, 10, 100, 1_000].flatMap((nines) =>
@@ -169,7 +172,7 @@ const QUANTILES: readonly number[] = [
   0.99999,
 ];
 
-/** Latencies as a record holds them. */
+/** Converts a histogram to the form in which a record stores latencies. */
 export function latencyRecord(histogram: Histogram): OperationRecord['latency'] {
   const { count } = histogram;
   const { subBucketBits, unitMs, index, count: counts } = histogram.toSparse();
@@ -186,7 +189,7 @@ export function latencyRecord(histogram: Histogram): OperationRecord['latency'] 
   };
 }
 
-/** Grids that logs write their times in, in ms, the coarsest first. */
+/** Resolutions in which logs commonly write response times, the coarsest first. */
 const GRIDS_MS = [1_000, 100, 10, 1];
 
 /** Response times of a recorded log, in the record's form, to compare with the simulated ones. */

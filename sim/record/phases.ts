@@ -12,12 +12,13 @@ export interface PhaseSpan {
   readonly endMs: number;
 }
 
-/** With more phases than this a table is hard to read: all faults then make one phase. */
+/** A table with more phases would be hard to read, so beyond this limit all faults form one phase. */
 const MAX_PHASES = 40;
 
 /**
- * Cuts a run into warm-up, before, during and after its faults. Where faults overlap, each set of active faults is
- * a phase of its own: "during a", "during a and b", "during b", "after b". Faults within warm-up don't cut it.
+ * Cuts a run into warm-up, before, during and after its faults. Where faults overlap, each set of active faults is a
+ * phase of its own: "during a", "during a and b", "during b", "after b". Warm-up is always one phase, even if faults
+ * strike in it.
  */
 export function planPhases(durationMs: number, warmupMs: number, faults: readonly PlannedFault[]): PhaseSpan[] {
   const spans = faults
@@ -100,7 +101,7 @@ export class Phases {
     phase?.outcomes.record(event);
   }
 
-  /** Requests that were lost in the current phase, without a report of their client. */
+  /** Adds requests that were lost with their client to the current phase, as operations of unknown outcome. */
   addUnknown(requests: number): void {
     const phase = this.#phases[this.#currentIndex];
     if (phase !== undefined) phase.outcomes.unknown += requests;
@@ -114,14 +115,17 @@ export class Phases {
     this.#span.restart(nowMs);
   }
 
-  /** The joins and drains so far are complete, which no plan could know: the rest of the run is cut anew. */
+  /**
+   * Ends the phases of all joins and drains so far, and plans the remaining phases again. The script could not know
+   * when their data would have moved.
+   */
   endMigrations(nowMs: number): void {
     const isOver = ({ kind, startMs, endMs }: PlannedFault) =>
       MIGRATION_FAULTS.includes(kind) && startMs < nowMs && endMs === null;
     this.#faults = this.#faults.map((fault) => (isOver(fault) ? { ...fault, endMs: nowMs } : fault));
     const spans = planPhases(this.#run.durationMs, this.#run.warmupMs, this.#faults);
     const begun = this.#phases.filter(({ span }) => span.startMs < nowMs);
-    // Near the limit on phases, the new plan may cut the past differently.
+    // Near the limit on phases, the new plan may split the past differently. The old plan then stays.
     if (spans.filter(({ startMs }) => startMs < nowMs).length !== begun.length) return;
     this.#phases = spans.map((span, i) => ({ ...(begun[i] ?? emptyPhase(span)), span }));
   }

@@ -7,7 +7,7 @@ export class RecordError extends Error {
   override readonly name = 'RecordError';
 }
 
-/** Errors that are reported per file. */
+/** The maximum number of schema errors that are reported for one file. */
 const MAX_ISSUES = 5;
 
 /**
@@ -19,12 +19,16 @@ export async function readRecord(file: string): Promise<RunRecord> {
   return checkRecord(await readJson(file, 'a record written by evenkeel'), file);
 }
 
-/** Reads a record that a worker of this command has written, and thereby checked. */
+/** Reads a record without validating it. Only for records that a worker of this process validated as it wrote them. */
 export async function readOwnRecord<Own = RunRecord>(file: string): Promise<Own> {
   return JSON.parse(await readFile(file, 'utf8'));
 }
 
-/** Content of a JSON file. @throws RecordError with what is `accepted` if there is none */
+/**
+ * Reads and parses a JSON file.
+ *
+ * @throws RecordError if it is unreadable or no JSON. The message says that `accepted` was expected.
+ */
 export async function readJson(file: string, accepted: string): Promise<unknown> {
   const text = await readFile(file, 'utf8').catch((error: unknown) => {
     throw new RecordError(`${file}: can't be read (${errorMessage(error)}); accepted: ${accepted}`);

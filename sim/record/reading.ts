@@ -1,14 +1,17 @@
 import { roundNullable } from './round.ts';
 import type { Figure } from './schema.ts';
 
-/** What a run measured for a figure: an exact value, a lower bound, or none. The last two say why. */
+/**
+ * A run's measurement of a figure: an exact value, a lower bound, or no value. Bounds and missing values carry a
+ * reason.
+ */
 export type Reading = Omit<Figure, 'label' | 'unit' | 'better'>;
 
 export function exact(value: number): Reading {
   return { value: roundNullable(value) };
 }
 
-/** A lower bound if there is a reason for one, and else exact. */
+/** Marks the value as a lower bound if `why` gives a reason. Without a reason the value is exact. */
 export function exactOrLowerBound(value: number, why: string | undefined): Reading {
   return why === undefined ? exact(value) : { ...exact(value), atLeast: true, why };
 }

@@ -38,16 +38,19 @@ import { timeToRepair } from './time-to-repair.ts';
 
 const REST_CHECK_MS = 100;
 
-/** What is known before a run starts. */
+/** The recorder's inputs that are known before a run starts. */
 export interface RecorderInput extends Pick<RunRecord, 'scenario' | 'variant' | 'seed' | 'command'> {
   /** Nodes that join later are listed too, with `fromMs`. */
   readonly nodes: readonly NodeInfo[];
   readonly script: FaultScript;
-  /** A readable width with at most 300 buckets by default. */
+  /** The width of a time bucket. The default is a round width that gives at most 300 buckets. */
   readonly bucketWidthMs?: number;
   /** Longest time that an operation may take. */
   readonly deadlineMs: number;
-  /** Decides over how many buckets evenness is measured; one by default. */
+  /**
+   * The expected number of requests, which sets how many buckets form a window of the imbalance series. Without it,
+   * each bucket is a window.
+   */
   readonly expectedRequests?: number;
   /** Names of the loads that have figures of their own. */
   readonly loads?: readonly string[];
@@ -56,26 +59,26 @@ export interface RecorderInput extends Pick<RunRecord, 'scenario' | 'variant' | 
   readonly setsPassiveHealth?: boolean;
 }
 
-/** What is known only after a run. */
+/** The recorder's inputs that are known only when a run has ended. */
 export interface RecorderEnd {
   readonly faults: readonly FaultRecord[];
   readonly checks: readonly CheckResult[];
   readonly fingerprint: string;
-  /** Kernel events. */
+  /** The number of events that the kernel processed. */
   readonly events: number;
   readonly notices: readonly Notice[];
   /** Requests of the traffic without an 'operation' event. */
   readonly unanswered: Unanswered;
-  /** Number of them by named load. */
+  /** The number of unanswered requests of each named load. */
   readonly openByLoad?: ReadonlyMap<string, number>;
-  /** Requests that were followed through the cluster, where the scenario asks for it. */
+  /** Traces of single requests through the cluster, if the scenario asks for them. */
   readonly requests?: RunRecord['requests'];
-  /** Policies that do nothing by their own rule. */
+  /** Policies that had disabled themselves by the end of the run. */
   readonly switchedOff?: RunRecord['switchedOff'];
-  /** Least bytes that the changes of membership had to move; null where there were none. */
+  /** The minimum number of bytes that changes of membership had to move; null without such changes. */
   readonly leastBytes: number | null;
   readonly workLeft?: WorkLeft | undefined;
-  /** Until when events were passed on; by default the end of traffic. */
+  /** The time until which the recorder received events; by default the end of the traffic. */
   readonly observedUntilMs?: number;
 }
 
@@ -88,9 +91,9 @@ interface FinishedParts
 
 /**
  * Turns what happens in a run into its {@link RunRecord}, in memory bounded by the cluster and the number of time
- * buckets. Create it at time 0: earlier counts of the gauges are excluded. Send it the cluster map of that
- * instant as an 'epoch' event, then, in order of time, every store event, every change of a process, and a
- * tick at the end of each bucket.
+ * buckets. Create it at time 0: whatever the gauges counted earlier is excluded. Send it the cluster map of that
+ * instant as an 'epoch' event, then, in order of time, every store event, every change of a process, and a tick at the
+ * end of each bucket.
  */
 export class Recorder {
   readonly buckets: Buckets;
@@ -116,7 +119,7 @@ export class Recorder {
   #nextBoundaryMs = Number.POSITIVE_INFINITY;
   readonly #warmupMs: number;
   readonly #endMs: number;
-  /** Counted after warm-up by their end: an attempt does not say when its operation started. */
+  /** Attempts count if they end after warm-up, because an attempt does not say when its operation started. */
   #attempts = 0;
   #endedOperations = 0;
   readonly #lookups = { reads: 0, cached: 0 };
@@ -155,7 +158,7 @@ export class Recorder {
     return this.#history.truth;
   }
 
-  /** An event of a node. The three frequent kinds come first. */
+  /** Records a store event. This is a hot path: the three kinds that occur for every request come first. */
   onEvent(nodeId: NodeId, event: StoreEvent, nowMs: number): void {
     if (nowMs >= this.#nextBoundaryMs) this.#advanceTo(nowMs);
     switch (event.kind) {
@@ -188,18 +191,20 @@ export class Recorder {
     }
   }
 
-  /** Call it at the end of each bucket ({@link nextTickMs}): gauges are read then. */
+  /** Reads the gauges and closes the bucket. Call it at the end of each bucket, at {@link nextTickMs}. */
   onTick(nowMs: number): void {
     if (nowMs >= this.#nextBoundaryMs) this.#advanceTo(nowMs);
   }
 
-  /** An operation of a named load ended. Its client reports it as a store event, too. */
+  /** Counts a finished operation towards its named load. The client has already reported it as a store event. */
   onLoadOperation(load: string, ended: EndedOperation, nowMs: number): void {
     this.#loads.record(load, ended, nowMs);
     this.causes.harmed.onLoad(load);
   }
 
-  /** A client that is down has lost these requests since the last tick. The totals get them at the end. */
+  /**
+   * Records the requests that a stopped client has lost since the last tick. {@link finish} adds them to the totals.
+   */
   onLostByClient(id: NodeId, requests: number, nowMs: number): void {
     this.causes.harmed.onClientDown(id, requests, nowMs);
     if (this.#bucket === this.buckets.count) return;
@@ -207,13 +212,16 @@ export class Recorder {
     this.#phases.addUnknown(requests);
   }
 
-  /** A process started, stopped, was paused or resumed: its actual state, without delay. */
+  /**
+   * Records that a process started, stopped, paused or resumed. This is its true state, which the cluster may learn
+   * later.
+   */
   nodeState(id: NodeId, state: ProcessState, nowMs: number): void {
     if (nowMs >= this.#nextBoundaryMs) this.#advanceTo(nowMs);
     this.#history.nodeState(id, state, nowMs);
   }
 
-  /** The data nodes that the network keeps from the clients from now on. */
+  /** Sets the data nodes that clients cannot reach over the network from now on. */
   setCutOff(nodes: ReadonlySet<NodeId>, nowMs: number): void {
     if (nowMs >= this.#nextBoundaryMs) this.#advanceTo(nowMs);
     this.#history.setCutOff(nodes, nowMs);
@@ -226,7 +234,7 @@ export class Recorder {
     this.#history.diskDestroyed(id, nowMs);
   }
 
-  /** The series of the buckets that have ended, while the run goes on. */
+  /** Returns a partial record of a run that is still playing, with the series of the buckets that have ended. */
   footage(faults: FaultRecord[]): Footage {
     const { scenario, variant, seed, command } = this.#input;
     const buckets = { widthMs: this.buckets.widthMs, count: this.buckets.count };
@@ -345,7 +353,10 @@ export class Recorder {
     };
   }
 
-  /** Operations and heartbeats set the pace, since the ticks of buckets would differ in a longer run. */
+  /**
+   * Polls whether rebalancing is at rest. Operations and heartbeats trigger the poll, not bucket ticks, because a
+   * longer run has wider buckets and must give the same answer.
+   */
   #checkAtRest(nowMs: number): void {
     this.#nextRestCheckMs = nowMs + REST_CHECK_MS;
     const isRebalancing = this.#gauges.isRebalancing ? this.#gauges.isRebalancing() : this.#history.isMigrating;

@@ -6,12 +6,12 @@ import { absent, exact, exactOrLowerBound, type Reading } from './reading.ts';
 const MAX_P99_RATIO = 1.5;
 /** The share of failed and unknown operations may exceed its level before the faults by this much. */
 const MAX_EXTRA_NOT_OK_SHARE = 0.01;
-/** Both must hold for this many consecutive buckets. */
+/** Latency and failures must both stay within their limits for this many consecutive buckets. */
 const STEADY_BUCKETS = 3;
 
 /**
- * Time in ms from the end of the last fault until latency and failures of clients are back at their earlier level. A
- * lower bound if they never are; absent if no fault ended, or there is nothing before it to compare with.
+ * The time from the end of the last fault until clients' latency and failures are back at their earlier level. It is a
+ * lower bound if they never return, and absent if no fault ended or no request was answered before the first fault.
  */
 export function timeToRecoverMs(run: FigureInputs): Reading {
   const { phases, faults, buckets, durationMs, track, runState } = run;
@@ -33,7 +33,10 @@ export function timeToRecoverMs(run: FigureInputs): Reading {
   return notYet;
 }
 
-/** A span without requests passes, but at least one request must have been answered. */
+/**
+ * Whether clients stay within the limits from bucket `first` on. Empty spans pass, but at least one request must
+ * succeed.
+ */
 function isRecoveredFrom(first: number, track: LatencyTrack, limits: { p99Ms: number; notOkShare: number }): boolean {
   let answered = 0;
   for (const span of track.spans(first)) {

@@ -1,7 +1,7 @@
 /**
- * A measured value to 6 significant digits, so that records stay small. Whole numbers stay exact: they may be
+ * Rounds a measured value to 6 significant digits, so that records stay small. Whole numbers stay exact: they may be
  * counts. `toPrecision` is exact decimal arithmetic, the same on every machine, but slow. Scaling by an exact power of
- * ten gives the same result unless the value is almost halfway between two.
+ * ten gives the same result unless the value is almost halfway between two results.
  */
 export function roundValue(value: number): number {
   if (Number.isInteger(value)) return value;
@@ -14,12 +14,12 @@ export function roundValue(value: number): number {
   return Number(value.toPrecision(6));
 }
 
-/** A time to the µs: enough to order events, without the noise of floating point. */
+/** Rounds a time to microseconds, which is enough to order events and drops floating-point noise. */
 export function roundTime(ms: number): number {
   return Math.round(ms * 1000) / 1000;
 }
 
-/** {@link roundValue}, where a value may be missing. */
+/** Rounds as {@link roundValue} does, but returns null for a value that is missing or not finite. */
 export function roundNullable(value: number | null): number | null {
   return value === null || !Number.isFinite(value) ? null : roundValue(value);
 }

@@ -5,7 +5,7 @@ import type { OperationRecord, RunState } from './schema.ts';
 const MIN_GOODPUT_RATIO = 0.9;
 /** The load counts as unchanged up to this multiple of its level before the first fault. */
 const MAX_LOAD_RATIO = 1.1;
-/** With fewer operations a share means nothing. */
+/** A span needs at least this many operations for its share of successes to mean anything. */
 const MIN_OPERATIONS = 100;
 
 export interface RunStateInput extends Pick<FigureInputs, 'faults' | 'buckets' | 'durationMs' | 'warmupMs'> {
@@ -55,7 +55,7 @@ export function runStateOf(run: RunStateInput): RunState | null {
   return low.includes(last) ? 'metastable' : 'vulnerable';
 }
 
-/** Operations that ended in the buckets within a span. */
+/** The count, rate and success share of the operations that ended in the buckets between two times. */
 function resultsBetween({ all, buckets }: RunStateInput, fromMs: number, toMs: number) {
   const first = Math.ceil(fromMs / buckets.widthMs);
   const end = Math.floor(toMs / buckets.widthMs);

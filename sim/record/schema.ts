@@ -143,6 +143,9 @@ export * from './schema/long-run.ts';
 export * from './schema/redundancy.ts';
 export * from './schema/verdicts.ts';
 
-/** What a picture of the cluster needs. A run that is still playing has its time series, up to the present bucket. */
+/**
+ * The part of a record that the animation of the cluster needs. A run that is still playing can supply it, with series
+ * up to the current bucket.
+ */
 export type Footage = Partial<RunRecord> &
   Pick<RunRecord, 'scenario' | 'variant' | 'seed' | 'command' | 'buckets' | 'nodes' | 'operations' | 'faults'>;

@@ -1,6 +1,6 @@
 import type { Comparison } from './schema.ts';
 
-/** One of several parts of a comparison that run on machines of their own; counted from 1. */
+/** One of several parts of a comparison, each of which runs on its own machine. Shards are numbered from 1. */
 export type Shard = Pick<NonNullable<Comparison['shard']>, 'number' | 'of'>;
 
 /** The trials of a shard. They are assigned round-robin, so that all shards take equally long. */

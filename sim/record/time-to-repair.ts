@@ -15,11 +15,16 @@ interface RepairFacts {
   readonly buckets: Buckets;
   readonly durationMs: number;
   readonly wasThrottled: boolean;
-  /** Whether transfers raced after the traffic. */
+  /**
+   * Whether transfers after the traffic competed with a fault or each other, so that a longer run might move other
+   * bytes.
+   */
   readonly hasRaced: boolean;
 }
 
-/** A time counts as exact if clients could have added no more than this share. */
+/**
+ * A repair that ends after the traffic has an exact time only if client load would have added at most this share to it.
+ */
 const MAX_CLIENT_DELAY_SHARE = 0.05;
 
 /** The time to repair of an ordinary trial. */
@@ -33,7 +38,10 @@ export function timeToRepair(repair: RepairFacts): Reading {
   return exactOrLowerBound(longestUnderReplicatedMs, lowerBoundReason(repair, longestUnderReplicatedMs));
 }
 
-/** An election is a race, which may go either way with more traffic. */
+/**
+ * Finds a fault on metadata that outlasts the traffic. With more traffic, the election that it causes might end
+ * differently.
+ */
 function metadataFaultAfterTraffic({ faults, nodes, durationMs }: RepairFacts): FaultRecord | undefined {
   const isMetadata = (target: string) => nodes.some(({ id, role }) => id === target && role === 'metadata');
   return faults.find(({ endMs, targets }) => endMs !== null && endMs > durationMs && targets.some(isMetadata));
@@ -44,7 +52,7 @@ function lowerBoundReason(repair: RepairFacts, repairMs: number): string | undef
   if (redundancy.stillUnderReplicated) return workLeft?.why ?? 'replicas were still missing when the run ended';
   const isLate = redundancy.endedUnderReplicated && timeline.steps.totalMs(durationMs) > 0;
   if (!isLate) return undefined;
-  // With clients, the copies after the traffic would have had only the rest of the disks' time.
+  // Had the traffic gone on, the late copies would have got only the disk time that clients leave free.
   const busy = clientUtilisation(repair);
   const clientDelayMs = (timeline.copying.totalMs(durationMs) * busy) / (1 - busy);
   return wasThrottled || clientDelayMs > MAX_CLIENT_DELAY_SHARE * repairMs

@@ -1,7 +1,10 @@
 import { Histogram } from './histogram.ts';
 import { MIN_P99_SAMPLES } from './latency-track.ts';
 
-/** The highest p99 over stretches of time buckets. Each stretch has enough answers for one, and none is left out. */
+/**
+ * Finds the highest p99 over stretches of consecutive buckets. Each stretch has enough samples for a p99, and every
+ * sample is in a stretch.
+ */
 export class WorstP99 {
   #previous = new Histogram();
   #current = new Histogram();
@@ -19,7 +22,10 @@ export class WorstP99 {
     this.#current.clear();
   }
 
-  /** The last answers join the stretch before them if they are too few. 0 if all are. Call it once. */
+  /**
+   * Returns the highest p99, or null if the whole run has too few samples. A last stretch with too few samples is
+   * merged into the previous stretch. Call it once.
+   */
   finish(): number | null {
     if (this.#current.count < MIN_P99_SAMPLES) this.#current.merge(this.#previous);
     this.closeBucket();

@@ -18,7 +18,7 @@ export function recordFileName(variant: string, seed: number, variants: readonly
   );
   if (!isAmbiguous && Buffer.byteLength(stem) <= MAX_STEM_BYTES) return `${stem}-seed-${seed}.json`;
   const digest = createHash('sha256').update(variant, 'utf16le').digest('hex').slice(0, 12);
-  // No stem holds a `~`, so this name is no other variant's plain one.
+  // A stem never contains `~`, so this name cannot collide with the plain file name of another variant.
   return `${[...stem].slice(0, 40).join('')}~${digest}-seed-${seed}.json`;
 }
 

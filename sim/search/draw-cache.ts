@@ -4,7 +4,9 @@ import { withCluster } from './focus-shapes.ts';
 
 const CACHED_TRIAL_SHARE = 0.2;
 
-/** Gives the data nodes of some trials a read cache, from smaller than one block to larger than all of them. */
+/**
+ * Gives the data nodes of some trials a read cache, whose size ranges from less than one block to more than all data.
+ */
 export function withReadCache(input: ScenarioInput, seed: number): ScenarioInput {
   const draws = new Draws(seed, 'read cache');
   if (!draws.flipCoin(CACHED_TRIAL_SHARE)) return input;

@@ -23,8 +23,9 @@ const FEATURES = [
 type Feature = (typeof FEATURES)[number];
 
 /**
- * A small cluster. Which features it has is drawn before how much of each ("swarm testing": Groce, Zhang, Eide, Chen
- * and Regehr, ISSTA 2012): a search in which everything is always on finds less, since features mask each other.
+ * Draws a small cluster. It first draws which features are on, and then their values ("swarm testing": Groce, Zhang,
+ * Eide, Chen and Regehr, ISSTA 2012): a search in which everything is always on finds less, since features mask each
+ * other.
  */
 export function drawCluster(seed: number): ClusterInput {
   const draws = new Draws(seed, 'cluster');
@@ -89,7 +90,10 @@ function drawWeights(
   return Object.keys(odd).length === 0 ? {} : { overrides: odd };
 }
 
-/** Weights are drawn independently of the placement, so placements that ignore weights meet them too. */
+/**
+ * Tells a placement that cannot honour weights to ignore them, because weights are drawn independently of the
+ * placement.
+ */
 function placementIgnoringWeights(name: string): NonNullable<ClusterInput['placement']> {
   const options = { unequalWeights: 'ignore' };
   return placements.get(name)?.options.safeParse(options).success ? { name, options } : name;

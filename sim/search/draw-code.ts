@@ -4,10 +4,13 @@ import { drawBlockWrites } from './draw-traffic.ts';
 import { Draws } from './draws.ts';
 import { withBlockSize, withCluster, withMix, withSettings, withTraffic } from './focus-shapes.ts';
 
-/** Requests times the width of the code: a wide code makes no trial dearer than one with copies. */
+/**
+ * The limit on requests × shards per stripe, so that a trial with a wide code costs no more than a trial with
+ * replication.
+ */
 const MAX_SHARD_REQUESTS = 4_000;
 
-/** An unbiased trial under an erasure code, on few more nodes than the code needs. */
+/** Gives a trial a random erasure code, and a cluster with only a few more nodes than the code needs. */
 export function withDrawnCode(input: ScenarioInput, seed: number): ScenarioInput {
   const draws = new Draws(seed, 'code');
   const dataShards = draws.pick([2, 2, 3, 4, 5, 8]);
@@ -20,7 +23,8 @@ export function withDrawnCode(input: ScenarioInput, seed: number): ScenarioInput
     writeQuorum: dataShards + draws.integer(1, parityShards),
     data: { ...data, count: Math.max(data.count, width + draws.integer(0, 3)) },
     rebalancer: shardRebalancers().find((name) => name === rebalancer) ?? 'placement-target',
-    // A write loses as many messages as with three copies, or a client that never retries could not fill the store.
+    // Scale the loss rate so that a write loses as many messages as with three replicas. Otherwise a client that never
+    // retries could not fill the store.
     network: { ...network, lossRate: (Number(network?.lossRate ?? 0) * 3) / width },
     ...(draws.flipCoin(0.25) && { zones: ['a'] }),
   });

@@ -6,18 +6,18 @@ import { CHANGED_WEIGHT, FAULT_SOURCES } from './fault-sources.ts';
 import { Tolerance } from './tolerance.ts';
 
 const MAX_FAULTS = 12;
-/** Share of the trial in which faults start. Temporary faults end within the trial. */
+/** Faults start between these two shares of the trial's duration. Temporary faults end within the trial. */
 const MIN_START_SHARE = 0.05;
 const MAX_START_SHARE = 0.75;
-/** These apply to trials without a focus. */
+/** The shares of the trials without a focus that get a change of weight, and a rolled-back disk. */
 const WEIGHT_CHANGE_SHARE = 0.4;
 const OLDER_DISK_SHARE = 0.2;
 
 /**
  * The faults of a trial, in order of time. About half of the kinds are left out altogether (swarm testing, as in
- * {@link drawCluster}), so that some trials are nothing but crashes, or nothing but cuts.
+ * {@link drawCluster}), so that some trials are only crashes, or only network partitions.
  *
- * @param only - Draws from these kinds instead, all of them.
+ * @param only - The kinds to draw from, in place of a random half of all kinds.
  */
 export function drawFaults(
   seed: number,

@@ -4,7 +4,10 @@ import { withCluster, withSettings, withTraffic } from './focus-shapes.ts';
 
 const HOTSPOT_TRIAL_SHARE = 0.15;
 
-/** Gives some trials ordered or salted keys, lasting primaries or connections, or a tenant with its own processes. */
+/**
+ * Gives some trials settings that affect hotspots: ordered, sequential or salted keys, fixed primaries, long-lived
+ * connections, or a tenant with its own clients.
+ */
 export function withHotspotSettings(input: ScenarioInput, seed: number): ScenarioInput {
   const draws = new Draws(seed, 'keys');
   if (!draws.flipCoin(HOTSPOT_TRIAL_SHARE)) return input;

@@ -2,17 +2,20 @@ import type { FaultInput, Scenario } from '../experiment/scenario.ts';
 import { Draws } from './draws.ts';
 import { nodeIds, permanentFault } from './fault-source.ts';
 
-/** A data node goes on from an older copy of its disk. */
+/** A data node restarts from an older copy of its disk. */
 export const OLDER_DISK = permanentFault('roll-back-disk', 0, 'tryLoseLog', 'tryDestroyDisk', ({ draws, leftMs }) => ({
   afterMs: draws.logUniform(20, Math.max(20, Math.floor(leftMs * 0.8))),
 }));
 
-/** Data nodes learn of commits by heartbeats, so a younger copy of metadata cannot be told from the right one. */
+/**
+ * The minimum age of a rolled-back copy of metadata. Data nodes learn of commits through heartbeats, so they could not
+ * detect a younger copy.
+ */
 const MIN_AGE_MS = 3_500;
 
 /**
- * All members of metadata run on older disks for a while. Until then only moves and one absent node disturb the
- * cluster, so that some data node surely knows better. The `others` strike afterwards.
+ * Scripts a rollback in which all metadata members run on older disks for a while. Before it, only moves and one absent
+ * node disturb the cluster, so some data node is sure to know a newer state. The `others` strike after the rollback.
  */
 export function withOlderMetadata(
   others: readonly FaultInput[],
@@ -36,7 +39,8 @@ export function withOlderMetadata(
     faults.push({ kind: 'crash', target: 'role:data', at: rolledBackMs, duration: draws.logUniform(20, 8_000) });
   if (draws.flipCoin(0.3)) {
     faults.push({ kind: 'crash', target: absent, at: 0, duration: rolledBackMs + 1 });
-    // That node may serve the old copy before another one halts it, and then holds this against the right one.
+    // The absent node may follow the rolled-back metadata before another node halts it. It then rejects the restored
+    // metadata until an operator accepts the loss.
     faults.push({ kind: 'accept-loss', at: restoredMs + 1 });
   }
   return faults.sort((a, b) => Number(a['at']) - Number(b['at']));

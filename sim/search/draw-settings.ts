@@ -24,7 +24,10 @@ export const SETTINGS_GROUPS = [
 ] as const;
 type SettingsGroup = (typeof SETTINGS_GROUPS)[number];
 
-/** Times of the failure detector: short, so that what takes minutes in production fits in a short trial. */
+/**
+ * Timers of the failure detector. They are short, so that a replacement that takes minutes in production fits in a
+ * trial.
+ */
 const DETECTION = [
   { heartbeatMs: 500, leaseMs: 2_000, suspectAfterMs: 1_500, downAfterMs: 2_500, replaceAfterMs: 6_000 },
   { heartbeatMs: 250, leaseMs: 1_000, suspectAfterMs: 700, downAfterMs: 1_200, replaceAfterMs: 2_500 },
@@ -34,7 +37,7 @@ const DETECTION = [
 /** The longest deadline of a client. Garbage collection by age must wait longer than this. */
 const MAX_DEADLINE_MS = 5_000;
 
-/** Settings of the components; those of groups that are not among the `features` stay at their defaults. */
+/** Draws the components' settings. Groups that are not among the `features` keep their defaults. */
 export function drawSettings(draws: Draws, features: ReadonlySet<string>): Settings {
   const ifEnabled = (group: SettingsGroup, part: (draws: Draws) => SettingValues): SettingValues =>
     features.has(group) ? part(draws) : {};
@@ -172,7 +175,7 @@ function drawMetadataLog(draws: Draws): SettingValues {
   return { snapshotBytes: draws.logUniform(2_048, 65_536), tokenRevisions: draws.logUniform(50, 8_192) };
 }
 
-/** Keeps so few revisions that listings of several pages run into compaction. */
+/** Metadata keeps so few revisions that listings of several pages run into compaction. */
 function drawListHistory(draws: Draws): SettingValues {
   return { listHistory: { versions: draws.pick([0, 5, 100]), ms: draws.pick([500, 10_000]) } };
 }

@@ -24,7 +24,7 @@ export function drawBlockWrites(seed: number): { mix: Weights; blockBytes: numbe
   return { mix, blockBytes: draws.pick([16_384, 65_536]) };
 }
 
-/** A little traffic on few hot keys: some hundreds to thousands of requests. */
+/** Draws light traffic on a few hot keys, with hundreds to thousands of requests. */
 export function drawTraffic(seed: number, durationMs: number, blockWrites: Weights = {}): ScenarioInput['traffic'] {
   const draws = new Draws(seed, 'traffic');
   const requests = draws.logUniform(200, 3_000);

@@ -14,14 +14,12 @@ export class Draws {
     return this.#stream.next() < probability;
   }
 
-  /** A whole number, both ends included. */
+  /** A uniform integer from `min` to `max`, both included. */
   integer(min: number, max: number): number {
     return min + this.#stream.below(max - min + 1);
   }
 
-  /**
-   * A whole number spread evenly over orders of magnitude, both ends included: small ones are as likely as large ones.
-   */
+  /** An integer from `min` to `max`, both included, with every order of magnitude equally likely. */
   logUniform(min: number, max: number): number {
     const at = ln(min) + this.#stream.next() * (ln(max) - ln(min));
     return Math.min(max, Math.max(min, Math.round(exp(at))));
@@ -31,12 +29,12 @@ export class Draws {
     return choices[this.#stream.below(choices.length)] ?? choices[0];
   }
 
-  /** Each item with the given probability, in their order. */
+  /** Keeps each item with the given probability, in the original order. */
   subset<T>(items: readonly T[], probability = 0.5): T[] {
     return items.filter(() => this.flipCoin(probability));
   }
 
-  /** A sample of distinct items in the order drawn; all of them if there are too few. */
+  /** Draws `count` distinct items in random order, or all items if there are fewer. */
   sample<T>(items: readonly T[], count: number): T[] {
     const left = [...items];
     const taken: T[] = [];

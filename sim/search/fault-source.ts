@@ -3,8 +3,8 @@ import type { Draws } from './draws.ts';
 import type { Tolerance } from './tolerance.ts';
 
 /**
- * `all`: the faults stay within what the store promises to survive, so it must give right answers and heal. `safety`:
- * they may go beyond; then only wrong answers count against it.
+ * Which checks judge a trial. In mode `all` the faults stay within what the store promises to survive, so it must
+ * answer correctly and heal. In mode `safety` they may go further, and only wrong answers count as failures.
  */
 export type Mode = 'all' | 'safety';
 
@@ -20,21 +20,21 @@ export interface DrawContext {
 }
 
 /**
- * Draws faults of one kind; undefined if the trial cannot take one. It draws several where the harm needs a sequence;
- * `at` is then relative to the first.
+ * Draws a fault of one kind, or undefined if the trial cannot tolerate it. A source may draw a sequence of faults,
+ * whose `at` is then relative to the first.
  */
 export interface FaultSource {
   readonly kind: string;
   draw(context: DrawContext): FaultInput | readonly FaultInput[] | undefined;
 }
 
-/** How long a fault lasts: from a moment to most of what is left of the trial. Undefined: it never ends. */
+/** Draws a fault's duration, from 20 ms to most of the remaining trial. Undefined means that the fault never ends. */
 export function drawDurationOrForever({ draws, leftMs, mayBePermanent }: DrawContext): number | undefined {
   if (mayBePermanent && draws.flipCoin(0.3)) return undefined;
   return draws.logUniform(20, Math.max(20, Math.floor(leftMs * 0.8)));
 }
 
-/** Like {@link drawDurationOrForever}, for faults that must end. */
+/** Draws the duration of a fault that must end by the end of the trial. */
 export function drawDuration(context: DrawContext): number {
   return drawDurationOrForever(context) ?? context.leftMs;
 }
@@ -57,7 +57,7 @@ export function timedFault(
   };
 }
 
-/** Nodes of one role, or some of any. */
+/** Draws a fault's target: a few nodes, a zone, all nodes of a role, or the metadata leader. */
 export function drawAnyTargets(context: DrawContext): string | string[] {
   const { draws, cluster } = context;
   const all = serverNodes(context);
@@ -68,7 +68,7 @@ export function drawAnyTargets(context: DrawContext): string | string[] {
       () => draws.sample(nodeIds('metadata', cluster.metadata.count), draws.integer(1, cluster.metadata.count)),
       () => draws.sample(nodeIds('gateway', cluster.gateways.count), 1),
       () => draws.sample(all, draws.integer(1, 3)),
-      // Zones are filled in turn: there may be more of them than nodes.
+      // Nodes are assigned to zones round-robin, so the last zones may be empty.
       () => `zone:${draws.sample(cluster.zones.slice(0, cluster.data.count), 1)[0] ?? ''}`,
       () => draws.pick(['role:data', 'role:metadata', 'role:gateway']),
       () => 'leader',
@@ -111,7 +111,7 @@ export function permanentFault(
   };
 }
 
-/** Two groups without a common node. */
+/** Draws two disjoint groups of nodes, as the sides of a network partition. */
 export function drawPartitionSides(context: DrawContext): [string[], string[]] {
   const { draws } = context;
   const all = draws.sample([...serverNodes(context), ...clientNodes(context)], 1_000);
@@ -134,7 +134,7 @@ export function clientNodes({ cluster }: DrawContext): string[] {
   return nodeIds('client', cluster.clients.count);
 }
 
-/** All nodes of a role that a trial begins with. */
+/** The ids of the first `count` nodes of a role, such as `data-1`. */
 export function nodeIds(role: string, count: number): string[] {
   return Array.from({ length: count }, (_, i) => `${role}-${i + 1}`);
 }

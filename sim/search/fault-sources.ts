@@ -38,7 +38,7 @@ const PROCESS_FAULTS: readonly FaultSource[] = [
     'clock-drift',
     (context) => context.draws.sample([...serverNodes(context), ...clientNodes(context)], context.draws.integer(1, 4)),
     drawDurationOrForever,
-    // Stays within the margins of leases and of the failure detector.
+    // The drift stays within the safety margins of leases and of the failure detector.
     (draws) => ({ rate: draws.pick([0.96, 1.04]) }),
   ),
 ];
@@ -138,12 +138,12 @@ const NETWORK_FAULTS: readonly FaultSource[] = [
   timedFault('fast-errors', drawAnyTargets, drawDuration, (draws) => ({ rate: draws.pick([0.1, 1]) })),
 ];
 
-/** The whole cluster, with a chance of `share`; else some of it. */
+/** Targets the whole cluster with probability `share`, and otherwise some of its nodes. */
 function allNodesOrSome(share: number): (context: DrawContext) => string | string[] {
   return (context) => (context.draws.flipCoin(share) ? 'all' : drawAnyTargets(context));
 }
 
-/** All of one role, or of the whole cluster. */
+/** Targets all metadata members, all data nodes, or the whole cluster. */
 function drawLargeGroup({ draws }: DrawContext): string {
   return draws.pick(['role:metadata', 'role:data', 'all']);
 }
@@ -201,7 +201,7 @@ const OPERATIONS: readonly FaultSource[] = [
   },
 ];
 
-/** A change of weight so small that its moves may just as well fill the fullest node. */
+/** A change of weight so small that the resulting moves may even go to the fullest node. */
 export const NUDGED_WEIGHT: FaultSource = {
   kind: 'set-weight',
   draw: ({ draws, cluster }) => {
@@ -210,7 +210,7 @@ export const NUDGED_WEIGHT: FaultSource = {
   },
 };
 
-/** How each kind of fault is drawn. One entry a kind: the search leaves about half of them out of each trial. */
+/** One source for each kind of fault. The search leaves about half of the kinds out of each trial. */
 export const FAULT_SOURCES: readonly FaultSource[] = [
   ...PROCESS_FAULTS,
   ...DISK_FAULTS,

@@ -50,7 +50,7 @@ export const LOST_SOLE_REPLICA: FaultSource = {
   },
 };
 
-/** A data node comes back with an empty disk, soon enough to be the same node to metadata. */
+/** A data node comes back with an empty disk, before metadata has replaced it. */
 export const LOST_DISK: FaultSource = {
   kind: 'wipe-disk',
   draw: ({ draws, tolerance }) => {
@@ -89,7 +89,7 @@ export const RESTARTED_MEMBERS: FaultSource = {
   },
 };
 
-/** Members of the metadata group stop, stand still or are cut off, the leader above all. */
+/** Metadata members, most often the leader, crash, pause or are cut off. */
 export const DISRUPTED_MEMBERS: FaultSource = {
   kind: 'pause',
   draw: ({ draws, cluster, leftMs }) => {
@@ -106,7 +106,7 @@ export const DISRUPTED_MEMBERS: FaultSource = {
   },
 };
 
-/** One sync of the leader takes seconds, so it learns late that it was deposed. */
+/** A disk sync of the metadata leader takes seconds, so it learns late that it was deposed. */
 export const HUNG_LEADER: FaultSource = {
   kind: 'slow-disk',
   draw: ({ draws }) => ({
@@ -149,7 +149,7 @@ export const LOST_MEMBER: FaultSource = {
   },
 };
 
-/** The ordinary sources of the given kinds of faults. */
+/** Looks up the default sources of the given kinds of faults. */
 export function sourcesOfKinds(...wanted: string[]): FaultSource[] {
   return wanted.map((kind) => {
     const source = FAULT_SOURCES.find((other) => other.kind === kind);

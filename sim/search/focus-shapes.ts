@@ -3,7 +3,7 @@ import type { ScenarioInput } from '../experiment/scenario.ts';
 type ClusterInput = ScenarioInput['cluster'];
 type Component = keyof NonNullable<ClusterInput['settings']>;
 
-/** Few nodes, keys and bytes, and a short time: many such trials take as long as one large one. */
+/** Shrinks a trial to a few nodes, keys and seconds, so that the search can run many such trials. */
 export function asSmallTrial(input: ScenarioInput): ScenarioInput {
   const small = withCluster(input, {
     partitions: 4,
@@ -29,7 +29,9 @@ export function withSlowDisks(input: ScenarioInput): ScenarioInput {
   return withCluster(input, { data: { ...input.cluster.data, disk: { sync: 50, queueDepth: 16 } } });
 }
 
-/** Replicas follow placement and nothing is written, so the bytes that must move are known exactly. */
+/**
+ * Makes a trial read-only, with replicas that follow the placement, so that the bytes that must move are known exactly.
+ */
 export function asReadOnly(input: ScenarioInput): ScenarioInput {
   const still = withCluster(withMinNodes(input, 6, 3), {
     partitions: 32,
@@ -45,7 +47,7 @@ export function withCluster(input: ScenarioInput, change: Partial<ClusterInput>)
   return { ...input, cluster: { ...input.cluster, ...change } };
 }
 
-/** A minimum of data nodes in three zones, plus standby nodes. */
+/** Gives a trial at least `least` data nodes in three zones, plus standby nodes. */
 export function withMinNodes(input: ScenarioInput, least: number, standby: number): ScenarioInput {
   const { data } = input.cluster;
   return withCluster(input, { zones: ['a', 'b', 'c'], data: { ...data, count: Math.max(least, data.count), standby } });
@@ -60,7 +62,7 @@ export function withSettings(
   return withCluster(input, { settings: { ...settings, [component]: { ...settings[component], ...change } } });
 }
 
-/** More of some operations; others stay as they are. */
+/** Sets the weights of some operations in the mix, and keeps the rest. */
 export function withMix(input: ScenarioInput, change: Readonly<Record<string, number>>): ScenarioInput {
   const { traffic } = input;
   const mix = 'mix' in traffic && typeof traffic.mix === 'object' ? traffic.mix : {};
@@ -71,7 +73,10 @@ export function withTraffic(input: ScenarioInput, change: object): ScenarioInput
   return { ...input, traffic: Object.assign({ ...input.traffic }, change) };
 }
 
-/** The parts of uploads are keys too, and would push others out of a sample. */
+/**
+ * Sets the block size, and checks all keys for linearizability. The parts of uploads are keys too, and would crowd
+ * other keys out of a sample.
+ */
 export function withBlockSize(blockBytes: number, input: ScenarioInput): ScenarioInput {
   return { ...withSettings(input, 'client', { blockBytes }), checks: { ...input.checks, linearizability: 'all' } };
 }

@@ -42,11 +42,11 @@ export interface Focus {
   readonly mode?: Mode;
   /** Changes the scenario before its faults are drawn. */
   shape?(input: ScenarioInput, seed: number): ScenarioInput;
-  /** Puts the drawn faults into a sequence that chance would not find. */
+  /** Arranges the drawn faults in a sequence that random draws would rarely produce. */
   script?(drawn: readonly FaultInput[], seed: number, cluster: Scenario['cluster']): FaultInput[];
 }
 
-/** Segments that are full and rewritten all the time. */
+/** Log segments so small that they fill up and are compacted all the time. */
 const SMALL_SEGMENTS = { segmentBytes: 16_384, compactionLiveShare: 0.9 };
 
 /** Leases that outlast an election: the next leader renews them before the old one misses a heartbeat. */
@@ -58,7 +58,7 @@ const LONG_LEASES = {
   replaceAfterMs: 20_000,
 };
 
-/** Metadata compacts as early as it may, so members that were down find their entries gone. */
+/** Metadata compacts as early as it may, so the log entries that a stopped member missed are gone when it returns. */
 const EARLY_COMPACTION = {
   heartbeatMs: 200,
   garbageGraceMs: 1_000,
@@ -71,7 +71,7 @@ const EARLY_COMPACTION = {
 const withThreeMembers = (input: ScenarioInput) =>
   asSmallTrial(withCluster(input, { metadata: { count: 3 }, network: {} }));
 
-/** By name, as `evenkeel fuzz --focus` takes it. */
+/** All foci, by the name that `evenkeel fuzz --focus` takes. */
 export const FOCI: Readonly<Record<FocusName, Focus>> = {
   elections: {
     about: 'metadata members, mostly the leader, stop or are cut off during conflicting writes',
@@ -120,7 +120,7 @@ export const FOCI: Readonly<Record<FocusName, Focus>> = {
     shape: (input) => {
       const still = asReadOnly(input);
       const data = { ...still.cluster.data, overrides: { 'data-1': { weight: 4 } } };
-      // Moves during the fill can't be judged, so they wait.
+      // Moves during the initial fill cannot be judged, so the rebalancer waits until it is over.
       return withSettings(withCluster(still, { data, rebalancer: 'watermarks' }), 'metadata', { settleMs: 5_000 });
     },
   },

@@ -22,7 +22,7 @@ export interface TrialKey {
 export interface FuzzTrial {
   readonly seed: number;
   readonly mode: Mode;
-  /** As a scenario file holds it. Its one variant is named for the mode. */
+  /** The scenario, in the form of a scenario file. Its only variant is named after the mode. */
   readonly input: ScenarioInput;
 }
 
@@ -30,7 +30,7 @@ const SAFETY_SHARE = 0.2;
 /** Share of the trials that are played three times to check determinism. */
 const REPEATED_SHARE = 0.05;
 
-/** Draws the cluster, traffic and faults of a trial: the same for the same seed and focus, whatever else runs. */
+/** Draws the cluster, traffic and faults of a trial. The same seed and focus always give the same trial. */
 export function drawTrial(seed: number, focus?: FocusName): FuzzTrial {
   const { faults: sources, mode: only, shape, script } = focus === undefined ? {} : FOCI[focus];
   const draws = new Draws(seed, 'trial');
@@ -62,7 +62,7 @@ export function drawTrial(seed: number, focus?: FocusName): FuzzTrial {
 }
 
 /**
- * The trial in the form that runs.
+ * Validates a trial's scenario, and resolves it to a variant that can be run.
  *
  * @throws UserError if the scenario is not one that can be run.
  */

@@ -11,7 +11,7 @@ export interface Failure {
   readonly check: string;
   readonly kind: 'correctness' | 'liveness';
   readonly detail: string;
-  /** The scenario that shows it, if that has more than the trial's. */
+  /** The scenario that reproduces the failure, if it needs more than the trial's own, such as a second variant. */
   readonly input?: FuzzTrial['input'];
 }
 
@@ -25,11 +25,14 @@ export interface Verdict {
   readonly fingerprint: string;
 }
 
-/** This check is about the script, not the store: a drawn fault may find its target down already. */
+/**
+ * The search ignores this check, because it judges the script and not the store: a drawn fault may find its target down
+ * already.
+ */
 export const SCRIPT_CHECK = 'faults-fired';
 
 /**
- * Runs a trial and judges it by all checks; in mode `safety` by those of correctness only.
+ * Runs a trial and judges it by all checks; in mode `safety`, only by the checks of correctness.
  *
  * @throws UserError if the trial's scenario can't be run.
  */

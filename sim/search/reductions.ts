@@ -12,8 +12,8 @@ const MIN_DURATION_MS = 500;
 type Change = readonly [change: string, input: ScenarioInput];
 
 /**
- * Steps to a smaller trial. Those that make it faster come first, since all later runs profit; then those that make it
- * simpler.
+ * The ways to shrink a trial. Reducers that make it faster come first, since every later run gains from them. Reducers
+ * that only make it simpler follow.
  */
 export const REDUCERS: readonly Reducer<FuzzTrial>[] = [
   scenarioReducer('duration', function* (input) {
@@ -106,7 +106,10 @@ function* optionalPaths(input: ScenarioInput): Generator<string[]> {
   }
 }
 
-/** Whole numbers that may be as small as 1, or 0 for nodes that stand by; a power of two stays one. */
+/**
+ * A reducer that lowers integer settings, down to 1, or to 0 for standby nodes. The number of partitions stays a power
+ * of two.
+ */
 function numberReducer(name: string, places: readonly string[]): Reducer<FuzzTrial> {
   return scenarioReducer(name, function* (input) {
     for (const place of places) {
@@ -148,7 +151,7 @@ function valueAt(value: unknown, path: readonly string[]): unknown {
   return path.reduce<unknown>((inner, key) => (isPlainObject(inner) ? inner[key] : undefined), value);
 }
 
-/** A copy with another value at a path; undefined takes it away. */
+/** Returns a copy with the value at a path replaced. A value of undefined removes the field. */
 function withValueAt<T>(value: T, path: readonly string[], wanted: unknown): T;
 function withValueAt(value: unknown, [key, ...rest]: readonly string[], wanted: unknown): unknown {
   if (key === undefined || !isPlainObject(value)) return value;
@@ -167,7 +170,7 @@ export function hasSameFailure(failures: readonly Failure[], { check, kind }: Fa
 }
 
 /**
- * The smallest trial that can be found within the limits, which fails by the same check as `failure`.
+ * Shrinks a trial as far as the limits allow, while it still fails the same check as `failure`.
  *
  * @param judge - Runs a trial; a trial that can't be run gives no verdict.
  */

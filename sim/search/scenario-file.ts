@@ -11,7 +11,7 @@ export function scenarioText({ input }: FuzzTrial, comment: readonly string[]): 
   return `${comment.map((line) => `# ${line}\n`).join('')}${stringify(input)}`;
 }
 
-/** The command that runs a trial again from its file, which is found by its name where the search writes by default. */
+/** The command that replays a saved trial. A file in the search's default folder is referred to by its name alone. */
 export function replayCommand(root: string, file: string, { seed, input }: FuzzTrial): string {
   const isFound = file === resolve(root, FOUND, `${input.name}.yaml`);
   return `${commandLine('run', 'scenario')} ${isFound ? input.name : placeOf(root, file)} --seeds ${seed},`;

@@ -8,7 +8,7 @@ import { writeScenario } from './scenario-file.ts';
 import { TrialLimit } from './trial-limit.ts';
 import type { FuzzTask, Unrunnable } from './worker.ts';
 
-/** What a search draws, and the entry point of the threads that judge it. */
+/** The subject of a search: how it draws trials, and the worker module that judges them. */
 export interface SearchSubject {
   readonly worker: string;
   draw(seed: number, focus: TrialKey['focus']): FuzzTrial;
@@ -17,21 +17,21 @@ export interface SearchSubject {
 const STORE: SearchSubject = { worker: 'sim/search/worker.ts', draw: drawTrial };
 
 export interface SearchPlan {
-  /** The store by default. */
+  /** What the search tests; by default the store. */
   readonly subject?: SearchSubject | undefined;
   readonly root: string;
   readonly trials: readonly TrialKey[];
   /** Maximum number of worker threads. */
   readonly jobs: number;
-  /** No trial starts after this wall-clock time. */
+  /** No new trial starts once this much wall-clock time has passed. */
   readonly timeLimitMs: number;
-  /** A trial that takes longer hangs. */
+  /** A trial that takes longer than this counts as hung. */
   readonly trialLimitMs: number;
   /** Where the scenarios of failures are written. */
   readonly outDir: string;
-  /** Go on after a failure. */
+  /** Whether the search continues after its first failure. */
   readonly keepGoing: boolean;
-  /** Runs that each failure may be shrunk with; 0: not at all. */
+  /** The number of runs that shrinking may spend on each failure; 0 turns shrinking off. */
   readonly shrinkRuns: number;
 }
 
@@ -57,13 +57,13 @@ export interface SearchProgress {
 export interface SearchResult {
   readonly tallies: Tallies;
   readonly findings: readonly Finding[];
-  /** False if time or an interrupt ended it early. */
+  /** Whether all trials ran. A time limit, an interrupt or a first failure may end the search early. */
   readonly complete: boolean;
 }
 
 /**
- * Runs drawn trials until one fails, or all of them; shrinks what failed and writes it down. What is found does not
- * depend on the number of workers; which trials ran before the search stopped may.
+ * Runs random trials until one fails or all are done, then shrinks each failure and saves it as a scenario. The
+ * findings do not depend on the number of workers, but the set of trials that ran before the search stopped may.
  */
 export async function search(
   plan: SearchPlan,
@@ -167,7 +167,7 @@ async function shrinkAndSave(
   { trial, failures }: FailedTrial,
   failure: Failure,
 ): Promise<Omit<Finding, 'key' | 'alike'>> {
-  // Candidates run side by side, so the last one to fail need not be the one that is kept.
+  // Candidates run in parallel, so the last candidate to fail need not be the one that shrinking keeps.
   const found = new Map<string, readonly Failure[]>();
   const judge = async (candidate: FuzzTrial): Promise<Verdict | undefined> => {
     const verdict = await run(candidate);
@@ -215,7 +215,7 @@ export class Tallies {
     return sortedByName(this.#judged);
   }
 
-  /** Trials in which a check was violated, by id; `exception`, `start` and `hang` among them. */
+  /** The number of trials that violated each check, including the pseudo-checks `exception`, `start` and `hang`. */
   get violated(): Counts {
     return sortedByName(this.#violated);
   }

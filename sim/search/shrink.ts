@@ -1,6 +1,6 @@
-/** A smaller value, and in which way it is smaller. */
+/** One step of shrinking: a smaller value, and the change that produced it. */
 export interface Step<T> {
-  /** Equal for the same change to different values. */
+  /** Identifies the change. The same change has the same id, whichever value it is applied to. */
   readonly change: string;
   readonly value: T;
 }
@@ -8,17 +8,16 @@ export interface Step<T> {
 /** One way to make a value smaller. */
 export interface Reducer<T> {
   readonly name: string;
-  /** Smaller values, the largest step first. Always the same for the same value. */
+  /** Yields smaller values, the largest reduction first. It must be deterministic. */
   steps(value: T): Iterable<Step<T>>;
 }
 
 export interface Shrunk<T> {
   readonly value: T;
-  /** How often the test ran. */
+  /** The number of times that the test ran. */
   readonly runs: number;
   /**
-   * True if no single step of any reducer leads to a smaller value that still fails; false if the budget was used up
-   * before.
+   * True if no single step of any reducer leads to a smaller value that still fails; false if the budget ran out first.
    */
   readonly minimal: boolean;
 }
@@ -26,7 +25,7 @@ export interface Shrunk<T> {
 export interface ShrinkLimits {
   /** How often the test may run. */
   readonly budget: number;
-  /** Tests that may run at a time; the result is the same for any number. */
+  /** How many tests may run in parallel. The result does not depend on it. */
   readonly jobs?: number;
 }
 
@@ -34,10 +33,9 @@ export interface ShrinkLimits {
  * Shrinks a failing value: takes the first step that still fails, and repeats until none does. With the parts of a list
  * as steps this is delta debugging (Zeller and Hildebrandt, "Simplifying and isolating failure-inducing input", IEEE
  * TSE 2002): the result is 1-minimal. A rejected change is retried only when no other succeeds, since retries seldom
- * help and would take most runs.
- * Deterministic if `fails` is.
+ * help and would take most runs. Deterministic if `fails` is.
  *
- * @param identity - Equal for equal values: none is tested twice.
+ * @param identity - Returns the same text for equal values, so that no value is tested twice.
  */
 export async function shrink<T>(
   value: T,
@@ -94,7 +92,10 @@ function memoizeTest<T>(
   };
 }
 
-/** A list without a part of it, and that part: halves first, then quarters, down to single items. */
+/**
+ * Yields each way to remove a chunk from a list, with the removed chunk: the whole list first, then halves, down to
+ * single items.
+ */
 export function* chunkRemovals<T>(list: readonly T[]): Generator<readonly [fewer: T[], without: readonly T[]]> {
   for (let size = list.length; size >= 1; size = size > 1 ? Math.ceil(size / 2) : 0) {
     for (let from = 0; from < list.length; from += size)
@@ -102,7 +103,10 @@ export function* chunkRemovals<T>(list: readonly T[]): Generator<readonly [fewer
   }
 }
 
-/** Smaller whole numbers: the least that is accepted, then halfway to it, ever closer, at last one less. */
+/**
+ * Yields integers below `found`. It starts at `least` and halves the distance to `found` each time, ending at
+ * `found − 1`.
+ */
 export function* smallerNumbers(found: number, least: number): Generator<number> {
   for (let gap = found - least; gap >= 1; gap = Math.floor(gap / 2)) yield found - gap;
 }

@@ -38,34 +38,39 @@ export class Tolerance {
     this.#leavesLeft = Math.min(data.count - replication, Math.floor(data.count / 3));
   }
 
-  /** Data nodes that run and keep what they have, by their number. */
+  /** The data nodes that have not been lost or drained, in numerical order. */
   get dataNodes(): readonly string[] {
     return [...this.#zoneOf.keys()].filter((id) => !this.#gone.has(id));
   }
 
-  /** Members of the metadata group, by their number. */
+  /** The members of the metadata group, in numerical order. */
   get members(): readonly string[] {
     return this.#members;
   }
 
-  /** Nodes that stand by; each is given once. */
+  /** Returns the next unused standby node, if any is left. */
   takeStandby(): string | undefined {
     return this.#standby.shift();
   }
 
-  /** A node loses its disk and keeps running. False if that exceeds the tolerance. */
+  /** Charges the loss of a data node's disk. Returns false if that would exceed the tolerance. */
   tryDestroyDisk(id: string): boolean {
     return this.#tryDamage(id, this.#allowance === 'no limit' && this.#rotten.size === 0);
   }
 
-  /** Some blocks of a node are corrupted. Always limited, since no check knows which blocks they were. */
+  /**
+   * Charges the corruption of some of a node's blocks. This is limited in every mode, since no check knows which blocks
+   * were hit.
+   */
   tryCorruptDisk(id: string): boolean {
     if (!this.#tryDamage(id, false)) return false;
     this.#rotten.add(id);
     return true;
   }
 
-  /** A member of the metadata group loses all or part of its log. If a majority does, the group stops answering. */
+  /**
+   * Charges the loss of all or part of a metadata member's log. If a majority loses its log, the group stops answering.
+   */
   tryLoseLog(): boolean {
     if (this.#logLossesLeft < 1) return this.#allowance === 'no limit';
     this.#logLossesLeft -= 1;
@@ -73,20 +78,20 @@ export class Tolerance {
   }
 
   /**
-   * A blank machine replaces a member. If a majority is lost too, it cannot learn of the old group and bootstraps a new
-   * one.
+   * Charges the replacement of a metadata member by a blank machine. If a majority were lost as well, the new member
+   * could not learn of the old group and would bootstrap a new group.
    */
   tryReplaceMember(): boolean {
     return this.#allowance === 'promise' && this.tryLoseLog();
   }
 
-  /** A node is lost permanently, with its data. */
+  /** Charges the permanent loss of a data node and its data. */
   tryLoseNode(id: string): boolean {
     if (this.#allowance !== 'promise' || !this.#mayLeave(id) || !this.tryDestroyDisk(id)) return false;
     return this.#markGone(id);
   }
 
-  /** A node is drained and leaves. */
+  /** Charges the departure of a drained data node. */
   tryDrain(id: string): boolean {
     return this.#mayLeave(id) && this.#markGone(id);
   }
@@ -124,7 +129,9 @@ export function withinTolerance(input: ScenarioInput): boolean {
   });
 }
 
-/** Charges a fault against the tolerance; undefined if it costs nothing. */
+/**
+ * Returns the function that charges a fault on one node against the tolerance; undefined if the fault costs nothing.
+ */
 function chargeFor(tolerance: Tolerance, kind: string, isPermanent: boolean): ((id: string) => boolean) | undefined {
   const isData = (id: string) => tolerance.dataNodes.includes(id);
   const isMember = (id: string) => tolerance.members.includes(id);

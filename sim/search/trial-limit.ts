@@ -26,7 +26,7 @@ export class TrialLimit {
     }, limitMs);
   }
 
-  /** Aborted when the trial is taken to hang. */
+  /** This signal is aborted when the trial counts as hung. */
   get signal(): AbortSignal {
     return this.#expired.signal;
   }

@@ -12,7 +12,7 @@ export interface BadAttempt {
 }
 
 export interface Blame extends Pick<HarmCause, 'role' | 'how'> {
-  /** '' if no single node is known. */
+  /** The node to blame; '' if no single node is known. */
   readonly node: NodeId;
 }
 
@@ -26,9 +26,10 @@ const REFUSALS = new Map<string, Blame>([
 ]);
 
 /**
- * The step at which an operation was lost, or that took most of its time.
+ * Finds the step at which an operation was lost, or that took most of its time.
  *
- * @param attempts - Those of its key that began and ended while it was open, in the order of their ends.
+ * @param attempts - The slow or failed attempts on its key that began and ended while it was open, ordered by their
+ * ends.
  */
 export function blameOf(operation: OperationEvent, attempts: readonly BadAttempt[]): Blame {
   const { status, error } = operation;
@@ -61,7 +62,7 @@ function durationOf({ fromMs, toMs }: BadAttempt): number {
   return toMs - fromMs;
 }
 
-/** Attempts may run side by side, so their times cannot be added. */
+/** The time during which at least one attempt was open. Attempts may overlap, so their durations cannot be added. */
 function coveredMs(attempts: readonly BadAttempt[]): number {
   let covered = 0;
   let earliestMs = Number.POSITIVE_INFINITY;

@@ -8,10 +8,10 @@ import { forcedSpreadIn } from './forced-spread.ts';
 import { HarmedOperations } from './harmed-operations.ts';
 import { Interventions } from './interventions.ts';
 
-/** Records why a run went as it did: what harmed requests, and where the store's own logic decided. */
+/** Records the causes behind a run's figures: what harmed requests, and when the store's policies intervened. */
 export class Causes {
   readonly harmed: HarmedOperations;
-  /** Data nodes that the network keeps from the clients. */
+  /** Data nodes that clients cannot reach over the network. */
   cutOff: ReadonlySet<NodeId> = new Set();
   readonly #interventions = new Interventions();
   readonly #scenario: RunRecord['scenario'];

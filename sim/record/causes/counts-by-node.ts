@@ -3,12 +3,12 @@ import { byName } from '../../names.ts';
 
 const MAX_NODES = 4;
 
-/** Counts something by node. */
+/** A counter that also tracks which nodes contributed the most. */
 export class CountsByNode {
   count = 0;
   readonly #byNode = new Map<NodeId, number>();
 
-  /** @param node - '' for none. */
+  /** @param node - '' if no single node is involved. */
   add(node: NodeId, count = 1): void {
     this.count += count;
     if (node !== '') this.#byNode.set(node, (this.#byNode.get(node) ?? 0) + count);

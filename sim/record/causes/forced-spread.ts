@@ -6,9 +6,9 @@ import { roundValue } from '../round.ts';
 import type { ForcedSpread } from '../schema.ts';
 
 /**
- * Keeping a partition's replicas apart gives each of the widest failure domains a least and a most share of all
- * replicas. Counts the replicas by which those limits overrule the weights, as far as the map shows it: a placement
- * with a rule of its own may not keep them apart. Undefined if there are none.
+ * Counts the replicas that failure domains force away from where the weights would put them; undefined if there are
+ * none. Keeping a partition's replicas apart gives each top-level domain a minimum and a maximum share of all replicas.
+ * The count is capped by what the map shows, because a placement with its own rule may not keep replicas apart.
  */
 export function forcedSpreadIn({ nodes, partitions, replication }: ClusterMap): ForcedSpread | undefined {
   const members = nodes.filter(({ membership }) => membership === 'active' || membership === 'joining');

@@ -8,11 +8,14 @@ import { type BadAttempt, type Blame, blameOf } from './blame.ts';
 import { CountsByNode } from './counts-by-node.ts';
 
 const AVAILABILITY = 'availability';
-/** Shorter attempts explain no time-out. */
+/** An attempt must last at least this long to explain a timeout. */
 const LONG_ATTEMPT_MS = 250;
-/** An attempt is remembered from this share of the strictest limit on: several may add up. */
+/**
+ * An attempt is remembered if it takes this share of the strictest latency objective, since several attempts may add
+ * up.
+ */
 const LONG_SHARE_OF_LIMIT = 1 / 8;
-/** These bound the memory of setbacks. */
+/** Limits on the number of slow or failed attempts that are kept in memory. */
 const MAX_KEYS = 10_000;
 const MAX_ATTEMPTS_PER_KEY = 32;
 const MAX_CAUSES = 4;
@@ -22,7 +25,7 @@ const SLACK_MS = 1e-6;
 
 interface LatencyLimit {
   readonly figure: string;
-  /** '' for all loads. */
+  /** The load to which the objective applies; '' for all loads. */
   readonly load: string;
   readonly op: string;
   readonly maxMs: number;
@@ -44,9 +47,9 @@ export class HarmedOperations {
   readonly #longMs: number;
   #badAttempts = new Map<string, BadAttempt[]>();
   #olderBadAttempts = new Map<string, BadAttempt[]>();
-  /** By figure, then by cause. */
+  /** Counts of harmed requests, by figure and then by cause. */
   readonly #counts = new Map<string, Map<string, CauseCount>>();
-  /** The operation that ended last, if it was harmed: the name of its load arrives next. */
+  /** The latest operation, if it was harmed. It is kept because its load is reported in a separate, later call. */
   #last: { readonly event: OperationEvent; readonly blame: Blame; readonly calledMs: number } | undefined;
 
   constructor(objectives: RunRecord['scenario']['slo'], buckets: Buckets) {
@@ -80,7 +83,7 @@ export class HarmedOperations {
     });
   }
 
-  /** @param isMeasured - Whether it counts in the figures. */
+  /** @param isMeasured - Whether the operation counts in the figures. */
   onOperation(event: OperationEvent, nowMs: number, isMeasured: boolean): void {
     this.#last = undefined;
     if (!isMeasured || (event.status === 'ok' && event.latencyMs <= this.#strictestMs)) return;
@@ -90,7 +93,7 @@ export class HarmedOperations {
     this.onLoad('');
   }
 
-  /** The operation that has just ended belongs to this load. */
+  /** Counts the operation that has just ended, if it was harmed, against the figures of the given load. */
   onLoad(load: string): void {
     if (this.#last === undefined) return;
     const { event, blame, calledMs } = this.#last;
@@ -101,7 +104,10 @@ export class HarmedOperations {
         this.#countHarm(limit.figure, blame, calledMs);
   }
 
-  /** These requests were open in a client when it ended, or fell to it while it was down. */
+  /**
+   * Counts the requests that a client lost, because they were open when it stopped or were assigned to it while it was
+   * down.
+   */
   onClientDown(client: NodeId, requests: number, nowMs: number): void {
     this.#countHarm(AVAILABILITY, { role: 'client', how: 'down', node: client }, nowMs, requests);
   }

@@ -8,7 +8,10 @@ export class CappedList<T> {
     this.#capacity = capacity;
   }
 
-  /** Returns whether the entry is kept. */
+  /**
+   * Adds an entry, or only counts it if the list is full. Exempt entries are always added. Returns whether the entry
+   * was kept.
+   */
   add(entry: T, isExempt = false): boolean {
     const isKept = isExempt || this.entries.length < this.#capacity;
     if (isKept) this.entries.push(entry);

@@ -20,7 +20,9 @@ import { ReportedLosses } from './reported-losses.ts';
 export type ClusterEvent = Exclude<StoreEvent, { kind: 'served' | 'attempt' | 'operation' }>;
 type EventOf<Kind> = Extract<StoreEvent, { kind: Kind }>;
 
-/** Events of the cluster rather than of requests: nodes, maps, replicas, moves, decisions. All of them are rare. */
+/**
+ * Records the rare events that concern the cluster and not single requests: nodes, maps, replicas, moves and decisions.
+ */
 export class ClusterHistory {
   readonly #table: NodeTable;
   readonly #ledger: Ledger;
@@ -29,7 +31,7 @@ export class ClusterHistory {
   readonly #durability: Durability;
   readonly #decisions = new CappedList<Decision>(2_000);
   readonly #epochs = new CappedList<RunRecord['epochs'][number]>(2_000);
-  /** Nodes that came, went or stopped. */
+  /** The times at which nodes joined, left, stopped or came back. */
   readonly changes = new CappedList<NodeChange>(1_000);
   readonly #corruptions = new Map<string, number>();
   readonly #run: { readonly warmupMs: number; readonly durationMs: number };
@@ -40,7 +42,7 @@ export class ClusterHistory {
   #firstMap: ClusterMap | undefined;
   readonly #timeline: MoveTimeline;
   readonly #transfers = new Map<number, Transfer>();
-  /** Whether the latency limit has slowed transfers. */
+  /** Whether the limit on clients' p99 latency has slowed transfers. */
   wasThrottled = false;
 
   constructor(
@@ -71,7 +73,7 @@ export class ClusterHistory {
     return this.#transfers.size > 0;
   }
 
-  /** Whether a join or drain is under way. A join ends a round of planning after its last move. */
+  /** Whether a join or drain is under way. A join ends only in the planning round after its last move. */
   get isMigrating(): boolean {
     return (this.#map?.nodes ?? []).some(({ id, membership, liveness }) => {
       if (membership !== 'joining' && membership !== 'draining') return false;
@@ -214,7 +216,7 @@ export class ClusterHistory {
     );
   }
 
-  /** Answers to an operator are always kept. */
+  /** Adds a decision to the capped list. Answers to an operator's queries are kept even if the list is full. */
   #addDecision({ by, subject, chose, why, move, rejected }: Omit<EventOf<'decision'>, 'kind'>, nowMs: number): void {
     const copies = rejected.map((each) => ({ ...each }));
     this.#decisions.add(

@@ -4,8 +4,9 @@ import { DOMAIN_LEVELS, type DomainLevel, domainSizes } from '../../algorithms/c
 import type { Crowding } from '../schema.ts';
 
 /**
- * The levels at which partitions have ended with more replicas in one failure domain than any had at the start, the
- * widest first. Under an erasure code, as many as it has parity shards do no harm.
+ * Finds the levels (zone, rack, host) at which some partition ends with more replicas in one failure domain than any
+ * partition had at the start, the widest level first. Under an erasure code, a domain may hold as many shards as the
+ * code has parity shards.
  */
 export function crowdingBetween(first: ClusterMap, last: ClusterMap): Crowding[] {
   if (first.partitions === last.partitions) return [];
@@ -23,7 +24,7 @@ export function crowdingBetween(first: ClusterMap, last: ClusterMap): Crowding[]
   });
 }
 
-/** By partition. */
+/** For each partition, the largest number of its replicas that share one failure domain. */
 function maxReplicasPerDomain({ nodes, partitions }: ClusterMap, level: DomainLevel): number[] {
   const places = new Map(nodes.map((node) => [node.id, node]));
   return partitions.map(({ replicas }) => {

@@ -16,10 +16,10 @@ interface LevelTrack {
   readonly series: number[];
   open: Span | null;
   openSinceMs: number;
-  /** The span that was closed last, and when. */
+  /** The span that was closed most recently; `closedMs` is its end. */
   closed: Span | null;
   closedMs: number;
-  /** Whether a span went on when the traffic ended. */
+  /** Whether redundancy was still reduced when the traffic ended. */
   outlastsTraffic: boolean;
   reducedMs: number;
   longestMs: number | null;
@@ -51,7 +51,7 @@ export class Durability {
     }));
   }
 
-  /** Replicas may have changed. */
+  /** Updates series and spans. Call it whenever the state of a replica may have changed. */
   update(nowMs: number): void {
     const inAxis = nowMs < this.#buckets.count * this.#buckets.widthMs;
     for (const level of LEVELS) {
@@ -73,7 +73,7 @@ export class Durability {
     }
   }
 
-  /** The state at the start of a bucket counts in it, even if nothing changes. */
+  /** Carries the current state into a new bucket, so that it counts there even if nothing changes. */
   startBucket(index: number): void {
     if (index >= this.#buckets.count) return;
     for (const level of LEVELS) {
@@ -82,7 +82,7 @@ export class Durability {
     }
   }
 
-  /** Open spans count for as long as the cluster was observed. Call it once. */
+  /** Closes open spans at the end of the observation, and returns series and totals. Call it once. */
   finish(observedUntilMs: number) {
     for (const track of Object.values(this.#levels)) if (track.open !== null) this.#closeSpan(track, observedUntilMs);
     const { underReplicated, unavailable } = this.#levels;
@@ -91,10 +91,15 @@ export class Durability {
       redundancy: {
         underReplicatedMs: underReplicated.reducedMs,
         unavailableMs: unavailable.reducedMs,
-        /** The two times above stop with the traffic. */
+        /**
+         * Whether redundancy was still reduced when the traffic ended, where the totals of reduced time stop counting.
+         */
         endedUnderReplicated: underReplicated.outlastsTraffic || unavailable.outlastsTraffic,
         endedUnavailable: unavailable.outlastsTraffic,
-        /** Until full redundancy, even after the end of traffic; a lower bound if `stillUnderReplicated`. */
+        /**
+         * The longest time until full redundancy, even past the end of the traffic. It is a lower bound if
+         * `stillUnderReplicated`.
+         */
         longestUnderReplicatedMs: underReplicated.longestMs,
         longestInTrafficMs: underReplicated.longestInTrafficMs,
         stillUnderReplicated: underReplicated.open !== null,
@@ -104,7 +109,7 @@ export class Durability {
   }
 
   #openSpan(track: LevelTrack, level: Span['level'], nowMs: number): Span {
-    // One partition recovered in the instant in which another fell behind: that is no break.
+    // If one partition recovers at the instant at which another loses a replica, the previous span continues.
     if (track.closed !== null && track.closedMs === nowMs) {
       track.closed.endMs = null;
       return track.closed;

@@ -13,7 +13,7 @@ export interface Evenness {
   readonly gini: number;
 }
 
-/** Null without load, or without a node of positive weight. */
+/** Measures how evenly load is spread. Returns null if there is no load, or no node of positive weight. */
 export function evenness(loads: readonly { readonly load: number; readonly weight: number }[]): Evenness | null {
   let load = 0;
   let weight = 0;

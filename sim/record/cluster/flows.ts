@@ -5,7 +5,7 @@ import type { RunRecord } from '../schema.ts';
 
 type Flow = RunRecord['ledger']['flows'][number];
 
-/** More pairs than a chart shows; the smallest are omitted. */
+/** The record keeps this many of the largest flows, which is more than a chart can show. */
 const MAX_FLOWS = 2_000;
 
 /** Bytes moved between each pair of nodes, bytes that returned to a former owner, and bytes that moved to and fro. */
@@ -16,10 +16,10 @@ export class Flows {
   #partitions: readonly PartitionEntry[] = [];
   #epoch = -1;
   #movedBackBytes = 0;
-  /** Bytes that moves brought to each node, and took from it. */
+  /** Bytes that moves brought to each node, and bytes that they took away from each node. */
   readonly #receivedBytes = new Map<NodeId, number>();
   readonly #givenBytes = new Map<NodeId, number>();
-  /** By partition: bytes that arrived on each node, until the replica that they replace is removed. */
+  /** Bytes that arrived on each node, by partition. An entry is kept until the replica that it replaces is removed. */
   readonly #arrived = new Map<number, Map<NodeId, number>>();
 
   /** Takes a newer map: nodes that are no longer replicas become former owners. Ignores older maps. */
@@ -40,8 +40,8 @@ export class Flows {
   }
 
   /**
-   * Replicas that leave give away the bytes that arrived at their successors; a removed read replica, those that it
-   * received.
+   * Charges moved bytes to the nodes that give them away. A replica that leaves gives away the bytes that arrived at
+   * its successor. A removed read replica gives away the bytes that it had received.
    */
   #countGivenBytes(
     partition: number,
@@ -77,7 +77,7 @@ export class Flows {
     return { flows, movedBackBytes: this.#movedBackBytes, toAndFroBytes: Math.round(this.#toAndFroBytes()) };
   }
 
-  /** Gross minus net movement. */
+  /** Bytes that nodes both received and gave away, which is gross minus net movement. */
   #toAndFroBytes(): number {
     let bytes = 0;
     for (const [node, received] of this.#receivedBytes) bytes += Math.min(received, this.#givenBytes.get(node) ?? 0);

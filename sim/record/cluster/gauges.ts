@@ -14,23 +14,23 @@ export interface NodeGauges {
   readonly diskChannelMs: number;
   /** Integral over time of the tasks that wait for a core or run on one. */
   readonly cpuQueueMs: number;
-  /** Maximum of that number since this node was last read. */
+  /** The largest number of waiting or running CPU tasks since the gauges were last read. */
   readonly cpuQueueMax: number;
-  /** The same of the operations of the disk. */
+  /** Integral over time of the disk operations that wait or are in service. `diskQueueMax` is their peak number. */
   readonly diskQueueMs: number;
   readonly diskQueueMax: number;
-  /** On the wire, headers and control data included. */
+  /** Bytes on the wire, including headers and control messages. */
   readonly bytesIn: number;
   readonly bytesOut: number;
   readonly usedBytes: number;
-  /** Tasks that its CPU has completed, including heartbeats and replies. */
+  /** Tasks that the node's CPU has completed, including heartbeats and replies. */
   readonly workDone: number;
 }
 
 /** Where the recorder reads the nodes' gauges; an adapter of the simulator implements it. */
 export interface GaugeSource {
   /**
-   * Called once a node and bucket, at the bucket's end: returns a new object each time. Each call resets the maxima.
+   * Returns a new snapshot of a node's gauges, and resets their maxima. Called once per node at the end of each bucket.
    */
   read(node: NodeId): NodeGauges;
   /** Declared bytes on the node's disk; reading it changes nothing. */

@@ -18,8 +18,8 @@ function storedPeakToMean(nodes: readonly TrackedNode[], gauges: Pick<GaugeSourc
 }
 
 /**
- * The same by the cluster map, which leaves out space that is not freed yet. Falls back to disk usage if sizes are
- * unknown.
+ * Peak-to-mean of the bytes that the cluster map assigns to each node, which leaves out space that is not freed yet.
+ * Falls back to disk usage if the sizes of partitions are unknown.
  */
 export function ownedPeakToMean(
   nodes: readonly TrackedNode[],
@@ -33,7 +33,10 @@ export function ownedPeakToMean(
   return storedPeakToMean(nodes, { storedBytes: (node) => owned.get(node) ?? 0 });
 }
 
-/** With so many requests per node, chance gives a peak to mean of 1.12 on 12 nodes and 1.18 on 100. */
+/**
+ * The target size of a window. At this many requests per node, chance alone gives a peak-to-mean of 1.12 on 12 nodes
+ * and 1.18 on 100.
+ */
 const WINDOW_REQUESTS_PER_NODE = 200;
 /** With fewer requests per node in a window, evenness only measures chance: the series has a gap there. */
 const MIN_REQUESTS_PER_NODE = 2;
@@ -41,8 +44,9 @@ const MIN_REQUESTS_PER_NODE = 2;
 const MEASURES = ['peakToMean', 'cov', 'jain', 'gini'] as const;
 
 /**
- * How evenly the data nodes share bytes, by bucket, and requests, by windows of buckets. Windows follow from the
- * expected requests, so that all seeds are treated alike. A node counts by the time it was live.
+ * Records how evenly the data nodes share stored bytes (per bucket) and requests (per window of buckets). The window
+ * size comes from the expected number of requests, so that all seeds get the same windows. Each node is weighted by the
+ * time for which it was live.
  */
 export class Imbalance {
   readonly #nodes: readonly TrackedNode[];

@@ -14,18 +14,18 @@ type Ended = Extract<StoreEvent, { kind: 'move-ended' }>;
 type Copied = Extract<StoreEvent, { kind: 'copied' }>;
 type Move = { readonly entry: LedgerEntry; readonly before: number | null };
 
-/** Every move and repair: the first 2,000 in full, all of them in the totals. */
+/** Records moves and repairs. The first 2,000 are listed one by one, and the totals count all of them. */
 export class Ledger {
   readonly #buckets: Buckets;
   readonly #measureImbalance: () => number | null;
   #imbalance: { readonly second: number; readonly value: number | null } | undefined;
-  /** The moves that were done since the last map. */
+  /** Moves that have completed since the last cluster map arrived. */
   readonly #justDone: Move[] = [];
   readonly #entries = new CappedList<LedgerEntry>(2_000);
   readonly #open = new Map<number, Move>();
   readonly #movedBytes = new Map<MoveCause, number[]>();
   readonly #flows = new Flows();
-  /** A rebuilt shard counts with all its sources. */
+  /** Bytes that repairs have read. Rebuilding a shard counts the reads from all its sources. */
   readonly #repairReads = { inTraffic: 0, later: 0 };
 
   /** `measureImbalance` returns the current data imbalance, to show whether a move helped. */
@@ -67,7 +67,7 @@ export class Ledger {
       : exactOrLowerBound(inTraffic + later, lowerBoundReason);
   }
 
-  /** Body bytes arrived at node `to`. */
+  /** Records that a transfer has delivered bytes to node `to`. */
   copied(event: Copied, to: NodeId, nowMs: number): void {
     this.#flows.copied(event, to);
     const isLate = nowMs >= this.#buckets.count * this.#buckets.widthMs;
@@ -97,7 +97,9 @@ export class Ledger {
     this.#justDone.push(open);
   }
 
-  /** A measurement reads the whole map, so it is reused within a second of the same map. */
+  /**
+   * Measuring the imbalance scans the whole map, so a result is reused until the map changes or the next second begins.
+   */
   #imbalanceAt(nowMs: number): number | null {
     const second = Math.floor(nowMs / 1_000);
     if (this.#imbalance?.second !== second) this.#imbalance = { second, value: this.#measureImbalance() };

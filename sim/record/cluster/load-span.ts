@@ -4,13 +4,16 @@ import type { TrackedNode } from './node-table.ts';
 export interface NodeLoad {
   readonly node: TrackedNode;
   readonly requests: number;
-  /** Its weight times the share of the span during which it was live: its fair share is proportional to it. */
+  /**
+   * The node's weight, scaled by the share of the span for which it was live. Its fair share is proportional to this
+   * value.
+   */
   readonly weight: number;
 }
 
 /**
- * The requests of each data node over one span of time, as differences of running counts, so that any number of
- * spans (buckets, windows, phases) costs the hot path nothing.
+ * Counts each data node's requests over a span of time, such as a bucket, window or phase. It subtracts running totals,
+ * so additional spans cost nothing per request.
  */
 export class LoadSpan {
   readonly #nodes: readonly TrackedNode[];
@@ -33,7 +36,7 @@ export class LoadSpan {
     });
   }
 
-  /** The nodes that were live for at least `leastLive` (0 to 1) of the time since the span began. */
+  /** Returns the load of each node that was live for at least `minLiveShare` (0 to 1) of the span. */
   loads(nowMs: number, minLiveShare = 0.5): NodeLoad[] {
     const lengthMs = nowMs - this.#startMs;
     const loads: NodeLoad[] = [];

@@ -24,7 +24,7 @@ type Counters = Pick<NodeGauges, keyof typeof ZERO_COUNTERS>;
 
 /** The series of one node, from its gauges at the end of each bucket. */
 export class NodeSeries {
-  /** Of the buckets that begin after warm-up. */
+  /** Totals over the buckets that begin after warm-up. */
   readonly cacheReads: CacheReads;
   readonly #gauges: GaugeSource;
   readonly #node: TrackedNode;
@@ -36,7 +36,7 @@ export class NodeSeries {
   #lastReads = 0;
   #lastCachedReads = 0;
   #lastLiveMs = 0;
-  /** Of the buckets that begin after warm-up. */
+  /** Totals over the buckets that begin after warm-up. */
   readonly #sum = { requests: 0, bytes: 0, busyMs: 0, liveMs: 0 };
 
   constructor(node: TrackedNode, gauges: GaugeSource, buckets: Buckets) {

@@ -10,13 +10,16 @@ export interface NodeInfo {
   readonly rack: string;
   readonly host?: string | undefined;
   readonly weight: number;
-  /** Its fair share of the requests; `weight` by default. */
+  /** The weight that sets the node's fair share of requests; `weight` by default. */
   readonly loadWeight?: number;
-  /** For how long a request keeps it busy while it is healthy. Unknown for real processes. */
+  /** How long a request keeps the node busy while it is healthy. Unknown for real processes. */
   readonly workMs?: (op: 'read' | 'write', sizeBytes: number, isCached?: boolean) => number;
-  /** Its read cache; undefined if the scenario does not speak of one. */
+  /** The size of the node's read cache; undefined if the scenario sets none. */
   readonly cacheBytes?: number | undefined;
-  /** When it joins, infinite if not known yet; 0 by default. It is absent until it is reported as up. */
+  /**
+   * When the node joins: 0 by default, infinite if not known yet. A node that joins later is absent until it is
+   * reported as up.
+   */
   readonly fromMs?: number;
 }
 
@@ -34,17 +37,20 @@ export interface NodeChange {
 export class TrackedNode {
   readonly info: NodeInfo;
   readonly index: number;
-  /** Requests that it answered or ended, since the start. */
+  /** Requests that the node has answered or, for a client, finished since the run began. */
   requests = 0;
   errors = 0;
-  /** Blocks that it has read for clients, and those among them that its cache held. */
+  /** Blocks that the node has read for clients. `cachedReads` counts the cache hits among them. */
   reads = 0;
   cachedReads = 0;
   /** Requests that a gateway sent to data nodes after warm-up. */
   forwarded = 0;
-  /** Its share of the requests. It never changes: a new weight is no new hardware. */
+  /**
+   * The weight that sets the node's fair share of requests. It never changes, because a new weight does not change the
+   * hardware.
+   */
   readonly loadWeight: number;
-  /** Its share of the stored data, by the cluster map. */
+  /** The weight that sets the node's fair share of stored data, from the current cluster map. */
   dataWeight: number;
   #process: ProcessState;
   #membership: 'active' | 'draining' | 'left' = 'active';
@@ -74,12 +80,12 @@ export class TrackedNode {
     return this.#membership === 'draining' ? 'draining' : 'up';
   }
 
-  /** When its process was first there; infinite while it is absent. */
+  /** When the node's process first started; infinite while the node is absent. */
   get presentSinceMs(): number {
     return this.#presentSinceMs;
   }
 
-  /** It runs and is a member of the cluster, so it should have its share of the load. */
+  /** Whether the node is running and a member of the cluster, and so should carry its share of the load. */
   get live(): boolean {
     return this.#process === 'up' && this.#membership !== 'left';
   }
@@ -100,12 +106,12 @@ export class TrackedNode {
     return true;
   }
 
-  /** How long it has been live by `nowMs`, altogether. */
+  /** The total time for which the node has been live up to `nowMs`. */
   liveMs(nowMs: number): number {
     return this.#liveMs + (this.live ? nowMs - this.#liveSinceMs : 0);
   }
 
-  /** Index of the worst state since the last call. */
+  /** Returns the node's worst state since the last call, as an index into `NODE_STATES`. */
   takeWorstState(): number {
     const worst = this.#worst;
     this.#worst = NODE_STATES.indexOf(this.state);
@@ -142,7 +148,7 @@ export class NodeTable {
     return this.#byId.has(id);
   }
 
-  /** Throws for an unknown node: its events are an error of the harness. */
+  /** Throws for an unknown node, since an event from such a node is a bug in the harness. */
   get(id: NodeId): TrackedNode {
     const node = this.#byId.get(id);
     if (node === undefined) {

@@ -1,7 +1,7 @@
 import { errorFunction } from 'simple-statistics';
 import { cbrt, exp, ln } from '../../math.ts';
 
-/** Points of the integral per weight: enough for 0.5 %. */
+/** Steps of the numerical integration, enough for an error below 0.5 %. */
 const INTEGRATION_STEPS = 240;
 
 /**
@@ -28,7 +28,10 @@ export function randomPeakToMean(requests: number, weights: readonly number[]): 
     : peakWithEqualWeights(mean * only, groups.get(only) ?? 1);
 }
 
-/** Sum of the upper tail over the whole numbers, in strides where the mean is large. */
+/**
+ * The expected peak-to-mean for equal weights: the sum of P(maximum > n) over all n, taken in strides if the mean is
+ * large.
+ */
 function peakWithEqualWeights(mean: number, nodes: number): number {
   const stride = Math.max(1, Math.floor(Math.sqrt(mean) / 16));
   const least = Math.max(0, Math.floor(mean - 6 * Math.sqrt(mean)));
@@ -40,7 +43,10 @@ function peakWithEqualWeights(mean: number, nodes: number): number {
   }
 }
 
-/** The same as an integral over load per weight: the counts' steps fall in different places there. */
+/**
+ * The expected peak-to-mean for unequal weights. It integrates over load per weight, because one request is a step of a
+ * different size for each weight.
+ */
 function peakWithUnequalWeights(mean: number, groups: readonly (readonly [weight: number, nodes: number])[]): number {
   const lightest = Math.min(...groups.map(([weight]) => weight));
   const deviation = Math.sqrt(mean / lightest);
@@ -59,8 +65,8 @@ function peakWithUnequalWeights(mean: number, groups: readonly (readonly [weight
 }
 
 /**
- * P(X ≤ count) of a Poisson variable: the chi-square tail by Wilson and Hilferty's cube root (1931) from a mean of
- * 8, summed below it.
+ * P(X ≤ count) of a Poisson variable. Below a mean of 8 the terms are summed. From 8 on it uses the cube-root
+ * approximation of the chi-square tail by Wilson and Hilferty (1931).
  */
 function poissonAtMost(count: number, mean: number): number {
   if (mean < 8) {

@@ -1,7 +1,7 @@
 import type { ClusterMap, PartitionEntry } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
 
-/** Why a replica does not count. */
+/** The reason why a replica does not count towards redundancy. */
 type Flaw = 'incomplete' | 'destroyed';
 
 /**
@@ -19,16 +19,19 @@ export class ReplicaTruth {
   #replication = 0;
   #dataShards = 1;
   #epoch = -1;
-  /** 0 whole, 1 under-replicated, 2 unavailable, 3 lost: by partition. */
+  /** The level of each partition: 0 fully replicated, 1 under-replicated, 2 unavailable, 3 lost. */
   #levels: Uint8Array = new Uint8Array(0);
   readonly #counts = [0, 0, 0, 0];
 
-  /** Partitions with fewer than N complete replicas on running nodes; the unavailable and lost among them. */
+  /**
+   * The number of partitions with fewer than N complete replicas on running nodes, including unavailable and lost
+   * partitions.
+   */
   get underReplicated(): number {
     return this.unavailable + (this.#counts[1] ?? 0);
   }
 
-  /** Partitions with fewer than k complete replicas on running nodes; the lost among them. */
+  /** The number of partitions with fewer than k complete replicas on running nodes, including lost partitions. */
   get unavailable(): number {
     return this.lost + (this.#counts[2] ?? 0);
   }
@@ -52,12 +55,12 @@ export class ReplicaTruth {
     return this.#partitions;
   }
 
-  /** N of the newest map; 0 before the first. */
+  /** N, the replication factor of the newest map; 0 before the first map. */
   get replication(): number {
     return this.#replication;
   }
 
-  /** k: the replicas that restore a block. */
+  /** k, the number of replicas or shards that are needed to restore a block. */
   get dataShards(): number {
     return this.#dataShards;
   }
@@ -85,7 +88,7 @@ export class ReplicaTruth {
     this.#updateLevel(partition);
   }
 
-  /** `running`: the actual state. Crashed and paused nodes are not running, even if the cluster has not noticed. */
+  /** Sets a node's true state. Crashed and paused nodes are not running, even if the cluster has not noticed. */
   setRunning(node: NodeId, running: boolean): void {
     if (running === !this.#down.has(node)) return;
     if (running) this.#down.delete(node);
@@ -93,13 +96,13 @@ export class ReplicaTruth {
     this.#updateAllLevels();
   }
 
-  /** These nodes count as stopped, since clients cannot reach them. */
+  /** Sets the nodes that clients cannot reach. They count as stopped. */
   setCutOff(nodes: ReadonlySet<NodeId>): void {
     this.#cutOff = nodes;
     this.#updateAllLevels();
   }
 
-  /** The node's disk is gone, and all replicas on it. */
+  /** Marks all replicas on a node as destroyed, because its disk is gone. */
   destroy(node: NodeId): void {
     for (const [partition, entry] of this.#partitions.entries()) {
       if (entry.replicas.includes(node)) this.#addFlaw(partition, node, 'destroyed');
@@ -130,7 +133,7 @@ export class ReplicaTruth {
     return this.#reportedLost.has(partition);
   }
 
-  /** Up to `limit` partitions that are not whole, ascending. */
+  /** Returns up to `limit` partitions that lack full redundancy, in ascending order. */
   degradedPartitions(limit: number): number[] {
     const found: number[] = [];
     for (const [partition, level] of this.#levels.entries()) {

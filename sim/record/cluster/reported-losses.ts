@@ -2,7 +2,7 @@ import type { NodeId } from '../../host.ts';
 
 /** The blocks that metadata reported as lost. A report is retracted when a replaced node returns with the block. */
 export class ReportedLosses {
-  /** By partition and block: the replaced nodes that may still have it. */
+  /** For each lost block, by partition: the replaced nodes that may still hold it. */
   readonly #partitions = new Map<number, Map<string, Set<NodeId>>>();
   #retracted = 0;
 
@@ -22,7 +22,10 @@ export class ReportedLosses {
     this.#partitions.set(partition, (this.#partitions.get(partition) ?? new Map()).set(id, new Set(heldBy)));
   }
 
-  /** Returns the partitions that now have no lost block left. */
+  /**
+   * Retracts the losses that a returning node's old disk makes good. Returns the partitions that have no lost block
+   * left.
+   */
   onRegistered(node: NodeId, disk: 'same' | 'new'): number[] {
     const recovered: number[] = [];
     for (const [partition, blocks] of this.#partitions) {

@@ -59,7 +59,7 @@ export class TopK {
     return slot === undefined ? 0 : (this.#weights[slot] ?? 0) - (this.#errors[slot] ?? 0);
   }
 
-  /** The `n` heaviest, heaviest first; of equals the one whose key comes first. */
+  /** Returns the `n` heaviest items, heaviest first. Ties are ordered by key. */
   top(n: number): HeavyItem[] {
     const items: HeavyItem[] = [];
     for (let slot = 0; slot < this.#size; slot++) {

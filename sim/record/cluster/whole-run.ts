@@ -12,7 +12,7 @@ const MIN_LIVE_SHARE = 0.1;
 /** Load of one node in the buckets that begin after warm-up. */
 export interface NodeTotal extends NonNullable<NodeRecord['total']> {
   readonly node: TrackedNode;
-  /** Share of that time in which it was live. */
+  /** The share of the time after warm-up for which the node was live. */
   readonly liveShare: number;
 }
 
@@ -20,11 +20,13 @@ export interface NodeTotal extends NonNullable<NodeRecord['total']> {
 export interface WholeRunEvenness {
   readonly bytes: Evenness | null;
   readonly busy: Evenness | null;
-  /** Of the requests that the gateways forwarded. */
+  /** Evenness of the requests that the gateways forwarded. */
   readonly gateways: Evenness | null;
 }
 
-/** Bytes are relative to weight. Busy time is not: a node of twice the weight is as busy with twice the load. */
+/**
+ * Bytes are measured per weight, but busy time is not: a node with twice the weight and twice the load is equally busy.
+ */
 export function wholeRunEvenness(totals: readonly NodeTotal[]): WholeRunEvenness {
   const live = (role: string) =>
     totals.filter(({ node, liveShare }) => node.info.role === role && liveShare >= MIN_LIVE_SHARE);

@@ -3,14 +3,16 @@ import { groupBy } from '../../collections.ts';
 import type { HotspotCause } from '../schema.ts';
 import type { WorkItem } from './node-work.ts';
 
-/** What a hot node did during its episode. Work is a share of the time, at the node's healthy speed. */
+/**
+ * Measurements of a hot node during its episode. Work is the share of the time that it would take on a healthy node.
+ */
 export interface Evidence {
   readonly busyShare: number;
   readonly clientWork: { readonly own: number; readonly peers: number };
   readonly copyWork: { readonly own: number; readonly peers: number };
-  /** The part of its clients' work that it would save if its cache hit as often as those of its peers. */
+  /** The work that the node would save if its cache hit as often as its peers' caches. */
   readonly coldWork: number;
-  /** Its stored bytes, and its time for a read, over those of its peers. */
+  /** The node's stored bytes, and its time per read, as ratios to those of its peers. */
   readonly dataRatio: number;
   readonly readTimeRatio: number;
   readonly hasDeviceFault: boolean;
@@ -18,18 +20,21 @@ export interface Evidence {
   peersItems(): readonly WorkItem[];
 }
 
-/** A cause explains at least this share of what a node does more than its peers. */
+/** A cause must explain at least this share of the work that a node does beyond its peers. */
 const MIN_EXPLAINED_SHARE = 0.5;
 const MIN_SLOWNESS = 1.5;
 const MIN_DATA_SURPLUS = 0.2;
-/** Of the work, for a key or range to be named, for a tenant, and for a cold cache. */
+/** The minimum share of the work that a key or range, a tenant, or a cold cache needs to be named as the cause. */
 const MIN_SHARE = { keys: 1 / 3, tenant: 2 / 3, cold: 1 / 5 };
-/** A tenant that is as large everywhere makes no single node hot. */
+/**
+ * A tenant's share of the hot node must exceed its share of the peers by this much. An evenly spread tenant makes no
+ * single node hot.
+ */
 const MIN_TENANT_EXCESS = 0.2;
-/** Fewer sampled requests name nobody. */
+/** A key, range or tenant needs at least this many sampled requests to be named as the cause. */
 const MIN_ITEMS = 10;
 
-/** The narrowest cause that explains a hot node. */
+/** Returns the most specific cause that explains a hot node. */
 export function causeOfNode(evidence: Evidence, rangeLength: number | undefined): HotspotCause {
   const { busyShare, clientWork, copyWork, coldWork, dataRatio, readTimeRatio, hasDeviceFault, items } = evidence;
   const work = clientWork.own + copyWork.own;
@@ -78,7 +83,10 @@ function dominantKeys(
     : { kind: 'range', firstKey: keys[0], lastKey: keys.at(-1), ...dominantTenant(ofRange) };
 }
 
-/** The group with most work; empty if it has less than this share. */
+/**
+ * Returns the group of requests with the most work, or nothing if it has less than `minShare` of the work or too few
+ * samples.
+ */
 function dominantGroup(items: readonly WorkItem[], groupOf: (item: WorkItem) => unknown, minShare: number): WorkItem[] {
   const groups = Array.from(groupBy(items, groupOf).values(), (group) => ({ group, workMs: totalWorkMs(group) }));
   const [most] = groups.sort((a, b) => b.workMs - a.workMs);

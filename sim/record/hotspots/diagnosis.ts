@@ -15,7 +15,7 @@ const WORK_SERIES = ['clientMs', 'copyMs', 'diskReadMs', 'missMs'] as const;
 type WorkSeries = (typeof WORK_SERIES)[number];
 
 interface FinishedRun {
-  /** The data nodes. */
+  /** Only the data nodes of the run. */
   readonly nodes: readonly NodeRecord[];
   readonly work: ReadonlyMap<string, NodeWork>;
   readonly faults: readonly FaultRecord[];

@@ -4,7 +4,7 @@ import { TopK } from '../cluster/top-k.ts';
 import type { HeatWindow } from '../schema.ts';
 
 const MAX_WINDOWS = 12;
-/** Nodes × windows: a larger cluster gets fewer windows. */
+/** The limit on nodes × windows, so a larger cluster gets fewer windows. */
 const MAX_CELLS = 600;
 const MAX_TRACKED_KEYS = 64;
 const MAX_LISTED = 3;
@@ -29,7 +29,10 @@ export class Heat {
     counts?.keys.add(this.#counterKeyOf(key, partition));
   }
 
-  /** A new string for each request would have to be flattened, hashed and compared letter by letter. */
+  /**
+   * Caches the string that names a key's counter. Building it for each request would cost a concatenation, a hash and a
+   * full comparison.
+   */
   #counterKeyOf(key: string, partition: number): string {
     const known = this.#counterKeys.get(key);
     if (known?.partition === partition) return known.entry;

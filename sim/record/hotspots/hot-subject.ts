@@ -4,30 +4,30 @@ import { roundTime, roundValue } from '../round.ts';
 import type { FaultRecord, Hotspot } from '../schema.ts';
 import { type Episode, type HotRule, HotTrack } from './hot-track.ts';
 
-/** Keys that are counted per hot subject. */
+/** The number of keys whose requests are counted for each hot node or partition. */
 const MAX_TRACKED_KEYS = 64;
-/** Keys that the record names. */
+/** The number of keys that the record lists for each hotspot. */
 const MAX_LISTED_KEYS = 5;
-/** A key with less of the load is not "behind" the hotspot. */
+/** A key with a smaller share of a hotspot's load is not listed. */
 const MIN_LISTED_SHARE = 0.01;
-/** A key with at least this share can end an episode by cooling. */
+/** The top key needs this share of the load for its cooling to be named as the end of an episode. */
 const MIN_TOP_KEY_SHARE = 0.3;
 
 /** A finished episode with what is known of its end; {@link endReason} puts it into words. */
 export interface HotEpisode extends Omit<Hotspot, 'ended'> {
-  /** Of a key or a partition. */
+  /** The partition of a hot key, or the hot partition itself. Undefined for a node. */
   readonly partition?: number | undefined;
-  /** The key with most of its load, if that key's rate has more than halved since. */
+  /** The episode's top key, if that key's request rate has since fallen by more than half. */
   readonly cooledKey: string | null;
-  /** The whole cluster's load fell to less than 0.7 of what it was. */
+  /** Whether the whole cluster's load fell below 0.7 of its level during the episode. */
   readonly totalFell: boolean;
 }
 
-/** One node, partition or key that is, was just, or may become a hotspot. */
+/** Tracks one node, partition or key that is a hotspot or a candidate for one. */
 export class HotSubject {
   readonly subject: Hotspot['subject'];
   readonly id: string;
-  /** Its requests by key, since it is tracked. Null for a key. */
+  /** The subject's requests by key since tracking began. Null if the subject is itself a key. */
   readonly keys: TopK | null;
   readonly #partition: number | undefined;
   readonly #track: HotTrack;
@@ -52,14 +52,14 @@ export class HotSubject {
     return this.#track.isIdle;
   }
 
-  /** The key with most load of an open episode; it is also counted over the whole cluster. */
+  /** The busiest key of the open episode, or null. The caller counts this key's requests over the whole cluster. */
   get topKey(): string | null {
     return this.#track.episode === null ? null : (this.#topKeys[0]?.key ?? null);
   }
 
   /**
-   * A window has ended: its load, its fair share, the whole cluster's load and, over the whole cluster, the
-   * leader's. Returns the episode that ended with it.
+   * Adds a finished window: the subject's load and fair share, the cluster's total load, and the top key's load over
+   * the whole cluster. Returns the episode that ended with this window, if any.
    */
   push(load: number, fair: number, total: number, topKeyLoad: number, endMs: number): HotEpisode | null {
     const ended = this.#track.push(load, fair, endMs);
@@ -70,7 +70,7 @@ export class HotSubject {
     return ended === null ? null : this.#summarise(ended, ended.hotUntilMs);
   }
 
-  /** The run ends: the open episode, if any. */
+  /** Returns the episode that is still open at the end of the run, if any. */
   close(): HotEpisode | null {
     const episode = this.#track.episode;
     return episode === null ? null : this.#summarise(episode, this.#track.isCooling ? episode.hotUntilMs : null);
@@ -127,7 +127,10 @@ export class HotSubject {
 export interface RunContext {
   readonly faults: readonly FaultRecord[];
   readonly changes: readonly NodeChange[];
-  /** A cause is at most this long before the end, or a quarter of it after the end. */
+  /**
+   * An event can explain an episode's end if it happened at most this long before the end, or a quarter of this after
+   * it.
+   */
   readonly withinMs: number;
 }
 
@@ -147,8 +150,8 @@ export function toHotspot(episode: HotEpisode, context: RunContext): Hotspot {
 }
 
 /**
- * What ended an episode, by the strongest evidence: the node itself stopped; its leading key cooled; a
- * fault ended or another node changed at that time; the whole load fell; else the load evened out.
+ * Says what ended an episode. The candidates, strongest first: the node itself stopped; the top key cooled; a fault
+ * ended or another node changed at that time; the total load fell; the load evened out.
  */
 export function endReason(episode: HotEpisode, context: RunContext): string {
   const { endMs } = episode;

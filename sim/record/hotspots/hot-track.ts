@@ -1,27 +1,29 @@
 import { sumSimple } from 'simple-statistics';
 
-/** When a load counts as a hotspot. */
+/** The rule by which a load counts as a hotspot. */
 export interface HotRule {
-  /** Load over fair share. */
+  /** The ratio of load to fair share above which a window is hot. */
   readonly factor: number;
-  /** How many windows make up the time for which it must last. */
+  /** The number of windows for which the load must stay hot. */
   readonly windows: number;
   readonly windowMs: number;
 }
 
-/** An open episode. Loads and fair shares are sums over its windows. */
+/** A hotspot episode that has not ended yet. Its load and fair share are sums over its windows. */
 export interface Episode {
   readonly startMs: number;
-  /** End of the last window above the factor. */
+  /** The end of the latest hot window. */
   hotUntilMs: number;
   load: number;
   fair: number;
   peakFactor: number;
 }
 
-/** The share of windows that must exceed the factor for an episode to begin; noise may hide the others. */
+/**
+ * The share of recent windows that must be hot for an episode to begin. Noise may push the others below the threshold.
+ */
 const MIN_HOT_WINDOW_SHARE = 0.75;
-/** Once hot, it stays so until its mean falls to this share of the factor: the hysteresis against flapping. */
+/** An episode lasts until the mean load falls to this share of the threshold. The hysteresis prevents flapping. */
 const EXIT_RATIO = 0.85;
 /** Standard deviations by which a load must exceed its fair share to be significant. */
 const MIN_Z_SCORE = 4;
@@ -35,10 +37,12 @@ function isSignificant(load: number, fair: number): boolean {
 }
 
 /**
- * Tracks the load of one subject over windows of equal length. An episode begins when over the last `windows` of
- * them the oldest, the newest and three quarters of all exceed the factor, their sum does too, and it is
- * significant. Its end needs as much evidence, or a steady load near the factor would flicker: the load must stay
- * significantly below 0.85 of the factor (a cumulative sum, Page 1954). It also ends when the fair share is 0.
+ * Tracks the load of one subject over windows of equal length.
+ *
+ * An episode begins when, among the last `windows` windows, the oldest, the newest and three quarters of all are hot,
+ * and their sum exceeds the threshold significantly. It ends when the load stays significantly below 0.85 of the
+ * threshold (a cumulative sum test, Page 1954), or when the fair share is 0. With a weaker test for the end, a steady
+ * load near the threshold would flicker.
  */
 export class HotTrack {
   readonly #rule: HotRule;
@@ -46,7 +50,10 @@ export class HotTrack {
   readonly #fairShares: number[] = [];
   #pendingLoad = 0;
   #pendingFair = 0;
-  /** Sums since the load fell below the exit level without making up for it. */
+  /**
+   * Cumulative load and fair share since the load fell below the exit level. They are reset once the load has caught
+   * up.
+   */
   #dip = { load: 0, fair: 0 };
   #episode: Episode | null = null;
 
@@ -58,17 +65,19 @@ export class HotTrack {
     return this.#episode;
   }
 
-  /** True if neither the episode nor any recent window is hot: the track can be dropped. */
+  /** True if no episode is open and no recent window is hot, so that the track can be dropped. */
   get isIdle(): boolean {
     return this.#episode === null && !this.#loads.some((load, i) => this.#isHot(load, this.#fairShares[i] ?? 0));
   }
 
-  /** Whether the load has been clearly below the factor, if not yet clearly below the exit level. */
+  /**
+   * Whether the load has fallen significantly below the hotspot threshold, though perhaps not yet below the exit level.
+   */
   get isCooling(): boolean {
     return isSignificant(this.#rule.factor * this.#dip.fair, this.#dip.load);
   }
 
-  /** One more window has ended. Returns the episode that ended with it. */
+  /** Adds a finished window. Returns the episode that ended with this window, if any. */
   push(load: number, fair: number, endMs: number): Episode | null {
     this.#loads.push(load);
     this.#fairShares.push(fair);
@@ -136,7 +145,9 @@ export class HotTrack {
     return fair > 0 && load > this.#rule.factor * fair;
   }
 
-  /** The factor of a single window counts as a peak only if it is significant by itself. */
+  /**
+   * Returns a single window's ratio of load to fair share, or 0 if chance could explain it, so that noise sets no peak.
+   */
   #significantFactor(load: number, fair: number): number {
     return fair > 0 && isSignificant(load, fair) ? load / fair : 0;
   }

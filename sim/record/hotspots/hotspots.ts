@@ -17,10 +17,13 @@ import { type BucketSpan, runningBuckets } from './peers.ts';
 import { findSaturation } from './saturation.ts';
 
 const MAX_HOTSPOTS = 1_000;
-/** Requests that are kept to find causes: in the whole cluster, and at least of each node. */
+/** How many requests are sampled to find causes: in the whole cluster, and at least for each node. */
 const SAMPLE_SIZE = { cluster: 32_768, node: 256 };
 
-/** Finds what is saturated or far over its share, why, and whom it hurts. */
+/**
+ * Finds the nodes, partitions and keys that are saturated or far over their share, with the cause and the harm to
+ * requests.
+ */
 export class Hotspots {
   readonly overShare: OverShare;
   readonly harmed: HarmedRequests;
@@ -50,7 +53,10 @@ export class Hotspots {
     this.#work.get(to)?.copied('write', sizeBytes, bucket);
   }
 
-  /** `hotNodeMs` is the time after warm-up for which nodes were hot, summed over all episodes, kept or not. */
+  /**
+   * Ranks the hotspots by harm. `hotNodeMs` sums the time after warm-up for which nodes were hot, including episodes
+   * that the record omits.
+   */
   finish(all: readonly NodeRecord[], context: RunContext) {
     const nodes = all.filter(({ role }) => role === 'data');
     const buckets = this.#buckets;

@@ -8,7 +8,10 @@ export interface NodeEpisode extends HotEpisode {
   readonly isSaturated?: boolean;
 }
 
-/** A time of saturation as an episode. Its factor may be below 1: a slow node serves few requests. */
+/**
+ * Converts a period of saturation to an episode. Its load may be below its fair share, since a slow node serves few
+ * requests.
+ */
 export function saturatedEpisode(
   node: NodeRecord,
   span: BucketSpan,

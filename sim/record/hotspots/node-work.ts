@@ -6,7 +6,7 @@ import type { BucketSpan } from './peers.ts';
 
 export type Served = Extract<StoreEvent, { kind: 'served' }>;
 
-/** What the harness knows of keys, and the store does not. */
+/** Facts about keys that the harness knows and the store does not. */
 export interface KeyFacts {
   /** How many neighbouring partitions make a range; absent if keys are hashed. */
   readonly rangeLength?: number | undefined;
@@ -22,12 +22,15 @@ export interface WorkItem {
   readonly workMs: number;
 }
 
-/** What one data node worked on, in the time that it takes for that while it is healthy. */
+/** Accounts for one data node's work, measured in the time that a healthy node would take for it. */
 export class NodeWork {
-  /** By bucket. */
+  /** The work for clients' requests in each bucket. `copyMs` is the work for repairs and moves. */
   readonly clientMs: number[];
   readonly copyMs: number[];
-  /** What the clients' reads would have taken beyond a hit if none had been cached, and what its misses did take. */
+  /**
+   * The extra time over cache hits that clients' reads would take if all of them missed. `missMs` is that of the actual
+   * misses.
+   */
   readonly diskReadMs: number[];
   readonly missMs: number[];
   readonly workMs: NonNullable<NodeInfo['workMs']>;
@@ -62,7 +65,10 @@ export class NodeWork {
     this.copyMs[bucket] = (this.copyMs[bucket] ?? 0) + this.workMs(op, sizeBytes);
   }
 
-  /** A sample of the clients' requests. Each also has the work of those that it stands for. */
+  /**
+   * Returns the sampled client requests of a span. Their work is scaled up to stand for the requests that were not
+   * sampled.
+   */
   sampledRequests({ from, to }: BucketSpan, only?: number): WorkItem[] {
     const { items, share } = this.#sample;
     return items

@@ -6,24 +6,24 @@ import { TopK } from '../cluster/top-k.ts';
 import { type HotEpisode, HotSubject } from './hot-subject.ts';
 import type { HotRule } from './hot-track.ts';
 
-/** Windows in the time for which a hotspot must last. */
+/** The minimum duration of a hotspot is divided into this many windows. */
 const WINDOWS_PER_MIN_DURATION = 8;
 const MIN_WINDOW_MS = 10;
 const MAX_WINDOWS_PER_RUN = 100_000;
 const MAX_TRACKED_KEYS = 64;
-/** Keys of one hot partition that are looked at in a window. */
+/** How many of a hot partition's busiest keys are tested for being hot in each window. */
 const MAX_CANDIDATE_KEYS = 8;
 
 /**
- * Finds hotspots among data nodes, partitions and keys by the requests that data nodes answered, in windows of an
- * eighth of the time for which a hotspot must last, whatever the width of the record's buckets.
+ * Finds hot data nodes, partitions and keys from the requests that data nodes answered. Its windows are an eighth of a
+ * hotspot's minimum duration, whatever the width of the record's buckets.
  *
- * A node's fair share is in proportion to its load weight among the nodes that are live. A partition or a key is
- * measured against the fair share of a *node* (of mean weight): no placement of partitions can even out one that
- * alone exceeds the share of a node. Compared with other partitions, every popular object would be a hotspot.
+ * A node's fair share is proportional to its load weight among the live nodes. A partition or key is measured against
+ * the fair share of an average *node*, because no placement can even out a partition that alone exceeds a node's share.
+ * Measured against other partitions, every popular object would be a hotspot.
  *
- * Keys are counted only in partitions that are hot or were so a window ago (a key can't be hotter than its
- * partition), and by node only where the node is. So without hotspots a request costs one addition.
+ * Keys are counted only on nodes and in partitions that are hot or recently were, since a key cannot be hotter than its
+ * partition. So without hotspots a request costs one addition.
  */
 export class OverShare {
   readonly #rule: HotRule;
@@ -31,7 +31,7 @@ export class OverShare {
   readonly #nodes: (HotSubject | undefined)[] = [];
   readonly #partitions = new Map<number, { readonly subject: HotSubject; readonly window: TopK }>();
   readonly #keys = new Map<string, { readonly subject: HotSubject; readonly partition: number }>();
-  /** Requests of the leading keys of open episodes in this window, over all nodes. */
+  /** This window's requests for the top key of each open episode, counted over all nodes. */
   #topKeyRequests = new Map<string, number>();
   readonly #counts: Uint32Array;
   /** Partitions with requests in this window. */
@@ -67,8 +67,8 @@ export class OverShare {
   }
 
   /**
-   * Sum over nodes of the time after warm-up in which each was hot, in ms; of all episodes, kept or not. After {@link
-   * finish}.
+   * The time after warm-up for which nodes were hot, summed over all episodes, including omitted episodes. Valid after
+   * {@link finish}.
    */
   get hotNodeMs(): number {
     return this.#hotNodeMs;
@@ -79,7 +79,7 @@ export class OverShare {
     return this.#episodes.omitted;
   }
 
-  /** A data node answered a request. */
+  /** Counts a request that a data node has answered. */
   served(node: TrackedNode, key: string, partition: number): void {
     const before = this.#counts[partition];
     if (before === undefined) return;

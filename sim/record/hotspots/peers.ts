@@ -1,13 +1,13 @@
 import { sumSimple } from 'simple-statistics';
 import { NODE_STATES, type NodeRecord } from '../schema.ts';
 
-/** Time buckets, without `to`. */
+/** A range of time buckets. `from` is included, and `to` is not. */
 export interface BucketSpan {
   readonly from: number;
   readonly to: number;
 }
 
-/** A node's mean over a span, and that of the other data nodes; null if none of them ran. */
+/** Returns a node's mean over a span, and the mean of the other data nodes, which is null if none of them ran. */
 export type Comparer = (node: NodeRecord, span: BucketSpan) => { readonly own: number; readonly peers: number | null };
 
 const RUNNING = [NODE_STATES.indexOf('up'), NODE_STATES.indexOf('draining')];

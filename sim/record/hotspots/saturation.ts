@@ -3,14 +3,22 @@ import type { NodeRecord } from '../schema.ts';
 import { type BucketSpan, peerComparer } from './peers.ts';
 
 const SATURATED = 0.95;
-/** Chance keeps a moderately loaded node busy for a shorter time. */
+/** Saturation must last this long. Chance can keep even a moderately loaded node busy for a shorter time. */
 const MIN_SATURATED_MS = 2_000;
-/** Peers have room below the first share, and none above the second. Between them, chance decides: see `roomBelow`. */
+/**
+ * Peers always have headroom below the utilisation `min`, and never above `max`. Between the two, {@link headroomLimit}
+ * decides.
+ */
 const HEADROOM_LIMIT = { min: 0.7, max: 0.85 };
-/** A node whose queue is so many times theirs stands out among any peers that are not saturated. */
+/**
+ * If a node's queue is this many times as long as its peers', they count as having headroom unless they are saturated.
+ */
 const LONG_QUEUE_RATIO = 10;
 
-/** Each time for which a data node is saturated is a hotspot if its peers have room, and else an overload. */
+/**
+ * Finds the periods in which data nodes are saturated. Such a period is a hotspot if the node's peers have headroom,
+ * and otherwise an overload.
+ */
 export function findSaturation(nodes: readonly NodeRecord[], buckets: Buckets) {
   const length = Math.ceil(MIN_SATURATED_MS / buckets.widthMs);
   const busy = peerComparer(nodes, ({ series }) => series.utilisation);
@@ -37,7 +45,7 @@ export function findSaturation(nodes: readonly NodeRecord[], buckets: Buckets) {
   return { hot, overloaded: markedSpans(overloaded) };
 }
 
-/** The utilisation from which three standard deviations of so many requests saturate one node or another. */
+/** The utilisation above which chance alone, three standard deviations of the request count, would saturate a node. */
 function headroomLimit(requests: number): number {
   return Math.min(HEADROOM_LIMIT.max, Math.max(HEADROOM_LIMIT.min, SATURATED / (1 + 3 / Math.sqrt(requests))));
 }

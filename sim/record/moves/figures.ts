@@ -3,14 +3,14 @@ import type { WorkLeft } from '../schema.ts';
 import type { Race } from './late-race.ts';
 import type { MoveTimeline } from './timeline.ts';
 
-/** How a run's repair and rebalancing stood when it ended. */
+/** The state of repair and rebalancing at the end of a run. */
 export interface MovesEnd {
   readonly timeline: MoveTimeline;
   readonly workLeft: WorkLeft | undefined;
   readonly race?: Race | undefined;
   /** The end of the traffic. Later moves ran without clients, so their time is not that of a longer run. */
   readonly untilMs: number;
-  /** What the changes of members and weights had to move; null without such changes. */
+  /** The minimum number of bytes that changes of members and weights had to move; null without such changes. */
   readonly leastBytes: number | null;
   /** Whether replicas are missing or were lost. */
   readonly isDegraded: boolean;
@@ -39,7 +39,7 @@ function bytesOverMinimum({ timeline, leastBytes, workLeft, race, isDegraded }: 
   if (isDegraded) return absent('replicas are lost or still missing, so the minimum is not known');
   if (leastBytes === null) return absent('no change of members or weights had to move data');
   if (workLeft?.kind === 'possible') return absent(`the minimum is not known yet: ${workLeft.why}`);
-  // Otherwise a variant that never rebalances would win.
+  // Absent if nothing moved; otherwise a variant that never rebalances would win.
   if (timeline.relocatedBytes === 0) return absent('nothing moved for the change');
   const { relocatedBytes } = race?.bytesInTraffic ?? timeline;
   return exactOrLowerBound(Math.round(relocatedBytes) / leastBytes, joinReasons(workLeft?.why, race?.why));
@@ -52,7 +52,7 @@ function balanceTimes({ timeline, workLeft, race, untilMs }: MovesEnd) {
   const hasCause = timeline.chargedBytes > 0 || timeline.latestCauseMs(untilMs) !== undefined;
   const isLate = steps.some(({ endMs }) => endMs > untilMs) || (race !== undefined && hasCause);
   const why = workLeft?.why ?? (isLate ? 'data was still moving when the traffic ended' : undefined);
-  // Only bytes that must still come carry a lower bound past the last byte that came.
+  // The lower bound extends past the last moved byte only if more bytes are certain to move.
   const isDue = workLeft?.kind === 'due' || workLeft?.kind === 'stuck';
   const dueSinceMs = isDue ? timeline.latestCauseMs(untilMs) : undefined;
   if (dueSinceMs !== undefined) {
@@ -66,7 +66,8 @@ function balanceTimes({ timeline, workLeft, race, untilMs }: MovesEnd) {
   const longestMs = steps.reduce((ms, { startMs, endMs }) => Math.max(ms, lengthOf(startMs, endMs)), 0);
   const toReading = (ms: number): Reading => {
     if (!hasFaults && steps.length === 0) return absent('no fault struck, and the rebalancer moved nothing');
-    // Levelling that is still to come is charged to no fault.
+    // Planned moves that only even out the initial layout belong to no fault, so they do not make the time a lower
+    // bound.
     const isUncharged = workLeft?.kind === 'planned' && steps.length === 0;
     return isUncharged && !hasCause ? exact(ms) : exactOrLowerBound(ms, why);
   };

@@ -4,7 +4,7 @@ import { type FaultRecord, GRAY_FAULTS } from '../schema.ts';
 import type { Span } from './spans.ts';
 import type { MoveTimeline, Transfer } from './timeline.ts';
 
-/** The reason of a figure that leaves the race out. */
+/** The reason given by a figure that leaves out the transfers after the traffic, because they raced. */
 export const BEFORE_A_RACE =
   'it counts only until the traffic ended, since clients would have changed the later repairs';
 
@@ -12,26 +12,36 @@ export type MovedBytes = Pick<MoveTimeline, 'chargedBytes' | 'unchargedBytes' | 
 
 export interface Race {
   readonly why: string;
-  /** What had moved when the traffic ended. A longer run moves that too, but may move none of the rest. */
+  /**
+   * The bytes that had moved when the traffic ended. A longer run would move these too, but perhaps none of the later
+   * bytes.
+   */
   readonly bytesInTraffic: MovedBytes;
-  /** If a fault's end could have made the late transfers needless: the steps without them. */
+  /**
+   * The steps of rebalancing up to the end of the traffic. Set only if a fault's end could have made the later
+   * transfers needless.
+   */
   readonly stepsInTraffic: readonly Span[] | undefined;
 }
 
 /**
- * Watches the transfers after the traffic. A repair or rebalancing alone moves the same bytes with or without clients.
- * If it competes with something, the clients' load decides what comes first, and so how much moves.
+ * Detects whether transfers after the end of the traffic raced with something. A lone repair or rebalancing moves the
+ * same bytes with or without clients. If it competes with a fault or with other transfers, client load decides which
+ * comes first, and so how many bytes move.
  */
 export class LateRace {
   readonly #untilMs: number;
-  /** Of late transfers: the fault behind each repair, and undefined for other moves. */
+  /**
+   * The distinct causes of transfers after the traffic: the time of the fault for a repair, and undefined for any other
+   * move.
+   */
   readonly #causes = new Set<Transfer['faultMs']>();
   #down: readonly NodeId[] = [];
   #stepsInTraffic: readonly Span[] = [];
   #bytesInTraffic: MovedBytes = { chargedBytes: 0, unchargedBytes: 0, relocatedBytes: 0 };
   #hasNodeReturned = false;
   #hasCancelled = false;
-  /** Whether a move did the work of a repair. Clients can pause the first, but not the second. */
+  /** Whether an ordinary move restored a missing replica. Client load can pause such a move, but not a repair. */
   #hasMoveRepaired = false;
 
   /** @param untilMs - The end of the traffic. */
@@ -45,7 +55,10 @@ export class LateRace {
     this.#down = down;
   }
 
-  /** A transfer has carried bytes, or ended. One without bytes counts too: later its copy may no longer be in place. */
+  /**
+   * Notes that a transfer has delivered bytes or ended. An empty transfer counts too, because in a longer run its
+   * target might have lacked the data.
+   */
   onTransfer({ faultMs, cause }: Transfer, isCancelled: boolean, nowMs: number): void {
     if (nowMs <= this.#untilMs) return;
     this.#causes.add(faultMs);

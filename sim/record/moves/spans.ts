@@ -7,10 +7,10 @@ export interface Span {
 
 /** A union of spans of time. */
 export class Spans {
-  /** In order, and apart from each other. */
+  /** The disjoint spans, in order of time. */
   readonly all: Span[] = [];
 
-  /** Spans must come in the order of their ends. */
+  /** Adds a span and merges it with any that it overlaps. Spans must be added in the order of their ends. */
   add(fromMs: number, endMs: number): void {
     let startMs = fromMs;
     for (let last = this.all.at(-1); last !== undefined && last.endMs >= startMs; last = this.all.at(-1)) {

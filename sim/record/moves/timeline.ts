@@ -6,16 +6,19 @@ import { Spans } from './spans.ts';
 /** A fault as scheduled. */
 export interface PlannedFault {
   readonly kind?: string;
-  /** Short and readable: "crash data-3". */
+  /** A short name for reports, such as "crash data-3". */
   readonly name: string;
   readonly startMs: number;
-  /** Null: lasts to the end of the run. */
+  /** Null if the fault lasts to the end of the run. */
   readonly endMs: number | null;
 }
 
 type StruckFault = Pick<FaultRecord, 'kind' | 'startMs' | 'endMs'> & { readonly targets: readonly NodeId[] };
 
-/** The faults of a run: all of them as scheduled, and those that have struck with their nodes. */
+/**
+ * The faults of a run. `planned` lists all as scheduled, and `windows` the faults that have struck, with their target
+ * nodes.
+ */
 export interface FaultScript {
   planned(): readonly PlannedFault[];
   windows(): readonly StruckFault[];
@@ -30,12 +33,12 @@ interface TransferStart {
 
 export interface Transfer {
   readonly cause: MoveCause;
-  /** Its partition and receiver. */
+  /** The replica that the transfer creates, as "partition node". */
   readonly replica: string;
   readonly startMs: number;
-  /** Of a repair: when the fault struck that made it necessary, or null if none did. Undefined for other moves. */
+  /** For a repair, the time of the fault that made it necessary, or null if no fault did. Undefined for other moves. */
   readonly faultMs: number | null | undefined;
-  /** Whether it restores a replica that its owner had before. */
+  /** Set if the transfer restores a replica on a node that owned it before. */
   readonly isRefill?: true;
   bytes: number;
 }
@@ -54,42 +57,48 @@ const LAYOUT_CHANGES: readonly unknown[] = [
 ];
 
 /**
- * Says when repair and rebalancing begin and end, in ordinary, long and live runs alike.
+ * Tracks when repair and rebalancing begin and end, in ordinary, long and live runs alike.
  *
  * Each byte is charged to the fault that made it move. For a repair, that fault struck the node whose replica is
  * restored. For any other move it is the first change of members, weights or space since the cluster was last at rest.
- * Moves before any change level the layout of the start, and are charged to no fault.
+ * Moves before any change only even out the initial layout, and are charged to no fault.
  */
 export class MoveTimeline {
-  /** Each from a fault until the last byte that it moved. Those that overlap are one step. */
+  /**
+   * The steps of rebalancing. Each lasts from a fault until the last byte that moved because of it; overlapping steps
+   * merge.
+   */
   readonly steps = new Spans();
-  /** When a transfer was open that carried bytes. */
+  /** The periods in which a transfer with bytes to copy was open. */
   readonly copying = new Spans();
   readonly hasFaults: boolean;
   chargedBytes = 0;
-  /** The part of them that went to new owners. */
+  /** The part of `chargedBytes` that went to new owners. */
   relocatedBytes = 0;
   unchargedBytes = 0;
-  /** When the last byte of levelling arrived. */
+  /** When the last byte arrived that moved only to even out the initial layout. */
   levelledMs: number | undefined;
   readonly #script: FaultScript;
-  /** The latest first. */
+  /** The times of the scheduled layout changes that are still to come, the latest first. */
   readonly #pendingChangesMs: number[];
   readonly #liveness = new Map<NodeId, Liveness>();
   readonly #stopped = new Set<NodeId>();
-  /** By node: the fault behind its latest outage. */
+  /** For each node, the time of the fault behind its latest outage. */
   readonly #outages = new Map<NodeId, number | null>();
-  /** By partition and node: the fault that left a replica incomplete. */
+  /** For each incomplete replica, the time of the fault that left it incomplete. */
   readonly #incomplete = new Map<string, number | null>();
-  /** Nodes whose replicas go to others because they are down. */
+  /** Nodes that are down and whose replicas are being moved to other nodes. */
   readonly #replaced = new Set<NodeId>();
-  /** By partition and node: replicas that a transfer has completed. */
+  /** The replicas that a transfer has completed, as "partition node". */
   readonly #moved = new Set<string>();
   #firstMap: ClusterMap | undefined;
   #map: ClusterMap | undefined;
   #changeMs: number | undefined;
   #isAtRest = true;
-  /** Since the last change and its last byte. The planner may be busy with the next change before that is known. */
+  /**
+   * Whether the cluster has been at rest since the last change and the last byte that it moved. The planner may start
+   * on the next change before a poll sees that rest.
+   */
   #hasRested = true;
 
   constructor(script: FaultScript) {
@@ -102,26 +111,29 @@ export class MoveTimeline {
       .sort((a, b) => b - a);
   }
 
-  /** Whether the cluster was at rest when that was last known, and has not changed since. */
+  /** Whether the cluster was at rest at the latest poll, and no layout change has happened since. */
   isAtRest(nowMs: number): boolean {
     this.#applyChangesBefore(nowMs);
     return this.#isAtRest;
   }
 
-  /** At rest, no transfer is open and no move is planned. */
+  /** Stores the result of a poll. The cluster is at rest if no transfer is open and no move is planned. */
   setAtRest(isAtRest: boolean, nowMs: number): void {
-    // The cluster has had no time to react to a change since the last call.
+    // A change since the last poll makes this poll worthless, since the cluster has had no time to react.
     if (this.#applyChangesBefore(nowMs)) return;
     this.#isAtRest = isAtRest;
     this.#hasRested ||= isAtRest;
   }
 
-  /** A fault strikes a cluster in which nothing else could start a move. It then counts as a change of any kind. */
+  /**
+   * Counts a fault of any kind as a layout change if it strikes a cluster at rest, where nothing else could start a
+   * move.
+   */
   endRest(nowMs: number): void {
     if (this.isAtRest(nowMs)) this.#registerChange(nowMs, nowMs);
   }
 
-  /** The latest fault for which data may still move. Work that is left began no later. */
+  /** The time of the latest fault that may still make data move. Any unfinished work began no later than that. */
   latestCauseMs(nowMs: number): number | undefined {
     this.#applyChangesBefore(nowMs);
     const outages = [...this.#outages].filter(([node]) => this.#isOutOfService(node)).map(([, faultMs]) => faultMs);
@@ -164,7 +176,7 @@ export class MoveTimeline {
       const faultMs = this.#incompleteFaultMs(partition, to, nowMs);
       if (isOwnerIn(this.#firstMap ?? this.#map) || this.#moved.has(transfer.replica))
         return { ...transfer, isRefill: true, faultMs };
-      // A partition without a source changes its owners at once, and their copies follow when a source returns.
+      // A partition without a running source gets new owners at once. They copy its data when a source returns.
       return { ...transfer, faultMs: faultMs ?? this.#outages.get(from) ?? null };
     }
     if (this.#liveness.get(from) === 'down') {
@@ -198,7 +210,7 @@ export class MoveTimeline {
     this.copying.add(startMs, nowMs);
   }
 
-  /** Takes in the scheduled changes before this time. @returns Whether there were any. */
+  /** Applies the scheduled layout changes before `nowMs`. Returns whether there were any. */
   #applyChangesBefore(nowMs: number): boolean {
     const pending = this.#pendingChangesMs;
     const { length } = pending;
@@ -231,7 +243,10 @@ export class MoveTimeline {
     );
   }
 
-  /** The latest fault on a data node, or else on gateways or metadata: their faults can leave any replica behind. */
+  /**
+   * The latest fault on the node, or else on a gateway or metadata, since their faults can leave any replica
+   * incomplete.
+   */
   #latestFaultOn(node: NodeId, nowMs: number): StruckFault | undefined {
     const struck = this.#script
       .windows()

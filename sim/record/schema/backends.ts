@@ -23,7 +23,7 @@ const figures = z.strictObject({
   shares: z.array(z.number()).describe('each backend’s share of the answers'),
 });
 
-/** A log, or a stretch of it, and the backends fitted to that. */
+/** A proxy's log or a part of it, with the model of the backends that was fitted to it. */
 const stretch = z.strictObject({
   scenario: z.string().describe('the file of the fitted scenario'),
   clockMs: z.number().describe('the first arrival on the log’s own clock, from 1970; all other times count from it'),
@@ -34,14 +34,14 @@ const stretch = z.strictObject({
   allSlow: z.array(period).describe('when all backends were slow at once'),
 });
 
-/** Means over the seeds. */
+/** The predicted figures of one balancing policy, as means over the seeds. */
 const forecast = figures.extend({
   policy: z.string(),
   errors: z.number(),
   surelyBetterIn: z.array(z.string()).describe('the figures in which it beats the current policy beyond chance'),
 });
 
-/** A proxy's log, or its worst stretch. The comparison's baseline is the policy in use. */
+/** The fitted model of a proxy's whole log, or of its worst stretch. The comparison's baseline is the policy in use. */
 export const loggedBackendsSchema = stretch.extend({
   proxy: z.string(),
   section: z.string().describe('the part of its configuration that chooses the policy'),

@@ -15,14 +15,17 @@ const harmCauseSchema = z.strictObject({
   toMs: ms,
 });
 
-/** The requests that count against a figure: lost ones, or those slower than its objective allows. */
+/** The requests that count against a figure, because they were lost or slower than its objective allows. */
 export const harmedSchema = z.strictObject({
   figure: z.string().describe('availability for lost requests, with the name of a load in front for its own'),
   requests: count,
   causes: z.array(harmCauseSchema).describe('the commonest first'),
 });
 
-/** How often the store's own logic changed the course of requests after warm-up, at nodes that were running. */
+/**
+ * How often a policy of the store, such as ejection or a retry budget, redirected or stopped requests. Only running
+ * nodes and the time after warm-up count.
+ */
 export const interventionSchema = z.strictObject({
   kind: z.enum([
     'suspect',
@@ -44,7 +47,7 @@ export const interventionSchema = z.strictObject({
   isConfigured: z.literal(true).optional().describe('of passive health: the scenario has settings for it'),
 });
 
-/** Replicas that lie elsewhere than the weights would put them, because those of a partition are kept apart. */
+/** Replicas that failure domains force away from where the weights alone would put them. */
 export const forcedSpreadSchema = z.strictObject({
   level: z.enum(['zone', 'rack', 'host']),
   replicas: count,

@@ -55,7 +55,7 @@ export const phaseSchema = z.strictObject({
   peakToMean: z.number().nullable(),
 });
 
-/** One request, followed from node to node. */
+/** The trace of one request through the nodes of the cluster. */
 export const requestSchema = z.strictObject({
   op: z.string(),
   key: z.string(),

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { loggedBackendsSchema } from './backends.ts';
 import { count, ms, notice, RECORD_VERSION } from './fields.ts';
 
-/** First divergence of a trial from the same trial by another revision. */
+/** The first point at which a trial differs from the same trial run by another revision. */
 export const firstDivergenceSchema = z.strictObject({
   seed: z.number().int(),
   event: z.string().describe('the first event that differs: when, where, what, and what it was'),
@@ -67,7 +67,7 @@ const liveFigureSchema = z.strictObject({
   live: z.number().nullable(),
 });
 
-/** The same trials on real processes. */
+/** The results of running a comparison's trials on real processes. */
 const liveSchema = z.strictObject({
   command: z.string(),
   machine: z.string(),

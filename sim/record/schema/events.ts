@@ -11,17 +11,20 @@ export const faultSchema = z.strictObject({
   refused: z.string().optional().describe("why metadata refused an operator's order"),
 });
 
-/** Whether an entry among the faults only asks something. Questions count in no figure. */
+/**
+ * Whether a scheduled entry is an operator's query, such as `ask-status`, and not a real fault. Queries affect no
+ * figure.
+ */
 export function isQuestion({ kind = '' }: { readonly kind?: string }): boolean {
   return kind.startsWith('ask-');
 }
 
-/** Whether a node was not allowed to go. */
+/** Whether metadata refused to let a node drain or leave. */
 export function isRefusedDeparture({ kind, refused }: Pick<FaultRecord, 'kind' | 'refused'>): boolean {
   return refused !== undefined && (kind === 'drain' || kind === 'leave');
 }
 
-/** Faults under which a node takes part, but may fail requests or never answer them. */
+/** Faults under which a node stays in the cluster, but may answer slowly, with errors, or not at all. */
 export const GRAY_FAULTS: ReadonlySet<string> = new Set([
   'packet-loss',
   'delay',
@@ -41,7 +44,9 @@ export const GRAY_FAULTS: ReadonlySet<string> = new Set([
   'fast-errors',
 ]);
 
-/** `by` of the answers to an operator's queries: status, plan, trace of a key. */
+/**
+ * The value of a decision's `by` field when it answers an operator's query for the status, the plan or a key's trace.
+ */
 export const OPERATOR = 'operator';
 
 export const decisionSchema = z.strictObject({

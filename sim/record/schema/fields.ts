@@ -11,7 +11,7 @@ export const seriesWithGaps = z
   .array(z.number().nullable())
   .describe('one value per time bucket; null where nothing was measured');
 
-/** Any kind is accepted, so that a record of a later release opens. */
+/** Notices of any kind are accepted, so that a record from a later release can be read. */
 const anyNotice = z.strictObject({ kind: z.string(), severity: z.enum(SEVERITIES), facts: z.looseObject({}) });
 export const notice = anyNotice as z.ZodType as z.ZodType<Notice>;
 export const notices = z.array(notice).describe('doubts, as data');

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { count, ms, series, seriesWithGaps } from './fields.ts';
 
-/** State of a node in a time bucket: the worst it was in that bucket. */
+/** The states of a node, from best to worst. A bucket stores the worst state that the node had in it. */
 export const NODE_STATES = ['absent', 'up', 'draining', 'paused', 'down', 'left'] as const;
 
 export const nodeSchema = z.strictObject({
@@ -57,7 +57,7 @@ const harmSchema = z
   .strictObject({ requests: count, share: z.number().describe('of those in the whole cluster') })
   .describe('slow or failed requests to data nodes, after warm-up, that passed it; for a key, its partition');
 
-/** A time in which nodes were saturated, and their peers had no room either. */
+/** A period in which nodes were saturated while their peers had no spare capacity either. */
 export const overloadSchema = z.strictObject({
   startMs: ms,
   endMs: ms,
@@ -86,7 +86,7 @@ export const hotspotSchema = z.strictObject({
     .describe('of a node: its mean utilisation, and that of the other data nodes if any of them ran'),
 });
 
-/** What the data nodes were asked for in a window of time. */
+/** The busiest partitions and keys of each data node in one window of time. */
 export const heatWindowSchema = z.strictObject({
   startMs: ms,
   endMs: ms,
@@ -104,7 +104,7 @@ export const heatWindowSchema = z.strictObject({
     .describe('those that got any request'),
 });
 
-/** The requests of clients by keys in their order, and by time. */
+/** A heat map of client requests, by key range and time. */
 export const keyMapSchema = z.strictObject({
   durationMs: ms,
   columnMs: ms,

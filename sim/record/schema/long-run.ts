@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { count, ms } from './fields.ts';
 import { ledgerEntrySchema } from './redundancy.ts';
 
-/** Not a `count`, which ends at 2⁵³: that is only 9 PB. */
+/** Byte totals cannot use `count`, whose limit of 2⁵³ is only 9 PB. */
 const bytes = z.number().nonnegative();
 
 /** A disk counts as nearly full above this share. */
@@ -47,7 +47,7 @@ const moveSchema = ledgerEntrySchema
     isDone: z.boolean(),
   });
 
-/** What an answer must say about an imported cluster. */
+/** The limits and caveats of an imported cluster, which the answer must mention. */
 export const listingSchema = z.strictObject({
   system: z.string().describe("such as Ceph; '' if the file does not show it"),
   limitName: z.string().optional().describe('what capacity.noBackfill stands for; it then decides whether data fits'),
@@ -141,7 +141,10 @@ export const longRunSchema = z.strictObject({
   ),
 });
 
-/** An ordinary trial that was asked about the moves of a cluster whose real bytes are known. */
+/**
+ * Marks an ordinary trial that stores far fewer bytes than the real cluster, so that its moves only stand in for the
+ * real ones.
+ */
 export const standInSchema = z.strictObject({
   simulatedBytes: count,
   realBytes: bytes,

@@ -18,7 +18,7 @@ export const durabilitySchema = z.strictObject({
 
 export const MOVE_CAUSES = ['repair', 'join', 'leave', 'drain', 'load', 'heat'] as const;
 
-/** One copy of a partition on its way to another node. */
+/** One transfer of a partition's replica to another node. */
 export const ledgerEntrySchema = z.strictObject({
   cause: z.enum(MOVE_CAUSES),
   partition: count,

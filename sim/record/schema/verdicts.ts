@@ -29,15 +29,18 @@ export function isLatency(name: string): boolean {
   return LATENCIES.includes(name.slice(name.lastIndexOf('.') + 1));
 }
 
-/** These count only while the traffic runs. For that span they are exact, even if the outage went on. */
+/** These figures count only while the traffic runs. For that span they are exact, even if the outage went on. */
 const WITHIN_TRAFFIC = ['underReplicatedSeconds', 'unavailableSeconds'];
 
-/** Whether a value below the maximum of a budget or an expectation shows that it is kept. */
+/**
+ * Whether a figure can prove that it stays below a maximum. A lower bound usually cannot, since the true value may be
+ * higher.
+ */
 export function canKeepMaximum(name: string, figure: Pick<Figure, 'atLeast' | 'isEndless'> | undefined): boolean {
   return figure?.atLeast !== true || (WITHIN_TRAFFIC.includes(name) && figure.isEndless !== true);
 }
 
-/** Limits of a figure, both included. */
+/** Inclusive limits of a figure. */
 export const limitsSchema = z.strictObject({
   figure: z.string(),
   max: z.number().optional(),

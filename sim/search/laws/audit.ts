@@ -7,7 +7,10 @@ import type { Law, Run } from './law.ts';
 /** Plays one variant of a scenario with the trial's seed. */
 export type Play = (input: ScenarioInput, variant: string) => Promise<Run>;
 
-/** Holds a drawn scenario to the laws. A violation comes with the scenario that shows it, its twin included. */
+/**
+ * Checks a drawn scenario against the laws. Each violation comes with the scenario that reproduces it, including its
+ * twin variant.
+ */
 export async function audit({ seed, input }: FuzzTrial, laws: readonly Law[], play: Play): Promise<Verdict> {
   const run = await play(input, 'drawn');
   const failures: Failure[] = [];

@@ -44,12 +44,13 @@ export function drawAudit(seed: number): FuzzTrial {
 }
 
 export function drawRebalancer(draws: Draws, code = ''): string {
-  // No shard serves a read alone, so a code rules out those that choose who serves.
+  // Under an erasure code no single shard can serve a read, so rebalancers that choose the serving replica are ruled
+  // out.
   const usable = [...rebalancers.keys()].filter((name) => !code.includes('+') || !createRebalancer(name, {}).serve);
   return draws.pick(['placement-target', ...usable]);
 }
 
-/** A table of disks, as a user would import it. They go round the racks. */
+/** A CSV table of disks, as a user would import it. Disks are assigned to racks round-robin. */
 export function diskTableCsv(racks: readonly string[], terabytes: readonly number[]): string {
   const rows = terabytes.map((size, i) => `d${i + 1},h${i + 1},${racks[i % racks.length]},${size} TB,${size / 4} TB`);
   return ['name,host,rack,capacity,used', ...rows, ''].join('\n');
@@ -69,7 +70,8 @@ function drawCluster(draws: Draws, isLong: boolean) {
   const { devices } = readTopology(diskTableCsv(['r1', 'r2', 'r3'], sizes), {});
   const imported = draws.flipCoin(0.25) ? layOutDevices(devices, { each: 'disk' }) : undefined;
   const zones = imported?.zones ?? [...draws.pick([['a'], ['a', 'b', 'c']])];
-  // Unequal zones or racks could not keep this much apart.
+  // Only a cluster with one zone and one rack is filled this far. Unequal failure domains would lack the space to keep
+  // replicas apart.
   const isFull = isLong && zones.length === 1 && draws.flipCoin(0.4);
   const cluster: ScenarioInput['cluster'] = {
     zones,
@@ -149,6 +151,6 @@ function drawFaults(draws: Draws, { count, racks, duration, isLong }: FaultSetti
           duration - draws.integer(10, 1_000),
         ]);
   const times = faults.map(time).sort((a, b) => a - b);
-  // Faults of the same instant strike in the order of the list, which one law changes.
+  // Give each fault its own time. Simultaneous faults strike in list order, and one law reverses the list.
   return faults.map((fault, i) => ({ ...fault, at: (times[i] ?? 0) + i }));
 }

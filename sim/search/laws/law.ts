@@ -6,7 +6,7 @@ import type { RunRecord } from '../../record/schema.ts';
 import type { Draws } from '../draws.ts';
 import { type Truth, TruthWatcher } from './truth.ts';
 
-/** A trial, what its record says, and what really happened. */
+/** A finished trial, with its record and the independently observed truth. */
 export interface Run {
   readonly scenario: TrialScenario;
   readonly record: RunRecord;
@@ -17,16 +17,19 @@ export interface Run {
 export interface Subject extends Run {
   readonly input: ScenarioInput;
   readonly draws: Draws;
-  /** Plays it again, as a second variant with these settings. */
+  /** Plays the scenario again as a second variant, the twin, with these settings changed. */
   twin(set: Readonly<Record<string, unknown>>): Promise<Run>;
 }
 
-/** Each text is a violation. Undefined if a precondition does not hold. */
+/**
+ * A law's result. Each string describes a violation, and `false` is a check that passed. Undefined means that the law
+ * does not apply.
+ */
 export type Findings = readonly (string | false)[] | undefined;
 
 export interface Law {
   readonly name: string;
-  /** The share of the draws that it judges, if it needs further runs. */
+  /** The share of drawn scenarios to which the law is applied. Laws that need extra runs set it to save time. */
   readonly share?: number;
   judge(subject: Subject): Findings | Promise<Findings>;
 }
@@ -39,12 +42,15 @@ export async function playWithTruth(root: string, input: ScenarioInput, name: st
   return { scenario: variant.scenario, record, truth: watcher.truth };
 }
 
-/** What a figure claims. Its explanation is left out, so that no wording can excuse it from a law. */
+/**
+ * Returns a figure's value and whether it is a bound. Its reason is hidden, so that no wording can excuse it from a
+ * law.
+ */
 export function readingOf({ record }: Pick<Run, 'record'>, name: string): Omit<Reading, 'why'> {
   return record.figures[name] ?? { value: null };
 }
 
-/** NaN if there is none, which no comparison passes. */
+/** Returns a figure's value, or NaN if it is absent, so that every comparison with it fails. */
 export function figureValue(run: Pick<Run, 'record'>, name: string): number {
   return readingOf(run, name).value ?? Number.NaN;
 }
@@ -53,7 +59,7 @@ export function isExact(run: Run, name: string): boolean {
   return readingOf(run, name).value !== null && !readingOf(run, name).atLeast;
 }
 
-/** Records keep six digits. */
+/** Records round values to six significant digits. */
 const ROUNDING_TOLERANCE = 2e-5;
 
 export function checkAtLeast(what: string, found: number, least: number, slack = 0): string | false {
@@ -71,7 +77,10 @@ export function checkSame(what: string, one: unknown, other: unknown): string | 
   return a !== b && `${what}: ${a.slice(0, 200)} against ${b.slice(0, 200)}`;
 }
 
-/** Writes reach new owners without a move, and change what there is to move. A long run's data is constant. */
+/**
+ * Whether the run had writes, which reach new owners without a move and change the amount to move. A long run's data is
+ * constant.
+ */
 export function hasWrites({ record }: Run): boolean {
   return record.longRun === undefined && record.operations.some(({ op }) => op === 'put');
 }

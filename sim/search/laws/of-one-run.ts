@@ -20,7 +20,7 @@ const DISK = machineOf('data').disk;
 /** The resolution of a histogram of latencies. */
 const HISTOGRAM_TOLERANCE = 0.02;
 
-/** Laws that hold one record against what happened in its run. */
+/** Laws that check one record against what really happened in its run. */
 export const LAWS_OF_ONE_RUN: readonly Law[] = [
   {
     name: 'bytes-moved',
@@ -31,7 +31,7 @@ export const LAWS_OF_ONE_RUN: readonly Law[] = [
       // A partition that is lost or has no running source changes its owners without a copy.
       const isCopied = !hasWrites(run) && figureValue(run, 'lostPartitions') + run.truth.unreadable.length === 0;
       return [
-        // A bound may leave out what arrived after the traffic, and nothing else.
+        // A lower bound may leave out the bytes that arrived after the traffic, and nothing else.
         checkEqual('bytesMoved against the bytes that arrived', moved, arrived, 1) &&
           checkEqual(
             'bytesMoved, as a bound, against the bytes in the traffic',
@@ -81,7 +81,7 @@ export const LAWS_OF_ONE_RUN: readonly Law[] = [
   {
     name: 'fills',
     judge({ record: { longRun }, scenario: { cluster }, truth }) {
-      // An imported disk also holds odd bytes, which are in no replica.
+      // An imported disk also holds a remainder of bytes that belong to no replica.
       if (longRun === undefined || cluster.stored === 'imported') return undefined;
       const share = longRun.assumed.replicaBytes / machineOf('data', cluster.data).disk.capacityBytes;
       return longRun.disks.map(
@@ -126,7 +126,7 @@ export const LAWS_OF_ONE_RUN: readonly Law[] = [
   {
     name: 'disk-speed',
     judge(run) {
-      // Levelling is no part of the time, and lost data changes its owners without a copy.
+      // Moves that even out the initial layout are not timed, and lost data changes its owners without a copy.
       if (!followsPlacement(run) || hasWrites(run) || !isExact(run, 'timeToBalanceMs')) return undefined;
       const leastMs = (1_000 * Math.max(0, ...run.truth.gainedBytes.values())) / DISK.bandwidthBytesPerS;
       return [
@@ -180,7 +180,8 @@ export const LAWS_OF_ONE_RUN: readonly Law[] = [
       const lastFaultMs = Math.max(...run.scenario.faults.map(({ at }) => Number(at)));
       const isUnreadable = (key: string) =>
         unreadable.includes(partitionOf(blockName(key, 0), record.scenario.partitions));
-      // An ordinary run counts its own requests, which may miss these partitions or write them anew.
+      // An ordinary run's availability counts real requests, which may never touch the unreadable partitions or may
+      // overwrite them.
       const isAsked =
         !hasWrites(run) &&
         measuredRequests(run).some(({ key, calledMs }) => calledMs > lastFaultMs && isUnreadable(key));
@@ -217,7 +218,7 @@ export const LAWS_OF_ONE_RUN: readonly Law[] = [
       const drained = scenario.faults.filter(
         ({ kind, duration }) => /drain|leave/.test(kind) && duration === undefined,
       );
-      // A drain with a duration calls off every drain of its node, and a node with a new disk joins anew.
+      // A drain with a duration cancels every drain of its node when it ends, and a node with a wiped disk joins again.
       const isKept = (id: string) =>
         scenario.faults.some((each) => /drain|wipe-disk/.test(each.kind) && each['target'] === id && each['duration']);
       const isGone = (id: string) =>
@@ -226,7 +227,7 @@ export const LAWS_OF_ONE_RUN: readonly Law[] = [
         truth.partitionBytes[at] && replicas.some(isGone) ? at : [],
       );
       if (owed.length === 0) return undefined;
-      // No byte is left to move of a partition that has no source.
+      // A partition without a source has no bytes left to move.
       const names = ['timeToBalanceMs', ...(owed.some((at) => !truth.unreadable.includes(at)) ? ['bytesMoved'] : [])];
       return names.map(
         (name) => !readingOf(run, name).atLeast && `${name} is no lower bound, though a node that is gone owns data`,
@@ -253,7 +254,7 @@ export const LAWS_OF_ONE_RUN: readonly Law[] = [
     name: 'saturation',
     judge({ record: { hotspots, overloads = [] }, truth: { busy } }) {
       const findings = busy.flatMap((from) => {
-        // Two seconds, and the time buckets that they begin and end in.
+        // Saturation must last two seconds. The extra 200 ms cover the buckets in which it begins and ends.
         const to = busy.find(({ atMs }) => atMs >= from.atMs + 2_200);
         if (to === undefined) return [];
         const shareOf = (id: string) => ((to.diskMs.get(id) ?? 0) - (from.diskMs.get(id) ?? 0)) / (to.atMs - from.atMs);
@@ -268,7 +269,8 @@ export const LAWS_OF_ONE_RUN: readonly Law[] = [
             const isHot = hotspots.some((each) => each.id === id && covers(each));
             const isOverload = overloads.some(covers);
             const areAllBusy = peers.every((share) => share > 0.96);
-            // Either name is right between idle and saturated peers, and while peers stop or start.
+            // Both "hotspot" and "overload" are right if the peers are neither idle nor saturated, or while peers stop
+            // or start.
             const isSteady = busy.every(
               ({ atMs, diskMs }) => atMs < from.atMs || atMs > to.atMs || diskMs.size === peers.length + 1,
             );
@@ -285,7 +287,7 @@ export const LAWS_OF_ONE_RUN: readonly Law[] = [
   {
     name: 'store-heals',
     judge({ record }) {
-      // The draws break more than the store must survive, so its other checks may rightly report lost data.
+      // The drawn faults exceed what the store must survive, so its other checks may rightly report lost data.
       const checks = record.checks.filter(({ id }) => id === 'I8' || id === 'I8-leftovers');
       return checks.length === 0
         ? undefined

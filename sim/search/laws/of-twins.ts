@@ -22,9 +22,11 @@ const MOVE_FIGURES = [
   'unavailableSeconds',
   'lostPartitions',
 ];
-/** These must be exact once the cluster has come to rest. Otherwise a recorder could pass any law with bounds. */
+/**
+ * These figures must be exact once the cluster has come to rest. Otherwise a recorder could pass any law with bounds.
+ */
 const MUST_SETTLE = ['bytesMoved', 'timeToBalanceMs', 'timeToFullRedundancyMs'];
-/** These rebalancers follow the requests, so more traffic gives them other work. */
+/** These rebalancers react to requests, so longer traffic changes what they move. */
 const TRAFFIC_DRIVEN_REBALANCERS: readonly unknown[] = [
   'goals',
   'heat-split',
@@ -33,7 +35,7 @@ const TRAFFIC_DRIVEN_REBALANCERS: readonly unknown[] = [
   'weighted-move',
 ];
 
-/** Laws that hold a run against a twin, which differs in something that must not matter. */
+/** Laws that compare a run with a twin run, which differs only in something that must not affect the figures. */
 export const LAWS_OF_TWINS: readonly Law[] = [
   {
     name: 'fair-variants',
@@ -59,7 +61,7 @@ export const LAWS_OF_TWINS: readonly Law[] = [
     name: 'hottest-runs',
     judge({ scenario, truth }) {
       const times = scenario.faults.filter(({ target }) => target === 'hottest').map(({ at }) => ` at ${at}`);
-      // If every node is down, there is none to strike.
+      // If every data node is down, the fault has no node to strike.
       if (times.length === 0 || truth.stops.length >= scenario.cluster.data.count) return undefined;
       return times.map((time) => !truth.stops.some((stop) => stop.endsWith(time)) && `hottest stopped no node${time}`);
     },
@@ -81,7 +83,8 @@ export const LAWS_OF_TWINS: readonly Law[] = [
     share: 0.2,
     async judge(run) {
       const { cluster, faults } = run.scenario;
-      // CRUSH hashes the names of its buckets, so other names are another layout. These keep their order.
+      // CRUSH hashes the names of its buckets, so renaming would change its layout. For other placements, the new names
+      // keep their sort order.
       const renamed = (value: unknown): unknown =>
         cluster.placement.name === 'crush' || !cluster.zones.includes('all')
           ? value
@@ -89,7 +92,7 @@ export const LAWS_OF_TWINS: readonly Law[] = [
       // A standby node that is not listed would keep the old name of its rack.
       const hasJoin = faults.some(({ kind }) => kind === 'add-nodes');
       const set = { 'cluster.data.overrides': cluster.data.overrides, faults: faults.toReversed() };
-      // Each fault draws from the stream of its place in the list, so another order is other luck.
+      // Reordering faults changes their random streams, and so which packets are lost.
       if (faults.some(({ kind }) => kind === 'packet-loss')) set.faults = faults;
       return checkSameFigures(run, await run.twin(hasJoin ? set : Object(renamed(set))));
     },
@@ -99,7 +102,7 @@ export const LAWS_OF_TWINS: readonly Law[] = [
     share: 0.7,
     async judge(run) {
       const { duration, cluster } = run.scenario;
-      // A long run has no end but that of its work.
+      // A long run lasts until its work is done, so it has no longer twin.
       if (run.record.longRun || hasWrites(run) || TRAFFIC_DRIVEN_REBALANCERS.includes(cluster.rebalancer.name))
         return undefined;
       const twin = await run.twin({ duration: duration + run.draws.pick([15_000, 30_000, 80_000]) });
@@ -109,7 +112,7 @@ export const LAWS_OF_TWINS: readonly Law[] = [
         if (hasSettled(twin) && MUST_SETTLE.includes(name) && long.atLeast)
           return `${name} is a lower bound, though the cluster had come to rest: ${twin.record.figures[name]?.why}`;
         if (short.value === null || (short.atLeast && !isExact(twin, name))) return false;
-        // A repair after the traffic may end a heartbeat sooner or later than one beside it.
+        // A repair after the traffic may end a heartbeat sooner or later than a repair during the traffic.
         const slack = name === 'timeToFullRedundancyMs' ? 1_000 + 0.05 * short.value : 0;
         if (short.atLeast)
           return checkAtLeast(`${name} of the longer run`, figureValue(twin, name), short.value, slack);
@@ -153,7 +156,8 @@ export const LAWS_OF_TWINS: readonly Law[] = [
   {
     name: 'without-fault',
     async judge(run) {
-      // Only a long run has a steady load, under which levelling ends. A fault on the first day may meet it.
+      // Only under a long run's steady load does the initial rebalancing end. A fault on the first day may overlap with
+      // it.
       const firstMs = Math.min(...run.scenario.faults.map(({ at }) => Number(at)));
       if (run.record.longRun === undefined || firstMs < DAY_MS || firstMs === Infinity) return undefined;
       const twin = await run.twin({ faults: [] });
@@ -167,7 +171,7 @@ export const LAWS_OF_TWINS: readonly Law[] = [
     name: 'steps-apart',
     async judge(run) {
       const { faults } = run.scenario;
-      // Only a fault that ends can strike again, and work that is left would join the two.
+      // Only a fault that ends can strike twice, and unfinished work would merge the two steps.
       const isOver = faults.length === 1 && faults[0]?.['duration'] !== undefined && isExact(run, 'timeToBalanceMs');
       if (run.record.longRun === undefined || !isOver) return undefined;
       const gapMs = 30 * DAY_MS;
@@ -194,7 +198,10 @@ export function checkSameFigures(
   return names.map((name) => checkSame(name, read(one, name), read(other, name)));
 }
 
-/** A second fault, a return or levelling would meet the moves at another stage. */
+/**
+ * Whether a long run has exactly one permanent change. A second fault, a node's return or a load-driven move would hit
+ * a scaled twin at another stage of its moves.
+ */
 function isOneChange(run: Run): boolean {
   const [fault, ...others] = run.scenario.faults;
   const isLasting = fault !== undefined && fault['duration'] === undefined && others.length === 0;
@@ -210,7 +217,9 @@ function checkScaled(run: Run, twin: Run, factor: number) {
   ];
 }
 
-/** By what really happened: all data is on running owners, and neither faults nor copies came in the last seconds. */
+/**
+ * Whether the cluster has truly come to rest: all data is on running owners, and the last 12 s had no faults or copies.
+ */
 function hasSettled(run: Run): boolean {
   const { scenario, truth } = run;
   const sinceMs = scenario.duration - 12_000;

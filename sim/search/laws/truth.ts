@@ -12,21 +12,24 @@ const NO_MAP: ClusterMap = { epoch: 0, replication: 0, nodes: [], partitions: []
 
 /** What happened in a run, read from the simulated world. It shares no code with the recorder that it judges. */
 export class Truth {
-  /** The placement's first map, that of time 0, and the last. */
+  /** Three cluster maps: the first that the placement produced, the map at time 0, and the latest. */
   maps = { first: NO_MAP, start: NO_MAP, last: NO_MAP };
   readonly copies: { readonly atMs: number; readonly bytes: number }[] = [];
   /** Data nodes whose process ended, as `data-3 at 4000`. */
   readonly stops: string[] = [];
-  /** Only ordinary runs have these two. */
+  /** Client requests and data nodes' reads. Only ordinary runs have them. */
   readonly requests: { key: string; calledMs: number; latencyMs: number; isOk: boolean }[] = [];
   readonly reads: { readonly node: NodeId; readonly atMs: number }[] = [];
-  /** By running data node: for how long its disk has been busy, at each hundredth of an ordinary run's traffic. */
+  /** Each running data node's cumulative disk busy time, sampled at every hundredth of an ordinary run's traffic. */
   readonly busy: { readonly atMs: number; readonly diskMs: ReadonlyMap<NodeId, number> }[] = [];
-  /** Only long runs have this: by partition, the time in which too few replicas served it. */
+  /** For each partition, the time for which it had too few replicas to be read. Only long runs have it. */
   readonly outageMs = new Map<number, number>();
-  /** When an owner of data was stopped, or had nothing of it. */
+  /** The periods in which some owner of a partition was stopped or held none of its data. */
   readonly degraded: { readonly startMs: number; endMs: number }[] = [];
-  /** At the end: the bytes of one replica by partition, and the partitions on each running data node within reach. */
+  /**
+   * The size of one replica of each partition. `held` lists the partitions on each running, reachable data node at the
+   * end.
+   */
   partitionBytes: readonly number[] = [];
   held = new Map<NodeId, ReadonlySet<number>>();
 
@@ -43,7 +46,7 @@ export class Truth {
     return this.copies.reduce((sum, { atMs, bytes }) => sum + (atMs > fromMs ? bytes : 0), 0);
   }
 
-  /** Partitions with data, of which too few owners run and hold it. */
+  /** The non-empty partitions that too few running owners hold to be read. */
   get unreadable(): number[] {
     const { partitions, dataShards = 1 } = this.maps.last;
     return partitions.flatMap(({ replicas }, at) =>
@@ -51,7 +54,7 @@ export class Truth {
     );
   }
 
-  /** By node: the bytes that it owns at the end, and did not in the first map. */
+  /** For each node, the bytes that it owns at the end and did not own in the first map. */
   get gainedBytes(): ReadonlyMap<NodeId, number> {
     const gained = new Map<NodeId, number>();
     for (const [at, { replicas }] of this.maps.last.partitions.entries())
@@ -66,7 +69,7 @@ export class TruthWatcher implements LongRunWatcher {
   #originMs = Infinity;
   #isOver = false;
   readonly #stopped = new Set<NodeId>();
-  /** By node whose disk was wiped: the partitions of which it has got a block since. */
+  /** For each node whose disk was wiped, the partitions of which it has received a block since. */
   readonly #refilled = new Map<NodeId, Set<number>>();
   #world: World | undefined;
   #long: { readonly run: LongRun; readonly atMs: number; readonly writtenBytes: number } | undefined;
@@ -129,7 +132,7 @@ export class TruthWatcher implements LongRunWatcher {
 
   onLongStep(run: LongRun): void {
     const { map } = run.metadata.state;
-    // A run that the latency limit slows is played again.
+    // A long run is played a second time if the latency limit slows it. The truth then starts afresh.
     if (this.#long?.run !== run) {
       this.#long = { run, atMs: 0, writtenBytes: 0 };
       this.truth = new Truth();

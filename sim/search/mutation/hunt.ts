@@ -11,15 +11,15 @@ const sizeSchema = z.object({ faults: z.number(), nodes: z.number(), requests: z
 
 /** The result of searching for one mutant. */
 export const huntSchema = z.object({
-  /** Trials that were run on it, the one that found it included. */
+  /** The number of trials that ran on the mutant, including the trial that found it. */
   trials: z.number(),
   /** Wall-clock time, including the trials on the healthy store. */
   seconds: z.number(),
-  /** Seed of the trial that found it; undefined if none did. */
+  /** The seed of the trial that found the mutant; undefined if no trial did. */
   seed: z.number().optional(),
-  /** The expected checks that this trial violates with the mutant, and not without it. */
+  /** The expected checks that the finding trial violates with the mutant, but not without it. */
   violated: failuresSchema,
-  /** Other checks that were violated on the way: by the mutant, or by the store itself. */
+  /** Unexpected checks that were violated during the hunt, by the mutant or by the store itself. */
   others: z.array(z.string()),
   /** Seeds that were skipped because the healthy store violates the same check in them. */
   unsound: z.array(z.number()),
@@ -37,7 +37,7 @@ export interface HuntLimits {
   readonly shrinkRuns: number;
 }
 
-/** A trial that takes longer hangs. */
+/** A trial that takes longer than this counts as hung. */
 export const TRIAL_LIMIT_MS = 30_000;
 
 /**

@@ -12,7 +12,7 @@ const answerSchema = z.union([z.object({ failures: failuresSchema }), z.object({
 
 interface Running {
   readonly child: ChildProcessByStdio<Writable, Readable, Readable>;
-  /** Ends with the process. */
+  /** The child's lines of output. The iterator ends when the process does. */
   readonly lines: AsyncIterator<string>;
   stderr: string;
 }

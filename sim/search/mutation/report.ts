@@ -50,9 +50,9 @@ export function formatResultTable(rows: readonly Row[], { firstSeed, trials }: H
 }
 
 /**
- * Puts a table in the place of the last one, between `begin` and the next end.
+ * Replaces the table that stands in a file between the marker `begin` and the next end marker.
  *
- * @throws Error if the file has no place for it.
+ * @throws Error if the file lacks the markers.
  */
 export async function writeTable(path: string, table: string, begin = BEGIN): Promise<void> {
   const text = await readFile(path, 'utf8');
