@@ -6,7 +6,7 @@ import type { ScenarioDefinition } from './define-scenario.ts';
 
 type Cluster = ScenarioDefinition['cluster'];
 
-// `npm run typecheck` judges these.
+// These assertions are checked by `npm run typecheck`, not at run time.
 it('takes custom algorithms with and without options, each in its own family', () => {
   expectTypeOf<CustomBalancer>().toExtend<Cluster['balancer']>();
   expectTypeOf<CustomPlacement>().toExtend<Cluster['placement']>();

@@ -72,7 +72,7 @@ export interface FullStackRun {
   readonly requests: number;
   /** The number of events that the kernel processed. */
   readonly events: number;
-  /** Covers only the traffic, without start-up, filling and read-back. */
+  /** Wall-clock time of the traffic alone, without start-up, filling and read-back. */
   readonly wallMs: number;
   readonly cpuMs: number;
 }
@@ -128,7 +128,7 @@ export class FullStack {
     const cluster = new Cluster(kernel, scenario, () => {});
     cluster.start();
     kernel.runUntil(() => cluster.ready, START_MS);
-    // The gate also runs this file in revisions that have no bulk fill.
+    // The store is filled by puts, because the gate also runs this file in revisions that have no bulk fill.
     const fill = fillStore(cluster.clients, this.#plan.keySpace);
     fill.start();
     kernel.runUntil(() => fill.done, Number.POSITIVE_INFINITY);

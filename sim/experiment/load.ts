@@ -17,7 +17,7 @@ import type { Override } from './scenario-file/override.ts';
 import { binaryWarnings, scenarioWithNumbers } from './scenario-file/quantities.ts';
 import { readScenario, withFilesBeside, withLines } from './scenario-file/read.ts';
 import { type Setting, valueAt } from './scenario-file/set-path.ts';
-import { shapeOf } from './scenario-file/shape.ts';
+import { resultInputsOf } from './scenario-file/shape.ts';
 import { checkScenario } from './scenario-file/validate.ts';
 import { withSweptVariants } from './swept-variants.ts';
 import { applySettings, parseScenario, parseVariant, withScout } from './variant.ts';
@@ -45,7 +45,7 @@ export interface LoadedScenario {
 export interface ResolvedVariant {
   readonly name: string;
   readonly scenario: TrialScenario;
-  /** Differences from the scenario, for display. */
+  /** The settings in which the variant differs from the scenario, formatted for display. */
   readonly settings: Readonly<Record<string, string>>;
   /** The defect that is planted in this variant's copy of the store. */
   readonly defect?: Mutant;
@@ -137,7 +137,7 @@ const resolved = new WeakMap<LoadedScenario, Map<string, ResolvedVariant>>();
 function variantOf(...which: Parameters<typeof parseVariant>): ResolvedVariant {
   const variant = parseVariant(...which);
   checkKeyCounts(`${which[0].file}: variants.${variant.name}`, variant.scenario);
-  const shape = JSON.stringify(shapeOf(variant.scenario, variant.defect));
+  const shape = JSON.stringify(resultInputsOf(variant.scenario, variant.defect));
   return { ...variant, digest: createHash('sha256').update(shape).digest('hex').slice(0, 16) };
 }
 

@@ -37,7 +37,7 @@ import { gatePolicySchema } from './schema/gate-policy.ts';
  * The schema of a field that selects an algorithm or other part: by name, by file path or as a custom definition, with
  * or without options.
  */
-function part<Definition extends { readonly name: string; readonly options?: z.ZodType }>() {
+function partSchema<Definition extends { readonly name: string; readonly options?: z.ZodType }>() {
   // A custom definition may omit `options`; the loader adds an empty schema before it parses the scenario.
   const choice: z.ZodType<string | Definition, string | Definition | Custom<Definition>> =
     algorithmChoice<Definition>();
@@ -53,9 +53,9 @@ function part<Definition extends { readonly name: string; readonly options?: z.Z
     accepted('a name, the path of a file, or { name, options }'),
   );
 }
-const balancer = part<BalancerDefinition<unknown>>();
-const placement = part<PlacementDefinition<unknown>>();
-const rebalancer = part<RebalancerDefinition<unknown>>();
+const balancer = partSchema<BalancerDefinition<unknown>>();
+const placement = partSchema<PlacementDefinition<unknown>>();
+const rebalancer = partSchema<RebalancerDefinition<unknown>>();
 
 const cpu = strict({
   cores: wholeFromOne.optional().describe('messages that a node works on at once'),
@@ -349,7 +349,7 @@ export const scenarioSchema = strict({
     .union([wholeFromOne, z.literal('auto')], accepted('a whole number from 1, or auto'))
     .default(DEFAULT_SEEDS)
     .describe('number of seeds, counted from 1, or auto: as many as the answer needs'),
-  figures: z.array(part<CustomFigure>(), accepted('a list of files')).optional().describe('custom figures'),
+  figures: z.array(partSchema<CustomFigure>(), accepted('a list of files')).optional().describe('custom figures'),
   answeredBy: z
     .array(text)
     .min(1, 'accepted: at least one figure')
@@ -383,7 +383,7 @@ export const scenarioSchema = strict({
       'time limit for full redundancy after the last fault and the end of traffic; the wait for a lost node is added (safeMode.limitMs, downAfterMs and replaceAfterMs)',
     ),
   checks: strict({
-    custom: z.array(part<CustomCheck>(), accepted('a list of files')).optional().describe('custom checks'),
+    custom: z.array(partSchema<CustomCheck>(), accepted('a list of files')).optional().describe('custom checks'),
     linearizability: z
       .enum(['sampled', 'all', 'off'], { error: 'accepted: sampled, all or off' })
       .default('sampled')

@@ -52,7 +52,7 @@ export async function withSweptVariants(base: LoadedScenario, loader: Loader): P
   const all = family ? sweepOption(base, family, settings, loader) : await sweepSetting(base, settings, loader);
   if (all.every(isUnaffected))
     throw refusal(`found '${path}', whose values all give the same trials; accepted: a setting`);
-  // Variants that differ only in the swept setting have become the same.
+  // Merges variants that differed only in the swept setting, since they have become identical.
   const lines = [...groupBy(all, ({ points }) => points.map(identityOf).join()).values()].flatMap(([one]) => one ?? []);
 
   const setting = path.split('.').findLast((step) => !/^\d+$/.test(step)) ?? path;

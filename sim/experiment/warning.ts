@@ -2,7 +2,7 @@ import { type Notice, type NoticeFacts, type NoticeKind, notice } from '../notic
 
 /** A notice about a setting that is valid but probably unintended. */
 export interface Warning {
-  /** Where in the scenario: `traffic`, `faults.0.at`. */
+  /** The setting's path in the scenario, such as `traffic` or `faults.0.at`. */
   readonly path: string;
   readonly notice: Notice;
 }

@@ -11,7 +11,7 @@ import { inputsDigest } from '../../experiment/runner/inputs-digest.ts';
 import { mergeShards } from '../../experiment/runner/merge-shards.ts';
 import { scenarioFiles } from '../../experiment/scenario-file/find.ts';
 import { unlessOtherModule } from '../../experiment/scenario-file/read.ts';
-import { shapeOf } from '../../experiment/scenario-file/shape.ts';
+import { resultInputsOf } from '../../experiment/scenario-file/shape.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { isViolated, type RunRecord } from '../../record/schema.ts';
 import { type PlannedSession, planSession } from '../../studies/compare/plan.ts';
@@ -99,7 +99,7 @@ export async function runSuite(
 function withShapes(measurement: Measurement, loaded: LoadedScenario): Measurement {
   const variants = mapValues(measurement.variants, (variant, name) => {
     const { scenario, defect } = resolveVariant(loaded, name);
-    return { ...variant, shape: flattenJson(JSON.parse(JSON.stringify(shapeOf(scenario, defect)))) };
+    return { ...variant, shape: flattenJson(JSON.parse(JSON.stringify(resultInputsOf(scenario, defect)))) };
   });
   return { ...measurement, variants };
 }

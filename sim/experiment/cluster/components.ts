@@ -41,7 +41,7 @@ export interface OnStart {
   readonly client?: (client: StoreClient) => void;
 }
 
-/** @throws UserError if the cluster's settings for this role are invalid. */
+/** The role and configuration of a node's component. @throws UserError if the settings for this role are invalid. */
 export function componentOf(node: ClusterNode, nodes: readonly ClusterNode[], cluster: ClusterSpec): Component {
   const { id, role, zone, rack, weight } = node;
   const { settings, writeQuorum } = cluster;
@@ -97,7 +97,7 @@ export function componentOf(node: ClusterNode, nodes: readonly ClusterNode[], cl
   }
 }
 
-/** @throws AlgorithmError on an unknown algorithm or option. */
+/** The function that starts a component on a host. @throws AlgorithmError on an unknown algorithm or option. */
 export function bootOf({ role, config }: Component, onStart: OnStart = {}, keyLayout?: KeyLayout): Boot {
   switch (role) {
     case 'data':

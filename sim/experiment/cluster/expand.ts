@@ -53,7 +53,7 @@ export async function withImportedCluster(
     // A long run names the placement in its answer, so it needs no such remark.
     const remark = topology.system.name === SYSTEMS.ceph.name && !isLong ? NOT_CRUSH : '';
     const reading = `${basename(name)}, ${describeTopology(topology)}${remark}`;
-    return { ...scenarioOn(topology, isLong, request), reading, topology };
+    return { ...rewriteScenario(topology, isLong, request), reading, topology };
   } catch (error) {
     throw error instanceof InputError ? new UserError(`${where}: ${error.about(name)}`) : error;
   }
@@ -97,17 +97,17 @@ async function readTopology(file: string, request: ImportRequest): Promise<{ top
   const choice = { ...request.options, hasCode: isRedundancyChosen(request) };
   const topology = await readCluster(file, choice);
   const isLong = willRunLong(request.raw, topology);
-  if (!isLong || classesOf(topology.devices).length <= 1) return { topology, isLong };
+  if (!isLong || deviceClassesOf(topology.devices).length <= 1) return { topology, isLong };
   const oneClass = { named: targetsIn(faultsIn(request.raw) ?? []), setting: 'cluster.import.class' };
   return { topology: await readCluster(file, { ...choice, oneClass }), isLong };
 }
 
 /** Rewrites the scenario for the imported disks, and warns of everything that had to be assumed or changed. */
-function scenarioOn(topology: Topology, isLong: boolean, request: ImportRequest): Rewritten {
+function rewriteScenario(topology: Topology, isLong: boolean, request: ImportRequest): Rewritten {
   const { raw, options, setPaths } = request;
   const room = isLong && options.capacity === undefined ? assumedRoom(topology, request.cluster['stored']) : undefined;
   const layout = layOutDevices(topology.devices, { ...options, capacity: room ?? options.capacity });
-  const { cluster, replicas } = clusterOn(topology, layout, request);
+  const { cluster, replicas } = importedClusterSpec(topology, layout, request);
   const keepsFaults = setPaths.some((set) => set.split('.')[0] === 'faults');
   const { faults, warnings } = keepsFaults
     ? { faults: {}, warnings: [] }
@@ -123,14 +123,14 @@ function scenarioOn(topology: Topology, isLong: boolean, request: ImportRequest)
       ...warningsAt('cluster.import', [...topology.notices, ...(withRules?.rules ?? [])]),
       ...(isGuessed ? [warning('cluster.import.capacity', 'no-capacities', { assumedBytes })] : []),
       ...(lacksBytes(raw, topology) ? [NO_BYTES] : []),
-      ...warningsOf(topology.devices, replicas),
+      ...clusterWarnings(topology.devices, replicas),
       ...warnings,
     ],
   };
 }
 
 /** The scenario's `cluster` with the imported data nodes. `replicas` is set if replication had to be lowered. */
-function clusterOn(topology: Topology, layout: ReturnType<typeof layOutDevices>, request: ImportRequest) {
+function importedClusterSpec(topology: Topology, layout: ReturnType<typeof layOutDevices>, request: ImportRequest) {
   const { raw, cluster, setPaths } = request;
   const { zones, data } = layout;
   const settings = listedSettings(topology, request);
@@ -218,14 +218,14 @@ function isFillGuessed({ devices, system }: Topology, isLong: boolean): boolean 
   );
 }
 
-function warningsOf(devices: readonly Device[], replicas: Replicas | undefined): readonly Warning[] {
+function clusterWarnings(devices: readonly Device[], replicas: Replicas | undefined): readonly Warning[] {
   const warnings = [];
   if (replicas !== undefined) warnings.push(warning('cluster.replication', 'fewer-nodes-than-replicas', replicas));
-  const classes = classesOf(devices);
+  const classes = deviceClassesOf(devices);
   if (classes.length > 1) warnings.push(warning('cluster.import.class', 'mixed-disk-classes', { classes }));
   return warnings;
 }
 
-function classesOf(devices: readonly Device[]): string[] {
+function deviceClassesOf(devices: readonly Device[]): string[] {
   return [...new Set(devices.map(({ deviceClass }) => deviceClass))].filter((name) => name !== '');
 }

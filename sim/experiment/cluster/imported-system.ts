@@ -115,7 +115,7 @@ export function withSystemRules(
       listing: { ...listing, ...fillLimit.listing },
       cluster: {
         ...cluster,
-        ...(pools.length === 0 && quorumIn(written, system)),
+        ...(pools.length === 0 && systemWriteQuorum(written, system)),
         backfillRate,
         settings: { ...cluster.settings, metadata },
       },
@@ -184,7 +184,7 @@ function losesGuardedRack({ faults }: Written, system: System, devices: Topology
 /**
  * The system's write quorum. It holds for one number of replicas, so it is left out if a variant changes that number.
  */
-function quorumIn({ cluster, variants }: Written, system: System): { writeQuorum?: number } {
+function systemWriteQuorum({ cluster, variants }: Written, system: System): { writeQuorum?: number } {
   const code = parseCode(cluster.code ?? cluster.replication ?? 3);
   const isVaried = Object.values(variants).some(
     ({ code, set = {} }) => code !== undefined || Object.keys(set).some((path) => /\.(code|replication)$/.test(path)),

@@ -85,14 +85,14 @@ function hostsOf(devices: readonly Device[]): Machine[] {
       name: device.host,
       disks: disks + 1,
       weight: weight + device.weight,
-      capacityBytes: sum(disks === 0 ? 0 : capacityBytes, device.capacityBytes),
-      usedBytes: sum(disks === 0 ? 0 : usedBytes, device.usedBytes),
+      capacityBytes: sumIfKnown(disks === 0 ? 0 : capacityBytes, device.capacityBytes),
+      usedBytes: sumIfKnown(disks === 0 ? 0 : usedBytes, device.usedBytes),
       otherBytes: otherBytes + (device.otherBytes ?? 0),
     });
   }
   return [...hosts.values()];
 }
 
-function sum(a: number | undefined, b: number | undefined): number | undefined {
+function sumIfKnown(a: number | undefined, b: number | undefined): number | undefined {
   return a === undefined || b === undefined ? undefined : a + b;
 }

@@ -55,7 +55,8 @@ describe('the layout of a seed', () => {
         const { low, high } = pairedDifference(peaks('a'), peaks('b'))?.absolute ?? {};
         return (low ?? 0) > 0 || (high ?? 0) < 0;
       }).filter(Boolean).length;
-    // At one in twenty, 60 pairs give 3 claims, and more than 6 in 3 % of samples.
+    // At a false-positive rate of 5 %, 60 pairs give 3 significant results on average, and more than 6 in 3 % of
+    // samples.
     expect(claims(60)).toBeLessThanOrEqual(6);
     expect(claims(10, 'fixed')).toBeGreaterThan(5);
   });

@@ -30,18 +30,18 @@ export function withStandIns(
   const unnamed = free.filter((name) => !named.has(name));
   const standIns = new Map<string, string>();
   for (const name of named) {
-    const number = numberOf(name);
+    const number = nodeNumberOf(name);
     if (number > before.count && number <= before.count + before.standby)
       standIns.set(name, `data-${count + number - before.count}`);
     else if (number > count && number <= before.count)
       standIns.set(name, unnamed.shift() ?? free[standIns.size % count] ?? name);
   }
   const slowed = count >= MIN_GROWTH * before.count ? soleSlowNode(faults) : undefined;
-  if (slowed !== undefined && numberOf(slowed) <= before.count) standIns.set(slowed, 'hottest');
+  if (slowed !== undefined && nodeNumberOf(slowed) <= before.count) standIns.set(slowed, 'hottest');
   const warnings: Warning[] = [];
   const renamed = withTargets(faults, (name, path) => {
     const standIn = standIns.get(name);
-    if (standIn !== undefined && numberOf(name) <= before.count)
+    if (standIn !== undefined && nodeNumberOf(name) <= before.count)
       warnings.push(warning(path, 'stand-in-target', { target: name, standIn, disks: count }));
     return standIn ?? name;
   });
@@ -55,6 +55,6 @@ function soleSlowNode(faults: Faults): string | undefined {
 }
 
 /** The number in a data node's id, such as 8 for `data-8`; NaN for other selectors. */
-function numberOf(name: string): number {
+function nodeNumberOf(name: string): number {
   return Number(/^data-(\d+)$/.exec(name)?.[1]);
 }

@@ -47,7 +47,7 @@ export function readPulse(pulse: Int32Array): { readonly count: number; readonly
 let pulse: Int32Array = new Int32Array(2);
 /** The contract violation of the running call. It is stored here because custom code may catch the thrown error. */
 let violation: string | undefined;
-/** The violation of the last finished call. */
+/** The contract violation of the custom call that finished last, if it had one. */
 let lastViolation: string | undefined;
 /**
  * The saved state of each running call's caller. Calls nest, for example when a layer passes a request to a balancer.

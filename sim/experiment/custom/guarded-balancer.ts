@@ -29,7 +29,7 @@ class GuardedBalancer implements Balancer {
   readonly #watch: CallWatch;
   readonly #offered: Backend[] = [];
   readonly #loads: number[] = [];
-  /** Data nodes report their load only if this method exists. */
+  /** Defined only if the wrapped balancer has it, because data nodes report their load only if this method exists. */
   readonly onFeedback?: (backend: Backend, feedback: LoadFeedback) => void;
 
   constructor(inner: Balancer, watch: CallWatch) {
@@ -49,7 +49,7 @@ class GuardedBalancer implements Balancer {
   }
 
   pick(eligible: readonly Backend[], request: PickRequest, pickId?: number): Backend {
-    this.#remember(eligible);
+    this.#snapshotBackends(eligible);
     this.#watch.enter('pick');
     let picked: Backend;
     try {
@@ -79,7 +79,7 @@ class GuardedBalancer implements Balancer {
     throw this.#watch.failure('refresh', `returned ${String(pauseMs)}; accepted: ms until the next one, more than 0`);
   }
 
-  #remember(eligible: readonly Backend[]): void {
+  #snapshotBackends(eligible: readonly Backend[]): void {
     this.#offered.length = 0;
     this.#loads.length = 0;
     for (const backend of eligible) {

@@ -240,7 +240,7 @@ describe('a guarded rebalancer', () => {
       ).serve?.(view());
     expect(serving('a')).toEqual([change('a')]);
     expect(failureOf(() => serving('b'))).toContain('serve found prefer b for partition 0; accepted: prefer one of');
-    // Otherwise no custom rebalancer could run under an erasure code.
+    // The guard must not add `serve`, or no custom rebalancer could run under an erasure code.
     expect(guarded(() => []).serve).toBeUndefined();
   });
 

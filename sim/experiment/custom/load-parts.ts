@@ -8,7 +8,7 @@ import type { CustomLogFormat } from '../schema/custom-parts.ts';
 import { guardedLogFormat } from './guarded-log-format.ts';
 import type { PartKind } from './part-failure.ts';
 import { checkDefinition, importPart } from './part-file.ts';
-import { type PartOrigin, partOf } from './parts.ts';
+import { guardedPart, type PartOrigin } from './parts.ts';
 
 /** Where a scenario may name each kind of part. */
 const PLACES: readonly (readonly [PartKind, RegExp])[] = [
@@ -107,5 +107,5 @@ function asLoadedPart(definition: object, origin: PartOrigin, code: string): obj
   // such as `metadata-1.2` must not match.
   const nodeId = code.includes('\0') ? /(?<!meta)data-\d+(?![.\d])/ : /['"`]data-\d/;
   const layout = origin.kind === 'placement' && nodeId.test(code) && { namesNodes: true };
-  return { ...partOf(definition, origin), ...layout };
+  return { ...guardedPart(definition, origin), ...layout };
 }

@@ -48,7 +48,7 @@ export async function refuseEndlessLoad(file: string, limitMs = LOAD_LIMIT_MS): 
       else timer = setTimeout(resolve, limitMs, false);
     });
     worker.once('error', () => resolve(true));
-    // The module awaits a promise that never settles, or has exited its thread.
+    // An exit before the module has loaded means that it awaits a promise that never settles, or has ended its thread.
     worker.once('exit', () => resolve(false));
   });
   clearTimeout(timer);

@@ -36,8 +36,10 @@ export class CustomMeasures {
         () => 'measure',
         () => this.#nowMs,
       );
-    this.#figures = figures.map(({ name, options }) => figureOf(definitionOf(name), options, this.#context, ambient()));
-    this.#checks = custom.map(({ name, options }) => checkOf(definitionOf(name), options, this.#context, ambient()));
+    this.#figures = figures.map(({ name, options }) =>
+      startFigure(definitionOf(name), options, this.#context, ambient()),
+    );
+    this.#checks = custom.map(({ name, options }) => startCheck(definitionOf(name), options, this.#context, ambient()));
   }
 
   onEvent(node: NodeId, event: StoreEvent, nowMs: number): void {
@@ -66,7 +68,7 @@ function definitionOf<Definition>(choice: string | Definition): Definition {
   return choice;
 }
 
-function figureOf(
+function startFigure(
   definition: CustomFigure,
   written: unknown,
   context: TrialContext,
@@ -92,7 +94,7 @@ function figureOf(
 
 const AT_THE_END: Witness = { timeMs: null, event: 'run' };
 
-function checkOf(
+function startCheck(
   definition: CustomCheck,
   written: unknown,
   context: TrialContext,

@@ -9,7 +9,7 @@ import { readTrace } from '../../traffic/trace/read-trace.ts';
 import { loadScenario, resolveVariant } from '../load.ts';
 import { differenceInRerun } from '../runner/worker.ts';
 import type { ScenarioInput } from '../scenario.ts';
-import { shapeOf } from '../scenario-file/shape.ts';
+import { resultInputsOf } from '../scenario-file/shape.ts';
 import type { CustomCheck, CustomFigure, CustomLayer, CustomLogFormat } from '../schema/custom-parts.ts';
 import { runTrial } from '../trial.ts';
 import { allowNondeterminism, forbidNondeterminism } from './forbidden.ts';
@@ -24,7 +24,7 @@ afterEach(() => {
 });
 
 async function folderWith(files: Readonly<Record<string, string>>): Promise<string> {
-  // It starts a thread for each file, and has a test of its own.
+  // The check for endless loading is mocked: it starts a thread for each file, and has its own test.
   vi.spyOn(loadWatch, 'refuseEndlessLoad').mockResolvedValue();
   const folder = await mkdtemp(join(tmpdir(), 'evenkeel-parts-'));
   onTestFinished(() => rm(folder, { recursive: true }));
@@ -62,7 +62,7 @@ describe('the examples in the manual', () => {
       files.map((file) => join(before.root, file)),
     );
     const [base, head] = [before, after].map(({ variant }) =>
-      flattenJson(JSON.parse(JSON.stringify(shapeOf(variant.scenario, undefined)))),
+      flattenJson(JSON.parse(JSON.stringify(resultInputsOf(variant.scenario, undefined)))),
     );
     expect(changedAlgorithms(base, head)).toEqual(files.map((file) => expect.stringContaining(file)));
   });

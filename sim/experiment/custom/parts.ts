@@ -27,7 +27,7 @@ export interface PartOrigin {
 }
 
 /** Wraps a custom definition in its contract checks, and attaches its origin. */
-export function partOf(definition: object, origin: PartOrigin): object {
+export function guardedPart(definition: object, origin: PartOrigin): object {
   return { ...guardedDefinition(origin.kind, definition), origin, toJSON: () => origin.label };
 }
 

@@ -43,7 +43,7 @@ interface RequestTotals {
   getBytes: number;
   puts: number;
   putBytes: number;
-  /** The gets that need the disk. */
+  /** The gets that miss the cache and so need the disk. */
   misses: number;
   missBytes: number;
 }

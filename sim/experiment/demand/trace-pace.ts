@@ -8,7 +8,7 @@ import { busiestRangeShare } from './range-demand.ts';
 /** Accepted relative error of the estimated cost per request. */
 const TOLERANCE = 0.1;
 
-/** Limit on refinements of the estimate; each reads the trace. */
+/** The most rounds in which the estimate of capacity is refined; each round reads the trace. */
 const MAX_ROUNDS = 3;
 
 /** The target utilisation of the nodes that hold the busiest range, if keys are ordered. */

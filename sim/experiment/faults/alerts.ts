@@ -62,7 +62,7 @@ export function withoutAlerts<Line>(
     if (!isOfMonitor && THRESHOLD.test(words)) return severity === '' ? 'unsure' : 'alert';
     if (!isOfMonitor) return 'outage';
     if (THRESHOLD.test(words) || (hasAlertStates && CONDITION.test(words))) return 'alert';
-    // A single word names the part that failed.
+    // A cause of several words may be a warning, while a single word such as `fan` names the part that failed.
     if (CONDITION.test(words) && words.includes(' ')) return 'unsure';
     // A mild severity marks an alert, unless the row ends an outage: such rows often have the severity `info`.
     if (isMild && (!isUp(state) || cause !== '') && !isUp(cause)) return 'alert';

@@ -10,7 +10,7 @@ it('the whole failure log of LANL is read', async (context) => {
   const { faults } = scenarioSchema.parse(
     (await withFailureLogs(smallScenario({ duration: '30s', faults: [log] }), process.cwd(), 'x.ts')).raw,
   );
-  // System 20 failed 2,478 times in some eight years; these are 30 days.
+  // System 20 failed 2,478 times in about eight years; this test plays 30 days of them.
   expect(faults.length).toBeGreaterThan(5);
   expect(faults.length).toBeLessThan(200);
 });

@@ -17,7 +17,7 @@ export interface FittedOutages {
   readonly timeScale: number;
 }
 
-/** A machine fails or returns. */
+/** A logged event in which a machine fails or returns. */
 interface Transition {
   readonly outage: number;
   readonly returns: boolean;
@@ -39,9 +39,9 @@ export function fitOutages(outages: readonly Outage[], budget: TimeBudget, repai
     .flatMap((outage, position) => transitionsOf(outage, position, repairTime))
     // At equal times, a return counts before a failure.
     .sort((a, b) => a.atMs - b.atMs || Number(b.returns) - Number(a.returns));
-  const fits = (scale: number) => timesOf(transitions, scale, budget.restartMs).endMs <= budget.lengthMs;
+  const fits = (scale: number) => simulatedTimes(transitions, scale, budget.restartMs).endMs <= budget.lengthMs;
   const timeScale = fits(1) ? 1 : roundUp(bisect(1, Math.max(1, repairTime / budget.copyMs), fits));
-  const { startMs, returnMs } = timesOf(transitions, timeScale, budget.restartMs);
+  const { startMs, returnMs } = simulatedTimes(transitions, timeScale, budget.restartMs);
   return {
     timeScale,
     outages: outages.map((outage, position) => ({
@@ -59,7 +59,7 @@ function transitionsOf({ startMs, endMs }: Outage, outage: number, repairTime: n
 }
 
 /** Computes when each outage starts and ends in the run, and when the last repair is complete. */
-function timesOf(transitions: readonly Transition[], timeScale: number, restartMs: number) {
+function simulatedTimes(transitions: readonly Transition[], timeScale: number, restartMs: number) {
   const startMs = new Map<number, number>();
   const returnMs = new Map<number, number>();
   let nowMs = 0;

@@ -64,7 +64,7 @@ function readLanl(text: string): Failure[] {
       if (cell('Prob Started') === '')
         throw new InputError(`found no Prob Started; accepted: the ${LANL.length} columns of LA-UR-05-7318`);
       return requireEndAfterStart({
-        // Nodes are numbered within their system.
+        // The log numbers nodes within each system, so a name needs both numbers.
         node: `${cell('System')}/${cell('nodenumz')}`,
         startMs: inField('Prob Started', () => timeMs(cell('Prob Started'))),
         endMs: inField('Prob Fixed', () => timeMs(cell('Prob Fixed'))),

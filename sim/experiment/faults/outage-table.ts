@@ -176,7 +176,7 @@ function machinesReader({ columns, samples, title }: Table<Column>) {
     if (osds.length > 0) return osds.map((id) => ({ node: `osd.${id}` }));
     const nodes = machinesIn(cell('node'), cells);
     if (nodes.length === 0) throw new InputError('node: found nothing; accepted: a name');
-    // A device may also be a fan or a network card.
+    // A column titled `device` may also name a fan or a network card, so its values must look like disks.
     const isDisk = (name: string) => (/device/i.test(title('disk') ?? '') ? isDiskName(name) : !/^all$/i.test(name));
     if (columns.disk === columns.node) return nodes.map((node) => (isDisk(node) ? { node, disk: node } : { node }));
     const disks = [...namesIn('disk').filter(isDisk), ...namesIn('osd').filter(isDiskName)];

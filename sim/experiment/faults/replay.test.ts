@@ -14,7 +14,7 @@ const failure = (node: string, startMs: number, endMs: number | null): Failure =
 const times = ({ outages }: ReturnType<typeof replay>) =>
   outages.map(({ target, startMs, endMs }) => [target, startMs, endMs]);
 
-/** A run with these nodes. A fitted log starts after a tenth of it. */
+/** A replay target with these nodes. A fitted log starts after a tenth of the run. */
 const stage = (ids: readonly string[], endMs = 1_000, hosts: readonly string[] = []) => ({
   nodes: ids.map((id, i) => ({ id, host: hosts[i] })),
   endMs,

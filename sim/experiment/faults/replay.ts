@@ -26,7 +26,7 @@ export interface Replay {
   readonly repairTime?: number | undefined;
 }
 
-/** The cluster and the time that a log is played on. */
+/** The cluster and the time span on which a failure log is replayed. */
 export interface ReplayTarget {
   /** The cluster's data nodes. */
   readonly nodes: readonly NamedNode[];
@@ -71,7 +71,7 @@ export function replay(failures: readonly Failure[], log: FailureLog, { nodes, e
     outages: mergeOverlapping(
       played.map((each) => ({ ...each, endMs: Math.max(each.startMs + MIN_OUTAGE_MS, each.endMs) })),
     ),
-    loggedMs: lengthOf(logged.slice(0, played.length)),
+    loggedMs: loggedLengthMs(logged.slice(0, played.length)),
     omitted: outages.length - played.length,
     standIns: new Map([...standIns.assigned].filter(([name]) => names.has(name))),
     failures: chosen.filter(({ node }) => standIns.assigned.has(node)),
@@ -124,7 +124,7 @@ function mergeOverlapping(outages: readonly Outage[]): readonly Outage[] {
   return result;
 }
 
-function lengthOf(outages: readonly Outage[]): number {
+function loggedLengthMs(outages: readonly Outage[]): number {
   const known = outages.map(({ startMs, endMs }) => (endMs === Number.POSITIVE_INFINITY ? startMs : endMs));
   return known.reduce((last, ms) => Math.max(last, ms), 0) - (outages[0]?.startMs ?? 0);
 }

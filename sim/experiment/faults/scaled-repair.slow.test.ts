@@ -7,7 +7,7 @@ import { scaledToOutages, speedUpNotices } from './scaled-repair.ts';
 
 const TIMEOUT_MS = 60_000;
 const HOUR = 3_600_000;
-/** An hour of the log in four seconds. */
+/** Plays an hour of the log in four seconds. */
 const TIME_SCALE = HOUR / 4_000;
 
 /** A machine is lost permanently while a log is played, in a cluster that takes some hours to copy what it held. */

@@ -33,7 +33,7 @@ export function saysDown(event: string): boolean {
 export function isDown(event: string): boolean {
   const words = wordsOf(event);
   if (UP.test(words)) return !isUp(event);
-  // `stop` may be said of the machine or of its outage.
+  // `stop` is ambiguous: it may mean that the machine stopped, or that its outage did.
   if (!/\bstop/.test(words) && (DOWN.test(words) || /\b(?:start(?:ed)?|begin)\b/.test(words))) return true;
   throw new InputError(`event: found '${event}'; accepted: down and up, start and end, or firing and resolved`);
 }

@@ -119,7 +119,7 @@ export async function lint(
     const load =
       loads.get(asked) ??
       (await withErrorPrefix(`${loaded.file}, variant ${name}`, async () =>
-        loadOf(variant.scenario, await trafficOf(root, variant, 1)),
+        estimateLoad(variant.scenario, await trafficOf(root, variant, 1)),
       ));
     loads.set(asked, load);
     variants.push({ ...variant, ...load });
@@ -131,7 +131,7 @@ export async function lint(
   };
 }
 
-function loadOf(scenario: TrialScenario, plan: TrafficPlan): Omit<LintedVariant, keyof ResolvedVariant> {
+function estimateLoad(scenario: TrialScenario, plan: TrafficPlan): Omit<LintedVariant, keyof ResolvedVariant> {
   checkHeap(plan, scenario.cluster.replication);
   const demand = demandOf(scenario, plan);
   const { replay, notices = [], keyCount, durationMs: playedMs, expectedRequests } = plan;

@@ -95,7 +95,7 @@ export const traceSlowedDown: Rule = (_scenario, variants) => {
 export const disksOverfull: Rule = (_scenario, variants) => {
   const least = Math.min(...variants.map(({ demand }) => demand.stored));
   if (least <= 1) return [];
-  return [warning('traffic', 'overfull', { storedShare: least, nodes: nodesFor(variants, least) })];
+  return [warning('traffic', 'overfull', { storedShare: least, nodes: suggestedNodeCount(variants, least) })];
 };
 
 /** Warns if a trace ends before the scenario does. */
@@ -121,11 +121,11 @@ export const fewRequests: Rule = (_scenario, variants) => {
 };
 
 function suggestResizing(variants: readonly LintedVariant[], busyShare: number, aim: number = BUSY.aim): Resizing {
-  return { busyShare, rate: rateFor(variants, aim / busyShare), nodes: nodesFor(variants, busyShare) };
+  return { busyShare, rate: suggestedRate(variants, aim / busyShare), nodes: suggestedNodeCount(variants, busyShare) };
 }
 
 /** The request rate to suggest: the current rate times `factor`. Null if no single option sets the rate. */
-function rateFor([variant]: readonly LintedVariant[], factor: number): number | null {
+function suggestedRate([variant]: readonly LintedVariant[], factor: number): number | null {
   if (variant === undefined || !Number.isFinite(factor)) return null;
   const { traffic } = variant.scenario;
   if ('loads' in traffic || ('arrivals' in traffic && traffic.arrivals.kind === 'closed-loop')) return null;
@@ -133,7 +133,7 @@ function rateFor([variant]: readonly LintedVariant[], factor: number): number | 
 }
 
 /** The number of data nodes that would reach the target utilisation; null if the nodes are not all alike. */
-function nodesFor([variant]: readonly LintedVariant[], busyShare: number): number | null {
+function suggestedNodeCount([variant]: readonly LintedVariant[], busyShare: number): number | null {
   if (variant === undefined) return null;
   const { count, overrides } = variant.scenario.cluster.data;
   if (Object.keys(overrides).length > 0) return null;

@@ -9,7 +9,7 @@ import { warning } from '../warning.ts';
 import type { Rule } from './lint.ts';
 
 const REQUESTS = 200;
-/** Concurrent requests, so that load-aware balancers see some load. */
+/** How many requests the test keeps in flight, so that load-aware balancers see some load. */
 const IN_FLIGHT = 5;
 
 /**

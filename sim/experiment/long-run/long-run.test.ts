@@ -75,7 +75,7 @@ describe('the time of a long run is its bytes over', () => {
   it('no more than the backfill rates of sources and targets', async () => {
     const settings = { 'cluster.data.count': 5, 'cluster.partitions': 32, 'cluster.backfillRate': 20e6 };
     const { run, bytesMoved, endMs } = await twelve([lose('data-1')], { ...settings, 'cluster.zones': ['a'] });
-    // Each byte takes two of the four disks.
+    // Copying a byte occupies two of the four disks: its source and its receiver.
     expect(ratio(endMs, bytesMoved.value, 2 * 20e6)).toBeGreaterThanOrEqual(1);
     expect(run.busiest.moment?.transfers.reduce((sum, { bytesPerS }) => sum + bytesPerS, 0)).toBeLessThan(40.1e6);
   });

@@ -19,7 +19,7 @@ import { MembershipBytes } from '../observation/membership.ts';
 import { playedSpan } from '../real-size.ts';
 import type { TrialScenario } from '../scenario.ts';
 import type { Trial } from '../trial-input.ts';
-import { loadByPartition, sampleOf } from './model/client-load.ts';
+import { loadByPartition, sampleRequests } from './model/client-load.ts';
 import { Copies } from './model/copies.ts';
 import { Hardware } from './model/hardware.ts';
 import { MemoryMetadata } from './model/memory-metadata.ts';
@@ -30,7 +30,7 @@ import { Bounds } from './observers/bounds.ts';
 import { BusiestMoment } from './observers/busiest-moment.ts';
 import { History } from './observers/history.ts';
 import { Moves } from './observers/moves.ts';
-import { outagesOf } from './observers/outages.ts';
+import { outageTrackers } from './observers/outages.ts';
 import { Redundancy } from './observers/redundancy.ts';
 import { blockBytesOf, diskRateOf } from './start/settings.ts';
 import type { Start } from './start/start.ts';
@@ -106,7 +106,7 @@ export class LongRun {
       this.cluster.keepLeases();
       return this.metadata.ask(OPERATOR, query);
     };
-    const sample = sampleOf(plan, seed, settings.partitions, blockBytes);
+    const sample = sampleRequests(plan, seed, settings.partitions, blockBytes);
     const cacheHitRatio = hasReadCache(cluster) ? demandOf(scenario, plan).cacheHitRatio : 0;
     const window = playedSpan(scenario);
     this.#windowMs = window.duration;
@@ -133,7 +133,7 @@ export class LongRun {
       },
     });
     this.firstMap = this.metadata.state.map;
-    const outages = outagesOf(sample, plan.names, window.warmup, settings.partitions);
+    const outages = outageTrackers(sample, plan.names, window.warmup, settings.partitions);
     this.redundancy = new Redundancy(this.metadata.state, this.cluster.nodes, settings.writeQuorum, outages);
     const total = replicaBytes * settings.partitions;
     this.membership = new MembershipBytes({ total, meanBytes: replicaBytes, bytes: () => replicaBytes });
@@ -168,7 +168,7 @@ export class LongRun {
       const { map } = metadata.state;
       const nodes = metadata.state.nodes.all();
       this.#advance();
-      if (kernel.nowMs >= this.#rounds.nextMs) this.#round();
+      if (kernel.nowMs >= this.#rounds.nextMs) this.#playPlanningRound();
       if (metadata.state.nodes.all() !== nodes) for (const each of [map, metadata.state.map]) membership.setMap(each);
       const done = copies.writtenBytes / this.start.replicaBytes;
       onProgress(done / (1 + done + this.redundancy.missing + (metadata.planner.plannedMoves?.length ?? 0)), this);
@@ -203,7 +203,7 @@ export class LongRun {
     this.#rounds.wake(nowMs);
   }
 
-  #round(): void {
+  #playPlanningRound(): void {
     const { metadata, copies } = this;
     const { transfers } = metadata.planner.control;
     const work = () => [transfers.repairs, transfers.moves, copies.open.size, metadata.state.nodes.all()];

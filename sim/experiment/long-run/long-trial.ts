@@ -25,7 +25,7 @@ import { finalMomentIfChanged, isSameMoment } from './results/final-moment.ts';
 import { workLeftOf } from './results/leftover.ts';
 import { summaryOf } from './results/summary.ts';
 import { withoutStaging } from './results/window-record.ts';
-import { startOf } from './start/start.ts';
+import { initialState } from './start/start.ts';
 import { playWindow, type Window } from './window.ts';
 
 /** A window that copies at least this share of the flow model's rate counts as not throttled. */
@@ -45,7 +45,7 @@ export function longRunInput({ variant, seed, hottest }: Trial, plan: TrafficPla
     seed,
     plan,
     hottest,
-    start: startOf(tappedCluster(scenario.cluster, seed, tap), seed, scenario.listing),
+    start: initialState(tappedCluster(scenario.cluster, seed, tap), seed, scenario.listing),
   };
 }
 
@@ -55,7 +55,7 @@ export function longRunInput({ variant, seed, hottest }: Trial, plan: TrafficPla
  */
 export function playLongTrial(trial: Trial, plan: TrafficPlan, watcher: LongRunWatcher = {}): RunRecord {
   const played = playMoves(trial, plan, watcher);
-  return recordOf(trial, played, playCalmWindows(trial, plan, played, watcher));
+  return buildRecord(trial, played, playCalmWindows(trial, plan, played, watcher));
 }
 
 /** A long run whose moves have been played, with the window of its busiest moment. */
@@ -154,7 +154,7 @@ function longRunSection(
 }
 
 /** Combines the record of the busiest window with the results of the long run and of the calm windows. */
-function recordOf(trial: Trial, played: PlayedMoves, calm: CalmWindows): RunRecord {
+function buildRecord(trial: Trial, played: PlayedMoves, calm: CalmWindows): RunRecord {
   const { input, unthrottled, run, busiest, during } = played;
   const { before, after } = calm;
   const longRun = longRunSection(played, calm);

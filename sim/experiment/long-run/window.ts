@@ -25,7 +25,7 @@ import { fillInBulk } from '../workload/bulk-fill.ts';
 import { TrafficDriver } from '../workload/driver.ts';
 import { fill } from '../workload/fill.ts';
 import type { Moment } from './moment.ts';
-import { blockBytesOf, metadataOf } from './start/settings.ts';
+import { blockBytesOf, metadataSettingsOf } from './start/settings.ts';
 
 const MAX_SETUP_MS = 3_600_000;
 const MAX_LINGER_MS = 15_000;
@@ -116,7 +116,7 @@ class WindowRun {
     cluster.start();
     runUntil(() => cluster.ready);
     fill(cluster, { ...scenario, fill: scenario.fill ?? 'fastest' }, this.#plan, runUntil, preload);
-    const leadMs = 2 * metadataOf(spec).heartbeatMs;
+    const leadMs = 2 * metadataSettingsOf(spec).heartbeatMs;
     fillInBulk(cluster, fillerObjects(spec, this.#moment, leadMs + scenario.duration), runUntil, preload);
     recreateMoment(cluster, spec, this.#moment, runUntil);
     const { everyMs } = this.#observation;
@@ -189,7 +189,7 @@ function clusterAtMoment(cluster: ClusterSpec, { owners, down, transfers }: Mome
     replaceAfterMs: NEVER_MS,
     replanEveryMs: NEVER_MS,
     settleMs: 1,
-    transfers: { ...metadataOf(cluster).transfers, repairs: open, moves: open, perNode: open, ...pace },
+    transfers: { ...metadataSettingsOf(cluster).transfers, repairs: open, moves: open, perNode: open, ...pace },
   };
   return {
     ...cluster,
@@ -214,7 +214,7 @@ function recreateMoment(
   const refilled = new Set(moment.transfers.filter(({ from }) => from === undefined).map(({ to }) => to));
   const stopped = [...moment.down.filter((id) => world.has(id)), ...refilled];
   for (const id of stopped) world.crash(id, { mode: 'machine' });
-  const settings = metadataOf(spec);
+  const settings = metadataSettingsOf(spec);
   const knownMs = world.kernel.nowMs + settings.heartbeatMs + (stopped.length > 0 ? settings.downAfterMs : 0);
   runUntil(() => world.kernel.nowMs >= knownMs);
   for (const id of refilled) {
@@ -237,7 +237,7 @@ function recreateMoment(
 /** Filler objects of one block each for the partitions that move, so that their transfers have data to copy. */
 function* fillerObjects(cluster: ClusterSpec, { transfers }: Moment, forMs: number): Generator<StoredObject> {
   const sizeBytes = blockBytesOf(cluster);
-  const shardBytes = sizeBytes / metadataOf(cluster).dataShards;
+  const shardBytes = sizeBytes / metadataSettingsOf(cluster).dataShards;
   const wanted = new Uint32Array(cluster.partitions);
   for (const { partition, bytesPerS } of transfers)
     wanted[partition] = Math.ceil((FILLER_RESERVE * bytesPerS * forMs) / 1_000 / shardBytes);

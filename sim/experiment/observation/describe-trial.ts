@@ -24,7 +24,7 @@ export function describeTrial(
       durationMs: scenario.duration,
       warmupMs: scenario.warmup,
       traffic: plan.describe(),
-      ...(logged === undefined ? {} : { logged: loggedOf(logged) }),
+      ...(logged === undefined ? {} : { logged: loggedTimesOf(logged) }),
       replication: cluster.replication,
       ...(cluster.code === undefined ? {} : { code: cluster.code }),
       partitions: cluster.partitions,
@@ -44,14 +44,14 @@ export function describeTrial(
       ...(scout && { hottestFrom: scout.name }),
       timeouts: timeoutsOf(cluster.settings),
       ...(defect === undefined ? {} : { defect: { name: defect.id, description: defect.description } }),
-      ...(expect === undefined ? {} : { expected: expectedOf(expect) }),
+      ...(expect === undefined ? {} : { expected: expectedOutcomeOf(expect) }),
     },
     seed,
     command,
   };
 }
 
-function loggedOf({ timeScale, covers, answers }: LoggedAnswers): LoggedTimes {
+function loggedTimesOf({ timeScale, covers, answers }: LoggedAnswers): LoggedTimes {
   return { timeScale, covers, ...loggedTimes(answers) };
 }
 
@@ -66,7 +66,7 @@ function timeoutsOf({ client, gateway }: Scenario['cluster']['settings']): RunRe
   ];
 }
 
-function expectedOf({ runState, violates = [], figures }: Expectation): RunRecord['variant']['expected'] {
+function expectedOutcomeOf({ runState, violates = [], figures }: Expectation): RunRecord['variant']['expected'] {
   return { ...(runState === undefined ? {} : { runState }), violates, figures: limitsOf(figures) };
 }
 

@@ -22,7 +22,7 @@ export function endStateOf(kernel: Kernel, cluster: Cluster): EndState {
     leftovers:
       leader === undefined || backlog === undefined
         ? { work: undefined, stocks: [] }
-        : { work: workOf(leader.node, backlog), stocks: stocksOf(cluster, inventories, backlog) },
+        : { work: openWorkOf(leader.node, backlog), stocks: nodeStocksOf(cluster, inventories, backlog) },
   };
 }
 
@@ -123,11 +123,11 @@ function gatewayCounts({ gatewayViews }: Cluster): GatewayCounts[] {
   );
 }
 
-function workOf(leader: NodeId, { repairs, moves, transfers }: Backlog): OpenWork {
+function openWorkOf(leader: NodeId, { repairs, moves, transfers }: Backlog): OpenWork {
   return { leader, repairs, moves, transfers: transfers.length };
 }
 
-function stocksOf({ world }: Cluster, inventories: readonly Inventory[], backlog: Backlog): NodeStock[] {
+function nodeStocksOf({ world }: Cluster, inventories: readonly Inventory[], backlog: Backlog): NodeStock[] {
   const waiting = new Set(backlog.orders.filter((order) => order.waiting > 0).map(({ node }) => node));
   return inventories
     .filter(({ node }) => world.node(node).state === 'up')

@@ -27,8 +27,8 @@ const epoch = (
 });
 
 /**
- * The events that pass after an election, given the old leader's reports before it, the new one's first, and the old
- * one's late ones.
+ * Feeds the old leader's early events, an election, the new leader's first event and the old leader's late events to
+ * `LeaderReports`, and returns the events that pass after the election.
  */
 function afterElection(before: StoreEvent[], first: StoreEvent, late: StoreEvent[] = []): StoreEvent[] {
   const passed: StoreEvent[] = [];

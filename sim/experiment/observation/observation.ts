@@ -218,7 +218,7 @@ export class Observation implements KernelObserver {
   }
 
   footage(): Footage | undefined {
-    return this.#faults && this.#recorder?.footage(recordsOf(this.#faults));
+    return this.#faults && this.#recorder?.footage(faultRecordsOf(this.#faults));
   }
 
   /** Ends the time series when the scenario's duration is over. Open requests are still recorded when they finish. */
@@ -236,7 +236,7 @@ export class Observation implements KernelObserver {
 
   /** Keeps the keys that are still reachable, so that reading them must succeed. */
   withinReach(keys: readonly string[], faults: TrialEnd['faults']): string[] {
-    return this.#checker.withinReach(keys, this.#faultsAndServices(recordsOf(faults)));
+    return this.#checker.withinReach(keys, this.#faultsAndServices(faultRecordsOf(faults)));
   }
 
   /** Stops listening to events, so that the read-back does not show in the record. */
@@ -251,7 +251,7 @@ export class Observation implements KernelObserver {
 
   record(end: TrialEnd): RunRecord {
     if (this.#recorder === undefined) throw new Error('a trial was asked for its record before it began');
-    const faults = recordsOf(end.faults);
+    const faults = faultRecordsOf(end.faults);
     const openWrites = [...end.openWrites];
     const checks = this.#runChecks({ ...end, openWrites }, faults);
     const record = this.#recorder.finish({
@@ -280,7 +280,7 @@ export class Observation implements KernelObserver {
       cluster: this.#cluster,
       map,
       membership: this.#membership,
-      faults: recordsOf(faults),
+      faults: faultRecordsOf(faults),
       hasOpenFault: faults.planned().some(({ endMs }) => endMs !== null && endMs > this.#nowMs()),
       hasHiddenDamage: this.#checker.hasHiddenDamage,
       wasAtRest: recorder.timeline.isAtRest(this.#nowMs()),
@@ -478,6 +478,6 @@ function processState(event: WorldEvent): 'up' | 'down' | 'paused' {
   }
 }
 
-function recordsOf(faults: TrialEnd['faults']): FaultRecord[] {
+function faultRecordsOf(faults: TrialEnd['faults']): FaultRecord[] {
   return faults.windows().map((window) => ({ ...window, targets: [...window.targets] }));
 }

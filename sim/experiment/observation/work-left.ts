@@ -97,7 +97,7 @@ export function standingRefusal(faults: readonly (FaultWindow | FaultRecord)[], 
   );
 }
 
-/** Why data that must move never will, however long the run. */
+/** Why data that must move will never move, however long the run; undefined if nothing blocks it. */
 function whyStuck({ faults, map, cluster }: ClusterEnd, missing: NodeId | undefined, reach: Reachability) {
   const refused = standingRefusal(faults, map);
   if (refused !== undefined) return { cause: 'refused', why: `metadata refused "${refused.line}": ${refused.refused}` };

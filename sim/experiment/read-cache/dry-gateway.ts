@@ -44,7 +44,7 @@ export class DryGateway {
     this.zone = seat.zone;
     this.#kernel = kernel;
     const probe = (backend: Backend) =>
-      this.#after(0, () => {
+      this.#scheduleAfter(0, () => {
         const { inFlight = 0, serviceMs = 0 } = loadOf(backend.id) ?? {};
         this.#balancer.onFeedback?.(backend, { kind: 'probe', inFlight, latencyMs: serviceMs });
       });
@@ -75,7 +75,7 @@ export class DryGateway {
     const { serviceMs } = load;
     backend.inFlight++;
     load.inFlight++;
-    this.#after(latencyMs, () => {
+    this.#scheduleAfter(latencyMs, () => {
       backend.inFlight--;
       load.inFlight--;
       this.#balancer.onFeedback?.(backend, { kind: 'answer', inFlight: load.inFlight, serviceMs });
@@ -86,10 +86,10 @@ export class DryGateway {
 
   #refresh(healthy: readonly Backend[]): void {
     const againMs = this.#balancer.refresh?.(healthy) ?? Number.POSITIVE_INFINITY;
-    if (againMs > 0 && Number.isFinite(againMs)) this.#after(againMs, () => this.#refresh(healthy));
+    if (againMs > 0 && Number.isFinite(againMs)) this.#scheduleAfter(againMs, () => this.#refresh(healthy));
   }
 
-  #after(delayMs: number, onEvent: () => void): void {
+  #scheduleAfter(delayMs: number, onEvent: () => void): void {
     this.#kernel.post(delayMs, { onEvent }, 0);
   }
 }

@@ -50,10 +50,10 @@ export function scenarioJsonSchema(): z.core.JSONSchema.JSONSchema {
 function separatelyValidatedParts() {
   const faultKinds = faultRegistry(() => undefined).kinds();
   return {
-    balancer: algorithmOf(balancers).describe('picks the replica for a read'),
-    placement: algorithmOf(placements).describe('maps partitions to nodes'),
-    rebalancer: algorithmOf(rebalancers).describe('decides which partitions move'),
-    fault: z.union([...faultKinds.map(faultOf), failureLogSchema]),
+    balancer: algorithmSchema(balancers).describe('picks the replica for a read'),
+    placement: algorithmSchema(placements).describe('maps partitions to nodes'),
+    rebalancer: algorithmSchema(rebalancers).describe('decides which partitions move'),
+    fault: z.union([...faultKinds.map(faultKindSchema), failureLogSchema]),
     load: loadSchema(),
   };
 }
@@ -184,7 +184,7 @@ function withoutFields({ shape }: z.ZodObject, ...fields: readonly string[]) {
   return z.strictObject(Object.fromEntries(Object.entries(shape).filter(([field]) => !fields.includes(field))));
 }
 
-function algorithmOf(registry: ReadonlyMap<string, AlgorithmInfo & { readonly options: z.ZodType }>) {
+function algorithmSchema(registry: ReadonlyMap<string, AlgorithmInfo & { readonly options: z.ZodType }>) {
   const shipped = [...registry.values()];
   return z.union([
     ...shipped.map(({ name, summary }) => z.literal(name).describe(summary)),
@@ -193,7 +193,7 @@ function algorithmOf(registry: ReadonlyMap<string, AlgorithmInfo & { readonly op
   ]);
 }
 
-function faultOf({ kind, summary, target, duration: lasts, params }: FaultKind) {
+function faultKindSchema({ kind, summary, target, duration: lasts, params }: FaultKind) {
   return z.strictObject({
     kind: z.literal(kind).describe(summary),
     at: duration,

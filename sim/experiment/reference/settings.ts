@@ -54,14 +54,14 @@ export function allSettings(): readonly Setting[] {
   const hardware = hardwareDefaults();
 
   /** A schema together with the definitions that it refers to and its alternatives, recursively. */
-  function layersOf(schema: Schema): readonly Schema[] {
+  function expandSchema(schema: Schema): readonly Schema[] {
     const name = definitionOf(schema);
     const target = name in UNITS_OF_DEFINITIONS ? undefined : definitionsOf(root)[name];
-    return [schema, ...[target, ...alternativesOf(schema)].filter(isSchema).flatMap(layersOf)];
+    return [schema, ...[target, ...alternativesOf(schema)].filter(isSchema).flatMap(expandSchema)];
   }
 
   function* settingsOf(schema: Schema, path: string, of: string, isRequired: boolean): Generator<Setting> {
-    const layers = layersOf(schema);
+    const layers = expandSchema(schema);
     const home = layers.map((layer) => CANONICAL_PATHS[definitionOf(layer)]).find((each) => each !== undefined) ?? path;
     const fields = home === path ? layers.flatMap((layer) => [...fieldsOf(layer, path)]) : [];
     const unit = home === path ? unitOf(layers, path) : `like ${home}`;
@@ -131,14 +131,14 @@ function* fieldsOf(
   { title = '', properties = {}, required = [], additionalProperties, items }: Schema,
   parent: string,
 ) {
-  const [tag, of = title] = tagOf(properties);
+  const [tag, of = title] = discriminatorOf(properties);
   for (const [name, schema] of [...Object.entries(properties), ['*', additionalProperties ?? items] as const])
     if (isSchema(schema) && name !== tag)
       yield { schema, path: parent === '' ? name : `${parent}.${name}`, of, isRequired: required.includes(name) };
 }
 
 /** The discriminating field of a union's alternative (`kind` or `name`), and its value. */
-function tagOf(properties: Schema['properties'] = {}): readonly [field?: string, value?: string] {
+function discriminatorOf(properties: Schema['properties'] = {}): readonly [field?: string, value?: string] {
   for (const field of ['kind', 'name']) {
     const schema = properties[field];
     if (isSchema(schema) && typeof schema.const === 'string') return [field, schema.const];
@@ -148,7 +148,7 @@ function tagOf(properties: Schema['properties'] = {}): readonly [field?: string,
 
 function unitOf(layers: readonly Schema[], path: string): string {
   const kinds = layers
-    .map(({ properties }) => tagOf(properties))
+    .map(({ properties }) => discriminatorOf(properties))
     .flatMap(([tag, value]) => (tag === 'kind' ? value : []));
   const values = layers.flatMap((layer) => layer.enum ?? layer.const ?? []).map(String);
   const units = layers.flatMap((layer) => (layer.enum || 'const' in layer ? [] : typesOf(layer, path)));

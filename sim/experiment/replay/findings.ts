@@ -23,7 +23,7 @@ export type Findings = ({ readonly moment: Moment } | { readonly request: Slowes
 /** The last call of each algorithm at or before a time; null if there was none. */
 export interface Moment {
   readonly atMs: number;
-  /** The algorithm that was asked about. */
+  /** The family of algorithms (balancer, placement or rebalancer) that the user asked about. */
   readonly family: Family;
   /** Set if the trial ended before that time: when it ended, and the failure of custom code if that was the cause. */
   readonly end: { readonly atMs: number | null; readonly failure: string | null } | null;
@@ -52,7 +52,7 @@ export interface PlanCall extends Call {
 }
 
 export interface PlacementCall extends Call {
-  /** How the seed has changed the ids and partition numbers below. */
+  /** The salt with which the seed has changed this call's node ids and partition numbers. */
   readonly salt: Salt;
   readonly nodes: readonly PlacementNode[];
   readonly before: PlacementTable | undefined;

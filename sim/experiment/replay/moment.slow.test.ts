@@ -39,7 +39,7 @@ const planning = (plan: Rebalancer['plan']) => ({
 const momentOf = async (trial: Trial, atMs: number, family: Family = 'rebalancer') =>
   (await replayMoment(trial, { atMs, family, toEnd: false })).moment;
 
-/** Everything goes to data-1. */
+/** A rebalancer that moves every partition to data-1. */
 const hoarding = ({ partitions }: RebalanceView) =>
   partitions
     .filter(({ replicas }) => !replicas.includes('data-1'))

@@ -85,7 +85,7 @@ class MomentPass extends Pass {
     if (watched === undefined) return false;
     if (this.act !== undefined) watched.reachedMs = this.nowMs;
     if ((watched.reachedMs ?? 0) <= this.#asked.atMs + ROUNDING_MS) return false;
-    this.#mark();
+    this.#noteFingerprint();
     // The first pass cannot know yet whether a long run plays its moves again.
     const isDone = this.#first
       ? !this.#asked.toEnd && this.marks.length >= this.#first.marks.length
@@ -108,13 +108,13 @@ class MomentPass extends Pass {
   /** In a long run, balancers act only in the window, and the other algorithms only outside it. */
   protected override onAct(next: Act | undefined): void {
     this.isPast();
-    this.#mark();
+    this.#noteFingerprint();
     if (next === undefined) return;
     if (next.name === 'trial' || (next.name === 'window') === (this.#asked.family === 'balancer'))
       this.#watched = { act: next, isMarked: false, reachedMs: null };
   }
 
-  #mark(): void {
+  #noteFingerprint(): void {
     if (this.#watched?.isMarked !== false) return;
     this.#watched.isMarked = true;
     this.marks.push(this.#watched.act.kernel.fingerprint());

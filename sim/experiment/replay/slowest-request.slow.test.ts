@@ -7,7 +7,7 @@ import { runTrial } from '../trial.ts';
 import type { Step } from './findings.ts';
 import { replaySlowest } from './slowest-request.ts';
 
-/** Follows the slowest request, and holds it to what the clients of an unwatched trial have timed. */
+/** Replays the slowest request, and checks its latency against the clients' timings in an unobserved trial. */
 async function slowest(cluster: object, traffic: object = {}, faults: ScenarioInput['faults'] = []) {
   const scenario = smallScenario({
     duration: '1s',
@@ -46,7 +46,7 @@ describe('the slowest request', () => {
     const { msIn, longest, picks } = await slowest(SLOW_DISKS);
     expect(msIn('disk')).toBeCloseTo(40 + 10, 1);
     expect(longest).toMatchObject({ phase: 'disk-queue', kind: 'wait', node: picks[0]?.picked });
-    // Each request that the balancer saw open there takes 50 ms.
+    // Each request that the balancer saw in flight on that node adds 50 ms of queueing.
     const open = picks[0]?.eligible.find(({ id }) => id === longest.node)?.inFlight ?? 0;
     expect(Math.abs(longest.ms / 50 - open)).toBeLessThan(1.1);
   });

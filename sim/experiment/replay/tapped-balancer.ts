@@ -3,7 +3,7 @@ import type { NodeId } from '../../host.ts';
 import type { KnownBackend, PickCall } from './findings.ts';
 import { type Pass, unguardedMethod } from './pass.ts';
 
-/** A pick that is about to be made. */
+/** A balancer's pick that is about to be made. */
 export interface PendingPick {
   readonly request: PickRequest;
   readonly code: unknown;

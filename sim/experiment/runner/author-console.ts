@@ -44,7 +44,7 @@ export class AuthorConsole {
   write(text: string): void {
     if (!this.isOn) return;
     const { running } = readPulse(this.#pulse);
-    if (this.#act !== undefined) this.#print(timeIn(this.#act), text);
+    if (this.#act !== undefined) this.#print(formatActTime(this.#act), text);
     else if (running === 'value' || running === 'finish') this.#print('at the end', text);
     else if (running !== undefined) this.#held = [...this.#held.slice(1 - MAX_HELD), text];
   }
@@ -72,7 +72,7 @@ export function takeOverConsole(): void {
   Object.assign(console, new Console({ stdout, ignoreErrors: false }));
 }
 
-function timeIn({ name, kernel: { reportMs } }: Act): string {
+function formatActTime({ name, kernel: { reportMs } }: Act): string {
   const time = reportMs === undefined ? 'before 0 s' : momentWord(reportMs, ' ');
   return name === 'trial' || name === 'moves' ? time : `${time} of the ${name}`;
 }

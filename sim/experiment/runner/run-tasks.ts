@@ -34,7 +34,7 @@ export async function runTasks(
   interrupt: AbortSignal,
   listener: TrialListener,
 ): Promise<void> {
-  // Each open task listens for the interrupt.
+  // Each running task adds a listener to the interrupt signal, so Node's limit on listeners is raised.
   setMaxListeners(jobs + 1, interrupt);
   let threads: TrialThreads | undefined;
   let areReusable = true;

@@ -78,7 +78,7 @@ export class TrialCache {
   }
 }
 
-/** The text, below a line with its key and its digest. */
+/** The content of a cache entry: a line with the key and the text's digest, followed by the text. */
 function withDigest(key: string, text: string): string {
   return `${key} ${createHash('sha256').update(text).digest('hex')}\n${text}`;
 }

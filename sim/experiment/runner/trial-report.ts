@@ -6,7 +6,7 @@ import type { ProbeRecord } from '../observation/probe.ts';
 export interface TrialReport {
   readonly variant: string;
   readonly seed: number;
-  /** The record's path, relative to the folder. */
+  /** The record's path, relative to the comparison's folder. */
   readonly file: string;
   readonly fingerprint: string;
   readonly requests: number;

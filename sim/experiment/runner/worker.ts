@@ -71,7 +71,7 @@ export interface TrialUserError {
 export interface TrialFailure {
   readonly variant: string;
   readonly seed: number;
-  /** One line: which algorithm, what it did, what is accepted. */
+  /** A one-line message that names the algorithm, what it did, and what is accepted. */
   readonly failure: string;
 }
 
@@ -83,7 +83,7 @@ export default async function runTask(task: TrialTask): Promise<TrialOutcome> {
     observeReads();
     freezeBuiltIns();
     publishPulseTo(task.pulse);
-    return await run(task, printer);
+    return await playTask(task, printer);
   } catch (error) {
     printer.onFailure();
     if (error instanceof PartFailure) return { variant: task.variant, seed: task.seed, failure: error.message };
@@ -100,7 +100,7 @@ let loadedBatch: { readonly batchId: number; readonly scenario: ReturnType<typeo
 /** The fault-free windows of long runs, shared by the trials of one batch and seed. */
 let shared = { of: '', calmWindows: new Map<string, RunRecord['figures']>() };
 
-async function run(task: TrialTask, printer: AuthorConsole): Promise<TrialOutcome> {
+async function playTask(task: TrialTask, printer: AuthorConsole): Promise<TrialOutcome> {
   if (loadedBatch?.batchId !== task.batchId)
     loadedBatch = { batchId: task.batchId, scenario: loadScenario(task.root, task.reference, task.overrides) };
   const loaded = await loadedBatch.scenario;

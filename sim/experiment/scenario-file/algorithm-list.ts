@@ -22,7 +22,7 @@ import { parseValue, type Setting } from './set-path.ts';
 
 const ALL = 'all';
 
-/** Each of these settings also has a command-line option. */
+/** The settings that take a list of algorithms. Each also has a command-line option. */
 export const listNames = ['balancers', 'placements', 'rebalancers'] as const;
 
 const lists: ReadonlyMap<string, { readonly family: Family; readonly shipped: readonly string[] }> = new Map([

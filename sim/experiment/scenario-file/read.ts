@@ -10,7 +10,7 @@ import type { Setting } from './set-path.ts';
 
 /** The content of a scenario file, not yet validated. */
 export interface WrittenScenario {
-  /** How errors name the file. */
+  /** The file's name in error messages. */
   readonly file: string;
   readonly raw: unknown;
   /** The source of a YAML or JSON scenario, for line numbers. */

@@ -43,7 +43,7 @@ export class ScenarioText {
     try {
       this.raw = this.#document.toJS();
     } catch (error) {
-      // The library throws this for an alias without an anchor.
+      // The YAML library throws a ReferenceError for an alias without an anchor.
       if (error instanceof ReferenceError) throw new UserError(`${file}: ${error.message}`);
       throw error;
     }
@@ -104,7 +104,7 @@ function refuseDeepNesting(text: string, file: string): void {
   const parser = new Parser();
   for (const token of new Lexer().lex(text)) {
     Array.from(parser.next(token));
-    // The stack also holds the document and the open scalar.
+    // The parser's stack also holds the document and the open scalar, hence the two extra levels.
     if (parser.stack.length > MAX_NESTING + 2) throw nestedTooDeeply(file);
   }
 }

@@ -3,7 +3,7 @@ import { UserError } from '../user-error.ts';
 
 /** One `--set path=value`, or an entry of a variant's `set`. */
 export interface Setting {
-  /** Where in the scenario: `traffic.rate`, `faults.0.target`. */
+  /** The setting's path in the scenario, such as `traffic.rate` or `faults.0.target`. */
   readonly path: string;
   readonly value: unknown;
 }

@@ -6,7 +6,7 @@ import type { ClusterSpec, TrialScenario } from '../scenario.ts';
  * Everything that affects a variant's results: cluster, traffic, faults, times, custom parts and a planted defect.
  * Prose, seeds, SLOs and budgets are left out.
  */
-export function shapeOf(scenario: TrialScenario, defect: Mutant | undefined): object {
+export function resultInputsOf(scenario: TrialScenario, defect: Mutant | undefined): object {
   const cluster = withoutNames(scenario.cluster);
   const { traffic, faults, duration, warmup, convergeWithin, outages, figures, checks } = scenario;
   // Without a repair time, `outages` has no effect beyond the faults, so it is left out.

@@ -1,6 +1,6 @@
 import { isObject } from '../../input/fields.ts';
 
-/** Far above any limit of time, latency or count that the store could reach. */
+/** A value that switches off a limit of time, latency or count, being far above anything that the store reaches. */
 export const UNLIMITED = 1e9;
 
 /** A disk with a given backfill rate is assumed to have this many times that bandwidth, as the default disk has. */

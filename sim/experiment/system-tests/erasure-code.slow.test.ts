@@ -4,7 +4,7 @@ import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import type { ScenarioInput } from '../scenario.ts';
 import { runTrial } from '../trial.ts';
 
-/** By default 5+3 on 13 nodes of one zone. No check may be violated. */
+/** Runs a trial, by default with code 5+3 on 13 nodes of one zone, and asserts that no check is violated. */
 async function run(
   faults: NonNullable<ScenarioInput['faults']>,
   cluster: Partial<ScenarioInput['cluster']> = {},

@@ -8,7 +8,7 @@ import { runTrial } from '../trial.ts';
 
 const TIMEOUT_MS = 60_000;
 
-/** Two of six nodes, and what metadata decided about them. */
+/** Crashes the given nodes of a cluster of six, and returns what metadata decided about them. */
 async function lose(target: readonly string[], metadata: Record<string, unknown> = {}) {
   const scenario: ScenarioInput = smallScenario({
     duration: '4s',

@@ -12,13 +12,13 @@ const TIMEOUT_MS = 120_000;
 const partitions = 64;
 const nodes = ['data-1', 'data-2', 'data-3'].map((id) => ({ id, weight: 1, zone: id, rack: id, host: id }));
 
-/** Small tables, as small as the store's own. */
+/** Options that make the placements' tables as small as the store's own. */
 const options: Readonly<Record<string, Record<string, unknown>>> = {
   directory: { partitions: 64 },
   'swift-ring': { partPower: 6 },
 };
 
-/** These keep the same state as `jump`, `anchor` or `copysets`. */
+/** These placements are skipped, since they keep the same kind of state as `jump`, `anchor` or `copysets`. */
 const likeOthers: readonly string[] = ['jump-back', 'binomial', 'power', 'flip', 'dx', 'memento', 'tiered-replication'];
 const remembering = [...placements.keys()].filter(
   (name) => !likeOthers.includes(name) && createPlacement(name, {}, nodes).table !== undefined,

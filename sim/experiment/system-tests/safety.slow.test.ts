@@ -20,7 +20,7 @@ const crash = (target: unknown, at: string, mode: 'process' | 'machine'): FaultI
 });
 const some = (count: number) => ({ random: count, of: 'role:data' });
 
-/** The store must survive these without losing or corrupting data. */
+/** Faults that the store must survive without losing or corrupting data. */
 const FAULTS: readonly (readonly [name: string, faults: readonly FaultInput[]])[] = [
   ['crashed processes', [crash(some(1), '500ms', 'process'), crash(some(2), '2s', 'process')]],
   ['lost machines', [crash(some(1), '500ms', 'machine'), crash(some(2), '2s', 'machine')]],
@@ -135,7 +135,10 @@ describe('an acknowledged write', { timeout: TIMEOUT_MS }, () => {
 });
 
 describe('bit rot', { timeout: TIMEOUT_MS }, () => {
-  /** Three nodes hold everything, reads only. From the twelfth second on only the one whose disk rotted is there. */
+  /**
+   * Three nodes hold all data, and the traffic only reads. From the twelfth second on, only the node with the corrupt
+   * disk runs.
+   */
   const scenario = smallScenario({
     duration: '15s',
     cluster: {
@@ -190,8 +193,8 @@ describe('bit rot', { timeout: TIMEOUT_MS }, () => {
 });
 
 /**
- * Shorter than any record, so that each is hit; no divisor of their length, so that some are hit in the header and some
- * only in the body.
+ * The distance between flipped bits. It is shorter than any record, so that each record is hit, and does not divide
+ * their length, so that some are hit in the header and some only in the body.
  */
 const STRIDE_BYTES = 61;
 

@@ -5,7 +5,8 @@ import { expectTheory } from '../../testdata/theory.ts';
 const TIMEOUT_MS = 120_000;
 
 /**
- * One case of each kind. Those that need more customers, up to millions near load 1, are in `supermarket.theory.ts`.
+ * One case for each number of choices. Cases that need more customers, up to millions near load 1, are in
+ * `supermarket.theory.ts`.
  */
 describe('the supermarket model, 1,000 servers behind the shipped power-of-two', { timeout: TIMEOUT_MS }, () => {
   it.each([

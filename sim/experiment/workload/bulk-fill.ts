@@ -140,7 +140,7 @@ function rowOf({ key, blocks }: ObjectLoad): ObjectRow {
   return [key, blocks.map((block) => block.row())];
 }
 
-/** The appends of a batch that have not ended. */
+/** Counts the disk appends of a batch that have not finished. */
 interface Appends {
   open: number;
 }

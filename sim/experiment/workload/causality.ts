@@ -51,7 +51,7 @@ export class Causality {
   current: Span | undefined;
   /** Calls in flight, by request and receiver; null if ambiguous. */
   readonly #underWay = new WeakMap<Message, Map<NodeId, Span | null>>();
-  /** Spans with an owner that may still be working. */
+  /** The spans that have an owning state machine and may not have ended yet. */
   #owned: Span[] = [];
   readonly #kernel: Kernel;
   readonly #maxSpans: number;

@@ -53,11 +53,11 @@ describe('the driver of traffic', () => {
     const match = { condition: 'if-match' } as const;
     play(rig, [
       { op: 'put', key: 'a' },
-      // Nothing is known yet: refused, which returns the generation.
+      // The generation is not known yet, so this put is refused, and the refusal returns the generation.
       { op: 'put', key: 'a', detail: match },
       { op: 'put', key: 'a', detail: match },
       { op: 'delete', key: 'a', detail: match },
-      // Deleted, so known to be absent.
+      // The key was deleted, so it is known to be absent.
       { op: 'put', key: 'a', detail: match },
       { op: 'put', key: 'a', detail: { condition: 'if-absent' } },
     ]);

@@ -7,7 +7,7 @@ import { runTrial } from '../trial.ts';
 
 const TRACE = needsShared('data/nasa-http-1995-08-01/nasa_19950801_pseudonymised.clf.log.gz');
 
-/** `web-day` while all is well: a recorded day of web traffic, 30,000 requests, in 40 s. */
+/** Plays `web-day` without faults: a recorded day of web traffic, 30,000 requests, in 40 s. */
 const TIME_SCALE = 1_160;
 const SEEDS = [1, 2, 3];
 

@@ -72,7 +72,7 @@ function entryOf(
     chosen,
     atMs: Math.round((startMs - originMs) * 1000) / 1000,
     latencyMs: after(request.endMs ?? startMs),
-    // The first span is the operation itself, which the fields above describe.
+    // The first span is left out: it is the operation itself, which the entry's own fields describe.
     spans: spans.slice(1).map((span: Span) => ({
       parent: spans.indexOf(span.parent ?? span) - 1,
       node: span.node,

@@ -24,7 +24,7 @@ it('reads back the keys within reach, though the timeouts of the others use up i
   const { checks } = await runTrial(trialOf(variantOf(scenario, 'only'), 1), {
     onStage: (stage, { kernel }) => void stageMs.set(stage, kernel.nowMs),
   });
-  // Only a second turn takes the read-back beyond its limit of an hour.
+  // Only a second pass over the reachable keys can take the read-back beyond its limit of an hour.
   expect(Number(stageMs.get('read-back')) - Number(stageMs.get('settled'))).toBeGreaterThan(3_600_001);
   const answers = checks.find(({ id }) => id === 'I8-answers');
   expect(answers?.verdict).toBe('held');

@@ -30,7 +30,7 @@ describe('followed requests', async () => {
         const causeToMs = cause.toMs ?? latencyMs;
         expect(fromMs).toBeGreaterThanOrEqual(cause.fromMs);
         expect(fromMs).toBeLessThanOrEqual(causeToMs);
-        // The last replica may still write when the others have answered for it.
+        // A put's last replica may still be writing after the quorum has answered, so only gets are checked.
         if (op === 'get') expect(toMs ?? fromMs).toBeLessThanOrEqual(causeToMs);
       }
     const slow = entries.reduce((a, b) => (b.op === 'get' && b.latencyMs > a.latencyMs ? b : a));

@@ -12,7 +12,7 @@ interface Evidence {
   /** The lines that were sent last: the call, and the notifications before it. */
   readonly sent: string;
   readonly errors: string;
-  /** How the process ended, if it did so by itself. */
+  /** How the program's process ended, if it exited by itself. */
   readonly ending: string;
 }
 

@@ -20,7 +20,7 @@ export const PROTOCOL = 1;
 
 /** Requires a schema for each field of an algorithm's TypeScript type, so that type and protocol cannot drift apart. */
 type Fields<Type> = { readonly [Key in keyof Type]-?: z.ZodType<AsJson<Type[Key]>> };
-/** JSON has null for an infinite number. */
+/** A type as it appears in JSON, which writes null for an infinite number. */
 type AsJson<Type> = Type extends number ? Type | null : { readonly [Key in keyof Type]: AsJson<Type[Key]> };
 
 const text = z.string();

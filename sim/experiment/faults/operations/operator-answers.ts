@@ -13,11 +13,15 @@ const MAX_LINES = 100;
 export function formatAnswer(reply: MetadataReply): AnswerLine[] {
   switch (reply.kind) {
     case 'admin.state':
-      return [statusLine(reply), ...truncated(reply.nodes.filter(isNotable).map(nodeLine), 'nodes')];
+      return [statusLine(reply), ...truncateLines(reply.nodes.filter(isNotable).map(nodeLine), 'nodes')];
     case 'admin.planned':
-      return [planLine(reply), ...truncated(reply.moves.map(moveLine), 'moves'), ...truncated(whyNone(reply), 'nodes')];
+      return [
+        planLine(reply),
+        ...truncateLines(reply.moves.map(moveLine), 'moves'),
+        ...truncateLines(whyNone(reply), 'nodes'),
+      ];
     case 'admin.traced':
-      return [locationLine(reply), ...truncated(reply.blocks.map(blockLine), 'blocks')];
+      return [locationLine(reply), ...truncateLines(reply.blocks.map(blockLine), 'blocks')];
     default:
       return [];
   }
@@ -27,7 +31,7 @@ function answerLine(subject: string, chose: string, why: string, rejected: Answe
   return { kind: 'decision', by: OPERATOR, subject, chose, why, rejected };
 }
 
-function truncated(all: readonly AnswerLine[], what: string): readonly AnswerLine[] {
+function truncateLines(all: readonly AnswerLine[], what: string): readonly AnswerLine[] {
   if (all.length <= MAX_LINES) return all;
   return [...all.slice(0, MAX_LINES), answerLine(what, `${all.length - MAX_LINES} more`, 'left out')];
 }

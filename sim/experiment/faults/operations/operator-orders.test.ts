@@ -42,7 +42,7 @@ function stage() {
       const question = asked[position];
       question?.handler.onMetadata(question.tag, reply);
     },
-    /** Fires all timers that are pending; gives their delays. */
+    /** Fires all pending timers, and returns their delays. */
     wait: () =>
       timers.splice(0).map(({ delayMs, handler, tag }) => {
         handler.onTimer(tag);

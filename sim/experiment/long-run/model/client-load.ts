@@ -31,7 +31,7 @@ export interface Sample {
 }
 
 /** Samples the first requests of the traffic. A long run assumes that their mix stays constant. */
-export function sampleOf(plan: TrafficPlan, seed: number, partitions: number, blockBytes: number): Sample {
+export function sampleRequests(plan: TrafficPlan, seed: number, partitions: number, blockBytes: number): Sample {
   const kernel = new Kernel(String(seed));
   const sampledMs = plan.durationMs * Math.min(1, MAX_SAMPLED_REQUESTS / plan.expectedRequests);
   const requests: SampledRequest[] = [];

@@ -27,7 +27,7 @@ export class Script {
   readonly #kernel: Kernel;
   readonly #effects: FaultEffect[] = [];
 
-  /** @throws UserError if a target matches no data node. */
+  /** Schedules the scenario's faults on the given disks. @throws UserError if a target matches no data node. */
   constructor(
     kernel: Kernel,
     { cluster: { network }, faults }: TrialScenario,
@@ -39,7 +39,7 @@ export class Script {
     const worldWith = (listener: TraceListener) =>
       new World(kernel, { latency: network.latency, bandwidthBytesPerS: network.bandwidthPerS, lossRate: 0 }, listener);
     this.#kernel = kernel;
-    this.host = hostIn(worldWith((_node, event) => trace(event)));
+    this.host = bootMetadataHost(worldWith((_node, event) => trace(event)));
     const world = worldWith((node, event) => this.#effects.push({ node, event: event as WorldEvent | DiskEvent }));
     for (const { id, zone, rack, host, standby } of disks) {
       world.addNode({ id, role: 'data', zone, rack, host, ...machineOf('data') }, () => {});
@@ -74,7 +74,7 @@ export class Script {
   }
 }
 
-function hostIn(world: World): Host {
+function bootMetadataHost(world: World): Host {
   const hosts: Host[] = [];
   const place = { id: 'metadata-1', role: 'metadata', zone: '-', rack: '-' };
   world.addNode({ ...place, ...machineOf('metadata') }, (host) => hosts.push(host));

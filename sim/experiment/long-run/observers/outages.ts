@@ -84,7 +84,7 @@ export class Outages {
 }
 
 /** An outage tracker for all requests, under the key `undefined`, and one for each named load. */
-export function outagesOf(
+export function outageTrackers(
   { requests, sampledMs }: Sample,
   loads: readonly string[],
   warmupMs: number,

@@ -25,7 +25,7 @@ export function summaryOf(run: LongRun, input: LongRunInput): LongRunRecord {
   return {
     assumed: assumptionsOf(run, input),
     events: eventsOf(run),
-    ...(input.scenario.outages && { outages: outagesOf(run, input.scenario.outages.cautions) }),
+    ...(input.scenario.outages && { outages: outageSummary(run, input.scenario.outages.cautions) }),
     endMs: roundTime(endMs),
     servedMs: roundTime(run.servedMs),
     repairedBytes: Math.round(run.copies.repairedBytes),
@@ -47,7 +47,7 @@ export function summaryOf(run: LongRun, input: LongRunInput): LongRunRecord {
   };
 }
 
-function outagesOf(run: LongRun, cautions: string[] = []): NonNullable<LongRunRecord['outages']> {
+function outageSummary(run: LongRun, cautions: string[] = []): NonNullable<LongRunRecord['outages']> {
   const { start, script, history, redundancy } = run;
   const call = redundancy.closestCall.worst;
   const hosts = [...groupBy(call?.down ?? [], ({ host }) => host).values()];
@@ -68,7 +68,7 @@ function outagesOf(run: LongRun, cautions: string[] = []): NonNullable<LongRunRe
   };
 }
 
-function kindsOf(disks: readonly Disk[]): DiskKind[] {
+function diskKindsOf(disks: readonly Disk[]): DiskKind[] {
   const all = disks.map(({ spec: { bandwidthBytesPerS, seekMs, queueDepth, cacheBytes } }) => ({
     bytesPerS: bandwidthBytesPerS,
     seekMs: roundValue(meanOf(seekMs)),
@@ -89,7 +89,7 @@ function assumptionsOf({ start, metadata }: LongRun, { scenario, plan }: LongRun
     code: metadata.state.code.name,
     replicaBytes,
     diskBytesPerS: median(start.disks.map(({ spec }) => spec.bandwidthBytesPerS)),
-    diskKinds: kindsOf(start.disks),
+    diskKinds: diskKindsOf(start.disks),
     linkBytesPerS: bandwidthPerS,
     ...(rackUplinkPerS !== undefined && { uplinkBytesPerS: rackUplinkPerS }),
     requestsPerS: roundValue((1_000 * plan.expectedRequests) / plan.durationMs),

@@ -4,7 +4,7 @@ import { componentOf, layOut } from '../../cluster/components.ts';
 import type { ClusterSpec } from '../../scenario.ts';
 
 /** The settings that the real store would give its metadata service. */
-export function metadataOf(cluster: ClusterSpec): MetadataSettings {
+export function metadataSettingsOf(cluster: ClusterSpec): MetadataSettings {
   const nodes = layOut(cluster);
   for (const node of nodes) {
     const { role, config } = componentOf(node, nodes, cluster);
@@ -23,6 +23,6 @@ export function blockBytesOf({ settings }: ClusterSpec): number {
  */
 export function diskRateOf(cluster: ClusterSpec): number | undefined {
   if (cluster.backfillRate === undefined) return undefined;
-  const { perNode, bytesPerSecond } = metadataOf(cluster).transfers;
+  const { perNode, bytesPerSecond } = metadataSettingsOf(cluster).transfers;
   return perNode * bytesPerSecond;
 }

@@ -14,7 +14,7 @@ import { UserError } from '../../user-error.ts';
 import { type Disk, disksOf } from './disks.ts';
 import { type Exception, pinnedPlacement } from './pinned-placement.ts';
 import { type Quota, reassign } from './reassign.ts';
-import { metadataOf } from './settings.ts';
+import { metadataSettingsOf } from './settings.ts';
 
 /** The cluster at time 0 of a long run. */
 export interface Start {
@@ -60,8 +60,8 @@ export function replicaBytesOf(cluster: ClusterSpec): number {
 }
 
 /** Lays out the stored bytes on the disks for time 0 of a long run. @throws UserError if the bytes do not fit. */
-export function startOf(cluster: ClusterSpec, seed: number, listing?: Scenario['listing']): Start {
-  const settings = metadataOf(cluster);
+export function initialState(cluster: ClusterSpec, seed: number, listing?: Scenario['listing']): Start {
+  const settings = metadataSettingsOf(cluster);
   const limit = listing?.limit;
   const replicaBytes = replicaBytesOf(cluster);
   const disks = disksOf(cluster);

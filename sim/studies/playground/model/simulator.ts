@@ -1,6 +1,6 @@
 import { LRUCache } from 'lru-cache';
 import { isDefinition } from '../../../algorithms/algorithm.ts';
-import { partOf } from '../../../experiment/custom/parts.ts';
+import { guardedPart } from '../../../experiment/custom/parts.ts';
 import type { TrialActivity } from '../../../experiment/observation/activity.ts';
 import type { TrialWatcher } from '../../../experiment/observation/watcher.ts';
 import { runTrialOn } from '../../../experiment/play.ts';
@@ -90,7 +90,7 @@ function loadCustomPart({ namesNodes, ...origin }: CustomPartInfo, module: Custo
   const main = Object(module['default']);
   const definition = [main, main.default, ...Object.values(module), ...Object.values(main)].find(isDefinition);
   if (definition === undefined) throw new Error(`${origin.file} exports no definition in a browser`);
-  return { ...partOf(definition, origin), ...(namesNodes && { namesNodes }) };
+  return { ...guardedPart(definition, origin), ...(namesNodes && { namesNodes }) };
 }
 
 function recordingsOf(config: PlaygroundConfig): Recordings {
