@@ -25,7 +25,9 @@ import type { Wording } from './wording/wording.ts';
 /** The wording of notices about what was assumed or dropped when the user's input files were read. */
 const ALL_INPUT_WORDING = { ...INPUT_WORDING, text: ({ text }: { readonly text: string }) => text, ...IMPORT_WORDING };
 
-/** Among notices of one severity, the kind that stands first here ranks highest. */
+/**
+ * The wording of all kinds of notice. Among notices of equal severity, the order of the kinds here is their ranking.
+ */
 const WORDING: Wording<NoticeFacts> = {
   ...ALL_INPUT_WORDING,
   ...BACKENDS_WORDING,

@@ -53,7 +53,7 @@ it('spends further seeds on the close pair only, and prints no difference that d
   expect(card.rows[0]?.cells[2]).toMatchObject({ difference: null, judgement: 'worse' });
 });
 
-/** Values that follow seeds of which the first four are easy. */
+/** Values for seeds of differing difficulty, of which the first four are easy. */
 function times(factor: number, noise = 0.002): number[] {
   return [40, 50, 42, 48, 70, 65, 60, 75, 62, 68].map((ms, i) => ms * factor * (1 + (i % 2 ? noise : -noise)));
 }
@@ -223,7 +223,7 @@ it('stops them too if the baseline is one of them', () => {
   expect([ran['v200'], ran['v20'], ran['v210'], ran['v900']]).toEqual([4, 4, 2, 2]);
 });
 
-/** So many variants near each of these means. */
+/** The given number of variants near each of the given means. */
 function field(counts: Record<number, number>, draw = 0, spread = 0.05): Values {
   const named = Object.entries(counts).flatMap(([mean, count]) =>
     Array.from({ length: count }, (_, i) => [`v${mean}-${i}`, around(Number(mean), `${draw} ${mean} ${i}`, spread)]),

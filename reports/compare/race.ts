@@ -206,8 +206,8 @@ function isSettled(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow,
 }
 
 /**
- * Whether the order of two fit variants does not matter. In a goal figure without an objective it does matter unless
- * they tie, since a variant that takes twice as long to finish is also fit.
+ * Whether the race may leave two fit variants unranked: they tie, or an objective says that both are good enough. A
+ * variant that takes twice as long to finish is also fit, so being fit does not suffice.
  */
 function isGoodEnough(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow, card: Scorecard): boolean {
   return card.slos.some(({ figure }) => figure === row.figure) || !differInGoalFigure([cell, rival], row, card);

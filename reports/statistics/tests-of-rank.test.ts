@@ -50,7 +50,7 @@ describe("Holm's correction", () => {
   });
 });
 
-/** Counted out over all signs, in the plainest way. */
+/** The reference value comes from enumerating all choices of signs. */
 function enumerated(differences: readonly number[]): number {
   const sizes = differences.filter((difference) => difference !== 0).map(Math.abs);
   const rank = (size: number): number =>

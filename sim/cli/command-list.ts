@@ -8,19 +8,19 @@ export const GROUPS = {
 };
 
 /** A command as `--help` lists it. Its code is loaded only when it is called. */
-interface Listed {
+interface CommandEntry {
   readonly group: keyof typeof GROUPS;
   readonly summary: string;
   /** The command's page of the manual, as a path from evenkeel's root. */
   readonly page: string;
   /** Command lines, without the program's name. A subcommand shows those that begin with its name. */
   readonly examples: readonly string[];
-  /** It changes evenkeel's own sources, which a package does not have. */
+  /** Set if the command changes evenkeel's own sources, which the installed package does not have. */
   readonly needsSources?: true;
   load(): Promise<Command>;
 }
 
-export const COMMANDS: Readonly<Record<string, Listed>> = {
+export const COMMANDS: Readonly<Record<string, CommandEntry>> = {
   compare: {
     group: 'Ask',
     summary: "compare a scenario's variants, and write the report",

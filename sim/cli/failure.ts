@@ -48,7 +48,10 @@ const BY_VERDICT: Readonly<Record<GateResult['verdict'], number>> = {
   'liveness-violated': LIVENESS_VIOLATED,
 };
 
-/** The worst of the outcome and of an earlier code, so that neither an interrupt nor a later run hides a violation. */
+/**
+ * The most severe exit code of an outcome and an earlier code, so that neither an interrupt nor a later run hides a
+ * violation.
+ */
 export function exitCodeOf(outcome: Outcome, earlier = 0): number {
   const {
     violated = [],

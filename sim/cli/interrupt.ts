@@ -34,7 +34,10 @@ export function exitOnSignals(): void {
     });
 }
 
-/** `exit` would wait for a thread that a debugger holds, so now a signal tidies up and ends the process itself. */
+/**
+ * Makes a signal run the exit handlers and then kill the process, because `exit` would wait for a thread that a
+ * debugger holds.
+ */
 export function dieOnSignals(): void {
   for (const signal of SIGNALS)
     process.prependListener(signal, () => {
@@ -43,7 +46,10 @@ export function dieOnSignals(): void {
     });
 }
 
-/** Runs work that blocks the event loop, where no handler would run: a signal then ends the process by itself. */
+/**
+ * Runs work that blocks the event loop. Signal handlers could not run then, so they are removed and a signal kills the
+ * process.
+ */
 export async function killable<T>(work: () => Promise<T>): Promise<T> {
   const handlers = SIGNALS.flatMap((signal) => process.listeners(signal).map((handler) => [signal, handler] as const));
   for (const [signal, handler] of handlers) process.removeListener(signal, handler);

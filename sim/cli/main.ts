@@ -12,7 +12,7 @@ process.stderr.on('error', (error: NodeJS.ErrnoException) => {
   if (error.code !== 'EPIPE') throw error;
 });
 
-// Node's own code for this is 1, which CI would read as a regression.
+// Handle uncaught exceptions here: Node would exit with 1, which CI would read as a regression.
 let hasCrashed = false;
 process.on('uncaughtException', (error) => {
   if (hasCrashed) return;

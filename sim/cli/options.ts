@@ -27,7 +27,7 @@ export interface RunOptions extends SessionOptions {
 export const MAX_SEEDS = 1_000;
 const MAX_TRIALS = 10_000_000;
 
-/** Adds the part of {@link RunOptions} that chooses scenario and trials, and leaves pace and output open. */
+/** Adds the {@link RunOptions} that choose the scenario and its trials, but not those for request rate and output. */
 export function withScenarioOptions(command: Command): Command {
   for (const list of listNames) {
     const others = listNames.filter((other) => other !== list);
@@ -85,7 +85,7 @@ export function withRunOptions(command: Command, out: string): Command {
     .option('--quiet', 'print nothing but the result, warnings and errors');
 }
 
-/** Adds `--seed 7`, which sets `seeds` to that one. */
+/** Adds `--seed N`, which sets `seeds` to that single seed. */
 export function withSeedOption(command: Command): Command {
   return command
     .addOption(new Option('--seed <n>', 'only this seed').argParser(parseWhole).conflicts('seeds'))
@@ -101,17 +101,21 @@ export function withTraceOptions(command: Command): Command {
     .option(
       '--from <time>',
       "start of the part of the trace to use: '90m' after its first request, or '14:05' on its clock",
-      parsed(traceMoment),
+      parserFromSchema(traceMoment),
     )
-    .option('--until <time>', 'end of the part of the trace to use, written like --from', parsed(traceMoment))
+    .option('--until <time>', 'end of the part of the trace to use, written like --from', parserFromSchema(traceMoment))
     .option('--format <name>', 'format of the trace, or the file of a custom one; by default recognised by its content')
     .option('--max-bad-lines <n>', 'malformed lines that are skipped before the trace is refused', parseWhole)
     .option(
       '--time-unit <unit>',
       `unit of times that do not count from 1970: ${TIME_UNITS.join(', ')}`,
-      parsed(timeUnit),
+      parserFromSchema(timeUnit),
     )
-    .option('--unknown-size <size>', "size of objects whose size no line gives, such as '64kb'", parsed(byteSize));
+    .option(
+      '--unknown-size <size>',
+      "size of objects whose size no line gives, such as '64kb'",
+      parserFromSchema(byteSize),
+    );
 }
 
 /** Adds `--cache` and `--no-cache`. */
@@ -121,7 +125,7 @@ export function withCacheOptions(command: Command): Command {
     .option('--no-cache', 'run every trial, and keep none');
 }
 
-/** `10` gives 1 to 10; `1,2,7` these; `7,` only 7. */
+/** Parses `--seeds`: `10` gives seeds 1 to 10, `1,2,7` these three seeds, and `7,` only seed 7. */
 export function parseSeeds(text: string): readonly number[] | 'auto' {
   if (text === 'auto') return text;
   if (/^\d+$/.test(text)) return firstSeeds(numberBetween(Number, 1, MAX_SEEDS, `1 to ${MAX_SEEDS} seeds`)(text));
@@ -151,7 +155,7 @@ function parseCodes(text: string): readonly string[] {
   return [...new Set(text.split(',').map((code) => parseCode(code)?.name ?? refuse(code, ACCEPTED_CODES)))];
 }
 
-/** `40` or `20-80`, in MB/s. Returns the slowest and the fastest rate, in bytes a second. */
+/** Parses `40` or `20-80`, in MB/s. Returns the slowest and the fastest rate, in bytes a second. */
 export function parseRates(text: string): readonly [number, number] {
   const rates = text.split(/[-–]/).map((rate) => Number(rate.replace(/mb(?:\/s)?\s*$/i, '')) * 1e6);
   if (rates.length > 2 || !rates.every((rate) => rate >= 1e5 && rate <= 1e11))
@@ -191,7 +195,7 @@ export const parseCount = wholeBetween(1);
 export const parseTrials = wholeBetween(1, MAX_TRIALS);
 export const parseWhole = wholeBetween(0);
 export const parsePositive = numberBetween(Number, Number.MIN_VALUE, Number.MAX_VALUE, 'a number above 0');
-/** Returns ms. */
+/** Parses a duration such as `90s` into milliseconds. */
 export const parseTime = numberBetween(parseDuration, Number.MIN_VALUE, Infinity, 'a time such as 500ms, 90s or 10m');
 
 /** @throws UserError for the first name that is not known */
@@ -203,10 +207,10 @@ export function requireKnown(option: string, names: readonly string[] | undefine
 
 export function sweepOption(): Option {
   const about = 'run each value of a setting, such as cluster.partitions=16,64,1024';
-  return new Option('--sweep <path=values>', about).argParser(onlyOnce);
+  return new Option('--sweep <path=values>', about).argParser(parseSingleSweep);
 }
 
-function onlyOnce(text: string, earlier: Sweep | undefined): Sweep {
+function parseSingleSweep(text: string, earlier: Sweep | undefined): Sweep {
   if (earlier !== undefined) throw new InvalidArgumentError('accepted: one sweep; vary a second setting by variants');
   return parseSweep(text);
 }
@@ -219,8 +223,8 @@ export function jobsOption(): Option {
   return new Option('--jobs <n>', 'maximum number of worker threads; one per core by default').argParser(parseCount);
 }
 
-/** Reads the text of an option as a scenario's field is read. */
-function parsed<T>(field: z.ZodType<T>): (text: string) => T {
+/** Makes an option's parser from the schema of a scenario's field, so that both accept the same text. */
+function parserFromSchema<T>(field: z.ZodType<T>): (text: string) => T {
   return (text) => {
     const { data, error } = field.safeParse(text, { reportInput: true });
     if (data !== undefined) return data;

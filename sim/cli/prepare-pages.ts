@@ -1,4 +1,4 @@
-/** Trials from the cache are done by then, and their page may be in the cache too. */
+/** The wait before preparing pages. Cached trials finish sooner, and their page may be cached too. */
 const DELAY_MS = 1_500;
 
 /** Loads the charts, and builds the playground's code, while the trials run on other threads. */
@@ -8,7 +8,7 @@ export async function whilePreparingPages<Result>(
 ): Promise<Result> {
   let prepared: Promise<unknown> | undefined;
   const timer = setTimeout(() => {
-    // A failure shows where the result is needed.
+    // Ignore failures here: they surface again when the page is written.
     prepared = Promise.allSettled([
       import('../../reports/page/report.ts'),
       playground &&

@@ -7,7 +7,7 @@ import { COMMANDS, GROUPS } from './command-list.ts';
 const BAD_USAGE = 2;
 
 /**
- * The command line, ready to parse these words. Only the commands that they name are loaded; completion describes them
+ * Builds the command-line parser. Only the commands named in `words` are loaded, except that `completion` needs them
  * all.
  */
 export async function program(words: readonly string[]): Promise<Command> {
@@ -21,7 +21,7 @@ export async function program(words: readonly string[]): Promise<Command> {
     .hook('preAction', async (_root, command) => {
       await (await import('./configured.ts')).applyConfig(command);
       const { quiet, json } = command.optsWithGlobals<{ readonly quiet?: true; readonly json?: true }>();
-      if (quiet !== true && json !== true) (await import('./output/progress.ts')).showReadings();
+      if (quiet !== true && json !== true) (await import('./output/progress.ts')).showTraceReadProgress();
     });
   addExamplesAndManual(root, ['compare web-day --open', 'init', 'compare --help'], MANUAL);
   for (const [name, { group, summary, page, examples, needsSources, load }] of Object.entries(COMMANDS)) {
@@ -41,7 +41,10 @@ export async function program(words: readonly string[]): Promise<Command> {
   return root;
 }
 
-/** A script may pass `--quiet` to any command. One without progress of its own still reports files that it reads. */
+/**
+ * Makes every command accept `--quiet`. Even a command without progress of its own shows progress while it reads a
+ * trace.
+ */
 function acceptQuiet(command: Command): void {
   if (command.options.some(({ long }) => long === '--quiet')) return;
   if (command.commands.length === 0) command.option('--quiet', 'print nothing but the result, warnings and errors');

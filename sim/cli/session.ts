@@ -31,7 +31,7 @@ export async function runSession(
     runTrials(root, session, options, earlyWarnings(session.warnings)),
     options.playground ? trialLimits(root, options) : undefined,
   );
-  // It comes first, since the report links to it.
+  // Write the playground before the report, which links to it.
   const playground = options.playground
     ? await (await import('../studies/playground/playground.ts')).writePlayground(root, session, trials, options)
     : undefined;
@@ -44,7 +44,7 @@ export function sayNoPlayground(obstacle: Obstacle): void {
   process.stderr.write(`no playground: ${describeObstacle(obstacle)}\n`);
 }
 
-/** The part of {@link runSession} that leaves records and no page. */
+/** Runs a session's trials and writes their records, but no report. */
 export async function runTrials(
   root: string,
   session: PlannedSession,

@@ -4,7 +4,7 @@ import { refuse } from './options.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Runs one part of the trials only: `--shard 2/4`, or the part that the scheduler gave this job. */
+/** The option `--shard`, which runs only part of the trials: `2/4`, or the part that the scheduler gave this job. */
 export function shardOption(): Option {
   return new Option(
     '--shard <k/n>',
@@ -14,9 +14,9 @@ export function shardOption(): Option {
 
 export function parseShard(text: string, environment: Environment): Shard {
   const [, part, parts] = /^(\d+|auto)(?:\/(\d+))?$/.exec(text) ?? [];
-  const given = part === 'auto' ? scheduled(environment) : { number: Number(part), of: Number.NaN };
-  const { number } = given;
-  const of = parts === undefined ? given.of : Number(parts);
+  const shard = part === 'auto' ? shardFromScheduler(environment) : { number: Number(part), of: Number.NaN };
+  const { number } = shard;
+  const of = parts === undefined ? shard.of : Number(parts);
   if (part === 'auto') checkSlurmArray(of, environment);
   if (Number.isInteger(number) && Number.isSafeInteger(of) && number >= 1 && number <= of) return { number, of };
   if (part !== 'auto') refuse(text, '1/4 to 4/4 for four parts, or auto/4');
@@ -25,7 +25,10 @@ export function parseShard(text: string, environment: Environment): Shard {
   );
 }
 
-/** A task's part is its position in the array, which changes when some tasks are submitted again. */
+/**
+ * Refuses a partial Slurm array. A task's shard is its position in the array, which changes if only some tasks are
+ * resubmitted.
+ */
 function checkSlurmArray(parts: number, environment: Environment): void {
   const [id = 0, count] = ['ID', 'COUNT'].map((name) => Number(environment[`SLURM_ARRAY_TASK_${name}`] || Number.NaN));
   if (!count || (count === parts && (count > 1 || id <= 1))) return;
@@ -36,7 +39,7 @@ function checkSlurmArray(parts: number, environment: Environment): void {
   );
 }
 
-function scheduled(environment: Environment): Shard {
+function shardFromScheduler(environment: Environment): Shard {
   const value = (name: string, otherwise = Number.NaN) => Number(environment[name] || otherwise);
   const found = [
     // Kubernetes counts from 0, and does not say how many jobs there are.

@@ -47,7 +47,7 @@ export const signSchema = z.discriminatedUnion('kind', [
   kind('several-balancers', { drift: z.number().describe('requests by which a backend is off one rotation') }),
 ]);
 
-/** What may make a replay miss its log. */
+/** Possible reasons why a replay does not match its log. */
 export const suspectSchema = z.discriminatedUnion('kind', [
   kind('other-policy', { policy: z.string() }),
   kind('routes', { route: z.string(), factor: z.number().describe('its time over that of the cheapest route') }),
@@ -60,7 +60,7 @@ export type SignOf<Kind extends Sign['kind']> = Extract<Sign, { kind: Kind }>;
 export type Suspect = z.infer<typeof suspectSchema>;
 export type Cause = Suspect | { readonly kind: 'ring' | 'weights' | 'all-slow' | 'whole-seconds' | 'few' | 'unknown' };
 
-/** A figure in which the replay of the current policy misses the log. */
+/** A figure in which the replay of the current policy does not match the log. */
 export type Mismatch = {
   readonly figure: 'getP99Ms' | 'getP50Ms' | 'errors' | 'share';
   readonly backend?: string | undefined;
@@ -73,7 +73,7 @@ export type SignFacts = {
   proxy: string;
   /** The proxy's policy that counts open requests. */
   adaptive: string;
-  /** True if only a part of the log was looked at. */
+  /** True if only a stretch of the log was analysed. */
   isStretch: boolean;
 };
 

@@ -1,5 +1,5 @@
 /** The facts of each kind of notice about read caches, and the windows of long runs. */
 export type CacheFacts = {
-  /** Bytes are those of a mean data node. */
+  /** The cache holds all of a node's data. Both sizes are means over the data nodes. */
   'all-cached': { readonly cacheBytes: number; readonly storedBytes: number };
 };

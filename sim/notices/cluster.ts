@@ -6,21 +6,21 @@ type None = Record<never, never>;
 export type StoreRule =
   | { rule: 'limit'; fill: number; maxFreeBytes?: number }
   | { rule: 'wait'; diskMs: number; hostMs: number; isByOperator: boolean }
-  /** `by`: who acts where the rule stops the store. */
+  /** `by` says who starts a repair that this rule keeps the store from starting by itself. */
   | { rule: 'guard'; minInShare: number; by: 'nobody' | 'operator' | 'late-operator' }
   | { rule: 'quorum'; needed: number; copies: number }
   | { rule: 'sender' }
   | { rule: 'rate'; bytesPerS: number };
 
-/** What is taken for granted about a listed cluster. */
+/** The facts of notices about what is assumed of a cluster that was read from a listing. */
 export type RuleFacts = {
-  /** Null where the disks got room that never binds. */
+  /** `assumedBytes` is null if the disks were given unlimited room. */
   'no-capacities': { assumedBytes: number | null };
   'large-node': { bytes: number };
   'store-rule': { system: string; source: string | null } & StoreRule;
 };
 
-/** Where Ceph's dumps contradict each other, or something that `what-if` assumes. */
+/** The facts of notices about contradictions in Ceph's dumps, and about what `what-if` assumes. */
 type DumpFacts = {
   'mapped-otherwise': Count;
   peering: Count;
@@ -60,7 +60,7 @@ type WhatIfFacts = {
 /** `probability` and `low` are null where only an upper bound is known. */
 type Risk = { probability: number | null; low: number | null; high: number };
 
-/** `lost` counts the logged outages that destroyed data. */
+/** The facts of notices about `durability`. `lost` counts the logged outages that destroyed data. */
 export type DurabilityFacts = {
   'pools-left-out': { names: string[] };
   'code-too-wide': { width: number };

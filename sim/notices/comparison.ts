@@ -24,7 +24,7 @@ export type ComparisonFacts = {
   };
   'stand-in-data': { simulatedBytes: number; realBytes: number; why: string; hasOutages: boolean };
   borrowed: { parts: readonly string[]; isOfBalancers: boolean };
-  /** A finding in one run, all variants that have one of its kind, and how many variants and seeds ran. */
+  /** A failed assumption in one example run, all variants that it affects, and how many variants and seeds ran. */
   proviso: Finding &
     Variants & { variant: string; seed: number; allVariants: number; allSeeds: number; isExample?: true };
   misfit: Variants;

@@ -37,7 +37,7 @@ export type NoticeFacts = TextFacts &
 
 export type NoticeKind = keyof NoticeFacts;
 
-/** A doubt, as data. `reports/answer/` ranks and words it. */
+/** A warning, assumption or limitation of an answer, as data. `reports/answer/` ranks and words notices. */
 export type Notice<Kind extends NoticeKind = NoticeKind> = {
   [Each in Kind]: { readonly kind: Each; readonly severity: Severity; readonly facts: Readonly<NoticeFacts[Each]> };
 }[Kind];
@@ -54,7 +54,7 @@ export function textNotices(texts: readonly string[] | undefined, severity: Seve
   return (texts ?? []).map((text) => notice('text', severity, { text }));
 }
 
-/** Equal notices, such as those of several seeds, count once. */
+/** Removes duplicate notices, such as the same notice from several seeds. */
 export function distinctNotices<Each extends Notice>(notices: readonly Each[]): Each[] {
   return [...new Map(notices.map((each) => [JSON.stringify([each.kind, each.severity, each.facts]), each])).values()];
 }

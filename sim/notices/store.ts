@@ -1,4 +1,4 @@
-/** The variants that a notice is about, none if all; and the seed of its figures, null if there is only one. */
+/** The scope of a notice: its variants (empty if all), and the seed of its figures (null if only one seed ran). */
 export type Under = { variants: readonly string[]; seed: number | null };
 
 type AtNodes = Under & { nodes: readonly string[]; moreNodes: number };
@@ -8,7 +8,7 @@ export type StoreFacts = {
   'balancers-of-writes': { hasReads: boolean };
   'reads-avoided': AtNodes & {
     reason: 'suspect' | 'gray' | 'passive-health' | 'ejected' | 'circuit-open';
-    /** `toMs` is null if it lasted to the end. */
+    /** The period in which reads avoided the nodes. `toMs` is null if the period lasted to the end of the run. */
     span: { fromMs: number; toMs: number | null } | null;
   };
   'replicas-kept-apart': Under & {

@@ -95,7 +95,7 @@ it.each(Object.entries(CASES).flatMap(([kind, cases]) => cases.map((each) => [ki
   'headline, kind, best and figures agree on %s (%#)',
   (kind, each) => {
     const lead = advise(each);
-    // The scorecard has no say beyond an interruption.
+    // The advice takes nothing from the scorecard but whether the comparison was interrupted.
     const { answer } = stateDecision({ interrupted: null } as Scorecard, [lead]);
     const { sentences } = lead;
     const best = { change: ['other'], keep: ['now'] }[kind] ?? [];

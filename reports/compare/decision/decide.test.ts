@@ -345,7 +345,10 @@ describe('the answer', () => {
 });
 
 describe('A/A comparisons', () => {
-  /** Seeds differ much, figures hang together, and tails are heavy; each value is dealt to a variant by chance. */
+  /**
+   * Seeds differ widely, figures are correlated and tails are heavy. Each value goes to a random variant, so all
+   * variants are equal.
+   */
   function shareWithClaims(
     variants: readonly string[],
     seeds: number,
@@ -372,7 +375,7 @@ describe('A/A comparisons', () => {
     return claimed / draws;
   }
 
-  // One in twenty at the most, and what chance adds to so few draws.
+  // Allow 5 % false claims, plus the sampling error of so few draws.
   it.each([
     ['two', ['a', 'b'], 5, {}],
     ['two over many seeds', ['a', 'b'], 24, {}],

@@ -6,7 +6,8 @@ import { unmetExpectations } from './expectations.ts';
 type Expected = Partial<NonNullable<RunRecord['variant']['expected']>>;
 
 /**
- * What is said of a metastable run with 2.5 attempts an operation that took at least 12 s to recover, and violated I5.
+ * The findings for a metastable run with 2.5 attempts an operation, which took at least 12 s to recover and violated
+ * I5.
  */
 function complaints(expected: Expected): readonly string[] {
   const record = syntheticRecord('p2c', 1, { dataNodes: 3, buckets: 4, calm: true });

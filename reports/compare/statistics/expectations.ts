@@ -151,7 +151,7 @@ function judgePrediction({ figure, best, worst }: Prediction, trials: Trials): E
       variants.flatMap((variant) => valueIn(trials.at(variant, seed)) ?? []);
     const [ahead, behind] =
       best === undefined ? [valuesOf(others), valuesOf(named)] : [valuesOf(named), valuesOf(others)];
-    return ahead.length === 0 || behind.length === 0 ? [] : [areAllAhead(ahead, behind, about.better)];
+    return ahead.length === 0 || behind.length === 0 ? [] : [isGroupAhead(ahead, behind, about.better)];
   });
   if (judged.length === 0) return null;
   const names = formatList(named.map((variant) => shorten(variant)));
@@ -162,6 +162,6 @@ function judgePrediction({ figure, best, worst }: Prediction, trials: Trials): E
   };
 }
 
-function areAllAhead(ahead: readonly number[], behind: readonly number[], better: Figure['better']): boolean {
+function isGroupAhead(ahead: readonly number[], behind: readonly number[], better: Figure['better']): boolean {
   return better === 'lower' ? Math.max(...ahead) < Math.min(...behind) : Math.min(...ahead) > Math.max(...behind);
 }

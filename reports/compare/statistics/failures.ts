@@ -61,7 +61,7 @@ export function sloOutcomes(trials: Trials) {
       const seeds = trials.dropped.includes(variant) ? records.map(({ seed }) => seed) : trials.seeds;
       const samples = seeds.map((seed) => {
         const { value = null, atLeast } = trials.at(variant, seed)?.figures[slo.figure] ?? {};
-        // A time that the end of the run cut short may still exceed the maximum.
+        // A lower bound below the objective's maximum proves nothing: the true value may still exceed the maximum.
         const isOpen = atLeast && value !== null && max !== null && value <= max;
         return { seed, value: isOpen ? null : value };
       });

@@ -30,7 +30,7 @@ export function lacksRoom({ longRun }: LongRecord): boolean {
 export function pickWorstRun(records: readonly LongRecord[], variants: readonly string[]): LongRecord | undefined {
   const isStuck = ({ longRun }: LongRecord) => Number(longRun.obstacle !== undefined);
   const lost = ({ figures }: LongRecord) => figures['lostPartitions']?.value ?? 0;
-  // A run without a closest call never lacked a shard.
+  // `closestCall` is absent if no partition ever lacked a shard, so such a run sorts last.
   const shardsLeft = ({ longRun }: LongRecord) => longRun.outages?.closestCall?.shardsLeft ?? Number.MAX_SAFE_INTEGER;
   const exposed = ({ longRun, figures }: LongRecord) =>
     (longRun.outages && figures['underReplicatedSeconds']?.value) || 0;

@@ -10,8 +10,8 @@ import { exitCodeOf, outcomeOf } from '../failure.ts';
 import { sweepOption, withRunOptions } from '../options.ts';
 import { plainResult } from '../output/comparison.ts';
 import type { CompareOptions } from './options.ts';
-import { referenceTo, type ScenarioChoice } from './scenario-reference.ts';
-import { wordsOf } from './words.ts';
+import { type ScenarioChoice, scenarioReference } from './scenario-reference.ts';
+import { optionsToArguments } from './words.ts';
 
 export type { CompareOptions };
 
@@ -46,7 +46,7 @@ export async function compare(scenario: ScenarioChoice, options: CompareOptions 
   } = options;
   const { seeds, variants, set = {}, signal, onTrial, ...others } = asked;
   const run = {
-    ...parsed(others),
+    ...parseAsCommandOptions(others),
     out,
     cache,
     set: overrides('--set', set),
@@ -54,7 +54,7 @@ export async function compare(scenario: ScenarioChoice, options: CompareOptions 
     ...(variants === undefined ? {} : { variants }),
     ...(jobs === undefined ? {} : { jobs }),
   };
-  const reference = await referenceTo(scenario, out);
+  const reference = await scenarioReference(scenario, out);
   const session = await planSession(root, reference, run);
   let planned = 0;
   const progress = {
@@ -68,15 +68,15 @@ export async function compare(scenario: ScenarioChoice, options: CompareOptions 
   return { ...plainResult(root, { ...trials, report }), exitCode: exitCodeOf(outcomeOf(trials)) };
 }
 
-/** Reads options as the command does. */
-function parsed(options: object): SessionOptions {
+/** Parses a program's options with the command line's parser, so that both are validated alike. */
+function parseAsCommandOptions(options: object): SessionOptions {
   const command = withRunOptions(new Command(), DEFAULT_OUT).addOption(sweepOption());
   command.configureOutput({ writeErr: () => {} }).exitOverride(({ message }) => {
     throw new UserError(message.replace(/^error: /, ''));
   });
   return command
     .action(() => {})
-    .parse(wordsOf(options), { from: 'user' })
+    .parse(optionsToArguments(options), { from: 'user' })
     .opts();
 }
 

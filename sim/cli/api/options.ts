@@ -1,16 +1,16 @@
-/** Each field is the command's option of that name, and takes what `--help` says of it. */
+/** Each field is the command's option of the same name, and accepts the values that `--help` lists. */
 
 type List<T> = T | readonly T[];
-/** Such as `'90s'` or `'6h'`. */
+/** A duration, such as `'90s'` or `'6h'`. */
 type Time = string;
-/** Such as `'64kb'` or `'8TiB'`. */
+/** A size, such as `'64kb'` or `'8TiB'`. */
 type Size = string;
 type Percent = `${number}%`;
 /** A number of copies, or data and parity shards. */
 type Code = number | `${number}` | `${number}+${number}`;
 /** MB/s of one disk, or a range such as `'11-60'`. */
 type Rate = number | string;
-/** In the figure's unit, or such as `'50ms'` or `'99.9%'`. */
+/** An objective's limit: a number in the figure's unit, or a text such as `'50ms'` or `'99.9%'`. */
 type Limit = number | string;
 
 /** The name of a shipped algorithm or the path of a file, alone or with options. */
@@ -19,7 +19,7 @@ export type Algorithm = string | { readonly name: string; readonly options?: obj
 export interface CommonOptions {
   /** Folder for records and reports. */
   readonly out?: string;
-  /** Ends the work. The call rejects, unless a comparison has finished trials to give. */
+  /** Aborts the call. The call then rejects, except that a comparison returns the trials that have finished. */
   readonly signal?: AbortSignal;
 }
 
@@ -33,7 +33,7 @@ interface TrialOptions extends CommonOptions {
 interface TraceOptions {
   /** The path of a log. */
   readonly trace?: string;
-  /** `'90m'` after its first request, or `'14:05'` on its clock. */
+  /** The start of the part to replay: `'90m'` after the log's first request, or `'14:05'` on the log's clock. */
   readonly from?: string;
   readonly until?: string;
   readonly format?: string;
@@ -51,7 +51,7 @@ interface VariantOptions extends TrialOptions, TraceOptions {
   readonly set?: Readonly<Record<string, unknown>>;
   /** Objectives by figure: `{ getP99Ms: '50ms' }`. */
   readonly slo?: Readonly<Record<string, Limit | { readonly max?: Limit; readonly min?: Limit }>>;
-  /** One variant for each; `'all'` stands for the shipped ones. */
+  /** Replaces the variants with one for each of these balancers; `'all'` stands for the shipped balancers. */
   readonly balancers?: List<Algorithm>;
 }
 
@@ -62,7 +62,7 @@ interface ScenarioOptions extends VariantOptions {
   readonly cluster?: string;
   /** The path of a table of outages. */
   readonly failures?: string;
-  /** The path of what `calibrate` wrote. */
+  /** The path of a machine file that `calibrate` wrote. */
   readonly machine?: string;
   readonly code?: List<Code>;
   readonly backfillRate?: Rate;
@@ -82,10 +82,10 @@ export interface CompareOptions extends ScenarioOptions {
 }
 
 export interface CapacityOptions extends ScenarioOptions {
-  /** Such as `'zone:a'`. */
+  /** The servers that are down, such as `'zone:a'`. */
   readonly lose?: string;
   readonly withFaults?: boolean;
-  /** Such as `'5%/month'`. */
+  /** The growth of the load, such as `'5%/month'`. */
   readonly growth?: string;
   readonly currentRate?: number;
 }
@@ -95,22 +95,22 @@ export interface BackendsOptions extends VariantOptions {
   /** The policy that the proxy runs. */
   readonly current?: string;
   readonly pool?: string;
-  /** A YAML file that gets the fit as a scenario. */
+  /** Saves the model fitted to the log as a scenario in this YAML file. */
   readonly save?: string;
 }
 
 export interface WhatIfOptions extends CommonOptions, TraceOptions {
   /** The path of a folder with Ceph's dumps, or of a listing. */
   readonly cluster: string;
-  /** Such as `'osd.5'` or `'host:host06'`. */
+  /** The disks or hosts to drain, such as `'osd.5'` or `'host:host06'`. */
   readonly drain?: List<string>;
   readonly remove?: List<string>;
   readonly lose?: List<string>;
-  /** Such as `'osd.50=0.8'`. */
+  /** New OSD weights, such as `'osd.50=0.8'`. */
   readonly reweight?: List<string>;
-  /** Such as `'host06=3@rack2'`. */
+  /** Hosts to add, like an existing host: `'host06=3@rack2'`. */
   readonly add?: List<string>;
-  /** Such as `'volumes=1024'`. */
+  /** New PG counts of pools, such as `'volumes=1024'`. */
   readonly pgNum?: List<string>;
   readonly after?: string;
   readonly balance?: boolean | Percent;
@@ -118,13 +118,13 @@ export interface WhatIfOptions extends CommonOptions, TraceOptions {
   readonly maxBytes?: Size | number;
   readonly backfillRate?: Rate;
   readonly maxBackfills?: number;
-  /** Gbit/s. */
+  /** The speed of each host's link, in Gbit/s. */
   readonly network?: number;
   readonly code?: Code;
   readonly class?: string;
   readonly stored?: Size;
   readonly capacity?: Size | number;
-  /** Such as `'2%/month'` or `'5TB/month'`. */
+  /** The growth of the data, such as `'2%/month'` or `'5TB/month'`. */
   readonly growth?: string;
   readonly limit?: Percent;
   readonly rate?: number;
@@ -145,11 +145,11 @@ export interface DurabilityOptions extends CommonOptions {
   readonly repairSpeed?: List<Size>;
   readonly nodeData?: Size;
   readonly afr?: Percent;
-  /** Years. */
+  /** The age of the drives, in years. */
   readonly age?: List<number>;
   readonly survival?: string;
   readonly model?: string;
-  /** Such as `'rack:0.44:1%'`, or `'none'`. */
+  /** Correlated outages, such as `'rack:0.44:1%'`, or `'none'`. */
   readonly outages?: List<string>;
   readonly failures?: string;
   readonly destroys?: List<string>;
@@ -188,7 +188,7 @@ export interface GateOptions extends TrialOptions {
   readonly report?: boolean;
   /** Output folders of shards. */
   readonly merge?: readonly string[];
-  /** This and the following are files to write. */
+  /** This option and the following options name result files to write. */
   readonly junit?: string;
   readonly markdown?: string;
   readonly bencher?: string;

@@ -8,8 +8,11 @@ import { writeWhole } from '../../files.ts';
 /** A name in the catalogue, the path of a file, or the scenario itself as plain data. */
 export type ScenarioChoice = string | ScenarioDefinition | WithUnits<ScenarioDefinition>;
 
-/** A scenario without a file is written beside the results, so that the commands in the report repeat its runs. */
-export async function referenceTo(scenario: ScenarioChoice, folder: string | undefined): Promise<string> {
+/**
+ * The name or path of a scenario. A scenario given as data is saved beside the results, so that the report's commands
+ * can repeat its runs.
+ */
+export async function scenarioReference(scenario: ScenarioChoice, folder: string | undefined): Promise<string> {
   if (typeof scenario === 'string') return scenario;
   const root = process.cwd();
   const out = folder ?? (await readConfig(root)).out ?? DEFAULT_OUT;
@@ -24,7 +27,7 @@ export async function referenceTo(scenario: ScenarioChoice, folder: string | und
     },
     2,
   );
-  // The ending keeps it apart from the user's own file of this scenario.
+  // The suffix `.evenkeel.json` avoids overwriting a user's own file for this scenario.
   const file = join(out, `${/^[\w-]+$/.test(scenario.name) ? scenario.name : 'scenario'}.evenkeel.json`);
   await writeWhole(resolve(root, file), text);
   return file;

@@ -5,7 +5,7 @@ import type { DuelFigures } from '../../studies/duel/verdict.ts';
 import type { DurabilityResult as Durability, Row } from '../../studies/durability/durability.ts';
 import type { TraitsFigures } from '../../studies/traits/result.ts';
 import type { EachLoss, WhatIf } from '../../studies/what-if/result.ts';
-import { ask } from './ask.ts';
+import { runJsonCommand } from './ask.ts';
 import type { CompareResult } from './compare.ts';
 import type {
   Algorithm,
@@ -17,9 +17,12 @@ import type {
   TraitsOptions,
   WhatIfOptions,
 } from './options.ts';
-import { referenceTo, type ScenarioChoice } from './scenario-reference.ts';
+import { type ScenarioChoice, scenarioReference } from './scenario-reference.ts';
 
-/** `evenkeel/studies`. Each function gives what its command prints with `--json`, and rejects where that gives none. */
+/**
+ * `evenkeel/studies`. Each function returns its command's `--json` output, and rejects if the command fails without
+ * one.
+ */
 
 export type {
   Algorithm,
@@ -35,15 +38,15 @@ export type {
 export interface StudyResult {
   /** The answer in at most 100 characters. */
   readonly headline: string;
-  /** Every doubt as data and in words, the most important first. */
+  /** All notices, as data and as text, the most important first. */
   readonly notices: readonly WordedNotice[];
   /** The answer in words. */
   readonly sentence: string;
-  /** Its assumptions and warnings. */
+  /** The study's assumptions and warnings. */
   readonly notes: readonly string[];
-  /** The command line that repeats it. */
+  /** The command line that repeats the study. */
   readonly command: string;
-  /** The path of its page. */
+  /** The path of the study's HTML report. */
   readonly report: string;
   readonly exitCode: number;
 }
@@ -51,8 +54,8 @@ export interface StudyResult {
 export type WhatIfResult = StudyResult &
   Omit<WhatIf, 'fits'> & {
     /**
-     * A listing without capacities has no verdict: this and all fills are null until `capacity` is given. The type
-     * leaves that out, so that programs of earlier releases compile.
+     * Whether the data fits. For a listing without capacities, this field and all fills are null until `capacity` is
+     * given. The type omits null so that programs written for earlier releases still compile.
      */
     readonly fits: boolean;
     readonly scripts: readonly string[];
@@ -74,22 +77,22 @@ export function whatIf(
 /** What a change moves, whether it fits, and how long it takes: `whatIf({ cluster: 'dumps', drain: 'osd.5' })`. */
 export function whatIf(options: WhatIfOptions): Promise<WhatIfResult>;
 export function whatIf(options: WhatIfOptions): Promise<StudyResult> {
-  return ask(['what-if'], options);
+  return runJsonCommand(['what-if'], options);
 }
 
 /** The probability to lose data within a year: `durability({ nodes: 60, code: [3, '4+2'] })`. */
 export function durability(options: DurabilityOptions = {}): Promise<DurabilityResult> {
-  return ask(['durability'], options);
+  return runJsonCommand(['durability'], options);
 }
 
 /** The load that a cluster carries, or the nodes for a `rate`: `capacity('web-day', { slo: { getP99Ms: 50 } })`. */
 export async function capacity(scenario: ScenarioChoice, options: CapacityOptions = {}): Promise<CapacityResult> {
-  return ask(['capacity', await referenceTo(scenario, options.out)], options);
+  return runJsonCommand(['capacity', await scenarioReference(scenario, options.out)], options);
 }
 
 /** The cases in which each of two algorithms does worst against the other: `duel('./mine.ts', 'power-of-two')`. */
 export function duel(a: Algorithm, b: Algorithm, options: DuelOptions = {}): Promise<DuelResult> {
-  return ask(['duel', wordOf(a), wordOf(b)], options);
+  return runJsonCommand(['duel', algorithmArgument(a), algorithmArgument(b)], options);
 }
 
 /** What algorithms do well and badly, and what they cost: `traits('./mine.ts')`, `traits([], { balancers: 'all' })`. */
@@ -97,19 +100,19 @@ export function traits(
   algorithms: Algorithm | readonly Algorithm[],
   options: TraitsOptions = {},
 ): Promise<TraitsResult> {
-  return ask(['traits', ...[algorithms].flat().map(wordOf)], options);
+  return runJsonCommand(['traits', ...[algorithms].flat().map(algorithmArgument)], options);
 }
 
 /** Compares a proxy's policies on the backends in its log: `backends({ trace: 'access.log' })`. */
 export function backends(options: BackendsOptions): Promise<BackendsResult> {
-  return ask(['compare', 'backends'], options);
+  return runJsonCommand(['compare', 'backends'], options);
 }
 
 /** Runs the gate. A regression is a result, with its `verdict`: `gate({ against: 'main' })`. */
 export function gate(options: GateOptions = {}): Promise<GateResult> {
-  return ask(['gate'], options);
+  return runJsonCommand(['gate'], options);
 }
 
-function wordOf(algorithm: Algorithm): string {
+function algorithmArgument(algorithm: Algorithm): string {
   return typeof algorithm === 'string' ? algorithm : JSON.stringify(algorithm);
 }

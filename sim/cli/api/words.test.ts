@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { COMMANDS } from '../command-list.ts';
-import { wordsOf } from './words.ts';
+import { optionsToArguments } from './words.ts';
 
 it.each([
   [{ seeds: [7], cache: false, withFaults: false, rate: undefined }, ['--seeds=7,', '--no-cache']],
@@ -10,7 +10,7 @@ it.each([
   [{ slo: { a: '5ms', b: { min: 1, max: 2 } } }, ['--slo=a=5ms', '--slo=b>=1', '--slo=b<=2']],
   [{ balancers: ['c3', { name: 'ewma' }] }, ['--balancers=["c3",{"name":"ewma"}]']],
 ])('writes %j as the command line does', (options, words) => {
-  expect(wordsOf(options)).toEqual(words);
+  expect(optionsToArguments(options)).toEqual(words);
 });
 
 const TYPES = readFileSync(new URL('options.ts', import.meta.url), 'utf8');

@@ -15,7 +15,7 @@ import { capacityProgress } from '../output/capacity-progress.ts';
 import { presentStudy, repeatCommand, type StudyOptions, withStudyOptions } from '../output/study.ts';
 
 interface CapacityOptions extends SearchOptions, StudyOptions {
-  /** In words, since a shell splits `5 %/month`. */
+  /** The growth rate as separate words, since a shell splits `5 %/month` at the space. */
   readonly growth?: readonly string[];
   readonly currentRate?: number;
 }
@@ -79,7 +79,7 @@ const PER_MONTH: Readonly<Record<string, number>> = {
   year: 1 / 12,
 };
 
-/** `5 %/month` is 0.05, and `80%/year` about the same. */
+/** Parses a growth rate into a fraction per month: `5 %/month` gives 0.05, and so, roughly, does `80%/year`. */
 export function monthlyGrowth(text: string): number {
   const [, percent = '', period = ''] = /^([\d.,]+) *% *(?:\/|per |a ) *(\w+)$/.exec(text.trim().toLowerCase()) ?? [];
   const share = expm1(log1p(Number(percent.replace(',', '.')) / 100) * (PER_MONTH[period] ?? Number.NaN));

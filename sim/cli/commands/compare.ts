@@ -52,11 +52,11 @@ async function compare(reference: string, options: CompareOptions): Promise<void
     options.against === undefined
       ? await runSession(root, session, options)
       : await (await import('./modes/compare-revisions.ts')).compareRevisions(root, options.against, session, options);
-  if (result !== undefined) await present(root, [result], { ...options, hasWarned: true });
+  if (result !== undefined) await presentComparisons(root, [result], { ...options, hasWarned: true });
 }
 
-/** Prints comparisons, and writes them wherever else they were asked for. */
-export async function present(
+/** Prints comparisons, writes the requested JUnit and Markdown files, and opens the reports if asked to. */
+export async function presentComparisons(
   root: string,
   results: readonly SessionResult[],
   options: ResultFiles & Pick<RunOptions, 'json' | 'open'> & TextOptions,

@@ -28,8 +28,8 @@ export function exportCommand(): Command {
     .action(async (folder: string, options: ExportOptions) => {
       const root = process.cwd();
       const { comparison, records } = await readComparison(resolve(root, folder));
-      const ofVariant = choose(records, '--variant', options.variant, ({ variant }) => variant.name);
-      const chosen = choose(ofVariant, '--seed', options.seed, ({ seed }) => String(seed));
+      const ofVariant = filterRecords(records, '--variant', options.variant, ({ variant }) => variant.name);
+      const chosen = filterRecords(ofVariant, '--seed', options.seed, ({ seed }) => String(seed));
       if (options.perfetto !== undefined) {
         const run = chosen.find(({ variant }) => variant.name === comparison.baseline) ?? chosen[0];
         if (run === undefined) throw new UserError(`${folder}: holds no records`);
@@ -47,7 +47,12 @@ export function exportCommand(): Command {
 }
 
 /** @throws UserError if no record has the wanted name */
-function choose(records: RunRecord[], option: string, wanted: string | undefined, nameOf: (of: RunRecord) => string) {
+function filterRecords(
+  records: RunRecord[],
+  option: string,
+  wanted: string | undefined,
+  nameOf: (of: RunRecord) => string,
+) {
   const chosen = records.filter((record) => wanted === undefined || nameOf(record) === wanted);
   if (chosen.length > 0) return chosen;
   throw new UserError(`${option}: found ${wanted}; accepted: ${[...new Set(records.map(nameOf))].join(', ')}`);

@@ -19,7 +19,7 @@ import { interruptible } from '../interrupt.ts';
 import { jobsOption, parseTime, parseTrials, parseWhole } from '../options.ts';
 import { fuzzProgress } from '../output/progress.ts';
 
-/** This focus audits the figures instead of the store. */
+/** The value of `--focus` that checks the reported figures instead of the store. */
 const FIGURES = 'figures';
 const AUDIT = { worker: 'sim/studies/audit/worker.ts', draw: drawAudit };
 
@@ -60,7 +60,7 @@ export function fuzzCommand(): Command {
       interruptible(async (interrupt) => {
         const root = process.cwd();
         const startedMs = Date.now();
-        const trials = trialsOf(options);
+        const trials = planTrials(options);
         const isAudit = options.focus === FIGURES;
         const result = await search(
           {
@@ -87,7 +87,7 @@ export function fuzzCommand(): Command {
     );
 }
 
-function trialsOf({ trials, seed, focus, failedBefore }: FuzzOptions): readonly TrialKey[] {
+function planTrials({ trials, seed, focus, failedBefore }: FuzzOptions): readonly TrialKey[] {
   if (focus === FIGURES && failedBefore)
     throw new UserError(`--failed-before: found --focus ${FIGURES}; accepted: with a search of the store`);
   const drawn = (typeof focus === 'object' ? focus : [undefined]).flatMap((each) =>
@@ -100,15 +100,18 @@ function printTallies({ tallies, complete }: SearchResult, seconds: number, isAu
   const rows = [
     ['trials', `${tallies.trials}${complete ? '' : ' (ended early)'}, ${tallies.failed} failed`],
     ['requests', String(tallies.requests)],
-    [isAudit ? 'faults' : 'faults that struck', words(tallies.faults)],
-    [isAudit ? 'laws applied' : 'checks judged', words(tallies.judged)],
-    [isAudit ? 'laws violated' : 'checks violated', tallies.violated.size === 0 ? 'none' : words(tallies.violated)],
+    [isAudit ? 'faults' : 'faults that struck', formatCounts(tallies.faults)],
+    [isAudit ? 'laws applied' : 'checks judged', formatCounts(tallies.judged)],
+    [
+      isAudit ? 'laws violated' : 'checks violated',
+      tallies.violated.size === 0 ? 'none' : formatCounts(tallies.violated),
+    ],
     ['seconds', seconds.toFixed(1)],
   ];
   process.stdout.write(`${ruledTable([], rows)}\n`);
 }
 
-function words(counts: Counts): string {
+function formatCounts(counts: Counts): string {
   const entries = Array.from(counts, ([name, count]) => `${name} ${count}`);
   return wrapped(entries.join(', '), 90);
 }

@@ -28,7 +28,7 @@ export function listCommand(): Command {
 }
 
 async function listScenarios(root: string): Promise<string> {
-  const rows = await Promise.all((await scenarioNames(root)).map((name) => rowOf(root, name)));
+  const rows = await Promise.all((await scenarioNames(root)).map((name) => scenarioRow(root, name)));
   const present = rows.filter((row) => row !== undefined);
   const table = ruledTable(['scenario', 'question', 'variants'], present, { colWidths: [null, 62, 36] });
   const { project, found, shipped } = await scenarioFolders(root);
@@ -36,16 +36,16 @@ async function listScenarios(root: string): Promise<string> {
   return `${table}\nNames are looked up in ${folders.join(', ')}. Any other scenario runs by its path.\n`;
 }
 
-/** The rest of a scenario is checked when it runs, which takes ten times as long. */
-const listed = z.object({ question: z.string(), variants: z.record(z.string(), z.unknown()) });
+/** The fields of a scenario that `list` shows. Validating the whole scenario would take ten times as long. */
+const listedFieldsSchema = z.object({ question: z.string(), variants: z.record(z.string(), z.unknown()) });
 
-/** A file that can't be read is listed with its mistake. A module that holds no scenario is left out. */
-async function rowOf(root: string, name: string): Promise<string[] | undefined> {
+/** A scenario's row in the list. An unreadable file shows its error; a module that holds no scenario gets no row. */
+async function scenarioRow(root: string, name: string): Promise<string[] | undefined> {
   try {
     const path = await findScenario(root, name);
     const written = await readScenario(path, placeOf(root, path), importForListing).catch(unlessOtherModule);
     if (written === undefined) return undefined;
-    const { data } = listed.safeParse(withDefaults(written.raw, path));
+    const { data } = listedFieldsSchema.safeParse(withDefaults(written.raw, path));
     if (data === undefined) return [name, `${written.file}: found no scenario`, ''];
     return [name, data.question, Object.keys(data.variants).join(', ')];
   } catch (error) {

@@ -45,15 +45,20 @@ export function liveCommand(): Command {
   withRunOptions(withSetupOptions(command), 'reports/out/live');
   command.options.find(({ long }) => long === '--watch')?.hideHelp();
   return command.action((reference: string, options: LiveOptions) =>
-    withSetup(options, (setup) => live(reference, options, setup, command.parent?.args.slice(1) ?? [])),
+    withSetup(options, (setup) => runLive(reference, options, setup, command.parent?.args.slice(1) ?? [])),
   );
 }
 
-async function live(reference: string, given: LiveOptions, setup: LiveSetup, words: readonly string[]): Promise<void> {
+async function runLive(
+  reference: string,
+  requested: LiveOptions,
+  setup: LiveSetup,
+  words: readonly string[],
+): Promise<void> {
   const { root, folder, interrupt } = setup;
-  const options = await prepare(reference, given, setup);
+  const options = await prepareLiveOptions(reference, requested, setup);
   const session = await planSession(root, reference, options, ROUNDS);
-  // Into the temporary folder, so that an earlier result stays until there is a new one.
+  // Simulate into the temporary folder, so that an earlier result stays until the new result is complete.
   const { records, complete } = await runTrials(root, session, { ...options, out: join(folder, 'simulated') });
   if (!complete || records.length === 0) return;
   const machine = readMachineFile(root, options.machine);
@@ -73,27 +78,28 @@ async function live(reference: string, given: LiveOptions, setup: LiveSetup, wor
 }
 
 /**
- * Finds mistakes before minutes are spent, calibrates unless a machine file is given, and gives the options of the
- * simulation.
+ * Validates the scenario before minutes are spent, calibrates unless a machine file is given, and returns the options
+ * for the simulation.
  */
-async function prepare(reference: string, given: LiveOptions, setup: LiveSetup) {
-  if (given.watch) throw new UserError('--watch: found with live; accepted with run and compare');
-  if (given.seeds === 'auto') throw new UserError("--seeds: found 'auto' with live; accepted: a number or a list");
-  // Real processes hold only the traffic's objects.
-  const set = [...given.set, ...overrides('study', { 'cluster.stored': 'none' })];
-  const { loaded, variants } = await planSession(setup.root, reference, { ...given, set }, ROUNDS);
+async function prepareLiveOptions(reference: string, requested: LiveOptions, setup: LiveSetup) {
+  if (requested.watch) throw new UserError('--watch: found with live; accepted with run and compare');
+  if (requested.seeds === 'auto') throw new UserError("--seeds: found 'auto' with live; accepted: a number or a list");
+  // Real processes store only the traffic's objects, so simulate no other stored data.
+  const set = [...requested.set, ...overrides('study', { 'cluster.stored': 'none' })];
+  const { loaded, variants } = await planSession(setup.root, reference, { ...requested, set }, ROUNDS);
   for (const name of variants)
     await withErrorPrefix(`${loaded.file}, variant ${name}`, () => checkPlayable(resolveVariant(loaded, name), setup));
-  const calibrated = join(given.out, MACHINE_FILE);
-  await claimFile(resolve(calibrated), `--out: '${given.out}'`);
-  if (given.machine === undefined) await writeCalibration(setup, calibrated, calibrationFor(loaded.scenario.cluster));
+  const calibrated = join(requested.out, MACHINE_FILE);
+  await claimFile(resolve(calibrated), `--out: '${requested.out}'`);
+  if (requested.machine === undefined)
+    await writeCalibration(setup, calibrated, calibrationFor(loaded.scenario.cluster));
   return {
-    ...given,
-    ...(given.rounds === undefined ? {} : { seeds: firstSeeds(given.rounds) }),
-    machine: given.machine ?? calibrated,
+    ...requested,
+    ...(requested.rounds === undefined ? {} : { seeds: firstSeeds(requested.rounds) }),
+    machine: requested.machine ?? calibrated,
     // Real processes are always filled by puts.
     set: [...set, ...overrides('study', { fill: 'clients', 'cluster.hosts.single': true })],
-    cache: given.cache || join(setup.folder, 'cache'),
+    cache: requested.cache || join(setup.folder, 'cache'),
   };
 }
 

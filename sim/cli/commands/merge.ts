@@ -5,7 +5,7 @@ import { writeReports } from '../../studies/compare/run.ts';
 import { outcomeOf, setExitCode } from '../failure.ts';
 import { verboseOption } from '../options.ts';
 import { claimResultFiles, type ResultFiles, withResultFiles } from '../output/result-files.ts';
-import { present } from './compare.ts';
+import { presentComparisons } from './compare.ts';
 
 export function mergeCommand(): Command {
   return withResultFiles(new Command('merge'))
@@ -30,7 +30,7 @@ export function mergeCommand(): Command {
         const trials = { ...part, complete: true };
         results.push({ ...trials, report: await writeReports(root, trials, options) });
       }
-      await present(root, results, options);
+      await presentComparisons(root, results, options);
       for (const result of results) setExitCode(outcomeOf(result));
     });
 }

@@ -15,7 +15,7 @@ const CONSEQUENCES = [
   '  Later changes of the cluster file are undone.',
 ];
 
-/** `evenkeel recover [file]`: goes on after a loss of metadata. */
+/** `evenkeel recover [file]`: lets a served cluster resume after a loss of metadata. */
 export function recoverCommand(): Command {
   return new Command('recover')
     .description('go on with older metadata, or with the last of its folders; says what may be lost')
@@ -25,12 +25,12 @@ export function recoverCommand(): Command {
     .option('--listen <address>', 'the address of nodes that name none, as for serve; loopback by default')
     .action(async (file: string | undefined, options: RecoverOptions) => {
       const recovery = await recover({ ...options, file });
-      process.stdout.write(`${describe(recovery, options.acceptLoss === true).join('\n')}\n`);
+      process.stdout.write(`${describeRecovery(recovery, options.acceptLoss === true).join('\n')}\n`);
       if (recovery.kind !== 'needless' && !options.acceptLoss) process.exitCode = NOT_ACCEPTED;
     });
 }
 
-function describe(recovery: Recovery, isAccepted: boolean): readonly string[] {
+function describeRecovery(recovery: Recovery, isAccepted: boolean): readonly string[] {
   if (recovery.kind === 'needless') return [NEEDLESS[recovery.because]];
   const keys = `${counted(recovery.objects, 'key')}, those of buckets and uploads included`;
   const toAccept = 'Nothing was changed. To go on, run this command again with --accept-loss.';

@@ -20,8 +20,8 @@ export function reportCommand(): Command {
     .action(async (folders: readonly string[], options: { quiet?: true; open?: true; verbose?: true; json?: true }) => {
       const root = process.cwd();
       const results: SessionResult[] = [];
-      for (const given of folders) {
-        const folder = resolve(root, given);
+      for (const path of folders) {
+        const folder = resolve(root, path);
         const { comparison, records } = await readComparison(folder);
         const report = join(folder, 'report.html');
         await writeReport({ comparison, records, playground: playgroundIn(folder) }, report);

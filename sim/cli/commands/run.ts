@@ -31,24 +31,24 @@ export function runCommand(): Command {
   return withRunOptions(command, 'reports/out/runs').action(run);
 }
 
-async function run(references: readonly string[], given: Options): Promise<void> {
+async function run(references: readonly string[], requested: Options): Promise<void> {
   const root = process.cwd();
-  const isReplay = given.at !== undefined || given.request !== undefined;
-  if (given.at === undefined && (given.saveTest ?? given.algorithm) !== undefined)
+  const isReplay = requested.at !== undefined || requested.request !== undefined;
+  if (requested.at === undefined && (requested.saveTest ?? requested.algorithm) !== undefined)
     throw new UserError(
-      `${given.algorithm ? '--algorithm' : '--save-test'}: found no moment; accepted: with --at, such as --at 12s`,
+      `${requested.algorithm ? '--algorithm' : '--save-test'}: found no moment; accepted: with --at, such as --at 12s`,
     );
-  if ((isReplay || given.inspect) && references.length > 1)
+  if ((isReplay || requested.inspect) && references.length > 1)
     throw new UserError(`found ${references.length} scenarios; accepted with --at, --request or --inspect: one`);
-  if (given.watch) return watch(root);
-  const options: Options = given.inspect ? { ...given, cache: false, quiet: true } : given;
+  if (requested.watch) return watch(root);
+  const options: Options = requested.inspect ? { ...requested, cache: false, quiet: true } : requested;
   if (options.inspect) dieOnSignals();
   reportInputFiles([options.trace, options.cluster, options.failures]);
-  // All of them are checked before the first one runs.
+  // Validate all scenarios before the first one runs.
   const sessions = [];
   for (const reference of references) {
     const session = await planSession(root, reference, options, 1);
-    sessions.push(options.inspect ? inspected(session, options.inspectPort) : session);
+    sessions.push(options.inspect ? sessionForDebugger(session, options.inspectPort) : session);
   }
   const results = [];
   for (const session of sessions) {
@@ -62,7 +62,7 @@ async function run(references: readonly string[], given: Options): Promise<void>
   if (options.json === true) printJson(root, results);
 }
 
-/** A debugger attaches to one trial. */
-function inspected(session: PlannedSession, inspectPort: number): PlannedSession {
+/** Restricts a session to one variant, because a debugger attaches to a single trial. */
+function sessionForDebugger(session: PlannedSession, inspectPort: number): PlannedSession {
   return { ...session, variants: [chooseTrial(session).variant.name], inspectPort };
 }

@@ -45,7 +45,7 @@ async function runCatalogue(root: string, { only, seeds, ...options }: Catalogue
   const known = await scenarioNames(root);
   requireKnown('--only', only, known);
   const wanted = { ...options, set: [], seeds: typeof seeds === 'number' ? firstSeeds(seeds) : seeds };
-  // All of them are checked before the first one runs.
+  // Validate all scenarios before the first one runs.
   const sessions: PlannedSession[] = [];
   for (const name of only ?? known) {
     const session = await planSession(root, name, wanted).catch(unlessOtherModule);

@@ -12,8 +12,16 @@ export function serveCommand(): Command {
       "run a real cluster, or this machine's part of one, until Ctrl-C; changes of the file are applied while it runs",
     )
     .argument('[file]', 'cluster file, YAML or JSON; without one: 3 metadata nodes, 3 data nodes and a gateway')
-    .option('--port <number>', "S3 port of this machine's first gateway; the file's s3.port or 9000 by default", portOf)
-    .option('--metrics-port <number>', 'port of metrics and health checks; metrics.port or basePort by default', portOf)
+    .option(
+      '--port <number>',
+      "S3 port of this machine's first gateway; the file's s3.port or 9000 by default",
+      parsePort,
+    )
+    .option(
+      '--metrics-port <number>',
+      'port of metrics and health checks; metrics.port or basePort by default',
+      parsePort,
+    )
     .option('--access-log <file>', 'append a line for each S3 request, in a format that --trace reads')
     .option('--data <dir>', "folder for the nodes' data; evenkeel-data beside the file by default")
     .option('--listen <address>', 'listen here and run the nodes of this address; loopback by default')
@@ -22,11 +30,11 @@ export function serveCommand(): Command {
     )
     .action(async (file: string | undefined, options: ServeOptions) => {
       const stop = new AbortController();
-      // A second signal changes nothing: under npm each Ctrl-C arrives twice.
+      // Ignore a second signal, because under npm each Ctrl-C arrives twice.
       for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => stop.abort());
       // Node undoes what `nohup` sets, so a server that has no terminal ignores the hangup itself.
       if (!process.stdout.isTTY && !process.stderr.isTTY) process.on('SIGHUP', () => {});
-      // The log may lie on the disk that has filled up, and objects can be deleted only while the cluster runs.
+      // Survive a full disk under the log: the cluster must keep running so that objects can be deleted to free space.
       const handlers = process.stdout.listeners('error');
       process.stdout.removeAllListeners('error').on('error', (error) => {
         if (!isNoSpace(error)) for (const handle of handlers) handle(error);
@@ -39,7 +47,7 @@ function log(source: string, line: string): void {
   process.stdout.write(`${pc.dim(new Date().toISOString())} ${pc.bold(source.padEnd(10))} ${line}\n`);
 }
 
-function portOf(text: string): number {
+function parsePort(text: string): number {
   const { data } = portSchema.safeParse(Number(text));
   if (data === undefined) throw new InvalidArgumentError('Accepted: a port from 1 to 65535.');
   return data;

@@ -33,18 +33,18 @@ export function traceCommand(): Command {
 }
 
 function describeCommand(): Command {
-  return readingCommand('describe')
+  return traceFileCommand('describe')
     .description(
       'show what is in a recorded trace: requests, keys, operations, sizes, skew, hottest keys, rate over time',
     )
     .option('--json', 'print everything as JSON')
     .option('--verbose', 'also print every note and more keys')
     .option('--out <dir>', 'draw the keys against time instead, and name hot keys, hot prefixes and sequential writes')
-    .action(async (file: string, given: TraceOptions & Partial<StudyOptions>, command: Command) => {
-      const { json = false, verbose = false, out, ...options } = given;
+    .action(async (file: string, allOptions: TraceOptions & Partial<StudyOptions>, command: Command) => {
+      const { json = false, verbose = false, out, ...options } = allOptions;
       if (out !== undefined)
         return drawKeySpace(file, options, { out, ...(json && { json }), ...(verbose && { verbose }) }, command);
-      const description = describeTrace(await readTrace(file, await reading(file, options)), CHART_WIDTH);
+      const description = describeTrace(await readTrace(file, await resolveReadOptions(file, options)), CHART_WIDTH);
       const { headline, notices } = traceAnswer(description);
       const result = { headline, ...description, origin: plainOrigin(description.origin), notices };
       process.stdout.write(json ? `${JSON.stringify(result, null, 2)}\n` : traceDescription(description, verbose));
@@ -56,10 +56,10 @@ const UNITS: Readonly<Record<string, string>> = { '<time>': 'ms', '<size>': 'b' 
 
 async function drawKeySpace(file: string, options: TraceOptions, output: StudyOptions, command: Command) {
   await claimFolder(output.out, STUDY_FILES);
-  const mapped = await mapTrace(file, await reading(file, options));
-  const given = new Map(Object.entries(options));
+  const mapped = await mapTrace(file, await resolveReadOptions(file, options));
+  const values = new Map(Object.entries(options));
   const flags = command.options.flatMap((option) => {
-    const value = given.get(option.attributeName());
+    const value = values.get(option.attributeName());
     const unit = typeof value === 'number' ? (UNITS[option.flags.replace(/.* /, '')] ?? '') : '';
     return value === undefined ? [] : `${option.long}=${value}${unit}`;
   });
@@ -69,7 +69,7 @@ async function drawKeySpace(file: string, options: TraceOptions, output: StudyOp
 }
 
 function profileCommand(): Command {
-  return readingCommand('profile')
+  return traceFileCommand('profile')
     .description('fit a profile to a recorded trace: rate over time, popularity, sizes, mix, re-reference')
     .option('--name <name>', 'name of the profile; by default the name of the file')
     .option('--source <text>', 'where the trace comes from')
@@ -77,8 +77,11 @@ function profileCommand(): Command {
     .option('--date <text>', 'when it was recorded')
     .option('--out <file>', 'file to write, such as scenarios/profiles/mine.json; by default it is printed')
     .action(async (file: string, { out, ...options }: ProfileCommandOptions) => {
-      const { profile, notices } = await profileFile(file, { ...options, ...(await reading(file, options)) });
-      // The profile may go to stdout.
+      const { profile, notices } = await profileFile(file, {
+        ...options,
+        ...(await resolveReadOptions(file, options)),
+      });
+      // Notices go to stderr, because the profile itself may go to stdout.
       for (const { text, severity } of rankNotices(notices))
         if (severity !== 'detail') process.stderr.write(`${bullet(text)}\n`);
       const text = serializeProfile(profile);
@@ -91,11 +94,14 @@ function profileCommand(): Command {
     });
 }
 
-function readingCommand(name: string): Command {
+function traceFileCommand(name: string): Command {
   return withTraceOptions(new Command(name).argument('<file>', 'the trace, plain or gzip'));
 }
 
-async function reading(file: string, { unknownSize, from, until, ...options }: TraceOptions): Promise<ReadOptions> {
+async function resolveReadOptions(
+  file: string,
+  { unknownSize, from, until, ...options }: TraceOptions,
+): Promise<ReadOptions> {
   const format = options.format && (await logFormatOf(options.format, process.cwd(), '--format'));
   const how = { ...options, format, unknownSizeBytes: unknownSize };
   if (typeof from !== 'string' && typeof until !== 'string') return { ...how, fromMs: from, untilMs: until };

@@ -22,33 +22,33 @@ export function whatIfCommand(): Command {
       '--cluster <path>',
       'a folder with the JSON of `ceph osd dump`, `osd crush dump`, `osd df tree` and `df`; or a file that lists disks',
     )
-    .option('--drain <list>', 'mark these out and copy their data, such as osd.5 or host:host06', repeated(String))
-    .option('--remove <list>', 'set their CRUSH weight to 0, as cephadm does', repeated(String))
+    .option('--drain <list>', 'mark these out and copy their data, such as osd.5 or host:host06', listOf(String))
+    .option('--remove <list>', 'set their CRUSH weight to 0, as cephadm does', listOf(String))
     .option(
       '--lose <list>',
       'mark these out and rebuild their data; each:host, each:osd or each:rack compares all',
-      repeated(String),
+      listOf(String),
     )
-    .option('--reweight <list>', 'as `ceph osd reweight`, such as osd.50=0.8', repeated(parseReweight))
-    .option('--add <list>', 'hosts like an existing one: host06, host06=3, or host06=3@rack2', repeated(parseAddition))
-    .option('--pg-num <list>', 'give a pool more PGs, such as volumes=1024', repeated(parsePgNum))
+    .option('--reweight <list>', 'as `ceph osd reweight`, such as osd.50=0.8', listOf(parseReweight))
+    .option('--add <list>', 'hosts like an existing one: host06, host06=3, or host06=3@rack2', listOf(parseAddition))
+    .option('--pg-num <list>', 'give a pool more PGs, such as volumes=1024', listOf(parsePgNum))
     .option('--after <dir>', 'a folder with the changed OSD map, CRUSH map, or both')
     .option(
       '--balance [percent]',
       'plan moves that bring the fullest disk to this fill; without a value, as far as moves pay',
-      numberBetween((text) => numberIn(text, '%') / 100, 0.0101, 1, 'a fill above 1% and up to 100%, such as 69%'),
+      numberBetween((text) => parseQuantity(text, '%') / 100, 0.0101, 1, 'a fill above 1% and up to 100%, such as 69%'),
     )
-    .option('--pool <list>', 'let the plan move only these pools', repeated(String))
+    .option('--pool <list>', 'let the plan move only these pools', listOf(String))
     .option(
       '--max-bytes <size>',
       'let the plan add at most so much to what moves anyway',
-      numberBetween(bytesIn, 0, Number.MAX_VALUE, 'a size such as 500GB or 2TiB'),
+      numberBetween(parseDecimalBytes, 0, Number.MAX_VALUE, 'a size such as 500GB or 2TiB'),
     )
     .option('--growth <rate>', 'say when disks are full, such as 2%/month or 5TB/month on the disks', parseGrowth)
     .option(
       '--limit <percent>',
       'the fill that no disk may pass (default: that of your store)',
-      numberBetween((text) => numberIn(text, '%') / 100, 0.0101, 1, 'a fill above 1% and up to 100%, such as 85%'),
+      numberBetween((text) => parseQuantity(text, '%') / 100, 0.0101, 1, 'a fill above 1% and up to 100%, such as 85%'),
     )
     .option(
       '--backfill-rate <MB/s>',
@@ -59,7 +59,7 @@ export function whatIfCommand(): Command {
     .option(
       '--network <Gbit/s>',
       'the link of each host (default: 10)',
-      numberBetween((text) => (numberIn(text, 'g|gbit|gbit/s|gbps') * 1e9) / 8, 1e6, 1e12, 'Gbit/s, such as 25'),
+      numberBetween((text) => (parseQuantity(text, 'g|gbit|gbit/s|gbps') * 1e9) / 8, 1e6, 1e12, 'Gbit/s, such as 25'),
     )
     .option(
       '--code <code>',
@@ -70,15 +70,15 @@ export function whatIfCommand(): Command {
     .option(
       '--capacity <size>',
       'for a listing without capacities: the size of a disk or node of mean weight',
-      numberBetween(bytesIn, 1e6, Number.MAX_SAFE_INTEGER, 'a size such as 4TB or 2TiB'),
+      numberBetween(parseDecimalBytes, 1e6, Number.MAX_SAFE_INTEGER, 'a size such as 4TB or 2TiB'),
     )
     .option('--stored <size>', 'for a listing without used bytes: what the disks hold, such as 70% or 1pb')
     .option('--rate <n>', "add the latency of evenkeel's store at so many requests a second", wholeBetween(1, MAX_RATE))
     .option('--trace <file>', "add the latency of evenkeel's store under this recorded trace");
-  return withStudyOptions(withTraceOptions(command)).action(answer);
+  return withStudyOptions(withTraceOptions(command)).action(runWhatIf);
 }
 
-async function answer(options: Question & StudyOptions, command: Command): Promise<void> {
+async function runWhatIf(options: Question & StudyOptions, command: Command): Promise<void> {
   const root = process.cwd();
   await claimFolder(options.out, STUDY_FILES);
   const { study, figures } = await killable(() =>
@@ -87,27 +87,29 @@ async function answer(options: Question & StudyOptions, command: Command): Promi
   await presentStudy(root, '.', study, figures, options);
 }
 
-/** A comma-separated list, whose option may also be given several times. */
-function repeated<T>(parse: (text: string) => T) {
+/** A parser for a comma-separated list, whose option may also be given several times. */
+function listOf<T>(parse: (text: string) => T) {
   return (text: string, earlier: readonly T[] = []) => [...earlier, ...parseNames(text).map((item) => parse(item))];
 }
 
-/** NaN unless the text is a number, with or without one of these units. */
-function numberIn(text: string, units: string): number {
+/** Parses a number with or without one of the given units; NaN for any other text. */
+function parseQuantity(text: string, units: string): number {
   return Number(new RegExp(`^(\\d*\\.?\\d+) ?(${units})?$`, 'i').exec(text.trim())?.[1]);
 }
 
-/** A TB is that of the answer, 10¹² bytes. */
-function bytesIn(text: string): number {
+/** Parses a size in decimal units, as the answer prints them: 1 TB is 10¹² bytes. */
+function parseDecimalBytes(text: string): number {
   const [count, unit] = splitSize(text.trim());
-  return numberIn(count, '') * bytesPer(unit || 'b', 1000);
+  return parseQuantity(count, '') * bytesPer(unit || 'b', 1000);
 }
 
 function parseGrowth(text: string): GrowthRate {
   const [, amount = '', period = ''] = /^\+?(.+?) ?(?:\/| per | a ) ?([a-z]+)$/i.exec(text.trim()) ?? [];
   const days = DAYS_IN.get(period.toLowerCase());
-  // A bare number could mean either.
-  const value = amount.endsWith('%') ? numberIn(amount, '%') / 100 : /b$/i.test(amount) && bytesIn(amount);
+  // Require a unit, since a bare number could be a percentage or a size.
+  const value = amount.endsWith('%')
+    ? parseQuantity(amount, '%') / 100
+    : /b$/i.test(amount) && parseDecimalBytes(amount);
   if (days === undefined || !value || !Number.isFinite(value))
     refuse(text, 'a percentage or a size above 0 for a day, week, month or year, such as 2%/month or 5TB/month');
   return amount.endsWith('%') ? { share: value, days } : { bytes: value, days };

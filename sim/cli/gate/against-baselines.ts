@@ -6,16 +6,16 @@ import { acceptHint } from '../../../reports/gate/words.ts';
 import { quoted } from '../../experiment/runner/command.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import type { RunRecord } from '../../record/schema.ts';
-import { type Bases, explain } from './first-divergence.ts';
+import { type Bases, explainRegressions } from './first-divergence.ts';
 import { git } from './git.ts';
 import { DEFAULT_FOLDERS, runSuite, type Suite, type SuiteOptions, type SuiteTrials, suiteRun } from './suite.ts';
 import { planTraits, traitsAgainstBaselines, type WorsePair } from './traits.ts';
 import { withWorktree } from './worktree.ts';
 
-export interface Judged {
+export interface GateRun {
   readonly runs: readonly SuiteTrials[];
   readonly bases: Bases;
-  /** By scenario, if another revision was run. */
+  /** The other revision's records by scenario; only with `--against`. */
   readonly oldRecords?: ReadonlyMap<string, readonly RunRecord[]>;
   readonly worse: readonly WorsePair[];
   readonly result: GateResult;
@@ -26,10 +26,14 @@ export interface Judged {
  *
  * @throws BaselineError or UserError, before anything runs, if a baseline can't be used or there is none
  */
-export async function againstBaselines(root: string, suite: Suite, options: SuiteOptions): Promise<Judged | undefined> {
+export async function gateAgainstBaselines(
+  root: string,
+  suite: Suite,
+  options: SuiteOptions,
+): Promise<GateRun | undefined> {
   const folder = resolve(root, options.baselines);
   const flags = folderFlags(options);
-  // The unusable baseline may be one that `--only` leaves out.
+  // The hint leaves out `--only`, because an unusable baseline may belong to a scenario that `--only` excludes.
   const baselines = await readBaselines(folder, acceptHint(flags));
   const hint = acceptHint(options.only === undefined ? flags : [...flags, '--only', quoted(options.only.join(','))]);
   if (!suite.sessions.some(({ loaded }) => baselines.has(loaded.scenario.name)))
@@ -54,14 +58,20 @@ export async function againstBaselines(root: string, suite: Suite, options: Suit
   };
 }
 
-/** Without them, `accept` would overwrite the baselines of the default suite. */
+/**
+ * The `--suite` and `--baselines` flags for a suggested `accept`, which would otherwise overwrite the default
+ * baselines.
+ */
 function folderFlags(options: SuiteOptions): string[] {
   return (['suite', 'baselines'] as const).flatMap((flag) =>
     options[flag] === DEFAULT_FOLDERS[flag] ? [] : [`--${flag}`, quoted(options[flag])],
   );
 }
 
-/** A baseline holds no events, so the commit that last changed it is replayed to get them. */
+/**
+ * Finds where regressed variants first diverge from the baselines. A baseline holds no events, so the commit that last
+ * changed the baselines is run again to get them.
+ */
 async function explainByHistory(
   root: string,
   folder: string,
@@ -73,7 +83,9 @@ async function explainByHistory(
   try {
     const commit = await git(root, 'log', '-1', '--format=%H', '--', folder).catch(() => '');
     if (commit === '') throw new Error('no commit holds the baselines');
-    const divergences = await withWorktree(root, commit, (tree) => explain(root, tree, figures, runs, baselines));
+    const divergences = await withWorktree(root, commit, (tree) =>
+      explainRegressions(root, tree, figures, runs, baselines),
+    );
     return { divergences, notes: [] };
   } catch (error) {
     // The figures are still valid outside a repository, or if that commit no longer runs.

@@ -5,22 +5,22 @@ import { judgeSuite } from '../../../reports/gate/suite.ts';
 import { isCheckout } from '../../installation.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import { progressLines } from '../output/progress.ts';
-import type { Judged } from './against-baselines.ts';
+import type { GateRun } from './against-baselines.ts';
 import { measureBase } from './base-revision.ts';
-import { explain } from './first-divergence.ts';
-import { raceAgainst } from './race.ts';
+import { explainRegressions } from './first-divergence.ts';
+import { benchmarkAgainst } from './race.ts';
 import { runSuite, type Suite, type SuiteOptions, suiteRun } from './suite.ts';
 import { planTraits, traitsAgainstRevision } from './traits.ts';
-import { baseScenarioOf, baseScenarios, describeRemoved, describeShared } from './unjudged.ts';
+import { baseScenarios, describeRemoved, describeSharedCode, findBaseScenario } from './unjudged.ts';
 import { shareCache, withWorktree } from './worktree.ts';
 
 /** Runs the suite at this and another revision, and benchmarks both. Undefined if it was interrupted. */
-export async function againstRevision(
+export async function gateAgainstRevision(
   root: string,
   revision: string,
   suite: Suite,
   options: SuiteOptions & { readonly wallClock: boolean },
-): Promise<Judged | undefined> {
+): Promise<GateRun | undefined> {
   const note = progressLines('gate', { quiet: options.quiet === true });
   const plan = await planTraits(root, suite, options);
   return withWorktree(root, revision, async (tree) => {
@@ -30,27 +30,27 @@ export async function againstRevision(
     const earlier = await baseScenarios(tree, relative(root, resolve(root, options.suite)));
     const unjudged = [
       ...describeRemoved(earlier, suite),
-      ...(isCheckout(root) ? [] : await describeShared(root, tree, suite)),
+      ...(isCheckout(root) ? [] : await describeSharedCode(root, tree, suite)),
     ];
-    const bases = new Map<string, ReturnType<typeof baseOf> & { readonly file: string }>();
+    const bases = new Map<string, ReturnType<typeof revisionAsBaseline> & { readonly file: string }>();
     const oldRecords = new Map<string, readonly RunRecord[]>();
     for (const run of runs) {
       const { scenario } = run.measurement;
       note(`${scenario} by the code of ${tree.commit}`);
       const { loaded } = run.session;
       const own = relative(root, resolve(root, loaded.file));
-      // A user's scenario may have been in another file then. The checkout copies today's.
-      const file = isCheckout(root) ? own : (baseScenarioOf(earlier, { name: scenario, file: own })?.file ?? own);
+      // A user's scenario may have had another file at that revision. evenkeel's checkout copies today's file instead.
+      const file = isCheckout(root) ? own : (findBaseScenario(earlier, { name: scenario, file: own })?.file ?? own);
       const base = await measureBase(root, tree, { ...run.session, loaded: { ...loaded, file } }, options.jobs);
-      bases.set(scenario, { ...baseOf(base?.measurement, suiteRun(run)), file });
+      bases.set(scenario, { ...revisionAsBaseline(base?.measurement, suiteRun(run)), file });
       oldRecords.set(scenario, base?.records ?? []);
     }
     const { figures, notes } = judgeSuite(bases, suite.names, runs.map(suiteRun));
     const traits = await traitsAgainstRevision(plan, tree, bases, options);
-    // In a user's project both sides run the same evenkeel, so there is nothing to race.
+    // In a user's project both revisions run the same evenkeel, so there is no speed to compare.
     const isRaced = options.wallClock && isCheckout(root);
     if (isRaced) note('kernel, balancers, placements and full stack on the wall clock, in turns');
-    const race = isRaced ? await raceAgainst(root, tree) : { tasks: [], notes: [] };
+    const race = isRaced ? await benchmarkAgainst(root, tree) : { tasks: [], notes: [] };
     return {
       runs,
       bases,
@@ -62,7 +62,7 @@ export async function againstRevision(
         violated: runs.flatMap(({ violations }) => violations),
         wallClock: race.tasks,
         traits: traits.rows,
-        divergences: await explain(root, tree, figures, runs, bases),
+        divergences: await explainRegressions(root, tree, figures, runs, bases),
         notes: [
           ...unjudged,
           ...notes,
@@ -80,7 +80,10 @@ export async function againstRevision(
  * What the other revision measured, as a baseline for today's variants. Changed settings and algorithms are the change
  * that is judged. A new variant or figure is compared with itself, so only its budgets and checks can fail it.
  */
-function baseOf(there: Measurement | undefined, { measurement: head, environment }: ReturnType<typeof suiteRun>) {
+function revisionAsBaseline(
+  there: Measurement | undefined,
+  { measurement: head, environment }: ReturnType<typeof suiteRun>,
+) {
   const notes: string[] = [];
   const variants = Object.entries(head.variants).map(([name, now]) => {
     const before = there?.variants[name];

@@ -5,11 +5,17 @@ import { makeFolder } from '../../files.ts';
 import { HOME } from '../../installation.ts';
 import { git } from './git.ts';
 
-/** Which code the other revision of a user's project runs: its own files and workspace packages, and today's others. */
+/**
+ * Sets up the packages for another revision of a user's project: workspace packages are that revision's, and all other
+ * packages are those installed today.
+ */
 
 const LOCK_FILES = ['package-lock.json', 'npm-shrinkwrap.json', 'pnpm-lock.yaml', 'yarn.lock', 'bun.lock'];
 
-/** Gives a worktree the installed packages, wherever in the repository those lie. */
+/**
+ * Links the installed packages into a worktree, from every `node_modules` folder between the project and the
+ * repository's root.
+ */
 export async function linkPackages(root: string, worktree: string): Promise<void> {
   const repository = await git(root, 'rev-parse', '--show-toplevel');
   const counterpart = (path: string) => join(worktree, relative(repository, path));
@@ -36,7 +42,7 @@ export async function linkPackages(root: string, worktree: string): Promise<void
     if (!isWorkspace || !existsSync(join(counterpart(real), 'package.json'))) return installed;
     if (visited.has(real)) return counterpart(real);
     await linkUpwards(real);
-    // What a build made of the package is in no commit, so today's must do.
+    // A workspace package's build output is in no commit, so link today's output.
     const ignored = await git(real, 'ls-files', '-z', '--others', '--ignored', '--exclude-standard', '--directory');
     for (const entry of ignored.split('\0').filter((each) => each !== '' && !each.includes('node_modules')))
       await link(join(real, entry), counterpart(join(real, entry)));
@@ -52,7 +58,7 @@ async function link(target: string, path: string): Promise<void> {
   await symlink(target, path);
 }
 
-/** Code that may have changed since a revision, although both sides run today's. */
+/** Code that may have changed since a revision, but that both revisions run in today's version. */
 export interface SharedCode {
   /** An installed package, a file that git ignores, or one outside the repository. */
   readonly cause: 'installed' | 'ignored' | 'outside';
@@ -60,15 +66,18 @@ export interface SharedCode {
   readonly name: string;
 }
 
-/** Finds such code among these modules. Installed packages count only if a lock file has changed. */
-export async function sharedCode(root: string, commit: string, modules: readonly string[]): Promise<SharedCode[]> {
+/**
+ * Finds the modules that both revisions run in today's version. Installed packages count only if a lock file has
+ * changed.
+ */
+export async function findSharedCode(root: string, commit: string, modules: readonly string[]): Promise<SharedCode[]> {
   const repository = await git(root, 'rev-parse', '--show-toplevel');
   const locks = LOCK_FILES.map((name) => `:(glob)**/${name}`);
   const hasOtherPackages = (await git(repository, 'diff', '--name-only', commit, '--', ...locks)) !== '';
   const installed = modules.filter((file) => isInstalled(repository, file));
   const own = modules.filter((file) => !installed.includes(file));
   const inside = own.filter((file) => isWithin(repository, file));
-  // git exits with 1 if it ignores none of them.
+  // `git check-ignore` exits with 1 if none of the files is ignored.
   const ignored = await git(repository, '-c', 'core.quotePath=false', 'check-ignore', '--', ...inside).catch(() => '');
   const packages = new Set(installed.map((file) => /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(file)?.[1] ?? file));
   const files = (cause: SharedCode['cause'], paths: readonly string[]) =>

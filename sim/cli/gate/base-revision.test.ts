@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { ROOT } from '../../testdata/trials.ts';
-import { placeScenario } from './base-revision.ts';
+import { copyScenarioToBase } from './base-revision.ts';
 
 /** The scenario as another revision gets it. `files` are those that it shares with this one. */
 async function placed(scenario: string, files: readonly string[] = []) {
@@ -16,7 +16,7 @@ async function placed(scenario: string, files: readonly string[] = []) {
   await mkdir(join(folder, 'here'));
   await writeFile(file, `export default ${scenario};`);
   for (const each of files) await cp(join(ROOT, each), join(there, each));
-  return (await import(join(there, await placeScenario(ROOT, there, file)))).default;
+  return (await import(join(there, await copyScenarioToBase(ROOT, there, file)))).default;
 }
 
 it('gives another revision a scenario that contains code', async () => {
@@ -44,7 +44,7 @@ it('leaves another revision its own programs and their sources', async () => {
     join(there, 'scenarios/examples', file),
   );
   for (const file of files) await writeFile(file, 'old');
-  await placeScenario(ROOT, there, 'scenarios/examples/throttle.yaml');
+  await copyScenarioToBase(ROOT, there, 'scenarios/examples/throttle.yaml');
   const texts = await Promise.all(files.map((file) => readFile(file, 'utf8')));
   expect(texts.map((text) => text === 'old')).toEqual([true, true, false]);
 });

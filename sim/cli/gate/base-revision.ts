@@ -46,7 +46,7 @@ export async function measureBase(
   const measured = trials.map((trial) => measuredTrialSchema.parse(trial));
   return {
     measurement: measurementOf(measured, Object.keys(session.loaded.scenario.gate)),
-    // Only the page's picture needs whole records, so those of another format are no error.
+    // Skip records of another format without an error: only the failure page's chart needs whole records.
     records: trials.flatMap((trial) => recordSchema.safeParse(trial).data ?? []),
   };
 }
@@ -60,7 +60,7 @@ export async function runBase(
   variant?: string,
 ): Promise<string> {
   const { name } = loaded.scenario;
-  const file = await placeScenario(root, there, loaded.file);
+  const file = await copyScenarioToBase(root, there, loaded.file);
   const out = join(there, 'reports/out/gate-base', name);
   const words = [
     ...baseArguments(root, 'sim/cli/main.ts'),
@@ -86,7 +86,7 @@ export async function runBase(
     // Exit codes 3 to 5 are that revision's violated checks and expectations, which do not matter here.
     if (![3, 4, 5].includes(code)) throw new UserError(`--against: ${commit} can't run ${name}: ${why}`);
   }
-  // The scenario may have had another name then.
+  // The scenario may have had another name at that revision.
   return join(out, (await readdir(out)).find((entry) => existsSync(join(out, entry, 'comparison.json'))) ?? name);
 }
 
@@ -96,13 +96,13 @@ export function baseArguments(root: string, entry: string): readonly string[] {
 }
 
 /**
- * Algorithms that the command line names are that revision's in a user's project. In the checkout they need not be
- * committed.
+ * The command line's settings, for the other revision. In a user's project, paths of algorithms point into that
+ * revision; in evenkeel's checkout they point to today's files, which need not be committed.
  */
-export function baseSettings(given: readonly Override[], root: string, there: string): readonly Override[] {
-  if (!isCheckout(root)) return plainOverrides(given, there);
+export function baseSettings(overrides: readonly Override[], root: string, there: string): readonly Override[] {
+  if (!isCheckout(root)) return plainOverrides(overrides, there);
   // Older revisions take only numbers for most times and sizes.
-  return plainOverrides(given, root).map((each) => ({ ...each, value: withNumbers(each.value, each.path) }));
+  return plainOverrides(overrides, root).map((each) => ({ ...each, value: withNumbers(each.value, each.path) }));
 }
 
 function pathWithin(root: string, file: string): string {
@@ -112,10 +112,10 @@ function pathWithin(root: string, file: string): string {
 }
 
 /**
- * The scenario's path for the other revision. The checkout copies it with what lies beside it, without policies,
- * questions and expectations: an older revision may not know them.
+ * Returns the scenario's path in the other revision. In evenkeel's checkout, the scenario and its neighbouring files
+ * are copied there first, without the policies and expectations that an older revision may not know.
  */
-export async function placeScenario(root: string, there: string, file: string): Promise<string> {
+export async function copyScenarioToBase(root: string, there: string, file: string): Promise<string> {
   if (!isCheckout(root)) return file;
   const path = pathWithin(root, file);
   const folder = join(there, dirname(path));
@@ -126,7 +126,7 @@ export async function placeScenario(root: string, there: string, file: string): 
   await cp(dirname(join(root, path)), folder, { recursive: true, filter });
   const plain = `${basename(path, extname(path))}.plain.ts`;
   const text = [
-    await declaration(join(root, path)),
+    await scenarioDeclaration(join(root, path)),
     // An older revision requires the fields that a short scenario leaves out.
     `const whole = { ...${JSON.stringify(withDefaults({ hypothesis: 'None.' }, path))}, ...scenario };`,
     'const { gate, seeds, incident, answeredBy, predictions, variants, ...plain } = whole;',
@@ -139,14 +139,17 @@ export async function placeScenario(root: string, there: string, file: string): 
   return join(dirname(path), plain);
 }
 
-/** An older revision would refuse the scenario. It fills the store by its own default. */
+/** Whether the other revision accepts `fill: fastest`. An older revision must fill the store by its own default. */
 async function knowsFastestFill(there: string): Promise<boolean> {
   const schema = join(there, 'sim/scenario.schema.json');
   return existsSync(schema) && (await readFile(schema, 'utf8')).includes('"fastest"');
 }
 
-/** As plain data: older revisions read modules only, and know nothing of `evenkeel` as a name to import. */
-async function declaration(file: string): Promise<string> {
+/**
+ * Source code that declares a scenario, as plain data if possible: older revisions read only modules, and cannot import
+ * `evenkeel` by name.
+ */
+async function scenarioDeclaration(file: string): Promise<string> {
   const { raw } = await readScenario(file, file);
   return holdsCode(raw)
     ? `import scenario from './${basename(file)}';\n`

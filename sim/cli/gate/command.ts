@@ -14,8 +14,8 @@ import { jobsOption, parseNames, withCacheOptions } from '../options.ts';
 import { claimResultFiles, type ResultFiles, withResultFiles, writeResultFiles } from '../output/result-files.ts';
 import { shardOption } from '../shard-option.ts';
 import { acceptCommand } from './accept.ts';
-import { againstBaselines, type Judged } from './against-baselines.ts';
-import { againstRevision } from './against-revision.ts';
+import { type GateRun, gateAgainstBaselines } from './against-baselines.ts';
+import { gateAgainstRevision } from './against-revision.ts';
 import { historyCommand } from './history.ts';
 import { powerCommand } from './power-command.ts';
 import { DEFAULT_FOLDERS, planSuite, runShard, type SuiteOptions, suiteRun } from './suite.ts';
@@ -55,16 +55,16 @@ async function gate(root: string, options: GateOptions): Promise<void> {
   if (options.shard !== undefined) return runShard(root, suite, options);
   const judged =
     options.against === undefined
-      ? await againstBaselines(root, suite, options)
-      : await againstRevision(root, options.against, suite, options);
+      ? await gateAgainstBaselines(root, suite, options)
+      : await gateAgainstRevision(root, options.against, suite, options);
   if (judged === undefined) return;
-  const result = { ...judged.result, reports: await reportsOf(root, judged, options) };
-  // The code comes first, since a reader that closes the pipe ends the process.
+  const result = { ...judged.result, reports: await writeGateReports(root, judged, options) };
+  // Set the exit code before printing, since a reader that closes the pipe ends the process.
   process.exitCode = exitCodeOf({ verdict: result.verdict });
   await writeOutputs(root, { ...judged, result }, options);
 }
 
-async function writeOutputs(root: string, { runs, result }: Judged, options: GateOptions): Promise<void> {
+async function writeOutputs(root: string, { runs, result }: GateRun, options: GateOptions): Promise<void> {
   process.stdout.write(options.json === true ? `${JSON.stringify(result, null, 2)}\n` : formatForTerminal(result));
   await writeResultFiles(root, options, {
     junit: async () => (await import('../../../reports/gate/output/junit.ts')).junitXml(result),
@@ -73,15 +73,17 @@ async function writeOutputs(root: string, { runs, result }: Judged, options: Gat
     bencherV0: () => bencherJson(runs.map(suiteRun), 0),
     githubBenchmark: () => githubBenchmarkJson(runs.map(suiteRun)),
   });
-  // With --json stdout is the result alone; GitHub reads both.
+  // Write annotations to stderr, which GitHub also reads, so that stdout holds only the result.
   if (process.env['GITHUB_ACTIONS'] === 'true')
     for (const line of githubAnnotations(result)) process.stderr.write(`${line}\n`);
 }
 
-/** Reports take a second each, so unchanged scenarios get none by default. */
-async function reportsOf(
+/**
+ * Writes the HTML reports and returns their paths. Each takes a second, so by default only failing scenarios get one.
+ */
+async function writeGateReports(
   root: string,
-  { runs, bases, oldRecords, worse, result }: Judged,
+  { runs, bases, oldRecords, worse, result }: GateRun,
   options: GateOptions,
 ): Promise<readonly string[]> {
   const failed = new Set([...failingFigures(result), ...result.violated].map(({ scenario }) => scenario));

@@ -16,16 +16,19 @@ export interface JudgedCost {
   readonly unit: 'ms' | 'bytes';
   readonly judgement: 'same' | 'improved' | 'regressed';
   readonly base: number;
-  /** Null if the algorithm failed. */
+  /** The cost of the new version; null if that version failed. */
   readonly head: number | null;
   readonly example: string;
 }
 
-/** Two threads compile the same code differently, which alone can make one a third slower. */
+/**
+ * The smallest relative change of cost that counts. The JIT compiler alone can make one thread a third slower than
+ * another.
+ */
 const MIN_EFFECT = 0.5;
-/** Less than this matters to no gateway. */
+/** The smallest absolute change of cost that counts; less would not matter to any gateway. */
 const MIN_EXTRA = { ms: 1e-4, bytes: 32_000 };
-const WEIGHINGS = 3;
+const MAX_MEMORY_SAMPLES = 3;
 
 /** The algorithm failed while a cost was measured. */
 class SampleFailure extends Error {
@@ -37,7 +40,7 @@ class SampleFailure extends Error {
   }
 }
 
-async function sample(side: Side, cost: string): Promise<number> {
+async function sampleCost(side: Side, cost: string): Promise<number> {
   const reply = await side.examiner.sample(side.source, cost);
   if ('failure' in reply) throw new SampleFailure(side, reply.failure);
   return reply.answer;
@@ -47,23 +50,23 @@ async function sample(side: Side, cost: string): Promise<number> {
 export async function raceCosts(base: Side, head: Side) {
   const costs = COSTS[head.source.family];
   const rows = new Map<Cost, JudgedCost | undefined>();
-  for (const cost of costs) rows.set(cost, await compare(base, head, cost));
-  // An alarm of time must survive a second race, on new threads.
+  for (const cost of costs) rows.set(cost, await compareCost(base, head, cost));
+  // A slowdown counts only if a second measurement on new threads confirms it.
   const alarms = costs.filter((cost) => unitOf(cost) === 'ms' && rows.get(cost)?.judgement === 'regressed');
   if (alarms.length > 0) await Promise.all([base.examiner.stop(), head.examiner.stop()]);
-  for (const cost of alarms) rows.set(cost, await compare(base, head, cost));
+  for (const cost of alarms) rows.set(cost, await compareCost(base, head, cost));
   return {
     rows: [...rows.values()].filter((row) => row !== undefined),
     skipped: costs.filter((cost) => rows.get(cost) === undefined).map(({ name }) => name),
   };
 }
 
-async function compare(base: Side, head: Side, cost: Cost): Promise<JudgedCost | undefined> {
+async function compareCost(base: Side, head: Side, cost: Cost): Promise<JudgedCost | undefined> {
   const { name: trait } = cost;
   const unit = unitOf(cost);
   let before = 0;
   try {
-    before = await sample(base, trait);
+    before = await sampleCost(base, trait);
     if (unit === 'bytes') return await compareMemory(base, head, trait, before);
     return before > MAX_CALL_MS ? undefined : await compareTime(base, head, trait);
   } catch (error) {
@@ -74,7 +77,7 @@ async function compare(base: Side, head: Side, cost: Cost): Promise<JudgedCost |
 }
 
 async function compareTime(base: Side, head: Side, trait: string): Promise<JudgedCost> {
-  const timing = await timeInTurns(base, head, (side) => sample(side, trait), trait, 'one call');
+  const timing = await timeInTurns(base, head, (side) => sampleCost(side, trait), trait, 'one call');
   const times = { base: median(timing.base), head: median(timing.head) };
   const found = judgeWallClock([timing], MIN_EFFECT)[0]?.judgement;
   const matters = Math.abs(times.head - times.base) > MIN_EXTRA.ms;
@@ -82,15 +85,17 @@ async function compareTime(base: Side, head: Side, trait: string): Promise<Judge
   return { trait, unit: 'ms', judgement, ...times, example: '' };
 }
 
-/** A collection may free something else, or miss something, so a difference must show in every weighing. */
+/**
+ * Compares memory use. Garbage collection makes single samples unreliable, so a difference must show in every sample.
+ */
 async function compareMemory(base: Side, head: Side, trait: string, first: number): Promise<JudgedCost> {
   const before = [first];
-  const now = [await sample(head, trait)];
+  const now = [await sampleCost(head, trait)];
   const exceeds = (high: number[], low: number[]) =>
     Math.min(...high) > (1 + MIN_EFFECT) * Math.max(...low) + MIN_EXTRA.bytes;
-  while (now.length < WEIGHINGS && (exceeds(now, before) || exceeds(before, now))) {
-    before.push(await sample(base, trait));
-    now.push(await sample(head, trait));
+  while (now.length < MAX_MEMORY_SAMPLES && (exceeds(now, before) || exceeds(before, now))) {
+    before.push(await sampleCost(base, trait));
+    now.push(await sampleCost(head, trait));
   }
   const judgement = exceeds(now, before) ? 'regressed' : exceeds(before, now) ? 'improved' : 'same';
   return { trait, unit: 'bytes', judgement, base: median(before), head: median(now), example: '' };

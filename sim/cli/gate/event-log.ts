@@ -8,7 +8,9 @@ import { runTrial } from '../../experiment/trial.ts';
  * revision's folder and runs it there, by that revision's code. So it may import nothing that older revisions lack.
  */
 
-/** These only explain other events. Older revisions lack them, which must not look like a divergence. */
+/**
+ * Events and fields that only explain other events. Older revisions lack them, which must not look like a divergence.
+ */
 const EXPLAINING_KINDS = ['intervention', 'gateway-silent'];
 const EXPLAINING_FIELDS: Readonly<Record<string, readonly string[]>> = {
   attempt: ['key'],

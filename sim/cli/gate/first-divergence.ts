@@ -17,7 +17,7 @@ import { settingText } from '../../experiment/scenario-file/set-path.ts';
 import { withScratchFolder } from '../../files.ts';
 import { isCheckout } from '../../installation.ts';
 import { momentWord } from '../../units.ts';
-import { baseArguments, baseSettings, placeScenario } from './base-revision.ts';
+import { baseArguments, baseSettings, copyScenarioToBase } from './base-revision.ts';
 import type { SuiteTrials } from './suite.ts';
 import type { Worktree } from './worktree.ts';
 
@@ -31,7 +31,7 @@ export interface SharedTrial {
   readonly loaded: LoadedScenario;
   readonly variant: string;
   readonly seed: number;
-  /** The scenario's file at the other revision, if it may be another one. */
+  /** The scenario's file at the other revision, which may differ from today's file. */
   readonly baseFile?: string | undefined;
 }
 
@@ -41,22 +41,32 @@ export async function findFirstDivergence(
   there: Worktree,
   trial: SharedTrial,
 ): Promise<FirstDivergence | undefined> {
-  return firstDivergenceOf(...(await bothLogs(root, there, trial)));
+  return firstDivergenceOf(...(await recordBothEventLogs(root, there, trial)));
 }
 
-async function bothLogs(root: string, { root: there, interrupt }: Worktree, trial: SharedTrial) {
+async function recordBothEventLogs(root: string, { root: there, interrupt }: Worktree, trial: SharedTrial) {
   if (isCheckout(root)) await cp(join(root, EVENT_LOG), join(there, EVENT_LOG));
   const { file, overrides } = trial.loaded;
   const play = (scenario: string) => [...baseArguments(root, EVENT_LOG), scenario, trial.variant, String(trial.seed)];
-  const baseFile = await placeScenario(root, there, trial.baseFile ?? file);
+  const baseFile = await copyScenarioToBase(root, there, trial.baseFile ?? file);
   const settings = baseSettings(overrides, root, there);
   const takesTexts = isCheckout(root) && !existsSync(join(there, OVERRIDES));
-  const base = await eventsOf(there, play(baseFile), takesTexts ? settings.map(settingText) : settings, interrupt);
-  const head = await eventsOf(root, play(file), plainOverrides(overrides, root), interrupt);
+  const base = await recordEventLog(
+    there,
+    play(baseFile),
+    takesTexts ? settings.map(settingText) : settings,
+    interrupt,
+  );
+  const head = await recordEventLog(root, play(file), plainOverrides(overrides, root), interrupt);
   return [base, head] as const;
 }
 
-async function eventsOf(cwd: string, trial: readonly string[], settings: readonly unknown[], signal: AbortSignal) {
+async function recordEventLog(
+  cwd: string,
+  trial: readonly string[],
+  settings: readonly unknown[],
+  signal: AbortSignal,
+) {
   return withScratchFolder('events', async (folder) => {
     const out = join(folder, 'events.json');
     await run(process.execPath, [...trial, out, JSON.stringify(settings)], { cwd, signal });
@@ -67,11 +77,11 @@ async function eventsOf(cwd: string, trial: readonly string[], settings: readonl
 /** Maximum divergences to explain; each costs seconds. */
 const MAX_EXPLAINED = 3;
 
-/** What a run was compared with, by scenario. */
+/** The baselines, or the other revision's measurements, by scenario. */
 export type Bases = ReadonlyMap<string, Base & { readonly file?: string }>;
 
 /** Finds the first divergence from the base revision for variants that regressed. */
-export async function explain(
+export async function explainRegressions(
   root: string,
   there: Worktree,
   figures: readonly JudgedFigure[],
@@ -91,7 +101,7 @@ export async function explain(
       const isDefective = session.loaded.scenario.variants[variant]?.defect !== undefined;
       if (!isWorse || isDefective || seed === undefined || divergences.length >= MAX_EXPLAINED) continue;
       const trial = { loaded: session.loaded, variant, seed, baseFile: bases.get(scenario)?.file };
-      const logs = await bothLogs(root, there, trial);
+      const logs = await recordBothEventLogs(root, there, trial);
       const divergence = firstDivergenceOf(...logs);
       const fork = findFork(...logs);
       const record = trials.records.find((each) => each.variant.name === variant && each.seed === seed);

@@ -25,10 +25,10 @@ export function historyCommand(): Command {
     .option('--last <n>', 'commits to read for each scenario', wholeBetween(1, MAX_COMMITS), 50)
     .option('--json', 'print the points as JSON')
     .addOption(openOption())
-    .action((_own: unknown, self: Command) => history(process.cwd(), self.optsWithGlobals<HistoryOptions>()));
+    .action((_own: unknown, self: Command) => showHistory(process.cwd(), self.optsWithGlobals<HistoryOptions>()));
 }
 
-async function history(root: string, options: HistoryOptions): Promise<void> {
+async function showHistory(root: string, options: HistoryOptions): Promise<void> {
   const { scenarios, notes } = await readHistory(root, options);
   const page = resolve(root, options.out, 'history.html');
   await writeOwn(page, 'page', await historyPage(scenarios, notes));
@@ -52,20 +52,20 @@ export async function readHistory(root: string, { baselines, only, last }: Omit<
   const scenarios = [];
   for (const [scenario, baseline] of current) {
     if (only?.includes(scenario) === false) continue;
-    const { revisions, skipped } = await revisionsOf(folder, baseline, last);
+    const { revisions, skipped } = await readBaselineRevisions(folder, baseline, last);
     if (skipped > 0) notes.push(`${scenario}: left out ${skipped} of its commits, which hold no readable baseline.`);
     scenarios.push(historyOf(scenario, revisions));
   }
   return { scenarios, notes };
 }
 
-async function revisionsOf(folder: string, current: Baseline, last: number) {
+async function readBaselineRevisions(folder: string, current: Baseline, last: number) {
   const file = `./${current.measurement.scenario}.json`;
   const log = await git(folder, 'log', `-${last}`, '--first-parent', '--reverse', '--format=%h', '--', file);
   const commits = log.split('\n').filter(Boolean);
   const revisions: Revision[] = [];
   for (const commit of commits) {
-    // The file may have been deleted there, badly merged, or of an older format.
+    // At that commit the baseline may have been deleted, badly merged, or in an older format.
     const baseline = await git(folder, 'show', `${commit}:${file}`)
       .then((text) => parseBaseline(file, text))
       .catch(() => undefined);

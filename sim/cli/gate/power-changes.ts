@@ -3,7 +3,7 @@ import type { Mutant } from '../../mutants/mutant.ts';
 /** A change that is planted in a copy of the project. */
 export type Change = Pick<Mutant, 'id' | 'description' | 'edits'>;
 
-/** A change that makes a figure worse, and where that shows. */
+/** A planted change that makes a figure worse, with the scenario and variant in which it shows. */
 export interface Regression extends Change {
   readonly scenario: string;
   readonly variant: string;

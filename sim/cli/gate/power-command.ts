@@ -18,9 +18,9 @@ interface PowerOptions extends SuiteOptions {
 }
 
 const MAX_RUNS = 1_000_000;
-/** Shares of the seeds to try, to show whether fewer would do. */
+/** The fractions of the suite's seeds to try, to show whether fewer seeds would be enough. */
 const SHARES = [0.5, 0.75, 1];
-/** Where the manual shows the result: behind the line `begin`. */
+/** The page of the manual that shows the result, and the line after which the result stands. */
 export const RESULT_PLACE = {
   page: 'sim/docs/guides/gate.md',
   begin: '<!-- written by npm run gate:power -- --write -->',
@@ -45,7 +45,7 @@ async function measurePower(root: string, options: PowerOptions): Promise<void> 
   const plan = await planSuite(root, options);
   const parts =
     plan.sessions.length * (1 + HARMLESS.length) +
-    REGRESSIONS.filter(({ scenario }) => sessionOf(plan, scenario) !== undefined).length;
+    REGRESSIONS.filter(({ scenario }) => findSession(plan, scenario) !== undefined).length;
   const note = progressLines('gate power', { quiet: options.quiet === true });
   const startedMs = performance.now();
   let measured = 0;
@@ -77,7 +77,10 @@ async function harmlessBuilds(root: string, { sessions }: Suite, copying: CopyOp
   }));
 }
 
-/** Measures each regression only where it shows; the rest of that scenario reuses the unchanged results. */
+/**
+ * Measures each regression only in the variant that it affects. The scenario's other variants reuse the unchanged
+ * results.
+ */
 async function plantedRegressions(
   root: string,
   { sessions }: Suite,
@@ -85,7 +88,7 @@ async function plantedRegressions(
   copying: CopyOptions,
 ): Promise<readonly PlantedRegression[]> {
   const wanted = REGRESSIONS.flatMap((change) => {
-    const session = sessionOf({ sessions }, change.scenario);
+    const session = findSession({ sessions }, change.scenario);
     const plain = suite.map(({ builds: [first] }) => first).find((build) => build?.scenario === change.scenario);
     if (session === undefined || plain === undefined) return [];
     return [{ change, plain, sessions: [{ ...session, variants: [change.variant] }] }];
@@ -97,6 +100,6 @@ async function plantedRegressions(
   });
 }
 
-function sessionOf({ sessions }: Pick<Suite, 'sessions'>, scenario: string): Suite['sessions'][number] | undefined {
+function findSession({ sessions }: Pick<Suite, 'sessions'>, scenario: string): Suite['sessions'][number] | undefined {
   return sessions.find(({ loaded }) => loaded.scenario.name === scenario);
 }

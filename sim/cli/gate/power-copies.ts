@@ -17,7 +17,7 @@ export interface CopyOrder {
 }
 
 export interface CopyOptions {
-  /** Copies at a time. */
+  /** The number of copies that are measured at the same time. */
   readonly jobs: number;
   /** Called after each scenario, with the number of its trials that came from the cache. */
   readonly onMeasured: (what: string, cached: number) => void;
@@ -27,11 +27,11 @@ export interface CopyOptions {
 const FOLDER = 'reports/out/gate-power';
 
 /**
- * Measures scenarios in copies of the project, several at a time. Each copy has one thread: a second one would have to
- * compile all of it, too, which takes as long as dozens of trials. A trial that the very same copy has run before is
- * not run again.
+ * Measures scenarios in copies of the project, several at a time. Each copy gets one thread, because a second thread
+ * would compile all the code again, which takes as long as dozens of trials. Trials that an identical copy has run come
+ * from the cache.
  *
- * @throws Error if a change does not fit the code, or a trial fails.
+ * @throws Error if a change does not match the code, or a trial fails.
  */
 export async function measureCopies(
   root: string,

@@ -11,7 +11,10 @@ export interface CopyTask {
   readonly seed: number;
 }
 
-/** Entry point of a worker thread, bundled with a change in it: gives what the gate reads of a record. */
+/**
+ * The entry point of a worker thread that runs a changed copy of the project. Returns the part of a record that the
+ * gate reads.
+ */
 export default async function measureTrial({ root, reference, variant, seed }: CopyTask): Promise<unknown> {
   const resolved = resolveVariant(await loadScenario(root, reference, []), variant);
   return measuredTrialSchema.parse(await runTrial({ root, variant: resolved, seed, command: '' }));

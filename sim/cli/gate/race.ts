@@ -7,14 +7,14 @@ import type { Ask, Ready, Sample } from './stopwatch.ts';
 import type { Worktree } from './worktree.ts';
 
 const HARNESS = 'sim/cli/gate';
-/** Each takes four samples of every task: base, head, head, base. */
+/** The number of timing rounds. Each round takes four samples of every task: base, head, head, base. */
 const ROUNDS = 12;
 
 /**
  * Times the hot paths of two revisions with head's benchmarks. The two processes take turns, so that whatever slows the
  * machine down slows both. A task that is slower is timed again.
  */
-export async function raceAgainst(root: string, { root: there, interrupt }: Worktree) {
+export async function benchmarkAgainst(root: string, { root: there, interrupt }: Worktree) {
   const benchmarks = (await readdir(join(root, 'sim'), { recursive: true }))
     .filter((file) => file.endsWith('.bench.ts'))
     .map((file) => join('sim', file));
@@ -22,7 +22,7 @@ export async function raceAgainst(root: string, { root: there, interrupt }: Work
     await mkdir(dirname(join(there, file)), { recursive: true });
     await copyFile(join(root, file), join(there, file));
   }
-  // Start them in turn: one side's compilation would disturb the other's warm-up.
+  // Start the two processes one after the other, or one side's compilation would disturb the other's warm-up.
   const base = await startSide(there, interrupt);
   const head = await startSide(root, interrupt, base.ready);
   const names = [...head.ready.tasks, ...base.ready.tasks].map(({ name }) => name);
@@ -35,7 +35,7 @@ export async function raceAgainst(root: string, { root: there, interrupt }: Work
   const race = async (isWanted: (task: string) => boolean) => {
     const timings = [];
     for (const { name, unit } of head.ready.tasks)
-      if (isWanted(name)) timings.push(await timeInTurns(base, head, (side) => timeOn(side, name), name, unit));
+      if (isWanted(name)) timings.push(await timeInTurns(base, head, (side) => timeTask(side, name), name, unit));
     return judgeWallClock(timings);
   };
   try {
@@ -52,16 +52,20 @@ export async function raceAgainst(root: string, { root: there, interrupt }: Work
 
 type Side = Awaited<ReturnType<typeof startSide>>;
 
-/** @param rival - What the other side can run, if that has started. */
+/**
+ * Starts the benchmark process of one revision.
+ *
+ * @param rival - The tasks that the other revision can run, if its process has started.
+ */
 async function startSide(root: string, signal: AbortSignal, rival?: Ready) {
   const args = rival === undefined ? [] : [JSON.stringify(rival)];
   const child = fork(join(root, HARNESS, 'stopwatch.ts'), args, { cwd: root, signal, execArgv: ['--import', 'tsx'] });
-  // An interrupt shows as the end of the process.
+  // Ignore the abort error: an interrupt is noticed when the process ends.
   child.on('error', () => {});
   return { child, ready: await nextMessage<Ready>(child) };
 }
 
-async function timeOn({ child }: Side, task: string): Promise<number> {
+async function timeTask({ child }: Side, task: string): Promise<number> {
   child.send({ task } satisfies Ask);
   return (await nextMessage<Sample>(child)).ms;
 }

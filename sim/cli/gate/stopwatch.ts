@@ -9,7 +9,7 @@ import { GROUPS, type Task } from './tasks.ts';
 /** The first message to the parent process. */
 export interface Ready {
   readonly tasks: readonly { readonly name: string; readonly unit: string }[];
-  /** Groups that this revision can't run, and why. */
+  /** The groups of benchmarks that this revision cannot run, and why. */
   readonly failures: readonly { readonly group: string; readonly why: string }[];
 }
 
@@ -23,7 +23,10 @@ export interface Sample {
   readonly ms: number;
 }
 
-/** Long enough for the timer's resolution, and short enough that a slow period of the machine affects both sides. */
+/**
+ * The length of a sample: long enough for the timer's resolution, and short enough that a slow period of the machine
+ * affects both revisions.
+ */
 const SAMPLE_MS = 3;
 const WARM_UP_MS = 50;
 

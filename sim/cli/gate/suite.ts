@@ -35,7 +35,7 @@ export interface SuiteOptions extends Pick<RunOptions, 'out' | 'jobs' | 'cache' 
 
 /** The gate suite, loaded and checked. */
 export interface Suite {
-  /** Names of all its scenarios. */
+  /** The names of all scenarios in the suite. */
   readonly names: readonly string[];
   readonly all: readonly PlannedSession[];
   /** The scenarios selected to run. */
@@ -84,19 +84,19 @@ export async function runSuite(
   options: SuiteOptions,
 ): Promise<readonly SuiteTrials[] | undefined> {
   const runs: SuiteTrials[] = [];
-  const known = options.merge && (await trialsOfShards(root, options.merge, options.out));
+  const known = options.merge && (await readShardTrials(root, options.merge, options.out));
   for (const session of sessions) {
     const trials = await (known?.(session) ?? runTrials(root, session, options));
     if (!trials.complete) return undefined;
     const { gate } = session.loaded.scenario;
-    const measurement = withShapes(measurementOf(trials.records, Object.keys(gate), gate), session.loaded);
+    const measurement = withVariantSettings(measurementOf(trials.records, Object.keys(gate), gate), session.loaded);
     runs.push({ session, trials, measurement, violations: trials.records.flatMap(violationsOf) });
   }
   return runs;
 }
 
 /** Adds the settings behind each digest, so that the gate can name what changed in a scenario. */
-function withShapes(measurement: Measurement, loaded: LoadedScenario): Measurement {
+function withVariantSettings(measurement: Measurement, loaded: LoadedScenario): Measurement {
   const variants = mapValues(measurement.variants, (variant, name) => {
     const { scenario, defect } = resolveVariant(loaded, name);
     return { ...variant, shape: flattenJson(JSON.parse(JSON.stringify(resultInputsOf(scenario, defect)))) };
@@ -113,7 +113,7 @@ export async function runShard(root: string, { sessions }: Suite, options: Suite
   }
 }
 
-/** What the judge needs of a scenario that ran. */
+/** The measurement, policies and environment by which the gate judges a scenario that has run. */
 export function suiteRun({ session, trials, measurement }: SuiteTrials): SuiteRun {
   const { environment, failures } = trials.comparison;
   const { evenkeel, node } = environment;
@@ -158,7 +158,7 @@ const EXPECTED = {
  *
  * @throws UserError if they aren't exactly the trials that would run here
  */
-async function trialsOfShards(root: string, folders: readonly string[], out: string) {
+async function readShardTrials(root: string, folders: readonly string[], out: string) {
   const merged = await mergeShards(
     folders.map((folder) => resolve(root, folder)),
     resolve(root, out),

@@ -6,7 +6,7 @@
 /** A piece of work that takes from some microseconds to a quarter of a second. */
 export interface Task {
   readonly name: string;
-  /** What one run does. */
+  /** The work that one run of the task does, such as "10,000 events". */
   readonly unit: string;
   readonly run: () => unknown;
 }

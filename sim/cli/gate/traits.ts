@@ -24,8 +24,8 @@ import type { Worktree } from './worktree.ts';
 
 /** Judges the traits and costs of the custom algorithms in a suite. */
 
-/** A place at which the suite runs a custom algorithm. */
-interface Use {
+/** A scenario and variant in which the suite runs a custom algorithm. */
+interface AlgorithmUse {
   readonly scenario: string;
   readonly variant: string;
   readonly family: Family;
@@ -34,11 +34,14 @@ interface Use {
 }
 
 /** One algorithm with one set of options, and its first use in each scenario. */
-type Uses = readonly [Use, ...Use[]];
+type Uses = readonly [AlgorithmUse, ...AlgorithmUse[]];
 
 export interface TraitPlan {
   readonly algorithms: readonly Uses[];
-  /** Undefined if the configuration does not mention traits: findings are then notes. */
+  /**
+   * The traits that may get worse. Undefined if the configuration does not mention traits: no trait then fails the
+   * gate.
+   */
   readonly except: readonly string[] | undefined;
   readonly note: (text: string) => void;
 }
@@ -56,7 +59,7 @@ export interface TraitFindings {
   readonly worse: WorsePair[];
 }
 
-/** In `except`, it stands for every time and memory. */
+/** The name that stands for all costs in time and memory in the configuration's `traits.except`. */
 const ALL_COSTS = 'cost';
 
 /** @throws UserError if the configuration names a trait that does not exist */
@@ -78,10 +81,14 @@ export async function planTraits(root: string, { sessions }: Suite, options: Sui
     const [first, ...others] = all.filter((use) => use === all.find(({ scenario }) => scenario === use.scenario));
     return first === undefined ? [] : [[first, ...others]];
   });
-  return { algorithms, except: exceptionsOf(traits), note: progressLines('gate', { quiet: options.quiet === true }) };
+  return {
+    algorithms,
+    except: parseTraitExceptions(traits),
+    note: progressLines('gate', { quiet: options.quiet === true }),
+  };
 }
 
-function exceptionsOf(traits: Config['traits']): readonly string[] | undefined {
+function parseTraitExceptions(traits: Config['traits']): readonly string[] | undefined {
   if (typeof traits !== 'object') return traits ? [] : undefined;
   const known = families.flatMap((family) => [...failedTraits(family), ...COSTS[family]]).map(({ name }) => name);
   const unknown = traits.except.find((name) => name !== ALL_COSTS && !known.includes(name));
@@ -97,14 +104,14 @@ export async function traitsToStore(plan: TraitPlan, earlier: ReadonlyMap<string
   const stored = new Map<string, StoredTraits>();
   const changes: JudgedTrait[] = [];
   for (const uses of plan.algorithms) {
-    const now = await measureAlone(plan, uses[0]);
+    const now = await measureTraits(plan, uses[0]);
     const values = Object.fromEntries(now.map(({ name, values }) => [name, values]));
     for (const use of uses) {
-      const algorithms = { ...stored.get(use.scenario)?.algorithms, [keyOf(use)]: values };
+      const algorithms = { ...stored.get(use.scenario)?.algorithms, [baselineKey(use)]: values };
       stored.set(use.scenario, { version: TRAITS_VERSION, algorithms });
-      const before = storedOf(earlier.get(use.scenario), use);
+      const before = storedTraitValues(earlier.get(use.scenario), use);
       if (before !== undefined)
-        changes.push(...rowsOf(use, before, now).filter(({ judgement }) => judgement !== 'same'));
+        changes.push(...judgeTraitChanges(use, before, now).filter(({ judgement }) => judgement !== 'same'));
     }
   }
   return { stored, changes };
@@ -114,17 +121,17 @@ export async function traitsAgainstBaselines(plan: TraitPlan, baselines: Readonl
   const findings: TraitFindings = { rows: [], notes: [], worse: [] };
   const judged: string[] = [];
   for (const uses of plan.algorithms) {
-    const use = uses.find((each) => storedOf(baselines.get(each.scenario), each) !== undefined) ?? uses[0];
-    const before = storedOf(baselines.get(use.scenario), use);
+    const use = uses.find((each) => storedTraitValues(baselines.get(each.scenario), each) !== undefined) ?? uses[0];
+    const before = storedTraitValues(baselines.get(use.scenario), use);
     if (before === undefined) {
       findings.notes.push(
         `${use.algorithm}: the baseline holds none of today's traits, so they are not judged; ${hint}`,
       );
       continue;
     }
-    const now = await measureAlone(plan, use);
+    const now = await measureTraits(plan, use);
     const old = now.map(({ picture, ...trait }) => ({ ...trait, values: before[trait.name] ?? null, example: '' }));
-    add(findings, plan, rowsOf(use, before, now), { algorithm: use.algorithm, before: old, now });
+    addFindings(findings, plan, judgeTraitChanges(use, before, now), { algorithm: use.algorithm, before: old, now });
     judged.push(use.algorithm);
   }
   if (judged.length > 0)
@@ -132,7 +139,11 @@ export async function traitsAgainstBaselines(plan: TraitPlan, baselines: Readonl
   return findings;
 }
 
-/** @param files - By scenario, its file in the other revision. */
+/**
+ * Compares the traits and costs of each custom algorithm with those of its version in another revision.
+ *
+ * @param files - Each scenario's file in the other revision, by the scenario's name.
+ */
 export async function traitsAgainstRevision(
   plan: TraitPlan,
   tree: Worktree,
@@ -144,7 +155,7 @@ export async function traitsAgainstRevision(
     const base = new Examiner(tree.interrupt);
     const head = new Examiner(tree.interrupt);
     try {
-      const earlier = await findEarlier(base, uses, tree, files);
+      const earlier = await findEarlierVersion(base, uses, tree, files);
       if (earlier === undefined) continue;
       const { use, source, kind } = earlier;
       const { algorithm } = use;
@@ -152,8 +163,12 @@ export async function traitsAgainstRevision(
       const measuring = base.traitsOf(source);
       if (options.jobs === 1) await measuring;
       const [before, now] = await Promise.all([measuring, head.traitsOf(use.source)]);
-      const accepted = await acceptedSince(tree, use, now, options.baselines);
-      const rows = rowsOf(use, Object.fromEntries(before.map(({ name, values }) => [name, values])), now).map((row) =>
+      const accepted = await traitsAcceptedSince(tree, use, now, options.baselines);
+      const rows = judgeTraitChanges(
+        use,
+        Object.fromEntries(before.map(({ name, values }) => [name, values])),
+        now,
+      ).map((row) =>
         row.judgement === 'regressed' && accepted.includes(row.trait)
           ? { ...row, judgement: 'accepted' as const }
           : row,
@@ -164,13 +179,13 @@ export async function traitsAgainstRevision(
       else if (options.wallClock) {
         plan.note(`cost of ${algorithm}, in turns`);
         const race = await raceCosts({ examiner: base, source }, { examiner: head, source: use.source });
-        rows.push(...race.rows.map((row) => ({ ...placeOf(use), meaning: '', ...row })));
+        rows.push(...race.rows.map((row) => ({ ...locationOfUse(use), meaning: '', ...row })));
         if (race.skipped.length > 0)
           findings.notes.push(
             `${algorithm}: not judged, since the old version fails or is too slow: ${race.skipped.join('; ')}`,
           );
       }
-      add(findings, plan, rows, { algorithm, before, now });
+      addFindings(findings, plan, rows, { algorithm, before, now });
     } finally {
       await Promise.all([base.stop(), head.stop()]);
     }
@@ -178,8 +193,8 @@ export async function traitsAgainstRevision(
   return findings;
 }
 
-/** The first use at which the other revision has a custom algorithm, too. */
-async function findEarlier(
+/** Finds the first scenario and variant in which the other revision has a custom algorithm, too. */
+async function findEarlierVersion(
   examiner: Examiner,
   uses: Uses,
   tree: Worktree,
@@ -196,11 +211,11 @@ async function findEarlier(
 }
 
 /** The traits whose present values `gate accept` has stored since the other revision. */
-async function acceptedSince(tree: Worktree, use: Use, now: readonly ExaminedTrait[], folder: string) {
+async function traitsAcceptedSince(tree: Worktree, use: AlgorithmUse, now: readonly ExaminedTrait[], folder: string) {
   const { root } = use.source;
   const read = async (top: string) => {
     const path = resolve(top, relative(root, resolve(root, folder)));
-    return storedOf(await readBaseline(path, use.scenario).catch(() => undefined), use);
+    return storedTraitValues(await readBaseline(path, use.scenario).catch(() => undefined), use);
   };
   const [then, today] = await Promise.all([read(tree.root), read(root)]);
   return now
@@ -212,7 +227,7 @@ async function acceptedSince(tree: Worktree, use: Use, now: readonly ExaminedTra
     .map(({ name }) => name);
 }
 
-function measureAlone({ note }: TraitPlan, { algorithm, source }: Use): Promise<readonly ExaminedTrait[]> {
+function measureTraits({ note }: TraitPlan, { algorithm, source }: AlgorithmUse): Promise<readonly ExaminedTrait[]> {
   note(`traits of ${algorithm}`);
   return interruptible((interrupt) => {
     const examiner = new Examiner(interrupt);
@@ -220,34 +235,55 @@ function measureAlone({ note }: TraitPlan, { algorithm, source }: Use): Promise<
   });
 }
 
-function keyOf({ variant, family }: Use): string {
+function baselineKey({ variant, family }: AlgorithmUse): string {
   return `${variant}: ${family}`;
 }
 
-function storedOf(baseline: Baseline | undefined, use: Use) {
-  return baseline?.traits?.version === TRAITS_VERSION ? baseline.traits.algorithms[keyOf(use)] : undefined;
+function storedTraitValues(baseline: Baseline | undefined, use: AlgorithmUse) {
+  return baseline?.traits?.version === TRAITS_VERSION ? baseline.traits.algorithms[baselineKey(use)] : undefined;
 }
 
-function placeOf({ scenario, variant, family, algorithm }: Use) {
+function locationOfUse({ scenario, variant, family, algorithm }: AlgorithmUse) {
   return { scenario, variant, family, algorithm };
 }
 
-/** The largest changes come first. */
-function rowsOf(use: Use, before: Readonly<Record<string, TraitValues>>, now: readonly ExaminedTrait[]): JudgedTrait[] {
+/** Judges each trait of an algorithm against its earlier values, the largest change first. */
+function judgeTraitChanges(
+  use: AlgorithmUse,
+  before: Readonly<Record<string, TraitValues>>,
+  now: readonly ExaminedTrait[],
+): JudgedTrait[] {
   const rows = now.map((trait) => {
     const values = before[trait.name] ?? null;
     const base = meanOf(values ?? []);
     const head = meanOf(trait.values ?? []);
     const { unit, meaning, poor } = trait.scale;
     const judgement = judgeTrait(values, trait);
-    const row = { ...placeOf(use), trait: trait.name, unit, meaning, judgement, base, head, example: trait.example };
+    const row = {
+      ...locationOfUse(use),
+      trait: trait.name,
+      unit,
+      meaning,
+      judgement,
+      base,
+      head,
+      example: trait.example,
+    };
     return { row, change: base === null || head === null ? Number.MAX_VALUE : Math.abs(head - base) / poor };
   });
   return rows.sort((a, b) => b.change - a.change).map(({ row }) => row);
 }
 
-/** Applies the configuration to what regressed. */
-function add(findings: TraitFindings, { except }: TraitPlan, rows: readonly JudgedTrait[], pair: WorsePair): void {
+/**
+ * Adds judged traits to the findings. The configuration decides whether a regression fails, is accepted or is only
+ * noted.
+ */
+function addFindings(
+  findings: TraitFindings,
+  { except }: TraitPlan,
+  rows: readonly JudgedTrait[],
+  pair: WorsePair,
+): void {
   const judged = rows.map((row): JudgedTrait => {
     if (row.judgement !== 'regressed') return row;
     if (except === undefined) return { ...row, judgement: 'noted' };

@@ -9,20 +9,20 @@ import { scenarioFiles } from '../../experiment/scenario-file/find.ts';
 import { NoScenario, readScenario } from '../../experiment/scenario-file/read.ts';
 import { valueAt } from '../../experiment/scenario-file/set-path.ts';
 import { isObject } from '../../input/fields.ts';
-import { type SharedCode, sharedCode } from './base-packages.ts';
+import { findSharedCode, type SharedCode } from './base-packages.ts';
 import type { Suite } from './suite.ts';
 import type { Worktree } from './worktree.ts';
 
-/** What a comparison with another revision leaves unjudged, so that a smaller suite never passes in silence. */
+/** Reports what a comparison with another revision leaves unjudged, so that a smaller suite never passes in silence. */
 
 /** A scenario of the suite, as the other revision has it. */
 export interface BaseScenario {
-  /** Its path from the project's root. */
+  /** The scenario's path from the project's root. */
   readonly file: string;
   readonly name: string;
-  /** As written, before a sweep multiplies them. */
+  /** The variants' names as written, before a sweep multiplies them. */
   readonly variants: readonly string[];
-  /** Such as `cluster.partitions=16`. */
+  /** The swept values, such as `cluster.partitions=16`. */
   readonly swept: readonly string[];
   /** The figures that have a policy. */
   readonly figures: readonly string[];
@@ -33,7 +33,7 @@ export async function baseScenarios(tree: Worktree, folder: string): Promise<rea
   for (const entry of await scenarioFiles(join(tree.root, folder)).catch(() => [])) {
     const file = join(folder, entry);
     const written = await readScenario(join(tree.root, file), file, importForListing).catch((error: unknown) =>
-      // A scenario that can't be read is still missed if its file is gone.
+      // List an unreadable scenario too, so that its removal is still reported.
       error instanceof NoScenario ? undefined : { raw: { name: entry, variants: {} } },
     );
     const raw = withDefaults(written?.raw, file);
@@ -56,8 +56,8 @@ function sweptValues(sweep: unknown): string[] {
   );
 }
 
-/** The earlier form of a scenario has its name, or else its file. */
-export function baseScenarioOf(scenarios: readonly BaseScenario[], { name, file }: { name: string; file: string }) {
+/** Finds a scenario's version in the other revision, by its name or else by its file. */
+export function findBaseScenario(scenarios: readonly BaseScenario[], { name, file }: { name: string; file: string }) {
   return scenarios.find((each) => each.name === name) ?? scenarios.find((each) => each.file === join(file));
 }
 
@@ -65,7 +65,7 @@ export function baseScenarioOf(scenarios: readonly BaseScenario[], { name, file 
 export function describeRemoved(scenarios: readonly BaseScenario[], { all, sessions }: Suite): readonly string[] {
   const pairs = all.map((session) => {
     const { scenario, file } = session.loaded;
-    return { session, base: baseScenarioOf(scenarios, { name: scenario.name, file }) };
+    return { session, base: findBaseScenario(scenarios, { name: scenario.name, file }) };
   });
   const removed = [
     ...scenarios.filter((each) => !pairs.some(({ base }) => base === each)).map(({ name }) => `the scenario ${name}`),
@@ -90,8 +90,8 @@ const CAUSES: Readonly<Record<SharedCode['cause'], string>> = {
   outside: 'as it is now, because it lies outside the repository',
 };
 
-/** Names the custom code that ran alike on both sides, although it may have changed. */
-export async function describeShared(root: string, { commit }: Worktree, { sessions }: Suite): Promise<string[]> {
+/** Names the custom code that both revisions ran in today's version, although it may have changed. */
+export async function describeSharedCode(root: string, { commit }: Worktree, { sessions }: Suite): Promise<string[]> {
   const parts = sessions.flatMap(({ loaded, variants }) =>
     variants.flatMap((variant) => customParts(resolveVariant(loaded, variant).scenario)),
   );
@@ -99,7 +99,7 @@ export async function describeShared(root: string, { commit }: Worktree, { sessi
   // Code that can't be bundled has at least its entry files.
   const code = await customCode(entries).catch(() => undefined);
   const modules = new Set([...(code?.modules ?? []), ...parts.map(({ file }) => file)]);
-  const shared = await sharedCode(root, commit, [...modules]);
+  const shared = await findSharedCode(root, commit, [...modules]);
   return Object.entries(CAUSES).flatMap(([cause, how]) => {
     const names = shared.filter((each) => each.cause === cause).map(({ name }) => name);
     const some = names.length > 4 ? [...names.slice(0, 3), `${names.length - 3} more`] : names;

@@ -23,8 +23,8 @@ export interface Worktree {
 }
 
 /**
- * Checks a revision out beside the project, with packages installed, for as long as `work` takes. Nothing of it stays,
- * also after Ctrl-C.
+ * Checks out a revision into a temporary folder, with its packages, and runs `work` there. The folder is removed
+ * afterwards, also after Ctrl-C.
  *
  * @throws UserError if there is no such revision, or this is no git repository; Error with name `AbortError` after an
  * interrupt
@@ -48,12 +48,13 @@ export async function withWorktree<T>(
       await (isCheckout(root) ? installPackages(root, tree.root) : linkPackages(root, top));
       return await work(tree);
     } catch (error) {
-      // On a terminal the processes that run there get the signal too, and fail for whatever reason comes first.
+      // Ctrl-C also reaches the child processes, which then fail in arbitrary ways. Report the interrupt, not their
+      // errors.
       interrupt.throwIfAborted();
       throw error;
     } finally {
       scratch.remove();
-      // `prune` would also forget the user's worktrees on a drive that is not mounted.
+      // Avoid `git worktree prune`, which would also forget the user's worktrees on a drive that is not mounted.
       await git(root, 'worktree', 'remove', '--force', top).catch(() => {});
     }
   });
@@ -61,7 +62,7 @@ export async function withWorktree<T>(
 
 /** Shares the trial cache with a revision, at the default path, because old revisions have no option for it. */
 export async function shareCache(root: string, tree: Worktree, cache: string): Promise<void> {
-  // An old evenkeel evicts any file of its cache, so it gets none that may hold the user's files.
+  // An old evenkeel may evict any file in its cache folder, so never give it a folder that may hold the user's files.
   const folder = resolve(root, cache, isCheckout(root) && cache !== '.evenkeel' ? 'evenkeel-revisions' : '');
   const link = join(tree.root, '.evenkeel');
   await makeFolder(folder);

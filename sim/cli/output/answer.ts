@@ -3,7 +3,7 @@ import { asProse, type ShapedAnswer } from '../../../reports/answer/answer.ts';
 import { counted } from '../../../reports/answer/format.ts';
 import { bullet, wrapped } from '../../../reports/export/terminal.ts';
 
-/** What stands around an answer in the terminal. */
+/** The table and the further lines that the terminal prints with an answer. */
 export interface Evidence {
   readonly table: string;
   /** Lines that are always printed in full: violated checks, answers to an operator, commands to copy. */
@@ -14,7 +14,9 @@ export interface Evidence {
   readonly paths: readonly string[];
 }
 
-/** The answer, why, the table, at most three notes, and the report's path. */
+/**
+ * Formats an answer for the terminal: the headline, the reason, the table, at most three notes, and the report's path.
+ */
 export function answerText(answer: ShapedAnswer, evidence: Evidence, verbose = false): string {
   const { table, always = [], more = [], paths } = evidence;
   const notes = verbose ? [...answer.notes, ...answer.details] : answer.notes;

@@ -28,13 +28,16 @@ export function batchDisplay(label: string): BatchProgress {
     const provisional = table.length === 0 ? [] : [pc.yellow('Provisional: more trials follow'), ...table];
     showLive(cutToHeight([status, ...provisional]));
   };
-  /** Results that arrive meanwhile wait for the next call. */
+  /**
+   * Rebuilds the provisional table from the newest results. Results that arrive during a rebuild wait for the next
+   * call.
+   */
   const updateTable = async () => {
     const read = newest;
     if (read === undefined || isReading) return;
     newest = undefined;
     isReading = true;
-    // The batch may have ended and moved its records. Any other error shows in its final result.
+    // Ignore read errors: the batch may have ended and moved its records, and any real error shows in the final result.
     table = await read()
       .then(({ comparison, records }) => (isOver ? [] : variantTable(scorecard(comparison, records)).split('\n')))
       .catch(() => table);
@@ -82,7 +85,7 @@ function cutToHeight(lines: readonly string[]): readonly string[] {
   return lines.length <= height || height < 2 ? lines : [...lines.slice(0, height - 1), '…'];
 }
 
-/** Estimates from the pace of the trials that really ran. */
+/** Estimates the time left from the pace of the trials that really ran, as opposed to those from the cache. */
 class TimeLeft {
   #startMs: number | undefined;
   #trials = 0;

@@ -15,24 +15,24 @@ export interface CapacityProgress {
 /** Shows the narrowing range of each variant on a terminal, and elsewhere a line for each stage. */
 export function capacityProgress(sought: Sought, options: Parameters<typeof progressLines>[1] = {}): CapacityProgress {
   if (canRedraw() && !options.quiet && !options.json)
-    return { onState: (state) => showLive(linesOf(state, sought)), onEnd: clearLive };
+    return { onState: (state) => showLive(progressDisplayLines(state, sought)), onEnd: clearLive };
   const say = progressLines('capacity', options);
-  let said = '';
+  let lastStage = '';
   return {
     onState(state) {
       const stage = describeStage(state, sought);
-      if (stage === said) return;
-      said = stage;
-      const [best] = bestFirst(state, sought);
-      const hasNews = state.stage.kind === 'searching' && best !== undefined && best.met !== null;
-      say(hasNews ? `${stage}; so far ${describeRange(best, sought)} with ${best.variant}` : stage);
+      if (stage === lastStage) return;
+      lastStage = stage;
+      const [best] = rangesBestFirst(state, sought);
+      const hasResult = state.stage.kind === 'searching' && best !== undefined && best.met !== null;
+      say(hasResult ? `${stage}; so far ${describeRange(best, sought)} with ${best.variant}` : stage);
     },
     onEnd() {},
   };
 }
 
-function linesOf(state: SearchState, sought: Sought): readonly string[] {
-  const ranges = bestFirst(state, sought);
+function progressDisplayLines(state: SearchState, sought: Sought): readonly string[] {
+  const ranges = rangesBestFirst(state, sought);
   const names = ranges.map(({ variant }) => shorten(variant));
   const width = Math.max(...names.map(({ length }) => length));
   return [
@@ -42,7 +42,7 @@ function linesOf(state: SearchState, sought: Sought): readonly string[] {
   ];
 }
 
-function bestFirst({ ranges }: SearchState, sought: Sought): SearchState['ranges'] {
+function rangesBestFirst({ ranges }: SearchState, sought: Sought): SearchState['ranges'] {
   const merit = ({ met, missed }: LimitRange) => (sought === 'rate' ? (met ?? missed ?? 0) : -(met ?? missed ?? 1e9));
   return ranges.toSorted((a, b) => merit(b) - merit(a));
 }

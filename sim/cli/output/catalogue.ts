@@ -26,32 +26,36 @@ export function catalogue(width = DEFAULT_WIDTH): string {
     ['rebalancers: which partitions move', rebalancers.values()],
   ];
   const chapters = families.map(([title, members]) =>
-    chapter(title, [...members], ({ options }) => optionLines(options), width),
+    formatChapter(title, [...members], ({ options }) => optionLines(options), width),
   );
   const title = 'policies: around any balancer, turned on by a setting';
   const settings = ({ component, setting, kind }: (typeof policies)[number]): readonly Line[] => {
     const path: Line = ['setting', `cluster.settings.${component}.${setting}`];
     return kind === undefined ? [path] : [path, ['kind', kind]];
   };
-  return [...chapters, chapter(title, policies, settings, width)].join('\n');
+  return [...chapters, formatChapter(title, policies, settings, width)].join('\n');
 }
 
-/** Lists all names, then describes each. */
-function chapter<Member extends AlgorithmInfo>(
+/** Formats one family of algorithms: a list of all names, then a description of each algorithm. */
+function formatChapter<Member extends AlgorithmInfo>(
   title: string,
   members: readonly Member[],
   more: (member: Member) => readonly Line[],
   width: number,
 ): string {
-  const names = labelled([undefined, members.map(({ name }) => name).join(', ')], width);
-  const entries = members.map((member) => entry(member, more(member), width));
+  const names = formatLabelledLine([undefined, members.map(({ name }) => name).join(', ')], width);
+  const entries = members.map((member) => formatEntry(member, more(member), width));
   return `${title}\n${'='.repeat(title.length)}\n${names}\n${entries.join('\n')}`;
 }
 
-/** Without a label, the text starts at the margin. */
+/** A line of the catalogue. Without a label, the text starts at the margin. */
 type Line = readonly [label: string | undefined, text: string];
 
-function entry({ name, summary, source, complexity, weakness }: AlgorithmInfo, more: readonly Line[], width: number) {
+function formatEntry(
+  { name, summary, source, complexity, weakness }: AlgorithmInfo,
+  more: readonly Line[],
+  width: number,
+) {
   const lines: readonly Line[] = [
     [undefined, summary],
     ['source', source],
@@ -59,24 +63,24 @@ function entry({ name, summary, source, complexity, weakness }: AlgorithmInfo, m
     ['weakness', weakness],
     ...more,
   ];
-  return `${name}\n${lines.map((line) => labelled(line, width)).join('')}`;
+  return `${name}\n${lines.map((line) => formatLabelledLine(line, width)).join('')}`;
 }
 
 function optionLines(options: z.ZodType | undefined): readonly Line[] {
   if (!(options instanceof z.ZodObject)) return [];
   return Object.entries(options.shape).map(([name, option], i): Line => {
-    const fallback = option instanceof z.ZodDefault ? ` (${inWords(option.def.defaultValue)})` : '';
+    const fallback = option instanceof z.ZodDefault ? ` (${formatDefaultValue(option.def.defaultValue)})` : '';
     const about = option instanceof z.ZodType ? (option.description ?? '') : '';
     return [i === 0 ? 'options' : '', `${name}${fallback}: ${about}`];
   });
 }
 
 /** A label and a text beside it, on as many lines as it takes. */
-function labelled([label, text]: Line, width: number): string {
+function formatLabelledLine([label, text]: Line, width: number): string {
   return `${wrapped(text, width, MARGIN + (label?.padEnd(LABEL_WIDTH) ?? ''))}\n`;
 }
 
-/** As JSON, but a list with spaces in it, where lines can break. */
-function inWords(value: unknown): string {
-  return Array.isArray(value) ? `[${value.map((each) => inWords(each)).join(', ')}]` : JSON.stringify(value);
+/** Formats a default value as JSON, but with a space after each comma of a list, so that long lists can wrap. */
+function formatDefaultValue(value: unknown): string {
+  return Array.isArray(value) ? `[${value.map((each) => formatDefaultValue(each)).join(', ')}]` : JSON.stringify(value);
 }

@@ -8,7 +8,7 @@ import type { ClusterStatus, NodeState, Problem } from '../../live/serve/monitor
 import { describeHalt } from '../../live/serve/warnings.ts';
 import { formatBytes } from '../../units.ts';
 
-/** Of each list; `--json` has more. */
+/** The most lines that `status` prints of each list; `--json` has more. */
 const MAX_LINES = 5;
 const COLOURS = { healthy: pc.green, degraded: pc.yellow, down: pc.red };
 
@@ -36,12 +36,12 @@ export function describeStatus(status: ClusterStatus): string {
     .map(({ key, requests }) => `${String(requests).padStart(7)}  ${printable(key)}`);
   return [
     `${verdict}: ${summary.join('; ')}`,
-    ...listed(status.problems.map((problem) => describeProblem(problem, status))),
-    ...listed(fatalLoss?.isAvoidable === false ? [`with these nodes, ${describeFatalLoss(fatalLoss)}`] : []),
-    compactTable(['node', 'address', 'zone', 'state', 'used', 'fill', 'disk free', 'partitions'], nodes.map(rowOf)),
-    ...section('Reasons', notes),
-    ...section('Moves', transfers),
-    ...section('Hottest keys, by requests in the last minute', keys.length === 0 ? ['none'] : keys),
+    ...indentedShortList(status.problems.map((problem) => describeProblem(problem, status))),
+    ...indentedShortList(fatalLoss?.isAvoidable === false ? [`with these nodes, ${describeFatalLoss(fatalLoss)}`] : []),
+    compactTable(['node', 'address', 'zone', 'state', 'used', 'fill', 'disk free', 'partitions'], nodes.map(nodeRow)),
+    ...formatSection('Reasons', notes),
+    ...formatSection('Moves', transfers),
+    ...formatSection('Hottest keys, by requests in the last minute', keys.length === 0 ? ['none'] : keys),
   ].join('\n');
 }
 
@@ -72,7 +72,7 @@ function describeProblem(problem: Problem, { replication, code }: ClusterStatus)
   }
 }
 
-function rowOf(node: NodeState): readonly (string | number)[] {
+function nodeRow(node: NodeState): readonly (string | number)[] {
   const { name, zone, state, membership, fullness, usedBytes, capacityBytes, fileSystem, partitions } = node;
   const states = [state, membership, fullness].filter((each) => each !== null && each !== 'active' && each !== 'ok');
   const disk =
@@ -86,7 +86,7 @@ function rowOf(node: NodeState): readonly (string | number)[] {
   return [name, addressOf(node), printable(zone), states.join(', '), ...disk, free, partitions ?? ''];
 }
 
-/** Of what the node can really hold. */
+/** A node's fill, relative to its capacity or to the space that its file system really has, whichever is less. */
 function fillOf(usedBytes: number, capacityBytes: number, freeBytes = Infinity): number {
   return freeBytes === 0 ? 1 : usedBytes / Math.min(capacityBytes, usedBytes + freeBytes);
 }
@@ -95,11 +95,11 @@ function addressOf({ address, port }: NodeState): string {
   return hostAndPort({ host: address, port });
 }
 
-function section(title: string, lines: readonly string[]): readonly string[] {
-  return lines.length === 0 ? [] : [pc.bold(title), ...listed(lines)];
+function formatSection(title: string, lines: readonly string[]): readonly string[] {
+  return lines.length === 0 ? [] : [pc.bold(title), ...indentedShortList(lines)];
 }
 
-function listed(lines: readonly string[]): readonly string[] {
+function indentedShortList(lines: readonly string[]): readonly string[] {
   const more = lines.length > MAX_LINES ? [`and ${lines.length - MAX_LINES} more`] : [];
   return [...lines.slice(0, MAX_LINES), ...more].map((line) => `  ${line}`);
 }

@@ -25,14 +25,14 @@ import { variantTable, withLegend } from './variant-table.ts';
 
 export interface TextOptions {
   readonly verbose?: boolean;
-  /** Whether the trials have just run, so that the early warnings stand above. */
+  /** Whether the scenario's warnings were already printed before the trials ran. */
   readonly hasWarned?: boolean;
   readonly withTable?: boolean;
 }
 
 /**
- * The answer, why, one table, what went wrong, at most three notes, and the report's path. `verbose` adds every note
- * and row, the leader of each figure, the load of each node, and why nothing more moved.
+ * Formats a comparison for the terminal: headline, reason, table, failures, at most three notes, and the report's path.
+ * `verbose` adds every note and row, the leader of each figure, the load of each node, and why rebalancers stopped.
  */
 export function comparisonText(root: string, session: SessionResult, options: TextOptions = {}): string {
   const { verbose = false, hasWarned = false, withTable = true } = options;
@@ -55,7 +55,7 @@ export function comparisonText(root: string, session: SessionResult, options: Te
       card.load === null ? '' : pc.dim(wrapped(`This holds ${card.load.holds} (${card.load.replayed})`)),
       card.parting === null ? '' : bullet(card.parting),
       ...(hasWarned ? [] : describeBrokenVariants(card)).map((sentence) => bullet(sentence, pc.red('!'))),
-      // A witness holds a command, which must stay on one line to be copied.
+      // A violation's witness includes a replay command, which must not be wrapped so that it can be copied.
       ...listMalfunctions(card).flatMap(({ sentence, witness }) => [
         bullet(sentence, pc.red('!')),
         witness && `  ${witness}`,
@@ -64,9 +64,9 @@ export function comparisonText(root: string, session: SessionResult, options: Te
         bullet(wordNotice(refusalNotice(found, 'decisive'))),
         `  ${refusalCommand(found)}`,
       ]),
-      ...answersIn(result).map(describeAnswer),
+      ...operatorAnswers(result).map(describeOperatorAnswer),
     ],
-    more: verbose ? details(result, card, answer.more) : [],
+    more: verbose ? verboseDetails(result, card, answer.more) : [],
     paths: [
       result.playground === undefined ? '' : `try it  ${placeOf(root, result.playground)}`,
       `report  ${placeOf(root, result.report)}`,
@@ -76,7 +76,7 @@ export function comparisonText(root: string, session: SessionResult, options: Te
   return answerText(answer, withTable ? evidence : { ...evidence, table: '' }, verbose);
 }
 
-function details(result: SessionResult, card: Scorecard, more: readonly string[]): string[] {
+function verboseDetails(result: SessionResult, card: Scorecard, more: readonly string[]): string[] {
   const isLongRun = result.records.some(({ longRun }) => longRun !== undefined);
   const sentences = [
     ...more,
@@ -87,11 +87,11 @@ function details(result: SessionResult, card: Scorecard, more: readonly string[]
   return [
     ...sentences.map((sentence) => bullet(sentence)),
     isLongRun ? '' : nodeLoads(result.records).trimEnd(),
-    ...standstillsIn(result).map((sentence) => bullet(sentence)),
+    ...describeIdleRebalancers(result).map((sentence) => bullet(sentence)),
   ];
 }
 
-function describeAnswer({
+function describeOperatorAnswer({
   variant,
   seed,
   atMs,
@@ -99,12 +99,12 @@ function describeAnswer({
   chose,
   why,
   rejected,
-}: ReturnType<typeof answersIn>[number]): string {
+}: ReturnType<typeof operatorAnswers>[number]): string {
   const others = rejected.map((other) => `; rejected "${other.option}": ${other.why}`).join('');
   return wrapped(`${variant}, seed ${seed}, ${formatMs(atMs)}: ${pc.bold(subject)} ${chose} (${why}${others})`);
 }
 
-/** A shard has no verdict, which needs all shards. */
+/** Prints where a shard's trials are. A shard has no verdict of its own, since a verdict needs all shards. */
 export function printShard(root: string, { folder, comparison: { scenario, shard, trials } }: SessionTrials): void {
   const part = shard === undefined ? '' : `, shard ${shard.number}/${shard.of}`;
   process.stdout.write(
@@ -112,7 +112,7 @@ export function printShard(root: string, { folder, comparison: { scenario, shard
   );
 }
 
-/** Everything as JSON: the comparison, the scorecard, the answers to operators, and where the files are. */
+/** Prints results as JSON: the comparison, the scorecard, the answers to operators, and the paths of the files. */
 export function printJson(root: string, results: readonly SessionResult[]): void {
   const plain = results.map((result) => plainResult(root, result));
   process.stdout.write(`${JSON.stringify(plain.length === 1 ? plain[0] : plain, null, 2)}\n`);
@@ -136,13 +136,13 @@ export function plainResult(root: string, result: SessionResult) {
     report: placeOf(root, result.report),
     ...(result.playground !== undefined && { playground: placeOf(root, result.playground) }),
     scorecard: card,
-    answers: answersIn(result),
+    answers: operatorAnswers(result),
   };
 }
 
 /** The answers to operators who asked for the status, the plan or a key's trace, on the first seed of each variant. */
-function answersIn(result: SessionResult) {
-  return firstSeed(result).flatMap(({ variant, seed, decisions }) =>
+function operatorAnswers(result: SessionResult) {
+  return recordsOfFirstSeed(result).flatMap(({ variant, seed, decisions }) =>
     decisions.entries
       .filter(({ by }) => by === OPERATOR)
       .map(({ by, ...answer }) => ({ variant: variant.name, seed, ...answer })),
@@ -150,9 +150,9 @@ function answersIn(result: SessionResult) {
 }
 
 /** Why each of the compared rebalancers moved nothing more on the first seed, unless an operator has asked. */
-function standstillsIn(result: SessionResult): string[] {
+function describeIdleRebalancers(result: SessionResult): string[] {
   if (!comparesRebalancers(result.records)) return [];
-  return firstSeed(result).flatMap((record) => {
+  return recordsOfFirstSeed(result).flatMap((record) => {
     const rest = lastIdleDecision(record);
     const asked = record.decisions.entries.some(({ by, subject }) => by === OPERATOR && subject === 'plan');
     if (rest === null || asked) return [];
@@ -161,6 +161,6 @@ function standstillsIn(result: SessionResult): string[] {
   });
 }
 
-function firstSeed({ records }: SessionResult) {
+function recordsOfFirstSeed({ records }: SessionResult) {
   return records.filter(({ seed }) => seed === records[0]?.seed);
 }

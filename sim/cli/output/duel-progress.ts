@@ -5,13 +5,13 @@ import type { DuelProgress } from '../../studies/duel/match.ts';
 import { canRedraw, clearLive, showLive } from './live-block.ts';
 import { progressLines } from './progress.ts';
 
-/** A log gets a line after so many trials. */
+/** Without a terminal, a progress line is printed after this many trials. */
 const LINE_EVERY = 20;
 
 /** Shows each contestant's worst case so far on a terminal, and elsewhere lines of progress. */
 export function duelProgress(options: Parameters<typeof progressLines>[1] = {}) {
   if (canRedraw() && !options.quiet && !options.json)
-    return { onState: (state: DuelProgress) => showLive(linesOf(state)), onEnd: clearLive };
+    return { onState: (state: DuelProgress) => showLive(progressDisplayLines(state)), onEnd: clearLive };
   const say = progressLines('duel', options);
   return {
     onState(state: DuelProgress) {
@@ -25,8 +25,11 @@ function describeStage({ stage, trials }: DuelProgress): string {
   return `${stage}; ${trials} trials done`;
 }
 
-/** The case has a line of its own, since a terminal cuts long ones. */
-function linesOf(state: DuelProgress): string[] {
+/**
+ * The lines of a duel's live display. Each case's ingredients get their own line, since the terminal truncates long
+ * lines.
+ */
+function progressDisplayLines(state: DuelProgress): string[] {
   const { figure, worst } = state;
   const cases = worst.flatMap(({ subject, ingredients, means, seeds }) => [
     `  ${subject}: ${means.map((mean) => formatValue(mean, figure.unit)).join(' against ')} on ${counted(seeds, 'seed')}`,

@@ -9,8 +9,8 @@ export function canRedraw(): boolean {
 }
 
 /**
- * Shows lines on the terminal in place of those shown before. The cursor stays at their start, so any other output
- * takes their place too, and a killed process leaves no mode of the terminal changed.
+ * Replaces the lines shown before on the terminal. The cursor stays at their start, so that any other output overwrites
+ * them, and a killed process leaves no terminal mode changed.
  */
 export function showLive(lines: readonly string[]): void {
   const shown = lines.slice(0, liveHeight());
@@ -19,12 +19,12 @@ export function showLive(lines: readonly string[]): void {
   process.stderr.write(`\r${NO_WRAP}${text}${CLEAR_BELOW}${WRAP}${up}\r`);
 }
 
-/** Ctrl-C drops the terminal's pending output, which may hold the end of the last lines. */
+/** Clears the live lines and restores line wrapping, since Ctrl-C may have dropped the end of the last output. */
 export function clearLive(): void {
   process.stderr.write(`\r${CLEAR_BELOW}${WRAP}`);
 }
 
-/** Lines that have scrolled off the screen cannot be redrawn. */
+/** The most lines that a live display may have, since lines that have scrolled off the screen cannot be redrawn. */
 export function liveHeight(): number {
   return Math.max(1, (process.stderr.rows || 24) - 1);
 }

@@ -6,20 +6,20 @@ import { NODE_STATES, type RunRecord } from '../../record/schema.ts';
 /** With more nodes or variants, only the minimum and maximum of each variant are shown. */
 const MAX_NODES = 12;
 const MAX_VARIANTS = 3;
-/** Up to this many nodes, their requests are listed below that. */
+/** With up to this many nodes, a second table lists the requests of each node. */
 const MAX_LISTED = 100;
 
-type Loads = ReturnType<typeof loadsOf>;
+type Loads = ReturnType<typeof dataNodeLoads>;
 
 type NodeLoad = Loads['nodes'][number];
 
 /**
- * The load of each data node on the first seed, after warm-up; a mean over seeds would hide that another node is ahead
- * on each. Empty for records without totals.
+ * A table of each data node's load on the first seed, after warm-up. A mean over seeds would hide the imbalance, since
+ * each seed has a different busiest node. Empty for records without totals.
  */
 export function nodeLoads(records: readonly RunRecord[]): string {
   const seed = records[0]?.seed;
-  const all = records.filter((record) => record.seed === seed).map(loadsOf);
+  const all = records.filter((record) => record.seed === seed).map(dataNodeLoads);
   const ids = [...new Set(all.flatMap(({ nodes }) => nodes.map(({ id }) => id)))];
   if (ids.length === 0) return '';
   const title = `Data nodes, seed ${seed}, after warm-up:`;
@@ -30,8 +30,8 @@ export function nodeLoads(records: readonly RunRecord[]): string {
     return `${title}\n${compactTable(['requests, bytes, busy while up', ...variants], byNode(describeLoad))}\n`;
   const ranges = all.map(({ variant, nodes }) => [
     variant,
-    range(nodes, 'requests', (value) => formatNumber(value, 9)),
-    range(nodes, 'busyShare', formatPercent),
+    formatLoadRange(nodes, 'requests', (value) => formatNumber(value, 9)),
+    formatLoadRange(nodes, 'busyShare', formatPercent),
   ]);
   const summary = `${title}\n${compactTable(['least and most', 'requests', 'busy while up'], ranges)}\n`;
   if (ids.length > MAX_LISTED || all.length > MAX_SIDE_BY_SIDE) return summary;
@@ -43,7 +43,7 @@ function describeLoad({ requests, bytes, busyShare }: NodeLoad): string {
   return `${formatNumber(requests, 9)}, ${formatBytes(bytes)}, ${formatPercent(busyShare)}`;
 }
 
-function loadsOf({ variant, nodes }: RunRecord) {
+function dataNodeLoads({ variant, nodes }: RunRecord) {
   const absent = NODE_STATES.indexOf('absent');
   const present = nodes.filter(({ role, series }) => role === 'data' && series.state.some((state) => state !== absent));
   return {
@@ -52,7 +52,7 @@ function loadsOf({ variant, nodes }: RunRecord) {
   };
 }
 
-function range(
+function formatLoadRange(
   nodes: readonly NodeLoad[],
   figure: 'requests' | 'busyShare',
   format: (value: number) => string,

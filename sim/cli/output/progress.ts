@@ -23,17 +23,17 @@ export function progressLines(label: string, options: { readonly quiet?: boolean
 const FIRST_SILENCE_MS = 10_000;
 const MAX_SILENCE_MS = 300_000;
 
-/** A few lines for a log: the start, the first trial, and then ever more rarely. */
+/** Shows progress without a terminal: a line at the start, after the first trial, and then at growing intervals. */
 function batchLines(label: string): BatchProgress {
   const write = progressLines(label);
   let total = 0;
   let done = 0;
-  let saidMs = performance.now();
+  let lastLineMs = performance.now();
   let silenceMs = FIRST_SILENCE_MS;
   const sayIfDue = (text: string) => {
-    if (performance.now() - saidMs < silenceMs) return;
+    if (performance.now() - lastLineMs < silenceMs) return;
     write(`${done}/${total} ${text}`);
-    saidMs = performance.now();
+    lastLineMs = performance.now();
     silenceMs = Math.min(MAX_SILENCE_MS, 3 * silenceMs);
   };
   return {
@@ -52,11 +52,11 @@ function batchLines(label: string): BatchProgress {
   };
 }
 
-/** A trace that is read within this time needs no bar. */
+/** A trace that is read within this time gets no progress bar. */
 const SHOWN_AFTER_MS = 500;
 
-/** Shows on a terminal how far a large trace is read, for as long as this process runs. */
-export function showReadings(): void {
+/** Shows a progress bar on a terminal whenever this process reads a large trace. */
+export function showTraceReadProgress(): void {
   if (!process.stderr.isTTY) return;
   const bar = createBar('reading the trace {bar} {percentage} % · {eta_formatted} left');
   let startMs: number | undefined;
@@ -74,7 +74,7 @@ export function showReadings(): void {
 }
 
 /**
- * Shows a search as it runs: a bar on a terminal, a line every tenth of the way elsewhere, nothing if quiet. To stderr.
+ * Shows a fuzz search's progress on stderr: as a bar on a terminal, otherwise as a line for every tenth of the trials.
  */
 export function fuzzProgress(quiet: boolean): SearchProgress {
   if (quiet) return { onStart: () => {}, onTrial: () => {}, onShrink: () => {}, onEnd: () => {} };

@@ -21,11 +21,11 @@ export interface StudyOptions {
   readonly open?: true;
   readonly quiet?: true;
   readonly verbose?: true;
-  /** How sizes such as `8TB` were read. */
+  /** Notices that say how sizes such as `8TB` were interpreted. */
   readonly sizeNotices?: readonly Notice[];
 }
 
-/** These read a size as settings do, in 1,024s. */
+/** The options that read sizes in binary units (powers of 1,024), as scenario settings do. */
 const BINARY_OPTIONS = ['stored', 'node-data', 'repair-speed'];
 
 export function withStudyOptions(command: Command): Command {

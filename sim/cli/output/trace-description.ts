@@ -8,14 +8,14 @@ import type { TraceDescription } from '../../traffic/trace/describe-trace.ts';
 import type { FileOrigin } from '../../traffic/trace/scan-trace.ts';
 import { answerText } from './answer.ts';
 
-/** Columns of the chart; with its scale it fits into 80. */
+/** The width of the rate chart, which together with its axis fits into 80 columns. */
 export const CHART_WIDTH = 64;
 const CHART_HEIGHT = 8;
 const BRIEF_KEYS = 5;
 const KEY_WIDTH = 50;
 const KEY_MAP_HINT = '--out DIR draws the keys, and finds hot prefixes and sequential writes.';
 
-/** No rules between the rows. */
+/** A table style without lines between the rows. */
 const LAYOUT = { chars: { mid: '', 'left-mid': '', 'mid-mid': '', 'right-mid': '' } };
 
 /** What a trace holds, in one line, and what stands out in it. */
@@ -38,33 +38,33 @@ export function traceAnswer(trace: TraceDescription): ShapedAnswer {
   });
 }
 
-/** A trace for people: the answer, a table of figures, its hottest keys, and its rate over time. */
+/** Formats a trace for the terminal: the summary, a table of figures, the hottest keys, and the rate over time. */
 export function traceDescription(trace: TraceDescription, verbose: boolean): string {
   const keys = trace.hottest
     .slice(0, verbose ? undefined : BRIEF_KEYS)
     .map(({ key, requests, sizeBytes }) => [
-      shown(key),
-      whole(requests),
+      printableText(key),
+      formatCount(requests),
       formatPercent(requests / trace.requests),
       formatBytes(sizeBytes),
     ]);
   const hottest = ruledTable(['hottest keys', 'requests', 'share', 'size'], keys, LAYOUT);
-  const table = `${ruledTable([], figures(trace), LAYOUT)}\n${hottest}\n${chart(trace)}`;
+  const table = `${ruledTable([], traceFigureRows(trace), LAYOUT)}\n${hottest}\n${rateChart(trace)}`;
   return answerText(traceAnswer(trace), { table, paths: [KEY_MAP_HINT] }, verbose);
 }
 
-/** For `--json`. Programs read the words of the notices in `notes`. */
+/** A trace's origin for `--json`, with its notices as texts in `notes`, where programs expect them. */
 export function plainOrigin<Origin extends FileOrigin>({ notices, ...origin }: Origin) {
   return { ...origin, notes: notices.map(wordNotice) };
 }
 
-function figures(trace: TraceDescription): readonly (readonly [label: string, text: string])[] {
+function traceFigureRows(trace: TraceDescription): readonly (readonly [label: string, text: string])[] {
   const { origin, requests, durationMs, clients, keys, onceShare, zipf, mix, objectBytes } = trace;
   const { badLines, otherLines, outOfOrder } = origin;
   const left = [
-    ...(badLines > 0 ? [`${whole(badLines)} malformed and skipped`] : []),
-    ...(otherLines > 0 ? [`${whole(otherLines)} without a request`] : []),
-    ...(outOfOrder > 0 ? [`${whole(outOfOrder)} out of order`] : []),
+    ...(badLines > 0 ? [`${formatCount(badLines)} malformed and skipped`] : []),
+    ...(otherLines > 0 ? [`${formatCount(otherLines)} without a request`] : []),
+    ...(outOfOrder > 0 ? [`${formatCount(outOfOrder)} out of order`] : []),
   ];
   const sizes = [
     `median ${formatBytes(objectBytes.median)}, p99 ${formatBytes(objectBytes.p99)}`,
@@ -72,39 +72,42 @@ function figures(trace: TraceDescription): readonly (readonly [label: string, te
   ];
   const shares = Object.entries(mix).map(([op, count]) => `${op} ${formatPercent(count / requests)}`);
   return [
-    ['file', shown(basename(origin.path))],
+    ['file', printableText(basename(origin.path))],
     ['format', origin.format],
     ...(origin.date === undefined ? [] : [['recorded', origin.date] as const]),
-    ['lines', [whole(origin.lines), ...left].join(', ')],
-    ['requests', `${whole(requests)} in ${formatMs(durationMs)}: ${formatNumber((1_000 * requests) / durationMs)}/s`],
-    ...(clients === 0 ? [] : [['clients', whole(clients)] as const]),
-    ['keys', `${whole(keys)}, ${formatPercent(onceShare)} of them asked for once`],
+    ['lines', [formatCount(origin.lines), ...left].join(', ')],
+    [
+      'requests',
+      `${formatCount(requests)} in ${formatMs(durationMs)}: ${formatNumber((1_000 * requests) / durationMs)}/s`,
+    ],
+    ...(clients === 0 ? [] : [['clients', formatCount(clients)] as const]),
+    ['keys', `${formatCount(keys)}, ${formatPercent(onceShare)} of them asked for once`],
     ['Zipf exponent', zipf === undefined ? 'fewer than two keys' : formatNumber(zipf)],
     ['operations', shares.join(', ')],
     ['object sizes', sizes.join('\n')],
   ];
 }
 
-function chart({ rate: { binMs, requests }, durationMs }: TraceDescription): string {
+function rateChart({ rate: { binMs, requests }, durationMs }: TraceDescription): string {
   const perSecond = requests.map((count, i) => (1_000 * count) / Math.min(binMs, durationMs - i * binMs));
   const title = `requests/s over time, one column is ${formatMs(binMs)}`;
   const format = (value: number) => formatNumber(value).padStart(8);
-  // A single column would be no line.
+  // Repeat a single value, since the plot needs two points to draw a line.
   const series = perSecond.length === 1 ? [...perSecond, ...perSecond] : perSecond;
   return `${title}\n${plot(series, { height: CHART_HEIGHT, min: 0, format })}`;
 }
 
-/** Counts are printed in full. */
-function whole(count: number): string {
+/** Formats a count with all its digits. */
+function formatCount(count: number): string {
   return formatNumber(count, 16);
 }
 
 /** Text from a trace may contain terminal control characters. */
-function plain(text: string): string {
+function withoutControlCharacters(text: string): string {
   return text.replace(/\p{C}/gu, '\ufffd');
 }
 
-function shown(text: string): string {
-  const safe = plain(text);
+function printableText(text: string): string {
+  const safe = withoutControlCharacters(text);
   return safe.length > KEY_WIDTH ? `${safe.slice(0, KEY_WIDTH - 1)}…` : safe;
 }

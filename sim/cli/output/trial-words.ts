@@ -1,7 +1,7 @@
 import type { TrialProgress } from '../../experiment/runner/trial-progress.ts';
 import type { TrialReport } from '../../experiment/runner/trial-report.ts';
 
-/** The name comes last, since a narrow terminal cuts the line. */
+/** Describes a running trial. The variant's name comes last, since a narrow terminal truncates the line. */
 export function describeRunning({ variant, seed, activity, percent }: TrialProgress): string {
   return `${activity}${percent === 0 ? '' : `, ${percent} %`}: ${variant} seed ${seed}`;
 }

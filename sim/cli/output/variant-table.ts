@@ -9,12 +9,12 @@ import { cellOf, type Scorecard, type ScorecardRow } from '../../../reports/comp
 import type { Lead } from '../../../reports/compare/topics/lead.ts';
 import { fitsScreen, fittedTable, wrapped } from '../../../reports/export/terminal.ts';
 
-/** What stands beside a mean, the most first. */
+/** The levels of detail that a table can show beside a mean, the most detailed first. */
 const DETAILS = ['interval', 'difference', 'nothing'] as const;
 type Detail = (typeof DETAILS)[number];
 
-/** So many rows lead a long table. */
-const LEADERS = 5;
+/** The number of top-ranked variants that a long table always shows. */
+const MAX_LEADER_ROWS = 5;
 const MAX_NAME_LENGTH = 32;
 const COLOURS = { better: pc.green, worse: pc.red, different: pc.yellow, unsure: String };
 
@@ -27,24 +27,24 @@ const COLOURS = { better: pc.green, worse: pc.red, different: pc.yellow, unsure:
 export function variantTable(card: Scorecard, featured?: readonly string[]): string {
   const order = rankManyVariants(card)?.order;
   const isShown = (variant: string, i: number) =>
-    i < LEADERS || [card.baseline, ...(featured ?? order ?? [])].includes(variant);
+    i < MAX_LEADER_ROWS || [card.baseline, ...(featured ?? order ?? [])].includes(variant);
   const shown = order?.filter(isShown) ?? card.variants;
   const figures = rankManyVariants(card)?.figures ?? card.rows.filter(({ headline }) => headline !== null);
   const deciding = findDecidingRow(card);
   const layouts = [
-    ...DETAILS.map((detail) => layout(card, shown, figures, detail)),
+    ...DETAILS.map((detail) => layOutTable(card, shown, figures, detail)),
     ...figures.map((_, dropped) => {
       const kept = figures.filter((row, i) => row === deciding || i < figures.length - 1 - dropped);
-      return layout(card, shown, kept, 'nothing');
+      return layOutTable(card, shown, kept, 'nothing');
     }),
   ];
   const { head, rows } =
-    layouts.find(({ head, rows }) => fitsScreen(head, rows)) ?? layout(card, shown, figures, 'nothing');
+    layouts.find(({ head, rows }) => fitsScreen(head, rows)) ?? layOutTable(card, shown, figures, 'nothing');
   const some = `${shown.length} of ${card.variants.length} variants (all: --verbose)`;
   return withLegend({ head, rows }, card, shown.length < card.variants.length && some);
 }
 
-/** A table of means, and what its marks mean. */
+/** Formats a table of means, with a legend for the marks that it uses. */
 export function withLegend(
   { head, rows }: NonNullable<Lead['table']>,
   card: Scorecard,
@@ -66,7 +66,7 @@ export function withLegend(
   return `${fittedTable(head, rows)}\n${pc.dim(wrapped(legend.filter(Boolean).join('; ')))}`;
 }
 
-function layout(card: Scorecard, listed: readonly string[], figures: readonly ScorecardRow[], detail: Detail) {
+function layOutTable(card: Scorecard, listed: readonly string[], figures: readonly ScorecardRow[], detail: Detail) {
   const { scenario, baseline, variants, states, dropped } = card;
   const deciding = findDecidingRow(card);
   const name = (variant: string) =>
@@ -104,7 +104,7 @@ function cellText(variant: string, row: ScorecardRow, detail: Detail, { slos }: 
   const count = describeConsistentLoss(cell, row);
   if (count !== undefined) return `${mean}  ${count}`;
   const isEqual = cell.difference !== null && cell.difference.equal === cell.difference.pairs;
-  // A difference to 0 or to a lower bound says no more than the two means.
+  // Omit a difference from 0 or from a lower bound, which says no more than the two means.
   const saysNothing =
     !cell.atLeast && (isEqual || cell.mean === 0 || cell.difference?.baseMean === 0 || cell.difference?.atLeast);
   const difference = detail === 'nothing' || saysNothing ? '' : formatDifference(cell, row, detail === 'interval');

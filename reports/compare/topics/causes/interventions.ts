@@ -59,7 +59,8 @@ function interventionNoticeBuilder(found: InterventionRecord, record: RunRecord)
   const totals = (op: string) => record.operations.find((each) => each.op === op);
   const reads = totals('get')?.requests ?? 0;
   const lost = (totals('all')?.failed ?? 0) + (totals('all')?.unknown ?? 0);
-  // Under overload, neither more retries nor fewer replicas in service would save requests.
+  // Safeguards matter only if requests were lost to errors. Under overload, neither more retries nor leaving out
+  // replicas would save them.
   const areLostToErrors =
     lost >= MIN_COUNT && record.harmed?.find(({ figure }) => figure === 'availability')?.causes[0]?.how === 'error';
   const named = found.nodes.filter((node) => 2 * node.count >= (found.nodes[0]?.count ?? 0)).map(({ id }) => id);

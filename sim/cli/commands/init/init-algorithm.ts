@@ -7,10 +7,10 @@ import { EXAMPLES } from './init-files.ts';
 export const LANGUAGES = ['typescript', 'python', 'go'] as const;
 export type Language = (typeof LANGUAGES)[number];
 
-/** Programs start as copies of these, in scenarios/examples/twins. */
+/** The example programs in scenarios/examples/twins that `init` copies for languages other than TypeScript. */
 export const TWINS = { balancer: 'fewest-open', placement: 'highest-score', rebalancer: 'fair-share' };
 
-/** The files of an algorithm and its test, and the one that a scenario names. */
+/** The files of a new algorithm and its test, and the entry file that a scenario refers to. */
 export function algorithmFiles(family: Family, language: Language): { entry: string; files: Record<string, string> } {
   const stem = `my-${family}`;
   const entry = { typescript: `${stem}.ts`, python: `${stem}.py`, go: stem }[language];
@@ -23,11 +23,11 @@ export function algorithmFiles(family: Family, language: Language): { entry: str
     return { entry, files: { [entry]: EXAMPLES[family].algorithm, [`${stem}.test.ts`]: test(name, imports) } };
   }
   const sources =
-    language === 'go' ? { [`${stem}.go`]: twin('.go'), [entry]: launcher(stem) } : { [entry]: twin('.py') };
+    language === 'go' ? { [`${stem}.go`]: twin('.go'), [entry]: goLauncherScript(stem) } : { [entry]: twin('.py') };
   return { entry, files: { ...sources, [`${stem}.${language}.test.ts`]: test(`'./${entry}'`) } };
 }
 
-const launcher = (stem: string) => `#!/bin/sh
+const goLauncherScript = (stem: string) => `#!/bin/sh
 # Builds at each start, so that no binary is out of date, and \`gate --against\` runs each revision's own source.
 cd "$(dirname "$0")" && exec go run ${stem}.go
 `;

@@ -34,7 +34,7 @@ export function initCommand(): Command {
     });
 }
 
-/** Returns a summary and the next commands. */
+/** Writes a new project's files. Returns a summary of them, and the commands to run next. */
 async function init(root: string, chosen: readonly Family[], language: Language): Promise<string> {
   if (isCheckout(root))
     throw new UserError("init: found evenkeel's own checkout; accepted: a project that has evenkeel installed");
@@ -52,7 +52,7 @@ async function init(root: string, chosen: readonly Family[], language: Language)
     if (!exists && text.startsWith('#!')) await chmod(join(root, file), 0o755);
     done.push(`${exists ? 'kept ' : 'wrote'} ${file}`);
   }
-  const ignored = await ignore(join(root, '.gitignore'));
+  const ignored = await addToGitignore(join(root, '.gitignore'));
   if (ignored.length > 0) done.push(`added ${ignored.join(', ')} to .gitignore`);
   for (const family of chosen) {
     const file = `scenarios/${EXAMPLES[family].name}.yaml`;
@@ -82,7 +82,10 @@ function exampleFiles(family: Family, language: Language, header: string): [file
   ];
 }
 
-/** The branch that pull requests go to. The current one comes last, since `init` often runs on a feature branch. */
+/**
+ * The branch that pull requests go to. The current branch is the last guess, since `init` often runs on a feature
+ * branch.
+ */
 async function mainBranch(root: string): Promise<string> {
   const ask = (...words: string[]) => git(root, ...words).catch(() => '');
   const remote = (await ask('symbolic-ref', '--short', 'refs/remotes/origin/HEAD')).replace('origin/', '');
@@ -90,14 +93,14 @@ async function mainBranch(root: string): Promise<string> {
   return remote || usual || (await ask('branch', '--show-current')) || 'main';
 }
 
-/** The address of the dependency on evenkeel, if only this machine can reach it. */
+/** The address from which the project installs evenkeel, if that is a local path that CI cannot reach. */
 async function localAddress(root: string): Promise<string | undefined> {
   const manifest = await readFile(join(root, 'package.json'), 'utf8').catch(() => '');
   return /"evenkeel"\s*:\s*"((?:git\+file:|file:(?:\.\.|~)?\/)[^"]*)"/.exec(manifest)?.[1];
 }
 
-/** Returns the added lines. */
-async function ignore(file: string): Promise<readonly string[]> {
+/** Adds evenkeel's folders to a `.gitignore` file, and returns the lines that it added. */
+async function addToGitignore(file: string): Promise<readonly string[]> {
   const text = existsSync(file) ? await readFile(file, 'utf8') : '';
   const bare = (line: string) => line.trim().replace(/^\/|\/$/g, '');
   const missing = IGNORED.filter((line) => !text.split('\n').map(bare).includes(bare(line)));

@@ -28,7 +28,7 @@ export async function compareRevisions(
   planned: PlannedSession,
   options: RunOptions,
 ): Promise<SessionResult | undefined> {
-  const variant = variantOf(planned, options);
+  const variant = chooseVariant(planned, options);
   const session = { ...planned, variants: [variant] };
   const { reference, loaded } = session;
   const claim = () => StagedFolder.claim(resolve(root, options.out), `${loaded.scenario.name}-revisions`);
@@ -65,7 +65,7 @@ export async function compareRevisions(
 /**
  * The requested variant, or the scenario's baseline. Several variants at two revisions would be two comparisons in one.
  */
-function variantOf({ loaded, variants }: PlannedSession, options: RunOptions): string {
+function chooseVariant({ loaded, variants }: PlannedSession, options: RunOptions): string {
   const { baseline, name } = loaded.scenario;
   const [first = ''] = variants;
   if (options.variants !== undefined && variants.length > 1)
@@ -106,11 +106,11 @@ export interface TwoRevisions {
   readonly here: { readonly comparison: Comparison; readonly records: readonly RunRecord[] };
   readonly there: readonly RunRecord[];
   readonly revisions: NonNullable<Comparison['revisions']>;
-  /** The command line that runs both again on these seeds. */
+  /** The command line that runs both revisions again on the given seeds. */
   readonly command: (seeds: readonly number[]) => string;
 }
 
-/** Makes one comparison of two revisions: each is a variant, the other one the baseline. */
+/** Builds a comparison in which each of two revisions is a variant, with the other revision as the baseline. */
 export function asVariants({ revision, here, there, revisions, command }: TwoRevisions) {
   const baseline = revision === HERE ? revisions.base : revision;
   const records = here.records.flatMap((own) => {

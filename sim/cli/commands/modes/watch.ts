@@ -9,7 +9,7 @@ import { isModule, placeOf } from '../../../experiment/scenario-file/find.ts';
 import { nodeArguments } from '../../../installation.ts';
 import { interruptedCode, interruptible } from '../../interrupt.ts';
 
-/** Files are polled, which also sees editors that save by renaming, and network file systems. */
+/** The polling interval. Polling also works with editors that save by renaming, and on network file systems. */
 const POLL_MS = 200;
 
 /**
@@ -27,9 +27,9 @@ export function watch(root: string): Promise<void> {
       });
       const added: Promise<void>[] = [];
       run.on('message', (file) => added.push(files.add(resolve(root, String(file)))));
-      process.exitCode = await exitCodeOf(run, interrupt);
+      process.exitCode = await waitForExit(run, interrupt);
       await Promise.all(added);
-      // No edit can fix a scenario that was not found.
+      // The run reported no files, so the scenario was not found and there is nothing to watch.
       if (added.length === 0) return;
       if (interrupt.aborted) break;
       if (process.exitCode === 0) words = words.filter((word) => word !== '--open');
@@ -43,8 +43,8 @@ export function watch(root: string): Promise<void> {
 }
 
 /**
- * In a run that {@link watch} started: reports the files that options name, and every file that the scenario is made
- * of.
+ * In a child process of {@link watch}, tells the parent which files to watch: those that options name, and all files of
+ * the scenario.
  */
 export function reportInputFiles(named: readonly (string | undefined)[]): void {
   if (process.env['EVENKEEL_WATCHED'] === undefined) return;
@@ -52,7 +52,7 @@ export function reportInputFiles(named: readonly (string | undefined)[]): void {
   for (const file of named) if (file !== undefined) inputFiles.publish(file);
 }
 
-async function exitCodeOf(run: ChildProcess, interrupt: AbortSignal): Promise<number> {
+async function waitForExit(run: ChildProcess, interrupt: AbortSignal): Promise<number> {
   const stop = () => run.kill();
   interrupt.addEventListener('abort', stop);
   await once(run, 'close');
@@ -63,7 +63,7 @@ async function exitCodeOf(run: ChildProcess, interrupt: AbortSignal): Promise<nu
 class WatchedFiles {
   readonly #stamps = new Map<string, string>();
 
-  /** Adds a file, and what it imports outside packages. */
+  /** Watches a file and every module that it imports, except installed packages. */
   async add(file: string): Promise<void> {
     this.#remember(file);
     if (!isModule(file)) return;
@@ -79,23 +79,23 @@ class WatchedFiles {
     }).catch(() => {});
   }
 
-  /** Waits until files have changed, and gives them; none after an interrupt. */
+  /** Waits until files have changed, and returns their paths. Returns an empty list after an interrupt. */
   async nextChange(interrupt: AbortSignal): Promise<readonly string[]> {
     while (!interrupt.aborted) {
       await setTimeout(POLL_MS);
-      const changed = [...this.#stamps].filter(([file, stamp]) => stampOf(file) !== stamp).map(([file]) => file);
-      for (const file of changed) this.#stamps.set(file, stampOf(file));
+      const changed = [...this.#stamps].filter(([file, stamp]) => fileStamp(file) !== stamp).map(([file]) => file);
+      for (const file of changed) this.#stamps.set(file, fileStamp(file));
       if (changed.length > 0) return changed;
     }
     return [];
   }
 
   #remember(file: string): undefined {
-    if (!this.#stamps.has(file)) this.#stamps.set(file, stampOf(file));
+    if (!this.#stamps.has(file)) this.#stamps.set(file, fileStamp(file));
   }
 }
 
-function stampOf(file: string): string {
+function fileStamp(file: string): string {
   const found = statSync(file, { throwIfNoEntry: false });
   return `${found?.mtimeMs} ${found?.size}`;
 }
