@@ -17,7 +17,7 @@ export const closedLoopSchema = strict({
 
 export type ClosedLoop = z.output<typeof closedLoopSchema>;
 
-/** Adds the highest rate that a closed loop can reach, if every answer came at once. */
+/** Validates a closed loop, and sets its `rate` to the highest that it could reach, if every answer came at once. */
 export function withClosedLoop(load: object, context: z.RefinementCtx): object {
   const parsed = 'arrivals' in load ? closedLoopSchema.safeParse(load.arrivals) : undefined;
   if (!parsed?.success) return load;

@@ -54,7 +54,7 @@ export class GeneratedPlan implements LoadPlan {
     const popularity = popularityKinds.build(keys.popularity, keys.count);
     const newKeys = new NewKeys(keys.count);
     // Creating a stream changes the run's fingerprint, even if nothing is drawn from it.
-    const detailStream = this.#mix.plain ? undefined : streams('traffic:details');
+    const detailStream = this.#mix.isPlain ? undefined : streams('traffic:details');
     const arrivalStream = streams('traffic:arrivals');
     const keyStream = streams('traffic:keys');
     const redirectStream = streams('traffic:hot-keys');
@@ -97,7 +97,7 @@ export class GeneratedPlan implements LoadPlan {
   describe(): string {
     const { arrivals, keys, rate } = this.#spec;
     const phases = this.#spec.phases.map((phase) => phase.kind).join(', ');
-    const count = grouped(this.#spec.keys.count);
+    const count = withThousandsSeparators(this.#spec.keys.count);
     const pace =
       arrivals.kind === 'closed-loop'
         ? `a closed loop of ${arrivals.users} users, who think for ${arrivals.thinkTime} ms on average after each answer`
@@ -115,7 +115,7 @@ function namingOf({ names = 'scattered', popularity }: GeneratedSpec['keys']): N
   return names === 'sequential' && popularity.kind === 'scrambled-zipf' ? 'shuffled' : names;
 }
 
-/** 1,234,567. Not by `toLocaleString`, which differs between machines. */
-function grouped(count: number): string {
+/** Formats a count as 1,234,567. `toLocaleString` would differ between machines. */
+function withThousandsSeparators(count: number): string {
   return String(count).replace(/\B(?=(\d{3})+$)/g, ',');
 }

@@ -4,19 +4,19 @@ import { surveyStream } from './survey-stream.ts';
 import { TrafficError } from './traffic-error.ts';
 
 /**
- * Far longer than a get takes, so that a repeat does not queue behind its original; and no divisor of a second, the
- * grid of many logs.
+ * The delay of a repeated get. It is far longer than a get takes, so that a repeat does not queue behind its original.
+ * It does not divide a second, which is the resolution of many logs.
  */
 const REPEAT_AFTER_MS = 370;
 
 /**
- * A load whose most read key gets `factor` times its gets. All other requests stay as they are.
+ * Multiplies the gets of a load's most read key by `factor`. All other requests stay as they are.
  *
  * @throws TrafficError if the load is a closed loop, or has no gets.
  */
 export function withHotterKey(plan: LoadPlan, factor = 1): LoadPlan {
   if (factor === 1) return plan;
-  const hottest = plan.closedLoop === undefined ? mostRead(plan.source(surveyStream)) : undefined;
+  const hottest = plan.closedLoop === undefined ? mostReadKey(plan.source(surveyStream)) : undefined;
   if (hottest === undefined)
     throw new TrafficError(
       'traffic.hottestKeyFactor: found a closed loop or no gets; accepted: an open loop with gets',
@@ -29,14 +29,14 @@ export function withHotterKey(plan: LoadPlan, factor = 1): LoadPlan {
     replay,
     notices,
     expectedRequests: plan.expectedRequests + (factor - 1) * hottest.gets,
-    source: (streams) => repeating(plan.source(streams), hottest.key, factor - 1, durationMs),
+    source: (streams) => withRepeatedGets(plan.source(streams), hottest.key, factor - 1, durationMs),
     describe: () => `${plan.describe()}; the hottest key gets ${factor} × its gets`,
   };
 }
 
-function mostRead(source: TrafficSource): { readonly key: string; readonly gets: number } | undefined {
+function mostReadKey(source: TrafficSource): { readonly key: string; readonly gets: number } | undefined {
   const counts = new Map<string, number>();
-  let most: ReturnType<typeof mostRead>;
+  let most: ReturnType<typeof mostReadKey>;
   for (let request = source.next(); request !== undefined; request = source.next()) {
     if (request.op !== 'get') continue;
     const gets = (counts.get(request.key) ?? 0) + 1;
@@ -46,8 +46,8 @@ function mostRead(source: TrafficSource): { readonly key: string; readonly gets:
   return most;
 }
 
-function repeating(source: TrafficSource, key: string, repeats: number, endMs: number): TrafficSource {
-  /** In order of time, since all wait equally long. */
+function withRepeatedGets(source: TrafficSource, key: string, repeats: number, endMs: number): TrafficSource {
+  /** Pending repeats. They stay in order of time, since all have the same delay. */
   const due: { readonly request: TrafficRequest; readonly left: number }[] = [];
   let ahead: TrafficRequest | undefined;
   return {

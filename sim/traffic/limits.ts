@@ -1,11 +1,11 @@
 import type { LoadPlan } from './load-plan.ts';
 import { TrafficError } from './traffic-error.ts';
 
-/** As in the store. */
+/** The store's limits on keys and objects, repeated here because traffic may not import the store. */
 export const MAX_KEY_BYTES = 1_024;
 export const MAX_OBJECT_BYTES = 5 * 1024 * 1024 * 1024 * 1024;
 
-/** About a day of computing. */
+/** A trial with this many requests takes about a day to compute. */
 const MAX_REQUESTS = 5_000_000_000;
 const MAX_REQUESTS_PER_S = 10_000_000;
 

@@ -17,7 +17,7 @@ export interface Replay {
   /** Start of the replayed part, from the trace's first request, and its length. */
   readonly fromMs: number;
   readonly lengthMs: number;
-  /** 60 plays an hour in a minute. */
+  /** The replay speed: 60 plays an hour of the trace in a minute. */
   readonly timeScale: number;
   /** How many times the part is replayed; the last time may be partial. */
   readonly times: number;
@@ -38,15 +38,15 @@ export interface LoadPlan {
   /** Absent for an open loop, whose requests do not wait for answers. */
   readonly closedLoop?: ClosedLoop | undefined;
   /**
-   * Absent, or returns undefined, if no log holds response times. Each counts once, however often its request is
-   * replayed.
+   * Returns the logged response times from `fromMs` on; absent or undefined if no log holds any. Each time counts once,
+   * however often its request is replayed.
    */
   logged?(fromMs: number): LoggedAnswers | undefined;
   /** Absent unless the load is a recorded trace. */
   readonly replay?: Replay | undefined;
-  /** Assumptions about what the file does not say, one per line, each with the option that changes it. */
+  /** Notices about what had to be assumed because the file does not say it. */
   readonly notices?: readonly Notice[];
-  /** A fresh source. Draws from streams named `traffic:*`. */
+  /** Creates a new source of requests, which draws from the streams named `traffic:*`. */
   source(streams: Streams): TrafficSource;
   /** A one-line summary: operations, rate, number of keys. */
   describe(): string;

@@ -22,7 +22,7 @@ export function openTraffic(
   return planTraffic(spec, recordingsIn(context.root), context);
 }
 
-/** Logs and profiles as files, with paths from `root` or else from the working directory. */
+/** Reads logs and profiles from files, whose paths are relative to `root` or else to the working directory. */
 export function recordingsIn(root: string | undefined): Recordings {
   return {
     profile: (nameOrPath) => loadProfile(nameOrPath, root),
@@ -50,7 +50,10 @@ async function replay(spec: TraceSpec, limitMs: number, root: string | undefined
   return new TracePlan(await readTraceOnce(spec.trace, options), { ...spec, ...pace }, limitMs, pace.from);
 }
 
-/** How a trace is replayed. A target rate, or a time of the trace's clock, takes one more pass over the file. */
+/**
+ * Decides which part of a trace is replayed and how fast. A target rate or a clock time needs an extra pass over the
+ * file.
+ */
 async function paceOf(spec: TraceSpec, limitMs: number, root: string | undefined): Promise<Pace> {
   const { from = 0, until, rate, timeScale, loops } = spec;
   if (rate === undefined && typeof from === 'number' && typeof until !== 'string')

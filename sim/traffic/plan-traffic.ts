@@ -10,7 +10,7 @@ import { withSalt } from './salt.ts';
 import type { LoadSpec, TraceSpec, TrafficSpec } from './schema.ts';
 import { TrafficError } from './traffic-error.ts';
 
-/** Where logs and profiles come from: files, or a page that holds them. */
+/** The source of logs and profiles: the file system, or the memory of a browser page. */
 export interface Recordings {
   profile(nameOrPath: string): Promise<Profile>;
   hasLog(path: string): boolean;
@@ -25,7 +25,7 @@ export interface TrafficContext {
    * duration.
    */
   readonly durationMs?: number;
-  /** So many client processes are dealt out to the loads in turn. By default all loads share all processes. */
+  /** The number of client processes to assign to the loads round-robin. By default all loads share all processes. */
   readonly dealtProcesses?: number | undefined;
 }
 

@@ -4,11 +4,11 @@ import type { LoadPlan, LoggedAnswers, Replay } from './load-plan.ts';
 import type { StoredObject, Streams, TrafficSource } from './request.ts';
 
 export interface Load {
-  /** '' if it is the only one. */
+  /** The load's name; '' if it is the only load. */
   readonly name: string;
   readonly source: TrafficSource;
   readonly durationMs: number;
-  /** Positions of the client processes that it has to itself; absent if the loads share them. */
+  /** Indexes of the client processes that only this load uses; absent if the loads share them. */
   readonly processes?: readonly number[] | undefined;
   /** Users who wait for answers; absent for an open loop. */
   readonly closedLoop?: (ClosedLoop & { think(): number }) | undefined;
@@ -20,28 +20,28 @@ export interface Load {
 
 /** A load of a trial before it is played. */
 export interface PlannedLoad extends Pick<Load, 'processes'> {
-  /** '' if it is the only one. */
+  /** The load's name; '' if it is the only load. */
   readonly name: string;
   readonly plan: LoadPlan;
   readonly herdMs?: number | undefined;
 }
 
 /**
- * The traffic of a trial: one load, or several at once. Each draws from its own streams, so that one more leaves the
- * others as they are.
+ * The traffic of a trial: one load, or several at once. Each draws from its own streams, so that adding a load leaves
+ * the others as they are.
  */
 export class TrafficPlan {
   readonly durationMs: number;
   /** Mean number of requests over the whole duration. */
   readonly expectedRequests: number;
   readonly #loads: readonly PlannedLoad[];
-  /** Undefined if there are several loads. */
-  readonly #only: LoadPlan | undefined;
+  /** The traffic's only load; undefined if there are several. */
+  readonly #soleLoad: LoadPlan | undefined;
 
   constructor(loads: readonly PlannedLoad[]) {
     const plans = loads.map(({ plan }) => plan);
     this.#loads = loads;
-    this.#only = plans.length === 1 ? plans[0] : undefined;
+    this.#soleLoad = plans.length === 1 ? plans[0] : undefined;
     this.durationMs = Math.max(...plans.map((plan) => plan.durationMs));
     this.expectedRequests = plans.reduce((sum, plan) => sum + plan.expectedRequests, 0);
   }
@@ -58,22 +58,22 @@ export class TrafficPlan {
 
   /** Response times in the recorded log, if that log is the whole traffic. */
   logged(fromMs: number): LoggedAnswers | undefined {
-    return this.#only?.logged?.(fromMs);
+    return this.#soleLoad?.logged?.(fromMs);
   }
 
   /** Absent unless the whole traffic is one recorded trace. */
   get replay(): Replay | undefined {
-    return this.#only?.replay;
+    return this.#soleLoad?.replay;
   }
 
-  /** Assumptions about what the files do not say. */
+  /** Notices about what had to be assumed because the traffic's files do not say it. */
   get notices(): readonly Notice[] {
     return this.#loads.flatMap(({ plan }) => plan.notices ?? []);
   }
 
   /** Number of objects that `keySpace` lists. */
   get keyCount(): number {
-    return this.#only?.keyCount ?? [...this.keySpace].length;
+    return this.#soleLoad?.keyCount ?? [...this.keySpace].length;
   }
 
   /**
@@ -81,7 +81,7 @@ export class TrafficPlan {
    * of them gives its size.
    */
   get keySpace(): Iterable<StoredObject> {
-    return this.#only?.keySpace ?? distinct(this.#loads.map(({ plan }) => plan.keySpace));
+    return this.#soleLoad?.keySpace ?? distinctObjects(this.#loads.map(({ plan }) => plan.keySpace));
   }
 
   /** Fresh sources of all loads. */
@@ -118,7 +118,7 @@ export class TrafficPlan {
   }
 }
 
-function* distinct(spaces: readonly Iterable<StoredObject>[]): Generator<StoredObject> {
+function* distinctObjects(spaces: readonly Iterable<StoredObject>[]): Generator<StoredObject> {
   const seen = new Set<string>();
   for (const space of spaces) {
     for (const object of space) {

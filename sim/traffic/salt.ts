@@ -6,7 +6,7 @@ import { surveyStream } from './survey-stream.ts';
 import { TrafficError } from './traffic-error.ts';
 
 /**
- * The load with one of `salt` prefixes before each key, by the key's hash. The price: a list must ask every prefix.
+ * Puts one of `salt` prefixes before each key, chosen by the key's hash. In return, a list must query every prefix.
  *
  * @throws TrafficError if a key gets too long, or for lists in a closed loop, whose users send one request at a time.
  */
@@ -14,7 +14,7 @@ export function withSalt(plan: LoadPlan, salt = 1): LoadPlan {
   if (salt === 1) return plan;
   const { durationMs, keyCount, closedLoop, replay, notices = [] } = plan;
   const roomBytes = MAX_KEY_BYTES - `${salt - 1}/`.length;
-  const { lists, keyBytes } = survey(plan.source(surveyStream), roomBytes);
+  const { lists, keyBytes } = surveyListsAndKeys(plan.source(surveyStream), roomBytes);
   if (lists > 0 && closedLoop !== undefined)
     throw new TrafficError('traffic.salt: found a closed loop with lists; accepted: an open loop, or no lists');
   const prefixes = Array.from({ length: salt }, (_, i) => `${String(i).padStart(String(salt - 1).length, '0')}/`);
@@ -29,7 +29,7 @@ export function withSalt(plan: LoadPlan, salt = 1): LoadPlan {
     expectedRequests: plan.expectedRequests + (salt - 1) * lists,
     keySpace: {
       *[Symbol.iterator]() {
-        for (const { key, sizeBytes } of plan.keySpace) yield { key: salted(key, prefixes), sizeBytes };
+        for (const { key, sizeBytes } of plan.keySpace) yield { key: saltKey(key, prefixes), sizeBytes };
       },
     },
     source: (streams) => saltedSource(plan.source(streams), prefixes),
@@ -37,11 +37,11 @@ export function withSalt(plan: LoadPlan, salt = 1): LoadPlan {
   };
 }
 
-function salted(key: string, prefixes: readonly string[]): string {
+function saltKey(key: string, prefixes: readonly string[]): string {
   return [prefixes[seedOf(key) % prefixes.length], key].join('');
 }
 
-function survey(source: TrafficSource, roomBytes: number) {
+function surveyListsAndKeys(source: TrafficSource, roomBytes: number) {
   let lists = 0;
   let keyBytes = 0;
   for (let request = source.next(); request !== undefined; request = source.next()) {
@@ -64,8 +64,8 @@ function saltedSource(source: TrafficSource, prefixes: readonly string[]): Traff
         return lists.shift();
       }
       const { atMs, op, key, sizeBytes, client, detail } = request;
-      const copy = detail?.from === undefined ? detail : { ...detail, from: salted(detail.from, prefixes) };
-      return { atMs, op, key: salted(key, prefixes), sizeBytes, client, detail: copy };
+      const copy = detail?.from === undefined ? detail : { ...detail, from: saltKey(detail.from, prefixes) };
+      return { atMs, op, key: saltKey(key, prefixes), sizeBytes, client, detail: copy };
     },
   };
 }

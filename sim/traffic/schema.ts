@@ -11,13 +11,13 @@ import { type WorkloadName, withWorkload } from './models/workloads.ts';
 import type { TraceFormat } from './readers/format.ts';
 import { traceMoment } from './trace-moment.ts';
 
-const maxKeys = 1 << 30;
+const MAX_KEYS = 1 << 30;
 const MAX_SALT = 4_096;
 
 /** Number of objects, from 1 to 2^30. */
 const keyCount = numberField(
-  `a whole number from 1 to ${maxKeys}`,
-  (value) => value >= 1 && value <= maxKeys && Number.isSafeInteger(value),
+  `a whole number from 1 to ${MAX_KEYS}`,
+  (value) => value >= 1 && value <= MAX_KEYS && Number.isSafeInteger(value),
 );
 
 /** Fields of every kind of traffic. */

@@ -2,7 +2,7 @@ import type { RandomStream } from '../host.ts';
 import { cos, ln } from '../math.ts';
 import { mixPair, seedOf, toUnit } from './hash.ts';
 
-/** For a look at the traffic before the trial has its streams. */
+/** A random stream for scanning the traffic ahead of a trial, without touching the trial's own streams. */
 export function surveyStream(purpose: string): RandomStream {
   const seed = seedOf(purpose);
   let drawn = 0;

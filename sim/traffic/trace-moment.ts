@@ -6,8 +6,8 @@ import { parseDuration } from '../units.ts';
 export const TIME_OF_DAY = /^(\d{1,2}):(\d{2})(?::(\d{2}))?$/;
 
 /**
- * A time within a recorded trace: ms from its first request. A time of its clock stays text until the trace has been
- * read.
+ * A time within a recorded trace, in ms from its first request. A clock time such as 14:05 stays text until the trace
+ * has been read.
  */
 export const traceMoment = quantity(
   "a time from the trace's first request, such as '90m', or of its clock, such as '14:05' or '2024-05-13 14:05'",

@@ -8,11 +8,11 @@ const COLUMNS = 48;
 interface Period {
   readonly startMs: number;
   readonly durationMs: number;
-  /** The tick of the log's clock. Columns are multiples of it, or they would show stripes. */
+  /** The resolution of the log's clock. Columns are multiples of it, or the map would show stripes. */
   readonly gridMs: number;
 }
 
-/** Requests by keys in their order and by time, with the patterns in them. */
+/** Builds the heat map of requests by key range and time, and finds the hot patterns in it. */
 export function keyMapOf(sample: SortedSample, { startMs, durationMs, gridMs }: Period) {
   const patterns = findPatterns(sample);
   const columnMs = gridMs * Math.ceil(durationMs / COLUMNS / gridMs);
@@ -26,7 +26,7 @@ export function keyMapOf(sample: SortedSample, { startMs, durationMs, gridMs }: 
       requests[column] = (requests[column] ?? 0) + 1 / sample.share;
     }
     const hot = patterns.find((each) => each.firstKey === firstKey && ['key', 'prefix'].includes(each.kind));
-    return { prefix: hot?.prefix ?? tellingPrefix(firstKey, [starts[row - 1], starts[row + 1]]), requests };
+    return { prefix: hot?.prefix ?? distinguishingPrefix(firstKey, [starts[row - 1], starts[row + 1]]), requests };
   });
   return { durationMs, columnMs, sampledShare: sample.share, rows, patterns };
 }
@@ -35,7 +35,9 @@ function positionOf(key: string | undefined, sorted: readonly { readonly key: st
   return key === undefined ? sorted.length : firstWhere(0, sorted.length, (i) => (sorted[i]?.key ?? '') >= key);
 }
 
-/** Rows hold equally many keys, and are cut once more where a pattern begins or ends. */
+/**
+ * Returns the first key of each row. Rows hold equally many keys, with extra boundaries where a pattern begins or ends.
+ */
 function rowStarts({ keys, requests }: SortedSample, patterns: readonly KeyPattern[]): string[] {
   const firstFrom = (key: string) =>
     [keys, requests]
@@ -51,7 +53,7 @@ function rowStarts({ keys, requests }: SortedSample, patterns: readonly KeyPatte
 }
 
 /** The key up to the end of the folder in which it differs from its neighbours. */
-function tellingPrefix(key: string, neighbours: readonly (string | undefined)[]): string {
+function distinguishingPrefix(key: string, neighbours: readonly (string | undefined)[]): string {
   const end = key.indexOf('/', Math.max(1, ...neighbours.map((other = '') => commonPrefix(key, other).length)));
   return end < 0 ? key : key.slice(0, end + 1);
 }

@@ -5,7 +5,7 @@ import type { Operation } from '../request.ts';
 
 const MAX_REQUESTS = 65_536;
 const MAX_KEYS = 16_384;
-/** As in S3. */
+/** S3's limit on the length of a key. */
 const MAX_KEY_LENGTH = 1_024;
 
 export interface SampledRequest {
@@ -16,14 +16,14 @@ export interface SampledRequest {
 
 export interface SampledKey {
   readonly key: string;
-  /** Its place among the first writes of all keys, from 0 to 1; NaN if it was never written. */
+  /** When the key was first written, as a rank from 0 to 1 among all written keys; NaN if it was never written. */
   readonly birth: number;
 }
 
-/** Both are in the order of keys. */
+/** A sample of requests and a sample of distinct keys, both sorted by key. */
 export interface SortedSample {
   readonly requests: readonly SampledRequest[];
-  /** Each key is equally likely to be here, however many requests it has. */
+  /** A uniform sample of the distinct keys, regardless of how many requests each has. */
   readonly keys: readonly SampledKey[];
   /** The share of all requests that `requests` holds. */
   readonly share: number;
@@ -31,32 +31,32 @@ export interface SortedSample {
 
 /** Samples requests and their distinct keys, in bounded memory. Times may come in any order. */
 export class KeySample {
-  /** Requests for objects so far. */
+  /** The number of requests for objects so far. */
   count = 0;
   readonly #requests = new Sample<SampledRequest>(MAX_REQUESTS);
   readonly #keys = new Map<string, { readonly key: string; writtenMs: number; order: number }>();
   #keyShare = 1;
 
   add(name: string, op: Operation, atMs: number): void {
-    // The key of a list is a prefix, and no object.
+    // The key of a list is a prefix, not an object.
     if (op === 'list') return;
     const key = name.slice(0, MAX_KEY_LENGTH);
     const isWrite = op === 'put';
     this.count++;
-    if (this.#requests.takesNext()) this.#requests.add({ key: detached(key), atMs, isWrite });
+    if (this.#requests.takesNext()) this.#requests.add({ key: copyString(key), atMs, isWrite });
     this.addKey(key, isWrite ? atMs : Infinity);
   }
 
-  /** Also for a key that is stored, and may get no request. */
+  /** Offers a key to the sample of keys. Stored keys that get no request may be added this way too. */
   addKey(key: string, writtenMs = Infinity): void {
-    if (lotOf(key) >= this.#keyShare) return;
+    if (samplingHash(key) >= this.#keyShare) return;
     const known = this.#keys.get(key);
     if (known !== undefined && known.writtenMs <= writtenMs) return;
-    const kept = known?.key ?? detached(key);
+    const kept = known?.key ?? copyString(key);
     this.#keys.set(kept, { key: kept, writtenMs, order: this.count });
     if (this.#keys.size <= MAX_KEYS) return;
     this.#keyShare /= 2;
-    for (const each of this.#keys.keys()) if (lotOf(each) >= this.#keyShare) this.#keys.delete(each);
+    for (const each of this.#keys.keys()) if (samplingHash(each) >= this.#keyShare) this.#keys.delete(each);
   }
 
   sorted(): SortedSample {
@@ -72,11 +72,11 @@ export class KeySample {
   }
 }
 
-function lotOf(key: string): number {
+function samplingHash(key: string): number {
   return toUnit(mix32(seedOf(key)));
 }
 
-/** A part of a line would keep the whole chunk of its file in memory. */
-function detached(key: string): string {
+/** Copies a string, since a substring of a line would keep the whole chunk of its file in memory. */
+function copyString(key: string): string {
   return ` ${key}`.slice(1);
 }

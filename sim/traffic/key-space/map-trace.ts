@@ -6,7 +6,8 @@ import { keyMapOf } from './key-map.ts';
 import { KeySample } from './key-sample.ts';
 
 /**
- * The key map of a recorded trace, in memory that does not grow with the file. A part of it takes a second pass.
+ * The key map of a recorded trace, in memory that does not grow with the file. Mapping only a part of the trace takes a
+ * second pass.
  *
  * @throws TrafficError if the file can't be read, or has no request for an object.
  */

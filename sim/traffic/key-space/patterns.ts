@@ -4,40 +4,43 @@ import { byName } from '../../names.ts';
 import type { SampledKey, SampledRequest, SortedSample } from './key-sample.ts';
 import { groupTails } from './tails.ts';
 
-/** Keys whose load falls on few nodes: in any store for a key, in a store of ranges for the other kinds. */
+/**
+ * Keys whose load falls on few nodes. A hot key does so in any store; the other kinds only in a store that keeps keys
+ * in order.
+ */
 export interface KeyPattern {
   readonly kind: 'key' | 'prefix' | 'range' | 'tail';
-  /** What its keys have in common. Only a `prefix` is all keys that begin so. */
+  /** The common prefix of the pattern's keys. Only a pattern of kind `prefix` covers every key that starts with it. */
   readonly prefix: string;
   readonly firstKey: string;
   readonly lastKey: string;
-  /** Of all requests. Of a tail only the writes count. */
+  /** The pattern's share of all requests. For a tail, only writes count. */
   readonly share: number;
-  /** Of all keys. */
+  /** The pattern's share of all keys. */
   readonly keyShare: number;
 }
 
-/** Fewer requests, or keys of a tail, may be chance. */
+/** A pattern needs this many requests, and a tail this many keys. Fewer may be chance. */
 const MIN_COUNT = 30;
-/** Hot keys get at least so many times the requests of the mean key. */
+/** Hot keys get at least this many times the requests of the average key. */
 const MIN_DENSITY = 3;
-/** Of the requests; for a tail, of the written keys. */
+/** The minimum share of the requests for a hot key or range, and of the written keys for a tail. */
 const MIN_SHARE = { key: 0.05, range: 0.15, tail: 0.1 };
-const MAX_OF_A_KIND = 5;
-/** Between a key's place in a tail and the time of its first write. */
+const MAX_PER_KIND = 5;
+/** The minimum correlation between a key's position in a tail and the time of its first write. */
 const MIN_CORRELATION = 0.8;
-/** The ends of a range are blurred by chance, so its name ignores this share of its requests at each. */
-const BLUR = 0.03;
+/** Chance blurs the ends of a range, so this share of its requests is ignored at each end when it is named. */
+const TRIMMED_SHARE = 0.03;
 
 /** The patterns of the whole sample, the busiest first. */
 export function findPatterns(sample: SortedSample): KeyPattern[] {
   const keys = hotKeys(sample);
-  // A hot key makes no range hot, nor widens one; several side by side do.
-  const apart = hotRanges(sample, capped(sample, keys, 0));
-  const ranges = apart.length > 0 ? apart : hotRanges(sample, capped(sample, keys, MIN_SHARE.range / 4));
-  const padded = tails(sample, (key) => key);
-  return [keys, ranges, padded.length > 0 ? padded : tails(sample, byValue)]
-    .flatMap((found) => found.sort(busiestFirst).slice(0, MAX_OF_A_KIND))
+  // A single hot key must neither make a range hot nor widen it, but several neighbouring hot keys may.
+  const apart = hotRanges(sample, capHotKeys(sample, keys, 0));
+  const ranges = apart.length > 0 ? apart : hotRanges(sample, capHotKeys(sample, keys, MIN_SHARE.range / 4));
+  const padded = findTails(sample, (key) => key);
+  return [keys, ranges, padded.length > 0 ? padded : findTails(sample, numericSortKey)]
+    .flatMap((found) => found.sort(busiestFirst).slice(0, MAX_PER_KIND))
     .sort(busiestFirst);
 }
 
@@ -53,8 +56,8 @@ function hotKeys({ requests, keys }: SortedSample): KeyPattern[] {
   });
 }
 
-/** The requests, of which each of these keys keeps only this share. */
-function capped({ requests }: SortedSample, keys: readonly KeyPattern[], share: number): SampledRequest[] {
+/** Returns the requests, with each of the given hot keys cut down to at most this share of them. */
+function capHotKeys({ requests }: SortedSample, keys: readonly KeyPattern[], share: number): SampledRequest[] {
   const hot = new Set(keys.map(({ prefix }) => prefix));
   const most = Math.floor(share * requests.length);
   return requests.filter(({ key }, i) => !hot.has(key) || requests[i - most]?.key !== key);
@@ -62,9 +65,9 @@ function capped({ requests }: SortedSample, keys: readonly KeyPattern[], share: 
 
 /** @param rest - The requests that no pattern explains yet. */
 function hotRanges(sample: SortedSample, rest: readonly SampledRequest[]): KeyPattern[] {
-  const hot = densest(sample, rest);
+  const hot = densestRun(sample, rest);
   if (hot.length < Math.max(MIN_COUNT, MIN_SHARE.range * sample.requests.length)) return [];
-  const found = named(sample, hot);
+  const found = nameRange(sample, hot);
   return [
     found,
     ...hotRanges(
@@ -74,8 +77,8 @@ function hotRanges(sample: SortedSample, rest: readonly SampledRequest[]): KeyPa
   ];
 }
 
-/** The run of requests that most exceeds what its keys would get at `MIN_DENSITY`: a maximum subarray. */
-function densest({ requests, keys }: SortedSample, rest: readonly SampledRequest[]): SampledRequest[] {
+/** Finds the run of neighbouring keys whose requests exceed `MIN_DENSITY` by the most (a maximum subarray). */
+function densestRun({ requests, keys }: SortedSample, rest: readonly SampledRequest[]): SampledRequest[] {
   const costOfKey = (MIN_DENSITY * requests.length) / keys.length;
   let best = { excess: 0, from: 0, to: 0 };
   let excess = 0;
@@ -93,20 +96,23 @@ function densest({ requests, keys }: SortedSample, rest: readonly SampledRequest
   return rest.slice(best.from, best.to);
 }
 
-/** By a folder or else a prefix, if that covers few other keys. */
-function named(sample: SortedSample, hot: readonly SampledRequest[]): KeyPattern {
+/**
+ * Names a hot range by its folder or common prefix if that covers few other keys, and otherwise by its first and last
+ * key.
+ */
+function nameRange(sample: SortedSample, hot: readonly SampledRequest[]): KeyPattern {
   const keyAt = (share: number) => hot[Math.round(share * (hot.length - 1))]?.key ?? '';
   const first = keyAt(0);
   const last = keyAt(1);
-  const range = measured(sample, 'range', commonPrefix(first, last), ({ key }) => key >= first && key <= last);
-  const common = commonPrefix(keyAt(BLUR), keyAt(1 - BLUR));
+  const range = measurePattern(sample, 'range', commonPrefix(first, last), ({ key }) => key >= first && key <= last);
+  const common = commonPrefix(keyAt(TRIMMED_SHARE), keyAt(1 - TRIMMED_SHARE));
   const fitting = [common.slice(0, common.lastIndexOf('/') + 1), common]
-    .map((prefix) => measured(sample, 'prefix', prefix, ({ key }) => key.startsWith(prefix)))
+    .map((prefix) => measurePattern(sample, 'prefix', prefix, ({ key }) => key.startsWith(prefix)))
     .find(({ share, keyShare }) => keyShare <= 2 * range.keyShare && share >= MIN_DENSITY * keyShare);
   return fitting ?? range;
 }
 
-function measured(
+function measurePattern(
   { requests, keys }: SortedSample,
   kind: KeyPattern['kind'],
   prefix: string,
@@ -120,7 +126,7 @@ function measured(
 }
 
 /** @param placeOf - Gives the text by which a key is sorted. */
-function tails(sample: SortedSample, placeOf: (key: string) => string): KeyPattern[] {
+function findTails(sample: SortedSample, placeOf: (key: string) => string): KeyPattern[] {
   const written = sample.keys
     .filter(({ birth }) => birth >= 0)
     .map((each) => ({ ...each, place: placeOf(each.key) }))
@@ -132,8 +138,8 @@ function tails(sample: SortedSample, placeOf: (key: string) => string): KeyPatte
     const keyAt = (share: number) => group[Math.round(share * (group.length - 1))] ?? group[0];
     const before = written[written.indexOf(keyAt(0)) - 1];
     const after = written[written.indexOf(keyAt(1)) + 1];
-    const prefix = commonPrefix(keyAt(BLUR).key, keyAt(1 - BLUR).key).replace(/\d+$/, '');
-    return measured(sample, 'tail', prefix, (each) => {
+    const prefix = commonPrefix(keyAt(TRIMMED_SHARE).key, keyAt(1 - TRIMMED_SHARE).key).replace(/\d+$/, '');
+    return measurePattern(sample, 'tail', prefix, (each) => {
       if (!each.key.startsWith(prefix) || ('isWrite' in each && !each.isWrite)) return false;
       const place = placeOf(each.key);
       return place > (before?.place ?? '') && (after === undefined || place < after.place);
@@ -142,7 +148,7 @@ function tails(sample: SortedSample, placeOf: (key: string) => string): KeyPatte
 }
 
 /** Sorts numbers without leading zeros by their value: 9 before 10. */
-function byValue(key: string): string {
+function numericSortKey(key: string): string {
   return key.replace(/\d+/g, (digits) => digits.padStart(20, '0'));
 }
 

@@ -1,12 +1,12 @@
-/** Neighbours whose first writes are this close, as a share of all first writes, belong to one tail. */
-const NEAR = 0.1;
-/** A tail that has counted upwards for so many keys goes on after any gap. */
-const RISING = 8;
+/** Neighbouring keys belong to one tail if their first writes are this close, as a share of all first writes. */
+const MAX_BIRTH_GAP = 0.1;
+/** Once this many keys in a row were written in ascending order, the tail continues across any gap. */
+const MIN_RISING_KEYS = 8;
 
 interface WrittenKey {
   /**
-   * Its place among all first writes, from 0 to 1; NaN if it is not new. Times would make one tail of any keys that are
-   * written in a burst, or by a short log that is looped.
+   * When the key was first written, as a rank from 0 to 1; NaN if it is not new. Ranks are used because times would
+   * join any keys that are written in a burst, or by a short looped log, into one tail.
    */
   readonly birth: number;
 }
@@ -18,7 +18,8 @@ export function* groupTails<Key extends WrittenKey>(sorted: Iterable<Key>): Gene
   let before = Number.NaN;
   for (const key of sorted) {
     rising = key.birth >= before ? rising + 1 : 0;
-    if (group !== undefined && (Math.abs(key.birth - before) <= NEAR || rising >= RISING)) group.push(key);
+    if (group !== undefined && (Math.abs(key.birth - before) <= MAX_BIRTH_GAP || rising >= MIN_RISING_KEYS))
+      group.push(key);
     else {
       if (group !== undefined) yield group;
       group = [key];

@@ -7,8 +7,8 @@ import { closedLoopSchema } from '../closed-loop.ts';
 import { kindsFor } from './kinds.ts';
 
 /**
- * When requests arrive, at unit rate: a rate curve then stretches this time, so that any arrivals follow any
- * load over time (the time-rescaling theorem: a Poisson process stays one).
+ * An arrival process with a mean rate of 1. A rate curve then stretches its time, so that any process can follow any
+ * load over time. By the time-rescaling theorem, a Poisson process remains Poisson.
  */
 export interface Arrivals {
   /** Time from one request to the next, with mean 1; the first call returns the time from the start. */
@@ -23,7 +23,7 @@ const constant: Arrivals = { gap: () => 1, describe: () => 'constant' };
 /** Independent requests of many clients. */
 const poissonSchema = strict({ kind: z.literal('poisson') });
 
-/** Equal gaps, as a load generator with a pacer sends. */
+/** Requests at equal intervals, as a paced load generator sends them. */
 const constantSchema = strict({ kind: z.literal('constant') });
 
 /**
@@ -57,7 +57,10 @@ const onOffSchema = strict({
     .describe('tail exponent: the nearer to 1, the longer the longest; below 2 the variance is infinite'),
 });
 
-/** When requests arrive. Built with the traffic's mean rate per ms, for lengths that are stated in ms. */
+/**
+ * The kinds of arrival process. Each is built with the traffic's mean rate per ms, to convert the lengths that are
+ * given in ms.
+ */
 export const arrivalKinds = kindsFor<number, Arrivals>()(
   { schema: poissonSchema, build: () => poisson },
   { schema: constantSchema, build: () => constant },
@@ -67,10 +70,10 @@ export const arrivalKinds = kindsFor<number, Arrivals>()(
       const calmRate = 1 / (1 - share + share * factor);
       const burstMean = burst * perMs;
       const calmMean = (burstMean * (1 - share)) / share;
-      return modulated(
+      return twoStateArrivals(
         `bursts of ${factor} times the load`,
-        { rate: calmRate, lasts: (stream) => stream.exponential(calmMean) },
-        { rate: calmRate * factor, lasts: (stream) => stream.exponential(burstMean) },
+        { rate: calmRate, drawDuration: (stream) => stream.exponential(calmMean) },
+        { rate: calmRate * factor, drawDuration: (stream) => stream.exponential(burstMean) },
         share,
       );
     },
@@ -80,10 +83,10 @@ export const arrivalKinds = kindsFor<number, Arrivals>()(
     build({ on, off, shape }, perMs) {
       const pareto = (mean: number) => (stream: RandomStream) =>
         ((mean * (shape - 1)) / shape) * exp(stream.exponential(1 / shape));
-      return modulated(
+      return twoStateArrivals(
         'on and off',
-        { rate: 0, lasts: pareto(off * perMs) },
-        { rate: (on + off) / on, lasts: pareto(on * perMs) },
+        { rate: 0, drawDuration: pareto(off * perMs) },
+        { rate: (on + off) / on, drawDuration: pareto(on * perMs) },
         on / (on + off),
       );
     },
@@ -97,22 +100,22 @@ interface LoadState {
   /** Requests per unit of time; the mean over both states, weighted by how long they last, must be 1. */
   readonly rate: number;
   /** Draws the length of one stay in this state. */
-  lasts(stream: RandomStream): number;
+  drawDuration(stream: RandomStream): number;
 }
 
 /**
  * A Poisson process whose rate alternates between two states. Stateful: each source needs its own.
  *
- * @param burstShare - Share of the time that is burst: the probability that the traffic begins in one.
+ * @param burstShare - Share of the time that is burst: also the probability that the traffic begins in a burst.
  */
-function modulated(name: string, calm: LoadState, burst: LoadState, burstShare: number): Arrivals {
+function twoStateArrivals(name: string, calm: LoadState, burst: LoadState, burstShare: number): Arrivals {
   let state: LoadState | undefined;
   let left = 0;
   return {
     gap(stream) {
       if (state === undefined) {
         state = stream.next() < burstShare ? burst : calm;
-        left = state.lasts(stream);
+        left = state.drawDuration(stream);
       }
       // The next request arrives when the integral of the rate reaches an exponential draw.
       let wanted = stream.exponential(1);
@@ -121,7 +124,7 @@ function modulated(name: string, calm: LoadState, burst: LoadState, burstShare: 
         wanted -= state.rate * left;
         gap += left;
         state = state === burst ? calm : burst;
-        left = state.lasts(stream);
+        left = state.drawDuration(stream);
       }
       left -= wanted / state.rate;
       return gap + wanted / state.rate;

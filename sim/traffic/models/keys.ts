@@ -6,9 +6,12 @@ import { Permutation } from './permutation.ts';
 import type { SizeModel } from './sizes.ts';
 
 /** Names and sizes of this many of the hottest ranks are cached; the others are computed at each use. */
-const keptRanks = 1 << 20;
+const MAX_CACHED_RANKS = 1 << 20;
 
-/** `sequential` names are `<prefix><ten digits>`, numbered by rank; `shuffled` are the same in an order by the seed. */
+/**
+ * How keys are named. `sequential` names are `<prefix><ten digits>`, numbered by rank. `shuffled` uses the same names
+ * in an order that the seed picks.
+ */
 export type Naming = 'scattered' | 'sequential' | 'shuffled';
 
 /**
@@ -26,37 +29,37 @@ export class KeySpace {
   readonly #sizeSeed: number;
   readonly #order: Permutation;
   readonly #names: string[] = [];
-  readonly #keptSizes: Float64Array;
+  readonly #cachedSizes: Float64Array;
 
   constructor(count: number, prefix: string, sizes: SizeModel, seed: number, naming: Naming = 'scattered') {
     this.count = count;
     this.#prefix = prefix;
     this.#naming = naming;
-    const keyBytes = new TextEncoder().encode(this.#spell(count - 1)).length;
+    const keyBytes = new TextEncoder().encode(this.#formatKey(count - 1)).length;
     if (keyBytes > MAX_KEY_BYTES)
       throw new TrafficError(`traffic.keys.prefix: found keys of ${keyBytes} bytes; accepted: up to ${MAX_KEY_BYTES}`);
     this.#sizes = sizes;
     this.#sizeSeed = mixPair(seed, 1);
     this.#order = new Permutation(count, mixPair(seed, 2));
-    const kept = Math.min(count, keptRanks);
+    const kept = Math.min(count, MAX_CACHED_RANKS);
     this.#names = new Array<string>(kept).fill('');
-    this.#keptSizes = new Float64Array(kept).fill(-1);
+    this.#cachedSizes = new Float64Array(kept).fill(-1);
   }
 
   name(rank: number): string {
     const known = this.#names[rank];
     if (known) return known;
-    const name = this.#spell(this.#idOf(rank));
+    const name = this.#formatKey(this.#idOf(rank));
     if (rank < this.#names.length) this.#names[rank] = name;
     return name;
   }
 
   /** Size of the object of a rank, in bytes: a function of its key and the seed alone, the same at every put. */
   sizeBytes(rank: number): number {
-    const known = this.#keptSizes[rank] ?? -1;
+    const known = this.#cachedSizes[rank] ?? -1;
     if (known >= 0) return known;
     const sizeBytes = this.#sizes.sizeBytes(mixPair(this.#sizeSeed, this.#idOf(rank)), rank);
-    if (rank < this.#keptSizes.length) this.#keptSizes[rank] = sizeBytes;
+    if (rank < this.#cachedSizes.length) this.#cachedSizes[rank] = sizeBytes;
     return sizeBytes;
   }
 
@@ -68,23 +71,21 @@ export class KeySpace {
     return rank < this.count && this.#naming !== 'sequential' ? this.#order.at(rank) : rank;
   }
 
-  #spell(id: number): string {
+  #formatKey(id: number): string {
     if (this.#naming !== 'scattered') return [this.#prefix, String(id).padStart(10, '0')].join('');
     const folder = (id & 255).toString(16).padStart(2, '0');
-    // A template would make a rope, which V8 must follow at every later use of the key.
+    // A template literal would make a rope string, which V8 must traverse at every later use of the key.
     return [this.#prefix, folder, '/', id].join('');
   }
 }
 
-/**
- * Time after which clients other than its writer read a new key: its put may not have ended before.
- */
-const UNKNOWN_MS = 1_000;
+/** Other clients read a new key only after this time, since its put may not have finished sooner. */
+const VISIBLE_AFTER_MS = 1_000;
 
 /** The keys that the traffic itself adds, numbered after those that exist at the start. */
 export class NewKeys {
   #count: number;
-  /** The count at `#countedMs`. */
+  /** The number of keys at the time `#countedMs`. */
   #counted: number;
   #countedMs = 0;
   #known: number;
@@ -103,7 +104,7 @@ export class NewKeys {
 
   /** The newest key that other clients know of. Times must not decrease from call to call. */
   newest(atMs: number): number {
-    if (atMs >= this.#countedMs + UNKNOWN_MS) {
+    if (atMs >= this.#countedMs + VISIBLE_AFTER_MS) {
       this.#known = this.#counted;
       this.#counted = this.#count;
       this.#countedMs = atMs;

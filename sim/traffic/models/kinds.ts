@@ -13,7 +13,7 @@ interface Kind<Schema extends KindSchema, Context, Built> {
  * Joins the kinds of one field of a scenario into one schema and one builder. The name of a kind appears only in its
  * schema.
  *
- * Takes its type arguments in a call of their own, since TypeScript infers all or none of a call.
+ * It is curried because TypeScript infers either all type arguments of a call or none.
  */
 export function kindsFor<Context, Built>() {
   return <const Schemas extends readonly [KindSchema, ...KindSchema[]]>(

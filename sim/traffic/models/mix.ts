@@ -21,7 +21,10 @@ const operationWeights = {
 /** Relative frequency of each operation; 0 if not named. */
 export const mixSchema = strict(operationWeights).refine(someWeight, noWeight);
 
-/** The same, with forms of requests that recorded traces do not distinguish. */
+/**
+ * Relative frequencies of operations, including forms that recorded traces do not distinguish, such as conditional
+ * puts.
+ */
 export const shapedMixSchema = strict({
   ...operationWeights,
   copy: weight.describe('a copy of a random key to another'),
@@ -42,22 +45,22 @@ export const shapedMixSchema = strict({
 export class Mix {
   readonly #names: readonly ShapeName[];
   readonly #shapes: readonly RequestShape[];
-  readonly #upTo: readonly number[];
+  readonly #cumulativeWeights: readonly number[];
   readonly #total: number;
 
   constructor(weights: Weights) {
     this.#names = shapeNames.filter((name) => (weights[name] ?? 0) > 0);
     this.#shapes = this.#names.map((name) => shapes[name]);
     let sum = 0;
-    this.#upTo = this.#names.map((name) => {
+    this.#cumulativeWeights = this.#names.map((name) => {
       sum += weights[name] ?? 0;
       return sum;
     });
     this.#total = sum;
   }
 
-  /** True if no request that it draws needs details. */
-  get plain(): boolean {
+  /** True if no request of this mix needs details such as a range or a condition. */
+  get isPlain(): boolean {
     return this.#shapes.every(({ detail }) => detail === undefined);
   }
 
@@ -65,17 +68,17 @@ export class Mix {
     const at = stream.next() * this.#total;
     for (let i = 0; i < this.#shapes.length; i++) {
       const shape = this.#shapes[i];
-      if (shape && at < (this.#upTo[i] ?? 0)) return shape;
+      if (shape && at < (this.#cumulativeWeights[i] ?? 0)) return shape;
     }
     return this.#shapes.at(-1) ?? shapes.get;
   }
 
-  /** `get 90 %, put 10 %` */
+  /** Describes the mix, such as `get 90 %, put 10 %`. */
   describe(): string {
     return this.#names
       .map(
         (name, i) =>
-          `${name} ${percent(((this.#upTo[i] ?? 0) - (this.#upTo[i - 1] ?? 0)) / this.#total, { digits: 3 })}`,
+          `${name} ${percent(((this.#cumulativeWeights[i] ?? 0) - (this.#cumulativeWeights[i - 1] ?? 0)) / this.#total, { digits: 3 })}`,
       )
       .join(', ');
   }

@@ -13,7 +13,7 @@ export class Permutation {
   readonly #mask: number;
   readonly #roundKeys: readonly number[];
 
-  /** `count` from 1 to 2^30. */
+  /** @param count - From 1 to 2^30. */
   constructor(count: number, seed: number) {
     this.count = count;
     let halfBits = 1;

@@ -11,7 +11,7 @@ export interface FactorKnot {
   readonly factor: number;
 }
 
-/** For a while, a share of the requests is for one key. */
+/** A period in which a share of the requests is redirected to one hot key. */
 export interface Redirect {
   readonly fromMs: number;
   readonly untilMs: number;
@@ -19,13 +19,16 @@ export interface Redirect {
   readonly share: number;
   /** The key's rank, from 0. */
   readonly rank: number;
-  /** After this time the next rank takes its place, and so on; Infinity if it stays. */
+  /** The interval at which the hot key moves on to the next rank; Infinity if it never moves. */
   readonly moveEveryMs: number;
 }
 
 /** The effect of a phase. Overlapping phases multiply their factors. */
 interface PhaseEffect {
-  /** Sorted by time. 1 before the first knot; the last knot's factor after the last. */
+  /**
+   * The rate factor's knots, sorted by time. The factor is 1 before the first knot, and keeps its last value after the
+   * last knot.
+   */
   readonly factor: readonly FactorKnot[];
   readonly redirect?: Redirect;
 }
@@ -113,7 +116,7 @@ const diurnalSchema = strict({
     .describe('amplitude, relative to the mean: at 0.5 the peak has three times the rate of the night'),
 });
 
-/** Linear pieces by which a day's cosine is approximated. */
+/** The number of linear pieces that approximate one day's cosine. */
 const DAY_PIECES = 24;
 const MAX_DAYS = 100;
 

@@ -5,7 +5,7 @@ import { mix32 } from '../hash.ts';
 import { kindsFor } from './kinds.ts';
 import { ZipfPopularity } from './zipf.ts';
 
-/** Which object a request is for. May be stateful: each source needs an instance of its own. */
+/** Draws the object that a request is for. It may be stateful, so each source needs its own instance. */
 export interface Popularity {
   /**
    * A rank of popularity in [0, count), 0 the hottest. The key space maps ranks to keys.
@@ -63,7 +63,7 @@ const scrambledZipfSchema = strict({
 /** YCSB's number of items, however many records there are (`ScrambledZipfianGenerator.ITEM_COUNT`). */
 const YCSB_ITEMS = 10_000_000_000;
 
-/** Which objects are popular. Built with the number of keys. */
+/** The kinds of popularity distribution. Each is built with the number of keys. */
 export const popularityKinds = kindsFor<number, Popularity>()(
   { schema: zipfSchema, build: ({ exponent }, count) => new ZipfPopularity(count, exponent) },
   {

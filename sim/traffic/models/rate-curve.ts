@@ -1,6 +1,6 @@
 import type { FactorKnot } from './phases.ts';
 
-/** The rate from `fromMs` on: `perMs` there, changing by `slope` per ms, until the next piece. */
+/** One linear piece of a rate curve. It starts at `fromMs` with the rate `perMs`, and changes by `slope` per ms. */
 export interface RatePiece {
   readonly fromMs: number;
   readonly perMs: number;
@@ -8,7 +8,7 @@ export interface RatePiece {
 }
 
 /** The product of two overlapping slopes is a parabola, approximated by this many chords. */
-const chords = 32;
+const CHORDS = 32;
 
 /**
  * A piecewise linear rate over time, and its integral: the number of requests expected until a time, and
@@ -22,7 +22,7 @@ export class RateCurve {
   /** Requests expected before each piece. */
   readonly #before: Float64Array;
 
-  /** The pieces, sorted by time, the first at 0; the last one ends at `endMs`. */
+  /** @param pieces - Sorted by time. The first starts at 0, and the last ends at `endMs`. */
   constructor(pieces: readonly RatePiece[], endMs: number) {
     this.endMs = endMs;
     this.#pieces = pieces;
@@ -49,7 +49,7 @@ export class RateCurve {
     sorted.slice(0, -1).forEach((fromMs, i) => {
       const lengthMs = (sorted[i + 1] ?? endMs) - fromMs;
       const lines = factors.map((knots) => lineAt(knots, fromMs));
-      const parts = lines.filter((line) => line.slope !== 0).length > 1 ? chords : 1;
+      const parts = lines.filter((line) => line.slope !== 0).length > 1 ? CHORDS : 1;
       const rateAt = (offsetMs: number) =>
         lines.reduce((rate, line) => rate * (line.factor + line.slope * offsetMs), ratePerSecond / 1000);
       for (let part = 0; part < parts; part++) {
@@ -80,7 +80,7 @@ export class RateWalk {
     this.#pieces = pieces;
     this.#before = before;
     this.#total = total;
-    this.#enter(0);
+    this.#enterPiece(0);
   }
 
   /**
@@ -89,7 +89,7 @@ export class RateWalk {
    */
   timeOf(count: number): number {
     if (count >= this.#total) return Infinity;
-    while (count >= this.#end) this.#enter(this.#index + 1);
+    while (count >= this.#end) this.#enterPiece(this.#index + 1);
     const rest = count - this.#start;
     if (this.#slope === 0) return this.#fromMs + rest / this.#perMs;
     // The root of perMs·t + slope·t²/2 = rest, in the form that loses no digits.
@@ -103,7 +103,7 @@ export class RateWalk {
     return this.timeOf(this.#count);
   }
 
-  #enter(index: number): void {
+  #enterPiece(index: number): void {
     const piece = this.#pieces[index];
     if (!piece) throw new RangeError('walked beyond the end of a rate curve');
     this.#index = index;

@@ -95,27 +95,28 @@ const variableKinds = kindsFor<number, SizeModel>()(...variable);
 
 /** Number of classes of equally many keys into which popularity is divided. */
 const CLASSES = 16;
-const STRONGEST = (CLASSES - 1) / CLASSES;
+const MAX_CORRELATION = (CLASSES - 1) / CLASSES;
 
 /** Hot objects are smaller, or larger, than average; the distribution over all objects stays the same. */
 const correlatedSchema = strict({
   kind: z.literal('correlated'),
   correlation: numberField(
-    `a number from -${STRONGEST} to ${STRONGEST}`,
-    (value) => Math.abs(value) <= STRONGEST,
+    `a number from -${MAX_CORRELATION} to ${MAX_CORRELATION}`,
+    (value) => Math.abs(value) <= MAX_CORRELATION,
   ).describe("Spearman's rank correlation of size and popularity: below 0 hot objects are small, as on the web"),
   sizes: variableKinds.schema.describe('the distribution of sizes'),
 });
 
 /**
- * For a key of the k-th class of popularity, 16 sizes are drawn and the k-th smallest is taken: over all classes that
- * is one plain draw, and the correlation is 15/16. A weaker correlation applies this to only a part of the keys.
+ * For a key of the k-th class of popularity, 16 sizes are drawn and the k-th smallest is taken: over all classes the
+ * distribution stays the same, and the correlation is 15/16. A weaker correlation applies this to only a part of the
+ * keys.
  */
 function correlated({ correlation, sizes: spec }: z.output<typeof correlatedSchema>, count: number): SizeModel {
   const sizes = variableKinds.build(spec, count);
   return {
     sizeBytes(hash, rank) {
-      const isTied = toUnit(mixPair(hash, CLASSES)) < Math.abs(correlation) / STRONGEST;
+      const isTied = toUnit(mixPair(hash, CLASSES)) < Math.abs(correlation) / MAX_CORRELATION;
       // Keys that are added during the run have no rank.
       if (!isTied || rank >= count) return sizes.sizeBytes(hash, rank);
       const drawn = Float64Array.from({ length: CLASSES }, (_, i) => sizes.sizeBytes(mixPair(hash, i), rank)).sort();
@@ -126,7 +127,7 @@ function correlated({ correlation, sizes: spec }: z.output<typeof correlatedSche
   };
 }
 
-/** How large objects are. Built with the number of keys. */
+/** The kinds of size distribution. Each is built with the number of keys. */
 export const sizeKinds = kindsFor<number, SizeModel>()(
   {
     schema: fixedSchema,

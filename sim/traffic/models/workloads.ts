@@ -3,8 +3,8 @@ import { isObject, show } from '../../input/fields.ts';
 import type { shapedMixSchema } from './mix.ts';
 import type { popularityKinds } from './popularity.ts';
 
-/** 1,000 records of ten fields of 100 bytes. */
-const records = (popularity: z.input<typeof popularityKinds.schema>, mix: z.input<typeof shapedMixSchema>) => ({
+/** A YCSB workload over its default data: 1,000 records of ten fields of 100 bytes. */
+const ycsbWorkload = (popularity: z.input<typeof popularityKinds.schema>, mix: z.input<typeof shapedMixSchema>) => ({
   keys: { count: 1_000, popularity },
   sizes: { kind: 'fixed', bytes: 1_000 },
   mix,
@@ -15,12 +15,12 @@ const records = (popularity: z.input<typeof popularityKinds.schema>, mix: z.inpu
  * files. Its `scan` is a listing of the next 1 to 100 keys, which returns their sizes but not their content.
  */
 export const workloads = {
-  'ycsb-a': records({ kind: 'scrambled-zipf' }, { get: 0.5, put: 0.5 }),
-  'ycsb-b': records({ kind: 'scrambled-zipf' }, { get: 0.95, put: 0.05 }),
-  'ycsb-c': records({ kind: 'scrambled-zipf' }, { get: 1 }),
-  'ycsb-d': records({ kind: 'latest' }, { get: 0.95, insert: 0.05 }),
-  'ycsb-e': records({ kind: 'scrambled-zipf' }, { listNext: 0.95, insert: 0.05 }),
-  'ycsb-f': records({ kind: 'scrambled-zipf' }, { get: 0.5, readModifyWrite: 0.5 }),
+  'ycsb-a': ycsbWorkload({ kind: 'scrambled-zipf' }, { get: 0.5, put: 0.5 }),
+  'ycsb-b': ycsbWorkload({ kind: 'scrambled-zipf' }, { get: 0.95, put: 0.05 }),
+  'ycsb-c': ycsbWorkload({ kind: 'scrambled-zipf' }, { get: 1 }),
+  'ycsb-d': ycsbWorkload({ kind: 'latest' }, { get: 0.95, insert: 0.05 }),
+  'ycsb-e': ycsbWorkload({ kind: 'scrambled-zipf' }, { listNext: 0.95, insert: 0.05 }),
+  'ycsb-f': ycsbWorkload({ kind: 'scrambled-zipf' }, { get: 0.5, readModifyWrite: 0.5 }),
 };
 
 export type WorkloadName = keyof typeof workloads;

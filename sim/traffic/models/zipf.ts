@@ -11,7 +11,10 @@ import type { Popularity } from './popularity.ts';
 export class ZipfPopularity implements Popularity {
   readonly #count: number;
   readonly #exponent: number;
-  /** Integral at the left end: of the whole histogram bar of rank 1, and up to rank `count`. */
+  /**
+   * The bounds of the integral from which a point is drawn: from the left edge of rank 1's bar to the right edge of the
+   * last rank's.
+   */
   readonly #from: number;
   readonly #to: number;
   /** A point at most this far below its rank is kept without a look at the density. */
@@ -38,7 +41,7 @@ export class ZipfPopularity implements Popularity {
     return `Zipf ${this.#exponent}`;
   }
 
-  /** x^-s */
+  /** The unnormalised density, x^-s. */
   #density(x: number): number {
     return exp(-this.#exponent * ln(x));
   }

@@ -10,11 +10,11 @@ import { summarise } from './quantiles.ts';
 import type { Profile, ProfileClass } from './schema.ts';
 
 const putIndex = operations.indexOf('put');
-const maxBins = 200;
-const maxWindows = 20_000;
-const hottestKept = 16;
-/** Cache sizes of the check, as shares of the number of keys. */
-const lruShares = [0.003, 0.01, 0.03, 0.1, 0.3];
+const MAX_BINS = 200;
+const MAX_WINDOWS = 20_000;
+const HOTTEST_SIZES_KEPT = 16;
+/** The cache sizes at which a profile stores the trace's LRU hit ratio, as shares of the number of keys. */
+const LRU_SHARES = [0.003, 0.01, 0.03, 0.1, 0.3];
 
 /** Origin of a profile, beyond what the trace file says. */
 export interface ProfileLabel {
@@ -60,35 +60,35 @@ export function fitProfile(recorded: Trace, label: ProfileLabel): Profile {
     durationMs: trace.durationMs,
     rate: fitRate(trace),
     popularity: fitCurve(sortedCounts),
-    hottestBytes: Array.from(byRank.slice(0, hottestKept), (key) => trace.keySizeBytes[key] ?? 0),
+    hottestBytes: Array.from(byRank.slice(0, HOTTEST_SIZES_KEPT), (key) => trace.keySizeBytes[key] ?? 0),
     classes: fitClasses({ ...trace, ...objects }, counts),
     check: {
-      onceShare: digits(sortedCounts.filter((count) => count === 1).length / keys),
-      top10Share: digits(sortedCounts.slice(0, 10).reduce((sum, count) => sum + count, 0) / objects.key.length),
-      meanBytes: digits(byRank.reduce((sum, key) => sum + (trace.keySizeBytes[key] ?? 0), 0) / keys),
+      onceShare: toFourDigits(sortedCounts.filter((count) => count === 1).length / keys),
+      top10Share: toFourDigits(sortedCounts.slice(0, 10).reduce((sum, count) => sum + count, 0) / objects.key.length),
+      meanBytes: toFourDigits(byRank.reduce((sum, key) => sum + (trace.keySizeBytes[key] ?? 0), 0) / keys),
       mix: tallyOperations(trace.op),
       lru: lruSizes(keys).map((size) => ({
         objects: size,
-        hitRatio: digits(lruHitRatio(objects.key, size)),
+        hitRatio: toFourDigits(lruHitRatio(objects.key, size)),
       })),
     },
   };
 }
 
-function digits(value: number): number {
+function toFourDigits(value: number): number {
   return Number(value.toPrecision(4));
 }
 
 function lruSizes(keys: number): readonly number[] {
-  const sizes = lruShares.map((share) => Math.max(10, Number((keys * share).toPrecision(1))));
+  const sizes = LRU_SHARES.map((share) => Math.max(10, Number((keys * share).toPrecision(1))));
   return [...new Set(sizes)];
 }
 
 function fitRate(trace: Trace): Profile['rate'] {
   const { durationMs, timeMs } = trace;
-  // Windows of whole seconds, wider than one if there would be more than `maxWindows`. A bin holds whole windows.
-  const windowMs = Math.max(1000, Math.ceil(durationMs / maxWindows / 1000) * 1000);
-  const perBin = Math.max(1, Math.ceil(durationMs / maxBins / windowMs));
+  // Windows are whole seconds, and are widened if there would be more than `MAX_WINDOWS`. A bin holds whole windows.
+  const windowMs = Math.max(1000, Math.ceil(durationMs / MAX_WINDOWS / 1000) * 1000);
+  const perBin = Math.max(1, Math.ceil(durationMs / MAX_BINS / windowMs));
   const requests = tallyTimes(timeMs, perBin * windowMs, durationMs);
   const windows = tallyTimes(timeMs, windowMs, durationMs);
   let excess = 0;
@@ -101,11 +101,14 @@ function fitRate(trace: Trace): Profile['rate'] {
     excess += (count - mean) * (count - mean) - mean * (1 - 1 / windowsInBin);
     square += mean * mean;
   });
-  const burstiness = digits(square > 0 ? Math.max(0, excess / square) : 0);
+  const burstiness = toFourDigits(square > 0 ? Math.max(0, excess / square) : 0);
   return { binMs: perBin * windowMs, requests, windowMs, burstiness };
 }
 
-/** 0 for a count of 1, 1 for 2, 2 for 3, then one class for each power of two. */
+/**
+ * The popularity class of a key with this many requests. Counts 1, 2 and 3 have a class each; above them each power of
+ * two is a class.
+ */
 function classIndex(count: number): number {
   return count < 4 ? count - 1 : 32 - Math.clz32(count);
 }
@@ -150,7 +153,7 @@ function fitClasses(trace: Pick<Trace, 'key' | 'op' | 'keySizeBytes'>, counts: U
       requests: figures.requests,
       gaps: [...summarise(figures.gaps.take(figures.gaps.length))],
       sizes: [...summarise(figures.sizes.take(keys))],
-      bornByPut: digits(figures.bornByPut / keys),
+      bornByPut: toFourDigits(figures.bornByPut / keys),
       ...(Object.keys(mix).length > 0 ? { mix } : {}),
     };
   });

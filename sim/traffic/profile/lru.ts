@@ -1,8 +1,8 @@
 /**
- * Hit ratio of an LRU cache that holds `capacity` objects, starts empty and admits everything: a measure of
- * temporal locality.
+ * Hit ratio of an LRU cache that holds `capacity` objects, starts empty and admits everything: a measure of temporal
+ * locality.
  *
- * @param keys small whole numbers, one a request
+ * @param keys - The key of each request, as a small integer.
  */
 export function lruHitRatio(keys: ArrayLike<number>, capacity: number): number {
   let highest = 0;

@@ -2,18 +2,18 @@ import { expm1, ln } from '../../math.ts';
 import { firstWhere } from '../trace/sorted-order.ts';
 import type { PopularityCurve } from './schema.ts';
 
-/** Every rank up to this one is kept; then each kept rank is `spacing` times the one before. */
-const hottest = 8;
-const spacing = 1.25;
+/** The curve keeps every rank up to this rank. Beyond it, each kept rank is `RANK_SPACING` times the previous. */
+const DENSE_RANKS = 8;
+const RANK_SPACING = 1.25;
 /** The last rank with each of these counts is kept, so that the share of keys with one request is exact. */
-const coldest = [4, 3, 2, 1];
+const COLDEST_COUNTS = [4, 3, 2, 1];
 
 /** Fits the curve to counts per key, sorted from hottest to coldest. */
 export function fitCurve(counts: ArrayLike<number>): PopularityCurve {
   const kept = new Set<number>();
-  for (let rank = 1; rank <= counts.length; rank = rank < hottest ? rank + 1 : Math.ceil(rank * spacing))
+  for (let rank = 1; rank <= counts.length; rank = rank < DENSE_RANKS ? rank + 1 : Math.ceil(rank * RANK_SPACING))
     kept.add(rank);
-  for (const cold of coldest) {
+  for (const cold of COLDEST_COUNTS) {
     const last = firstWhere(0, counts.length, (at) => (counts[at] ?? 0) < cold);
     if (last > 0) kept.add(last);
   }

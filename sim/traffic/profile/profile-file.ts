@@ -10,7 +10,7 @@ import { fitProfile, type ProfileLabel } from './fit.ts';
 import { type Profile, profileSchema } from './schema.ts';
 
 /** Folder of the profiles that have a name, relative to the project's root. */
-const folder = 'scenarios/profiles';
+const PROFILE_FOLDER = 'scenarios/profiles';
 
 /** How a profile is made. A missing source or licence is recorded as 'not stated'. */
 export interface ProfileOptions extends ReadOptions, Partial<ProfileLabel> {}
@@ -31,7 +31,7 @@ export async function profileFile(path: string, options: ProfileOptions = {}) {
   return { profile, notices: trace.origin.notices };
 }
 
-/** A profile as the text of its file: one line a field, one line a class. */
+/** Formats a profile as the text of its file, with one line for each field and each class. */
 export function serializeProfile(profile: Profile): string {
   const { classes, check, ...rest } = profile;
   const fields = Object.entries(rest).map(([name, value]) => `  ${JSON.stringify(name)}: ${JSON.stringify(value)}`);
@@ -42,7 +42,7 @@ export function serializeProfile(profile: Profile): string {
 /** Path of a profile, from its path or its name in `scenarios/profiles`: the project's, or else evenkeel's own. */
 export function profilePath(nameOrPath: string, root: string): string {
   if (isPath(nameOrPath)) return nameOrPath;
-  const path = `${folder}/${nameOrPath}.json`;
+  const path = `${PROFILE_FOLDER}/${nameOrPath}.json`;
   return existsSync(resolve(root, path)) ? path : resolve(HOME, path);
 }
 
@@ -61,7 +61,9 @@ export async function loadProfile(nameOrPath: string, root = '.'): Promise<Profi
   try {
     text = await readText(resolve(root, path));
   } catch (error) {
-    const message = isPath(nameOrPath) ? `profile ${path} cannot be read` : await unknownName(nameOrPath, root);
+    const message = isPath(nameOrPath)
+      ? `profile ${path} cannot be read`
+      : await unknownProfileMessage(nameOrPath, root);
     throw new TrafficError(message, { cause: error });
   }
   return parseProfile(text, path);
@@ -81,8 +83,10 @@ export function parseProfile(text: string, path: string): Profile {
   throw new TrafficError(`profile ${path}: ${issue?.path.join('.')}: ${issue?.message}`);
 }
 
-async function unknownName(name: string, root: string): Promise<string> {
-  const files = (await Promise.all([root, HOME].map((each) => readdir(resolve(each, folder)).catch(() => [])))).flat();
+async function unknownProfileMessage(name: string, root: string): Promise<string> {
+  const files = (
+    await Promise.all([root, HOME].map((each) => readdir(resolve(each, PROFILE_FOLDER)).catch(() => [])))
+  ).flat();
   const names = files.filter((file) => file.endsWith('.json')).map((file) => basename(file, '.json'));
   const sorted = [...new Set(names)].sort();
   return `profile ${name} is unknown${didYouMean(name, sorted)}; accepted: ${sorted.join(', ')}, or a path`;

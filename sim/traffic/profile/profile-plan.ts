@@ -18,7 +18,7 @@ class ProfileKeys implements SizeModel {
   readonly counts: Uint32Array;
   readonly total: number;
   readonly #profile: Profile;
-  readonly #classes: readonly ReturnType<typeof prepare>[];
+  readonly #classes: readonly ReturnType<typeof prepareClass>[];
   readonly #classOf: Uint8Array;
   readonly #birthSeed: number;
 
@@ -26,7 +26,7 @@ class ProfileKeys implements SizeModel {
     this.#profile = profile;
     this.counts = countsOf(profile.popularity);
     this.total = this.counts.reduce((sum, count) => sum + count, 0);
-    this.#classes = profile.classes.map(prepare);
+    this.#classes = profile.classes.map(prepareClass);
     this.#classOf = Uint8Array.from(this.counts, (count) => classOf(profile.classes, count));
     this.#birthSeed = mixPair(seed, 3);
   }
@@ -39,7 +39,7 @@ class ProfileKeys implements SizeModel {
     return this.#class(rank).mix;
   }
 
-  /** True if the key's first request puts it; the other keys are stored before. */
+  /** True if the key's first request is a put. All other keys are stored before the traffic starts. */
   isBornByPut(rank: number): boolean {
     return toUnit(mixPair(this.#birthSeed, rank)) < this.#class(rank).bornByPut;
   }
@@ -59,7 +59,7 @@ class ProfileKeys implements SizeModel {
   }
 }
 
-function prepare(spec: ProfileClass) {
+function prepareClass(spec: ProfileClass) {
   return {
     gaps: new Quantiles(spec.gaps),
     sizes: new Quantiles(spec.sizes),
@@ -101,7 +101,7 @@ export class ProfilePlan implements LoadPlan {
   }
 
   get keySpace(): Iterable<StoredObject> {
-    return stored(this.#names, this.#keys);
+    return storedObjects(this.#names, this.#keys);
   }
 
   source(streams: Streams): TrafficSource {
@@ -170,7 +170,7 @@ function burstFactors(stream: RandomStream, count: number, variance: number): nu
   return factors.map((factor) => factor / mean);
 }
 
-function* stored(names: KeySpace, keys: ProfileKeys): Generator<StoredObject> {
+function* storedObjects(names: KeySpace, keys: ProfileKeys): Generator<StoredObject> {
   for (let rank = 0; rank < names.count; rank++) {
     if (!keys.isBornByPut(rank)) yield { key: names.name(rank), sizeBytes: names.sizeBytes(rank) };
   }

@@ -6,9 +6,9 @@ export const probabilities: readonly number[] = [
   0, 0.02, 0.05, 0.1, 0.15, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.85, 0.9, 0.95, 0.98, 1,
 ];
 
-const steps = 2048;
+const TABLE_STEPS = 2048;
 
-/** Every trial of a comparison needs the same tables. */
+/** Caches the lookup tables, since every trial of a comparison needs the same tables. */
 const tables = new LRUCache<string, Float64Array, readonly number[]>({
   max: 256,
   memoMethod: (_key, _stale, { context }) => tableOf(context),
@@ -37,19 +37,19 @@ export class Quantiles {
 
   /** The value below which a share `p` of the distribution lies; `p` in [0, 1]. */
   at(p: number): number {
-    const place = p * steps;
-    const index = Math.min(steps - 1, Math.floor(place));
+    const place = p * TABLE_STEPS;
+    const index = Math.min(TABLE_STEPS - 1, Math.floor(place));
     const low = this.#table[index] ?? 0;
     return low + ((this.#table[index + 1] ?? low) - low) * (place - index);
   }
 }
 
 function tableOf(quantiles: readonly number[]): Float64Array {
-  const table = new Float64Array(steps + 1).fill(quantiles[0] ?? 0);
+  const table = new Float64Array(TABLE_STEPS + 1).fill(quantiles[0] ?? 0);
   if (quantiles.length < 2) return table;
-  // One more than the value, so that 0 has a logarithm.
+  // Interpolate log(1 + x), so that a value of 0 has a logarithm.
   const logs = quantiles.map(log1p);
-  return table.map((_, step) => expm1(interpolate(logs, step / steps)));
+  return table.map((_, step) => expm1(interpolate(logs, step / TABLE_STEPS)));
 }
 
 function interpolate(values: readonly number[], p: number): number {

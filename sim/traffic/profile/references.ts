@@ -1,8 +1,8 @@
 import { mixPair, toUnit } from '../hash.ts';
 import type { Quantiles } from './quantiles.ts';
 
-const maxBuckets = 1 << 22;
-const none = -1;
+const MAX_BUCKETS = 1 << 22;
+const NONE = -1;
 
 /** The keys of a profile, as the reference process needs them. */
 export interface ReferencedKeys {
@@ -15,15 +15,14 @@ export interface ReferencedKeys {
 }
 
 /**
- * Draws which key each request is for, so that both the popularity curve and temporal locality are the
- * profile's. Every key gets exactly its count of requests: it is born at a random place of the sequence,
- * and requested again after gaps drawn from those that were recorded for equally popular keys. A
- * shot-noise model (Traverso et al., "Temporal locality in today's content caching", CCR 2013) with
- * recorded gaps; that the distribution of gaps is what decides the hit ratio of LRU at any size is the
- * average-footprint theory (Xiang et al., "HOTL", ASPLOS 2013).
+ * Draws which key each request is for, so that both the popularity curve and temporal locality are the profile's. Every
+ * key gets exactly its count of requests: it is born at a random place of the sequence, and requested again after gaps
+ * drawn from those that were recorded for equally popular keys. A shot-noise model (Traverso et al., "Temporal locality
+ * in today's content caching", CCR 2013) with recorded gaps; that the distribution of gaps is what decides the hit
+ * ratio of LRU at any size is the average-footprint theory (Xiang et al., "HOTL", ASPLOS 2013).
  *
- * Keys wait in a calendar queue (Brown, CACM 1988): constant time a request, memory by keys alone. After
- * `total` requests the next pass begins, with new draws.
+ * Keys wait in a calendar queue (Brown, CACM 1988): a request takes constant time. After `total` requests the next pass
+ * begins, with new draws.
  */
 export class ReferenceProcess {
   readonly #keys: ReferencedKeys;
@@ -32,7 +31,7 @@ export class ReferenceProcess {
   readonly #following: Int32Array;
   readonly #position: Float64Array;
   readonly #left: Uint32Array;
-  /** Shrinks the gaps of a key that would otherwise not end in time. */
+  /** For each key, the factor that shrinks its gaps if its requests would otherwise not fit into one pass. */
   readonly #scale: Float32Array;
   readonly #perBucket: number;
   #pass = -1;
@@ -42,12 +41,12 @@ export class ReferenceProcess {
   /** True if the request last drawn was the first of its key in the whole sequence. */
   isFirst = false;
 
-  /** The number of buckets decides speed, not the result. */
-  constructor(keys: ReferencedKeys, seed: number, buckets = Math.min(maxBuckets, keys.total)) {
+  /** The number of buckets affects only the speed, not the result. */
+  constructor(keys: ReferencedKeys, seed: number, buckets = Math.min(MAX_BUCKETS, keys.total)) {
     const count = keys.counts.length;
     this.#keys = keys;
     this.#seed = seed;
-    this.#heads = new Int32Array(buckets + 1).fill(none);
+    this.#heads = new Int32Array(buckets + 1).fill(NONE);
     this.#perBucket = keys.total / buckets;
     this.#following = new Int32Array(count);
     this.#position = new Float64Array(count);
@@ -58,9 +57,9 @@ export class ReferenceProcess {
   /** The rank, from 0, of the key of the next request. */
   next(): number {
     if (this.#leftInPass === 0) this.#startPass();
-    let rank = this.#heads[this.#bucket] ?? none;
-    while (rank === none) rank = this.#heads[++this.#bucket] ?? none;
-    this.#heads[this.#bucket] = this.#following[rank] ?? none;
+    let rank = this.#heads[this.#bucket] ?? NONE;
+    while (rank === NONE) rank = this.#heads[++this.#bucket] ?? NONE;
+    this.#heads[this.#bucket] = this.#following[rank] ?? NONE;
     const left = (this.#left[rank] ?? 1) - 1;
     this.isFirst = this.#pass === 0 && left + 1 === this.#keys.counts[rank];
     this.#left[rank] = left;
@@ -87,23 +86,26 @@ export class ReferenceProcess {
     }
   }
 
-  /** The gap before the request after which `left - 1` remain. A function of its arguments: it is drawn twice. */
+  /**
+   * The gap before a key's next request, when it has `left` requests to go. It must be a pure function, because each
+   * gap is computed twice.
+   */
   #gap(rank: number, left: number): number {
     return this.#keys.gaps(rank).at(toUnit(mixPair(mixPair(this.#passSeed, rank), left)));
   }
 
-  /** Puts a key into its bucket, which is sorted by position; an equal one goes behind. */
+  /** Inserts a key into its bucket, which is sorted by position. Equal positions keep their order of insertion. */
   #insert(rank: number, position: number): void {
     const bucket = Math.min(this.#heads.length - 1, Math.floor(position / this.#perBucket));
     this.#position[rank] = position;
-    let before = none;
-    let after = this.#heads[bucket] ?? none;
-    while (after !== none && (this.#position[after] ?? 0) <= position) {
+    let before = NONE;
+    let after = this.#heads[bucket] ?? NONE;
+    while (after !== NONE && (this.#position[after] ?? 0) <= position) {
       before = after;
-      after = this.#following[after] ?? none;
+      after = this.#following[after] ?? NONE;
     }
     this.#following[rank] = after;
-    if (before === none) this.#heads[bucket] = rank;
+    if (before === NONE) this.#heads[bucket] = rank;
     else this.#following[before] = rank;
   }
 }

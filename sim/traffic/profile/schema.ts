@@ -19,10 +19,10 @@ const ascending = (values: readonly number[]) => values.every((value, i) => i ==
  * that rank and the requests of all keys up to it.
  */
 const popularitySchema = strict({
-  /** Ascending, from 1 to the number of keys. */
+  /** The kept ranks, ascending from 1 to the number of keys. */
   ranks: z.array(wholeFromOne).min(1).refine(ascending, { message: 'accepted: ascending ranks' }),
   counts: z.array(wholeFromOne).min(1),
-  /** The last is the number of requests for objects. */
+  /** Cumulative requests up to each kept rank. The last value is the number of all requests for objects. */
   upTo: z.array(wholeFromOne).min(1).refine(ascending, { message: 'accepted: ascending sums' }),
 })
   .refine(({ ranks, counts, upTo }) => ranks.length === counts.length && ranks.length === upTo.length, {
@@ -40,19 +40,19 @@ const classSchema = strict({
   fromCount: wholeFromOne,
   keys: wholeFromOne,
   requests: wholeFromOne,
-  /** Requests (to any key) from one request of a key to its next one: quantiles over all such pairs. */
+  /** Quantiles of the reuse distance: the number of requests, for any key, between two requests for the same key. */
   gaps: quantiles,
   /** Object sizes in bytes: quantiles over the keys. */
   sizes: quantiles,
   /** Share of the keys whose first request is a put: the others were stored before. */
   bornByPut: fraction,
-  /** Operations of all requests but those first puts. */
+  /** The mix of operations, not counting the puts that create keys. */
   mix: mixSchema.optional(),
 });
 
 /**
- * Traffic fitted to a recorded trace, in a few kilobytes. Figures about the trace, none of its records.
- * To replay it takes nothing else.
+ * A model of traffic that was fitted to a recorded trace. It takes a few kilobytes, holds statistics but no records,
+ * and can be played without the trace.
  */
 export const profileSchema = strict({
   kind: z.literal('evenkeel-traffic-profile'),
@@ -74,7 +74,7 @@ export const profileSchema = strict({
     tool: z.string(),
   }),
   requests: wholeFromOne,
-  /** Those of the requests that list keys. Popularity and classes leave them out. */
+  /** How many of the requests are listings. Popularity and classes leave them out. */
   listings: wholeFromOne.optional(),
   keys: wholeFromOne,
   /** Number of distinct clients; 0 if the trace names none. */
@@ -93,7 +93,7 @@ export const profileSchema = strict({
   popularity: popularitySchema,
   /** Sizes of the hottest objects, in bytes, by rank. */
   hottestBytes: z.array(wholeFromZero),
-  /** By count, ascending. */
+  /** The popularity classes, from the coldest to the hottest. */
   classes: z.array(classSchema).min(1),
   /** Statistics of the trace, against which a replay of the profile can be checked. */
   check: strict({

@@ -17,7 +17,7 @@ export const arc = plainTable({
   unknownSizeBytes: BLOCK_BYTES,
   separator: ' ',
   forms: [['first block', 'blocks', 'ignored', 'request']],
-  // The ignored field is 0 in all of them.
+  // The ignored field is 0 in all published traces.
   mark: /^\d+ \d+ 0 \d+$/,
   isBare: true,
   record: (row) => {
@@ -34,7 +34,10 @@ export const arc = plainTable({
   },
 });
 
-/** Identities alone, one a line, as libCacheSim and others read them: each is a get. There are no times. */
+/**
+ * A trace with only an object id on each line, as libCacheSim and others read it. Each line is a get, and there are no
+ * times.
+ */
 export const identities = plainTable({
   name: 'identities',
   title: 'one identity a line',

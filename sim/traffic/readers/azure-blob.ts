@@ -18,7 +18,7 @@ export const azureBlob = headedTable({
     const request = {
       timeMs: row.whole('timestamp'),
       key: row.text('anonblobname'),
-      // Some lines lack it.
+      // Some lines lack the size.
       ...(row.cell('blobbytes') === '' ? {} : { sizeBytes: Math.round(row.decimal('blobbytes')) }),
       client: row.text('anonfunctioninvocationid'),
     };

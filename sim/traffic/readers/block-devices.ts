@@ -1,7 +1,7 @@
 import type { TimeUnit } from '../../input/moments.ts';
 import { notice } from '../../notices/notice.ts';
 import { BadField, type TraceFormat } from './format.ts';
-import { plainTable, words } from './shared/table.ts';
+import { operationWords, plainTable } from './shared/table.ts';
 
 /**
  * Accesses to the volumes of clouds and of simulators of disks. The key is the volume and the offset in bytes, as in
@@ -10,9 +10,9 @@ import { plainTable, words } from './shared/table.ts';
 const common = { unknownSizeBytes: 4096, separator: ',' };
 
 const SECTOR_BYTES = 512;
-const letters = words({ get: ['R'], put: ['W'] });
-const tencentTypes = words({ get: ['0'], put: ['1'] });
-const diskSimTypes = words({ put: ['0'], get: ['1'] });
+const letters = operationWords({ get: ['R'], put: ['W'] });
+const tencentTypes = operationWords({ get: ['0'], put: ['1'] });
+const diskSimTypes = operationWords({ put: ['0'], get: ['1'] });
 
 /** Alibaba Cloud's block storage (Li et al., IISWC'20); µs from 1970. */
 export const alibabaBlock = plainTable({
@@ -30,7 +30,7 @@ export const alibabaBlock = plainTable({
   }),
 });
 
-/** Tencent's Cloud Block Storage (Zhang et al., ATC'20), in sectors; whole seconds from 1970 are the grid. */
+/** Tencent's Cloud Block Storage (Zhang et al., ATC'20), in sectors; times are whole seconds since 1970. */
 export const tencentCbs = plainTable({
   ...common,
   name: 'tencent-cbs',
@@ -94,7 +94,7 @@ function diskSimIn(unit: TimeUnit): TraceFormat {
   });
 }
 
-const msrTypes = words({ get: ['Read'], put: ['Write'] });
+const msrTypes = operationWords({ get: ['Read'], put: ['Write'] });
 
 /** 1970 in Windows' file time, which counts 100 ns from 1601: too large for a double. */
 const EPOCH = 116_444_736_000_000_000n;

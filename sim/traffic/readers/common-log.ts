@@ -18,21 +18,21 @@ export const commonLog = accessLog({
   reader: (first) => new CommonLineReader(first),
 });
 
-/** The fields that every line has, from its time on. */
+/** The fields that every line has, starting at its time stamp. */
 const FIELDS = fieldsOf('writtenTime request status sent');
 /** Two processes that write into one file can run their lines into each other. */
 const SECOND_LINE = /\d\/[A-Z][a-z]{2}\/\d{4}:.*\[\d+\/[A-Z][a-z]{2}\/\d{4}:/;
-/** A duration, range or cache status where Combined has referrer and agent. */
+/** Matches a line that has a duration, range or cache status in place of the Combined format's referrer and agent. */
 const NO_AGENT = /\d (?:"[^"]*" )?"(?:HIT|MISS|\d+\.\d{3}|bytes=[^"]*)"(?: "[^"]*")?$/;
 const MAX_SAMPLES = 200;
 const SITE = /^[\w.-]+(?::\d+)?$/;
 
 class CommonLineReader implements LineReader {
-  /** The first lines, and each later one that showed a new field. */
+  /** Sample lines: the file's first lines, and each later line that showed a new field. */
   readonly #first: string[];
   readonly #hasAgent: boolean;
   readonly #tokens = new Tokens();
-  /** The appended fields, by their number. */
+  /** The layout of the appended fields, for each number of such fields. */
   readonly #tails = new Map<number, Tail>();
 
   constructor(first: readonly string[]) {
@@ -42,7 +42,7 @@ class CommonLineReader implements LineReader {
 
   take(line: string, request: LoggedRequest): boolean {
     const tokens = this.#tokens;
-    const end = this.#takeFixed(line, request);
+    const end = this.#parseFixedFields(line, request);
     // Most logs end with referrer and agent, which are not used.
     if (end === tokens.count || (this.#hasAgent && end + 2 === tokens.count && tokens.isQuoted(end + 1))) return true;
     const count = tokens.count - end;
@@ -53,9 +53,9 @@ class CommonLineReader implements LineReader {
     ) {
       if (SECOND_LINE.test(line)) throw new BadField('line', line, 'one request a line');
       if (!this.#first.includes(line)) this.#first.push(line);
-      tail = tailOf(this.#endsLike(count));
+      tail = tailOf(this.#sampleTailsOfLength(count));
       this.#tails.set(count, tail);
-      this.#takeFixed(line, request);
+      this.#parseFixedFields(line, request);
     }
     tokens.take(tail.fields, request, end);
     return true;
@@ -70,7 +70,7 @@ class CommonLineReader implements LineReader {
   }
 
   /** Parses the fields that every line has. @returns their number */
-  #takeFixed(line: string, request: LoggedRequest): number {
+  #parseFixedFields(line: string, request: LoggedRequest): number {
     const tokens = this.#tokens;
     tokens.split(line, 0);
     const time = timeAt(tokens);
@@ -82,8 +82,8 @@ class CommonLineReader implements LineReader {
     return time + FIELDS.length;
   }
 
-  /** Bytes and appended fields of the sample lines with so many fields. */
-  #endsLike(count: number): readonly (readonly string[])[] {
+  /** Returns the bytes field and the appended fields of each sample line that has `count` appended fields. */
+  #sampleTailsOfLength(count: number): readonly (readonly string[])[] {
     const tokens = new Tokens();
     return this.#first.flatMap((each) => {
       tokens.split(each, 0);

@@ -5,7 +5,9 @@ import { fieldsOf } from './shared/fields.ts';
 import { isMessage } from './shared/messages.ts';
 import { addedField } from './shared/vocabulary.ts';
 
-/** Variables of nginx and directives of Apache, with their names in `fields.ts`. A dash is irrelevant. */
+/**
+ * Variables of nginx and directives of Apache, with their names in `fields.ts`. A dash marks an irrelevant variable.
+ */
 const VARIABLES: Readonly<Record<string, string>> = {
   $time_local: 'time',
   '%t': 'time',
@@ -53,8 +55,11 @@ const VARIABLES: Readonly<Record<string, string>> = {
   ...Object.fromEntries([...'luHpPAkL'].map((letter) => [`%${letter}`, '-'])),
 };
 
-/** Variables that say the same, the most precise first. Only one of each list is read. */
-const RIVALS = [
+/**
+ * Groups of variables that carry the same information, the most precise first. Only the best variable of each group is
+ * read.
+ */
+const ALTERNATIVES = [
   '%D %{us}T %{ms}T $request_time %T',
   '$msec $time_iso8601 $time_local %t',
   '$request_uri $uri',
@@ -63,7 +68,7 @@ const RIVALS = [
   '$http_host $host %{Host}i %V $server_name %v',
 ].map((list) => list.split(' '));
 
-/** These follow a path without a separator. */
+/** Patterns for the variables that follow a path without a separator. */
 const JOINED: Readonly<Record<string, string>> = { '%q': '((?:\\?\\S*?)?)', $is_args: '(\\?|(?=[ "]|$))' };
 
 const VARIABLE = /(\$\w+|\$\{\w+\}|%[<>]?(?:\{[^}]*\})?[a-z])/i;
@@ -79,19 +84,19 @@ export function isCustomFormat(text: string): boolean {
  */
 export function customFormat(text: string): TraceFormat {
   const variables: string[] = [];
-  // Both configurations have quotes of their own around it.
+  // Both nginx and Apache wrap the format in quotes of their own, which are removed here.
   const parts = text.replaceAll('\\"', '"').replace(/'\s*'/g, '').split(VARIABLE);
   const pattern = parts.map((part, i) => {
     if (i % 2 === 0) return part.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(/\s+/g, ' +');
     variables.push(part.replace(/^\$\{(\w+)\}$/, '$$$1').replace(/^%[<>]/, '%'));
     if (part in JOINED) return JOINED[part];
     if (part === '%t') return '\\[(.*?)\\]';
-    // After a retry these hold lists with blanks.
+    // After a retry, the upstream variables hold lists that contain blanks.
     if (/^\$upstream_(?:addr|status|\w+_(?:time|length))$/.test(part)) return '((?:, | : |[^ ])*?)(?<!,)';
     return parts[i - 1]?.endsWith('"') ? '((?:[^"\\\\]|\\\\.)*?)' : '(.*?)';
   });
   const known = variables.map((each) => VARIABLES[each] ?? addedField(/\{(.*)\}/.exec(each)?.[1] ?? each));
-  const names = known.map((name = '-', i) => (isOutdone(variables, i) ? '-' : name));
+  const names = known.map((name = '-', i) => (hasBetterAlternative(variables, i) ? '-' : name));
   const hasTarget = names.includes('request') || names.includes('url');
   if (!hasTarget || !names.some((name) => /time$/i.test(name)))
     throw new TrafficError(`traffic.format: found '${text}'; accepted: a log format with a time and a request`);
@@ -119,8 +124,8 @@ export function customFormat(text: string): TraceFormat {
   });
 }
 
-function isOutdone(variables: readonly string[], position: number): boolean {
+function hasBetterAlternative(variables: readonly string[], position: number): boolean {
   const variable = variables[position] ?? '';
-  const better = RIVALS.flatMap((list) => list.slice(0, Math.max(0, list.indexOf(variable))));
+  const better = ALTERNATIVES.flatMap((list) => list.slice(0, Math.max(0, list.indexOf(variable))));
   return variables.indexOf(variable) < position || better.some((each) => variables.includes(each));
 }

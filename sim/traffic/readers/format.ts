@@ -11,7 +11,7 @@ import type { LoggedRequest } from './logged-request.ts';
  * @example `const request: TraceRecord = { timeMs: 1_500, op: 'get', key: '/index.html', sizeBytes: 4_096 }`
  */
 export interface TraceRecord {
-  /** In ms from any origin; the origin is the first record's after loading. */
+  /** The time in ms from any origin. After loading, times count from the first record. */
   readonly timeMs: number;
   readonly op: RecordedOperation;
   readonly key: string;
@@ -21,7 +21,7 @@ export interface TraceRecord {
   readonly leastBytes?: number;
   /** Length of the range that a get read, in bytes; absent if it read the whole object. */
   readonly rangeBytes?: number;
-  /** Start of that range; absent if not recorded. */
+  /** The offset at which the range starts; absent if not recorded. */
   readonly firstByte?: number;
   /** Response time in ms, as the server logged it; absent if not recorded. */
   readonly tookMs?: number;
@@ -49,7 +49,7 @@ export interface LineParser {
   notices?(): readonly Notice[];
 }
 
-/** Gets each HTTP request of an access log, for an object or not, with its line and the fields that the log names. */
+/** Receives each HTTP request of an access log, even if it is not for an object, with its line and its named fields. */
 export type RequestListener = (request: LoggedRequest, line: string, named: NamedFields | undefined) => void;
 
 export type NamedFields = readonly (readonly [name: string, text: string])[];
@@ -59,7 +59,9 @@ export interface TraceFormat {
   readonly name: string;
   /** A short label. */
   readonly title: string;
-  /** Times are whole multiples of this; records of one time are spread over it. 0 if times are exact to a ms. */
+  /**
+   * The resolution of the times. Records with equal times are spread over this interval. 0 if times are exact to a ms.
+   */
   readonly gridMs: number;
   /** True if times count from 1970: the trace then has a date. */
   readonly hasEpoch: boolean;
@@ -73,16 +75,16 @@ export interface TraceFormat {
   readonly isHeaded?: boolean;
   /** Separator of a table whose quoted cells may hold line breaks. Its parser gets whole rows. */
   readonly quotedBetween?: string | undefined;
-  /** True if its lines hold only numbers, by which a format is not surely recognised. */
+  /** True if the lines hold only numbers, so that recognising the format from them is uncertain. */
   readonly isBare?: boolean;
   /** True if this line, or record, fits the format. Called with the first few of a file. */
   matches(line: string): boolean;
   /** @param onRequest - Only access logs call it. */
   parser(onRequest?: RequestListener): LineParser;
-  /** Only in custom formats: parses a batch of lines under the guards. */
+  /** Only custom formats have this. It parses a batch of lines under the guards against hangs and forbidden calls. */
   guard?(work: () => void): void;
   /**
-   * The format, adapted to a file that begins with these lines: together they show more than each of them.
+   * Adapts the format to a file, using its first lines, which together reveal more than any single line.
    *
    * @param unit of the times, if the user named it
    */

@@ -1,6 +1,6 @@
-import { plainTable, words } from './shared/table.ts';
+import { operationWords, plainTable } from './shared/table.ts';
 
-const operations = words({
+const operations = operationWords({
   get: ['REST.GET.OBJECT'],
   put: ['REST.PUT.OBJECT', 'REST.COPY.OBJECT'],
   head: ['REST.HEAD.OBJECT'],

@@ -9,13 +9,16 @@ import { UnreadFields } from './shared/unread-fields.ts';
 interface JsonLog {
   readonly name: string;
   readonly title: string;
-  /** Distinguishes its lines from others. */
+  /** Text that occurs in this log's lines and in no other format's. */
   readonly mark: string;
-  /** Its fields, by their names in `fields.ts`, and where an object holds them; versions may have other places. */
+  /**
+   * Maps the field names of `fields.ts` to paths in the JSON object. Several paths cover different versions of the
+   * server.
+   */
   readonly fields: Readonly<Record<string, string>>;
-  /** Its usual fields that repeat those, or change no replay. Any others are named. */
+  /** Usual fields that are redundant or do not affect a replay. Any other unread field is reported to the user. */
   readonly irrelevant: readonly string[];
-  /** The objects that a line names beside its own. */
+  /** Returns the objects that a line lists, as a delete of many keys does. */
   readonly objects?: (line: Readonly<Record<string, unknown>>) => readonly string[] | undefined;
 }
 
@@ -172,7 +175,7 @@ function jsonReader({ mark, fields: paths, irrelevant, objects }: JsonLog): Line
   };
 }
 
-/** `a.b c` is b in a, or c. */
+/** Parses alternative paths: `a.b c` means field b of a, or else field c. */
 function placesOf(text: string): readonly (readonly string[])[] {
   return text.split(' ').map((place) => place.split('.'));
 }
@@ -186,7 +189,7 @@ function valueAt(object: Readonly<Record<string, unknown>>, places: readonly (re
   return undefined;
 }
 
-/** A number as it is written, parameters as a query has them. */
+/** Converts a JSON value to text. An object of parameters becomes a query string. */
 function textOf(value: unknown): string {
   if (!isObject(value)) return String(value);
   return Object.entries(value)

@@ -1,5 +1,5 @@
 import { BadField, type TraceFormat } from './format.ts';
-import { binaryTable, headedTable, words } from './shared/table.ts';
+import { binaryTable, headedTable, operationWords } from './shared/table.ts';
 
 const NEVER = 0x7fffffffffffffffn;
 
@@ -7,7 +7,7 @@ const NEVER = 0x7fffffffffffffffn;
  * libCacheSim's binary format, in which most public cache traces are offered: little-endian records of 24 bytes, u32
  * seconds, u64 object, u32 size, i64 number of the object's next request (-1 or the largest if there is none).
  *
- * Each is a get: the format has no operations. The number of the next request is not used. Whole seconds are the grid.
+ * Each is a get: the format has no operations. The number of the next request is not used. Times are whole seconds.
  */
 export const oracleGeneral = binaryTable({
   name: 'oracle-general',
@@ -16,10 +16,10 @@ export const oracleGeneral = binaryTable({
   hasEpoch: false,
   unknownSizeBytes: 4096,
   recordBytes: 24,
-  matches: (record) => isNext(record.readBigInt64LE(16)),
+  matches: (record) => isValidNextAccess(record.readBigInt64LE(16)),
   record(record) {
     const next = record.readBigInt64LE(16);
-    if (!isNext(next)) throw new BadField('next request', String(next), 'the number of a request, or -1');
+    if (!isValidNextAccess(next)) throw new BadField('next request', String(next), 'the number of a request, or -1');
     return {
       timeMs: record.readUInt32LE(0) * 1000,
       op: 'get',
@@ -29,13 +29,13 @@ export const oracleGeneral = binaryTable({
   },
 });
 
-/** No trace has 2^40 requests. */
-function isNext(next: bigint): boolean {
+/** Whether a value is plausible as the number of the next request. No trace has 2^40 requests. */
+function isValidNextAccess(next: bigint): boolean {
   return next === -1n || next === NEVER || (next > 0n && next < 1n << 40n);
 }
 
 /** SCSI operation codes in hex (READ and WRITE of 6, 10, 12 and 16 bytes), and plain words. */
-export const scsiOperations = words({
+export const scsiOperations = operationWords({
   get: ['08', '28', 'a8', '88', 'read', 'r', 'get'],
   put: ['0a', '2a', 'aa', '8a', 'write', 'w', 'put'],
 });
@@ -85,7 +85,7 @@ export const vscsi2 = vscsi({ version: 2, bytes: 40, command: 0, length: 8, bloc
 
 /**
  * Block or cache accesses as libCacheSim ships them (the CloudPhysics sample: `version,time,op,size,lbn`). `op` may be
- * absent (all reads). A block's address is the key. Whole seconds are the grid.
+ * absent (all reads). A block's address is the key. Times are whole seconds.
  */
 export const libCacheSimCsv = headedTable({
   name: 'libcachesim-csv',

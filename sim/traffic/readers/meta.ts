@@ -1,11 +1,11 @@
 import type { TraceRecord } from './format.ts';
-import { headedTable, type Row, words } from './shared/table.ts';
+import { headedTable, operationWords, type Row } from './shared/table.ts';
 
-const cacheOperations = words({ get: ['GET', 'GET_LEASE'], put: ['SET', 'SET_LEASE'], delete: ['DELETE'] });
+const cacheOperations = operationWords({ get: ['GET', 'GET_LEASE'], put: ['SET', 'SET_LEASE'], delete: ['DELETE'] });
 
 /**
  * Meta's key-value cache (CacheLib, 2022 and 2024, whose columns come in another order). A line stands for `op_count`
- * requests of one second. A read of 0 bytes was a miss. Whole seconds are the grid.
+ * requests of one second. A read of 0 bytes was a miss. Times are whole seconds.
  */
 export const metaCache = headedTable({
   name: 'meta-cache',
@@ -19,7 +19,7 @@ export const metaCache = headedTable({
   record: (row) => {
     const op = row.operation('op', cacheOperations);
     const sizeBytes = row.whole('size');
-    return repeated(row, {
+    return repeatByOpCount(row, {
       timeMs: row.whole('op_time') * 1000,
       op,
       key: row.text('key'),
@@ -29,14 +29,14 @@ export const metaCache = headedTable({
   },
 });
 
-const chunkOperations = words({
+const chunkOperations = operationWords({
   get: ['getChunkData.Permanent', 'getChunkData.NotInitialized'],
   put: ['putChunk.Permanent', 'putChunk.NotInitialized'],
 });
 
 /**
  * Chunks of Tectonic, Meta's file system (CacheLib): a block's shards are objects of their own. What is read or written
- * of one counts as its size. Whole seconds from 1970 are the grid.
+ * of one counts as its size. Times are whole seconds since 1970.
  */
 export const tectonic = headedTable({
   name: 'tectonic',
@@ -48,7 +48,7 @@ export const tectonic = headedTable({
   needs: ['op_time', 'block_id', 'io_size', 'op_name'],
   others: /^(rs_shard_id|op_count|block_id_size|user_name(space)?|host_name)$/,
   record: (row) =>
-    repeated(row, {
+    repeatByOpCount(row, {
       timeMs: row.whole('op_time') * 1000,
       op: row.operation('op_name', chunkOperations),
       key: `${row.text('block_id')}/${row.whole('rs_shard_id')}`,
@@ -56,6 +56,6 @@ export const tectonic = headedTable({
     }),
 });
 
-function repeated(row: Row, record: TraceRecord): readonly TraceRecord[] {
+function repeatByOpCount(row: Row, record: TraceRecord): readonly TraceRecord[] {
   return Array.from({ length: row.whole('op_count') }, () => record);
 }

@@ -9,11 +9,11 @@ import type { LoggedRequest } from './logged-request.ts';
 import { accessLog, type LineReader } from './shared/access-log.ts';
 import { LogClock } from './shared/clock.ts';
 import { fieldNamed } from './shared/fields.ts';
-import { type Cells, type Header, objectRows, type Placed, type Rows, tableRows } from './shared/named-rows.ts';
+import { type Cells, type Header, objectRows, type PlacedColumn, type Rows, tableRows } from './shared/named-rows.ts';
 import { isObjectCall } from './shared/request-translator.ts';
 import { type Column, meaningOf, REPEATED } from './shared/vocabulary.ts';
 
-/** Columns that are parsed like the fields of logs, in an order in which the later ones know better. */
+/** Columns that are parsed like the fields of logs. Later columns are more reliable, and override earlier columns. */
 const FIELDS = (['query', 'status', 'client', 'forwarded', 'host', 'range', 'contentRange', 'cache'] as const).map(
   (column) => [column, fieldNamed(column)] as const,
 );
@@ -23,7 +23,7 @@ const REQUEST_LINE = /^[A-Z-]+ (?:[/*-]|https?:|.* HTTP\/)/;
 const TIME_OF_DAY = /^\d\d?:\d\d/;
 const TIME_UNITS: readonly TimeUnit[] = ['s', 'ms', 'µs', 'ns'];
 
-/** Words for the methods. */
+/** The words that tables use for each HTTP method. */
 const WORDS: Readonly<Record<string, string>> = {
   GET: 'get gets read r download fetch',
   PUT: 'put post set write w upload insert create update store',
@@ -38,11 +38,14 @@ const ACCEPTED_WORDS = [...METHODS.keys()].join(', ');
 /** Methods that are not for objects. */
 const OTHER_METHODS = /^(?:OPTIONS|PATCH|CONNECT|TRACE|PROPFIND|PROPPATCH|PURGE|MKCOL|REPORT|(?:UN)?LOCK|PRI)$/;
 
-/** `GetBucketAcl`, `REST.GET.ACL`, `get_acls`: the call of an object store, and no misspelt word. */
+/**
+ * Matches the name of an object store's call, such as `GetBucketAcl`, `REST.GET.ACL` or `get_acls`, as opposed to a
+ * misspelt method.
+ */
 const CALL = /[a-z][A-Z]|\w[._]\w/;
 
 /** Null markers of databases and spreadsheets. */
-const NOTHING = /^(?:|-|n\/?a|nan|null|none)$/i;
+const NULL_MARKER = /^(?:|-|n\/?a|nan|null|none)$/i;
 
 /** A custom table: with commas, semicolons or tabs, and its columns in any order. */
 export const table: TraceFormat = {
@@ -62,10 +65,10 @@ function namedColumns(
     name,
     title,
     gridMs: 0,
-    matches: (line) => isTraffic(rowsOf([line])),
+    matches: (line) => hasRequiredColumns(rowsOf([line])),
     reader: (first, unit) => {
       const rows = rowsOf(first);
-      return isTraffic(rows) ? new NamedReader(rows, unit) : { take: refuseHeader, isMessage: () => false };
+      return hasRequiredColumns(rows) ? new NamedReader(rows, unit) : { take: refuseHeader, isMessage: () => false };
     },
   });
 }
@@ -74,7 +77,7 @@ function refuseHeader(line: string): never {
   throw new BadField('header', line, 'names of columns, time and key (or url) among them');
 }
 
-function isTraffic(rows: Rows | undefined): rows is Rows {
+function hasRequiredColumns(rows: Rows | undefined): rows is Rows {
   const { time, date, key, url, request, name } = rows?.header.columns ?? {};
   return (time ?? date) !== undefined && (key ?? url ?? request ?? name) !== undefined;
 }
@@ -83,7 +86,7 @@ function isTraffic(rows: Rows | undefined): rows is Rows {
 export function missingColumn(lines: readonly string[]): string | undefined {
   const rows = lines[0]?.startsWith('{') ? objectRows(lines) : tableRows(lines);
   const columns = rows?.header.columns ?? {};
-  if (Object.keys(columns).length < 2 || isTraffic(rows)) return undefined;
+  if (Object.keys(columns).length < 2 || hasRequiredColumns(rows)) return undefined;
   return (columns.time ?? columns.date) === undefined ? 'time (or timestamp, date)' : 'key (or object, url)';
 }
 
@@ -93,15 +96,15 @@ class NamedReader implements LineReader {
   readonly quotedBetween: string | undefined;
   readonly #rows: Rows;
   readonly #columns: Header['columns'];
-  readonly #time: Placed | undefined;
+  readonly #time: PlacedColumn | undefined;
   /** The column with the objects' names; undefined if their URLs name them. */
   readonly #key: 'key' | 'name' | undefined;
   readonly #unit: TimeUnit | undefined;
   readonly #clock = new LogClock();
   #times: Times | undefined;
-  readonly #numbers = new Map<Placed, (text: string) => number>();
-  readonly #durationUnits = new Map<Placed, number>();
-  /** The title of a duration that was left out for want of its unit. */
+  readonly #numbers = new Map<PlacedColumn, (text: string) => number>();
+  readonly #durationUnits = new Map<PlacedColumn, number>();
+  /** The title of a duration column that was ignored because its unit is unknown. */
   #unitless: string | undefined;
   #assumesGets = false;
   #lines = 0;
@@ -120,7 +123,7 @@ class NamedReader implements LineReader {
       this.hasEpoch = this.#times?.dated === true;
       this.gridMs = gridOf(ms, samples);
     } catch (error) {
-      // The line is refused when it is read.
+      // A malformed time is reported later, when its line is parsed.
       if (!(error instanceof InputError)) throw error;
     }
   }
@@ -128,14 +131,14 @@ class NamedReader implements LineReader {
   take(line: string, request: LoggedRequest): boolean {
     if (this.#lines++ < this.#rows.head) return false;
     const cells = this.#rows.read(line);
-    // Files that were put together repeat their header.
+    // Concatenated files repeat their header.
     if (cells === undefined || cellOf(cells, this.#time) === this.#time?.title) return false;
-    request.timeMs = checked(this.#time, () => this.#timeMs(this.#timeText(cells)));
+    request.timeMs = withColumnInErrors(this.#time, () => this.#timeMs(this.#timeText(cells)));
     const columns = this.#columns;
-    takeTarget(this.#filled(cells, 'url'), true, request);
+    takeTarget(this.#firstFilledCell(cells, 'url'), true, request);
     takeTarget(cellOf(cells, columns.request), false, request);
     for (const [column, field] of FIELDS) {
-      const cell = REPEATED.includes(column) ? this.#filled(cells, column) : cellOf(cells, columns[column]);
+      const cell = REPEATED.includes(column) ? this.#firstFilledCell(cells, column) : cellOf(cells, columns[column]);
       if (cell === '') continue;
       // Python writes 200 as 200.0 if the column has gaps.
       const text = column === 'status' ? cell.replace(/\.0$/, '') : cell;
@@ -158,7 +161,7 @@ class NamedReader implements LineReader {
   }
 
   notices(): readonly Notice[] {
-    const unit = (this.#titledUnit() === undefined && this.#times?.assumed) || '';
+    const unit = (this.#unitFromTitle() === undefined && this.#times?.assumed) || '';
     const title = this.#unitless ?? '';
     return [
       ...noticeIf(unit !== '', 'time-unit-assumed', { unit }),
@@ -174,7 +177,8 @@ class NamedReader implements LineReader {
     } = this.#rows;
     const unused: Column[] = (['key', 'name'] as const).filter((column) => column !== this.#key);
     if (this.#key !== undefined && this.#columns.bucket === undefined) unused.push('host');
-    // Beside a date, a `time` of 12 is no second clock.
+    // Next to a date column, a `time` column with a small value such as 12 is no time stamp, so it is reported as
+    // unread.
     const isSmall = (text = '') => Number(text) < 1e9;
     const isUnlike = (at: number) => isSmall(first[at]) !== isSmall(cellOf(first, this.#time));
     return [
@@ -183,11 +187,11 @@ class NamedReader implements LineReader {
     ];
   }
 
-  /** Where the usual field of a column is empty, another may say the same. */
-  #filled(cells: Cells, column: Column): string {
+  /** Returns a column's cell, or the cell of an equivalent column if that cell is empty. */
+  #firstFilledCell(cells: Cells, column: Column): string {
     const usual = cellOf(cells, this.#columns[column]);
     if (usual !== '' && usual !== '-') return usual;
-    const other = this.#rows.header.rivals[column]?.find((each) => !NOTHING.test(cellOf(cells, each)));
+    const other = this.#rows.header.candidates[column]?.find((each) => !NULL_MARKER.test(cellOf(cells, each)));
     return other === undefined ? usual : cellOf(cells, other);
   }
 
@@ -213,15 +217,16 @@ class NamedReader implements LineReader {
     const { method, operation, request: line } = this.#columns;
     const verb = cellOf(cells, method);
     const name = cellOf(cells, operation);
-    const text = verb === '' || (verb === 'POST' && methodCalled(name)) ? name : verb;
-    request.method = methodCalled(text) ?? (OTHER_METHODS.test(text) ? text : request.method);
+    const text = verb === '' || (verb === 'POST' && methodNamed(name)) ? name : verb;
+    request.method = methodNamed(text) ?? (OTHER_METHODS.test(text) ? text : request.method);
     const call = name.replace(/^s3[.:]/, '');
     // Method and URL together show what an unknown call does.
-    const isOpen = (request.method === '' || request.target === '') && methodCalled(name) === undefined;
+    const isOpen = (request.method === '' || request.target === '') && methodNamed(name) === undefined;
     if (isObjectCall(call) || (isOpen && CALL.test(call))) request.call = call;
     if (request.method !== '' || request.call !== '') return true;
-    // Envoy logs plain TCP connections without a method. Scanners send any word as one, and servers refuse them.
-    if (request.status === 0 && NOTHING.test(text)) return false;
+    // Envoy logs plain TCP connections without a method. Scanners send arbitrary words as methods, which servers
+    // refuse.
+    if (request.status === 0 && NULL_MARKER.test(text)) return false;
     if (request.status >= 400 && ((method ?? operation) !== undefined || (line && request.target === ''))) return false;
     if (method ?? operation) throw new BadField(this.#title(method ? 'method' : 'operation'), text, ACCEPTED_WORDS);
     request.method = 'GET';
@@ -243,19 +248,22 @@ class NamedReader implements LineReader {
     if (columns.status !== undefined) return;
     const [, first, last] = /(\d+)-(\d+)$/.exec(cellOf(cells, columns.range)) ?? [];
     if (last !== undefined && columns.sent === undefined) request.sentBytes = Number(last) - Number(first) + 1;
-    // Without a status, a range shows by its start, or by being less than the object.
+    // Without a status, a request counts as a range if it has an offset or sent less than the whole object.
     const isRange = request.firstByte >= 0 || (request.sentBytes > 0 && request.sentBytes < request.objectBytes);
     if (isRange) request.status = 206;
     if (request.objectBytes < 0 && (!isRange || size > request.sentBytes)) request.objectBytes = size;
   }
 
-  /** Log shippers add an `offset`, which is the line's place in its file. */
+  /**
+   * Whether the `offset` column is an offset into the object. Log shippers add a field of that name for the line's
+   * position in its file.
+   */
   #hasOffsets(): boolean {
     const { offset, status, size, sent } = this.#columns;
     return (size ?? sent) !== undefined && (status === undefined || offset?.title !== 'offset');
   }
 
-  /** The day may have a column of its own. */
+  /** Returns the time stamp's text, joined with the date if that has a column of its own. */
   #timeText(cells: Cells): string {
     const text = cellOf(cells, this.#time);
     const { date } = this.#columns;
@@ -266,42 +274,46 @@ class NamedReader implements LineReader {
     return this.#rows.samples.flatMap((cells) => this.#timeText(cells) || []);
   }
 
-  #titledUnit(): TimeUnit | undefined {
+  #unitFromTitle(): TimeUnit | undefined {
     return TIME_UNITS.find((unit) => msPer(unit) === this.#time?.unit);
   }
 
   #timeMs(text: string): number {
     this.#times ??= timesLike(this.#timeSamples(), {
-      fromStart: this.#titledUnit() ?? 's',
+      fromStart: this.#unitFromTitle() ?? 's',
       unit: this.#unit,
       separator: this.#rows.separator,
     });
-    // Most times are of this form, and this is the fastest way to read it.
+    // Most times are in ISO format, which this parser reads fastest.
     const ms = this.#clock.iso(text, 0, text.length);
     return Number.isNaN(ms) ? this.#times.ms(text) : ms;
   }
 
   /** A number of bytes; -1 where the cell is empty. */
-  #bytes(cells: Cells, column: Placed | undefined): number {
+  #bytes(cells: Cells, column: PlacedColumn | undefined): number {
     const text = cellOf(cells, column);
-    if (column === undefined || NOTHING.test(text) || text === '-1') return -1;
+    if (column === undefined || NULL_MARKER.test(text) || text === '-1') return -1;
     const [count, unit] = splitSize(text);
     const bytes = Math.round(this.#number(column, count) * (unit === '' ? (column.unit ?? 1) : bytesPer(unit, 1000)));
     if (!(bytes >= 0)) throw new BadField(column.title, text, 'a number of bytes');
     return bytes;
   }
 
-  /** The first column with a value counts: several hold the same time in different units. A negative one is unknown. */
+  /**
+   * Reads the duration from the first column that has a value, since several may hold the same time in different units.
+   * A negative duration means unknown.
+   */
   #takeDuration(cells: Cells, request: LoggedRequest): void {
     const { header, separator } = this.#rows;
     let unitless: string | undefined;
-    for (const column of header.rivals.duration ?? []) {
+    for (const column of header.candidates.duration ?? []) {
       const text = cellOf(cells, column);
-      if (NOTHING.test(text)) continue;
+      if (NULL_MARKER.test(text)) continue;
       const usualMs = this.#durationUnits.get(column) ?? column.unit ?? usualUnitMs(column.title, header);
       this.#durationUnits.set(column, usualMs);
       const [count, unit] = splitSize(text);
-      // Servers log times with three decimals: 1.234 may be a thousand only in a spreadsheet's table with semicolons.
+      // Servers log times with three decimals, so the dot in 1.234 can be a thousands separator only in a spreadsheet's
+      // table with semicolons.
       const plain = separator === ';' ? Number.NaN : Number(count);
       const unitMs = unit === '' ? usualMs : msPer(unit);
       const ms = unitMs && (Number.isNaN(plain) ? this.#number(column, count) : plain) * unitMs;
@@ -316,7 +328,7 @@ class NamedReader implements LineReader {
   }
 
   /** A number with the decimal mark of its column; NaN if the text is none. */
-  #number(column: Placed, text: string): number {
+  #number(column: PlacedColumn, text: string): number {
     const { samples, separator } = this.#rows;
     const read =
       this.#numbers.get(column) ??
@@ -325,7 +337,7 @@ class NamedReader implements LineReader {
         separator,
       );
     this.#numbers.set(column, read);
-    return checked(column, () => read(text));
+    return withColumnInErrors(column, () => read(text));
   }
 
   #title(column: Column): string {
@@ -333,12 +345,12 @@ class NamedReader implements LineReader {
   }
 }
 
-function cellOf(cells: Cells, column: Placed | undefined): string {
+function cellOf(cells: Cells, column: PlacedColumn | undefined): string {
   return column === undefined ? '' : (cells[column.at] ?? '');
 }
 
 /** Adds the column's name to errors. */
-function checked<T>(column: Placed | undefined, read: () => T): T {
+function withColumnInErrors<T>(column: PlacedColumn | undefined, read: () => T): T {
   try {
     return read();
   } catch (error) {
@@ -364,8 +376,11 @@ function usualUnitMs(title: string, header: Header): number {
   return isEnvoy || isS3 ? 1 : Number.NaN;
 }
 
-/** Also as object stores say it: GetObject, REST.GET.OBJECT. */
-function methodCalled(text: string): string | undefined {
+/**
+ * Returns the HTTP method that a word stands for, including object stores' spellings such as GetObject and
+ * REST.GET.OBJECT.
+ */
+function methodNamed(text: string): string | undefined {
   return (
     METHODS.get(text) ??
     METHODS.get(

@@ -14,7 +14,7 @@ import { libCacheSimCsv, oracleGeneral, vscsi1, vscsi2 } from './libcachesim.ts'
 import { metaCache, tectonic } from './meta.ts';
 import { mooncake } from './mooncake.ts';
 import { jsonLines, missingColumn, table } from './named-columns.ts';
-import { cut } from './shared/lines.ts';
+import { splitByLength } from './shared/lines.ts';
 import { wrappedFormat } from './shared/wrapping.ts';
 import { spacedLogs } from './spaced-logs.ts';
 import { swim } from './swim.ts';
@@ -55,8 +55,8 @@ export const traceFormats: readonly TraceFormat[] = [
   vscsi2,
 ];
 
-/** Records at the start of a file by which a binary format is recognised. */
-const LOOKED_AT = 50;
+/** The number of records at the start of a file from which a binary format is recognised. */
+const SAMPLE_RECORDS = 50;
 
 const known = traceFormats.map((format) => format.name);
 
@@ -80,7 +80,7 @@ export function formatNamed(name: string): TraceFormat {
  */
 export function formatOf(lines: readonly string[], name?: string, unit?: TimeUnit): TraceFormat | undefined {
   const among = (formats: readonly TraceFormat[]) => (each: readonly string[]) => {
-    const format = mostFitting(formats, each);
+    const format = bestMatchingFormat(formats, each);
     return format?.fitted?.(each, unit) ?? format;
   };
   if (name !== undefined) {
@@ -93,7 +93,7 @@ export function formatOf(lines: readonly string[], name?: string, unit?: TimeUni
   return known(lines) ?? wrappedFormat(lines, known) ?? named(lines) ?? wrappedFormat(lines, named);
 }
 
-function mostFitting(formats: readonly TraceFormat[], lines: readonly string[]): TraceFormat | undefined {
+function bestMatchingFormat(formats: readonly TraceFormat[], lines: readonly string[]): TraceFormat | undefined {
   let best: TraceFormat | undefined;
   let most = 0;
   for (const format of formats) {
@@ -112,12 +112,12 @@ function mostFitting(formats: readonly TraceFormat[], lines: readonly string[]):
 export function binaryFormatOf(start: string): TraceFormat | undefined {
   return traceFormats.find((format) => {
     if (format.recordBytes === undefined) return false;
-    const records = cut(start.slice(0, LOOKED_AT * format.recordBytes), format.recordBytes).slice(0, -1);
+    const records = splitByLength(start.slice(0, SAMPLE_RECORDS * format.recordBytes), format.recordBytes).slice(0, -1);
     return records.length > 0 && records.every((record) => format.matches(record));
   });
 }
 
-/** Why these first lines fit no format, and what to do about it if that is clear. */
+/** Explains why a file's first lines fit no format, with advice if the cause is clear. */
 export function unknownFormat(lines: readonly string[]): string {
   const column = missingColumn(lines);
   if (column !== undefined) return `its header has no column ${column}`;

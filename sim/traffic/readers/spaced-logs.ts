@@ -9,15 +9,15 @@ import type { Unread } from './shared/vocabulary.ts';
 interface SpacedLog {
   readonly name: string;
   readonly title: string;
-  /** 1,000 if it holds whole seconds. */
+  /** The resolution of the log's times: 1,000 for whole seconds, 0 if finer. */
   readonly gridMs: number;
   readonly durations?: string;
   readonly ownPaths?: RegExp;
   /** Text that precedes the fields, after the time that the server's general log puts first. */
   readonly marker?: string;
   /**
-   * Its fields, by their names in `fields.ts`, for each version and usual configuration. A dash is
-   * irrelevant, and a line may end anywhere after a bar. Of orders that fit equally many lines, the first counts.
+   * The order of the fields, by their names in `fields.ts`, for each version and usual configuration. A dash marks an
+   * irrelevant field, and fields after a bar are optional. If several orders fit equally many lines, the first is used.
    */
   readonly orders: readonly string[];
   /** For each order, the number of known fields. A configuration or a later version may add others. */
@@ -80,8 +80,8 @@ const LOGS: readonly SpacedLog[] = [
     ],
   },
   {
-    // https://docs.aws.amazon.com/elasticloadbalancing/latest/classic/access-log-collection.html
-    // Some lines of Istio fit it, too, so it comes later.
+    // https://docs.aws.amazon.com/elasticloadbalancing/latest/classic/access-log-collection.html Some Istio lines fit
+    // this format too, so it comes after Envoy's.
     name: 'elb',
     title: 'AWS Classic Load Balancer',
     gridMs: 0,
@@ -104,13 +104,13 @@ export const spacedLogs: readonly TraceFormat[] = LOGS.map(({ orders, lengths, m
   const readers = (first: readonly string[]) =>
     orders.map((order, i) => () => ({
       ...spacedReader(order, marker),
-      unread: () => added(first, marker, lengths[i]),
+      unread: () => extraFieldSamples(first, marker, lengths[i]),
     }));
   return accessLog({ ...about, reader: (first) => bestReader(readers(first), first) });
 });
 
 /** Samples of what lines hold beyond their usual fields, and of the headers that HAProxy captures. */
-function added(lines: readonly string[], marker: string, length = 0): readonly Unread[] {
+function extraFieldSamples(lines: readonly string[], marker: string, length = 0): readonly Unread[] {
   const tokens = new Tokens();
   const samples = lines
     .filter((line) => (marker === '' ? !isMessage(line) : line.includes(marker)))

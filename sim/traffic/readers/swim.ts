@@ -5,8 +5,8 @@ const job = ['job', 'time', 'gap', 'input bytes', 'shuffle bytes', 'output bytes
 /**
  * Facebook's Hadoop jobs of 2010 (Chen et al., MASCOTS'11), files with input paths.
  *
- * Each job → one get of its input when it was submitted; the trace lacks the time of its output. Whole seconds are the
- * grid.
+ * Each job → one get of its input when it was submitted; the trace lacks the time of its output. Times are whole
+ * seconds.
  */
 export const swim = plainTable({
   name: 'swim',

@@ -1,6 +1,6 @@
-import { plainTable, words } from './shared/table.ts';
+import { operationWords, plainTable } from './shared/table.ts';
 
-const twitterOperations = words({
+const twitterOperations = operationWords({
   get: ['get', 'gets'],
   put: ['set', 'add', 'replace', 'cas', 'append', 'prepend', 'incr', 'decr'],
   delete: ['delete'],
@@ -9,8 +9,8 @@ const twitterOperations = words({
 /**
  * Twitter's cache clusters (Yang et al., OSDI'20).
  *
- * A read of 0 bytes was a miss: there was no such object, and its size is learnt from a later write. Whole
- * seconds are the grid. Times to live are ignored.
+ * A read of 0 bytes was a miss: there was no such object, and its size is learnt from a later write. Times are whole
+ * seconds. Times to live are ignored.
  */
 export const twitter = plainTable({
   name: 'twitter',

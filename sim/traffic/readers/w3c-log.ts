@@ -28,7 +28,7 @@ const CLOUDFRONT = [
 const OLDEST_FIELDS = 12;
 const CLOUDFRONT_LINE = /^\d{4}-\d\d-\d\d\t\d\d:\d\d:\d\d\t[A-Z]{3}\S*\t(?:[^\t]*\t){8}/;
 
-/** By their names in `fields.ts`. */
+/** Maps W3C field names to the names in `fields.ts`. */
 const FIELDS: Readonly<Record<string, string>> = {
   date: 'day',
   time: 'hour',
@@ -79,7 +79,7 @@ class W3cLineReader implements LineReader {
   }
 
   #fieldsOf(columns: readonly string[]) {
-    // CloudFront's durations are always s.
+    // CloudFront's durations are always in seconds.
     const duration = columns.includes('x-edge-location') ? 'seconds' : 'timeTaken';
     return columns.flatMap((column) => {
       const name = column === 'time-taken' ? duration : (FIELDS[column] ?? addedField(column.replace(/^\w+\(/, '')));

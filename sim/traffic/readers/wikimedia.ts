@@ -1,11 +1,11 @@
 import { BadField } from './format.ts';
-import { PACE_MS, plainTable, words } from './shared/table.ts';
+import { operationWords, PACE_MS, plainTable } from './shared/table.ts';
 
 /**
  * Requests to Wikimedia's content delivery network in 2019, with or without a header; files of text have no type of
  * image.
  *
- * Each is a get. Whole seconds are the grid.
+ * Each is a get. Times are whole seconds.
  */
 export const wikimedia = plainTable({
   name: 'wikimedia',
@@ -50,7 +50,7 @@ export const wikimedia2016 = plainTable({
   },
 });
 
-const changes = words({ get: ['-'], put: ['save'] });
+const changes = operationWords({ get: ['-'], put: ['save'] });
 
 /**
  * Requests to Wikipedia in 2007 (Urdaneta et al., Computer Networks 2009): a counter, seconds from 1970 with ms,

@@ -2,25 +2,25 @@ import type { RecordedOperation } from '../request.ts';
 import { BadField } from './format.ts';
 import { binaryTable } from './shared/table.ts';
 
-/** By the number of the method; the others (TRACE, OPTIONS, CONNECT, unknown) are not for objects. */
+/** Operations by method code. The higher codes (TRACE, OPTIONS, CONNECT, unknown) are not for objects. */
 const methods: readonly RecordedOperation[] = ['get', 'head', 'put', 'put', 'delete'];
 const METHODS = 9;
 const TYPES = 13;
-/** The lower six bits of the status number the answers. */
+/** Codes of the HTTP statuses, which the lower six bits of the status byte hold. */
 const status = { ok: 2, partial: 8, notModified: 13, firstError: 15, notFound: 19 };
 const NO_SIZE = 0xffffffff;
 /** The site was up from April to July 1998. */
-const SEASON = { fromS: 891_000_000, untilS: 902_000_000 };
+const TRACE_PERIOD = { fromS: 891_000_000, untilS: 902_000_000 };
 
-const isInSeason = (timeS: number) => timeS >= SEASON.fromS && timeS < SEASON.untilS;
+const isInTracePeriod = (timeS: number) => timeS >= TRACE_PERIOD.fromS && timeS < TRACE_PERIOD.untilS;
 
 /**
  * The web site of the 1998 World Cup (Arlitt & Jin, 2000): big-endian records of 20 bytes, u32 seconds from 1970, u32
  * client, u32 object, u32 size, u8 method, u8 status, u8 type, u8 server.
  *
  * As in a common log: POST and PUT → put, a GET that was answered 304 → head, 404 means that there is no such object,
- * and the size is that of an answer 200. An answer 206 is a range, and refused writes are left out. Whole seconds are
- * the grid.
+ * and the size is that of an answer 200. An answer 206 is a range, and refused writes are left out. Times are whole
+ * seconds.
  */
 export const worldCup98 = binaryTable({
   name: 'world-cup-98',
@@ -30,11 +30,11 @@ export const worldCup98 = binaryTable({
   unknownSizeBytes: 4096,
   recordBytes: 20,
   matches: (record) =>
-    isInSeason(record.readUInt32BE(0)) && record.readUInt8(16) < METHODS && record.readUInt8(18) < TYPES,
+    isInTracePeriod(record.readUInt32BE(0)) && record.readUInt8(16) < METHODS && record.readUInt8(18) < TYPES,
   record(record) {
     const timeS = record.readUInt32BE(0);
     const method = record.readUInt8(16);
-    if (!isInSeason(timeS))
+    if (!isInTracePeriod(timeS))
       throw new BadField('time', String(timeS), 'seconds from 1970, in the spring or summer of 1998');
     if (method >= METHODS) throw new BadField('method', String(method), `0 to ${METHODS - 1}`);
     const op = methods[method];

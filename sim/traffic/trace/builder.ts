@@ -15,7 +15,7 @@ const putIndex = operations.indexOf('put');
 const JOINED = 8;
 const MISSING = 16;
 
-/** Where the line with an object's size is, relative to the kept part: the best source first. */
+/** The position of a line relative to the kept part. As a source of an object's size, the lowest value is preferred. */
 const INSIDE = 0;
 const BEFORE = 1;
 const AFTER = 2;
@@ -33,17 +33,17 @@ export class TraceBuilder {
   readonly #kind = new Column(Uint8Array);
   readonly #sizeBytes = new Column(Float64Array);
   readonly #client = new Column(Int32Array);
-  /** These three are empty if no line has them. */
+  /** The columns of durations and ranges stay empty if no line has such a value. */
   readonly #tookMs = new Column(Float32Array);
   readonly #rangeBytes = new Column(Float64Array);
   readonly #firstByte = new Column(Float64Array);
   readonly #keys = new NameTable();
   readonly #clients = new NameTable();
   readonly #keyBytes = new Column(Float64Array);
-  /** Time of the line that gave the size. */
+  /** For each key, the time of the line that gave its size. */
   readonly #keyBytesMs = new Column(Float64Array);
   readonly #leastBytes = new Column(Float64Array);
-  /** Keys whose size is known from the kept part. */
+  /** The number of keys whose size comes from a line in the kept part. */
   #sizedKeys = 0;
   #startMs: number;
   #lastMs = Number.NEGATIVE_INFINITY;
@@ -54,7 +54,7 @@ export class TraceBuilder {
   #latestEarlierMs = Number.NEGATIVE_INFINITY;
   /** Time of the first record after the kept part. */
   #nextMs = Number.POSITIVE_INFINITY;
-  /** True if the file has a kept record after one that is too late. */
+  /** True if a kept record follows, in the file, a record that lies after the kept part. */
   #isMixed = false;
 
   /** @param startMs the first request's time, if it is known */
@@ -84,7 +84,7 @@ export class TraceBuilder {
 
   /** True if requests were wrongly dropped as too early, since the first request came late in the file. */
   get missesRequests(): boolean {
-    return this.#earlier > 0 && !this.#isEarlier(this.#latestEarlierMs);
+    return this.#earlier > 0 && !this.#isBeforeKeptPart(this.#latestEarlierMs);
   }
 
   /** True if a dropped line may hold the size of a kept object: pass all lines to {@link addSize} then. */
@@ -98,7 +98,7 @@ export class TraceBuilder {
     if (timeMs < this.#startMs) this.#startMs = timeMs;
     if (timeMs < this.#lastMs) this.#outOfOrder++;
     else this.#lastMs = timeMs;
-    if (this.#isEarlier(timeMs)) {
+    if (this.#isBeforeKeptPart(timeMs)) {
       this.#earlier++;
       this.#latestEarlierMs = Math.max(this.#latestEarlierMs, timeMs);
       return;
@@ -110,7 +110,7 @@ export class TraceBuilder {
     }
     if (this.#nextMs < Number.POSITIVE_INFINITY) this.#isMixed = true;
     const key = this.#keys.numberOf(record.key);
-    this.#learnSize(key, record);
+    this.#updateSize(key, record);
     if (record.tookMs !== undefined) this.#tookMs.set(this.#timeMs.length, record.tookMs);
     if (record.rangeBytes !== undefined) this.#rangeBytes.set(this.#timeMs.length, record.rangeBytes);
     if (record.firstByte !== undefined) this.#firstByte.set(this.#timeMs.length, record.firstByte);
@@ -124,19 +124,19 @@ export class TraceBuilder {
   /** Takes the size of a kept object from a record outside the kept part. */
   addSize(record: TraceRecord): void {
     const key = this.#keys.find(record.key);
-    if (key >= 0) this.#learnSize(key, record);
+    if (key >= 0) this.#updateSize(key, record);
   }
 
   /** The trace, sorted by time (records of one time keep their order), spread over the grid. Empties the builder. */
   build({ origin, format }: ScannedTrace, namedBytes?: number): Trace {
     const unknownSizeBytes = namedBytes ?? format.unknownSizeBytes;
     const collected = this.#timeMs.length;
-    const { timeMs, kind, rows } = this.#sorted();
+    const { timeMs, kind, rows } = this.#sortByTime();
     const client = this.#client.take(rows);
     const key = this.#key.take(rows);
     const isWhole = timeMs.length === collected;
-    const clients = isWhole ? this.#clients : renumbered(this.#clients, client).names;
-    const { names: keys, old } = isWhole ? { names: this.#keys } : renumbered(this.#keys, key);
+    const clients = isWhole ? this.#clients : renumberUsedNames(this.#clients, client).names;
+    const { names: keys, old } = isWhole ? { names: this.#keys } : renumberUsedNames(this.#keys, key);
     const { storedBefore, written } = readBeforeWritten(keys.length, key, kind);
     const keySizeBytes = new Float64Array(keys.length);
     let objects = 0;
@@ -174,10 +174,10 @@ export class TraceBuilder {
   }
 
   /**
-   * Times and kinds of the kept records from time 0 on, and their rows in the other columns: only the number of rows if
-   * they are in order.
+   * Sorts the kept records by time. Returns their times from 0, their kinds, and their rows in the other columns, or
+   * just the number of rows if they were already in order.
    */
-  #sorted(): { readonly timeMs: Float64Array; readonly kind: Uint8Array; readonly rows: Uint32Array | number } {
+  #sortByTime(): { readonly timeMs: Float64Array; readonly kind: Uint8Array; readonly rows: Uint32Array | number } {
     const order = this.#outOfOrder > 0 ? sortedOrder(this.#timeMs.values) : undefined;
     const timeMs = this.#timeMs.take(order ?? this.#timeMs.length);
     for (let i = 0; i < timeMs.length; i++) timeMs[i] = (timeMs[i] ?? 0) - this.#startMs;
@@ -196,22 +196,22 @@ export class TraceBuilder {
     return { timeMs: kept, kind: kind.slice(from, until), rows };
   }
 
-  /** Before the kept part. The requests of a tick may be spread up to its end. */
-  #isEarlier(timeMs: number): boolean {
+  /** Whether a time lies before the kept part, even if its request is spread to the end of its clock tick. */
+  #isBeforeKeptPart(timeMs: number): boolean {
     const fromMs = this.#startMs + this.#fromMs;
     return timeMs < fromMs && timeMs + this.#gridMs <= fromMs;
   }
 
   /**
-   * The size of a key is that of its first line in the kept part, else of the last one before, else of the first one
-   * after it.
+   * Updates a key's size. The preferred source is its first line in the kept part, then its last line before it, then
+   * its first line after it.
    */
-  #learnSize(key: number, { timeMs, sizeBytes, leastBytes }: TraceRecord): void {
+  #updateSize(key: number, { timeMs, sizeBytes, leastBytes }: TraceRecord): void {
     if (leastBytes !== undefined && leastBytes > this.#leastBytes.get(key)) this.#leastBytes.set(key, leastBytes);
     if (sizeBytes === undefined) return;
-    const part = this.#part(timeMs);
+    const part = this.#positionOf(timeMs);
     const knownMs = this.#keyBytesMs.get(key);
-    const known = this.#keyBytes.get(key) < 0 ? undefined : this.#part(knownMs);
+    const known = this.#keyBytes.get(key) < 0 ? undefined : this.#positionOf(knownMs);
     if (known !== undefined) {
       const isLater = timeMs >= knownMs;
       if (part === known ? isLater !== (part === BEFORE) : part > known) return;
@@ -221,14 +221,17 @@ export class TraceBuilder {
     this.#keyBytesMs.set(key, timeMs);
   }
 
-  #part(timeMs: number): number {
+  #positionOf(timeMs: number): number {
     if (timeMs < this.#startMs + this.#fromMs) return BEFORE;
     return timeMs < this.#startMs + this.#untilMs ? INSIDE : AFTER;
   }
 }
 
 /** Renumbers the names that are still used, and returns their old numbers. */
-function renumbered(names: NameTable, numbers: Int32Array): { readonly names: NameTable; readonly old: Uint32Array } {
+function renumberUsedNames(
+  names: NameTable,
+  numbers: Int32Array,
+): { readonly names: NameTable; readonly old: Uint32Array } {
   const isLeft = new Uint8Array(names.length);
   for (const number of numbers) if (number >= 0) isLeft[number] = 1;
   const old = Uint32Array.from(isLeft.keys()).filter((number) => isLeft[number] === 1);

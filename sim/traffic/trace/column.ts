@@ -13,7 +13,7 @@ const STEP_BYTES = 1 << 20;
 export class Column<Values extends Numbers> {
   readonly #kind: Kind<Values>;
   readonly #buffer = growingBuffer();
-  /** Grows with its buffer. */
+  /** A view that grows with the buffer. */
   readonly #values: Values;
   #capacity = 0;
   #length = 0;
@@ -49,7 +49,7 @@ export class Column<Values extends Numbers> {
     return this.#values.subarray(0, this.#length) as Values;
   }
 
-  /** Copies these rows, or the first so many, and frees the column. */
+  /** Copies the given rows, or the first `rows` rows if it is a number, and frees the column. */
   take(rows: Uint32Array | number): Values {
     const values = new this.#kind(typeof rows === 'number' ? rows : rows.length);
     for (let i = 0; i < values.length; i++) values[i] = this.get(typeof rows === 'number' ? i : (rows[i] ?? 0));

@@ -2,12 +2,12 @@ import { exp, ln } from '../../math.ts';
 import { tallyKeys, tallyOperations, tallyTimes } from './tally.ts';
 import type { Trace } from './trace.ts';
 
-const HOTTEST = 10;
+const HOTTEST_KEYS_LISTED = 10;
 
 /** Summary of a trace, to decide how to replay it. */
 export type TraceDescription = ReturnType<typeof describeTrace>;
 
-/** Sums up a trace; over time in at most `bins` steps of whole seconds. */
+/** Summarises a trace. Its request rate is given in at most `bins` steps of whole seconds. */
 export function describeTrace(trace: Trace, bins: number) {
   const { counts, byRank } = tallyKeys(trace);
   const sorted = byRank.map((key) => counts[key] ?? 0);
@@ -19,22 +19,22 @@ export function describeTrace(trace: Trace, bins: number) {
     origin: trace.origin,
     requests: trace.count,
     durationMs: trace.durationMs,
-    /** 0 if the trace names none. */
+    /** The number of distinct clients; 0 if the trace names none. */
     clients: trace.clientCount,
-    /** Without the prefixes of listings. */
+    /** The number of keys, not counting the prefixes of listings. */
     keys: byRank.length,
     /** Share of the keys with a single request. */
     onceShare: sorted.filter((count) => count === 1).length / Math.max(1, byRank.length),
     ...(zipf === undefined ? {} : { zipf }),
     mix: tallyOperations(trace.op),
-    /** Over all objects, by the first size recorded for each. */
+    /** Statistics of the objects' sizes, using the first size recorded for each. */
     objectBytes: {
       median: quantile(0.5),
       p99: quantile(0.99),
       max: quantile(1),
       sum: sizes.reduce((sum, size) => sum + size, 0),
     },
-    hottest: Array.from(byRank.subarray(0, HOTTEST), (key) => ({
+    hottest: Array.from(byRank.subarray(0, HOTTEST_KEYS_LISTED), (key) => ({
       key: trace.keys.at(key) ?? '',
       requests: counts[key] ?? 0,
       sizeBytes: trace.keySizeBytes[key] ?? 0,
@@ -43,15 +43,15 @@ export function describeTrace(trace: Trace, bins: number) {
   };
 }
 
-const LARGEST = 16;
+const MAX_EXPONENT = 16;
 /** Steps of the binary search: the error is below 0.0001. */
 const STEPS = 18;
 
 /**
  * The Zipf exponent under which these counts per key are most likely (the estimator of Clauset, Shalizi & Newman,
- * "Power-law distributions in empirical data", 2009, on ranks up to the number of keys). It is the one under which the
- * mean of the rank's logarithm is the counted one. Too high if most keys have one or two requests: chance then orders
- * the ranks.
+ * "Power-law distributions in empirical data", 2009, on ranks up to the number of keys). At that exponent the expected
+ * mean of log(rank) equals the observed mean. The estimate is too high if most keys have one or two requests, since
+ * chance then orders the ranks.
  *
  * @param counts - From the hottest key on.
  * @returns from 0 (all keys equally popular) to 16 (almost only the first); undefined for fewer than two keys
@@ -61,13 +61,13 @@ export function zipfExponent(counts: Uint32Array): number | undefined {
   const logs = Float64Array.from(counts, (_, index) => ln(index + 1));
   const wanted = meanLog(logs, (_, index) => counts[index] ?? 0);
   let low = 0;
-  let high = LARGEST;
+  let high = MAX_EXPONENT;
   for (let step = 0; step < STEPS; step++) {
     const middle = (low + high) / 2;
     if (meanLog(logs, (log) => exp(-middle * log)) > wanted) low = middle;
     else high = middle;
   }
-  return high === LARGEST / (1 << STEPS) ? 0 : (low + high) / 2;
+  return high === MAX_EXPONENT / (1 << STEPS) ? 0 : (low + high) / 2;
 }
 
 function meanLog(logs: Float64Array, weightOf: (log: number, index: number) => number): number {

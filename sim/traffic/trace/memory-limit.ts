@@ -23,8 +23,8 @@ export function freeMemory(): number {
 }
 
 /**
- * Refuses a trace that does not fit into memory. It does so early: the share of the file that has been read predicts
- * the total.
+ * Refuses a trace that does not fit into memory. It does so early, because the share of the file that has been read
+ * predicts the total.
  */
 export function memoryLimit(path: string, available: () => number) {
   let checked = 0;

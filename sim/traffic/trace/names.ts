@@ -1,6 +1,6 @@
 import { Column, growingBuffer } from './column.ts';
 
-/** Texts by their numbers, from 0. */
+/** A list of strings, indexed from 0. */
 export interface Names extends Iterable<string> {
   readonly length: number;
   at(index: number): string | undefined;
@@ -8,8 +8,8 @@ export interface Names extends Iterable<string> {
 
 const STEP_BYTES = 1 << 20;
 const MIN_SLOTS = 1 << 10;
-/** In front of each text: its number, and its length in bytes. */
-const HEAD = 2;
+/** Each stored text has a header of two words: its number, and its length in bytes. */
+const HEADER_WORDS = 2;
 
 /**
  * Numbers distinct texts in order of appearance. They are kept as UTF-8 outside of V8's heap: millions of keys would
@@ -17,10 +17,10 @@ const HEAD = 2;
  */
 export class NameTable implements Names {
   readonly #buffer = growingBuffer();
-  /** The texts in sequence, each with a head and padded with zeros to whole words. Grows with its buffer. */
+  /** The stored texts, each with a header and padded with zeros to whole words. The view grows with its buffer. */
   readonly #words = new Int32Array(this.#buffer);
   #usedWords = 0;
-  /** By number: the word at which a text's head is. */
+  /** For each text, the position of its header in words. */
   readonly #heads = new Column(Int32Array);
   /** Hash table with open addressing: pairs of a head's position plus 1 and the text's hash. At most half full. */
   #slots = new Int32Array(2 * MIN_SLOTS);
@@ -34,12 +34,12 @@ export class NameTable implements Names {
 
   /** The text's number; a new text gets the next one. */
   numberOf(text: string): number {
-    const hash = this.#seek(text);
+    const hash = this.#encodeAndHash(text);
     const slot = this.#slotOf(hash);
     const known = this.#slots[slot] ?? 0;
     if (known > 0) return this.#words[known - 1] ?? 0;
     const number = this.length;
-    const head = this.#keep(number);
+    const head = this.#storeSought(number);
     this.#heads.push(head);
     this.#slots[slot] = head + 1;
     this.#slots[slot + 1] = hash;
@@ -49,11 +49,11 @@ export class NameTable implements Names {
 
   /** The text's number, -1 if it has none. */
   find(text: string): number {
-    const known = this.#slots[this.#slotOf(this.#seek(text))] ?? 0;
+    const known = this.#slots[this.#slotOf(this.#encodeAndHash(text))] ?? 0;
     return known > 0 ? (this.#words[known - 1] ?? 0) : -1;
   }
 
-  /** Frees the memory for lookups: none may follow. */
+  /** Frees the hash table. No lookup may follow. */
   close(): Names {
     this.#slots = new Int32Array(0);
     return this;
@@ -62,7 +62,7 @@ export class NameTable implements Names {
   at(index: number): string | undefined {
     const head = this.#heads.get(index);
     if (head < 0) return undefined;
-    return Buffer.from(this.#buffer, 4 * (head + HEAD), this.#words[head + 1] ?? 0).toString();
+    return Buffer.from(this.#buffer, 4 * (head + HEADER_WORDS), this.#words[head + 1] ?? 0).toString();
   }
 
   *[Symbol.iterator](): Generator<string> {
@@ -70,7 +70,7 @@ export class NameTable implements Names {
   }
 
   /** Encodes the text to look up, and returns its hash. */
-  #seek(text: string): number {
+  #encodeAndHash(text: string): number {
     // A character takes three bytes at the most.
     if (3 * text.length > 4 * (this.#sought.length - 1)) this.#sought = new Int32Array(2 * text.length);
     const sought = this.#sought;
@@ -87,13 +87,13 @@ export class NameTable implements Names {
       }
     }
     sought[length >> 2] = word;
-    this.#soughtBytes = all < 128 ? length : this.#seekUnicode(text);
+    this.#soughtBytes = all < 128 ? length : this.#encodeUnicode(text);
     let hash = this.#soughtBytes;
-    for (let at = 0; 4 * at < this.#soughtBytes; at++) hash = mixed(hash ^ (sought[at] ?? 0));
+    for (let at = 0; 4 * at < this.#soughtBytes; at++) hash = mixStep(hash ^ (sought[at] ?? 0));
     return hash;
   }
 
-  #seekUnicode(text: string): number {
+  #encodeUnicode(text: string): number {
     const bytes = Buffer.from(this.#sought.buffer);
     const length = bytes.write(text);
     bytes.fill(0, length, length + 4);
@@ -116,21 +116,21 @@ export class NameTable implements Names {
     const words = this.#words;
     if (words[head + 1] !== this.#soughtBytes) return false;
     for (let at = 0; 4 * at < this.#soughtBytes; at++) {
-      if (words[head + HEAD + at] !== this.#sought[at]) return false;
+      if (words[head + HEADER_WORDS + at] !== this.#sought[at]) return false;
     }
     return true;
   }
 
   /** Stores the text that was looked up, and returns its head's position. */
-  #keep(number: number): number {
+  #storeSought(number: number): number {
     const head = this.#usedWords;
     const count = (this.#soughtBytes + 3) >>> 2;
-    this.#usedWords += HEAD + count;
+    this.#usedWords += HEADER_WORDS + count;
     if (4 * this.#usedWords > this.#buffer.byteLength)
       this.#buffer.resize(STEP_BYTES * Math.ceil((4 * this.#usedWords) / STEP_BYTES));
     this.#words[head] = number;
     this.#words[head + 1] = this.#soughtBytes;
-    this.#words.set(this.#sought.subarray(0, count), head + HEAD);
+    this.#words.set(this.#sought.subarray(0, count), head + HEADER_WORDS);
     return head;
   }
 
@@ -152,7 +152,7 @@ export class NameTable implements Names {
 }
 
 /** A step of Chris Wellons' `lowbias32`. */
-function mixed(hash: number): number {
+function mixStep(hash: number): number {
   const half = Math.imul(hash ^ (hash >>> 16), 0x21f0aaad);
   return half ^ (half >>> 15);
 }

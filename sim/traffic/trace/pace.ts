@@ -20,9 +20,9 @@ const STEPS = 40;
 /** The part of a trace that may be replayed. */
 interface Bounds {
   readonly fromMs: number;
-  /** Absent where it ends with the trace. */
+  /** Absent if the part lasts to the end of the trace. */
   readonly untilMs?: number;
-  /** True if the replay starts at its beginning, false if at its busiest stretch. */
+  /** True if the replay starts at the beginning of the part, and false if at its busiest stretch. */
   readonly startsThere: boolean;
 }
 
@@ -52,7 +52,7 @@ export class TracePacing {
     const part = partOf(survey, fromMs, untilMs);
     if (part.count === 0)
       throw new TrafficError(
-        `traffic: trace ${path} has no request from ${shown(from ?? 0)} until ${shown(until ?? survey.durationMs)}; accepted: a part with requests of its ${shown(survey.durationMs)}`,
+        `traffic: trace ${path} has no request from ${formatMoment(from ?? 0)} until ${formatMoment(until ?? survey.durationMs)}; accepted: a part with requests of its ${formatMoment(survey.durationMs)}`,
       );
     const bounds = { fromMs, ...(until === undefined ? {} : { untilMs }), startsThere: from !== undefined };
     return new TracePacing(part, bounds, playedMs);
@@ -63,7 +63,7 @@ export class TracePacing {
     return this.#part.bytes / this.#part.count;
   }
 
-  /** The time scale at which all of it is played once. */
+  /** The time scale at which the whole part is played exactly once. */
   get once(): number {
     return this.#part.durationMs / this.#playedMs;
   }
@@ -79,14 +79,15 @@ export class TracePacing {
    * readable.
    */
   timeScaleFor(perS: number): number {
-    if (perS >= this.perS(this.once)) return readable((perS * this.#part.durationMs) / (this.#part.count * SECOND_MS));
-    return readable(bisect(0, this.once, (timeScale) => this.perS(timeScale) >= perS));
+    if (perS >= this.perS(this.once))
+      return truncateToThreeDigits((perS * this.#part.durationMs) / (this.#part.count * SECOND_MS));
+    return truncateToThreeDigits(bisect(0, this.once, (timeScale) => this.perS(timeScale) >= perS));
   }
 
-  /** The highest time scale, up to this one, at which no second has more than `mostPerS` requests. */
+  /** The highest time scale, up to `timeScale`, at which no second has more than `mostPerS` requests. */
   smoothUpTo(timeScale: number, mostPerS: number): number {
     const isSteep = (each: number) => busiestStretch(this.#part, each * SECOND_MS).requests > mostPerS;
-    return isSteep(timeScale) ? readable(bisect(0, timeScale, isSteep)) : timeScale;
+    return isSteep(timeScale) ? truncateToThreeDigits(bisect(0, timeScale, isSteep)) : timeScale;
   }
 
   /** How the trace is replayed at this time scale: repeatedly if it would end too early. */
@@ -107,7 +108,7 @@ export class TracePacing {
   }
 }
 
-function shown(moment: number | string): string {
+function formatMoment(moment: number | string): string {
   return typeof moment === 'string' ? moment : `${moment / SECOND_MS} s`;
 }
 
@@ -133,7 +134,7 @@ function partOf(survey: TraceSurvey, fromMs: number, untilMs: number): TraceSurv
   };
 }
 
-/** The lowest number from `least` to `most` that is enough. All higher ones must be enough, too. */
+/** Finds by bisection the lowest number from `least` to `most` that is enough. `isEnough` must be monotonic. */
 export function bisect(least: number, most: number, isEnough: (value: number) => boolean): number {
   let low = least;
   let high = most;
@@ -145,8 +146,8 @@ export function bisect(least: number, most: number, isEnough: (value: number) =>
   return high;
 }
 
-/** Three digits, and never more than the value: a trace that is played any faster would end too early. */
-function readable(value: number): number {
+/** Rounds down to three digits. Rounding up would play the trace too fast, so that it would end early. */
+function truncateToThreeDigits(value: number): number {
   const [digits = '', exponent] = value.toExponential(12).split('e');
   return Number(`${digits.slice(0, '1.23'.length)}e${exponent}`);
 }

@@ -3,8 +3,8 @@ import { operations, type RequestDetail } from '../request.ts';
 import type { Trace } from './trace.ts';
 
 /**
- * The range of a recorded get; undefined if it read the whole object. Most logs lack its start. Such ranges are spread
- * over the object, or its first block would get them all.
+ * The range of a recorded get; undefined if it read the whole object. Most logs lack the offset. Such ranges are spread
+ * over the object, or they would all hit its first block.
  */
 export function rangeOf(trace: Trace, row: number, sizeBytes: number): RequestDetail | undefined {
   const lengthBytes = trace.rangeBytes?.[row] ?? -1;
@@ -15,7 +15,10 @@ export function rangeOf(trace: Trace, row: number, sizeBytes: number): RequestDe
   return { range: { startBytes: place * lengthBytes, lengthBytes } };
 }
 
-/** For models without ranges: each object has the size of its mean get or put, so that as many bytes move. */
+/**
+ * Removes the ranges from a trace, for models that have none. Each object gets the size of its mean get or put, so that
+ * the same bytes are transferred.
+ */
 export function withoutRanges({ rangeBytes, firstByte, ...trace }: Trace): Trace {
   if (rangeBytes === undefined) return trace;
   const transfers = new Float64Array(trace.keys.length);

@@ -9,7 +9,7 @@ import { fitProfile } from '../profile/fit.ts';
 import { describeTrace } from './describe-trace.ts';
 import { readTrace } from './read-trace.ts';
 
-/** Figures of one log, read, described and fitted by a profile; seconds are those of the processor. */
+/** Processor time and memory for reading one log, describing it, and fitting a profile to it. */
 export interface LargeLogFigures {
   readonly requests: number;
   readonly keys: number;
@@ -26,7 +26,7 @@ export interface LargeLogFigures {
 const DAY_S = 86_400;
 const WRITTEN_AT_ONCE = 1 << 20;
 
-/** Makes web logs of a day with so many requests, and reads them one after the other. */
+/** Generates a day's web log for each number of requests, and measures reading it. */
 export async function largeLogs(
   sizes: readonly number[] = [1_000_000, 3_000_000, 10_000_000],
 ): Promise<LargeLogFigures[]> {
@@ -36,7 +36,7 @@ export async function largeLogs(
     for (const requests of sizes) {
       const file = join(folder, `${requests}.log`);
       await writeLog(file, requests);
-      figures.push(await measured(file));
+      figures.push(await measureLog(file));
       await rm(file);
     }
     return figures;
@@ -51,7 +51,7 @@ function cpuMs(): number {
   return (user + system) / 1_000;
 }
 
-async function measured(file: string): Promise<LargeLogFigures> {
+async function measureLog(file: string): Promise<LargeLogFigures> {
   const beforeMs = cpuMs();
   await mapTrace(file);
   const startMs = cpuMs();

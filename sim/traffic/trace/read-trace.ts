@@ -16,8 +16,8 @@ export interface ReadOptions extends ScanOptions {
 }
 
 /**
- * Reads a recorded trace, plain or gzip, into columns. The file is streamed; what stays in memory is the
- * columns (about 30 bytes a request) and each key once, of those requests that are kept.
+ * Reads a recorded trace, plain or gzip, into columns. The file is streamed; memory holds only the kept requests, at
+ * about 30 bytes each, and each of their keys once.
  *
  * @throws TrafficError naming the file, and of a malformed line its number, the field, what was found and what is
  * accepted; or if there is no memory for all of it

@@ -3,5 +3,8 @@ import { channel } from 'node:diagnostics_channel';
 /** Progress of reading a trace, from 0 to 1; undefined when that has ended. */
 export type ReadShare = number | undefined;
 
-/** Channel for progress bars, which are many calls above the reader. */
+/**
+ * A diagnostics channel that carries the progress of reading to progress bars, so that no callback must pass through
+ * the layers between.
+ */
 export const readings = channel('evenkeel:trace-reading');

@@ -11,7 +11,7 @@ import { isMessage } from '../readers/shared/messages.ts';
 import type { TraceSpec } from '../schema.ts';
 import { TrafficError } from '../traffic-error.ts';
 import { type ReadShare, readings } from './reading.ts';
-import { storable } from './storable.ts';
+import { withStorableKey } from './storable.ts';
 import type { TraceOrigin } from './trace.ts';
 
 export interface ScanOptions {
@@ -39,8 +39,8 @@ export function scanOptionsOf(
   return { format, maxBadLines, timeUnit, unknownSizeBytes: unknownSize, root };
 }
 
-/** Lines by which a format is recognised. */
-const LOOKED_AT = 50;
+/** The number of lines at the start of a file from which its format is recognised. */
+const SAMPLE_LINES = 50;
 
 /** The part of a trace's origin that does not depend on its requests. */
 export type FileOrigin = Omit<TraceOrigin, 'outOfOrder' | 'startMs' | 'date'>;
@@ -95,7 +95,7 @@ class Scan {
   #badLines = 0;
   #otherLines = 0;
   #renamed = 0;
-  /** The line that the file is refused for, unless it is the last one and was cut short. */
+  /** The error of a malformed line. It is held back, because a truncated last line is forgiven. */
   #refusal: TrafficError | undefined;
 
   constructor(path: string, options: ScanOptions, onRecord: (record: TraceRecord, format: TraceFormat) => void) {
@@ -135,14 +135,14 @@ class Scan {
     if (this.#quoted !== undefined) this.take([], true);
     if (!this.#format) throw new TrafficError(`trace ${this.#path} is empty; accepted: at least one request`);
     if (this.#refusal !== undefined && !(isOpen && this.#requests > 0)) throw this.#refusal;
-    this.#take(this.#parser?.rest?.() ?? [], this.#format);
+    this.#emitRecords(this.#parser?.rest?.() ?? [], this.#format);
     const notices = this.#parser?.notices?.() ?? [];
     if (this.#requests === 0)
       throw new TrafficError(
-        `trace ${this.#path} holds no request in its ${this.#lines} lines; accepted: at least one${leftOut(notices)}`,
+        `trace ${this.#path} holds no request in its ${this.#lines} lines; accepted: at least one${describeLeftOut(notices)}`,
       );
     const skipped = this.#badLines - Number(this.#refusal !== undefined);
-    // Access logs say themselves what they leave out, and one line may be a header.
+    // Access logs report their own skipped lines, and a single skipped line may be a header.
     const unexplained = this.#format.fitted || this.#otherLines < 2 ? 0 : this.#otherLines;
     const origin = {
       path: this.#path,
@@ -164,21 +164,21 @@ class Scan {
   }
 
   #recognise(lines: readonly string[]): TraceFormat | undefined {
-    const first = lines.filter((line) => line.trim() !== '').slice(0, LOOKED_AT);
+    const first = lines.filter((line) => line.trim() !== '').slice(0, SAMPLE_LINES);
     if (first.length === 0) return undefined;
     if (typeof this.#options.format === 'object') return this.#options.format;
     const { format: name, timeUnit } = this.#options;
     // A container's banner may be longer than the lines that are looked at.
-    const afterBanner = () => lines.filter((line) => !isMessage(line)).slice(0, LOOKED_AT);
+    const afterBanner = () => lines.filter((line) => !isMessage(line)).slice(0, SAMPLE_LINES);
     const format = formatOf(first, name, timeUnit) ?? formatOf(afterBanner(), name, timeUnit);
     if (format) return format;
     throw new TrafficError(`trace ${this.#path}: ${unknownFormat(first)}`);
   }
 
-  #take(records: readonly TraceRecord[], format: TraceFormat): void {
+  #emitRecords(records: readonly TraceRecord[], format: TraceFormat): void {
     this.#requests += records.length;
     for (const record of records) {
-      const stored = storable(record);
+      const stored = withStorableKey(record);
       if (stored !== record) this.#renamed++;
       this.#onRecord(stored, format);
     }
@@ -189,7 +189,7 @@ class Scan {
     try {
       const records = parser.parse(line);
       if (records.length === 0) this.#otherLines++;
-      this.#take(records, format);
+      this.#emitRecords(records, format);
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       this.#badLines++;
@@ -205,8 +205,8 @@ class Scan {
   }
 }
 
-/** For the message about a log that has nothing to play. */
-function leftOut(notices: readonly Notice[]): string {
+/** Lists what was left out, for the error about a log that has no request to play. */
+function describeLeftOut(notices: readonly Notice[]): string {
   const examples = notices.flatMap(({ kind, facts }) => {
     if (kind === 'lines-without-request') return facts.example ?? [];
     if (kind !== 'requests-differ') return [];

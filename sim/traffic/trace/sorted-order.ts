@@ -9,7 +9,7 @@ export function sortedOrder(values: Float64Array): Uint32Array {
   let ends = runEnds(values);
   const spare = new Uint32Array(ends.length > 1 ? values.length : 0);
   while (ends.length > 1) {
-    // Two neighbours become one, in place.
+    // Merge each pair of neighbouring runs in place.
     let count = 0;
     let from = 0;
     for (let i = 0; i < ends.length; i += 2) {
@@ -64,7 +64,7 @@ function merge(
   }
 }
 
-/** The first place from which on the condition holds; `until` if there is none. */
+/** Finds by binary search the first index at which a monotonic condition holds; `until` if there is none. */
 export function firstWhere(from: number, until: number, holds: (at: number) => boolean): number {
   let low = from;
   let high = until;

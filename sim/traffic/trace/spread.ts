@@ -2,9 +2,9 @@ import { ln } from '../../math.ts';
 import { mixPair, toUnit } from '../hash.ts';
 
 /**
- * Spreads requests that share a tick of a coarse clock over that tick, in place, without changing their
- * order: the moments are sorted uniform draws, so that a Poisson process stays one. A replay without this
- * is an artificial load of batches. Ticks that are closer than `gridMs` don't overlap.
+ * Spreads requests that share a tick of a coarse clock over that tick, in place, without changing their order: the
+ * moments are sorted uniform draws, so that a Poisson process remains Poisson. Without this, a replay would send
+ * artificial batches. Ticks that are closer than `gridMs` don't overlap.
  *
  * @param timeMs ascending times
  * @param joined 1 where a request was issued together with the one before it: it gets the same moment
@@ -28,7 +28,7 @@ export function spreadTicks(
       until++;
     }
     const widthMs = Math.min(gridMs, (timeMs[until] ?? nextMs) - tickMs);
-    // Distances of exponential draws, scaled to the tick's width, are those of sorted uniform ones.
+    // Exponential gaps, scaled to the tick's width, are distributed like the gaps of sorted uniform draws.
     const draw = (group: number) => -ln(toUnit(mixPair(earlier + from, group)));
     let total = 0;
     for (let group = 0; group <= groups; group++) total += draw(group);

@@ -2,14 +2,14 @@ import { createHash } from 'node:crypto';
 import { MAX_KEY_BYTES } from '../limits.ts';
 import type { TraceRecord } from '../readers/format.ts';
 
-/** Leaves room for the digest, and for a salt. */
+/** How much of an overlong key is kept. This leaves room for the digest and for a salt. */
 const KEPT_BYTES = 960;
 
 /**
- * The record itself if the store takes its key. Otherwise the key keeps its beginning, which gives its place among
- * ordered keys, and ends in a digest that keeps it distinct.
+ * Returns the record unchanged if the store accepts its key. Otherwise the key is cut short, which keeps its place in
+ * the sort order, and gets a digest that keeps it distinct.
  */
-export function storable(record: TraceRecord): TraceRecord {
+export function withStorableKey(record: TraceRecord): TraceRecord {
   const { key, op } = record;
   // A UTF-16 unit makes at most three bytes.
   const isShort = 3 * key.length <= MAX_KEY_BYTES || Buffer.byteLength(key) <= MAX_KEY_BYTES;

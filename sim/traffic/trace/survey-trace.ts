@@ -15,7 +15,7 @@ export interface TraceSurvey {
   readonly date?: string;
   /** From the first request to the end of the last one's tick of the clock. */
   readonly durationMs: number;
-  /** Bytes of all requests. A request without a size counts with the assumed one, or the format's. */
+  /** Bytes of all requests. A request without a size counts with the size that the user or the format assumes. */
   readonly bytes: number;
   readonly rate: {
     readonly binMs: number;
@@ -44,7 +44,7 @@ export async function surveyTrace(path: string, options: ScanOptions = {}): Prom
   return survey.result(origin, format);
 }
 
-/** The part of this length with the most requests; the whole trace if that is no longer. */
+/** Finds the stretch of this length with the most requests. Returns the whole trace if it is shorter. */
 export function busiestStretch({ count, durationMs, rate }: TraceSurvey, lengthMs: number): Stretch {
   const { binMs, fromMs, requests } = rate;
   if (lengthMs >= durationMs) return { fromMs: 0, untilMs: durationMs, requests: count };
@@ -54,7 +54,7 @@ export function busiestStretch({ count, durationMs, rate }: TraceSurvey, lengthM
   let most = -1;
   let busiest = 0;
   for (let last = 0; last <= requests.length; last++) {
-    // A stretch begins with a bin, and takes a part of its last one.
+    // A stretch starts at the beginning of a bin, and may cover only a part of its last bin.
     const first = last - whole;
     const found = inside + rest * (requests[last] ?? 0);
     if (first >= 0 && found > most) {
@@ -126,7 +126,7 @@ class Survey {
     while ((this.#lastMs - this.#startMs) / this.#binMs >= MAX_BINS / 2 - 2) this.#binMs *= 2;
     const first = Math.floor(this.#startMs / this.#binMs);
     const needed = Math.floor(this.#lastMs / this.#binMs) - first + 1;
-    // As much room again, half of it before: a log may be written backwards.
+    // Double the room, with half of the spare bins in front, since a log may be written backwards.
     this.#first = first - Math.ceil(needed / 2);
     const bins = new Float64Array(2 * needed + 1);
     this.#bins.forEach((requests, i) => {

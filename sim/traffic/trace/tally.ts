@@ -4,7 +4,7 @@ import type { Trace } from './trace.ts';
 
 const LIST = operations.indexOf('list');
 
-/** Key and operation of each request for an object. The key of a listing is a prefix, and no object. */
+/** Key and operation of each request for an object. The key of a listing is a prefix, not an object. */
 export function objectRequests({ key, op }: Trace): Pick<Trace, 'key' | 'op'> {
   if (!op.includes(LIST)) return { key, op };
   // `filter` would collect millions of numbers on the heap.
@@ -19,7 +19,7 @@ export function objectRequests({ key, op }: Trace): Pick<Trace, 'key' | 'op'> {
   return { key: keys.subarray(0, count), op: ops.subarray(0, count) };
 }
 
-/** By key: its requests, listings aside. */
+/** Counts the requests for each key, not counting listings. */
 export function requestsByKey({ keys, key, op }: Trace): Uint32Array {
   const counts = new Uint32Array(keys.length);
   key.forEach((index, request) => {
@@ -28,7 +28,10 @@ export function requestsByKey({ keys, key, op }: Trace): Uint32Array {
   return counts;
 }
 
-/** {@link requestsByKey}, and the keys that have any, from hottest to coldest; ties are in order of appearance. */
+/**
+ * Counts the requests for each key, and ranks the requested keys from hottest to coldest. Ties keep their order of
+ * appearance.
+ */
 export function tallyKeys(trace: Trace): { readonly counts: Uint32Array; readonly byRank: Uint32Array } {
   const counts = requestsByKey(trace);
   const order = sortedOrder(Float64Array.from(counts, (count) => -count));

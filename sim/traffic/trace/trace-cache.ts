@@ -6,29 +6,29 @@ import type { ScanOptions } from './scan-trace.ts';
 import { surveyTrace } from './survey-trace.ts';
 import type { Trace } from './trace.ts';
 
-const maxKept = 2;
+const MAX_CACHED_FILES = 2;
 
 /**
- * Larger traces are not sent to worker threads: each copy takes memory, and to replay them takes longer than to read
- * them.
+ * Larger traces are not sent to worker threads. Each copy takes memory, and reading them again is quick compared with
+ * replaying them.
  */
-const MAX_SENT = 1_000_000;
+const MAX_SENT_REQUESTS = 1_000_000;
 
 /**
  * Like `readTrace`, but reads an unchanged file only once: the trials of a comparison share the trace, and worker
  * threads receive what was read before they started. Caches the last two files.
  */
-export const readTraceOnce = once('trace', readTrace, sendable);
+export const readTraceOnce = cachedReader('trace', readTrace, toSendable);
 
-/** The same for `surveyTrace`. */
-export const surveyTraceOnce = once('survey', surveyTrace, (survey) => survey);
+/** Like `surveyTrace`, but surveys an unchanged file only once. */
+export const surveyTraceOnce = cachedReader('survey', surveyTrace, (survey) => survey);
 
 /** The key table is outside V8's heap, so only its texts can be sent to another thread. */
-function sendable(trace: Trace): Trace | undefined {
-  return trace.count > MAX_SENT ? undefined : { ...trace, keys: [...trace.keys] };
+function toSendable(trace: Trace): Trace | undefined {
+  return trace.count > MAX_SENT_REQUESTS ? undefined : { ...trace, keys: [...trace.keys] };
 }
 
-function once<Options extends ScanOptions, Found extends object>(
+function cachedReader<Options extends ScanOptions, Found extends object>(
   kind: string,
   read: (path: string, options?: Options) => Promise<Found>,
   sent: (found: Found) => Found | undefined,
@@ -52,7 +52,7 @@ function once<Options extends ScanOptions, Found extends object>(
     const reading = received === undefined ? readAndSend(identity, path, options) : Promise.resolve(received);
     kept.set(identity, reading);
     for (const oldest of kept.keys()) {
-      if (kept.size <= maxKept) break;
+      if (kept.size <= MAX_CACHED_FILES) break;
       kept.delete(oldest);
       setEnvironmentData(oldest, undefined);
     }

@@ -22,7 +22,7 @@ export class TracePlan implements LoadPlan {
   /** @param fromMs - When the trace begins, from the first request of its file. */
   constructor(trace: Trace, spec: TraceSpec, limitMs: number, fromMs = 0) {
     const loopMs = trace.durationMs / spec.timeScale;
-    this.#trace = withoutLarger(trace, Math.min(spec.largest ?? MAX_OBJECT_BYTES, MAX_OBJECT_BYTES));
+    this.#trace = capObjectSizes(trace, Math.min(spec.largest ?? MAX_OBJECT_BYTES, MAX_OBJECT_BYTES));
     this.#spec = spec;
     this.#fromMs = fromMs;
     this.durationMs = Math.min(limitMs, loopMs * spec.loops);
@@ -65,7 +65,9 @@ export class TracePlan implements LoadPlan {
       if (ms >= 0) byOp[op[i] ?? 0]?.tookMs.push(ms);
     }
     const answers = byOp.filter((each) => each.tookMs.length > 0);
-    return answers.length === 0 ? undefined : { timeScale, covers: coveredBy(this.#trace.origin.format), answers };
+    return answers.length === 0
+      ? undefined
+      : { timeScale, covers: describeLoggedDurations(this.#trace.origin.format), answers };
   }
 
   source(streams: Streams): TrafficSource {
@@ -117,8 +119,10 @@ export class TracePlan implements LoadPlan {
   }
 }
 
-/** The trace with no object larger than this, and a notice on how many were. */
-function withoutLarger(trace: Trace, mostBytes: number): Trace {
+/**
+ * Reduces the objects that are larger than `mostBytes` to that size, and adds a notice that says how many there were.
+ */
+function capObjectSizes(trace: Trace, mostBytes: number): Trace {
   if (![trace.keySizeBytes, trace.sizeBytes].some((sizes) => sizes.some((bytes) => bytes > mostBytes))) return trace;
   const larger = countObjects(trace, mostBytes);
   const cut = (column: Float64Array) => column.map((bytes) => Math.min(bytes, mostBytes));
@@ -142,7 +146,7 @@ function countObjects(trace: Trace, aboveBytes = -1): number {
   return requestsByKey(trace).reduce((count, requests, key) => count + (requests > 0 && isAbove(key) ? 1 : 0), 0);
 }
 
-function coveredBy(name: string): string {
+function describeLoggedDurations(name: string): string {
   const format = traceFormats.find((each) => each.name === name);
   return format?.durations ?? 'from the request to the last byte sent, however slow the client’s line';
 }

@@ -16,7 +16,7 @@ export interface TraceOrigin {
   readonly otherLines: number;
   /** What was assumed about the file, or left out. */
   readonly notices: readonly Notice[];
-  /** Records that followed a later one in the file, and were sorted. */
+  /** The number of records that were out of order in the file, and had to be sorted. */
   readonly outOfOrder: number;
   /** Time 0 of the trace, in ms, from the format's own origin. */
   readonly startMs: number;
@@ -32,19 +32,19 @@ export interface Trace {
   readonly origin: TraceOrigin;
   readonly count: number;
   /**
-   * From time 0, which is the first request or the beginning of the part, to the end of the last one's tick of the
-   * clock or of the part.
+   * The length of the trace, from its first request to the end of the last request's clock tick. For a part of a trace,
+   * the length of that part.
    */
   readonly durationMs: number;
-  /** From time 0, ascending; spread inside the format's grid. */
+  /** The time of each request from 0, ascending. Requests with equal logged times are spread over their clock tick. */
   readonly timeMs: Float64Array;
   /** Index into `keys`. */
   readonly key: Uint32Array;
   /** Index into `operations`. */
   readonly op: Uint8Array;
-  /** As recorded; -1 if the line has none. */
+  /** The object size that each request's line gives; -1 if it has none. */
   readonly sizeBytes: Float64Array;
-  /** From 0 in order of appearance; -1 if the line names none. */
+  /** The client of each request, numbered in order of appearance; -1 if the line names none. */
   readonly client: Int32Array;
   /** Response time; -1 if the line has none. Absent if no line has one. */
   readonly tookMs?: Float32Array;
@@ -55,8 +55,8 @@ export interface Trace {
   readonly clientCount: number;
   /** Key names, in order of appearance. */
   readonly keys: Names;
-  /** By key: the first recorded size, else the default. */
+  /** For each key, its first recorded size, or else the default size. */
   readonly keySizeBytes: Float64Array;
-  /** By key: 1 if the trace reads it before writing it. */
+  /** For each key, 1 if the trace reads it before writing it, so that it must be stored beforehand. */
   readonly storedBefore: Uint8Array;
 }

@@ -25,7 +25,7 @@ export interface LineReader {
   named?(line: string): NamedFields;
   /** Replaces the usual test of whether a line that can't be parsed is a message of the server. */
   isMessage?(line: string): boolean;
-  /** Granularity of its times, if that differs from file to file. */
+  /** The resolution of this file's times, for formats in which it differs from file to file. */
   readonly gridMs?: number;
   readonly hasEpoch?: boolean;
   readonly quotedBetween?: string | undefined;
@@ -41,7 +41,7 @@ interface AccessLog {
   readonly ownPaths?: RegExp;
   /** True if a line fits the format; by default if it can be parsed. */
   readonly matches?: (line: string) => boolean;
-  /** Creates a reader from the first lines of a file, which together may show more than a single one. */
+  /** Creates a reader from the first lines of a file, which together may reveal more than a single line. */
   readonly reader: (first: readonly string[], unit: TimeUnit | undefined) => LineReader;
 }
 

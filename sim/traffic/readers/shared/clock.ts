@@ -8,40 +8,41 @@ const MONTHS = 'JanFebMarAprMayJunJulAugSepOctNovDec';
  * NaN for anything else. A time without a zone is in UTC.
  */
 export class LogClock {
-  /** Most lines share the date of the line before. */
+  /** The date of the previous line is cached, since most lines share it. */
   #date = '-';
   #dateMs = 0;
 
-  /** `14/Mar/2026:09:26:53.123 +0100`, as web servers write it. */
+  /** Parses `14/Mar/2026:09:26:53.123 +0100`, as web servers write it. */
   common(text: string, from: number, to: number): number {
     if (!text.startsWith(this.#date, from)) {
       const month = MONTHS.indexOf(text.slice(from + 3, from + 6)) / 3 + 1;
       const year = twoDigits(text, from + 7) * 100 + twoDigits(text, from + 9);
       const isDate = text[from + 2] === '/' && text[from + 6] === '/' && text[from + 11] === ':';
-      if (!isDate || !this.#take(text.slice(from, from + 12), year, month, twoDigits(text, from))) return Number.NaN;
+      if (!isDate || !this.#cacheDate(text.slice(from, from + 12), year, month, twoDigits(text, from)))
+        return Number.NaN;
     }
     return this.#dateMs + timeOfDay(text, from + 12, to);
   }
 
-  /** `2026-03-14T09:26:53.123+01:00`, also with a blank for the T. */
+  /** Parses `2026-03-14T09:26:53.123+01:00`, also with a blank for the T. */
   iso(text: string, from: number, to: number): number {
     return this.day(text, from) + timeOfDay(text, from + 11, to);
   }
 
-  /** `2026-03-14` */
+  /** Parses a date such as `2026-03-14`. */
   day(text: string, from: number): number {
     if (!text.startsWith(this.#date, from)) {
       const year = twoDigits(text, from) * 100 + twoDigits(text, from + 2);
       const month = twoDigits(text, from + 5);
       const day = twoDigits(text, from + 8);
       const isDate = text[from + 4] === '-' && text[from + 7] === '-';
-      if (!isDate || !this.#take(text.slice(from, from + 10), year, month, day)) return Number.NaN;
+      if (!isDate || !this.#cacheDate(text.slice(from, from + 10), year, month, day)) return Number.NaN;
     }
     return this.#dateMs;
   }
 
-  /** Caches a date, if it exists. */
-  #take(text: string, year: number, month: number, day: number): boolean {
+  /** Caches a date. Returns false if it is no valid date. */
+  #cacheDate(text: string, year: number, month: number, day: number): boolean {
     if (!(Number.isInteger(month) && month >= 1 && month <= 12 && day >= 1 && day <= 31 && year >= 1)) return false;
     this.#date = text;
     this.#dateMs = daysSinceEpoch(year, month, day) * DAY_MS;
@@ -49,7 +50,9 @@ export class LogClock {
   }
 }
 
-/** `09:26:53.123 +0100`, in ms; less the zone, so it may be below 0. */
+/**
+ * Parses a time such as `09:26:53.123 +0100` to ms since midnight UTC. The zone's offset can make the result negative.
+ */
 export function timeOfDay(text: string, from: number, to: number): number {
   const hour = twoDigits(text, from);
   const minute = twoDigits(text, from + 3);
@@ -68,7 +71,7 @@ export function timeOfDay(text: string, from: number, to: number): number {
   return at === to ? ms : ms - zoneMs(text, at, to);
 }
 
-/** `Z`, `+0100`, ` +0100` or `+01:00`. */
+/** Parses a zone's offset: `Z`, `+0100`, ` +0100` or `+01:00`. */
 function zoneMs(text: string, from: number, to: number): number {
   const at = text[from] === ' ' ? from + 1 : from;
   const sign = text[at];

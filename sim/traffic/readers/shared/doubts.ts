@@ -3,14 +3,17 @@ import type { RequestDoubt } from '../../../notices/input.ts';
 import type { Notice } from '../../../notices/notice.ts';
 import type { LoggedRequest } from '../logged-request.ts';
 
-/** Every log has a few reads that failed, and a few requests of other kinds. */
+/**
+ * Below this share of the requests a doubt is only a detail, since every log has a few failed reads and other kinds of
+ * requests.
+ */
 const MIN_SHARE = 0.01;
 const MAX_EXAMPLES = 4;
-/** A replay gives these answers, too. */
-const REPLAYED = [304, 404, 410];
+/** Statuses other than success that a replay reproduces. */
+const REPLAYED_STATUSES = [304, 404, 410];
 const VERSION = /\bversion[iI]d=(?!null\b)[^&]/;
 
-/** Counts the requests that are left out, or played otherwise than they were logged. */
+/** Counts the requests that are left out of a replay, or are played differently from how they were logged. */
 export class Doubts {
   readonly #found = new Map<RequestDoubt, { count: number; readonly examples: Set<string> }>();
   #played = 0;
@@ -20,7 +23,7 @@ export class Doubts {
     const found = this.#found.get(doubt) ?? { count: 0, examples: new Set() };
     this.#found.set(doubt, found);
     found.count++;
-    // Scanners send any bytes.
+    // Only printable examples are kept, since scanners send arbitrary bytes.
     if (found.examples.size < MAX_EXAMPLES && /^\w[\w.:?@ -]{0,60}$/.test(example)) found.examples.add(example);
   }
 
@@ -32,7 +35,7 @@ export class Doubts {
     if (pool !== '' && pool !== this.#firstPool) this.add('pool', pool);
     if (VERSION.test(target) || VERSION.test(query)) this.add('version');
     if (method === 'PUT' && firstByte > 0) this.add('partial');
-    const isUnserved = status === 0 || (status >= 300 && !REPLAYED.includes(status));
+    const isUnserved = status === 0 || (status >= 300 && !REPLAYED_STATUSES.includes(status));
     if (isUnserved && method !== 'POST') this.add('unserved', `status ${status}`);
   }
 

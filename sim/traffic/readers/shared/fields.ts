@@ -13,7 +13,7 @@ export interface Field {
 const clock = new LogClock();
 const BYTES = "a whole number or '-'";
 
-/** Unlike the initial -1, it stays negative when further times are added. */
+/** Marks a duration as unknown. Unlike the initial -1, it stays negative when further times are added. */
 const UNKNOWN_MS = Number.NEGATIVE_INFINITY;
 
 const WITH_UNIT = /^(?:[a-z_]+=)?"?([\d.]+)([mµun]?s)?"?$/;
@@ -26,11 +26,11 @@ const FIELDS = {
   time: field('time', '[01/Aug/1995:02:00:00 -0400]', takeCommonTime),
   /** `2026-03-14T09:26:53.123Z` */
   isoTime: field('time', '2026-03-14T09:26:53.123Z', takeIsoTime),
-  /** s since 1970, with a fraction. */
+  /** Seconds since 1970, with a fraction. */
   epochTime: field('time', 'seconds since 1970, such as 1773480413.123', takeEpochTime),
-  /** As web servers write it, or by ISO. */
+  /** A time in the web servers' format or in ISO format. */
   writtenTime: field('time', '[01/Aug/1995:02:00:00 -0400] or [2026-03-14T09:26:53.123Z]', takeWrittenTime),
-  /** One of these. */
+  /** A time in seconds since 1970, in the web servers' format, or in ISO format. */
   anyTime: field('time', 'seconds since 1970, or such as 2026-03-14T09:26:53.123Z', (request, text, from, to) => {
     if (/^[\d.]+$/.test(text.slice(from, to))) return takeEpochTime(request, text, from, to);
     return takeWrittenTime(request, text, from, to);
@@ -44,7 +44,7 @@ const FIELDS = {
     request.timeMs = Math.max(request.timeMs, 0) + timeOfDay(text, from, to);
     return !Number.isNaN(request.timeMs);
   }),
-  /** The other end of the connection. It is the client unless a field says whom it forwards for. */
+  /** The peer's address. It counts as the client unless a forwarding header names another. */
   client: field('client', 'a name or an address', (request, text, from, to) => {
     if (request.client === '' || request.client === '-') request.client = text.slice(from, to);
     return to > from;
@@ -56,14 +56,14 @@ const FIELDS = {
     request.client ||= text[from] === '[' ? text.slice(from + 1, end - 1) : text.slice(from, end);
     return to > from;
   }),
-  /** The addresses that a request came through: the first one is its client's. */
+  /** The chain of addresses in a forwarding header. The first address is the client's. */
   forwarded: field('client', 'addresses', (request, text, from, to) => {
     if (to - from < 2 || text.startsWith('unknown', from)) return true;
     const comma = text.indexOf(',', from);
     request.client = text.slice(from, comma < 0 || comma > to ? to : comma).replace(PORT, '');
     return true;
   }),
-  /** Not read, but its quotes tell one version of a format from another. */
+  /** A quoted field that is not read. Its quotes tell the versions of a format apart. */
   quoted: field('text', 'a text in quotes', (_request, text, from) => text[from - 1] === '"'),
   /** `GET /a/b HTTP/1.1`; old clients omit the protocol, and some send garbage, which is not for an object. */
   request: field('request', '"METHOD URL PROTOCOL"', (request, text, from, to) => {
@@ -93,8 +93,8 @@ const FIELDS = {
     return to > from;
   }),
   /**
-   * As S3 logs it: encoded twice, but for deletions of many keys at once (Yelp, "S3 server access logs at scale",
-   * 2025).
+   * A key as S3 logs it: percent-encoded twice, except in deletions of many keys at once (Yelp, "S3 server access logs
+   * at scale", 2025).
    */
   s3Key: field('key', 'a name', (request, text, from, to) => {
     const key = text.slice(from, to);
@@ -105,7 +105,7 @@ const FIELDS = {
     request.object = text.slice(from, to);
     return true;
   }),
-  /** `/bucket/object`, without percent signs for characters. */
+  /** `/bucket/object`, without percent-encoding. */
   place: field('path', '/bucket/object', (request, text, from, to) => {
     const slash = text.indexOf('/', from + 1);
     request.bucket = text.slice(from + 1, slash < 0 ? to : slash);
@@ -130,36 +130,36 @@ const FIELDS = {
   /** Bytes of the answer. */
   sent: field('bytes', BYTES, (request, text, from, to) => {
     // With `option logasap`, HAProxy writes a plus sign and the bytes so far, which say nothing of the body.
-    if (text[from] === '+') return wholeIn(text, from + 1, to) >= 0;
-    request.sentBytes = Math.max(0, wholeIn(text, from, to));
+    if (text[from] === '+') return parseInteger(text, from + 1, to) >= 0;
+    request.sentBytes = Math.max(0, parseInteger(text, from, to));
     return request.sentBytes >= 0;
   }),
   /** Bytes of the request. */
   received: field('bytes received', BYTES, (request, text, from, to) => {
-    request.receivedBytes = wholeIn(text, from, to);
+    request.receivedBytes = parseInteger(text, from, to);
     return !Number.isNaN(request.receivedBytes);
   }),
   /** Bytes of request and answer together. */
   transferred: field('bytes', BYTES, (request, text, from, to) => {
-    request.sentBytes = wholeIn(text, from, to);
+    request.sentBytes = parseInteger(text, from, to);
     request.receivedBytes = request.sentBytes || -1;
     return !Number.isNaN(request.sentBytes);
   }),
   /** Bytes of the object. */
   size: field('object size', BYTES, (request, text, from, to) => {
-    request.objectBytes = wholeIn(text, from, to);
+    request.objectBytes = parseInteger(text, from, to);
     return !Number.isNaN(request.objectBytes);
   }),
   /** The answer's Content-Length: bytes of the object, or of the range that was sent. */
   contentLength: field('content length', BYTES, (request, text, from, to) => {
-    const bytes = wholeIn(text, from, to);
+    const bytes = parseInteger(text, from, to);
     if (bytes > 0 && request.status === 200) request.objectBytes = bytes;
     else if (bytes > 0 && request.status === 206) request.sentBytes = bytes;
     return !Number.isNaN(bytes);
   }),
   /** Start of the range that was sent. */
   firstByte: field('range start', BYTES, (request, text, from, to) => {
-    request.firstByte = wholeIn(text, from, to);
+    request.firstByte = parseInteger(text, from, to);
     return !Number.isNaN(request.firstByte);
   }),
   /** The requested range: `bytes=1024-2047`. */
@@ -189,7 +189,7 @@ const FIELDS = {
     request.isUnforwarded = text[from] === '-';
     return true;
   }),
-  /** A name, or the ARN of a target group, which has it between slashes. */
+  /** A pool's name, or the ARN of a target group, which holds the name between slashes. */
   pool: field('pool', "a name or '-'", (request, text, from, to) => {
     const name = text.slice(from, to);
     if (name !== '-') request.pool = name.split('/')[1] ?? name;
@@ -204,23 +204,25 @@ const FIELDS = {
     if (value !== undefined) request.tookMs = Math.max(request.tookMs, Number(value) * msPer(unit));
     return true;
   }),
-  seconds: duration(1000),
-  milliseconds: duration(1),
-  microseconds: duration(1e-3),
-  nanoseconds: duration(1e-6),
+  seconds: durationField(1000),
+  milliseconds: durationField(1),
+  microseconds: durationField(1e-3),
+  nanoseconds: durationField(1e-6),
   /** W3C's `time-taken` is seconds with a fraction; IIS writes whole ms. */
   timeTaken: field('duration', 'a number', (request, text, from, to) => {
     const value = text.slice(from, to);
     if (value !== '-') request.tookMs = Number(value) * (value.includes('.') ? 1000 : 1);
     return !Number.isNaN(request.tookMs);
   }),
-  /** HAProxy's `0/0/1/8/10`, in ms: the last one is the whole; with a plus sign the answer was still under way. */
+  /**
+   * HAProxy's `0/0/1/8/10`, in ms: the last number is the total. A plus sign means that the answer was still under way.
+   */
   timers: field('timers', 'such as 0/0/1/8/10', (request, text, _from, to) => {
     const last = Number(text.slice(text.lastIndexOf('/', to - 1) + 1, to));
     request.tookMs = last;
     return !Number.isNaN(last);
   }),
-  /** Envoy's flags: DC where the client left. */
+  /** Envoy's response flags. DC means that the client disconnected. */
   flags: field('response flags', 'such as - or DC', (request, text, from, to) => {
     request.isCut = text.slice(from, to).includes('DC');
     return to > from;
@@ -232,7 +234,7 @@ const FIELDS = {
   }),
 } satisfies Record<string, Field>;
 
-/** The fields with these names, between blanks; undefined for a dash. */
+/** Looks up a blank-separated list of field names. A dash gives undefined. */
 export function fieldsOf(names: string): readonly (Field | undefined)[] {
   return names.split(' ').map((name) => (name === '-' ? undefined : fieldNamed(name)));
 }
@@ -248,7 +250,7 @@ function field(name: string, accepted: string, take: Field['take']): Field {
 }
 
 /** Response time, or one of the times that add up to it. If one of them is negative, the sum is unknown. */
-function duration(unitMs: number): Field {
+function durationField(unitMs: number): Field {
   return field('duration', 'a number', (request, text, from, to) => {
     const value = Number(text.slice(from, to));
     const sumMs = request.tookMs === UNKNOWN_MS ? UNKNOWN_MS : Math.max(request.tookMs, 0);
@@ -290,7 +292,7 @@ function takeEpochTime(request: LoggedRequest, text: string, from: number, to: n
 }
 
 function takeStatus(request: LoggedRequest, text: string, from: number, to: number): boolean {
-  const status = wholeIn(text, from, to);
+  const status = parseInteger(text, from, to);
   request.status = status;
   // Proxies log 0 if the client left before the answer.
   return status <= 0 || (to - from === 3 && status >= 0);
@@ -299,8 +301,8 @@ function takeStatus(request: LoggedRequest, text: string, from: number, to: numb
 /**
  * A whole number; -1 for a dash or a negative number, which servers write for an unknown value; NaN for anything else.
  */
-function wholeIn(text: string, from: number, to: number): number {
-  if (text[from] === '-') return to - from === 1 || wholeIn(text, from + 1, to) >= 0 ? -1 : Number.NaN;
+function parseInteger(text: string, from: number, to: number): number {
+  if (text[from] === '-') return to - from === 1 || parseInteger(text, from + 1, to) >= 0 ? -1 : Number.NaN;
   let value = from === to ? Number.NaN : 0;
   for (let at = from; at < to; at++) {
     const digit = text.charCodeAt(at) - 48;

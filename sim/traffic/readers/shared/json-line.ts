@@ -21,7 +21,7 @@ export function isObject(value: unknown): value is Readonly<Record<string, unkno
   return typeof value === 'object' && value !== null;
 }
 
-/** The error for a field of such a line. */
+/** Creates the error for a malformed field of a JSON line. */
 export function badValue(field: string, value: unknown, accepted: string): BadField {
   return new BadField(field, value === undefined ? undefined : show(value), accepted);
 }

@@ -36,7 +36,7 @@ export class LineDecoder {
     if (wide !== undefined) {
       const lines = (this.#wideRest + wide).split('\n');
       this.#wideRest = lines.pop() ?? '';
-      return lines.map(withoutReturn);
+      return lines.map(withoutCarriageReturn);
     }
     const from = this.#isAtStart && chunk.subarray(0, 3).equals(BYTE_ORDER_MARK) ? 3 : 0;
     this.#isAtStart = false;
@@ -50,7 +50,7 @@ export class LineDecoder {
   /** The unterminated last line; undefined if there is none. */
   end(): string | undefined {
     const last = this.#wide === undefined ? linesOf(this.#rest, this.#lineEnd).join('') : this.#wideRest;
-    return last === '' ? undefined : withoutReturn(last);
+    return last === '' ? undefined : withoutCarriageReturn(last);
   }
 }
 
@@ -58,17 +58,17 @@ function linesOf(bytes: Buffer, lineEnd: string): string[] {
   const isPlain = isAscii(bytes);
   const text = bytes.toString(isPlain || !isUtf8(bytes) ? 'latin1' : 'utf8');
   const lines = text.split(lineEnd);
-  const ended = text.includes('\r') ? lines.map(withoutReturn) : lines;
-  // Some line is not valid UTF-8. Each is then decoded by itself, so that the result does not depend on where chunks
+  const ended = text.includes('\r') ? lines.map(withoutCarriageReturn) : lines;
+  // If some line is not valid UTF-8, each line is decoded alone, so that the result does not depend on where chunks
   // end.
-  return isPlain || isUtf8(bytes) ? ended : ended.map(decodedAlone);
+  return isPlain || isUtf8(bytes) ? ended : ended.map(decodeLine);
 }
 
-function decodedAlone(latin1: string): string {
+function decodeLine(latin1: string): string {
   const bytes = Buffer.from(latin1, 'latin1');
   return isUtf8(bytes) ? bytes.toString() : latin1;
 }
 
-function withoutReturn(line: string): string {
+function withoutCarriageReturn(line: string): string {
   return line.endsWith('\r') ? line.slice(0, -1) : line;
 }

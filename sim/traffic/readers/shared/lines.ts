@@ -11,9 +11,9 @@ import { JsonObjects } from './json-objects.ts';
 import { LineDecoder } from './line-decoder.ts';
 
 /** A file with a longer line is not text. */
-const maxLineLength = 4 * 1024 * 1024;
+const MAX_LINE_LENGTH = 4 * 1024 * 1024;
 
-/** Larger chunks than the default are read in half the time. */
+/** Chunks of this size are read in half the time of Node's default chunks. */
 const CHUNK_BYTES = 256 * 1024;
 
 export interface FileDigest {
@@ -48,7 +48,7 @@ export async function* readLines(
   options: LineOptions = {},
 ): AsyncGenerator<readonly string[], FileDigest> {
   const { name = path, recordBytesOf, onProgress } = options;
-  const { isGzip, size } = await lookAt(path, name);
+  const { isGzip, size } = await inspectFile(path, name);
   const file = createReadStream(path, { highWaterMark: CHUNK_BYTES });
   const hash = createHash('sha256');
   let bytes = 0;
@@ -56,18 +56,18 @@ export async function* readLines(
     hash.update(chunk);
     bytes += chunk.length;
   });
-  // The error, if any, also ends the iteration below.
+  // The callback can ignore errors, because they also end the iteration below.
   const unpacked = isGzip ? createGunzip({ chunkSize: CHUNK_BYTES }) : new PassThrough();
   const content: AsyncIterable<Buffer> = pipeline(file, unpacked, () => {});
   let pieces: LineDecoder | JsonObjects | Records | undefined;
   let count = 0;
   try {
     for await (const chunk of content) {
-      pieces ??= beginning(chunk, recordBytesOf);
+      pieces ??= splitterFor(chunk, recordBytesOf);
       const lines = pieces.take(chunk);
-      if (pieces.restLength > maxLineLength) {
+      if (pieces.restLength > MAX_LINE_LENGTH) {
         throw new TrafficError(
-          `${place(name, count)} has a line of more than ${maxLineLength} characters; accepted: lines of text`,
+          `${describePosition(name, count)} has a line of more than ${MAX_LINE_LENGTH} characters; accepted: lines of text`,
         );
       }
       count += lines.length;
@@ -75,7 +75,7 @@ export async function* readLines(
       yield lines;
     }
   } catch (error) {
-    throw readable(error, name, count);
+    throw toTrafficError(error, name, count);
   }
   const last = pieces?.end();
   if (last !== undefined && pieces instanceof Records)
@@ -98,7 +98,7 @@ class Records {
   }
 
   take(chunk: Buffer): string[] {
-    const records = cut(this.#rest + chunk.toString('latin1'), this.#bytes);
+    const records = splitByLength(this.#rest + chunk.toString('latin1'), this.#bytes);
     this.#rest = records.pop() ?? '';
     return records;
   }
@@ -108,8 +108,8 @@ class Records {
   }
 }
 
-/** Recognises by its first bytes what the file holds. */
-function beginning(start: Buffer, recordBytesOf: LineOptions['recordBytesOf']): LineDecoder | JsonObjects | Records {
+/** Chooses how to split a file into lines, JSON objects or binary records, from its first bytes. */
+function splitterFor(start: Buffer, recordBytesOf: LineOptions['recordBytesOf']): LineDecoder | JsonObjects | Records {
   const encoding = encodingOf(start);
   if (encoding.startsWith('utf-16')) return new LineDecoder(encoding);
   const recordBytes = recordBytesOf?.(start.toString('latin1'));
@@ -122,15 +122,15 @@ function beginning(start: Buffer, recordBytesOf: LineOptions['recordBytesOf']): 
   return new LineDecoder(encoding, start.includes('\r') && !start.includes('\n') ? '\r' : '\n');
 }
 
-/** Pieces of `length` characters, and what is left behind them. */
-export function cut(text: string, length: number): string[] {
+/** Splits text into pieces of `length` characters. The last element is the remainder, which may be empty. */
+export function splitByLength(text: string, length: number): string[] {
   const pieces: string[] = [];
   for (let at = 0; at + length <= text.length; at += length) pieces.push(text.slice(at, at + length));
   pieces.push(text.slice(pieces.length * length));
   return pieces;
 }
 
-async function lookAt(path: string, name: string): Promise<{ readonly isGzip: boolean; readonly size: number }> {
+async function inspectFile(path: string, name: string): Promise<{ readonly isGzip: boolean; readonly size: number }> {
   try {
     const file = await open(path, 'r');
     try {
@@ -142,18 +142,20 @@ async function lookAt(path: string, name: string): Promise<{ readonly isGzip: bo
       await file.close();
     }
   } catch (error) {
-    throw readable(error, name, 0);
+    throw toTrafficError(error, name, 0);
   }
 }
 
-function place(name: string, lines: number): string {
+function describePosition(name: string, lines: number): string {
   return `trace ${name}${lines > 0 ? `, after line ${lines},` : ''}`;
 }
 
 /** Turns Node's error into a message that says what is wrong with the file. */
-function readable(error: unknown, name: string, lines: number): unknown {
+function toTrafficError(error: unknown, name: string, lines: number): unknown {
   if (!(error instanceof Error) || error instanceof TrafficError) return error;
   if (error instanceof InputError)
-    return new TrafficError(lines > 0 ? `${place(name, lines)} ${error.what}` : `trace ${error.about(name)}`);
-  return new TrafficError(`${place(name, lines)} ${whyUnreadable(error)}`, { cause: error });
+    return new TrafficError(
+      lines > 0 ? `${describePosition(name, lines)} ${error.what}` : `trace ${error.about(name)}`,
+    );
+  return new TrafficError(`${describePosition(name, lines)} ${whyUnreadable(error)}`, { cause: error });
 }

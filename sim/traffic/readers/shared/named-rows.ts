@@ -8,7 +8,7 @@ import { COLUMNS, type Column, isIrrelevant, type Meaning, meaningOf, REPEATED }
 /** The cells of a row by the position of their titles. */
 export type Cells = readonly (string | undefined)[];
 
-export interface Placed extends Meaning {
+export interface PlacedColumn extends Meaning {
   readonly title: string;
   readonly at: number;
 }
@@ -26,16 +26,19 @@ export interface Rows {
   isMessage(line: string): boolean;
 }
 
-/** A log may use its data as names, without end. */
+/** A limit on distinct field names, since a log may use its data as names. */
 const MAX_TITLES = 2_000;
 const MAX_DEPTH = 5;
 
 /** The titles of a log, and the one that is read for each column. JSON lines may bring new titles at any time. */
 export class Header {
   readonly titles: string[] = [];
-  readonly columns: Partial<Record<Column, Placed>> = {};
-  /** All titles of each column, the best first: a cell may be empty, or lack its unit. */
-  readonly rivals: Partial<Record<Column, Placed[]>> = {};
+  readonly columns: Partial<Record<Column, PlacedColumn>> = {};
+  /**
+   * All titles that could supply each column, the best first. The others are fallbacks for cells that are empty or lack
+   * a unit.
+   */
+  readonly candidates: Partial<Record<Column, PlacedColumn[]>> = {};
   readonly #positions = new Map<string, number>();
 
   add(title: string): number {
@@ -45,18 +48,21 @@ export class Header {
     if (meaning === undefined) return at;
     const { column, rank } = meaning;
     const placed = { ...meaning, title, at };
-    const rivals = this.rivals[column] ?? [];
-    this.rivals[column] = rivals.toSpliced(rivals.filter((each) => each.rank <= rank).length, 0, placed);
+    const candidates = this.candidates[column] ?? [];
+    this.candidates[column] = candidates.toSpliced(candidates.filter((each) => each.rank <= rank).length, 0, placed);
     this.columns[column] ??= placed;
     return at;
   }
 
-  /** Gives each column its best title that is not rare. It keeps that title, so that all rows are read alike. */
-  settle(samples: readonly Cells[]): void {
-    const count = ({ at }: Placed) => samples.filter((cells) => cells[at] !== undefined).length;
-    for (const rivals of Object.values(this.rivals)) {
-      const most = Math.max(...rivals.map(count));
-      const best = rivals.find((each) => 2 * count(each) >= most);
+  /**
+   * Chooses for each column the best title that most sample rows have. The choice is final, so that all rows are read
+   * alike.
+   */
+  chooseColumns(samples: readonly Cells[]): void {
+    const count = ({ at }: PlacedColumn) => samples.filter((cells) => cells[at] !== undefined).length;
+    for (const candidates of Object.values(this.candidates)) {
+      const most = Math.max(...candidates.map(count));
+      const best = candidates.find((each) => 2 * count(each) >= most);
       if (best !== undefined) this.columns[best.column] = best;
     }
   }
@@ -73,9 +79,12 @@ export class Header {
     return cells.flatMap((text, at) => (text === undefined ? [] : [[this.titles[at] ?? '', text] as const]));
   }
 
-  /** Titles without a meaning, and those that another title or one of the `unused` columns keeps from being read. */
+  /**
+   * Lists the titles that are not read: unknown titles, titles that lost to a better title, and titles of the `unused`
+   * columns.
+   */
   unread(unused: readonly Column[]): readonly string[] {
-    // In a table of one's own, `pool` or `version` may mean anything.
+    // Only a server's log has known irrelevant fields. In a user's own table, `pool` or `version` may mean anything.
     const isOfServer = this.columns.status !== undefined;
     return this.titles.filter((title, at) => {
       const column = meaningOf(title)?.column;
@@ -85,7 +94,9 @@ export class Header {
   }
 }
 
-/** The header is searched by plain names, among which a time with its unit must count. */
+/**
+ * The column names by which the header line is found. Names of times with a unit, such as `time_ms`, must match too.
+ */
 const HEADER_NAMES = {
   ...COLUMNS,
   time: [...COLUMNS.time, ...['s', 'ms', 'us', 'ns'].flatMap((unit) => [`time_${unit}`, `timestamp_${unit}`])],
@@ -102,7 +113,7 @@ export function tableRows(lines: readonly string[]): Rows | undefined {
   const rows = rowsOf(lines, separator);
   for (const title of read((rows[head - 1] ?? '').replace(/^[#\s]+/, '')) ?? []) header.add(title);
   const samples = samplesOf(rows.slice(head), read);
-  header.settle(samples);
+  header.chooseColumns(samples);
   return { header, head, separator, samples, read, isMessage: () => false };
 }
 
@@ -110,7 +121,7 @@ export function objectRows(lines: readonly string[]): Rows {
   const header = new Header();
   const read = (line: string) => {
     const object = jsonLine(line);
-    if (isNotice(object)) return undefined;
+    if (isServerMessage(object)) return undefined;
     const cells: string[] = [];
     eachField(object, (title, value) => {
       cells[header.positionOf(title)] = String(value ?? '').trim();
@@ -121,7 +132,7 @@ export function objectRows(lines: readonly string[]): Rows {
     lines.filter((line) => line.startsWith('{')),
     read,
   );
-  header.settle(samples);
+  header.chooseColumns(samples);
   return {
     header,
     head: 0,
@@ -132,7 +143,7 @@ export function objectRows(lines: readonly string[]): Rows {
   };
 }
 
-/** A malformed line is refused when its turn comes. */
+/** Parses the sample lines and skips any that are malformed. They are reported later, when the file is parsed. */
 function samplesOf(lines: readonly string[], read: Rows['read']): readonly Cells[] {
   return lines.flatMap((line) => {
     try {
@@ -146,7 +157,10 @@ function samplesOf(lines: readonly string[], read: Rows['read']): readonly Cells
 
 type JsonObject = Readonly<Record<string, unknown>>;
 
-/** A nested field is called `outer.inner`. Of a list only the first item counts, as in that of a header's values. */
+/**
+ * Visits each field of an object. A nested field is named `outer.inner`. Only the first item of a list counts, as for a
+ * header's values.
+ */
 function eachField(object: JsonObject, visit: (title: string, value: unknown) => void, outer = '', depth = 0): void {
   for (const name in object) {
     const value: unknown = Array.isArray(object[name]) ? object[name][0] : object[name];
@@ -156,15 +170,16 @@ function eachField(object: JsonObject, visit: (title: string, value: unknown) =>
   }
 }
 
-const OF_REQUESTS = new Map<string, boolean>();
+const IS_REQUEST_FIELD = new Map<string, boolean>();
 
-/** A message of a server that writes all its output as JSON. */
-function isNotice(object: JsonObject): boolean {
+/** Whether a JSON line is a server's message and not a request. */
+function isServerMessage(object: JsonObject): boolean {
   if (!('level' in object || 'severity' in object)) return false;
   let isRequest = false;
   eachField(object, (title) => {
-    const known = OF_REQUESTS.get(title) ?? /^(key|url|request|method|operation)$/.test(meaningOf(title)?.column ?? '');
-    if (OF_REQUESTS.size < MAX_TITLES) OF_REQUESTS.set(title, known);
+    const known =
+      IS_REQUEST_FIELD.get(title) ?? /^(key|url|request|method|operation)$/.test(meaningOf(title)?.column ?? '');
+    if (IS_REQUEST_FIELD.size < MAX_TITLES) IS_REQUEST_FIELD.set(title, known);
     isRequest ||= known;
   });
   return !isRequest;

@@ -34,38 +34,41 @@ const METHODS: ReadonlyMap<string, RecordedOperation> = new Map([
  * skipped.
  */
 const CALLS: ReadonlyMap<string, Action> = new Map([
-  ...calls('get', 'GetObject REST.GET.OBJECT WEBSITE.GET.OBJECT REST.COPY.OBJECT_GET REST.COPY.PART_GET'),
-  ...calls('head', 'HeadObject REST.HEAD.OBJECT WEBSITE.HEAD.OBJECT'),
-  ...calls('put', 'PutObject PostPolicyBucket CopyObject REST.PUT.OBJECT REST.POST.OBJECT REST.COPY.OBJECT'),
-  ...calls('delete', 'DeleteObject DeleteObjects DeleteMultipleObjects REST.DELETE.OBJECT BATCH.DELETE.OBJECT'),
-  ...calls('list', 'ListObjects ListObjectsV1 ListObjectsV2 ListObjectVersions ListMultipartUploads'),
-  ...calls('list', 'REST.GET.BUCKET REST.GET.BUCKETVERSIONS REST.GET.UPLOADS'),
-  ...calls('part', 'UploadPart UploadPartCopy PutObjectPart CopyObjectPart REST.PUT.PART REST.COPY.PART'),
-  ...calls('complete', 'CompleteMultipartUpload REST.POST.UPLOAD'),
-  ...calls('abort', 'AbortMultipartUpload REST.DELETE.UPLOAD'),
+  ...callsFor('get', 'GetObject REST.GET.OBJECT WEBSITE.GET.OBJECT REST.COPY.OBJECT_GET REST.COPY.PART_GET'),
+  ...callsFor('head', 'HeadObject REST.HEAD.OBJECT WEBSITE.HEAD.OBJECT'),
+  ...callsFor('put', 'PutObject PostPolicyBucket CopyObject REST.PUT.OBJECT REST.POST.OBJECT REST.COPY.OBJECT'),
+  ...callsFor('delete', 'DeleteObject DeleteObjects DeleteMultipleObjects REST.DELETE.OBJECT BATCH.DELETE.OBJECT'),
+  ...callsFor('list', 'ListObjects ListObjectsV1 ListObjectsV2 ListObjectVersions ListMultipartUploads'),
+  ...callsFor('list', 'REST.GET.BUCKET REST.GET.BUCKETVERSIONS REST.GET.UPLOADS'),
+  ...callsFor('part', 'UploadPart UploadPartCopy PutObjectPart CopyObjectPart REST.PUT.PART REST.COPY.PART'),
+  ...callsFor('complete', 'CompleteMultipartUpload REST.POST.UPLOAD'),
+  ...callsFor('abort', 'AbortMultipartUpload REST.DELETE.UPLOAD'),
   // Azure's blobs. Ceph calls a head get_obj and a part put_obj, so its request line says more than its call.
-  ...calls('get', 'GetBlob'),
-  ...calls('head', 'GetBlobProperties'),
-  ...calls('put', 'PutBlob CopyBlob'),
-  ...calls('delete', 'DeleteBlob'),
-  ...calls('list', 'ListBlobs list_bucket'),
-  ...calls('part', 'PutBlock'),
-  ...calls('complete', 'PutBlockList'),
+  ...callsFor('get', 'GetBlob'),
+  ...callsFor('head', 'GetBlobProperties'),
+  ...callsFor('put', 'PutBlob CopyBlob'),
+  ...callsFor('delete', 'DeleteBlob'),
+  ...callsFor('list', 'ListBlobs list_bucket'),
+  ...callsFor('part', 'PutBlock'),
+  ...callsFor('complete', 'PutBlockList'),
 ]);
 
-/** The upload is played when it completes. */
+/** Calls that start a multipart upload. They are skipped, because the upload is played when it completes. */
 const UPLOAD_START = /^(?:(?:Create|New)MultipartUpload|REST\.POST\.UPLOADS)$/;
 
-/** Probes and admin calls of object gateways, whose paths are plain in the log of a proxy before them, too. */
+/**
+ * The paths of object gateways' health probes and admin calls. They also appear in the log of a proxy in front of the
+ * gateway.
+ */
 const GATEWAY_PATHS = /^\/(?:minio\/(?:health|admin|metrics|v2\/metrics|prometheus)\/|swift\/(?:healthcheck|info)$)/;
-/** Redirects that ask for the same request elsewhere. Others follow a form that was accepted. */
+/** Redirects that ask the client to repeat the request elsewhere. Other redirects follow a write that was accepted. */
 const REPEAT_ELSEWHERE = [301, 307, 308];
 
 export function isObjectCall(call: string): boolean {
   return CALLS.has(call);
 }
 
-function calls(action: Action, names: string): [string, Action][] {
+function callsFor(action: Action, names: string): [string, Action][] {
   return names.split(' ').map((name) => [name, action]);
 }
 
@@ -79,8 +82,8 @@ function calls(action: Action, names: string): [string, Action][] {
  */
 export class RequestTranslator {
   /**
-   * True if all keys begin with their site. Otherwise only those of further sites do: in a log of one site the name is
-   * redundant.
+   * True if all keys begin with their site. Otherwise the first site's keys do not, since in a log of one site the name
+   * is redundant.
    */
   readonly #hasSites: boolean;
   #firstSite = '';
@@ -98,25 +101,25 @@ export class RequestTranslator {
     const mark = request.target.indexOf('?');
     const path = mark < 0 ? request.target : request.target.slice(0, mark);
     const asked = mark < 0 ? request.query : request.target.slice(mark + 1);
-    const query = asked === '' ? NO_QUERY : readQuery(asked, isOfBucket(request, path));
+    const query = asked === '' ? NO_QUERY : readQuery(asked, isBucketRequest(request, path));
     const action = actionOf(request, query);
     if (request.call === '' && request.method === 'POST' && /^delete=?(?:&|$)/.test(asked))
-      return this.#deletes(request);
+      return this.#multiDeleteRecords(request);
     if (action === 'none')
       return query.purpose === 'start' || UPLOAD_START.test(request.call)
         ? []
-        : this.#leaveOut('other', nameOf(request, asked));
+        : this.#leaveOut('other', describeCall(request, asked));
     if (action !== 'list' && request.call === '' && (GATEWAY_PATHS.test(path) || this.#ownPaths?.test(path)))
       return this.#leaveOut('probe');
     if (isRefusedWrite(action, request.status)) return this.#leaveOut('refused');
     if (action === 'delete' && request.call !== '' && request.object === '' && (request.bucket !== '' || path === ''))
-      return this.#deletes(request);
+      return this.#multiDeleteRecords(request);
     const key =
       request.bucket === '' && request.object === ''
         ? this.#urlKey(request, path, query, action)
         : storedKey(request, query, action);
     if (action === 'part' || action === 'complete' || action === 'abort')
-      return this.#upload(request, key, query, action);
+      return this.#onMultipartStep(request, key, query, action);
     this.#doubts.played(request);
     const op = action === 'get' && request.status === 304 ? 'head' : action;
     const record: Writable<TraceRecord> = {
@@ -132,7 +135,7 @@ export class RequestTranslator {
     return [record];
   }
 
-  /** Uploads whose completion is not in the log. */
+  /** Returns a put for each upload whose completion is not in the log. */
   rest(): readonly TraceRecord[] {
     return Array.from(this.#uploads.values(), (upload) => putOf(upload, upload.lastMs, false));
   }
@@ -146,19 +149,19 @@ export class RequestTranslator {
     return [];
   }
 
-  #deletes({ timeMs, client, bucket, objects }: LoggedRequest): readonly TraceRecord[] {
+  #multiDeleteRecords({ timeMs, client, bucket, objects }: LoggedRequest): readonly TraceRecord[] {
     if (objects === undefined) return this.#leaveOut('nameless');
     const each = { timeMs, op: 'delete', missing: false, ...(client === '' ? {} : { client }) } as const;
     return objects.map((object, i) => ({ ...each, key: `${bucket}/${object}`, joined: i > 0 }));
   }
 
   #urlKey({ host }: LoggedRequest, path: string, query: Query, action: Action): string {
-    const key = `${this.#site(host)}${decoded(path)}`;
+    const key = `${this.#sitePrefix(host)}${decoded(path)}`;
     if (action !== 'list') return key + query.name;
     return `${key}${key.endsWith('/') ? '' : '/'}${query.prefix}`;
   }
 
-  #site(host: string): string {
+  #sitePrefix(host: string): string {
     if (host === '' || host === '-') return '';
     const name = siteOf(host);
     this.#firstSite ||= name;
@@ -166,7 +169,7 @@ export class RequestTranslator {
     return name === this.#firstSite && !this.#hasSites ? '' : name;
   }
 
-  #upload(
+  #onMultipartStep(
     { timeMs, client, receivedBytes, objectBytes }: LoggedRequest,
     key: string,
     { uploadId, part }: Query,
@@ -198,12 +201,15 @@ function actionOf({ method, call, bucket, object }: LoggedRequest, { purpose }: 
   return op;
 }
 
-/** `GetBucketAcl`, `PATCH` or `GET ?acl`. */
-function nameOf({ call, method }: LoggedRequest, query: string): string {
+/** Names a request for a notice, such as `GetBucketAcl`, `PATCH` or `GET ?acl`. */
+function describeCall({ call, method }: LoggedRequest, query: string): string {
   return call || (METHODS.has(method) && query !== '' ? `${method} ?${query.split(/[=&]/, 1)}` : method);
 }
 
-/** The delete of a missing object is played: it changes nothing in the replay either. */
+/**
+ * Whether the server refused a write. A delete of a missing object is still played, since it changes nothing in the
+ * replay either.
+ */
 function isRefusedWrite(action: Action, status: number): boolean {
   if (action === 'get' || action === 'head' || action === 'list' || (action === 'delete' && status === 404))
     return false;
@@ -215,7 +221,7 @@ export function siteOf(host: string): string {
   return host.replace(/:\d+$/, '').toLowerCase();
 }
 
-function isOfBucket({ bucket, object }: LoggedRequest, path: string): boolean {
+function isBucketRequest({ bucket, object }: LoggedRequest, path: string): boolean {
   if (bucket !== '') return object === '';
   const slash = path.indexOf('/', 1);
   return slash < 0 || slash === path.length - 1;

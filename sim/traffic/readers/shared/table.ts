@@ -46,9 +46,9 @@ export class Row {
     return value;
   }
 
-  operation(column: string, words: ReadonlyMap<string, RecordedOperation>): RecordedOperation {
-    const op = words.get(this.cell(column) ?? '');
-    if (!op) throw new BadField(column, this.cell(column), [...words.keys()].join(', '));
+  operation(column: string, operationWords: ReadonlyMap<string, RecordedOperation>): RecordedOperation {
+    const op = operationWords.get(this.cell(column) ?? '');
+    if (!op) throw new BadField(column, this.cell(column), [...operationWords.keys()].join(', '));
     return op;
   }
 }
@@ -58,16 +58,16 @@ type About = Omit<TraceFormat, 'matches' | 'parser' | 'recordBytes'>;
 /** A format of lines whose fields have one separator between them. */
 interface Table extends About {
   readonly separator: string;
-  /** None for a line that is no request for an object. */
+  /** Converts a row to records. Returns none for a row that is no request for an object. */
   record(row: Row): TraceRecord | readonly TraceRecord[];
 }
 
 /** A table whose columns are known by their order; a line may have any of these forms, recognised by its length. */
 export interface PlainTable extends Table {
   readonly forms: readonly (readonly string[])[];
-  /** Some files begin with a line that names their columns, and some don't. */
+  /** Matches the optional header line that names the columns. */
   readonly header?: RegExp;
-  /** Distinguishes its lines from others with as many fields. */
+  /** A pattern that tells this format's lines from other formats' lines with as many fields. */
   readonly mark?: RegExp;
   /** Assumptions about every such file. */
   readonly notices?: readonly Notice[];
@@ -107,15 +107,15 @@ export function plainTable({
 export interface HeadedTable extends Table {
   /** Columns that identify the format. */
   readonly needs: readonly string[];
-  /** Its other columns, read or irrelevant. Any further one is named. */
+  /** Matches the format's other known columns. Any further column is reported as unread. */
   readonly others: RegExp;
-  /** Distinguishes its header from those of other tables with these columns. */
+  /** A pattern that tells this format's header from the headers of other tables with the same columns. */
   readonly mark?: RegExp;
   /** Other names under which columns occur. */
   readonly aliases?: Readonly<Record<string, string>>;
 }
 
-/** A format by the names of its columns. */
+/** Creates a format whose columns are found by their names in the header line. */
 export function headedTable({
   separator,
   needs,
@@ -174,7 +174,7 @@ function canRead(parser: LineParser, line: string): boolean {
 }
 
 /** Words that stand for operations: `{ get: ['read', 'r'] }`. */
-export function words(
+export function operationWords(
   byOperation: Readonly<Partial<Record<RecordedOperation, readonly string[]>>>,
 ): ReadonlyMap<string, RecordedOperation> {
   const entries = Object.entries(byOperation) as [RecordedOperation, readonly string[]][];

@@ -7,18 +7,18 @@ import { addedField, type Unread } from './vocabulary.ts';
 /** Fields that a server is configured to append to its lines. */
 export interface Tail {
   readonly fields: readonly (Field | undefined)[];
-  /** Assumptions about them. */
+  /** Notices about what had to be assumed to read these fields. */
   readonly notices: readonly Notice[];
   readonly unread: readonly Unread[];
-  /** Positions of the fields that have had no value yet, so that their form is open. */
+  /** Positions of the fields that were empty in all samples so far, so that their meaning is still unknown. */
   readonly empty: readonly number[];
 }
 
 /**
- * Forms by which a field is recognised: nginx's `0.012`, Traefik's `12ms`, `rt=0.012`; the addresses that a request
- * came through; a number.
+ * Patterns by which an appended field is recognised: a duration such as `0.012`, `12ms` or `rt=0.012`, forwarded
+ * addresses, a cache status, a range, or a number.
  */
-const LOOKS: readonly (readonly [field: string, look: RegExp])[] = [
+const FIELD_PATTERNS: readonly (readonly [field: string, look: RegExp])[] = [
   // nginx's $msec looks like a duration.
   ['-', /^\d{10}\.\d{3}$/],
   [
@@ -42,14 +42,14 @@ const IRRELEVANT = [
 /**
  * Recognises the fields at the end of lines by their form.
  *
- * @param rows of some lines, the bytes that were sent and what follows them: referrer and agent, as a rule, and further
- * fields
+ * @param rows - For each sample line, its bytes field and all later fields, which usually begin with referrer and
+ * agent.
  */
 export function tailOf(rows: readonly (readonly string[])[]): Tail {
   const [sent = [], ...columns] = (rows[0] ?? []).map((_, at) => rows.map((row) => row[at] ?? ''));
   const looks = columns.map((texts) => {
     const present = texts.filter((text) => !isEmpty(text));
-    return LOOKS.find(([, look]) => isUsual(present, (text) => look.test(text)));
+    return FIELD_PATTERNS.find(([, look]) => isUsual(present, (text) => look.test(text)));
   });
   const names = looks.map((look) => look?.[0] ?? '-');
   const [first = -1, second = -1, third = -1] = names.flatMap((name, at) => (name === 'count' ? [at] : []));
@@ -74,10 +74,10 @@ export function tailOf(rows: readonly (readonly string[])[]): Tail {
   const fields = columns.map((texts, at) => {
     const name = names[at] ?? '-';
     if (name === 'repeated') return undefined;
-    if (name !== '-' && name !== 'count') return ifLike(looks[at]?.[1], fieldNamed(name));
+    if (name !== '-' && name !== 'count') return onlyIfMatching(looks[at]?.[1], fieldNamed(name));
     const title = NAMED.exec(texts[0] ?? '')?.[1];
     const added = title === 'msec' ? '-' : title && addedField(title);
-    if (title && added) return added === '-' ? undefined : afterName(title, fieldNamed(added));
+    if (title && added) return added === '-' ? undefined : asNameValueField(title, fieldNamed(added));
     const isOfCombined = at < 2 && columns.length > 1 && name === '-';
     const isStatus = names.includes('longest') && texts.every((text) => /^([1-5]0\d|-)$/.test(text));
     const sample =
@@ -96,16 +96,16 @@ export function isEmpty(text: string): boolean {
   return text === '-' || text === '';
 }
 
-/** An odd line may have something else in the field's place. */
-function ifLike(look: RegExp | undefined, field: Field): Field {
+/** Wraps a field so that it skips values that do not match, since an odd line may have something else in its place. */
+function onlyIfMatching(look: RegExp | undefined, field: Field): Field {
   return {
     ...field,
     take: (request, text, from, to) => !look?.test(text.slice(from, to)) || field.take(request, text, from, to),
   };
 }
 
-/** The field as `name=value` or `name="value"`. */
-function afterName(name: string, field: Field): Field {
+/** Wraps a field so that it reads `name=value` or `name="value"`. */
+function asNameValueField(name: string, field: Field): Field {
   return {
     ...field,
     take(request, text, from, to) {

@@ -17,7 +17,7 @@ const MAX_FIELDS = 64;
  */
 export class Tokens {
   count = 0;
-  /** Where each begins and ends, without its quotes or brackets. */
+  /** Where each field begins and ends, without its quotes or brackets. */
   readonly #from = new Int32Array(MAX_FIELDS);
   readonly #to = new Int32Array(MAX_FIELDS);
   #line = '';
@@ -38,8 +38,8 @@ export class Tokens {
       if (first === QUOTE) {
         to = closingQuote(line, from, isRequest);
         isRequest = false;
-      } else if (first === BRACKET) to = closing(line, ']', from);
-      else if (first === BRACE) to = closing(line, '}', from);
+      } else if (first === BRACKET) to = closingBracket(line, ']', from);
+      else if (first === BRACE) to = closingBracket(line, '}', from);
       if (to < 0) {
         from = at;
         to = line.indexOf(' ', at);
@@ -66,7 +66,7 @@ export class Tokens {
     return index < this.count ? this.#line.slice(this.#from[index], this.#to[index]) : '';
   }
 
-  /** Parses fields into a request, from this one on. @throws BadField if one is missing or malformed */
+  /** Parses the tokens from index `start` on into a request. @throws BadField if one is missing or malformed */
   take(fields: readonly (Field | undefined)[], request: LoggedRequest, start = 0): void {
     for (let i = 0; i < fields.length; i++) {
       const field = fields[i];
@@ -80,8 +80,8 @@ export class Tokens {
 }
 
 /**
- * The quote that ends a field: a blank or the end of the line follows it. Old servers do not escape the quotes in a
- * URL, but no word follows a request. A truncated field ends with its line.
+ * The quote that ends a field: a blank or the end of the line follows it. Old servers do not escape quotes in a URL, so
+ * a quote before a word cannot end the request. A truncated field ends with its line.
  */
 function closingQuote(line: string, from: number, isRequest: boolean): number {
   for (let at = line.indexOf('"', from); at >= 0; at = line.indexOf('"', at + 1)) {
@@ -93,7 +93,7 @@ function closingQuote(line: string, from: number, isRequest: boolean): number {
   return line.length;
 }
 
-function closing(line: string, bracket: string, from: number): number {
+function closingBracket(line: string, bracket: string, from: number): number {
   const at = line.indexOf(bracket, from);
   return at + 1 === line.length || line.charCodeAt(at + 1) === BLANK ? at : -1;
 }

@@ -1,6 +1,9 @@
 /** Meaning of a request's query. */
 export interface Query {
-  /** An object; a part of a multipart upload; its end, or its start; a list of names; properties of an object. */
+  /**
+   * What the request is for: an object, a part of a multipart upload, its completion (`upload`) or start, a listing, or
+   * an object's properties (`detail`).
+   */
   readonly purpose: 'object' | 'part' | 'upload' | 'start' | 'listing' | 'detail';
   /** The parameters that belong to the object's name, with their question mark. */
   readonly name: string;
@@ -18,14 +21,14 @@ type Kind = 'signature' | 'signed' | 'listing' | 'of-bucket' | 'detail' | 'value
 const KINDS: readonly (readonly [Kind, RegExp])[] = [
   // Parameters of uploads, whose values are read below.
   ['value', /^(?:uploads|uploadid|uploadtype|upload_id|partnumber|blockid|comp|versions)$/],
-  // Parameters of lists. A web site may use those of the second kind for other purposes, but not in a request for a
-  // bucket.
+  // Parameters of listings. A web site may use the `of-bucket` names for other purposes, so they count only in a
+  // request for a bucket.
   ['listing', /^(?:list-type|delimiter|continuation-token|start-after)$/],
   ['of-bucket', /^(?:prefix|marker|max-keys|encoding-type)$/],
   // Signature and response parameters are not part of an object's name.
   ['signature', /^(?:x-(?:amz|goog|oss|cos|obs)-.*|response-.*|x-id|versionid|key-pair-id)$/],
   ['signature', /^(?:awsaccesskeyid|googleaccessid|ossaccesskeyid)$/],
-  // Azure's names are short, so these count only beside a signature.
+  // Azure's parameter names are short and common, so they count only in a query that has a signature.
   ['signed', /^(?:signature|expires|sig|s[veprti]|ss|srt|spr|sip|sdd|sk[evt]|sks|skoid|sktid|saoid|suoid|scid)$/],
   // S3 subresources have no value. `policy` with a value is a CloudFront signature.
   ['detail', /^(?:acl|attributes|tagging|retention|legal-hold|torrent|restore|select|delete|cors|encryption|policy)$/],
@@ -35,7 +38,7 @@ const KINDS: readonly (readonly [Kind, RegExp])[] = [
 const AZURE_DETAIL = /^(?:metadata|properties|tags|lease|snapshot|acl|tier|undelete|expiry|seal)$/;
 const AZURE_STEP = /^(?:list|block|blocklist|appendblock|page|pagelist)$/;
 
-/** A log has few names of parameters, and millions of parameters. */
+/** Caches the kind of each parameter name, since a log has millions of parameters but few distinct names. */
 const known = new Map<string, Kind>();
 const MAX_KNOWN = 1000;
 
@@ -49,7 +52,7 @@ function kindOf(name: string): Kind {
   return kind;
 }
 
-/** @param isBucket true if the path names no object, but a bucket at the most */
+/** @param isBucket - Whether the path names at most a bucket, and no object. */
 export function readQuery(query: string, isBucket: boolean): Query {
   const isSigned = query.startsWith('sig=') || query.includes('&sig=') || query.includes('Signature=');
   const values = new Map<string, string>();

@@ -19,7 +19,7 @@ const PREFIXES: readonly RegExp[] = [
 ];
 
 /** Fields with the program's line, if the collector writes JSON: Docker's json-file, journald, log shippers. */
-const MEMBERS = ['log', 'MESSAGE', 'message', 'textPayload'];
+const LINE_FIELDS = ['log', 'MESSAGE', 'message', 'textPayload'];
 
 const UNWRAPS: readonly Unwrap[] = [
   ...PREFIXES.map(
@@ -29,7 +29,7 @@ const UNWRAPS: readonly Unwrap[] = [
         return found === null ? undefined : line.slice(found[0].length);
       },
   ),
-  ...MEMBERS.map(
+  ...LINE_FIELDS.map(
     (member): Unwrap =>
       (line) => {
         if (!line.startsWith('{') || !line.includes(`"${member}"`)) return undefined;
@@ -48,12 +48,13 @@ export function wrappedFormat(
   for (const unwrap of UNWRAPS) {
     const unwrapped = lines.flatMap((line) => unwrap(line) ?? []);
     const format = unwrapped.length > lines.length / 2 ? formatOf(unwrapped) : undefined;
-    if (format !== undefined) return { ...format, parser: (onRequest) => unwrapping(format.parser(onRequest), unwrap) };
+    if (format !== undefined)
+      return { ...format, parser: (onRequest) => unwrappingParser(format.parser(onRequest), unwrap) };
   }
   return undefined;
 }
 
-function unwrapping(parser: LineParser, unwrap: Unwrap): LineParser {
+function unwrappingParser(parser: LineParser, unwrap: Unwrap): LineParser {
   return {
     parse(line) {
       const inner = unwrap(line) ?? line;
