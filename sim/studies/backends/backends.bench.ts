@@ -7,7 +7,10 @@ import { mockLog } from './testdata/mock-log.ts';
 
 const DAY = { perS: 23.2, seconds: 86_400, slots: 1, slowFactor: 12, spellAtS: 70_000 };
 
-/** Linux counts a parent's memory into the `maxRSS` of its child, so the peak comes from /proc. */
+/**
+ * A preloaded script that prints processor time and peak memory. It reads /proc, because Linux counts a parent's memory
+ * into its child's `maxRSS`.
+ */
 const PRINT_USAGE = `process.on('exit', () => {
   if (!require('node:worker_threads').isMainThread) return;
   const { user, system } = process.cpuUsage();

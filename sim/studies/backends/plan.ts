@@ -91,7 +91,7 @@ export async function planBackends(
   const { comparison, records, complete } = await run(other.session, join(options.out, 'fits', 'usual'));
   if (!complete) return undefined;
   const stretch = summarizeStretch(usual.log, other.fit, other.file);
-  // A policy that served nothing has no figures to store.
+  // A policy that served no request has no latency, so its forecast is left out.
   const forecasts = forecastPolicies(stretch, scorecard(comparison, records), records).filter(
     (each) => each.getP99Ms >= 0,
   );

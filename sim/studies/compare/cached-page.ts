@@ -15,7 +15,7 @@ export async function cachedPage(input: ReportInput, folder?: string, program = 
   // The chart libraries take half a second to load, so they are imported only on a cache miss.
   const render = async () => (await import('../../../reports/page/report.ts')).renderReport(input);
   if (folder === undefined || program === undefined) return render();
-  // The trials have already warned of a cache that cannot be written.
+  // A cache that cannot be written needs no warning here, since running the trials has already given one.
   const cache = new TrialCache(folder, () => {});
   const key = await pageCacheKey(input, program);
   const known = await cache.find(key);

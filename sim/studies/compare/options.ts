@@ -23,7 +23,7 @@ export interface SessionOptions
   readonly trace?: string;
   /** The variant that the traced cluster is assumed to run. */
   readonly current?: string;
-  /** The replay speed; see the fields of these names in `sim/traffic/schema.ts`. */
+  /** The replay speed of a trace, as a time scale or as a rate; see `sim/traffic/schema.ts`. */
   readonly timeScale?: number;
   readonly rate?: number;
   readonly jobs?: number;

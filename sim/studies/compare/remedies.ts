@@ -16,7 +16,7 @@ export type TrySetting = (set: Override) => Promise<readonly ComparedTime[]>;
 /** A hardware setting on which latency depends linearly while queues are short. */
 interface MachineSetting {
   readonly path: string;
-  /** The scenario's value, in a unit in which higher is slower. */
+  /** The setting's current value in the scenario, in a unit in which higher means slower. */
   readonly now: number;
   /** The range of values that current hardware has. */
   readonly least: number;
@@ -124,7 +124,10 @@ async function tuneSetting(
   return { option: `--set ${quoted(textOf(best.value))}`, simulatedMs: [...best.simulatedMs] };
 }
 
-/** The best value by linear interpolation between two tried values. */
+/**
+ * Finds the value of a setting that best matches the log, interpolating the latencies linearly between two tried
+ * values.
+ */
 function interpolateBestValue(
   { least, most }: MachineSetting,
   times: readonly ComparedTime[],

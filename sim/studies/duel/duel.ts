@@ -33,7 +33,7 @@ export interface DuelPlan {
 /** The case in which one contestant did worst against the other. */
 export interface Finding {
   readonly ingredients: Case;
-  /** Number of ingredients before shrinking. */
+  /** The number of ingredients that the case had before shrinking. */
   readonly drawn: number;
   /** The outcomes on each confirmation seed, as pairs in the order of the contestants. */
   readonly outcomes: readonly Pair<Outcome>[];

@@ -71,7 +71,7 @@ export function judgeCase(subject: Standing, opponent: Standing, better: Figure[
 /** The worst case that the search found for one contestant, with its verdict. */
 export interface WorstCase extends CaseVerdict {
   readonly ingredients: readonly string[];
-  /** Number of ingredients before shrinking. */
+  /** The number of ingredients that the case had before shrinking. */
   readonly drawn: number;
   /** Whether the losing contestant is the user's own algorithm. */
   readonly isCustom: boolean;

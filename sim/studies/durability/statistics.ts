@@ -6,8 +6,8 @@ const TAIL = 0.025;
 const BISECTION_STEPS = 50;
 export const Z_95 = 1.96;
 /**
- * The exact interval takes time in proportion to the count. Above this, Wilson and Hilferty's formula agrees with it to
- * four digits.
+ * The exact Poisson interval takes time in proportion to the count. Above this count, Wilson and Hilferty's
+ * approximation agrees with it to four digits.
  */
 const MAX_EXACT_COUNT = 100;
 

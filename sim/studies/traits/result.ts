@@ -15,7 +15,7 @@ export interface TraitFigure {
   readonly name: string;
   readonly group: string;
   readonly grade: 'well' | 'partly' | 'badly' | 'fails';
-  /** The mean over the seeds, lower being better; null if the run failed. */
+  /** The trait's mean value over the seeds, where lower is better; null if its run failed. */
   readonly value: number | null;
   readonly bySeed: readonly number[] | null;
   readonly unit: 'fraction' | 'ratio' | 'count';

@@ -11,7 +11,7 @@ import type { MeasuredCost } from './result.ts';
 import type { Kind } from './worker.ts';
 
 export interface GradedTrait extends ExaminedTrait {
-  /** The mean over the seeds; null if the run failed. */
+  /** The trait's mean value over the seeds; null if its run failed. */
   readonly value: number | null;
   readonly grade: Grade;
 }

@@ -74,7 +74,7 @@ type Layout = ReturnType<typeof fieldLayoutOf>;
 function fieldLayoutOf(fields: NamedFields) {
   const names = fields.map(([name]) => name.replace(/[${}]/g, ''));
   const columns = columnsOf(names, NAMES);
-  // `ua` may be the user agent.
+  // A field named `ua` may be the user agent instead of the upstream address.
   const namesAddress = columns.address !== undefined && names[columns.address] !== 'ua';
   return { columns, namesAddress, isIngress: names.includes('proxy_upstream_name') };
 }

@@ -97,7 +97,7 @@ function enqueue({ queue }: Channel, backfill: Backfill): void {
   queue.splice(queue.findLastIndex(({ isDegraded }) => isDegraded || !backfill.isDegraded) + 1, 0, backfill);
 }
 
-/** The acting primary during the backfill, as Ceph 16 was seen to choose it. */
+/** The OSD that sends a PG's backfill: the acting primary, as Ceph 16 was observed to choose it. */
 function actingPrimaryOf({ pool, osds }: Pg, holders: readonly Disk[]): Disk | undefined {
   const [old] = holders;
   if (pool.isErasureCoded) return old;

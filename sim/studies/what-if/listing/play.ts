@@ -76,7 +76,7 @@ export async function playListing(topology: Topology, question: Question, root: 
     devices: changes.reweighted,
     lost: changes.lostDevices,
     copies: replication,
-    /** An erasure code has no write quorum to report. */
+    /** The write quorum of replicated data; undefined for an erasure code. */
     writeQuorum: dataShards === 1 ? writeQuorum : undefined,
     async durations() {
       const isOneRate = fast.diskBytesPerS === rates.slow.diskBytesPerS;

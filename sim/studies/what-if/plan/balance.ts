@@ -42,7 +42,7 @@ export function balanceCluster(cluster: Cluster, scope: Scope): Cluster {
   for (const group of groups) {
     const capacityBytes = sumSimple(group.map((disk) => disk.capacityBytes));
     planner.lowerPeakFill(group, goal ?? 0, goal === undefined ? 1 / capacityBytes : 0);
-    // One disk that cannot be relieved must not leave others above the limit.
+    // If the fullest disk cannot be relieved, the other disks must still be brought below the limit.
     planner.bringBelowLimit(group, Math.max(cluster.limit, goal ?? 0));
   }
   return { ...cluster, pgs: cluster.pgs.map((pg) => planner.withPlannedUpmap(pg)) };

@@ -29,7 +29,7 @@ export function describeChanges({
   );
 }
 
-/** `host:host03` reads as `host03`, and `rack:2` as `rack 2`. */
+/** Makes targets readable: `host:host03` becomes `host03`, and `rack:2` becomes `rack 2`. */
 function readableTargets(targets: readonly string[]): string[] {
   return targets.map((target) =>
     target.replace(/^(host|rack|zone|osd|disk):(.*)/s, (_, type, name) =>
