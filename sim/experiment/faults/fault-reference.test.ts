@@ -40,7 +40,7 @@ tested something else.
 
 const LOG = `## A recorded failure log
 
-\`--failures outages.csv\` plays [your own outages](../guides/your-cluster.md#outages) in any scenario, in place of its faults: machines lose power when they did, and come back when they did. In a scenario it is one entry:
+\`--failures outages.csv\` plays [your own outages](../guides/outages.md#the-list) in any scenario, in place of its faults: machines lose power when they did, and come back when they did. In a scenario it is one entry:
 
 \`\`\`ts
 { kind: 'failure-log', file: 'outages.csv', timeScale: 'fit', repairTime: '4h' }
