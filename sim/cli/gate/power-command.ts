@@ -20,9 +20,9 @@ interface PowerOptions extends SuiteOptions {
 const MAX_RUNS = 1_000_000;
 /** The fractions of the suite's seeds to try, to show whether fewer seeds would be enough. */
 const SHARES = [0.5, 0.75, 1];
-/** The page of the manual that shows the result, and the line after which the result stands. */
+/** The page that shows the result, and the line after which the result stands. */
 export const RESULT_PLACE = {
-  page: 'sim/docs/guides/gate.md',
+  page: 'sim/cli/gate/README.md',
   begin: '<!-- written by npm run gate:power -- --write -->',
 };
 
@@ -61,10 +61,8 @@ async function measurePower(root: string, options: PowerOptions): Promise<void> 
   note(`drawing ${options.runs} gate runs of each kind from these trials`);
   const power = estimateGatePower(suite, planted, SHARES, options.runs);
   process.stdout.write(options.json === true ? `${JSON.stringify(power, null, 2)}\n` : powerForTerminal(power));
-  const took = cachedTrials > 0 ? '' : `This took ${formatMs(performance.now() - startedMs)} on ${jobs} cores.`;
-  if (took !== '') note(took);
-  const text = [powerForReadme(power), took].join('\n\n').trimEnd();
-  if (options.write) await writeTable(join(root, RESULT_PLACE.page), text, RESULT_PLACE.begin);
+  if (cachedTrials === 0) note(`This took ${formatMs(performance.now() - startedMs)} on ${jobs} cores.`);
+  if (options.write) await writeTable(join(root, RESULT_PLACE.page), powerForReadme(power), RESULT_PLACE.begin);
 }
 
 /** Measures the suite on the unchanged code, and once with each harmless change. */
