@@ -5,8 +5,11 @@ import { brotliDecompressSync } from 'node:zlib';
 import { ScratchFolder } from './files.ts';
 import { HOME, isPackaged, PACKAGED_PROGRAM } from './installation.ts';
 
-/** The sources of trials and of pages' scripts in a package: pairs of path and text, as compressed JSON. */
-export const PACKED_SOURCES = join(PACKAGED_PROGRAM, 'sources.json.br');
+/**
+ * Two compressed lines of JSON in a package: the sentences of the built program, and the sources of trials and of
+ * pages' scripts as pairs of path and text. They are one file because most sentences are in both.
+ */
+export const PACKED_SOURCES = join(PACKAGED_PROGRAM, 'sources.jsonl.br');
 
 /** The math module is built with its libraries, which users do not install. The program and the sources share it. */
 export const MATH = { source: 'sim/math.ts', built: join(PACKAGED_PROGRAM, 'math.mjs') };
@@ -26,7 +29,8 @@ function unpack(): string {
     mkdirSync(dirname(join(folder, file)), { recursive: true });
     return join(folder, file);
   };
-  const files: readonly [string, string][] = JSON.parse(brotliDecompressSync(readFileSync(PACKED_SOURCES)).toString());
+  const lines = brotliDecompressSync(readFileSync(PACKED_SOURCES)).toString();
+  const files: readonly [string, string][] = JSON.parse(lines.slice(lines.indexOf('\n')));
   for (const [file, text] of files) writeFileSync(placed(file), text, { flag: 'wx' });
   writeFileSync(placed(MATH.source), readFileSync(MATH.built));
   const fromHome = createRequire(join(HOME, 'package.json'));

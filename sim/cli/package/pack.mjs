@@ -2,7 +2,7 @@
 // prepare.
 
 import { execFileSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, realpathSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
 import { build, transform } from 'esbuild';
@@ -14,6 +14,7 @@ import { MATH, PACKED_SOURCES } from '../../packed-sources.ts';
 import { PLAYGROUND_SOURCES } from '../../studies/playground/bundle.ts';
 import { buildProgram } from './build.mjs';
 import { reachableTypes } from './reachable-types.ts';
+import { SentenceTable } from './sentence-table.ts';
 import { shortTypes } from './short-types.ts';
 
 /** What `exports` in package.json names, without the ending. All but the first share their code with the program. */
@@ -50,13 +51,13 @@ async function add() {
     minify: true,
     // Only bundled packages need it.
     banner: {},
-    // Chunks name each other a few thousand times.
     chunkNames: 'c-[hash]',
     plugins: [mathFrom('.'), withoutCheckoutCommands],
   });
   dropImpliedImports(program);
+  const lines = [extractSentences(numberChunks(program)), await shortSources()];
+  writeFileSync(PACKED_SOURCES, brotliCompressSync(lines.map((line) => JSON.stringify(line)).join('\n')));
   writeLicences(Object.keys(math.metafile.inputs));
-  await writeSources();
   writeDeclarations();
   // These would shadow the sources, so they come last.
   await build({
@@ -91,13 +92,37 @@ function dropImpliedImports({ outputs }) {
   }
 }
 
+/** Chunks name each other a few thousand times, so they get numbers in place of their hashes. */
+function numberChunks({ outputs }) {
+  const names = Object.keys(outputs).map((file) => basename(file));
+  const shorten = (text) => text.replace(/\bc-[A-Z0-9]{8}\.mjs/g, (name) => `${names.indexOf(name)}.mjs`);
+  return names.map((name) => {
+    const file = join(PACKAGED_PROGRAM, shorten(name));
+    renameSync(join(PACKAGED_PROGRAM, name), file);
+    writeFileSync(file, shorten(readFileSync(file, 'utf8')));
+    return file;
+  });
+}
+
+/** Takes the sentences out of the program's files, which then read them from the first line of the packed sources. */
+function extractSentences(files) {
+  const table = new SentenceTable();
+  for (const file of files) writeFileSync(file, table.extractFrom(readFileSync(file, 'utf8'), './text.mjs'));
+  const reader = `import { readFileSync } from 'node:fs';
+import { brotliDecompressSync } from 'node:zlib';
+const lines = brotliDecompressSync(readFileSync(new URL('${basename(PACKED_SOURCES)}', import.meta.url)));
+export default JSON.parse(lines.subarray(0, lines.indexOf('\\n')));
+`;
+  writeFileSync(join(PACKAGED_PROGRAM, 'text.mjs'), reader);
+  return table.sentences;
+}
+
 /** What a package bundles when it is asked to: the store with a planted defect, and the scripts of pages. */
-async function writeSources() {
+async function shortSources() {
   const entryPoints = [WORKER, ...[PAGE_SOURCES, PLAYGROUND_SOURCES].flatMap(Object.values)];
   const { metafile } = await build({ ...LIBRARY, entryPoints, outdir: PACKAGED_PROGRAM, write: false, metafile: true });
   const files = [...Object.keys(metafile.inputs), 'tsconfig.json'].filter((file) => file !== MATH.source).sort();
-  const texts = await Promise.all(files.map(async (file) => [file, await shortened(file)]));
-  writeFileSync(PACKED_SOURCES, brotliCompressSync(JSON.stringify(texts)));
+  return Promise.all(files.map(async (file) => [file, await shortened(file)]));
 }
 
 /** Defects are planted in the text, so a file that one of them edits loses only comments. */
