@@ -1,4 +1,5 @@
 import { existsSync, mkdirSync, readFileSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
@@ -7,14 +8,22 @@ import { HOME, isPackaged, PACKAGED_PROGRAM } from './installation.ts';
 
 /**
  * Two compressed lines of JSON in a package: the sentences of the built program, and the sources of trials and of
- * pages' scripts as pairs of path and text. They are one file because most sentences are in both.
+ * pages' scripts and styles as pairs of path and text. They are one file because most sentences are in both.
  */
 export const PACKED_SOURCES = join(PACKAGED_PROGRAM, 'sources.jsonl.br');
 
 /** The math module is built with its libraries, which users do not install. The program and the sources share it. */
 export const MATH = { source: 'sim/math.ts', built: join(PACKAGED_PROGRAM, 'math.mjs') };
 
+let packed: ReadonlyMap<string, string> | undefined;
 let unpacked: string | undefined;
+
+/** The text of one source file, by its path from the root. */
+export async function readSource(file: string): Promise<string> {
+  const text = isPackaged ? packedFiles().get(file) : await readFile(join(HOME, file), 'utf8');
+  if (text === undefined) throw new Error(`the package lacks ${file}`);
+  return text;
+}
 
 /** A folder with these sources. A package unpacks them for as long as this process runs. */
 export function sourceFolder(): string {
@@ -23,15 +32,21 @@ export function sourceFolder(): string {
   return unpacked;
 }
 
+function packedFiles(): ReadonlyMap<string, string> {
+  if (packed === undefined) {
+    const lines = brotliDecompressSync(readFileSync(PACKED_SOURCES)).toString();
+    packed = new Map(JSON.parse(lines.slice(lines.indexOf('\n'))));
+  }
+  return packed;
+}
+
 function unpack(): string {
   const folder = realpathSync(new ScratchFolder('sources').path);
   const placed = (file: string) => {
     mkdirSync(dirname(join(folder, file)), { recursive: true });
     return join(folder, file);
   };
-  const lines = brotliDecompressSync(readFileSync(PACKED_SOURCES)).toString();
-  const files: readonly [string, string][] = JSON.parse(lines.slice(lines.indexOf('\n')));
-  for (const [file, text] of files) writeFileSync(placed(file), text, { flag: 'wx' });
+  for (const [file, text] of packedFiles()) writeFileSync(placed(file), text, { flag: 'wx' });
   writeFileSync(placed(MATH.source), readFileSync(MATH.built));
   const fromHome = createRequire(join(HOME, 'package.json'));
   for (const name of Object.keys(fromHome('./package.json').dependencies)) {

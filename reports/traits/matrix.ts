@@ -1,7 +1,5 @@
-import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import { groupBy, meanOf } from '../../sim/collections.ts';
-import { HOME } from '../../sim/installation.ts';
+import { readSource } from '../../sim/packed-sources.ts';
 import { capitalised } from '../answer/format.ts';
 import { bodyWithTitle, pageStyle, policyHash } from '../page/document/style.ts';
 import { type Html, html, rawHtml } from '../page/html.ts';
@@ -40,7 +38,7 @@ const LEGEND: Readonly<Record<Grade, string>> = {
 
 /** A page with tables of algorithms by traits. Selecting a cell shows the run behind its grade. */
 export async function matrixPage(title: string, above: Html, matrices: readonly Matrix[], below?: Html) {
-  const styles = (await pageStyle()) + (await readFile(join(HOME, 'reports/page/document/traits.css'), 'utf8'));
+  const styles = (await pageStyle()) + (await readSource('reports/page/document/traits.css'));
   const policy = `default-src 'none'; style-src ${policyHash(styles)}; script-src ${policyHash(SCRIPT)}`;
   const legend = Object.entries(LEGEND).map(
     ([grade, text]) => html`<span><i class="${grade}">${SIGNS[grade as Grade]}</i> ${text}</span>`,

@@ -1,7 +1,5 @@
 import { createHash } from 'node:crypto';
-import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import { HOME } from '../../../sim/installation.ts';
+import { readSource } from '../../../sim/packed-sources.ts';
 import { type Html, html, rawHtml } from '../html.ts';
 import { topBar } from './top-bar.ts';
 
@@ -12,9 +10,7 @@ const SHEETS = ['document/style.css', 'motion/motion.css', 'first-screen/first-s
  * repeated here for readers whose system prefers dark and who run no scripts. Print always uses the light colours.
  */
 export async function pageStyle(): Promise<string> {
-  const style = (await Promise.all(SHEETS.map((sheet) => readFile(join(HOME, 'reports/page', sheet), 'utf8')))).join(
-    '',
-  );
+  const style = (await Promise.all(SHEETS.map((sheet) => readSource(`reports/page/${sheet}`)))).join('');
   const dark = /:root\[data-theme="dark"\] \{([^}]*)\}/.exec(style)?.[1]?.trim() ?? '';
   return `${style.replace(':root[data-theme="dark"] {', '@media screen { :root[data-theme="dark"] {').replace(dark, `${dark} }`)}
 @media screen and (prefers-color-scheme: dark) { :root:not([data-theme]) { ${dark} } }

@@ -3,7 +3,7 @@
 
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, realpathSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { basename, join, relative } from 'node:path';
+import { basename, join, posix, relative, sep } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
 import { build, transform } from 'esbuild';
 import { PAGE_SOURCES } from '../../../reports/page/document/bundle.ts';
@@ -117,11 +117,16 @@ export default JSON.parse(lines.subarray(0, lines.indexOf('\\n')));
   return table.sentences;
 }
 
-/** What a package bundles when it is asked to: the store with a planted defect, and the scripts of pages. */
+/** What a package bundles when it is asked to: the store with a planted defect, and pages' scripts and styles. */
 async function shortSources() {
   const entryPoints = [WORKER, ...[PAGE_SOURCES, PLAYGROUND_SOURCES].flatMap(Object.values)];
   const { metafile } = await build({ ...LIBRARY, entryPoints, outdir: PACKAGED_PROGRAM, write: false, metafile: true });
-  const files = [...Object.keys(metafile.inputs), 'tsconfig.json'].filter((file) => file !== MATH.source).sort();
+  const sheets = readdirSync(join(HOME, 'reports/page'), { recursive: true })
+    .filter((file) => file.endsWith('.css'))
+    .map((file) => posix.join('reports/page', ...file.split(sep)));
+  const files = [...new Set([...Object.keys(metafile.inputs), ...sheets, 'tsconfig.json'])]
+    .filter((file) => file !== MATH.source)
+    .sort();
   return Promise.all(files.map(async (file) => [file, await shortened(file)]));
 }
 
