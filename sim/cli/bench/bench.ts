@@ -338,8 +338,8 @@ function tracesTable(rows: readonly LargeLogFigures[]): string {
   return table.toString();
 }
 
-function questionsTable(against: string | undefined): string {
-  const rows = [...timeQuestions(against)];
+async function questionsTable(against: string | undefined): Promise<string> {
+  const rows = await timeQuestions(against);
   const paired = rows.filter(([, , theirs]) => against === undefined || theirs !== undefined);
   const total = (column: 1 | 2) => sum(paired.map((row) => row[column] ?? 0));
   const table = tableOf(['question', 'processor s', ...(against ? ['other checkout', 'ratio'] : [])], 1);

@@ -1,15 +1,20 @@
-import { spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { setTimeout } from 'node:timers/promises';
 import { sum } from 'simple-statistics';
-import { Bench } from 'tinybench';
 import { HOME, MANUAL } from '../../installation.ts';
 
 /** The words of each command's line that say which question it is, since another checkout may ask it otherwise. */
 const QUESTION =
   /--failures|--sweep|--drain|--lose(?: each)?|--balancers|backends|hot-spot|rack-loss|capacity|traits|duel|durability|gate/g;
 const WITHOUT_CACHE = /\b(traits|duel|what-if|durability)\b/;
+
+/** Short enough that both checkouts meet the same changes of the machine's speed. */
+const TURN_MS = 200;
 
 /** The demo, and the first command in each row of the manual's table of questions. */
 function questionsIn(checkout: string): ReadonlyMap<string, string> {
@@ -20,39 +25,62 @@ function questionsIn(checkout: string): ReadonlyMap<string, string> {
   return new Map(['npm start', ...commands].map((command) => [command.match(QUESTION)?.join(' ') ?? command, command]));
 }
 
-/** Processor time of a command and all that it starts. Node has no way to ask for it, but a shell has. */
-function processorMs(checkout: string, command: string): number {
-  const { stdout, stderr, status } = spawnSync('sh', ['-c', `${command} >&2 && times`], {
-    cwd: checkout,
-    encoding: 'utf8',
-  });
-  if (status !== 0) throw new Error(`${command} failed in ${checkout}:\n${stderr}`);
-  return (
-    1_000 *
-    sum([...stdout.matchAll(/(\d+)m([\d.]+)s/g)].map(([, minutes, seconds]) => 60 * Number(minutes) + Number(seconds)))
-  );
+/** Starts a command in a process group of its own. Node cannot ask for a group's processor time, but a shell can. */
+function start(checkout: string, command: string) {
+  const child = spawn('sh', ['-c', `${command} >&2 && times`], { cwd: checkout, detached: true });
+  const isRunning = () => child.exitCode === null && child.signalCode === null;
+  const signal = (name: NodeJS.Signals) => child.pid !== undefined && isRunning() && process.kill(-child.pid, name);
+  const ended = Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
+  async function processorSeconds(): Promise<number> {
+    const [times, output] = await ended;
+    if (child.exitCode !== 0) throw new Error(`${command} failed in ${checkout}:\n${output}`);
+    return sum([...times.matchAll(/(\d+)m([\d.]+)s/g)].map(([, min, s]) => 60 * Number(min) + Number(s)));
+  }
+  return { isRunning, signal, processorSeconds };
 }
 
-function secondsOf(checkout: string, command: string): number {
+/** The processor seconds of each command. Only one of them runs at any moment. */
+async function timeInTurns(commands: readonly (readonly [checkout: string, command: string])[]): Promise<number[]> {
   const out = mkdtempSync(join(tmpdir(), 'evenkeel-questions-'));
-  const flags = `${command.includes(' -- ') ? '' : '--'} --out '${out}' ${WITHOUT_CACHE.test(command) ? '' : '--no-cache'}`;
+  const runs = commands.map(([checkout, command], i) => start(checkout, withFlags(command, join(out, String(i)))));
+  // Ctrl-C does not reach the other process groups.
+  const killAll = () => {
+    for (const run of runs) run.signal('SIGKILL');
+  };
+  process.once('SIGINT', killAll);
   try {
-    const [task] = new Bench({ iterations: 1, time: 0, warmup: false, throws: true })
-      .add(command, () => ({ overriddenDuration: processorMs(checkout, `${command} ${flags}`) }), { async: false })
-      .runSync();
-    return task && 'latency' in task.result ? task.result.latency.mean / 1_000 : Number.NaN;
+    for (let turn = 0; runs.some((run) => run.isRunning()); turn++) {
+      const running = runs.filter((run) => run.isRunning());
+      for (const [i, run] of running.entries()) run.signal(i === turn % running.length ? 'SIGCONT' : 'SIGSTOP');
+      await setTimeout(TURN_MS);
+    }
+    return await Promise.all(runs.map((run) => run.processorSeconds()));
   } finally {
+    process.off('SIGINT', killAll);
     rmSync(out, { recursive: true, force: true });
   }
 }
 
+function withFlags(command: string, out: string): string {
+  const separator = command.includes(' -- ') ? '' : '--';
+  return `${command} ${separator} --out '${out}' ${WITHOUT_CACHE.test(command) ? '' : '--no-cache'}`;
+}
+
+type Timing = readonly [question: string, ours: number, theirs: number | undefined];
+
 /** By question: processor seconds in this checkout and, in turns with it, in another one that asks it too. */
-export function* timeQuestions(against: string | undefined): Generator<readonly [string, number, number | undefined]> {
+export async function timeQuestions(against: string | undefined): Promise<Timing[]> {
   // The first command in a checkout builds the program.
-  for (const checkout of [HOME, against ?? HOME]) processorMs(checkout, 'npm run evenkeel -- --version');
+  for (const checkout of [HOME, against ?? HOME])
+    await start(checkout, 'npm run evenkeel -- --version').processorSeconds();
+  const timings: Timing[] = [];
   for (const [question, command] of questionsIn(HOME)) {
-    process.stderr.write(`  ${command}\n`);
-    const theirs = against && questionsIn(against).get(question);
-    yield [question, secondsOf(HOME, command), theirs ? secondsOf(against, theirs) : undefined];
+    const other = against && questionsIn(against).get(question);
+    const commands: [string, string][] = [[HOME, command]];
+    if (against && other) commands.push([against, other]);
+    const [ours = Number.NaN, theirs] = await timeInTurns(commands);
+    process.stderr.write(`  ${command}: ${ours.toFixed(1)} s${theirs ? ` against ${theirs.toFixed(1)} s` : ''}\n`);
+    timings.push([question, ours, theirs]);
   }
+  return timings;
 }
