@@ -26,7 +26,10 @@ const CHEAPER_COMPILER = [
   '--max-inlined-bytecode-size=150',
 ];
 
-const V8_FLAGS = measuredV8Flags([...INITIAL_HEAP, ...CHEAPER_COMPILER]);
+/** Trials already use every core, so helper threads for minor collections only add the cost of coordinating them. */
+const SERIAL_SCAVENGE = '--no-parallel-scavenge';
+
+const V8_FLAGS = measuredV8Flags([...INITIAL_HEAP, ...CHEAPER_COMPILER, SERIAL_SCAVENGE]);
 
 /** A pool of threads, each of which runs one task at a time by calling a program's default export. */
 export class WorkerPool<Task, Result> extends Piscina<Task, Result> {
