@@ -4,11 +4,11 @@ import { SentenceTable } from './sentence-table.ts';
 const TEXT = 'a sentence of some length';
 
 /** The value of a function's body before and after its sentences went into a table. */
-function evaluate(body) {
+function evaluate(body: string) {
   const table = new SentenceTable();
   const code = `function f(){${body}}`;
   const rewritten = table.extractFrom(code, './table.mjs').replace('import $$$ from"./table.mjs";', '');
-  const run = (text) => new Function('$$$', `${text};return f()`)(table.sentences);
+  const run = (text: string) => new Function('$$$', `${text};return f()`)(table.sentences);
   return { before: run(code), after: run(rewritten), sentences: table.sentences, rewritten };
 }
 
