@@ -78,7 +78,8 @@ function stoppedAfterOneSeed(card: Scorecard): readonly string[] {
   hopeless.delete(card.baseline);
   const rivals = fit.length + unfit.length;
   for (let stopped = hopeless.size; stopped > 0; stopped--) {
-    // Allow for one of the variants that keep running to meet the objective on the second seed.
+    // Failures to expect on the first and second seed. The `- 1` is a margin: the result must stay significant even if
+    // one of the far-behind variants that keep running meets the objective on the second seed.
     const failedOn = [unfit.length, Math.max(0, hopeless.size - stopped - 1)];
     const absentOn = [0, stopped].map((all) => ({ all, spared: 0 }));
     if (chanceOfNeverFailing(rivals, fit.length, failedOn, absentOn) <= FITNESS_ALPHA)

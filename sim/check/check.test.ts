@@ -41,7 +41,7 @@ describe('Tally', () => {
 });
 
 it('the page on checks lists each of them with its kind', () => {
-  const page = readFileSync(new URL('README.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../docs/reference/checks.md', import.meta.url), 'utf8');
   const listed = [...page.matchAll(/^\| (I\d+\S*|faults-fired)( L)? \|/gm)].map(([, id, mark]) => [
     id,
     mark !== undefined,

@@ -1,6 +1,8 @@
 import { Console } from 'node:console';
+import { HOME, isPackaged } from '../installation.ts';
 import { exitOnSignals } from './interrupt.ts';
 import { program } from './program.ts';
+import { resolveShippedExamples } from './shipped-examples.ts';
 
 // A reader such as `head` may close the pipe early.
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
@@ -31,7 +33,9 @@ Object.assign(console, new Console(process.stderr));
 exitOnSignals();
 
 try {
-  await (await program(process.argv.slice(2))).parseAsync();
+  const typed = process.argv.slice(2);
+  const words = isPackaged ? resolveShippedExamples(typed, process.cwd(), HOME) : typed;
+  await (await program(words)).parseAsync(words, { from: 'user' });
 } catch (error) {
   process.exitCode = (await import('./failure.ts')).reportFailure(error);
 }

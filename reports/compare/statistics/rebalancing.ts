@@ -70,7 +70,10 @@ export function movedTooLittle(share: number, other: number): boolean {
   return share < MIN_COMPLETE_SHARE * Math.min(1, other);
 }
 
-/** Whether `bytesMovedOverLeast` is below 1 on all seeds, or clearly so on average. One seed's layout may be luck. */
+/**
+ * Whether a variant moved fewer bytes than a complete rebalancing needs: on every seed, or clearly so on average. A
+ * small shortfall on only some seeds does not count, since it may come from where those seeds placed the data.
+ */
 export function leavesWorkUndone(shares: readonly (number | null)[]): boolean {
   const mean = meanOf(shares);
   return mean !== null && (movedTooLittle(mean, 1) || shares.every((share) => share === null || share < 1));

@@ -97,12 +97,13 @@ function failureTitle(card: Scorecard): string {
   const violated = new Set(card.checks.filter((check) => check.violatedSeeds.length > 0).map((check) => check.id)).size;
   const { unmet } = card.expectations;
   const down = describeMetastable(card, false).length;
-  const phrase = (count: number, noun: string, what: string) => (count > 0 ? [`${counted(count, noun)} ${what}`] : []);
+  const formatCountIfAny = (count: number, noun: string, what: string) =>
+    count > 0 ? [`${counted(count, noun)} ${what}`] : [];
   return formatList([
-    ...phrase(unmet.length, 'expectation', 'not met'),
-    ...phrase(down, 'variant', 'did not recover'),
-    ...phrase(card.broken.length, 'variant', 'failed in custom code'),
-    ...phrase(violated, 'check', 'violated'),
+    ...formatCountIfAny(unmet.length, 'expectation', 'not met'),
+    ...formatCountIfAny(down, 'variant', 'did not recover'),
+    ...formatCountIfAny(card.broken.length, 'variant', 'failed in custom code'),
+    ...formatCountIfAny(violated, 'check', 'violated'),
   ]);
 }
 

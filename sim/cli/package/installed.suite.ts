@@ -37,6 +37,7 @@ async function newProject(type: 'commonjs' | 'module', address: string) {
   );
   expect(await run(`${EVENKEEL} --version`)).toBe(`${version()}\n`);
   await run(`${EVENKEEL} init`);
+  await run(`${EVENKEEL} trace describe scenarios/examples/nginx.log.gz`);
   await run('npx --no-install vitest run scenarios');
   expect(await run(`${EVENKEEL} compare my-cluster --junit junit.xml`)).toMatch(
     /^mine is 1st of 3.*It beats .*round-robin/s,

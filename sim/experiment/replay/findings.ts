@@ -45,7 +45,10 @@ export interface PlanCall extends Call {
   /** True for a plan that was not carried out, as for `ask-plan`. The verdicts then say what would have happened. */
   readonly isDryRun: boolean;
   readonly view: RebalanceView;
-  /** The planned moves, each with metadata's latest verdict up to the requested time. */
+  /**
+   * The moves that the rebalancer planned. Each says what the metadata service had done with it by the replayed moment,
+   * such as start it, delay it or refuse it.
+   */
   moves: readonly (PlannedMove & { verdict: Verdict })[];
   serving: readonly ServingChange[];
   whyNone?: Standstill | undefined;

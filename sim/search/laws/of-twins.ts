@@ -171,7 +171,8 @@ export const LAWS_OF_TWINS: readonly Law[] = [
     name: 'steps-apart',
     async judge(run) {
       const { faults } = run.scenario;
-      // Only a fault that ends can strike twice, and unfinished work would merge the two steps.
+      // This law repeats the fault 30 days later. So the fault must be temporary, and the rebalancing after it must
+      // have finished, or it would run on into the rebalancing after the second fault.
       const isOver = faults.length === 1 && faults[0]?.['duration'] !== undefined && isExact(run, 'timeToBalanceMs');
       if (run.record.longRun === undefined || !isOver) return undefined;
       const gapMs = 30 * DAY_MS;

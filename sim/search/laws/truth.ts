@@ -17,7 +17,7 @@ export class Truth {
   readonly copies: { readonly atMs: number; readonly bytes: number }[] = [];
   /** Data nodes whose process ended, as `data-3 at 4000`. */
   readonly stops: string[] = [];
-  /** Client requests and data nodes' reads. Only ordinary runs have them. */
+  /** Every client request, and every read that a data node served. Both are empty in a long run, which models flows. */
   readonly requests: { key: string; calledMs: number; latencyMs: number; isOk: boolean }[] = [];
   readonly reads: { readonly node: NodeId; readonly atMs: number }[] = [];
   /** Each running data node's cumulative disk busy time, sampled at every hundredth of an ordinary run's traffic. */

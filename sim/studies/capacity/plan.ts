@@ -42,7 +42,10 @@ interface SearchBasis extends Pick<CapacityPlan, 'session' | 'cacheGains'> {
 
 type SearchRange = Omit<CapacityPlan, 'session' | 'condition' | 'currentRate' | 'cacheGains'>;
 
-/** The range of the search, as multiples of the saturation level. Clients' caches may carry more than the disks. */
+/**
+ * The limits of the capacity search, as multiples of the request rate or node count at which the data nodes would be
+ * 100 % busy. `maxRate` is well above 1 because reads that a client's cache answers never reach a data node.
+ */
 const RANGE = { minRate: 0.02, maxRate: 8, maxNodes: 8 };
 const MAX_NODES = 1_000;
 /** A run with fewer requests gives no usable p99, so the search tries no lower rates. */

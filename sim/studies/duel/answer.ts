@@ -86,10 +86,10 @@ function isCustomAlgorithmUnbeaten(worst: DuelFigures['worst']): boolean {
 function answerOf({ worst, figure, cases, violation }: DuelFigures): Pick<Study, 'headline' | 'why'> {
   const [first, second] = rankWorstCases(worst);
   const label = shorten(inSentence(figure.label), 40);
-  const values = ({ subject, opponent }: WorstCase) =>
+  const formatBothMeans = ({ subject, opponent }: WorstCase) =>
     `${formatMean(subject, figure)} against ${formatMean(opponent, figure)}`;
   const loses = (each: WorstCase) =>
-    `${each.subject.variant} loses ${describeIngredients(each.ingredients)}: ${label} ${values(each)}`;
+    `${each.subject.variant} loses ${describeIngredients(each.ingredients)}: ${label} ${formatBothMeans(each)}`;
   if (violation !== null)
     return {
       headline: `A check was violated under ${shorten(violation.variant)}`,
@@ -117,9 +117,9 @@ function answerOf({ worst, figure, cases, violation }: DuelFigures): Pick<Study,
   const [loser, winner] = [first.subject, first.opponent].map(({ variant }) => shorten(variant, 30));
   return {
     headline: firstThatFits(
-      `At its worst, ${loser} loses to ${winner}: ${label} ${values(first)}`,
-      `At its worst, ${loser} loses: ${label} ${values(first)}`,
-      `At its worst, ${loser} loses: ${values(first)}`,
+      `At its worst, ${loser} loses to ${winner}: ${label} ${formatBothMeans(first)}`,
+      `At its worst, ${loser} loses: ${label} ${formatBothMeans(first)}`,
+      `At its worst, ${loser} loses: ${formatBothMeans(first)}`,
     ),
     why: [`That is ${describeIngredients(first.ingredients)}`, reverse],
   };

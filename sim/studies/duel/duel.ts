@@ -58,7 +58,7 @@ const MUTATIONS_PER_GENERATION = 5;
 /** Shrinking may remove an ingredient if the case loses at most this share of its score. */
 const MAX_SHRINK_LOSS = 0.25;
 
-/** An offset for each unit, added to both values before their ratio is taken, since a figure may be 0. */
+/** Small amounts, by unit, that are added to both algorithms' results so that their ratio never divides by 0. */
 const RATIO_OFFSETS: Readonly<Record<Figure['unit'], number>> = {
   ms: 1,
   s: 0.1,
@@ -149,8 +149,8 @@ interface ScoredCase {
 }
 
 /**
- * Finds the cases with the highest score. Another seed can only lower a score, so only the leading cases get more
- * seeds.
+ * Finds the `count` cases in which one algorithm loses to the other by the widest gap. A case's score is its smallest
+ * gap on any seed, so more seeds can only lower it, and only the cases that are ahead need to run on further seeds.
  */
 async function highestScoringCases(
   cases: readonly Case[],

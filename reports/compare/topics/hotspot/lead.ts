@@ -162,7 +162,7 @@ function describeRemedies({ label, unit, untreated, tried }: Remedies): string[]
     const sure = i === 0 && remedy.flaw === null ? `Use ${name}` : `${name} helps`;
     const claim = remedy.effect === 'helps' ? sure : `${name} seems to help, which may be chance`;
     const change = describeChange({ label, unit, from: untreated, to: remedy.value, atLeast: false });
-    return `${claim}: ${change}${remedy.flaw === null ? '' : `, but it ${remedy.flaw}`}. ${describePrice(remedy)}`;
+    return `${claim}: ${change}${remedy.flaw === null ? '' : `, but it ${remedy.flaw}`}. ${describeRemedyDrawbacks(remedy)}`;
   });
   const useless = tried
     .filter(({ effect }) => effect === 'none')
@@ -171,7 +171,7 @@ function describeRemedies({ label, unit, untreated, tried }: Remedies): string[]
   return useless.length === 0 ? priced : [...priced, none];
 }
 
-function describePrice({ bytesMoved, salt, losesOrder, failing, costs }: Remedy): string {
+function describeRemedyDrawbacks({ bytesMoved, salt, losesOrder, failing, costs }: Remedy): string {
   const parts = [
     ...(salt > 1 ? [`keys are renamed, and each list becomes ${salt}`] : []),
     ...(losesOrder ? ['a scan in key order must ask every node'] : []),

@@ -69,10 +69,10 @@ type Options = Record<string, unknown>;
  */
 export function optionSchema({ options = {}, equalWeights }: Description): z.ZodType<Options> {
   const types: z.ZodType[] = [z.number(), z.string(), z.boolean(), z.array(z.json()), z.record(z.string(), z.json())];
-  const schemaLike = (value: unknown) =>
+  const inferSchemaFromDefault = (value: unknown) =>
     (types.find((type) => type.safeParse(value).success) ?? z.json()).default(value);
   const names = Object.keys(options).sort();
-  const shape = Object.fromEntries(names.map((name) => [name, schemaLike(options[name])]));
+  const shape = Object.fromEntries(names.map((name) => [name, inferSchemaFromDefault(options[name])]));
   return z.strictObject({ ...shape, ...(equalWeights && { unequalWeights }) });
 }
 

@@ -26,8 +26,8 @@ export function inferProxyRules(
 ): ProxyRules {
   const { timeoutMs, tries, failTimeoutMs = 0 } = PROXY_DEFAULTS[proxy];
   const unanswered = visits.filter((visit) => !isAnswered(visit));
-  // A client that gives up looks like a time-out without retries, so such attempts count only if there are no other
-  // failures.
+  // The proxy never retries a request whose client hung up, so those requests would suggest that retries are off. They
+  // count as failures only if the log has no other failed attempts.
   const seenByProxy = unanswered.filter(({ status }) => status !== CLIENT_LEFT);
   const failed = seenByProxy.length > 0 ? seenByProxy : unanswered;
   const retried = failed.filter(({ isRetried }) => isRetried).length;

@@ -6,7 +6,7 @@ import { findProfile, type PlaygroundConfig } from './config.ts';
 /** Scales a scenario's traffic, so that each of its loads sends `factor` times as many requests at every moment. */
 export function scaledTraffic(written: unknown, factor: number, config: Pick<PlaygroundConfig, 'profiles'>): object {
   const times = (rate: number) => Number((rate * factor).toPrecision(6));
-  const changesOf = (load: LoadSpec): object => {
+  const scaledRateFields = (load: LoadSpec): object => {
     if ('trace' in load) throw new Error('a playground holds no log');
     if ('profile' in load) return { rate: times(load.rate ?? recordedRate(findProfile(config, load.profile), load)) };
     const { rate, arrivals, phases } = load;
@@ -18,6 +18,8 @@ export function scaledTraffic(written: unknown, factor: number, config: Pick<Pla
     return { rate: times(rate), ...(phases.some((phase) => 'rate' in phase) && { phases: scaled }) };
   };
   const traffic = trafficSchema.parse(written);
-  if (!('loads' in traffic)) return { ...Object(written), ...changesOf(traffic) };
-  return { loads: mapValues(traffic.loads, (load, name) => ({ ...Object(written).loads[name], ...changesOf(load) })) };
+  if (!('loads' in traffic)) return { ...Object(written), ...scaledRateFields(traffic) };
+  return {
+    loads: mapValues(traffic.loads, (load, name) => ({ ...Object(written).loads[name], ...scaledRateFields(load) })),
+  };
 }

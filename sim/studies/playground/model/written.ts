@@ -20,13 +20,13 @@ export function toYaml(scenario: WrittenScenario): string {
 
 /** Parses a scenario's YAML, and returns a function that resolves its variants as the loader does. @throws UserError */
 export function variantResolver(yaml: string, parts: PartsByPath): (name: string) => ResolvedVariant {
-  const withParts = (value: unknown): unknown => {
+  const replacePathsWithCustomCode = (value: unknown): unknown => {
     if (typeof value === 'string') return parts.get(value) ?? value;
-    if (Array.isArray(value)) return value.map(withParts);
-    return isObject(value) ? mapValues(value, withParts) : value;
+    if (Array.isArray(value)) return value.map(replacePathsWithCustomCode);
+    return isObject(value) ? mapValues(value, replacePathsWithCustomCode) : value;
   };
   const file = 'scenario';
-  const raw = withParts(parse(yaml));
+  const raw = replacePathsWithCustomCode(parse(yaml));
   const loaded = { file, raw, scenario: parseScenario(file, raw, []), overrides: [] };
   const known = new Map<string, ResolvedVariant>();
   const variantOf = (name: string) => {

@@ -25,6 +25,15 @@ it('says when to turn Ceph’s balancer on again', () => {
   expect(steps?.at(-1)).toEqual({ title: expect.stringContaining('give the plan up'), lines: ['ceph balancer on'] });
 });
 
+it('says how to resume backfill after a failed plan, if its own commands paused it', () => {
+  const stepsOf = (answer: typeof result) =>
+    whatIfStudy(answer, { cluster: SMALL, balance: true }, '', ['plan.sh', 'undo.sh']).steps;
+  const resume = { title: expect.stringContaining('stays paused'), lines: ['ceph osd unset nobackfill'] };
+  expect(stepsOf(result)).toContainEqual(resume);
+  const unpaused = result.plan && { ...result.plan, commands: { ...result.plan.commands, after: [] } };
+  expect(JSON.stringify(stepsOf({ ...result, plan: unpaused }))).not.toContain('stays paused');
+});
+
 describe('plan.sh', () => {
   it.each([0, 2, Infinity])('runs at a later epoch, with %d entries applied', (count) => {
     expect(result.plan?.commands.before).toEqual(['ceph balancer off', 'ceph osd set nobackfill', 'ceph osd out 0']);

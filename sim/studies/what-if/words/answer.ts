@@ -151,6 +151,9 @@ function planSteps({ plan }: WhatIf, [script, undo]: readonly string[]): NonNull
       lines: [...before, `sh ${quoted(script)}${after.map((next) => ` && ${next}`).join('')}`],
     },
     { title: 'To undo it', lines: [...beforeUndo, `sh ${quoted(undo)}`] },
+    ...(after.length > 0
+      ? [{ title: 'If plan.sh fails, all backfill stays paused, even after undo.sh. To resume it', lines: after }]
+      : []),
     {
       title: 'Ceph’s balancer would undo the plan. Turn it on again only when you give the plan up',
       lines: ['ceph balancer on'],
