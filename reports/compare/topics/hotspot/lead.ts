@@ -162,7 +162,8 @@ function describeRemedies({ label, unit, untreated, tried }: Remedies): string[]
     const sure = i === 0 && remedy.flaw === null ? `Use ${name}` : `${name} helps`;
     const claim = remedy.effect === 'helps' ? sure : `${name} seems to help, which may be chance`;
     const change = describeChange({ label, unit, from: untreated, to: remedy.value, atLeast: false });
-    return `${claim}: ${change}${remedy.flaw === null ? '' : `, but it ${remedy.flaw}`}. ${describeRemedyDrawbacks(remedy)}`;
+    const flaw = remedy.flaw === null ? '' : `, but it ${remedy.flaw}`;
+    return `${claim}: ${change}${flaw}. ${describeRemedyDrawbacks(remedy)}`;
   });
   const useless = tried
     .filter(({ effect }) => effect === 'none')
