@@ -70,9 +70,9 @@ type Timing = readonly [question: string, ours: number, theirs: number | undefin
 
 /** By question: processor seconds in this checkout and, in turns with it, in another one that asks it too. */
 export async function timeQuestions(against: string | undefined): Promise<Timing[]> {
-  // The first command in a checkout builds the program.
-  for (const checkout of [HOME, against ?? HOME])
-    await start(checkout, 'npm run evenkeel -- --version').processorSeconds();
+  // The first report in a checkout builds the program and the pages' scripts.
+  for (const checkout of against ? [HOME, against] : [HOME])
+    await timeInTurns([[checkout, 'npm run scenario -- web-day --variant random']]);
   const timings: Timing[] = [];
   for (const [question, command] of questionsIn(HOME)) {
     const other = against && questionsIn(against).get(question);

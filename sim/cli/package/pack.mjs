@@ -4,7 +4,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, realpathSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join, posix, relative, sep } from 'node:path';
-import { brotliCompressSync } from 'node:zlib';
+import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
 import { build, transform } from 'esbuild';
 import { PAGE_SOURCES } from '../../../reports/page/document/bundle.ts';
 import { WORKER } from '../../experiment/runner/worker-pool.ts';
@@ -55,8 +55,7 @@ async function add() {
     plugins: [mathFrom('.'), withoutCheckoutCommands],
   });
   dropImpliedImports(program);
-  const lines = [extractSentences(numberChunks(program)), await shortSources()];
-  writeFileSync(PACKED_SOURCES, brotliCompressSync(lines.map((line) => JSON.stringify(line)).join('\n')));
+  writePackedSources(extractSentences(numberChunks(program)), await shortSources());
   writeLicences(Object.keys(math.metafile.inputs));
   writeDeclarations();
   // These would shadow the sources, so they come last.
@@ -104,17 +103,27 @@ function numberChunks({ outputs }) {
   });
 }
 
-/** Takes the sentences out of the program's files, which then read them from the first line of the packed sources. */
+/** Takes the sentences out of the program's files, which then import them. */
 function extractSentences(files) {
   const table = new SentenceTable();
   for (const file of files) writeFileSync(file, table.extractFrom(readFileSync(file, 'utf8'), './text.mjs'));
+  return table.sentences;
+}
+
+/** Also writes the module that exports the sentences. Each thread runs it, so it unpacks only the first line. */
+function writePackedSources(sentences, sources) {
+  const packed = brotliCompressSync(`${JSON.stringify(sentences)}\n${JSON.stringify(sources)}`);
+  writeFileSync(PACKED_SOURCES, packed);
+  const partly = { finishFlush: constants.BROTLI_OPERATION_FLUSH };
+  let length = 0;
+  while (!brotliDecompressSync(packed.subarray(0, length), partly).includes('\n')) length += 4_096;
   const reader = `import { readFileSync } from 'node:fs';
 import { brotliDecompressSync } from 'node:zlib';
-const lines = brotliDecompressSync(readFileSync(new URL('${basename(PACKED_SOURCES)}', import.meta.url)));
-export default JSON.parse(lines.subarray(0, lines.indexOf('\\n')));
+const packed = readFileSync(new URL('${basename(PACKED_SOURCES)}', import.meta.url));
+const start = brotliDecompressSync(packed.subarray(0, ${length}), ${JSON.stringify(partly)});
+export default JSON.parse(start.subarray(0, start.indexOf('\\n')));
 `;
   writeFileSync(join(PACKAGED_PROGRAM, 'text.mjs'), reader);
-  return table.sentences;
 }
 
 /** What a package bundles when it is asked to: the store with a planted defect, and pages' scripts and styles. */

@@ -440,7 +440,7 @@ class Project {
   /** Injects ENOSPC into all processes that are served from now on. */
   limitFileSystem(sizeBytes: number): void {
     const outfile = join(this.folder, 'limit.mjs');
-    const contents = `import { limitFileSystem } from './sim/testdata/small-file-system.ts';
+    const contents = `import { limitFileSystem } from './sim/live/testdata/small-file-system.ts';
       limitFileSystem(${JSON.stringify(this.data)}, ${sizeBytes});`;
     buildSync({ stdin: { contents, resolveDir: HOME }, bundle: true, platform: 'node', format: 'esm', outfile });
     mkdirSync(this.data);

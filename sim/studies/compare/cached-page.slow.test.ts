@@ -11,6 +11,7 @@ it('draws a page again only if its input or the program has changed', async () =
   onTestFinished(() => rm(program, { recursive: true }));
   const cache = join(program, 'cache');
   const input = syntheticComparison({ variants: ['a'], seeds: 1, dataNodes: 3, buckets: 2, calm: true });
+  await writeFile(join(program, 'main.mjs.sha256'), 'one');
   const drawn = await cachedPage(input, cache, program);
   const [entry = ''] = await readdir(cache);
   await new TrialCache(cache, () => {}).keep([[entry.replace('.gz', ''), 'kept']]);
@@ -19,6 +20,6 @@ it('draws a page again only if its input or the program has changed', async () =
   const records = input.records.map((record) => ({ ...record, notes: ['a new note'] }));
   expect(await cachedPage({ ...input, records }, cache, program)).toContain('a new note');
   expect(await cachedPage({ ...input, playground: 'p.html' }, cache, program)).toContain('href="p.html"');
-  await writeFile(join(program, 'chunk-NEW.mjs'), '');
+  await writeFile(join(program, 'main.mjs.sha256'), 'another');
   expect(await cachedPage(input, cache, program)).toBe(drawn);
 }, 60_000);

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
-import { readdir } from 'node:fs/promises';
+import { readdir, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { pageScripts } from '../../../reports/page/document/bundle.ts';
 import { pageStyle } from '../../../reports/page/document/style.ts';
 import type { ReportInput } from '../../../reports/page/parts.ts';
@@ -26,10 +27,11 @@ export async function cachedPage(input: ReportInput, folder?: string, program = 
 }
 
 async function pageCacheKey({ records, ...rest }: ReportInput, program: string): Promise<string> {
-  // The build names its chunks by their content, so the file names identify the program.
-  const chunks = (await readdir(program)).filter((name) => name.endsWith('.mjs')).sort();
+  // The build leaves a digest of all code that each entry point can run.
+  const files = (await readdir(program)).filter((name) => name.endsWith('.sha256')).sort();
+  const digests = await Promise.all(files.map((name) => readFile(join(program, name), 'utf8')));
   const hash = createHash('sha256');
-  for (const part of [chunks, await pageScripts(), await pageStyle(), rest, ...records])
+  for (const part of [digests, await pageScripts(), await pageStyle(), rest, ...records])
     hash.update(JSON.stringify(part));
   return hash.digest('hex');
 }

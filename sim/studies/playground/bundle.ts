@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { join, parse } from 'node:path';
 import type { BuildOptions } from 'esbuild';
 import { z } from 'zod';
 import { gzipBase64 } from '../../../reports/page/document/bundle.ts';
@@ -64,17 +64,16 @@ async function loadOrBuildBundle(cache: string | undefined): Promise<Bundle> {
 }
 
 async function buildSharedBundle(): Promise<Bundle> {
-  const absWorkingDir = sourceFolder();
-  const [application = '', simulator = '', style = ''] = await Promise.all(
-    Object.values(PLAYGROUND_SOURCES).map(async (entry) => {
-      const { outputFiles } = await build({
-        ...BROWSER_BUILD_OPTIONS,
-        entryPoints: [entry],
-        absWorkingDir,
-        minify: true,
-      });
-      return outputFiles[0]?.text;
-    }),
+  // One build parses the modules that both scripts import only once.
+  const { outputFiles } = await build({
+    ...BROWSER_BUILD_OPTIONS,
+    entryPoints: PLAYGROUND_SOURCES,
+    absWorkingDir: sourceFolder(),
+    outdir: 'unwritten',
+    minify: true,
+  });
+  const [application = '', simulator = '', style = ''] = Object.keys(PLAYGROUND_SOURCES).map(
+    (name) => outputFiles.find(({ path }) => parse(path).name === name)?.text,
   );
   return {
     application: { packed: gzipBase64(application), digest: policyHash(application), style },
