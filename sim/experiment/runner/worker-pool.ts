@@ -26,10 +26,13 @@ const CHEAPER_COMPILER = [
   '--max-inlined-bytecode-size=150',
 ];
 
-/** Trials already use every core, so helper threads for minor collections only add the cost of coordinating them. */
-const SERIAL_SCAVENGE = '--no-parallel-scavenge';
+/**
+ * Trials already use every core, so helper threads for minor collections only add the cost of coordinating them. A heap
+ * that V8 shrinks after a trial must grow again in the next.
+ */
+const CHEAPER_COLLECTOR = ['--no-parallel-scavenge', '--no-memory-reducer'];
 
-const V8_FLAGS = measuredV8Flags([...INITIAL_HEAP, ...CHEAPER_COMPILER, SERIAL_SCAVENGE]);
+const V8_FLAGS = measuredV8Flags([...INITIAL_HEAP, ...CHEAPER_COMPILER, ...CHEAPER_COLLECTOR]);
 
 /** A pool of threads, each of which runs one task at a time by calling a program's default export. */
 export class WorkerPool<Task, Result> extends Piscina<Task, Result> {
