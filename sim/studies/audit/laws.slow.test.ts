@@ -51,7 +51,7 @@ const inFirstRack = changing(components, 'layOut', (nodes: components.ClusterNod
 );
 
 const PLANTED: Readonly<Record<string, readonly [scenario: object, Defect]>> = {
-  'bytes-moved': [{}, returning(MoveTimeline.prototype, 'carry', undefined)],
+  'bytes-moved': [{}, returning(MoveTimeline.prototype, 'addBytes', undefined)],
   'over-least': [long, scaled('bytesMovedOverLeast', 0.9)],
   sums: [{}, scaled('balanceWaitingMs', 0.9)],
   fills: [long, { record: ({ record }) => Object.assign(record.longRun?.disks[1] ?? {}, { after: 0.01 }) }],
