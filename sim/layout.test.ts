@@ -37,7 +37,7 @@ const sources = ['sim', 'scenarios', 'reports']
   .map((file) => ({ file, text: readFileSync(join(ROOT, file), 'utf8') }));
 
 describe.each(RULES)('$rule', ({ pattern, bad, good }) => {
-  it('is told from its examples', () => {
+  it('matches only the bad examples', () => {
     expect([...bad, ...good].filter((example) => example.match(pattern))).toEqual(bad);
   });
 

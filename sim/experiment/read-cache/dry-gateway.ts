@@ -30,7 +30,7 @@ interface Setup {
 }
 
 /**
- * A lightweight gateway for warming caches: a balancer instance that picks replicas and is told their latencies,
+ * A lightweight gateway for warming caches: a balancer instance that picks replicas and sees their latencies,
  * without any messages.
  */
 export class DryGateway {

@@ -42,7 +42,7 @@ export async function contestantsOf(root: string, family: Family, words: Pair<st
 async function contestantOf(root: string, family: Family, word: string): Promise<Contestant> {
   const choice = oneAlgorithm(family, word, root);
   if (isPath(choice.name)) await importPart(family, choice.name, word, family);
-  // The search draws unequal weights, so placements that would refuse them are told to ignore them.
+  // The search draws unequal weights, so placements that would refuse them are set to ignore them.
   const options = { unequalWeights: 'ignore', ...choice.options };
   const isWeightless = family === 'placement' && placements.get(choice.name)?.options.safeParse(options).success;
   return { ...choice, ...(isWeightless ? { options } : {}) };

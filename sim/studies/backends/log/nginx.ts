@@ -80,7 +80,7 @@ function fieldLayoutOf(fields: NamedFields) {
 }
 
 /**
- * Finds the request time and the upstream times. Unnamed fields are told apart by size: the request time includes the
+ * Finds the request time and the upstream times. Unnamed fields are identified by size: the request time includes the
  * upstream time, which includes the times to connect and to the header.
  */
 function requestAndUpstreamTimes(
