@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { DEFAULT_OUT, readConfig } from '../experiment/scenario-file/config.ts';
+import { DEFAULT_OUT, readConfig } from '../experiment/scenario/file/config.ts';
 
 /** Fills in the options that the command line does not set from the project's configuration file. */
 export async function applyConfig(called: Command): Promise<void> {

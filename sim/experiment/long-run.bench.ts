@@ -1,8 +1,8 @@
-import { resolveVariant } from './load.ts';
 import { LongRun } from './long-run/long-run.ts';
 import { longRunInput } from './long-run/long-trial.ts';
 import { playWindow } from './long-run/window.ts';
-import { type FaultInput, scenarioSchema } from './scenario-schema.ts';
+import { resolveVariant } from './scenario/load.ts';
+import { type FaultInput, scenarioSchema } from './schema/scenario-schema.ts';
 import { trafficOf } from './trial.ts';
 
 const EVENTS: Readonly<Record<string, FaultInput>> = {

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import { Bench } from 'tinybench';
 import { HOME } from '../installation.ts';
-import { loadScenario, resolveVariant } from './load.ts';
-import { parseOverride } from './scenario-file/override.ts';
+import { parseOverride } from './scenario/file/override.ts';
+import { loadScenario, resolveVariant } from './scenario/load.ts';
 import { runTrial } from './trial.ts';
 
 const TWIN = 'scenarios/examples/twins/fewest-open';

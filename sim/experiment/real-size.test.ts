@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { loadScenario } from './load.ts';
 import { asksAboutMoves, importedBytes, isLongRun } from './real-size.ts';
-import { parseOverride } from './scenario-file/override.ts';
+import { parseOverride } from './scenario/file/override.ts';
+import { loadScenario } from './scenario/load.ts';
 
 const IMPORT = 'cluster.import=scenarios/examples/small-24/osd-df-tree.json.gz';
 

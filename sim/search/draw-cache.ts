@@ -1,4 +1,4 @@
-import type { ScenarioInput } from '../experiment/scenario-schema.ts';
+import type { ScenarioInput } from '../experiment/schema/scenario-schema.ts';
 import { Draws } from './draws.ts';
 import { withCluster } from './focus-shapes.ts';
 

@@ -1,7 +1,7 @@
 import { balancers } from '../algorithms/balancers/registry.ts';
 import { placements } from '../algorithms/placements/registry.ts';
 import { rebalancers } from '../algorithms/rebalancers/registry.ts';
-import type { ScenarioInput } from '../experiment/scenario-schema.ts';
+import type { ScenarioInput } from '../experiment/schema/scenario-schema.ts';
 import { drawSettings, SETTINGS_GROUPS } from './draw-settings.ts';
 import { Draws } from './draws.ts';
 

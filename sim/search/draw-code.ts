@@ -1,5 +1,5 @@
-import { shardRebalancers } from '../experiment/scenario-file/code-mistakes.ts';
-import type { ScenarioInput } from '../experiment/scenario-schema.ts';
+import { shardRebalancers } from '../experiment/scenario/file/code-mistakes.ts';
+import type { ScenarioInput } from '../experiment/schema/scenario-schema.ts';
 import { drawBlockWrites } from './draw-traffic.ts';
 import { Draws } from './draws.ts';
 import { withBlockSize, withCluster, withMix, withSettings, withTraffic } from './focus-shapes.ts';

@@ -1,4 +1,4 @@
-import type { FaultInput, Scenario } from '../experiment/scenario-schema.ts';
+import type { FaultInput, Scenario } from '../experiment/schema/scenario-schema.ts';
 import { OLDER_DISK } from './draw-rollback.ts';
 import { Draws } from './draws.ts';
 import type { FaultSource, Mode } from './fault-source.ts';

@@ -1,4 +1,4 @@
-import type { FaultInput, Scenario } from '../experiment/scenario-schema.ts';
+import type { FaultInput, Scenario } from '../experiment/schema/scenario-schema.ts';
 import { Draws } from './draws.ts';
 import { nodeIds, permanentFault } from './fault-source.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { TrialWatcher } from '../experiment/observation/watcher.ts';
-import type { ScenarioInput } from '../experiment/scenario-schema.ts';
+import type { ScenarioInput } from '../experiment/schema/scenario-schema.ts';
 import { runTrial } from '../experiment/trial.ts';
 import { gatewayConfigSchema } from '../store/gateway/config.ts';
 import { smallScenario, trialOf, variantOf } from '../testdata/trials.ts';

@@ -1,4 +1,4 @@
-import type { FaultInput, Scenario } from '../experiment/scenario-schema.ts';
+import type { FaultInput, Scenario } from '../experiment/schema/scenario-schema.ts';
 import type { Draws } from './draws.ts';
 import type { Tolerance } from './tolerance.ts';
 

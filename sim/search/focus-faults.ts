@@ -1,4 +1,4 @@
-import type { FaultInput } from '../experiment/scenario-schema.ts';
+import type { FaultInput } from '../experiment/schema/scenario-schema.ts';
 import type { FaultSource } from './fault-source.ts';
 import { nodeIds } from './fault-source.ts';
 import { FAULT_SOURCES } from './fault-sources.ts';

@@ -1,4 +1,4 @@
-import type { ScenarioInput } from '../experiment/scenario-schema.ts';
+import type { ScenarioInput } from '../experiment/schema/scenario-schema.ts';
 
 type ClusterInput = ScenarioInput['cluster'];
 type Component = keyof NonNullable<ClusterInput['settings']>;

@@ -1,7 +1,7 @@
-import { resolveVariant } from '../experiment/load.ts';
-import type { ResolvedVariant } from '../experiment/loaded-scenario.ts';
-import { checkScenario } from '../experiment/scenario-file/validate.ts';
-import { type Scenario, type ScenarioInput, scenarioSchema } from '../experiment/scenario-schema.ts';
+import { checkScenario } from '../experiment/scenario/file/validate.ts';
+import { resolveVariant } from '../experiment/scenario/load.ts';
+import type { ResolvedVariant } from '../experiment/scenario/loaded-scenario.ts';
+import { type Scenario, type ScenarioInput, scenarioSchema } from '../experiment/schema/scenario-schema.ts';
 import type { FocusName } from '../mutants/mutant.ts';
 import { withReadCache } from './draw-cache.ts';
 import { drawCluster } from './draw-cluster.ts';

@@ -1,4 +1,4 @@
-import type { FaultInput, ScenarioInput } from '../experiment/scenario-schema.ts';
+import type { FaultInput, ScenarioInput } from '../experiment/schema/scenario-schema.ts';
 import type { FuzzTrial } from './fuzz-trial.ts';
 import type { Failure, Verdict } from './judge.ts';
 import { chunkRemovals, type Reducer, type ShrinkLimits, type Shrunk, shrink, smallerNumbers } from './shrink.ts';

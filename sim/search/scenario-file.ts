@@ -1,6 +1,6 @@
 import { join, resolve } from 'node:path';
 import { stringify } from 'yaml';
-import { FOUND, placeOf } from '../experiment/scenario-file/find.ts';
+import { FOUND, placeOf } from '../experiment/scenario/file/find.ts';
 import { writeOwn } from '../files.ts';
 import { commandLine } from '../installation.ts';
 import type { FuzzTrial } from './fuzz-trial.ts';

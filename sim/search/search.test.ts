@@ -2,7 +2,7 @@ import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { FOUND, findScenario, scenarioNames } from '../experiment/scenario-file/find.ts';
+import { FOUND, findScenario, scenarioNames } from '../experiment/scenario/file/find.ts';
 import { smallScenario } from '../testdata/trials.ts';
 import type { FuzzTrial } from './fuzz-trial.ts';
 import { drawTrial } from './fuzz-trial.ts';

@@ -1,5 +1,5 @@
-import { type Scenario, type ScenarioInput, scenarioSchema } from '../experiment/scenario-schema.ts';
 import { clusterCode } from '../experiment/schema/cluster-code.ts';
+import { type Scenario, type ScenarioInput, scenarioSchema } from '../experiment/schema/scenario-schema.ts';
 
 /**
  * How much data faults may destroy. `promise`: W − k replicas, so durability must hold. `no limit`: any number of

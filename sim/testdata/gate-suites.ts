@@ -1,6 +1,6 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { ScenarioInput } from '../experiment/scenario-schema.ts';
+import type { ScenarioInput } from '../experiment/schema/scenario-schema.ts';
 import { smallScenario } from './trials.ts';
 
 export const TINY = smallScenario({

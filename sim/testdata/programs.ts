@@ -2,8 +2,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll } from 'vitest';
-import { loadScenario, resolveVariant } from '../experiment/load.ts';
-import type { ScenarioInput } from '../experiment/scenario-schema.ts';
+import { loadScenario, resolveVariant } from '../experiment/scenario/load.ts';
+import type { ScenarioInput } from '../experiment/schema/scenario-schema.ts';
 import { runTrial } from '../experiment/trial.ts';
 import { ROOT, smallScenario, trialOf } from './trials.ts';
 

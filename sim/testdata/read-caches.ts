@@ -1,4 +1,4 @@
-import type { ScenarioInput } from '../experiment/scenario-schema.ts';
+import type { ScenarioInput } from '../experiment/schema/scenario-schema.ts';
 import { runTrial } from '../experiment/trial.ts';
 import type { RunRecord } from '../record/schema.ts';
 import { smallScenario, trialOf, variantOf } from './trials.ts';

@@ -1,7 +1,7 @@
 import { Command } from 'commander';
 import { firstSeeds } from '../../experiment/runner/batch-plan.ts';
-import { DEFAULT_OUT, readConfig } from '../../experiment/scenario-file/config.ts';
-import { overrides } from '../../experiment/scenario-file/override.ts';
+import { DEFAULT_OUT, readConfig } from '../../experiment/scenario/file/config.ts';
+import { overrides } from '../../experiment/scenario/file/override.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { measureCauses } from '../../studies/causes/study.ts';
 import type { SessionOptions } from '../../studies/compare/options.ts';

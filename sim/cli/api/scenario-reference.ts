@@ -1,6 +1,6 @@
 import { join, resolve } from 'node:path';
-import type { ScenarioDefinition } from '../../experiment/define-scenario.ts';
-import { DEFAULT_OUT, readConfig } from '../../experiment/scenario-file/config.ts';
+import { DEFAULT_OUT, readConfig } from '../../experiment/scenario/file/config.ts';
+import type { ScenarioDefinition } from '../../experiment/schema/define-scenario.ts';
 import type { WithUnits } from '../../experiment/schema/with-units.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { writeWhole } from '../../files.ts';

@@ -1,5 +1,5 @@
-import { overrides } from '../../experiment/scenario-file/override.ts';
-import { settingText } from '../../experiment/scenario-file/set-path.ts';
+import { overrides } from '../../experiment/scenario/file/override.ts';
+import { settingText } from '../../experiment/scenario/file/set-path.ts';
 
 /** The options that are on by default, and are turned off by `--no-…`. */
 const NEGATABLE = ['cache', 'wallClock'];

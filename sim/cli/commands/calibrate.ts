@@ -5,7 +5,7 @@ import { Command, InvalidArgumentError, Option } from 'commander';
 import pc from 'picocolors';
 import { formatMs } from '../../../reports/answer/format.ts';
 import { quoted } from '../../experiment/runner/command.ts';
-import type { MachineFile } from '../../experiment/scenario-file/machine-file.ts';
+import type { MachineFile } from '../../experiment/scenario/file/machine-file.ts';
 import { writeWhole } from '../../files.ts';
 import { commandLine } from '../../installation.ts';
 import { CALIBRATION, type CalibrationPlan, calibrate, machineText } from '../../live/fidelity/calibrate.ts';

@@ -1,5 +1,5 @@
 import { Command, Option } from 'commander';
-import { families } from '../../experiment/scenario-schema.ts';
+import { families } from '../../experiment/schema/scenario-schema.ts';
 import { duelStudy } from '../../studies/duel/answer.ts';
 import { DEFAULT_CASES } from '../../studies/duel/cases.ts';
 import type { Pair } from '../../studies/duel/duel.ts';

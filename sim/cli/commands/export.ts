@@ -2,7 +2,7 @@ import { join, resolve } from 'node:path';
 import { Command, Option } from 'commander';
 import { perfettoTrace } from '../../../reports/export/perfetto.ts';
 import { EXPORT_FORMATS, type ExportFormat, writeTables } from '../../../reports/export/tables.ts';
-import { placeOf } from '../../experiment/scenario-file/find.ts';
+import { placeOf } from '../../experiment/scenario/file/find.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { writeWhole } from '../../files.ts';
 import { readComparison } from '../../record/comparison-file.ts';

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { Command, InvalidArgumentError } from 'commander';
 import pc from 'picocolors';
 import { ruledTable, wrapped } from '../../../reports/export/terminal.ts';
-import { FOUND, placeOf } from '../../experiment/scenario-file/find.ts';
+import { FOUND, placeOf } from '../../experiment/scenario/file/find.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { commandLine } from '../../installation.ts';
 import type { FocusName } from '../../mutants/mutant.ts';

@@ -5,9 +5,9 @@ import { answerComparison } from '../../../reports/compare/answer.ts';
 import { hasRefusedDrain } from '../../../reports/compare/statistics/failures.ts';
 import { wrapped } from '../../../reports/export/terminal.ts';
 import { firstSeeds } from '../../experiment/runner/batch-plan.ts';
-import { scenarioNames } from '../../experiment/scenario-file/find.ts';
-import { MAX_SCENARIO_SEEDS } from '../../experiment/scenario-file/limits.ts';
-import { unlessOtherModule } from '../../experiment/scenario-file/read.ts';
+import { scenarioNames } from '../../experiment/scenario/file/find.ts';
+import { MAX_SCENARIO_SEEDS } from '../../experiment/scenario/file/limits.ts';
+import { unlessOtherModule } from '../../experiment/scenario/file/read.ts';
 import { type PlannedSession, planSession } from '../../studies/compare/plan.ts';
 import {
   jobsOption,

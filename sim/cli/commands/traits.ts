@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
-import { listNames } from '../../experiment/scenario-file/algorithm-list.ts';
+import { listNames } from '../../experiment/scenario/file/algorithm-list.ts';
 import { claimFolder, STUDY_FILES } from '../../files.ts';
 import { traitResult, traitsStudy } from '../../studies/traits/answer.ts';
 import { type AlgorithmLists, candidatesOf } from '../../studies/traits/candidates.ts';

@@ -8,7 +8,7 @@ import { describeTraitChange } from '../../../reports/gate/output/trait-words.ts
 import type { JudgedFigure } from '../../../reports/gate/result.ts';
 import { caseOf, failuresWithoutBaseline } from '../../../reports/gate/suite.ts';
 import { describeFigure, describeViolation } from '../../../reports/gate/words.ts';
-import { placeOf } from '../../experiment/scenario-file/find.ts';
+import { placeOf } from '../../experiment/scenario/file/find.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { claimFolder } from '../../files.ts';
 import { exitCodeOf } from '../failure.ts';

@@ -7,7 +7,7 @@ import { formatList } from '../../../reports/answer/format.ts';
 import { loadedFiles } from '../../experiment/custom/modules/loaded-code.ts';
 import { testLoad } from '../../experiment/custom/modules/test-load.ts';
 import { customParts } from '../../experiment/custom/parts.ts';
-import { resolveVariant } from '../../experiment/load.ts';
+import { resolveVariant } from '../../experiment/scenario/load.ts';
 import { messageOf, UserError } from '../../experiment/user-error.ts';
 import { makeFolder, ScratchFolder, writeWhole } from '../../files.ts';
 import { isCheckout } from '../../installation.ts';

@@ -5,7 +5,7 @@ import { failurePage, traitsPage } from '../../../reports/gate/output/page.ts';
 import { formatForTerminal, githubAnnotations } from '../../../reports/gate/output/terminal.ts';
 import { bencherJson, githubBenchmarkJson } from '../../../reports/gate/output/trackers.ts';
 import { failingFigures } from '../../../reports/gate/words.ts';
-import { placeOf } from '../../experiment/scenario-file/find.ts';
+import { placeOf } from '../../experiment/scenario/file/find.ts';
 import { requireReplaceable, writeOwn } from '../../files.ts';
 import { isPackaged } from '../../installation.ts';
 import { writeReports } from '../../studies/compare/run.ts';

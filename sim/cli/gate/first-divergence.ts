@@ -11,9 +11,9 @@ import {
 import { findFork } from '../../../reports/gate/divergence/fork.ts';
 import type { Divergence, JudgedFigure } from '../../../reports/gate/result.ts';
 import type { Base } from '../../../reports/gate/suite.ts';
-import type { LoadedScenario } from '../../experiment/loaded-scenario.ts';
-import { plainOverrides } from '../../experiment/scenario-file/algorithm-list.ts';
-import { settingText } from '../../experiment/scenario-file/set-path.ts';
+import { plainOverrides } from '../../experiment/scenario/file/algorithm-list.ts';
+import { settingText } from '../../experiment/scenario/file/set-path.ts';
+import type { LoadedScenario } from '../../experiment/scenario/loaded-scenario.ts';
 import { withScratchFolder } from '../../files.ts';
 import { isCheckout } from '../../installation.ts';
 import { momentWord } from '../../units.ts';

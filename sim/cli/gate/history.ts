@@ -4,7 +4,7 @@ import { compactTable } from '../../../reports/export/terminal.ts';
 import { type Baseline, parseBaseline, readBaselines } from '../../../reports/gate/baseline.ts';
 import { historyOf, historyPage, historyTable, type Revision } from '../../../reports/gate/output/history.ts';
 import { acceptHint } from '../../../reports/gate/words.ts';
-import { placeOf } from '../../experiment/scenario-file/find.ts';
+import { placeOf } from '../../experiment/scenario/file/find.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { writeOwn } from '../../files.ts';
 import { requireKnown, wholeBetween } from '../options.ts';

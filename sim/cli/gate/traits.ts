@@ -13,9 +13,9 @@ import { ALL_COSTS, isCost, type JudgedTrait } from '../../../reports/gate/resul
 import type { MeasuredStart, MeasuredTrait } from '../../../reports/traits/grade.ts';
 import { groupBy } from '../../collections.ts';
 import { isLoaded } from '../../experiment/custom/parts.ts';
-import { resolveVariant } from '../../experiment/load.ts';
-import { type Config, readConfig } from '../../experiment/scenario-file/config.ts';
-import { type Family, families } from '../../experiment/scenario-schema.ts';
+import { type Config, readConfig } from '../../experiment/scenario/file/config.ts';
+import { resolveVariant } from '../../experiment/scenario/load.ts';
+import { type Family, families } from '../../experiment/schema/scenario-schema.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { didYouMean } from '../../names.ts';
 import { COSTS } from '../../studies/traits/costs.ts';

@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { formatList } from '../../../reports/answer/format.ts';
 import { importForListing } from '../../experiment/custom/modules/import-module.ts';
-import { withDefaults } from '../../experiment/scenario-file/defaults.ts';
-import { scenarioFiles } from '../../experiment/scenario-file/find.ts';
-import { NoScenario, readScenario } from '../../experiment/scenario-file/read.ts';
-import { valueAt } from '../../experiment/scenario-file/set-path.ts';
+import { withDefaults } from '../../experiment/scenario/file/defaults.ts';
+import { scenarioFiles } from '../../experiment/scenario/file/find.ts';
+import { NoScenario, readScenario } from '../../experiment/scenario/file/read.ts';
+import { valueAt } from '../../experiment/scenario/file/set-path.ts';
 import { isObject } from '../../input/fields.ts';
 import { customFilesOf, type PlayedSession } from './base-install.ts';
 import { findSharedCode, type SharedCode } from './base-packages.ts';

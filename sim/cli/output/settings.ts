@@ -1,5 +1,5 @@
 import { wrapped } from '../../../reports/export/terminal.ts';
-import { allSettings, findSettings, type Setting } from '../../experiment/reference/settings.ts';
+import { allSettings, findSettings, type Setting } from '../../experiment/scenario/reference/settings.ts';
 import { didYouMean } from '../../names.ts';
 
 /** Lists the settings that match the given words, wrapped to `width` columns. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Kernel } from '../../simulator/kernel/kernel.ts';
-import { scenarioSchema } from '../scenario-schema.ts';
+import { scenarioSchema } from '../schema/scenario-schema.ts';
 import { Cluster } from './cluster.ts';
 
 function scenarioOf(cluster: object) {

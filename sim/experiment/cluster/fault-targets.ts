@@ -1,7 +1,7 @@
 import { isObject } from '../../input/fields.ts';
 import { didYouMean } from '../../names.ts';
 import { NodeNames } from '../../topology/node-names.ts';
-import type { Scenario } from '../scenario-schema.ts';
+import type { Scenario } from '../schema/scenario-schema.ts';
 import { UserError } from '../user-error.ts';
 import { LiveRoles } from './live-roles.ts';
 

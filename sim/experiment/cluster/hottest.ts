@@ -1,5 +1,5 @@
 import type { NodeId } from '../../host.ts';
-import type { FaultInput } from '../scenario-schema.ts';
+import type { FaultInput } from '../schema/scenario-schema.ts';
 
 /** Whether a fault targets the `hottest` node, which is known only while the trial runs. */
 export function strikesHottest({ target, other }: FaultInput): boolean {

@@ -1,7 +1,7 @@
 import { findAlgorithm, parseOptions } from '../../algorithms/algorithm.ts';
 import type { PlacementDefinition, PlacementNode } from '../../algorithms/placements/placement.ts';
 import { createPlacement, placements } from '../../algorithms/placements/registry.ts';
-import type { ClusterSpec } from '../scenario-schema.ts';
+import type { ClusterSpec } from '../schema/scenario-schema.ts';
 import { layOut } from './components.ts';
 
 type Definition = PlacementDefinition<unknown>;

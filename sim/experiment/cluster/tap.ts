@@ -6,7 +6,7 @@ import type { RebalancerDefinition } from '../../algorithms/rebalancers/rebalanc
 import { rebalancers } from '../../algorithms/rebalancers/registry.ts';
 import type { Host } from '../../host.ts';
 import type { StoreClient } from '../../store/client/client.ts';
-import type { ClusterSpec } from '../scenario-schema.ts';
+import type { ClusterSpec } from '../schema/scenario-schema.ts';
 import { type Salt, withSeededLayout } from './seeded-layout.ts';
 
 /**

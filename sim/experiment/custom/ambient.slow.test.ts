@@ -6,7 +6,7 @@ import type { CustomPlacement } from '../../algorithms/placements/placement.ts';
 import type { CustomRebalancer } from '../../algorithms/rebalancers/rebalancer.ts';
 import { balancerConformance } from '../../conformance.ts';
 import { ROOT, smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
-import type { ScenarioInput } from '../scenario-schema.ts';
+import type { ScenarioInput } from '../schema/scenario-schema.ts';
 import { runTrial } from '../trial.ts';
 import { EPOCH_MS, withAmbient } from './ambient.ts';
 import { guardedPlacement } from './guarded-placement.ts';

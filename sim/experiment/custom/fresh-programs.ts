@@ -1,5 +1,5 @@
 import type { Disruption } from '../../algorithms/placements/placement.ts';
-import { type Family, families } from '../scenario-schema.ts';
+import { type Family, families } from '../schema/scenario-schema.ts';
 
 /** The part of an external program's interface that code without access to Node may use. */
 export interface ProgramHandle {

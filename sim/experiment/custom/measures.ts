@@ -5,8 +5,8 @@ import type { NodeId } from '../../host.ts';
 import { roundNullable } from '../../record/round.ts';
 import type { CheckResult, Figure, RunRecord } from '../../record/schema.ts';
 import type { StoreEvent } from '../../store/events.ts';
-import type { TrialScenario } from '../scenario-schema.ts';
 import type { CustomCheck, CustomFigure, TrialContext } from '../schema/custom-parts.ts';
+import type { TrialScenario } from '../schema/scenario-schema.ts';
 import { type Ambient, ambientSeededBy } from './ambient.ts';
 import { CallWatch, formatValue } from './call-watch.ts';
 

@@ -1,4 +1,4 @@
-import type { Family } from '../scenario-schema.ts';
+import type { Family } from '../schema/scenario-schema.ts';
 
 /** The kinds of code that a user can supply. */
 export type PartKind = Family | 'figure' | 'check' | 'layer' | 'log format';

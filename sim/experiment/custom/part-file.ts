@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { isDefinition } from '../../algorithms/algorithm.ts';
 import { accepted, isObject, notNegative, strict, text, wholeFromOne } from '../../input/fields.ts';
 import { checkSchema, figureSchema } from '../../record/schema/verdicts.ts';
-import { type Family, families } from '../scenario-schema.ts';
+import { type Family, families } from '../schema/scenario-schema.ts';
 import { messageOf, UserError } from '../user-error.ts';
 import { importSimulated } from './modules/import-module.ts';
 import type { PartKind } from './part-failure.ts';

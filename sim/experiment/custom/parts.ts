@@ -3,8 +3,8 @@ import type { BalancerDefinition } from '../../algorithms/balancers/balancer.ts'
 import type { PlacementDefinition } from '../../algorithms/placements/placement.ts';
 import type { RebalancerDefinition } from '../../algorithms/rebalancers/rebalancer.ts';
 import { isObject } from '../../input/fields.ts';
-import { families, type TrialScenario } from '../scenario-schema.ts';
 import type { CustomLayer } from '../schema/custom-parts.ts';
+import { families, type TrialScenario } from '../schema/scenario-schema.ts';
 import type { ProgramHandle } from './fresh-programs.ts';
 import { guardedBalancer } from './guarded-balancer.ts';
 import { guardedLayer } from './guarded-layer.ts';

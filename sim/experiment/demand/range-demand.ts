@@ -4,8 +4,8 @@ import { surveyStream } from '../../traffic/survey-stream.ts';
 import { keyLayoutOf, rangeLengthOf } from '../cluster/key-ranges.ts';
 import { machineOf } from '../cluster/machines.ts';
 import { workMsOn } from '../cluster/work.ts';
-import type { ClusterSpec } from '../scenario-schema.ts';
 import { clusterCode } from '../schema/cluster-code.ts';
+import type { ClusterSpec } from '../schema/scenario-schema.ts';
 
 /** Estimates how busy the nodes of the busiest range of ordered keys are, if all other load is even. */
 export function busiestRangeShare(cluster: ClusterSpec, plan: TrafficPlan): number {

@@ -2,7 +2,7 @@ import { openTraffic } from '../../traffic/open.ts';
 import type { TraceSpec } from '../../traffic/schema.ts';
 import { type Pace, TracePacing } from '../../traffic/trace/pace.ts';
 import { studiesReadCaches } from '../cluster/machines.ts';
-import type { TrialScenario } from '../scenario-schema.ts';
+import type { TrialScenario } from '../schema/scenario-schema.ts';
 import { BUSY, demandOf, maxGetsPerS } from './demand.ts';
 import { busiestRangeShare } from './range-demand.ts';
 

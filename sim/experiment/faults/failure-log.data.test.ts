@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { sharedData } from '../../testdata/shared-data.ts';
 import { smallScenario } from '../../testdata/trials.ts';
-import { scenarioSchema } from '../scenario-schema.ts';
+import { scenarioSchema } from '../schema/scenario-schema.ts';
 import { withFailureLogs } from './expand.ts';
 
 it('the whole failure log of LANL is read', async (context) => {

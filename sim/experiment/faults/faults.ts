@@ -2,7 +2,7 @@ import { show } from '../../input/fields.ts';
 import type { FaultSpec } from '../../simulator/faults/fault.ts';
 import { type FaultRegistry, faultSchema } from '../../simulator/faults/registry.ts';
 import { parseDuration } from '../../units.ts';
-import type { FaultInput } from '../scenario-schema.ts';
+import type { FaultInput } from '../schema/scenario-schema.ts';
 import { UserError } from '../user-error.ts';
 import { faultRegistry } from './operations.ts';
 

@@ -2,8 +2,8 @@ import { type Notice, notice } from '../../notices/notice.ts';
 import type { MetadataSettings } from '../../store/metadata/config.ts';
 import type { StoredObject } from '../../traffic/request.ts';
 import { metadataSettings } from '../cluster/settings.ts';
-import type { ClusterSpec, TrialScenario } from '../scenario-schema.ts';
 import { clusterCode } from '../schema/cluster-code.ts';
+import type { ClusterSpec, TrialScenario } from '../schema/scenario-schema.ts';
 
 /** The shortest scaled heartbeat interval. More frequent heartbeats would dominate the simulation's work. */
 const MIN_HEARTBEAT_MS = 20;

@@ -6,7 +6,7 @@ import { KeySample } from '../../traffic/key-space/key-sample.ts';
 import type { Load, TrafficPlan } from '../../traffic/plan.ts';
 import type { TrafficRequest } from '../../traffic/request.ts';
 import { rangeLengthOf } from '../cluster/key-ranges.ts';
-import type { ClusterSpec } from '../scenario-schema.ts';
+import type { ClusterSpec } from '../schema/scenario-schema.ts';
 
 /** How many recent requests are remembered with their tenant. Must exceed the number of requests in flight. */
 const MAX_REMEMBERED = 50_000;

@@ -4,7 +4,7 @@ import type { TrafficPlan } from '../../traffic/plan.ts';
 import { type ClusterNode, machineFor } from '../cluster/components.ts';
 import { machineOf } from '../cluster/machines.ts';
 import { workMsOn } from '../cluster/work.ts';
-import type { ClusterSpec } from '../scenario-schema.ts';
+import type { ClusterSpec } from '../schema/scenario-schema.ts';
 
 const SIZES_SAMPLED = 1_000;
 

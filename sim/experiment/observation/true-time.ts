@@ -1,6 +1,6 @@
 import type { DriftingClock } from '../../simulator/drifting-clock.ts';
 import type { StoreEvent } from '../../store/events.ts';
-import type { Scenario } from '../scenario-schema.ts';
+import type { Scenario } from '../schema/scenario-schema.ts';
 
 type Operation = Extract<StoreEvent, { kind: 'operation' }>;
 

@@ -1,7 +1,7 @@
 import { mapValues } from '../../collections.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
-import type { ClusterSpec } from '../scenario-schema.ts';
 import { clusterCode } from '../schema/cluster-code.ts';
+import type { ClusterSpec } from '../schema/scenario-schema.ts';
 
 /** The mean bytes that a data node stores of the objects that exist at time 0. */
 export function bytesPerDataNode(cluster: ClusterSpec, { keySpace }: Pick<TrafficPlan, 'keySpace'>): number {

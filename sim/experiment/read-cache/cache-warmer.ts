@@ -10,8 +10,8 @@ import type { BlockRef } from '../../store/model.ts';
 import { positionsIn } from '../../store/stripes/stripe.ts';
 import type { Streams, TrafficRequest } from '../../traffic/request.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import type { ClusterSpec } from '../scenario-schema.ts';
 import { clusterCode } from '../schema/cluster-code.ts';
+import type { ClusterSpec } from '../schema/scenario-schema.ts';
 import { DryGateway } from './dry-gateway.ts';
 import { DryNode } from './dry-node.ts';
 

@@ -6,7 +6,7 @@ import type { NodeId } from '../../host.ts';
 import type { Kernel } from '../../simulator/kernel/kernel.ts';
 import { BackendPool, type PooledBackend } from '../../store/gateway/health/backend-pool.ts';
 import { Director } from '../../store/gateway/health/director.ts';
-import type { ClusterSpec } from '../scenario-schema.ts';
+import type { ClusterSpec } from '../schema/scenario-schema.ts';
 
 /** The load of a data node, as a balancer can learn it from feedback. */
 export interface NodeLoad {

@@ -7,8 +7,8 @@ import { Kernel } from '../../simulator/kernel/kernel.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
 import type { TrafficRequest } from '../../traffic/request.ts';
 import { dataMachines } from '../cluster/machines.ts';
-import type { ClusterSpec } from '../scenario-schema.ts';
 import { clusterCode } from '../schema/cluster-code.ts';
+import type { ClusterSpec } from '../schema/scenario-schema.ts';
 import { earlierRequests, lastPassStartMs, nextPassStartMs } from './earlier-requests.ts';
 import { OpeningTraffic } from './opening-traffic.ts';
 

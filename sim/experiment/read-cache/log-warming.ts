@@ -1,7 +1,7 @@
 import type { MetadataView } from '../../store/metadata/view.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import type { ClusterSpec } from '../scenario-schema.ts';
+import type { ClusterSpec } from '../schema/scenario-schema.ts';
 import { CacheWarmer } from './cache-warmer.ts';
 import { earlierRequests, nextPassStartMs } from './earlier-requests.ts';
 

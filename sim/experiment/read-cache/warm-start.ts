@@ -2,7 +2,7 @@ import { dataNodeConfigSchema } from '../../store/datanode/config.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { hasReadCache, studiesReadCaches } from '../cluster/machines.ts';
-import type { ClusterSpec } from '../scenario-schema.ts';
+import type { ClusterSpec } from '../schema/scenario-schema.ts';
 import { CacheWarmer } from './cache-warmer.ts';
 import { LogWarming } from './log-warming.ts';
 import { OpeningTraffic } from './opening-traffic.ts';

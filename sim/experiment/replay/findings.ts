@@ -6,7 +6,7 @@ import type { NodeId } from '../../host.ts';
 import type { Phase } from '../../simulator/queueing/stopwatch.ts';
 import type { Verdict } from '../../store/metadata/moves/verdict.ts';
 import type { Salt } from '../cluster/seeded-layout.ts';
-import type { Family } from '../scenario-schema.ts';
+import type { Family } from '../schema/scenario-schema.ts';
 
 /** The questions and results of a replay, as plain data that `--json` prints. All times are on the report's clock. */
 

@@ -7,7 +7,7 @@ import type { PlannedMove, Rebalancer, RebalanceView } from '../../algorithms/re
 import { MOVE_RULES } from '../../store/metadata/moves/verdict.ts';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import { guardedRebalancer } from '../custom/guarded-rebalancer.ts';
-import type { Family, ScenarioInput } from '../scenario-schema.ts';
+import type { Family, ScenarioInput } from '../schema/scenario-schema.ts';
 import { runTrial } from '../trial.ts';
 import type { Trial } from '../trial-input.ts';
 import { replayMoment } from './moment.ts';

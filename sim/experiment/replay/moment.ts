@@ -2,7 +2,7 @@ import { seconds } from '../../units.ts';
 import type { Tap } from '../cluster/tap.ts';
 import type { Act } from '../observation/watcher.ts';
 import { isLongRun } from '../real-size.ts';
-import type { Family } from '../scenario-schema.ts';
+import type { Family } from '../schema/scenario-schema.ts';
 import type { Trial } from '../trial-input.ts';
 import { UserError } from '../user-error.ts';
 import { CallLog } from './call-log.ts';

@@ -2,7 +2,7 @@ import { sum } from 'simple-statistics';
 import { describe, expect, it } from 'vitest';
 import type { StoreEvent } from '../../store/events.ts';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
-import type { ScenarioInput } from '../scenario-schema.ts';
+import type { ScenarioInput } from '../schema/scenario-schema.ts';
 import { runTrial } from '../trial.ts';
 import type { Step } from './findings.ts';
 import { replaySlowest } from './slowest-request.ts';

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeWhole } from '../../files.ts';
 import { isDebugged } from '../custom/inspector.ts';
-import type { LoadedScenario } from '../loaded-scenario.ts';
+import type { LoadedScenario } from '../scenario/loaded-scenario.ts';
 import { messageOf } from '../user-error.ts';
 import { TrialCache } from './trial-cache.ts';
 import { type KeyedTrials, keyTrials } from './trial-keys.ts';

@@ -1,7 +1,7 @@
 import { commandLine } from '../../installation.ts';
-import { narrowedTo } from '../scenario-file/algorithm-list.ts';
-import { isAt } from '../scenario-file/override.ts';
-import { type Setting, settingText } from '../scenario-file/set-path.ts';
+import { narrowedTo } from '../scenario/file/algorithm-list.ts';
+import { isAt } from '../scenario/file/override.ts';
+import { type Setting, settingText } from '../scenario/file/set-path.ts';
 
 /**
  * The command line that runs the same trials again.

@@ -4,7 +4,7 @@ import { promisify } from 'node:util';
 import { version } from '../../installation.ts';
 import { type Comparison, RECORD_VERSION } from '../../record/schema.ts';
 import { hasCustomAlgorithms } from '../custom/parts.ts';
-import { resolveVariant } from '../load.ts';
+import { resolveVariant } from '../scenario/load.ts';
 import { UserError } from '../user-error.ts';
 import type { BatchPlan } from './batch-plan.ts';
 import { reproductionCommand } from './command.ts';

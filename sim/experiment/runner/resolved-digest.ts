@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { ResolvedVariant } from '../loaded-scenario.ts';
+import type { ResolvedVariant } from '../scenario/loaded-scenario.ts';
 
 /** A digest of the whole resolved variant, including its prose, since all of that may appear in the record. */
 export function resolvedDigest(variant: ResolvedVariant): string {

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { ROOT, smallScenario } from '../../testdata/trials.ts';
-import { loadScenario } from '../load.ts';
+import { loadScenario } from '../scenario/load.ts';
 import { keyTrials } from './trial-keys.ts';
 
 const TIMEOUT_MS = 120_000;

@@ -1,7 +1,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { Piscina } from 'piscina';
-import { describeOutOfMemory } from '../heap-limit.ts';
 import { measuredV8Flags } from '../platform.ts';
+import { describeOutOfMemory } from '../scenario/heap-limit.ts';
 import { programOf } from './program.ts';
 
 /** The entry point of trial workers. It imports all code that affects a record. */

@@ -1,24 +1,2 @@
-import { parseSetting, type Setting } from './set-path.ts';
-
-/** The command-line option that set a value, or `study` if evenkeel chose the value to answer a question. */
-export type Origin = `--${string}` | 'study';
-
-/** A value that replaces the scenario's own. Later overrides take precedence. */
-export interface Override extends Setting {
-  readonly origin: Origin;
-}
-
-/** Overrides by path. Each value passes through JSON, so that the command in a record repeats exactly what ran. */
-export function overrides(origin: Origin, values: object): Override[] {
-  return Object.entries(JSON.parse(JSON.stringify(values))).map(([path, value]) => ({ path, value, origin }));
-}
-
-/** Reads the argument of `--set`. */
-export function parseOverride(text: string): Override {
-  return { ...parseSetting(text), origin: '--set' };
-}
-
-/** Whether a setting is one of these paths, or lies below one. */
-export function isAt({ path }: Pick<Setting, 'path'>, ...places: readonly string[]): boolean {
-  return places.some((place) => path === place || path.startsWith(`${place}.`));
-}
+// Other revisions look for this path, for `--against`.
+export * from '../scenario/file/override.ts';

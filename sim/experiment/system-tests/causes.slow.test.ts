@@ -8,7 +8,7 @@ import { syntheticComparison } from '../../../reports/testdata/synthetic.ts';
 import { recordSchema } from '../../record/schema.ts';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import { trialOf as longTrialOf } from '../long-run/testdata/runs.ts';
-import type { ScenarioInput } from '../scenario-schema.ts';
+import type { ScenarioInput } from '../schema/scenario-schema.ts';
 import { runTrial } from '../trial.ts';
 
 const TRAFFIC = {

@@ -4,7 +4,7 @@ import { placementTarget } from '../../algorithms/rebalancers/placement-target.t
 import type { Rebalancer } from '../../algorithms/rebalancers/rebalancer.ts';
 import { Holdings } from '../../algorithms/rebalancers/shared/balance.ts';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
-import type { ScenarioInput } from '../scenario-schema.ts';
+import type { ScenarioInput } from '../schema/scenario-schema.ts';
 import { runTrial } from '../trial.ts';
 
 const traffic = { rate: 2, keys: { count: 1_000 }, sizes: { kind: 'fixed', bytes: '8kb' }, mix: { get: 1 } } as const;

@@ -7,7 +7,7 @@ import { partitionOf } from '../../algorithms/hashes/hash.ts';
 import { type HotspotCause, type RunRecord, recordSchema } from '../../record/schema.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
-import type { ScenarioInput } from '../scenario-schema.ts';
+import type { ScenarioInput } from '../schema/scenario-schema.ts';
 import { runTrial } from '../trial.ts';
 
 type Cluster = Partial<ScenarioInput['cluster']>;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
-import type { FaultInput } from '../scenario-schema.ts';
+import type { FaultInput } from '../schema/scenario-schema.ts';
 import { runTrial } from '../trial.ts';
 
 async function play(...faults: FaultInput[]) {

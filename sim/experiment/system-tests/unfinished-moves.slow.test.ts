@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { PartitionBytes } from '../../check/redundancy/partition-bytes.ts';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
-import type { ScenarioInput } from '../scenario-schema.ts';
+import type { ScenarioInput } from '../schema/scenario-schema.ts';
 import { runTrial } from '../trial.ts';
 
 const changes: NonNullable<ScenarioInput['faults']> = [

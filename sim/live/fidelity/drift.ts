@@ -1,5 +1,5 @@
 import { extent, linearRegression, linearRegressionLine, sum } from 'simple-statistics';
-import type { MachineFile } from '../../experiment/scenario-file/machine-file.ts';
+import type { MachineFile } from '../../experiment/scenario/file/machine-file.ts';
 import { exp, ln } from '../../math.ts';
 import { type MachineUse, stealFactor } from './machine-use.ts';
 import type { Batch } from './protocol.ts';

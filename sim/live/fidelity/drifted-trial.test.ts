@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { resolveVariant } from '../../experiment/load.ts';
-import { scenarioSchema } from '../../experiment/scenario-schema.ts';
+import { resolveVariant } from '../../experiment/scenario/load.ts';
+import { scenarioSchema } from '../../experiment/schema/scenario-schema.ts';
 import { HOME } from '../../installation.ts';
 import { runDriftedTrial, withDrift } from './drifted-trial.ts';
 

@@ -1,6 +1,6 @@
 import { machineOf, type Role } from '../../experiment/cluster/machines.ts';
 import type { TrialWatcher } from '../../experiment/observation/watcher.ts';
-import type { ClusterSpec, FaultInput, TrialScenario } from '../../experiment/scenario-schema.ts';
+import type { ClusterSpec, FaultInput, TrialScenario } from '../../experiment/schema/scenario-schema.ts';
 import { runTrial } from '../../experiment/trial.ts';
 import type { Trial } from '../../experiment/trial-input.ts';
 import type { RunRecord } from '../../record/schema.ts';

@@ -1,4 +1,4 @@
-import type { TrialScenario } from '../../experiment/scenario-schema.ts';
+import type { TrialScenario } from '../../experiment/schema/scenario-schema.ts';
 import { runChild } from '../serve/node-process.ts';
 import { LiveNode } from './live-node.ts';
 import type { ClusterPlan, Command, Report, Start } from './protocol.ts';
@@ -6,7 +6,7 @@ import { rehearsalCluster } from './rehearsal.ts';
 
 async function scenarioOf(root: string, { scenario }: ClusterPlan): Promise<TrialScenario> {
   if (!('reference' in scenario)) return scenario;
-  const { loadScenario, resolveVariant } = await import('../../experiment/load.ts');
+  const { loadScenario, resolveVariant } = await import('../../experiment/scenario/load.ts');
   return resolveVariant(await loadScenario(root, scenario.reference, scenario.overrides), scenario.variant).scenario;
 }
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { bootOf, type ClusterNode, componentOf, layOut, machineFor } from '../../experiment/cluster/components.ts';
 import { withSeededLayout } from '../../experiment/cluster/seeded-layout.ts';
-import type { TrialScenario } from '../../experiment/scenario-schema.ts';
+import type { TrialScenario } from '../../experiment/schema/scenario-schema.ts';
 import type { Host, NodeId } from '../../host.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import { LiveHost } from '../host/host.ts';

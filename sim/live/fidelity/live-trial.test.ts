@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { scenarioSchema } from '../../experiment/scenario-schema.ts';
+import { scenarioSchema } from '../../experiment/schema/scenario-schema.ts';
 import { defaultWarmUpMs, leastStolenFrom, rehearsalsOf, shortWarmUp, WARM_UP_MS } from './live-trial.ts';
 
 it.each([

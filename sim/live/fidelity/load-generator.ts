@@ -2,7 +2,7 @@ import { randomFillSync } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { layOut } from '../../experiment/cluster/components.ts';
 import { OperatorOrders } from '../../experiment/faults/operations/operator-orders.ts';
-import type { TrialScenario } from '../../experiment/scenario-schema.ts';
+import type { TrialScenario } from '../../experiment/schema/scenario-schema.ts';
 import { TrafficDriver } from '../../experiment/workload/driver.ts';
 import { fillStore } from '../../experiment/workload/stock.ts';
 import type { Body } from '../../host.ts';

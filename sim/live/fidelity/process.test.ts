@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { scenarioSchema } from '../../experiment/scenario-schema.ts';
+import { scenarioSchema } from '../../experiment/schema/scenario-schema.ts';
 import type { Disk, DiskHandler } from '../../host.ts';
 import { Kernel } from '../../simulator/kernel/kernel.ts';
 import { openTraffic } from '../../traffic/open.ts';

@@ -1,6 +1,6 @@
 import type { ClusterNode } from '../../experiment/cluster/components.ts';
-import type { Override } from '../../experiment/scenario-file/override.ts';
-import type { TrialScenario } from '../../experiment/scenario-schema.ts';
+import type { Override } from '../../experiment/scenario/file/override.ts';
+import type { TrialScenario } from '../../experiment/schema/scenario-schema.ts';
 import type { NodeId } from '../../host.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { MetadataRequest } from '../../store/messages/metadata.ts';

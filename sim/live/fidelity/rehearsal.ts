@@ -1,5 +1,5 @@
 import type { OperatorOrders } from '../../experiment/faults/operations/operator-orders.ts';
-import { type ClusterSpec, scenarioSchema } from '../../experiment/scenario-schema.ts';
+import { type ClusterSpec, scenarioSchema } from '../../experiment/schema/scenario-schema.ts';
 import type { NodeId } from '../../host.ts';
 import type { StoreClient } from '../../store/client/client.ts';
 import type { Load } from '../../traffic/plan.ts';

@@ -1,7 +1,7 @@
-import { resolveVariant } from '../../experiment/load.ts';
-import type { LoadedScenario, ResolvedVariant } from '../../experiment/loaded-scenario.ts';
-import type { MachineFile } from '../../experiment/scenario-file/machine-file.ts';
-import type { Setting } from '../../experiment/scenario-file/set-path.ts';
+import type { MachineFile } from '../../experiment/scenario/file/machine-file.ts';
+import type { Setting } from '../../experiment/scenario/file/set-path.ts';
+import { resolveVariant } from '../../experiment/scenario/load.ts';
+import type { LoadedScenario, ResolvedVariant } from '../../experiment/scenario/loaded-scenario.ts';
 import type { LiveComparison, RunRecord } from '../../record/schema.ts';
 import { driftOf } from './drift.ts';
 import { runDriftedTrial } from './drifted-trial.ts';

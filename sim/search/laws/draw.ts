@@ -1,6 +1,6 @@
 import { createRebalancer, rebalancers } from '../../algorithms/rebalancers/registry.ts';
 import { layOutDevices } from '../../experiment/cluster/layout.ts';
-import type { FaultInput, ScenarioInput } from '../../experiment/scenario-schema.ts';
+import type { FaultInput, ScenarioInput } from '../../experiment/schema/scenario-schema.ts';
 import { readTopology } from '../../topology/read.ts';
 import { Draws } from '../draws.ts';
 import type { FuzzTrial } from '../fuzz-trial.ts';

@@ -1,5 +1,5 @@
-import { resolveVariant } from '../../experiment/load.ts';
-import { type ScenarioInput, scenarioSchema, type TrialScenario } from '../../experiment/scenario-schema.ts';
+import { resolveVariant } from '../../experiment/scenario/load.ts';
+import { type ScenarioInput, scenarioSchema, type TrialScenario } from '../../experiment/schema/scenario-schema.ts';
 import { runTrial } from '../../experiment/trial.ts';
 import type { Reading } from '../../record/reading.ts';
 import type { RunRecord } from '../../record/schema.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { scenarioSchema } from '../../experiment/scenario-schema.ts';
+import { scenarioSchema } from '../../experiment/schema/scenario-schema.ts';
 import type { Mutant } from '../../mutants/mutant.ts';
 import { mutantProgram } from '../../mutants/mutate.ts';
 import { drawTrial, type FuzzTrial } from '../fuzz-trial.ts';

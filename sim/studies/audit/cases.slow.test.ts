@@ -2,10 +2,10 @@ import { join } from 'node:path';
 import { sum } from 'simple-statistics';
 import { expect, it } from 'vitest';
 import { TABLES } from '../../../reports/export/tables.ts';
-import { loadScenario, resolveVariant } from '../../experiment/load.ts';
 import { firstSeeds, plannedTrials } from '../../experiment/runner/batch-plan.ts';
 import { resolvedDigest } from '../../experiment/runner/resolved-digest.ts';
-import { parseOverride } from '../../experiment/scenario-file/override.ts';
+import { parseOverride } from '../../experiment/scenario/file/override.ts';
+import { loadScenario, resolveVariant } from '../../experiment/scenario/load.ts';
 import { canKeepMaximum, type Figure, isViolated, type RunRecord } from '../../record/schema.ts';
 import { runTrialsInProcess, statementForRecords } from './in-process.ts';
 

@@ -1,6 +1,6 @@
 import { answerComparison } from '../../../reports/compare/answer.ts';
-import { resolveVariant } from '../../experiment/load.ts';
 import type { RunTrials } from '../../experiment/runner/trial-runner.ts';
+import { resolveVariant } from '../../experiment/scenario/load.ts';
 import { runTrial } from '../../experiment/trial.ts';
 import { comparisonSchema, RECORD_VERSION, type RunRecord, type SweepAxis } from '../../record/schema.ts';
 

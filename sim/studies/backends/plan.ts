@@ -2,7 +2,7 @@ import { join, resolve } from 'node:path';
 import { forecastPolicies } from '../../../reports/compare/backends/forecasts.ts';
 import { isForecastVoid } from '../../../reports/compare/backends/voiding.ts';
 import { scorecard } from '../../../reports/compare/statistics/scorecard.ts';
-import { scenarioNames } from '../../experiment/scenario-file/find.ts';
+import { scenarioNames } from '../../experiment/scenario/file/find.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import type { SessionOptions } from '../compare/options.ts';
 import { type PlannedSession, planSession } from '../compare/plan.ts';

@@ -1,5 +1,5 @@
 import { groupBy } from '../../collections.ts';
-import type { FaultInput, ScenarioInput } from '../../experiment/scenario-schema.ts';
+import type { FaultInput, ScenarioInput } from '../../experiment/schema/scenario-schema.ts';
 import { MAX_KEY_BYTES } from '../../store/client/validate.ts';
 import type { BackendFit, Fit } from './fit/fit.ts';
 import type { Period } from './log/period.ts';

@@ -1,5 +1,5 @@
 import type { ProbeRecord, ProbeStop } from '../../experiment/observation/probe.ts';
-import type { Scenario } from '../../experiment/scenario-schema.ts';
+import type { Scenario } from '../../experiment/schema/scenario-schema.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { didYouMean } from '../../names.ts';
 import { CLIENT_FIGURES } from '../../record/figures.ts';

@@ -1,4 +1,4 @@
-import type { TrialScenario } from '../../experiment/scenario-schema.ts';
+import type { TrialScenario } from '../../experiment/schema/scenario-schema.ts';
 import { type LoadSpec, loadsByPath } from '../../traffic/schema.ts';
 import type { Objective } from '../compare/objectives.ts';
 

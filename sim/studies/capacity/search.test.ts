@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ProbeRecord } from '../../experiment/observation/probe.ts';
 import type { BatchSubject } from '../../experiment/runner/batch-plan.ts';
-import { parseOverride } from '../../experiment/scenario-file/override.ts';
+import { parseOverride } from '../../experiment/scenario/file/override.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import { planCapacity } from './plan.ts';
 import { type SearchState, searchCapacity } from './search.ts';

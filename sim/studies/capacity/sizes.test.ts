@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { scenarioSchema } from '../../experiment/scenario-schema.ts';
+import { scenarioSchema } from '../../experiment/schema/scenario-schema.ts';
 import { smallScenario } from '../../testdata/trials.ts';
 import { clusterSizesOf } from './sizes.ts';
 

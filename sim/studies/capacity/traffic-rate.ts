@@ -1,6 +1,6 @@
-import type { ResolvedVariant } from '../../experiment/loaded-scenario.ts';
-import { overrides } from '../../experiment/scenario-file/override.ts';
-import type { Scenario } from '../../experiment/scenario-schema.ts';
+import { overrides } from '../../experiment/scenario/file/override.ts';
+import type { ResolvedVariant } from '../../experiment/scenario/loaded-scenario.ts';
+import type { Scenario } from '../../experiment/schema/scenario-schema.ts';
 import { trafficOf } from '../../experiment/trial.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { Kernel } from '../../simulator/kernel/kernel.ts';

@@ -1,6 +1,6 @@
-import { loadScenario } from '../../experiment/load.ts';
 import { inputsDigest } from '../../experiment/runner/inputs-digest.ts';
 import type { Merged } from '../../experiment/runner/merge-shards.ts';
+import { loadScenario } from '../../experiment/scenario/load.ts';
 import type { ReplayPlan } from './study.ts';
 
 /**

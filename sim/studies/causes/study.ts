@@ -6,10 +6,10 @@ import {
   lostFigureOf,
 } from '../../../reports/compare/answer.ts';
 import { scorecard } from '../../../reports/compare/statistics/scorecard.ts';
-import { resolveVariant } from '../../experiment/load.ts';
 import type { ProbeRecord } from '../../experiment/observation/probe.ts';
 import type { BatchPlan, BatchSubject } from '../../experiment/runner/batch-plan.ts';
 import { type RunProbes, withTrialRunner } from '../../experiment/runner/trial-runner.ts';
+import { resolveVariant } from '../../experiment/scenario/load.ts';
 import { messageOf } from '../../experiment/user-error.ts';
 import { writeComparison } from '../../record/comparison-file.ts';
 import { roundValue } from '../../record/round.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parseOverride } from '../../experiment/scenario-file/override.ts';
+import { parseOverride } from '../../experiment/scenario/file/override.ts';
 import { HOME } from '../../installation.ts';
 import type { SessionOptions } from './options.ts';
 import { loadSession } from './plan.ts';

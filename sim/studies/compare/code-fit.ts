@@ -1,11 +1,11 @@
 import { parseCode } from '../../algorithms/codes/code.ts';
-import { loadScenario, resolveVariant } from '../../experiment/load.ts';
-import type { LoadedScenario } from '../../experiment/loaded-scenario.ts';
-import { listNames } from '../../experiment/scenario-file/algorithm-list.ts';
-import { needsCopies } from '../../experiment/scenario-file/code-mistakes.ts';
-import { findScenario, isShipped } from '../../experiment/scenario-file/find.ts';
-import { isAt, type Override, overrides } from '../../experiment/scenario-file/override.ts';
-import { valueAt } from '../../experiment/scenario-file/set-path.ts';
+import { listNames } from '../../experiment/scenario/file/algorithm-list.ts';
+import { needsCopies } from '../../experiment/scenario/file/code-mistakes.ts';
+import { findScenario, isShipped } from '../../experiment/scenario/file/find.ts';
+import { isAt, type Override, overrides } from '../../experiment/scenario/file/override.ts';
+import { valueAt } from '../../experiment/scenario/file/set-path.ts';
+import { loadScenario, resolveVariant } from '../../experiment/scenario/load.ts';
+import type { LoadedScenario } from '../../experiment/scenario/loaded-scenario.ts';
 import type { Warning } from '../../experiment/warning.ts';
 import { warning } from '../../experiment/warning.ts';
 import type { SessionOptions } from './options.ts';

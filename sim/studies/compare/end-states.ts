@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import { groupBy } from '../../collections.ts';
 import type { ClusterSource } from '../../experiment/cluster/source.ts';
-import { resolveVariant } from '../../experiment/load.ts';
-import type { LoadedScenario } from '../../experiment/loaded-scenario.ts';
 import { disksOf } from '../../experiment/long-run/start/disks.ts';
 import type { BatchResult } from '../../experiment/runner/run-batch.ts';
-import type { TrialScenario } from '../../experiment/scenario-schema.ts';
+import { resolveVariant } from '../../experiment/scenario/load.ts';
+import type { LoadedScenario } from '../../experiment/scenario/loaded-scenario.ts';
+import type { TrialScenario } from '../../experiment/schema/scenario-schema.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { roundValue } from '../../record/round.ts';
 import { type LongRunRecord, NEARLY_FULL, type RunRecord } from '../../record/schema.ts';

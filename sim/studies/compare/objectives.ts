@@ -1,7 +1,7 @@
-import { unknownFigures } from '../../experiment/scenario-file/figure-names.ts';
-import { type Override, overrides } from '../../experiment/scenario-file/override.ts';
-import { withNumbers } from '../../experiment/scenario-file/quantities.ts';
-import type { Scenario } from '../../experiment/scenario-schema.ts';
+import { unknownFigures } from '../../experiment/scenario/file/figure-names.ts';
+import { type Override, overrides } from '../../experiment/scenario/file/override.ts';
+import { withNumbers } from '../../experiment/scenario/file/quantities.ts';
+import type { Scenario } from '../../experiment/schema/scenario-schema.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { CACHE_FIGURES } from '../../record/cache-figures.ts';
 import { CODE_FIGURES } from '../../record/code-figures.ts';

@@ -1,6 +1,6 @@
-import { listNames } from '../../experiment/scenario-file/algorithm-list.ts';
-import { type Override, overrides } from '../../experiment/scenario-file/override.ts';
-import { parseValue, type Sweep } from '../../experiment/scenario-file/set-path.ts';
+import { listNames } from '../../experiment/scenario/file/algorithm-list.ts';
+import { type Override, overrides } from '../../experiment/scenario/file/override.ts';
+import { parseValue, type Sweep } from '../../experiment/scenario/file/set-path.ts';
 import type { Shard } from '../../record/shard.ts';
 import type { TraceOptions } from '../trace-options.ts';
 import type { Objective } from './objectives.ts';

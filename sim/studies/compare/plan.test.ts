@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { overrides } from '../../experiment/scenario-file/override.ts';
+import { overrides } from '../../experiment/scenario/file/override.ts';
 import { HOME } from '../../installation.ts';
 import { parseObjectives } from './objectives.ts';
 import type { SessionOptions } from './options.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { settingText } from '../../experiment/scenario-file/set-path.ts';
-import { scenarioSchema } from '../../experiment/scenario-schema.ts';
+import { settingText } from '../../experiment/scenario/file/set-path.ts';
+import { scenarioSchema } from '../../experiment/schema/scenario-schema.ts';
 import { loggedTimes } from '../../record/operations.ts';
 import { findRemedies } from './remedies.ts';
 import { compareTimes } from './resemblance-times.ts';

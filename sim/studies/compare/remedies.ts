@@ -1,8 +1,8 @@
 import { machineOf } from '../../experiment/cluster/machines.ts';
 import { quoted } from '../../experiment/runner/command.ts';
-import type { Override } from '../../experiment/scenario-file/override.ts';
-import { settingText } from '../../experiment/scenario-file/set-path.ts';
-import type { ClusterSpec } from '../../experiment/scenario-schema.ts';
+import type { Override } from '../../experiment/scenario/file/override.ts';
+import { settingText } from '../../experiment/scenario/file/set-path.ts';
+import type { ClusterSpec } from '../../experiment/schema/scenario-schema.ts';
 import { exp, ln } from '../../math.ts';
 import type { Resemblance } from '../../record/schema.ts';
 import { meanOf, withMean } from '../../simulator/queueing/sampler.ts';

@@ -4,8 +4,8 @@ import { placements } from '../../algorithms/placements/registry.ts';
 import { rebalancers } from '../../algorithms/rebalancers/registry.ts';
 import { isPath } from '../../experiment/custom/load-parts.ts';
 import { importPart } from '../../experiment/custom/part-file.ts';
-import { oneAlgorithm } from '../../experiment/scenario-file/algorithm-list.ts';
-import { type Family, families, type ScenarioInput } from '../../experiment/scenario-schema.ts';
+import { oneAlgorithm } from '../../experiment/scenario/file/algorithm-list.ts';
+import { type Family, families, type ScenarioInput } from '../../experiment/schema/scenario-schema.ts';
 import type { Pair } from './duel.ts';
 import { familyOfFile } from './family-of-file.ts';
 

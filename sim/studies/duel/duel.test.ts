@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { families } from '../../experiment/scenario-schema.ts';
+import { families } from '../../experiment/schema/scenario-schema.ts';
 import { Draws } from '../../search/draws.ts';
 import { resolveTrial } from '../../search/fuzz-trial.ts';
 import { drawCase, scenarioOf } from './cases.ts';

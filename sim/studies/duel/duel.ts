@@ -1,6 +1,6 @@
 import { failsMoreRequests } from '../../../reports/compare/statistics/margins.ts';
 import { firstSeeds } from '../../experiment/runner/batch-plan.ts';
-import type { Family } from '../../experiment/scenario-schema.ts';
+import type { Family } from '../../experiment/schema/scenario-schema.ts';
 import { ln } from '../../math.ts';
 import type { Figure } from '../../record/schema.ts';
 import { Draws } from '../../search/draws.ts';

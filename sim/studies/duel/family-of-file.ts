@@ -5,7 +5,7 @@ import { CallWatch, leaveAllCalls } from '../../experiment/custom/call-watch.ts'
 import { withoutNondeterminism } from '../../experiment/custom/forbidden.ts';
 import { CALL_LIMIT_MS } from '../../experiment/custom/hang-watch.ts';
 import { importPart } from '../../experiment/custom/part-file.ts';
-import type { Family } from '../../experiment/scenario-schema.ts';
+import type { Family } from '../../experiment/schema/scenario-schema.ts';
 
 const NODES = ['a', 'b', 'c'].map((zone, i) => ({ id: `data-${i + 1}`, weight: 1, zone, rack: zone, host: zone }));
 const METHODS = [

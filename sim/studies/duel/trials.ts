@@ -1,9 +1,9 @@
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { loadScenario } from '../../experiment/load.ts';
 import { type RunTrials, withTrialRunner } from '../../experiment/runner/trial-runner.ts';
-import type { ScenarioInput } from '../../experiment/scenario-schema.ts';
+import { loadScenario } from '../../experiment/scenario/load.ts';
+import type { ScenarioInput } from '../../experiment/schema/scenario-schema.ts';
 import { isUserError } from '../../experiment/user-error.ts';
 import { ScratchFolder, writeWhole } from '../../files.ts';
 import type { RunRecord } from '../../record/schema.ts';

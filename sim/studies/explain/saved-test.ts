@@ -5,7 +5,7 @@ import type { RebalancePartition } from '../../algorithms/rebalancers/rebalancer
 import { risingMoves } from '../../algorithms/rebalancers/shared/rising-moves.ts';
 import { customParts } from '../../experiment/custom/parts.ts';
 import type { Moment, PlacementCall, PlanCall } from '../../experiment/replay/findings.ts';
-import type { ClusterSpec, Family } from '../../experiment/scenario-schema.ts';
+import type { ClusterSpec, Family } from '../../experiment/schema/scenario-schema.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { writeWhole } from '../../files.ts';
 import type { ReplayedTrial } from './explain.ts';

@@ -1,5 +1,5 @@
-import type { ResolvedVariant } from '../../experiment/loaded-scenario.ts';
 import { isLongRun } from '../../experiment/real-size.ts';
+import type { ResolvedVariant } from '../../experiment/scenario/loaded-scenario.ts';
 import { loadsByPath } from '../../traffic/schema.ts';
 
 /** Why a comparison has no playground, or a variant is not in it. */

@@ -6,7 +6,7 @@ import { topBar } from '../../../reports/page/document/top-bar.ts';
 import { html, rawHtml } from '../../../reports/page/html.ts';
 import { groupBy } from '../../collections.ts';
 import { scaledToOutages, speedUpNotices } from '../../experiment/faults/scaled-repair.ts';
-import type { Scenario } from '../../experiment/scenario-schema.ts';
+import type { Scenario } from '../../experiment/schema/scenario-schema.ts';
 import type { Bundle, CustomCode } from './bundle.ts';
 import { renderForm } from './form.ts';
 import { describeObstacle } from './obstacle.ts';

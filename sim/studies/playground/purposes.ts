@@ -1,4 +1,4 @@
-import type { Family } from '../../experiment/scenario-schema.ts';
+import type { Family } from '../../experiment/schema/scenario-schema.ts';
 
 /** The groups in the algorithm menus. They follow the manual's tables of algorithms. */
 export const PURPOSES: Readonly<Record<Family, Readonly<Record<string, string>>>> = {

@@ -4,7 +4,7 @@ import { median } from 'simple-statistics';
 import { Bench } from 'tinybench';
 import { seededStream } from '../../algorithms/balancers/shared/seeded-stream.ts';
 import { CallWatch } from '../../experiment/custom/call-watch.ts';
-import type { Family } from '../../experiment/scenario-schema.ts';
+import type { Family } from '../../experiment/schema/scenario-schema.ts';
 import type { Cost, Work } from './costs.ts';
 import type { Choice } from './measure.ts';
 

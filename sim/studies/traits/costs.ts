@@ -6,7 +6,7 @@ import { NEW_CLUSTER } from '../../algorithms/placements/traits/starts.ts';
 import { viewOf } from '../../algorithms/rebalancers/traits/scene.ts';
 import { AT_REST } from '../../algorithms/rebalancers/traits/starts.ts';
 import { equalWeights, itemAt, times } from '../../algorithms/traits/trait.ts';
-import type { Family } from '../../experiment/scenario-schema.ts';
+import type { Family } from '../../experiment/schema/scenario-schema.ts';
 import { balancerOf, type Choice, placementOf, rebalancerOf } from './measure.ts';
 
 /**

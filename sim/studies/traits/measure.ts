@@ -21,7 +21,7 @@ import {
   times,
   total,
 } from '../../algorithms/traits/trait.ts';
-import type { Family } from '../../experiment/scenario-schema.ts';
+import type { Family } from '../../experiment/schema/scenario-schema.ts';
 import { messageOf } from '../../experiment/user-error.ts';
 
 /** Raise this version when a trait's run or scale changes, so that the gate never compares incompatible values. */

@@ -1,5 +1,5 @@
-import { resolveVariant } from '../../experiment/load.ts';
-import { scenarioSchema } from '../../experiment/scenario-schema.ts';
+import { resolveVariant } from '../../experiment/scenario/load.ts';
+import { scenarioSchema } from '../../experiment/schema/scenario-schema.ts';
 import type { Trial } from '../../experiment/trial-input.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { readableIssues } from '../../input/readable-issues.ts';

@@ -1,6 +1,6 @@
 import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { placeOf } from '../../experiment/scenario-file/find.ts';
+import { placeOf } from '../../experiment/scenario/file/find.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { notice } from '../../notices/notice.ts';
 import { assessCeph } from './ceph/assess.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Family } from '../../../experiment/scenario-schema.ts';
+import type { Family } from '../../../experiment/schema/scenario-schema.ts';
 import { HOME } from '../../../installation.ts';
 import { EXAMPLES } from './init-files.ts';
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { balancerConformance, placementConformance, rebalancerConformance } from '../../../conformance.ts';
-import { families } from '../../../experiment/scenario-schema.ts';
+import { families } from '../../../experiment/schema/scenario-schema.ts';
 import { familyOf } from '../../../studies/duel/contestants.ts';
 import { evenkeel } from '../../../testdata/command-line.ts';
 import { CHANGES, programFolder } from '../../../testdata/programs.ts';

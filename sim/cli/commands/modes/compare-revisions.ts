@@ -1,7 +1,7 @@
 import { join, resolve } from 'node:path';
-import { resolveVariant } from '../../../experiment/load.ts';
 import { reproductionCommand } from '../../../experiment/runner/command.ts';
 import { StagedFolder } from '../../../experiment/runner/staged-folder.ts';
+import { resolveVariant } from '../../../experiment/scenario/load.ts';
 import { UserError } from '../../../experiment/user-error.ts';
 import { readComparison } from '../../../record/comparison-file.ts';
 import { RecordError } from '../../../record/read.ts';

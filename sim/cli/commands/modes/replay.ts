@@ -1,5 +1,5 @@
 import { type Command, Option } from 'commander';
-import { type Family, families } from '../../../experiment/scenario-schema.ts';
+import { type Family, families } from '../../../experiment/schema/scenario-schema.ts';
 import type { PlannedSession } from '../../../studies/compare/plan.ts';
 import { chooseTrial, explain, familyUnderTest } from '../../../studies/explain/explain.ts';
 import { prepareTestSaver } from '../../../studies/explain/saved-test.ts';

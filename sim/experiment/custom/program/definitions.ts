@@ -10,7 +10,7 @@ import type {
 import { checkEqualWeights, unequalWeights } from '../../../algorithms/placements/shared/equal-weights.ts';
 import { checkCount } from '../../../algorithms/placements/shared/spread.ts';
 import type { Rebalancer, RebalancerDefinition } from '../../../algorithms/rebalancers/rebalancer.ts';
-import type { Family } from '../../scenario-schema.ts';
+import type { Family } from '../../schema/scenario-schema.ts';
 import { PartFailure } from '../part-failure.ts';
 import type { Program } from './program.ts';
 import type { Description } from './protocol.ts';

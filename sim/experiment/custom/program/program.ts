@@ -2,7 +2,7 @@ import { basename, extname } from 'node:path';
 import type { Disruption } from '../../../algorithms/placements/placement.ts';
 import { isObject } from '../../../input/fields.ts';
 import { readableIssues } from '../../../input/readable-issues.ts';
-import type { Family } from '../../scenario-schema.ts';
+import type { Family } from '../../schema/scenario-schema.ts';
 import type { ProgramHandle } from '../fresh-programs.ts';
 import { CALL_LIMIT_MS } from '../hang-watch.ts';
 import { isDebugged } from '../inspector.ts';

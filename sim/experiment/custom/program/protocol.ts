@@ -10,7 +10,7 @@ import type {
   RebalanceView,
 } from '../../../algorithms/rebalancers/rebalancer.ts';
 import { MOVE_CAUSES } from '../../../record/schema.ts';
-import { families } from '../../scenario-schema.ts';
+import { families } from '../../schema/scenario-schema.ts';
 
 /**
  * The messages between evenkeel and a program. Adding fields to calls, or optional methods, does not change the

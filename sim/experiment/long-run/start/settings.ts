@@ -1,7 +1,7 @@
 import { clientConfigSchema } from '../../../store/client/config.ts';
 import type { MetadataSettings } from '../../../store/metadata/config.ts';
 import { componentOf, layOut } from '../../cluster/components.ts';
-import type { ClusterSpec } from '../../scenario-schema.ts';
+import type { ClusterSpec } from '../../schema/scenario-schema.ts';
 
 /** The settings that the real store would give its metadata service. */
 export function metadataSettingsOf(cluster: ClusterSpec): MetadataSettings {

@@ -1,7 +1,7 @@
-import { overrides } from '../../scenario-file/override.ts';
+import { overrides } from '../../scenario/file/override.ts';
 import { join } from 'node:path';
 import { longRunSchema } from '../../../record/schema.ts';
-import { loadScenario, resolveVariant } from '../../load.ts';
+import { loadScenario, resolveVariant } from '../../scenario/load.ts';
 import { trafficOf } from '../../trial.ts';
 import type { Trial } from '../../trial-input.ts';
 import { LongRun } from '../long-run.ts';

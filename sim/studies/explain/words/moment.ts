@@ -2,7 +2,7 @@ import pc from 'picocolors';
 import { wrapped } from '../../../../reports/export/terminal.ts';
 import { isLongRun } from '../../../experiment/real-size.ts';
 import type { Moment } from '../../../experiment/replay/findings.ts';
-import { type Family, families } from '../../../experiment/scenario-schema.ts';
+import { type Family, families } from '../../../experiment/schema/scenario-schema.ts';
 import type { ReplayedTrial } from '../explain.ts';
 import { describePickInFull, summarizePick } from './pick.ts';
 import { describePlacementInFull, summarizePlacement } from './placement.ts';

@@ -1,6 +1,6 @@
 import { formatMs, formatNumber } from '../../../../reports/answer/format.ts';
 import type { KnownBackend, PickCall } from '../../../experiment/replay/findings.ts';
-import type { ClusterSpec } from '../../../experiment/scenario-schema.ts';
+import type { ClusterSpec } from '../../../experiment/schema/scenario-schema.ts';
 import { fitToLine, nodeName, nodeTable } from './screen.ts';
 
 export function summarizePick({ picked, gateway, eligible }: PickCall): string {

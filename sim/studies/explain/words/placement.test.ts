@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { scenarioSchema } from '../../../experiment/scenario-schema.ts';
+import { scenarioSchema } from '../../../experiment/schema/scenario-schema.ts';
 import { describePlacementInFull } from './placement.ts';
 
 it('gives no shares for a placement that failed half-way', () => {

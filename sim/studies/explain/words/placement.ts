@@ -2,8 +2,8 @@ import { counted, formatNumber } from '../../../../reports/answer/format.ts';
 import { wrapped } from '../../../../reports/export/terminal.ts';
 import { unsaltedId } from '../../../experiment/cluster/seeded-layout.ts';
 import type { PlacedPartition, PlacementCall } from '../../../experiment/replay/findings.ts';
-import type { ClusterSpec } from '../../../experiment/scenario-schema.ts';
 import { clusterCode } from '../../../experiment/schema/cluster-code.ts';
+import type { ClusterSpec } from '../../../experiment/schema/scenario-schema.ts';
 import { effectOfPlacement } from '../effects.ts';
 import { firstLinesIndented, nodeName, nodeTable } from './screen.ts';
 

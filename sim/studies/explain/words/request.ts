@@ -4,7 +4,7 @@ import { counted, formatMs, shorten } from '../../../../reports/answer/format.ts
 import { fittedTable, wrapped } from '../../../../reports/export/terminal.ts';
 import { isLongRun } from '../../../experiment/real-size.ts';
 import type { PickCall, SlowestRequest, Step } from '../../../experiment/replay/findings.ts';
-import type { ClusterSpec } from '../../../experiment/scenario-schema.ts';
+import type { ClusterSpec } from '../../../experiment/schema/scenario-schema.ts';
 import type { ReplayedTrial } from '../explain.ts';
 import { firstLinesIndented, fitToLine, formatMoment, nodeName, trialHeading } from './screen.ts';
 

@@ -1,6 +1,6 @@
 import { formatSome } from '../../../../reports/answer/format.ts';
 import { fittedTable, MAX_COLUMNS } from '../../../../reports/export/terminal.ts';
-import type { ClusterSpec } from '../../../experiment/scenario-schema.ts';
+import type { ClusterSpec } from '../../../experiment/schema/scenario-schema.ts';
 import { momentWord } from '../../../units.ts';
 import type { ReplayedTrial } from '../explain.ts';
 

@@ -1,5 +1,5 @@
 import type { PartOrigin } from '../../../experiment/custom/parts.ts';
-import type { Family } from '../../../experiment/scenario-schema.ts';
+import type { Family } from '../../../experiment/schema/scenario-schema.ts';
 import type { Profile } from '../../../traffic/profile/schema.ts';
 
 /** The data embedded in a playground page: the inputs of its trials as JSON. It holds no results. */

@@ -1,9 +1,9 @@
 import { parse } from 'yaml';
 import { mapValues } from '../../../collections.ts';
-import { isAt } from '../../../experiment/scenario-file/override.ts';
-import { scenarioWithNumbers } from '../../../experiment/scenario-file/quantities.ts';
-import { valueAt } from '../../../experiment/scenario-file/set-path.ts';
-import { applySettings } from '../../../experiment/variant.ts';
+import { isAt } from '../../../experiment/scenario/file/override.ts';
+import { scenarioWithNumbers } from '../../../experiment/scenario/file/quantities.ts';
+import { valueAt } from '../../../experiment/scenario/file/set-path.ts';
+import { applySettings } from '../../../experiment/scenario/variant.ts';
 import { parseDuration } from '../../../units.ts';
 import type { Choice, Edits, PlaygroundConfig } from './config.ts';
 import { isMachineLoss } from './repair.ts';

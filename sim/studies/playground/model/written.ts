@@ -1,9 +1,9 @@
 import { parse, stringify } from 'yaml';
 import { mapValues } from '../../../collections.ts';
-import type { ResolvedVariant } from '../../../experiment/loaded-scenario.ts';
-import { isAt } from '../../../experiment/scenario-file/override.ts';
-import type { ScenarioInput } from '../../../experiment/scenario-schema.ts';
-import { parseScenario, parseVariant, withScout } from '../../../experiment/variant.ts';
+import { isAt } from '../../../experiment/scenario/file/override.ts';
+import type { ResolvedVariant } from '../../../experiment/scenario/loaded-scenario.ts';
+import { parseScenario, parseVariant, withScout } from '../../../experiment/scenario/variant.ts';
+import type { ScenarioInput } from '../../../experiment/schema/scenario-schema.ts';
 import { isObject } from '../../../input/fields.ts';
 
 /** Scenarios as plain data, in which file paths stand for custom parts. */

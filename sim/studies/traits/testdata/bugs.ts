@@ -3,7 +3,7 @@ import { judgeTraits, storedValuesOf } from '../../../../reports/gate/judge/trai
 import type { MeasuredTrait } from '../../../../reports/traits/grade.ts';
 import { completed } from '../../../algorithms/algorithm.ts';
 import { itemAt } from '../../../algorithms/traits/trait.ts';
-import type { Family } from '../../../experiment/scenario-schema.ts';
+import type { Family } from '../../../experiment/schema/scenario-schema.ts';
 import { HOME } from '../../../installation.ts';
 import { failedTraits, measurementsOf } from '../measure.ts';
 

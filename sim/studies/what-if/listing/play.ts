@@ -6,7 +6,7 @@ import { LongRun } from '../../../experiment/long-run/long-run.ts';
 import { longRunInput } from '../../../experiment/long-run/long-trial.ts';
 import { summaryOf } from '../../../experiment/long-run/results/summary.ts';
 import type { Start } from '../../../experiment/long-run/start/start.ts';
-import { DEFAULT_SEEDS } from '../../../experiment/scenario-schema.ts';
+import { DEFAULT_SEEDS } from '../../../experiment/schema/scenario-schema.ts';
 import { trafficOf } from '../../../experiment/trial.ts';
 import { UserError } from '../../../experiment/user-error.ts';
 import { crowdingBetween } from '../../../record/cluster/crowding.ts';

@@ -1,0 +1,81 @@
+import { isObject } from '../../../input/fields.ts';
+import { closestName } from '../../../names.ts';
+import { figureLabels } from '../../../record/loads.ts';
+import { UserError } from '../../user-error.ts';
+import { valueAt } from './set-path.ts';
+
+const MAX_SUGGESTIONS = 4;
+
+/** Maps words that people use for figures to the words in the figures' names and labels. */
+const SYNONYMS: Readonly<Record<string, string>> = {
+  latency: 'ms',
+  read: 'get',
+  write: 'put',
+  throughput: 'goodput',
+  rps: 'goodput',
+  uptime: 'availability',
+  success: 'availability',
+  error: 'failed',
+  failure: 'failed',
+  recovery: 'recover',
+  rebalance: 'balance',
+};
+
+/**
+ * Refuses unknown figure names in limits before the limits are parsed, since a limit takes its figure's unit. Custom
+ * figures are not loaded yet, so a scenario that has some is checked later.
+ *
+ * @throws UserError
+ */
+export function checkLimitedFigures(place: string, raw: unknown): void {
+  if (valueAt(raw, 'figures') !== undefined) return;
+  const keysAt = (path: string) => {
+    const value = valueAt(raw, path);
+    return isObject(value) ? Object.keys(value) : [];
+  };
+  const labels = figureLabels(keysAt('traffic.loads'));
+  const paths = ['slo', 'gate', ...keysAt('variants').map((name) => `variants.${name}.expect.figures`)];
+  const mistakes = paths.flatMap((path) => unknownFigures(`${place}: ${path}`, keysAt(path), labels));
+  if (mistakes.length > 0) throw new UserError(mistakes.join('\n'));
+}
+
+/**
+ * An error message for each name that is not a figure.
+ *
+ * @param labels - The label of each known figure, by name.
+ */
+export function unknownFigures(place: string, found: readonly string[], labels: ReadonlyMap<string, string>): string[] {
+  return found.flatMap((name) => {
+    if (labels.has(name)) return [];
+    const [best, ...others] = similarFigures(name, labels).map((each) => `'${each}' (${labels.get(each)})`);
+    const mistake = `${place}: found '${name}', which is no figure`;
+    if (best === undefined) return [`${mistake}; accepted: ${[...labels.keys()].join(', ')}`];
+    return [`${mistake}; did you mean ${best}?${others.length === 0 ? '' : ` Also accepted: ${others.join(', ')}`}`];
+  });
+}
+
+/** Suggestions for an unknown figure name: the figures that share the most words with it, or the closest spelling. */
+function similarFigures(found: string, labels: ReadonlyMap<string, string>): string[] {
+  const wanted = wordsOf(found);
+  const scored = [...labels].map(([name, label]) => {
+    const spellings = [wordsOf(name), wordsOf(label)];
+    const shared = wanted.filter((word) => spellings.flat().includes(word)).length;
+    return { name, shared, isSame: spellings.some((words) => words.join('') === wanted.join('')) };
+  });
+  const same = scored.filter(({ isSame }) => isSame);
+  const most = Math.max(...scored.map(({ shared }) => shared));
+  const misspelt = most < wanted.length ? closestName(found, [...labels.keys()]) : undefined;
+  if (same.length === 0 && misspelt !== undefined) return [misspelt];
+  const best = same.length > 0 ? same : scored.filter(({ shared }) => shared === most && shared * 2 >= wanted.length);
+  return most === 0 && same.length === 0 ? [] : best.slice(0, MAX_SUGGESTIONS).map(({ name }) => name);
+}
+
+/**
+ * Splits a figure's name or label into normalised words, so that `getP99Ms` and `Get, p99` both begin with get, p99.
+ */
+function wordsOf(text: string): string[] {
+  const spaced = text.replace(/(\d)\.(\d)/g, '$1$2').replace(/([a-z\d])([A-Z])/g, '$1 $2');
+  return (spaced.toLowerCase().match(/[a-z\d]+/g) ?? [])
+    .map((word) => word.replace(/(?<=\w{2}[^s])s$/, ''))
+    .map((word) => (Object.hasOwn(SYNONYMS, word) ? (SYNONYMS[word] ?? word) : word));
+}

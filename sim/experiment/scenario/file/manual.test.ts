@@ -1,0 +1,29 @@
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { ROOT } from '../../../testdata/trials.ts';
+import { loadScenario } from '../load.ts';
+
+it('the scenario in the manual loads, and is the same in YAML', async () => {
+  const manual = await readFile(join(ROOT, 'sim/docs/reference/scenarios.md'), 'utf8');
+  const example = (language: string, start: string) =>
+    manual
+      .split(`\`\`\`${language}\n`)
+      .find((text) => text.startsWith(start))
+      ?.split('```')[0] ?? '';
+  const folder = await mkdtemp(join(tmpdir(), 'evenkeel-manual-'));
+  try {
+    // Only files inside the project, or beside an installed evenkeel, find it by its name.
+    const typescript = example('ts', 'import { at, defineScenario }').replace("'evenkeel'", `'${ROOT}/sim/index.ts'`);
+    await writeFile(join(folder, 'slow-node.ts'), typescript);
+    await writeFile(join(folder, 'slow-node.yaml'), example('yaml', 'name: slow-node'));
+    const [first, second] = await Promise.all(
+      ['slow-node.ts', 'slow-node.yaml'].map((file) => loadScenario(ROOT, join(folder, file), [])),
+    );
+    expect(first?.scenario.name).toBe('slow-node');
+    expect(second?.scenario).toEqual(first?.scenario);
+  } finally {
+    await rm(folder, { recursive: true });
+  }
+});

@@ -1,0 +1,99 @@
+import { existsSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
+import { isDefinition } from '../../../algorithms/algorithm.ts';
+import { isFormatFile } from '../../custom/load-parts.ts';
+import { importData, inputFiles, mayExportDefault } from '../../custom/modules/import-module.ts';
+import { messageOf, UserError } from '../../user-error.ts';
+import { isText, placeOf } from './find.ts';
+import { ScenarioText } from './scenario-text.ts';
+import type { Setting } from './set-path.ts';
+
+/** The content of a scenario file, not yet validated. */
+export interface WrittenScenario {
+  /** The file's name in error messages. */
+  readonly file: string;
+  readonly raw: unknown;
+  /** The source of a YAML or JSON scenario, for line numbers. */
+  readonly text?: ScenarioText;
+}
+
+/** Thrown for a module that exports no scenario, such as a custom algorithm in the folder of scenarios. */
+export class NoScenario extends UserError {}
+
+/**
+ * A `catch` handler for loading all files of a folder: ignores files that hold no scenario, and rethrows other errors.
+ */
+export function unlessOtherModule(error: unknown): undefined {
+  if (!(error instanceof NoScenario)) throw error;
+}
+
+/**
+ * Reads a scenario file: the default export of a module, or the content of YAML or JSON.
+ *
+ * @throws UserError if it can't be loaded, or holds no scenario at all.
+ */
+export async function readScenario(path: string, file: string, load = importData): Promise<WrittenScenario> {
+  inputFiles.publish(path);
+  if (isText(path)) {
+    const text = await ScenarioText.read(path, file);
+    return { file, text, raw: text.raw };
+  }
+  // A script among the scenarios is not run: it may do anything.
+  const importScenario = async () => ((await mayExportDefault(path)) ? load(path) : {});
+  const module = await importScenario().catch((error: unknown) => {
+    throw new UserError(`${file}: can't be loaded: ${messageOf(error)}`);
+  });
+  if ('default' in module && !isDefinition(module['default'])) return { file, raw: module['default'] };
+  throw new NoScenario(`${file}: no scenario; accepted: export default defineScenario({ … })`);
+}
+
+/** Runs `work`, and adds line numbers to its errors, unless the command line set the value. */
+export async function withLines<T>(
+  { file, text }: WrittenScenario,
+  settings: readonly Setting[],
+  work: () => Promise<T>,
+): Promise<T> {
+  try {
+    return await work();
+  } catch (error) {
+    if (!(error instanceof UserError) || text === undefined) throw error;
+    const lines = error.message.split('\n').map((line) => {
+      if (!line.startsWith(`${file}: `)) return line;
+      const message = line.slice(file.length + 2);
+      const isSet = settings.some(({ path }) => [':', '.'].some((end) => message.startsWith(path + end)));
+      return `${file}${isSet ? '' : text.placeOf(message)}: ${message}`;
+    });
+    throw new UserError(lines.join('\n'));
+  }
+}
+
+/** Fields of a scenario that name a file. */
+const FILES: readonly (string | undefined)[] = ['import', 'file', 'trace', 'profile', 'elseProfile'];
+/**
+ * Fields that hold algorithms or their options. They are not searched for file names, since custom options may mean
+ * anything.
+ */
+const PARTS: readonly (string | undefined)[] = ['balancer', 'placement', 'rebalancer', 'options'];
+
+/**
+ * Rewrites the paths of files that lie beside the scenario, so that they are relative to the working directory, from
+ * which all files are opened.
+ */
+export function withFilesBeside(raw: unknown, file: string, workingDir: string): unknown {
+  const locate = (name: string) => {
+    const path = resolve(dirname(file), name);
+    const place = existsSync(path) ? placeOf(workingDir, path) : name;
+    inputFiles.publish(place);
+    return place;
+  };
+  const withPathsRewritten = (value: unknown, path: string): unknown => {
+    const field = path.split('.').at(-1);
+    if (typeof value === 'string')
+      return FILES.includes(field) || (field === 'format' && isFormatFile(value)) ? locate(value) : value;
+    if (PARTS.includes(field)) return value;
+    if (Array.isArray(value)) return value.map((item) => withPathsRewritten(item, ''));
+    if (typeof value !== 'object' || value === null || Object.getPrototypeOf(value) !== Object.prototype) return value;
+    return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, withPathsRewritten(inner, name)]));
+  };
+  return withPathsRewritten(raw, '');
+}

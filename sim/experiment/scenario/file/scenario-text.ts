@@ -1,0 +1,126 @@
+import {
+  type Document,
+  isAlias,
+  isMap,
+  isScalar,
+  isSeq,
+  Lexer,
+  LineCounter,
+  type Node,
+  Parser,
+  parseDocument,
+  visit,
+} from 'yaml';
+import { InputError } from '../../../input/input-error.ts';
+import { readText } from '../../../input/text.ts';
+import { UserError } from '../../user-error.ts';
+import { checkNesting, MAX_NESTING, nestedTooDeeply } from './limits.ts';
+
+/** A YAML or JSON scenario, with the source position of each value. */
+export class ScenarioText {
+  readonly raw: unknown;
+  readonly #document: Document;
+  readonly #lines = new LineCounter();
+
+  /** Reads a file in any encoding. @throws UserError if it is unreadable, no text, or malformed. */
+  static async read(path: string, file: string): Promise<ScenarioText> {
+    const text = await readText(path).catch((error: unknown) => {
+      throw error instanceof InputError ? new UserError(`${file}: ${error.message}`) : error;
+    });
+    return new ScenarioText(text, file);
+  }
+
+  /** Parses YAML or JSON. @throws UserError with line and column on a syntax error. */
+  constructor(text: string, file: string) {
+    refuseDeepNesting(text, file);
+    this.#document = parseDocument(text, { lineCounter: this.#lines, prettyErrors: false, merge: true });
+    this.#refuseCommaInNumber(text, file);
+    const { errors } = this.#document;
+    if (errors.length > 0)
+      throw new UserError(errors.map(({ message, pos: [at] }) => `${file}${this.#place(at)}: ${message}`).join('\n'));
+    // `$schema` is only for editors.
+    if (isMap(this.#document.contents)) this.#document.delete('$schema');
+    try {
+      this.raw = this.#document.toJS();
+    } catch (error) {
+      // The YAML library throws a ReferenceError for an alias without an anchor.
+      if (error instanceof ReferenceError) throw new UserError(`${file}: ${error.message}`);
+      throw error;
+    }
+    // The depth is checked again, because YAML aliases can nest deeper than the text does.
+    checkNesting(file, this.raw);
+  }
+
+  /** The keys of a top-level field, in the order in which the file has them. */
+  keysOf(field: string): readonly string[] {
+    const node = this.#resolved(this.#document.get(field));
+    return isMap(node) ? node.items.map(({ key }) => String(key)) : [];
+  }
+
+  /** The position, as `:12:5`, of the path with which a message begins, or of the unknown key that it names. */
+  placeOf(message: string): string {
+    let node = this.#resolved(this.#document.contents);
+    let at: number | undefined;
+    let [path = ''] = message.split(': ');
+    for (let step = stepInto(node, path); step !== undefined; step = stepInto(node, path)) {
+      node = this.#resolved(step.value);
+      at = step.at;
+      path = path.slice(step.name.length + 1);
+    }
+    const [, key = ''] = /: (?:unknown field|found) '?([\w.-]+)/.exec(message) ?? [];
+    at = (isMap(node) ? stepInto(node, key)?.at : undefined) ?? at;
+    return at === undefined ? '' : this.#place(at);
+  }
+
+  /** Within braces, YAML reads `count: 25,000` as the value 25 and a further key. */
+  #refuseCommaInNumber(text: string, file: string): void {
+    visit(this.#document, {
+      Map: (_, { flow, items }) => {
+        for (const [i, { value }] of items.entries()) {
+          if (!flow || !isScalar(value) || !value.range || items[i + 1]?.value !== null) continue;
+          const [at] = value.range;
+          const [found] = /^\d+(,\d[\w.]*)+/.exec(text.slice(at)) ?? [];
+          if (found !== undefined)
+            throw new UserError(
+              `${file}${this.#place(at)}: found ${found}; accepted: a number without commas, such as 25000 or 0.5`,
+            );
+        }
+      },
+    });
+  }
+
+  #resolved(node: unknown): unknown {
+    return isAlias(node) ? node.resolve(this.#document) : node;
+  }
+
+  #place(offset: number): string {
+    const { line, col } = this.#lines.linePos(offset);
+    return `:${line}:${col}`;
+  }
+}
+
+/** Measures the nesting depth before parsing, because the YAML library recurses and would overflow the stack. */
+function refuseDeepNesting(text: string, file: string): void {
+  const parser = new Parser();
+  for (const token of new Lexer().lex(text)) {
+    Array.from(parser.next(token));
+    // The parser's stack also holds the document and the open scalar, hence the two extra levels.
+    if (parser.stack.length > MAX_NESTING + 2) throw nestedTooDeeply(file);
+  }
+}
+
+/** Follows the first step of a path. Keys may contain dots. */
+function stepInto(node: unknown, path: string): { name: string; value: unknown; at: number | undefined } | undefined {
+  const leadsTo = (name: string) => path === name || path.startsWith(`${name}.`);
+  if (isSeq<Node>(node)) {
+    const position = node.items.findIndex((_, i) => leadsTo(String(i)));
+    const value = node.items[position];
+    return value && { name: String(position), value, at: value.range?.[0] };
+  }
+  if (!isMap(node)) return undefined;
+  for (const { key, value } of node.items) {
+    const name = isScalar(key) ? String(key.value) : '';
+    if (name !== '' && leadsTo(name)) return { name, value, at: isScalar(key) ? key.range?.[0] : undefined };
+  }
+  return undefined;
+}

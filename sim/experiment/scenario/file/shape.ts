@@ -1,0 +1,26 @@
+import type { Mutant } from '../../../mutants/mutant.ts';
+import { customParts } from '../../custom/parts.ts';
+import type { ClusterSpec, TrialScenario } from '../../schema/scenario-schema.ts';
+
+/**
+ * Everything that affects a variant's results: cluster, traffic, faults, times, custom parts and a planted defect.
+ * Prose, seeds, SLOs and budgets are left out.
+ */
+export function resultInputsOf(scenario: TrialScenario, defect: Mutant | undefined): object {
+  const cluster = withoutNames(scenario.cluster);
+  const { traffic, faults, duration, warmup, convergeWithin, outages, figures, checks } = scenario;
+  // Without a repair time, `outages` has no effect beyond the faults, so it is left out.
+  const step =
+    outages?.repairTime === undefined ? undefined : [outages.timeScale, outages.repairTime, outages.copySpeed];
+  // Custom log formats are added by their hash, since the traffic holds only their paths.
+  const formats = customParts(scenario).flatMap(({ kind, label }) => (kind === 'log format' ? [label] : []));
+  // Undefined fields do not change the digest.
+  const custom = { figures, checks: checks.custom, formats: formats.length === 0 ? undefined : formats };
+  return { cluster, traffic, faults, duration, warmup, convergeWithin, step, defect: defect?.edits, ...custom };
+}
+
+/** The names of disks are labels, which change no result. */
+function withoutNames(cluster: ClusterSpec): ClusterSpec {
+  const overrides = Object.entries(cluster.data.overrides).map(([id, { name, ...rest }]) => [id, rest] as const);
+  return { ...cluster, data: { ...cluster.data, overrides: Object.fromEntries(overrides) } };
+}

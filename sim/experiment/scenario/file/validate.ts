@@ -1,0 +1,236 @@
+import {
+  type AlgorithmDefinition,
+  AlgorithmError,
+  type AlgorithmRegistry,
+  completed,
+  findAlgorithm,
+  parseOptions,
+} from '../../../algorithms/algorithm.ts';
+import { powerOfD } from '../../../algorithms/balancers/power-of-d.ts';
+import { powerOfTwo } from '../../../algorithms/balancers/power-of-two.ts';
+import { balancers } from '../../../algorithms/balancers/registry.ts';
+import { placements } from '../../../algorithms/placements/registry.ts';
+import { rebalancers } from '../../../algorithms/rebalancers/registry.ts';
+import { checkIds } from '../../../check/check-set.ts';
+import { log2 } from '../../../math.ts';
+import { MUTANTS } from '../../../mutants/mutants.ts';
+import { didYouMean } from '../../../names.ts';
+import { figureLabels } from '../../../record/loads.ts';
+import { clientConfigSchema } from '../../../store/client/config.ts';
+import { MAX_PARTITIONS, metadataConfigSchema } from '../../../store/metadata/config.ts';
+import { loadsByPath } from '../../../traffic/schema.ts';
+import { faultSpecs } from '../../faults/faults.ts';
+import { isLongRun, realSizeMistakes } from '../../real-size.ts';
+import { clusterCode } from '../../schema/cluster-code.ts';
+import type { CustomCheck, CustomFigure } from '../../schema/custom-parts.ts';
+import { dataNodeIds, type Scenario } from '../../schema/scenario-schema.ts';
+import { UserError } from '../../user-error.ts';
+import { codeMistakes } from './code-mistakes.ts';
+import { unknownFigures } from './figure-names.ts';
+
+/**
+ * Validates rules that span several fields.
+ *
+ * @throws UserError with one line a mistake: place, path, found, accepted.
+ */
+export function checkScenario(place: string, scenario: Scenario): void {
+  const mistakes = [
+    ...clusterMistakes(scenario),
+    ...uploadMistakes(scenario),
+    ...keyLayoutMistakes(scenario),
+    ...servingMistakes(scenario),
+    ...algorithmMistakes(scenario),
+    ...customMistakes('figure', 'figures', scenario.figures, () => [...figureLabels([]).keys()]),
+    ...customMistakes('check', 'checks.custom', scenario.checks.custom, checkIds),
+    ...timeMistakes(scenario),
+    ...realSizeMistakes(scenario),
+    ...faultMistakes(scenario),
+    ...variantMistakes(scenario),
+    ...unknownMeasures(scenario),
+  ];
+  if (mistakes.length > 0) throw new UserError(mistakes.map((mistake) => `${place}: ${mistake}`).join('\n'));
+}
+
+function clusterMistakes({ cluster, ...rest }: Scenario): string[] {
+  const { partitions, data, zones } = cluster;
+  const dropped = data.overrides[`data-${data.count + data.standby + 1}`]?.name;
+  // A scenario fitted to a proxy's log names every backend in its faults and its hash, so none may be dropped.
+  if (partitions === 1 && dropped !== undefined)
+    return [
+      `cluster.data.count: found ${data.count}; accepted: all ${Object.keys(data.overrides).length} backends. ` +
+        `To take one out, add the fault ${JSON.stringify({ kind: 'disable', target: dropped, at: 0 })}`,
+    ];
+  const mistakes = redundancyMistakes(cluster);
+  if (!Number.isInteger(log2(partitions)) || partitions > MAX_PARTITIONS)
+    mistakes.push(`cluster.partitions: found ${partitions}; accepted: a power of two up to ${MAX_PARTITIONS}`);
+  if (new Set(zones).size !== zones.length)
+    mistakes.push(`cluster.zones: found a name twice in ${zones.join(', ')}; accepted: distinct names`);
+  const nodes = dataNodeIds({ cluster, ...rest });
+  for (const [id, override] of Object.entries(data.overrides)) {
+    if (!nodes.includes(id))
+      mistakes.push(
+        `cluster.data.overrides: found '${id}'; accepted: data-1 to data-${nodes.length}${didYouMean(id, nodes)}`,
+      );
+    // A node on standby may open a new zone.
+    if (override.zone !== undefined && nodes.indexOf(id) < data.count)
+      mistakes.push(...unknownNames(`cluster.data.overrides.${id}.zone`, [override.zone], zones));
+  }
+  return mistakes;
+}
+
+function redundancyMistakes(cluster: Scenario['cluster']): string[] {
+  const { code, replication, writeQuorum, data } = cluster;
+  if (code !== undefined) return Array.from(codeMistakes(cluster, data.count), (mistake) => `cluster.${mistake}`);
+  const mistakes: string[] = [];
+  if (replication > data.count)
+    mistakes.push(`cluster.replication: found ${replication}; accepted: at most cluster.data.count, ${data.count}`);
+  if (writeQuorum > replication)
+    mistakes.push(`cluster.writeQuorum: found ${writeQuorum}; accepted: at most cluster.replication, ${replication}`);
+  return mistakes;
+}
+
+/** Unreferenced blocks are deleted after a grace period, so a longer upload could never commit. */
+function uploadMistakes({ cluster: { settings } }: Scenario): string[] {
+  const deadline = clientConfigSchema.shape.deadlineMs.safeParse(settings.client['deadlineMs']);
+  const orphans = metadataConfigSchema.shape.orphans.safeParse(settings.metadata['orphans']);
+  // Invalid settings are reported when the component is built.
+  if (!deadline.success || !orphans.success || deadline.data < orphans.data.graceMs) return [];
+  const accepted = `less than cluster.settings.metadata.orphans.graceMs, ${orphans.data.graceMs}`;
+  return [`cluster.settings.client.deadlineMs: found ${deadline.data}; accepted: ${accepted}`];
+}
+
+function* keyLayoutMistakes(scenario: Scenario): Generator<string> {
+  if (scenario.cluster.keyLayout !== 'ordered') return;
+  if (isLongRun(scenario))
+    yield 'cluster.keyLayout: found ordered in a long run; accepted: hashed, or cluster.stored: none';
+  for (const [path, load] of loadsByPath(scenario.traffic)) {
+    if ('mix' in load && load.mix.putMultipart)
+      yield `${path}.mix.putMultipart: found with ordered keys, where all parts would lie in one range, .uploads/; ` +
+        'accepted: put, or cluster.keyLayout: hashed';
+  }
+}
+
+function* servingMistakes({ cluster, traffic }: Scenario): Generator<string> {
+  const { clients, code, settings } = cluster;
+  const loads = loadsByPath(traffic).length;
+  if (clients.byLoad && clients.count < loads)
+    yield `cluster.clients.count: found ${clients.count} with byLoad; accepted: at least one for each load, ${loads}`;
+  if (settings.metadata['primaries'] === 'stay' && clusterCode(cluster).striped)
+    yield `cluster.settings.metadata.primaries: found stay, but the code ${code} has no primary; accepted: return`;
+}
+
+/** Checks the scenario's algorithms even if every variant overrides them. */
+function algorithmMistakes({ cluster: { balancer, placement, rebalancer, replication } }: Scenario): string[] {
+  const chosen = <C, I>(
+    family: string,
+    registry: AlgorithmRegistry<C, I>,
+    { name, options }: { readonly name: string | AlgorithmDefinition<unknown, C, I>; readonly options: unknown },
+  ) => algorithmErrorsOf(() => parseOptions(family, findAlgorithm(family, registry, name), options));
+  return [
+    ...chosen('balancer', balancers, balancer),
+    ...chosen('placement', placements, placement),
+    ...chosen('rebalancer', rebalancers, rebalancer),
+    ...choiceMistakes(balancer, replication),
+  ];
+}
+
+function algorithmErrorsOf(choose: () => unknown): string[] {
+  try {
+    choose();
+    return [];
+  } catch (error) {
+    if (error instanceof AlgorithmError) return [error.message];
+    throw error;
+  }
+}
+
+type Measures =
+  readonly { readonly name: string | CustomFigure | CustomCheck; readonly options: unknown }[] | undefined;
+
+function namesOf(measures: Measures = []): string[] {
+  return measures.map(({ name }) => (typeof name === 'string' ? name : name.name));
+}
+
+function customMistakes(kind: string, path: string, measures: Measures, shipped: () => readonly string[]): string[] {
+  return (measures ?? []).flatMap(({ name: definition, options }, i) => {
+    if (typeof definition === 'string')
+      return [`${path}.${i}: found '${definition}'; accepted: the path of a file, such as ./my-${kind}.ts`];
+    if ([...shipped(), ...namesOf(measures).slice(0, i)].includes(definition.name))
+      return [`${path}.${i}: name: found '${definition.name}'; accepted: a name that no other ${kind} has`];
+    return algorithmErrorsOf(() => parseOptions(kind, completed(definition), options)).map(
+      (line) => `${path}.${i}: ${line}`,
+    );
+  });
+}
+
+/** A balancer cannot sample more choices than there are replicas. */
+function choiceMistakes({ name, options }: Scenario['cluster']['balancer'], replication: number): string[] {
+  const option = name === powerOfD.name ? 'd' : name === powerOfTwo.name ? 'choices' : undefined;
+  const choices = option === undefined ? undefined : options[option];
+  if (typeof choices !== 'number' || choices <= replication) return [];
+  return [
+    `cluster.balancer.options.${option}: found ${choices}; accepted: at most cluster.replication, ${replication}`,
+  ];
+}
+
+function timeMistakes({ warmup, duration }: Scenario): string[] {
+  return warmup < duration ? [] : [`warmup: found ${warmup} ms; accepted: less than duration, ${duration} ms`];
+}
+
+function faultMistakes(scenario: Scenario): string[] {
+  const { faults, duration } = scenario;
+  try {
+    return faultSpecs(faults).flatMap(({ atMs }, position) =>
+      atMs < duration || isLongRun(scenario)
+        ? []
+        : [`faults.${position}.at: found ${atMs} ms; accepted: before the end, ${duration} ms`],
+    );
+  } catch (error) {
+    if (error instanceof UserError) return error.message.split('\n');
+    throw error;
+  }
+}
+
+function variantMistakes({ baseline, variants }: Scenario): string[] {
+  const known = MUTANTS.map(({ id }) => id);
+  const defects = Object.entries(variants).flatMap(([name, { defect }]) =>
+    defect === undefined ? [] : unknownNames(`variants.${name}.defect`, [defect], known),
+  );
+  return [...unknownNames('baseline', baseline === undefined ? [] : [baseline], Object.keys(variants)), ...defects];
+}
+
+function unknownNames(place: string, found: readonly string[], known: readonly string[]): string[] {
+  return found.flatMap((name) =>
+    known.includes(name) ? [] : [`${place}: found '${name}'; accepted: ${known.join(', ')}${didYouMean(name, known)}`],
+  );
+}
+
+/**
+ * Finds names of figures and checks that do not exist. An objective, policy or expectation for them would never apply.
+ */
+function unknownMeasures(scenario: Scenario): string[] {
+  const { answeredBy = [], predictions = [], slo, gate, variants, traffic, figures, checks } = scenario;
+  const known = new Map([
+    ...namesOf(figures).map((name) => [name, name] as const),
+    ...figureLabels('loads' in traffic ? Object.keys(traffic.loads) : []),
+  ]);
+  return [
+    ...unknownFigures('answeredBy', answeredBy, known),
+    ...predictions.flatMap(({ figure, best = [], worst = [] }, i) => [
+      ...unknownFigures(`predictions.${i}.figure`, [figure], known),
+      // A resolved variant is validated alone, without the names of the others.
+      ...(Object.keys(variants).length === 1
+        ? []
+        : unknownNames(`predictions.${i}`, [...best, ...worst], Object.keys(variants))),
+    ]),
+    ...unknownFigures('slo', Object.keys(slo), known),
+    ...unknownFigures('gate', Object.keys(gate), known),
+    ...Object.entries(variants).flatMap(([name, { expect }]) => [
+      ...unknownFigures(`variants.${name}.expect.figures`, Object.keys(expect?.figures ?? {}), known),
+      ...unknownNames(`variants.${name}.expect.violates`, expect?.violates ?? [], [
+        ...namesOf(checks.custom),
+        ...checkIds(),
+      ]),
+    ]),
+  ];
+}

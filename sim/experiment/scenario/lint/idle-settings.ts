@@ -1,0 +1,86 @@
+import type { SettingNeed } from '../../../notices/settings.ts';
+import { dataMachines, hasReadCache } from '../../cluster/machines.ts';
+import { clusterCode } from '../../schema/cluster-code.ts';
+import { type Warning, warning } from '../../warning.ts';
+import { isAt } from '../file/override.ts';
+import { valueAt } from '../file/set-path.ts';
+import type { LoadedScenario } from '../loaded-scenario.ts';
+import type { LintedVariant } from './rule.ts';
+
+type Needs = Readonly<Record<string, readonly SettingNeed[]>>;
+
+const HEDGE: readonly SettingNeed[] = ['gets', 'figure-of-gets', 'second-replica'];
+
+/** Features that are off by default, with what each needs in order to act. Whoever turns one on expects an effect. */
+const FEATURES: Needs = {
+  'cluster.client.hedge': HEDGE,
+  'cluster.settings.client.hedge': HEDGE,
+  'cluster.client.cacheBytes': ['reads'],
+  'cluster.settings.client.cacheBytes': ['reads'],
+  'cluster.client.staleWithin': ['reads'],
+  'cluster.settings.client.staleWithinMs': ['reads'],
+  'cluster.data.cacheBytes': ['gets', 'cacheable-gets'],
+  'cluster.data.cachePolicy': ['read-cache'],
+  'cluster.data.cacheMaxObjectBytes': ['read-cache'],
+  'cluster.data.cacheCoalescesMisses': ['read-cache'],
+  'cluster.data.cacheSurvivesRestart': ['read-cache'],
+  'cluster.settings.gateway.shardReads': ['erasure-code', 'gets'],
+};
+
+/** Settings that may just describe the user's system. An effect is expected only of a variant's or of `--set`'s. */
+const TUNINGS: Needs = {
+  'cluster.balancer': ['gets'],
+  'cluster.writeQuorum': ['puts'],
+  'cluster.settings.gateway.writeTimeoutMs': ['puts'],
+  'cluster.settings.gateway.attemptTimeoutMs': ['gets'],
+  'cluster.settings.gateway.maxAttempts': ['gets'],
+  'cluster.settings.gateway.outlierEjection': ['gets'],
+  'cluster.settings.gateway.slowStart': ['gets'],
+};
+
+export const PUT_LATENCY = /(^|\.)putP\d+Ms$/;
+const LATENCY = /P\d+\w*Ms$/;
+
+const IS_MET: Record<SettingNeed, (variant: LintedVariant) => boolean> = {
+  gets: ({ sends }) => sends('get'),
+  reads: ({ sends }) => sends('get') || sends('head'),
+  puts: ({ sends }) => sends('put'),
+  // A cache whose size is a percentage has no bytes yet.
+  'cacheable-gets': ({ sends, scenario }) =>
+    dataMachines(scenario.cluster).some(({ disk: { cacheBytes = Infinity, cacheMaxObjectBytes = Infinity } }) =>
+      sends('get', Math.min(cacheBytes, cacheMaxObjectBytes)),
+    ),
+  'figure-of-gets': ({ scenario: { answeredBy = [], slo } }) => {
+    const latencies = (answeredBy.length > 0 ? answeredBy : Object.keys(slo)).filter((figure) => LATENCY.test(figure));
+    return latencies.length === 0 || !latencies.every((figure) => PUT_LATENCY.test(figure));
+  },
+  'second-replica': ({ scenario }) => scenario.cluster.replication > 1,
+  'read-cache': ({ scenario }) => hasReadCache(scenario.cluster),
+  'erasure-code': ({ scenario }) => clusterCode(scenario.cluster).striped,
+};
+
+export function comparesBalancers(variants: readonly LintedVariant[]): boolean {
+  return new Set(variants.map(({ scenario }) => JSON.stringify(scenario.cluster.balancer))).size > 1;
+}
+
+/** Warns of settings that cannot act in any of the variants that have them. */
+export function idleSettings({ overrides }: LoadedScenario, variants: readonly LintedVariant[]): Warning[] {
+  const isChosen = ({ settings }: LintedVariant, setting: string) =>
+    [...Object.keys(settings), ...overrides.flatMap(({ path, origin }) => (origin === '--set' ? path : []))].some(
+      (path) => isAt({ path }, setting) || isAt({ path: setting }, path),
+    );
+  // A quorum must follow the number of replicas, whatever the traffic.
+  const isForced = (variant: LintedVariant, setting: string) =>
+    setting === 'cluster.writeQuorum' &&
+    ['cluster.replication', 'cluster.code'].some((path) => isChosen(variant, path));
+  return Object.entries({ ...FEATURES, ...TUNINGS }).flatMap(([setting, needs]) => {
+    // `balancersOfWrites` speaks for such a comparison.
+    if (setting === 'cluster.balancer' && comparesBalancers(variants)) return [];
+    const having = variants
+      .filter(({ scenario }) => (valueAt(scenario, setting) ?? 0) !== 0)
+      .filter((variant) => setting in FEATURES || (isChosen(variant, setting) && !isForced(variant, setting)));
+    const need = having.length === 0 ? undefined : needs.find((each) => !having.some(IS_MET[each]));
+    const group = setting.slice(0, setting.lastIndexOf('.'));
+    return need === undefined ? [] : warning(group, 'setting-cannot-act', { setting, need });
+  });
+}

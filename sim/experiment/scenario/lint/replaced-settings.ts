@@ -1,0 +1,104 @@
+import { groupBy } from '../../../collections.ts';
+import { isObject } from '../../../input/fields.ts';
+import { type Warning, warning } from '../../warning.ts';
+import { isLeftOut, leafPaths } from '../file/left-out.ts';
+import { isAt, type Override } from '../file/override.ts';
+import { valueAt } from '../file/set-path.ts';
+import type { LoadedScenario, ResolvedVariant } from '../loaded-scenario.ts';
+import { settingsOfVariant, writtenVariant } from '../variant.ts';
+
+/** The fields of `cluster.client` that have another name in `cluster.settings.client`. */
+const CLIENT_NAMES: Readonly<Record<string, string>> = { staleWithin: 'staleWithinMs', reads: 'metadataReads' };
+
+/** Warns of values that the user gave, and that a variant, a sweep, a later `--set` or another setting replaces. */
+export function replacedSettings(loaded: LoadedScenario, resolved: readonly ResolvedVariant[]): Warning[] {
+  const given = loaded.overrides.filter(({ origin }) => origin !== 'study' && origin !== '--sweep');
+  const losses = resolved.flatMap(({ name: variant }) =>
+    lossesIn(loaded, variant, given).map((loss) => ({ ...loss, variant })),
+  );
+  const byVariants = [...groupBy(losses, ({ setting, by }) => `${setting} ${by}`).values()].flatMap((same) => {
+    const variants = same.map(({ variant }) => variant);
+    return same.slice(0, 1).map(({ setting, option, by, variant }) => {
+      return warning(`variants.${variant}`, 'replaced-by-variant', { setting, option, by, variants });
+    });
+  });
+  return [...replacedByOptions(given, loaded.sweep?.axis.path), ...byVariants, ...replacedBySettings(loaded, resolved)];
+}
+
+function replacedBySettings(loaded: LoadedScenario, resolved: readonly ResolvedVariant[]): Warning[] {
+  const losses = resolved.flatMap((each) => overruledIn(loaded, each).map((loss) => ({ ...loss, variant: each.name })));
+  return [...groupBy(losses, ({ setting, by }) => `${setting} ${by}`).values()].flatMap((same) => {
+    const variants = same.map(({ variant }) => variant);
+    return same.slice(0, 1).map(({ setting, by }) => warning(by, 'replaced-by-setting', { setting, by, variants }));
+  });
+}
+
+/** The settings of a variant over which another of its settings takes precedence. */
+function overruledIn(loaded: LoadedScenario, { name, scenario, settings }: ResolvedVariant): Omit<Loss, 'option'>[] {
+  const { client = {}, code, replication } = scenario.cluster;
+  const ofClient = Object.keys(client)
+    .map((field) => ({
+      setting: `cluster.client.${field}`,
+      by: `cluster.settings.client.${CLIENT_NAMES[field] ?? field}`,
+    }))
+    .filter(({ setting, by }) => valueAt(scenario, setting) !== undefined && valueAt(scenario, by) !== undefined);
+  // The file's own replication is meant for the variants without a code.
+  const setting = 'cluster.replication';
+  const ofSet = loaded.overrides.findLast(({ path, origin }) => path === setting && origin === '--set');
+  const isCodedOver = code !== undefined && Number(settings[setting] ?? ofSet?.value ?? replication) !== replication;
+  const own = settingsOfVariant(loaded, name);
+  const ofOrder = own.flatMap((earlier, position) => {
+    const later = own.slice(position + 1).findLast(({ path }) => isAt(earlier, path));
+    return later === undefined ? [] : { setting: earlier.path, by: later.path };
+  });
+  return [...ofClient, ...(isCodedOver ? [{ setting, by: 'cluster.code' }] : []), ...ofOrder];
+}
+
+interface Loss {
+  readonly setting: string;
+  /** The option that gave the value; null if the file did. */
+  readonly option: string | null;
+  /** The path that the variant sets. */
+  readonly by: string;
+}
+
+function lossesIn(loaded: LoadedScenario, name: string, given: readonly Override[]): Loss[] {
+  const own = settingsOfVariant(loaded, name);
+  const variant = writtenVariant(loaded, name);
+  const differs = (path: string) =>
+    JSON.stringify(valueAt(variant, path)) !== JSON.stringify(valueAt(loaded.raw, path));
+  const ofOptions = given.flatMap(({ path, value, origin }) =>
+    // Other options expand to values that evenkeel chose, and which a variant may well refine.
+    (origin === '--set' ? leafPaths(path, value) : [path]).flatMap((setting) => {
+      const by = own.findLast((each) => isAt({ path: setting }, each.path));
+      return by !== undefined && differs(setting) ? { setting, option: origin, by: by.path } : [];
+    }),
+  );
+  const ofFile = own.flatMap(({ path: by }) =>
+    leftOutBelow(by, loaded.raw, variant)
+      .filter((setting) => !ofOptions.some((loss) => isAt({ path: loss.setting }, setting)))
+      .map((setting) => ({ setting, option: null, by })),
+  );
+  return [...ofOptions, ...ofFile];
+}
+
+function leftOutBelow(place: string, scenario: unknown, variant: unknown): string[] {
+  const group = valueAt(scenario, place);
+  if (!isObject(group) || 'toJSON' in group) return [];
+  return Object.keys(group).flatMap((field) => {
+    const path = `${place}.${field}`;
+    return isLeftOut(path, scenario, variant) ? path : leftOutBelow(path, scenario, variant);
+  });
+}
+
+/** A later `--set` of the very same path is the usual way to change one's mind, and no mistake. */
+function replacedByOptions(given: readonly Override[], sweptPath: string | undefined): Warning[] {
+  const sets = given.filter(({ origin }) => origin === '--set');
+  return sets.flatMap(({ path: setting }, position) => {
+    if (sweptPath !== undefined && isAt({ path: setting }, sweptPath))
+      return warning('sweep', 'replaced-by-option', { setting, option: 'sweep', by: sweptPath });
+    const later = sets.slice(position + 1).findLast(({ path }) => setting.startsWith(`${path}.`));
+    if (later === undefined) return [];
+    return warning(later.path, 'replaced-by-option', { setting, option: '--set', by: later.path });
+  });
+}

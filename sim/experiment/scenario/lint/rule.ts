@@ -1,0 +1,31 @@
+import type { Notice } from '../../../notices/notice.ts';
+import type { Comparison } from '../../../record/schema.ts';
+import type { Demand } from '../../demand/demand.ts';
+import type { Scenario } from '../../schema/scenario-schema.ts';
+import type { Warning } from '../../warning.ts';
+import type { ResolvedVariant } from '../loaded-scenario.ts';
+import type { RangeSurvey } from './range-survey.ts';
+import type { Sends } from './sent-requests.ts';
+
+/** A variant with its estimated load. */
+export interface LintedVariant extends ResolvedVariant {
+  readonly demand: Demand;
+  readonly sends: Sends;
+  readonly keyCount: number;
+  /** The mean bytes that a data node stores; computed only if data nodes have caches. */
+  readonly bytesPerNode: number;
+  /** Whether the first part of a log warms the caches. */
+  readonly hasSplitLog: boolean;
+  /** How the traffic falls on key ranges; set only if keys are ordered. */
+  readonly ranges?: RangeSurvey | undefined;
+  /** How the trace is replayed; set only if the traffic is a single recorded trace. */
+  readonly replay?: Comparison['replay'];
+  /** Assumptions that were made in reading the variant's recorded traffic. */
+  readonly notices: readonly Notice[];
+}
+
+/**
+ * Detects one kind of mistake. A rule stays silent if the setting may be intended, because false warnings get ignored.
+ * `written` is the scenario before defaults.
+ */
+export type Rule = (scenario: Scenario, variants: readonly LintedVariant[], written: unknown) => readonly Warning[];

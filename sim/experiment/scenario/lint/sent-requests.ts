@@ -1,0 +1,28 @@
+import { Kernel } from '../../../simulator/kernel/kernel.ts';
+import { mergeByTime } from '../../../traffic/merge.ts';
+import type { TrafficPlan } from '../../../traffic/plan.ts';
+import type { Operation } from '../../../traffic/request.ts';
+
+/** Whether the traffic has a request of this kind, and of at most this size. */
+export type Sends = (op: Operation, maxBytes?: number) => boolean;
+
+/** Looks as far as it must: a sample cannot show that there is none, since a log may write first and read later. */
+export function sendsOf(plan: TrafficPlan): Sends {
+  const answers = new Map<string, boolean>();
+  return (op, maxBytes = Infinity) => {
+    const question = `${op} ${maxBytes}`;
+    const answer = answers.get(question) ?? hasRequest(plan, op, maxBytes);
+    answers.set(question, answer);
+    return answer;
+  };
+}
+
+function hasRequest(plan: TrafficPlan, wanted: Operation, maxBytes: number): boolean {
+  const kernel = new Kernel('lint');
+  const sources = plan.loads((purpose) => kernel.stream(purpose)).map(({ source }) => source);
+  for (const { op, sizeBytes, detail } of mergeByTime(sources, plan.durationMs)) {
+    const isWanted = op === wanted || (wanted === 'get' && detail?.readFirst);
+    if (isWanted && (detail?.range?.lengthBytes ?? sizeBytes) <= maxBytes) return true;
+  }
+  return false;
+}

@@ -1,0 +1,47 @@
+import { describe, expect, it } from 'vitest';
+import { smallScenario } from '../../../testdata/trials.ts';
+import { componentOf, layOut } from '../../cluster/components.ts';
+import { scenarioSchema } from '../../schema/scenario-schema.ts';
+import { editorTypes } from './editor-types.ts';
+import { settingsPage } from './page.ts';
+import { allSettings, findSettings } from './settings.ts';
+
+const settings = allSettings();
+
+describe('the reference of settings', () => {
+  it('is committed as it is generated; run this file with --update to rewrite it', async () => {
+    await expect(settingsPage()).toMatchFileSnapshot('../../../docs/reference/settings.md');
+    await expect(editorTypes()).toMatchFileSnapshot('../../schema/setting-hints.ts');
+  });
+
+  it('gives every setting a meaning', () => {
+    expect(settings.filter(({ meaning }) => meaning === '').map(({ path, of }) => `${path} ${of}`)).toEqual([]);
+  });
+
+  it.each([
+    ['cluster.settings.gateway.attemptTimeoutMs', 'time', '1s'],
+    ['cluster.settings.metadata.transfers.bytesPerSecond', 'size/s', '32mb'],
+    ['cluster.network.lossRate', 'share', '0'],
+    ['cluster.data.disk.capacity', 'size', '64gb'],
+    ['cluster.balancer', 'file, name', 'power-of-two'],
+    ['hotspot.for', 'time', '1s'],
+    ['traffic.rate', '1/s', 'required'],
+  ])('gives %s in %s, by default %s', (path, unit, byDefault) => {
+    expect(settings.find((setting) => setting.path === path)).toMatchObject({ unit, byDefault });
+  });
+
+  it.each(['client', 'gateway', 'dataNode', 'metadata'])('lists exactly what a %s accepts', (component) => {
+    const input = smallScenario({ cluster: { data: { count: 3 }, settings: { [component]: { '?': 1 } } } });
+    const { cluster } = scenarioSchema.parse(input);
+    const nodes = layOut(cluster);
+    const listed = settings.flatMap(({ path }) => path.split(`cluster.settings.${component}.`)[1]?.split('.')[0] ?? []);
+    const accepted = new RegExp(`accepted: ${[...new Set(listed)].join(', ')}$`);
+    expect(() => nodes.map((node) => componentOf(node, nodes, cluster))).toThrow(accepted);
+  });
+
+  it('is searched by all words, in any case', () => {
+    expect(findSettings(['OVERDUE', 'silence']).map(({ path }) => path)).toEqual([
+      'cluster.settings.gateway.overdueMs',
+    ]);
+  });
+});

@@ -1,0 +1,48 @@
+import type { ImportInput } from './cluster-import.ts';
+import type { Omissible, ScenarioInput } from './scenario-schema.ts';
+import type { SettingHints } from './setting-hints.ts';
+import type { WithUnits } from './with-units.ts';
+
+type Hinted<T> = T | (T & SettingHints);
+type Short<T> = T extends unknown ? Omit<T, Omissible> & Partial<Pick<ScenarioInput, Omissible>> : never;
+type ClusterInput = ScenarioInput['cluster'];
+
+/** A scenario whose data nodes are those of a real cluster. */
+type ImportingScenario = Omit<ScenarioInput, 'cluster'> & {
+  cluster: Omit<ClusterInput, 'zones' | 'data'> & { import: ImportInput; data?: Omit<ClusterInput['data'], 'count'> };
+};
+
+/**
+ * The argument and result of {@link defineScenario}.
+ *
+ * @example `const longer = (base: ScenarioDefinition) => defineScenario({ ...base, duration: '2m' })`
+ */
+export type ScenarioDefinition = ScenarioInput | ImportingScenario;
+
+/**
+ * Gives a scenario its types, with which editors complete and explain each setting. The loader checks the values.
+ *
+ * @example
+ * ```ts
+ * export default defineScenario({
+ *   name: 'slow-node',
+ *   question: 'Does a slow disk show in p99?',
+ *   hypothesis: 'Round robin keeps sending reads to it, and they queue.',
+ *   duration: '20s',
+ *   cluster: { data: { count: 9 }, replication: 3 },
+ *   traffic: { rate: 600, keys: { count: 2_000 } },
+ *   faults: [at('8s').slowDisk('data-2', { factor: 4 }).for('6s')],
+ *   variants: { 'round-robin': { balancer: 'round-robin' }, 'power-of-two': { balancer: 'power-of-two' } },
+ * });
+ * ```
+ */
+export function defineScenario(scenario: Hinted<ScenarioDefinition>): ScenarioDefinition;
+/** Also accepts texts with units, such as `'1s'`, in place of numbers. */
+export function defineScenario(scenario: Hinted<WithUnits<ScenarioDefinition>>): WithUnits<ScenarioDefinition>;
+/** Also accepts a short scenario, which needs only a cluster and traffic. */
+export function defineScenario(
+  scenario: Hinted<WithUnits<Short<ScenarioDefinition>>>,
+): WithUnits<Short<ScenarioDefinition>>;
+export function defineScenario(scenario: object): object {
+  return scenario;
+}
