@@ -9,8 +9,9 @@ import { type HuntLimits, hunt, TRIAL_LIMIT_MS } from '../../search/mutation/hun
 import { HuntCache } from '../../search/mutation/hunt-cache.ts';
 import { MutantProcess } from '../../search/mutation/mutant-process.ts';
 import { formatResultTable, type Row, writeTable } from '../../search/mutation/report.ts';
+import { requireKnown } from '../../studies/known-names.ts';
 import { setExitCode } from '../failure.ts';
-import { parseNames, parseTime, parseTrials, parseWhole, requireKnown } from '../options.ts';
+import { parseNames, parseTime, parseTrials, parseWhole } from '../options.ts';
 
 interface MutantOptions {
   readonly only?: readonly string[];

@@ -9,11 +9,11 @@ import { scenarioNames } from '../../experiment/scenario/file/find.ts';
 import { MAX_SCENARIO_SEEDS } from '../../experiment/scenario/file/limits.ts';
 import { unlessOtherModule } from '../../experiment/scenario/file/read.ts';
 import { type PlannedSession, planSession } from '../../studies/compare/plan.ts';
+import { requireKnown } from '../../studies/known-names.ts';
 import {
   jobsOption,
   parseNames,
   type RunOptions,
-  requireKnown,
   verboseOption,
   wholeBetween,
   withCacheOptions,

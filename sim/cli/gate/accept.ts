@@ -1,103 +1,28 @@
-import { userInfo } from 'node:os';
-import { resolve } from 'node:path';
 import { Command } from 'commander';
-import { readBaseline, writeBaseline } from '../../../reports/gate/baseline.ts';
-import { describeLackOfSeeds, judge } from '../../../reports/gate/judge/judge.ts';
-import { describeAccepted, type StoredBaseline } from '../../../reports/gate/output/accepted.ts';
-import { describeTraitChange } from '../../../reports/gate/output/trait-words.ts';
-import type { JudgedFigure } from '../../../reports/gate/result.ts';
-import { caseOf, failuresWithoutBaseline } from '../../../reports/gate/suite.ts';
-import { describeFigure, describeViolation } from '../../../reports/gate/words.ts';
-import { placeOf } from '../../experiment/scenario/file/find.ts';
-import { UserError } from '../../experiment/user-error.ts';
-import { claimFolder } from '../../files.ts';
+import { describeAccepted } from '../../../reports/gate/output/accepted.ts';
+import { describeViolation } from '../../../reports/gate/words.ts';
+import { acceptSuite } from '../../studies/gate/accept.ts';
+import { planSuite } from '../../studies/gate/suite.ts';
 import { exitCodeOf } from '../failure.ts';
-import { planSuite, runSuite, type Suite, type SuiteOptions, suiteRun } from './suite.ts';
-import { planTraits, traitsToStore } from './traits.ts';
+import { type SuiteFlags, withRunner } from './runner.ts';
 
 export function acceptCommand(): Command {
   return new Command('accept')
     .description('run the gate suite and make its figures the new baselines')
     .requiredOption('--reason <text>', 'why the figures changed; stored with the baselines')
     .action(async (_own: unknown, self: Command) => {
-      const options = self.optsWithGlobals<SuiteOptions & { reason: string }>();
+      const options = self.optsWithGlobals<SuiteFlags & { reason: string }>();
       if (options.reason.trim() === '')
         self.error("error: option '--reason': found an empty text; accepted: why the figures may change");
       await accept(process.cwd(), options);
     });
 }
 
-async function accept(root: string, options: SuiteOptions & { readonly reason: string }): Promise<void> {
+async function accept(root: string, options: SuiteFlags & { readonly reason: string }): Promise<void> {
   const suite = await planSuite(root, options);
-  requireSeeds(suite);
-  const plan = await planTraits(root, suite, options);
-  const folder = resolve(root, options.baselines);
-  await claimFolder(
-    folder,
-    Object.fromEntries(suite.sessions.map(({ loaded }) => [`${loaded.scenario.name}.json`, 'baseline'])),
-  );
-  const runs = await runSuite(root, suite, options);
-  if (runs === undefined) return;
-  const violations = runs.flatMap((run) => run.violations);
-  if (violations.length > 0) {
-    for (const violation of violations) process.stderr.write(`${describeViolation(violation)}\n`);
-    process.exitCode = exitCodeOf({ violated: violations });
-    return;
-  }
-  const unacceptable = failuresWithoutBaseline(runs.map(suiteRun));
-  if (unacceptable.length > 0)
-    throw new UserError(
-      unacceptable.map((row) => `${describeFigure(row)}; a new baseline can't change that`).join('\n'),
-    );
-  const pending = [];
-  for (const run of runs.map(suiteRun)) {
-    // Accepting must also replace an unusable baseline.
-    const earlier = await readBaseline(folder, run.measurement.scenario).catch(() => undefined);
-    const rows = judge([caseOf(run, earlier)]);
-    pending.push({ run, earlier, rows });
-  }
-  enforceRatchets(pending.flatMap(({ rows }) => rows));
-  const traits = await traitsToStore(
-    plan,
-    new Map(pending.map(({ run, earlier }) => [run.measurement.scenario, earlier])),
-  );
-  const stored: StoredBaseline[] = [];
-  for (const { run, earlier, rows } of pending) {
-    const { scenario } = run.measurement;
-    const changes = [
-      ...rows.filter(({ judgement }) => judgement !== 'same').map(describeFigure),
-      ...traits.changes.filter((row) => row.scenario === scenario).map(describeTraitChange),
-    ];
-    const accepted = {
-      reason: options.reason,
-      author: userInfo().username,
-      on: new Date().toISOString().slice(0, 10),
-      changes: earlier === undefined ? [] : changes,
-    };
-    const content = { ...run, traits: traits.stored.get(scenario) };
-    const file = placeOf(root, await writeBaseline(folder, content, accepted, earlier));
-    stored.push({ ...content, file, changes: earlier && changes });
-  }
-  process.stdout.write(describeAccepted(stored));
-}
-
-/** @throws UserError if a scenario has too few seeds for its paired policies */
-function requireSeeds({ sessions }: Suite): void {
-  const lines = describeLackOfSeeds(
-    sessions.map(({ loaded: { scenario }, variants, seeds }) => ({
-      scenario: scenario.name,
-      policies: scenario.gate,
-      variants: variants.length,
-      seeds: seeds.length,
-    })),
-  );
-  if (lines.length > 0) throw new UserError(lines.join('\n'));
-}
-
-/** @throws UserError if a figure with a ratchet got worse */
-function enforceRatchets(rows: readonly JudgedFigure[]): void {
-  const slack = rows.filter(({ policy, judgement }) => policy === 'ratchet' && judgement === 'regressed');
-  if (slack.length === 0) return;
-  const lines = slack.map((row) => `${describeFigure(row)}; a ratchet may not get worse: fix it, or change its policy`);
-  throw new UserError(lines.join('\n'));
+  const outcome = await withRunner(root, options, (runner) => acceptSuite(root, suite, options, runner));
+  if (outcome.kind === 'stored') process.stdout.write(describeAccepted(outcome.baselines));
+  if (outcome.kind !== 'violated') return;
+  for (const violation of outcome.violations) process.stderr.write(`${describeViolation(violation)}\n`);
+  process.exitCode = exitCodeOf({ violated: outcome.violations });
 }

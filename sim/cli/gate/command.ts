@@ -1,26 +1,26 @@
-import { basename, dirname, join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { Command } from 'commander';
 import { gateMarkdown } from '../../../reports/gate/output/markdown.ts';
-import { failurePage, traitsPage } from '../../../reports/gate/output/page.ts';
 import { formatForTerminal, githubAnnotations } from '../../../reports/gate/output/terminal.ts';
 import { bencherJson, githubBenchmarkJson } from '../../../reports/gate/output/trackers.ts';
-import { failingFigures } from '../../../reports/gate/words.ts';
-import { placeOf } from '../../experiment/scenario/file/find.ts';
-import { requireReplaceable, writeOwn } from '../../files.ts';
+import { requireReplaceable } from '../../files.ts';
 import { isPackaged } from '../../installation.ts';
-import { writeReports } from '../../studies/compare/run.ts';
+import { type GateRun, gateAgainstBaselines } from '../../studies/gate/against-baselines.ts';
+import { gateAgainstRevision } from '../../studies/gate/against-revision.ts';
+import { writeGateReports } from '../../studies/gate/reports.ts';
+import { DEFAULT_FOLDERS, planSuite, type Suite, suiteRun } from '../../studies/gate/suite.ts';
 import { exitCodeOf } from '../failure.ts';
 import { jobsOption, parseNames, withCacheOptions } from '../options.ts';
+import { printShard } from '../output/comparison.ts';
 import { claimResultFiles, type ResultFiles, withResultFiles, writeResultFiles } from '../output/result-files.ts';
+import { runTrials } from '../session.ts';
 import { shardOption } from '../shard-option.ts';
 import { acceptCommand } from './accept.ts';
-import { type GateRun, gateAgainstBaselines } from './against-baselines.ts';
-import { gateAgainstRevision } from './against-revision.ts';
 import { historyCommand } from './history.ts';
-import { powerCommand } from './power-command.ts';
-import { DEFAULT_FOLDERS, planSuite, runShard, type SuiteOptions, suiteRun } from './suite.ts';
+import { powerCommand } from './power.ts';
+import { type SuiteFlags, withRunner } from './runner.ts';
 
-interface GateOptions extends SuiteOptions, ResultFiles {
+interface GateOptions extends SuiteFlags, ResultFiles {
   readonly against?: string;
   readonly wallClock: boolean;
   readonly report?: true;
@@ -53,10 +53,11 @@ async function gate(root: string, options: GateOptions): Promise<void> {
   requireReplaceable(resolve(root, options.out, 'traits.html'), 'page');
   const suite = await planSuite(root, options);
   if (options.shard !== undefined) return runShard(root, suite, options);
-  const judged =
+  const judged = await withRunner(root, options, (runner) =>
     options.against === undefined
-      ? await gateAgainstBaselines(root, suite, options)
-      : await gateAgainstRevision(root, options.against, suite, options);
+      ? gateAgainstBaselines(root, suite, options, runner)
+      : gateAgainstRevision(root, options.against, suite, options, runner),
+  );
   if (judged === undefined) return;
   const result = { ...judged.result, reports: await writeGateReports(root, judged, options) };
   process.exitCode = exitCodeOf({ verdict: result.verdict });
@@ -77,30 +78,13 @@ async function writeOutputs(root: string, { runs, result }: GateRun, options: Ga
     for (const line of githubAnnotations(result)) process.stderr.write(`${line}\n`);
 }
 
-/**
- * Writes the HTML reports and returns their paths. Each takes a second, so by default only failing scenarios get one.
- */
-async function writeGateReports(
-  root: string,
-  { runs, bases, oldRecords, worse, result }: GateRun,
-  options: GateOptions,
-): Promise<readonly string[]> {
-  const failed = new Set([...failingFigures(result), ...result.violated].map(({ scenario }) => scenario));
-  const paths: string[] = [];
-  for (const { trials, measurement } of runs) {
-    const { scenario } = measurement;
-    if (options.report !== true && !failed.has(scenario)) continue;
-    const report = await writeReports(root, trials, options);
-    const page = failed.has(scenario) ? join(dirname(report), 'gate.html') : report;
-    const records = { before: oldRecords?.get(scenario) ?? [], now: trials.records };
-    const sides = { baseline: bases.get(scenario)?.measurement, now: measurement, runs: records };
-    if (page !== report) await writeOwn(page, 'page', await failurePage(result, sides, basename(report)));
-    paths.push(placeOf(root, page));
+/** Runs one shard of every scenario. The verdict needs all shards, so it comes with the merge. */
+async function runShard(root: string, { sessions }: Suite, options: GateOptions): Promise<void> {
+  for (const session of sessions) {
+    const trials = await runTrials(root, session, options);
+    if (!trials.complete) return;
+    printShard(root, trials);
   }
-  if (worse.length === 0) return paths;
-  const page = resolve(root, options.out, 'traits.html');
-  await writeOwn(page, 'page', await traitsPage(result, worse));
-  return [...paths, placeOf(root, page)];
 }
 
 function withSuiteOptions(command: Command): Command {

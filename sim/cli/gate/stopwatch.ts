@@ -1,27 +1,11 @@
 import { Bench } from 'tinybench';
+import type { Ask, Ready, Sample } from '../../studies/gate/wall-clock/messages.ts';
 import { GROUPS, type Task } from './tasks.ts';
 
 /**
  * One side of a wall-clock comparison: a process that reports its tasks and times them on request. This file and the
- * benchmarks are copied into the other revision, so they may import nothing that older revisions lack.
+ * benchmarks are copied into the other revision, so they may import no code that older revisions lack.
  */
-
-/** The first message to the parent process. */
-export interface Ready {
-  readonly tasks: readonly { readonly name: string; readonly unit: string }[];
-  /** The groups of benchmarks that this revision cannot run, and why. */
-  readonly failures: readonly { readonly group: string; readonly why: string }[];
-}
-
-/** Asks for the time of one run of a task. */
-export interface Ask {
-  readonly task: string;
-}
-
-/** Median time of a run, over as many runs as fit into a few ms. */
-export interface Sample {
-  readonly ms: number;
-}
 
 /**
  * The length of a sample: long enough for the timer's resolution, and short enough that a slow period of the machine

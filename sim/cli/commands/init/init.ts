@@ -8,7 +8,7 @@ import { type Family, families } from '../../../experiment/schema/scenario-schem
 import { UserError } from '../../../experiment/user-error.ts';
 import { writeWhole } from '../../../files.ts';
 import { commandLine, HOME, isCheckout, MANUAL } from '../../../installation.ts';
-import { foldersUpTo, type PackageManager, textOf } from '../../gate/package-manager.ts';
+import { foldersUpTo, type PackageManager, textOf } from '../../../studies/gate/revision/package-manager.ts';
 import { algorithmFiles, LANGUAGES, type Language } from './init-algorithm.ts';
 import { CONFIG, EXAMPLES } from './init-files.ts';
 import { repositoryOf, workflow, workflowFile } from './init-workflow.ts';

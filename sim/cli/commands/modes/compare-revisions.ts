@@ -9,10 +9,11 @@ import type { Comparison, RunRecord } from '../../../record/schema.ts';
 import { recordFileName, writeRecord } from '../../../record/write.ts';
 import type { PlannedSession } from '../../../studies/compare/plan.ts';
 import { type SessionResult, writeReports } from '../../../studies/compare/run.ts';
-import { installChangedPackages } from '../../gate/base-install.ts';
-import { runBase } from '../../gate/base-revision.ts';
-import { findFirstDivergence } from '../../gate/first-divergence.ts';
-import { shareCache, type Worktree, withWorktree } from '../../gate/worktree.ts';
+import { findFirstDivergence } from '../../../studies/gate/first-divergence.ts';
+import { installChangedPackages } from '../../../studies/gate/revision/base-install.ts';
+import { runBase } from '../../../studies/gate/revision/base-revision.ts';
+import { shareCache, type Worktree, withWorktree } from '../../../studies/gate/revision/worktree.ts';
+import { interruptible } from '../../interrupt.ts';
 import type { RunOptions } from '../../options.ts';
 import { runTrials } from '../../session.ts';
 
@@ -34,7 +35,7 @@ export async function compareRevisions(
   const { reference, loaded } = session;
   const claim = () => StagedFolder.claim(resolve(root, options.out), `${loaded.scenario.name}-revisions`);
   (await claim()).drop();
-  return withWorktree(root, revision, async (tree) => {
+  const compareWith = async (tree: Worktree) => {
     const here = await runTrials(root, session, { ...options, out: join(tree.root, 'reports/out/here') });
     if (!here.complete) return undefined;
     const note = (text: string) => {
@@ -63,7 +64,8 @@ export async function compareRevisions(
     }
     const result = { folder: await staged.publish(comparison), comparison, records, complete: true };
     return { ...result, report: await writeReports(root, result, options) };
-  });
+  };
+  return interruptible((interrupt) => withWorktree(root, revision, interrupt, compareWith));
 }
 
 /**

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { withScratchFolder, writeWhole } from '../../files.ts';
+import { withScratchFolder, writeWhole } from '../../../files.ts';
 import { changedPackages } from './changed-packages.ts';
 
 type Versions = Readonly<Record<string, string>>;

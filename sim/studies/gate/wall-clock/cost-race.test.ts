@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Family } from '../../experiment/schema/scenario-schema.ts';
+import type { Family } from '../../../experiment/schema/scenario-schema.ts';
 import { raceCosts, type Side } from './cost-race.ts';
 
 const PLAN = 'time of a plan at rest, 12 nodes';

@@ -2,12 +2,12 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { transform } from 'esbuild';
 import { describe, expect, it } from 'vitest';
-import { mutated } from '../../mutants/mutate.ts';
-import { HARMLESS, REGRESSIONS } from './power-changes.ts';
-import { RESULT_PLACE } from './power-command.ts';
-import { planSuite } from './suite.ts';
+import { mutated } from '../../../mutants/mutate.ts';
+import { planSuite } from '../suite.ts';
+import { HARMLESS, REGRESSIONS } from './changes.ts';
+import { RESULT_PLACE } from './study.ts';
 
-const root = join(import.meta.dirname, '../../..');
+const root = join(import.meta.dirname, '../../../..');
 
 describe('the changes that the gate is measured by', () => {
   it.each([...HARMLESS, ...REGRESSIONS])('$id fits the code as it is now', async (change) => {

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { readdir, realpath, symlink } from 'node:fs/promises';
 import { dirname, join, relative, sep } from 'node:path';
-import { makeFolder } from '../../files.ts';
-import { HOME } from '../../installation.ts';
+import { makeFolder } from '../../../files.ts';
+import { HOME } from '../../../installation.ts';
 import { git } from './git.ts';
 
 /**

@@ -1,4 +1,4 @@
-import type { Mutant } from '../../mutants/mutant.ts';
+import type { Mutant } from '../../../mutants/mutant.ts';
 
 /** A change that is planted in a copy of the project. */
 export type Change = Pick<Mutant, 'id' | 'description' | 'edits'>;

@@ -1,6 +1,6 @@
-import { measuredTrialSchema } from '../../../reports/gate/measurement.ts';
-import { loadScenario, resolveVariant } from '../../experiment/scenario/load.ts';
-import { runTrial } from '../../experiment/trial.ts';
+import { measuredTrialSchema } from '../../../../reports/gate/measurement.ts';
+import { loadScenario, resolveVariant } from '../../../experiment/scenario/load.ts';
+import { runTrial } from '../../../experiment/trial.ts';
 
 /** One trial of the gate suite for a changed copy of the project. */
 export interface CopyTask {

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { writeBaseline } from '../../../reports/gate/baseline.ts';
 import { historyPage, historyTable } from '../../../reports/gate/output/history.ts';
-import { git } from './git.ts';
 import { readHistory } from './history.ts';
+import { git } from './revision/git.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'gate history '));
 afterAll(() => rmSync(root, { recursive: true }));

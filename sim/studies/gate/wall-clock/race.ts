@@ -2,9 +2,9 @@ import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { copyFile, mkdir, readdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { confirmRegressions, judgeWallClock, type Timing } from '../../../reports/gate/judge/wall-clock.ts';
-import type { Ask, Ready, Sample } from './stopwatch.ts';
-import type { Worktree } from './worktree.ts';
+import { confirmRegressions, judgeWallClock, type Timing } from '../../../../reports/gate/judge/wall-clock.ts';
+import type { Worktree } from '../revision/worktree.ts';
+import type { Ask, Ready, Sample } from './messages.ts';
 
 const HARNESS = 'sim/cli/gate';
 /** The number of timing rounds. Each round takes four samples of every task: base, head, head, base. */

@@ -18,15 +18,13 @@ import { resolveVariant } from '../../experiment/scenario/load.ts';
 import { type Family, families } from '../../experiment/schema/scenario-schema.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { didYouMean } from '../../names.ts';
-import { COSTS } from '../../studies/traits/costs.ts';
-import { Examiner } from '../../studies/traits/examiner.ts';
-import { failedTraits, TRAITS_VERSION } from '../../studies/traits/measure.ts';
-import type { Source } from '../../studies/traits/worker.ts';
-import { interruptible } from '../interrupt.ts';
-import { progressLines } from '../output/progress.ts';
-import { raceCosts } from './cost-race.ts';
-import type { Suite, SuiteOptions } from './suite.ts';
-import type { Worktree } from './worktree.ts';
+import { COSTS } from '../traits/costs.ts';
+import { Examiner } from '../traits/examiner.ts';
+import { failedTraits, TRAITS_VERSION } from '../traits/measure.ts';
+import type { Source } from '../traits/worker.ts';
+import type { Worktree } from './revision/worktree.ts';
+import type { Runner, Suite, SuiteOptions } from './suite.ts';
+import { raceCosts } from './wall-clock/cost-race.ts';
 
 /** Judges the traits and costs of the custom algorithms in a suite. */
 
@@ -42,14 +40,13 @@ interface AlgorithmUse {
 /** One algorithm with one set of options, and its first use in each scenario. */
 type Uses = readonly [AlgorithmUse, ...AlgorithmUse[]];
 
-export interface TraitPlan {
+export interface TraitPlan extends Pick<Runner, 'note' | 'interrupt'> {
   readonly algorithms: readonly Uses[];
   /**
    * The traits that may get worse. Undefined if the configuration does not mention traits: no trait then fails the
    * gate.
    */
   readonly except: readonly string[] | undefined;
-  readonly note: (text: string) => void;
 }
 
 /** Both versions of an algorithm whose traits got worse, for the page. */
@@ -66,7 +63,7 @@ export interface TraitFindings {
 }
 
 /** @throws UserError if the configuration names a trait that does not exist */
-export async function planTraits(root: string, { sessions }: Suite, options: SuiteOptions): Promise<TraitPlan> {
+export async function planTraits(root: string, { sessions }: Suite, { note, interrupt }: Runner): Promise<TraitPlan> {
   const { traits } = await readConfig(root);
   const uses = sessions.flatMap(({ loaded, variants }) =>
     variants.flatMap((variant) =>
@@ -84,11 +81,7 @@ export async function planTraits(root: string, { sessions }: Suite, options: Sui
     const [first, ...others] = all.filter((use) => use === all.find(({ scenario }) => scenario === use.scenario));
     return first === undefined ? [] : [[first, ...others]];
   });
-  return {
-    algorithms,
-    except: parseTraitExceptions(traits),
-    note: progressLines('gate', { quiet: options.quiet === true }),
-  };
+  return { algorithms, except: parseTraitExceptions(traits), note, interrupt };
 }
 
 function parseTraitExceptions(traits: Config['traits']): readonly string[] | undefined {
@@ -230,12 +223,13 @@ async function traitsAcceptedSince(tree: Worktree, use: AlgorithmUse, now: reado
     .map(({ name }) => name);
 }
 
-function measureTraits({ note }: TraitPlan, { algorithm, source }: AlgorithmUse): Promise<readonly MeasuredTrait[]> {
+function measureTraits(
+  { note, interrupt }: TraitPlan,
+  { algorithm, source }: AlgorithmUse,
+): Promise<readonly MeasuredTrait[]> {
   note(`traits of ${algorithm}`);
-  return interruptible((interrupt) => {
-    const examiner = new Examiner(interrupt);
-    return examiner.traitsOf(source).finally(() => examiner.stop());
-  });
+  const examiner = new Examiner(interrupt);
+  return examiner.traitsOf(source).finally(() => examiner.stop());
 }
 
 function baselineKey({ variant, family }: AlgorithmUse): string {

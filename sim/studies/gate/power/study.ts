@@ -1,52 +1,29 @@
 import { availableParallelism } from 'node:os';
-import { join } from 'node:path';
-import { Command } from 'commander';
-import { formatMs } from '../../../reports/answer/format.ts';
-import type { Builds } from '../../../reports/gate/power/draw.ts';
-import { estimateGatePower, type PlantedRegression } from '../../../reports/gate/power/power.ts';
-import { powerForReadme, powerForTerminal } from '../../../reports/gate/power/tables.ts';
-import { writeTable } from '../../search/mutation/report.ts';
-import { jobsOption, parseNames, wholeBetween } from '../options.ts';
-import { progressLines } from '../output/progress.ts';
-import { HARMLESS, REGRESSIONS } from './power-changes.ts';
-import { type CopyOptions, measureCopies } from './power-copies.ts';
-import { planSuite, type Suite, type SuiteOptions } from './suite.ts';
+import { formatMs } from '../../../../reports/answer/format.ts';
+import type { Builds } from '../../../../reports/gate/power/draw.ts';
+import { estimateGatePower, type PlantedRegression } from '../../../../reports/gate/power/power.ts';
+import type { Runner, Suite, SuiteOptions } from '../suite.ts';
+import { HARMLESS, REGRESSIONS } from './changes.ts';
+import { type CopyOptions, measureCopies } from './copies.ts';
 
-interface PowerOptions extends SuiteOptions {
-  readonly runs: number;
-  readonly write?: true;
-}
-
-const MAX_RUNS = 1_000_000;
 /** The fractions of the suite's seeds to try, to show whether fewer seeds would be enough. */
 const SHARES = [0.5, 0.75, 1];
 /** The page that shows the result, and the line after which the result stands. */
 export const RESULT_PLACE = {
-  page: 'sim/cli/gate/README.md',
+  page: 'sim/studies/gate/README.md',
   begin: '<!-- written by npm run gate:power -- --write -->',
 };
 
-export function powerCommand(): Command {
-  return new Command('power')
-    .description(
-      'measure the gate itself: plant harmless changes and real regressions in copies of the project, and count which of them fail it',
-    )
-    .option('--runs <n>', 'gate runs to draw for each share of the seeds', wholeBetween(1, MAX_RUNS), 400)
-    .option('--only <scenarios>', 'only these scenarios of the suite, comma-separated', parseNames)
-    .addOption(jobsOption())
-    .option('--json', 'print the result as JSON')
-    .option('--write', `put the result into ${RESULT_PLACE.page}`)
-    .action(async (_own: unknown, self: Command) => {
-      await measurePower(process.cwd(), self.optsWithGlobals<PowerOptions>());
-    });
-}
-
-async function measurePower(root: string, options: PowerOptions): Promise<void> {
-  const plan = await planSuite(root, options);
+/** Plants harmless changes and regressions in copies of the project, and counts which of them fail the gate. */
+export async function measurePower(
+  root: string,
+  plan: Suite,
+  options: Pick<SuiteOptions, 'jobs'> & { readonly runs: number },
+  note: Runner['note'],
+) {
   const parts =
     plan.sessions.length * (1 + HARMLESS.length) +
     REGRESSIONS.filter(({ scenario }) => findSession(plan, scenario) !== undefined).length;
-  const note = progressLines('gate power', { quiet: options.quiet === true });
   const startedMs = performance.now();
   let measured = 0;
   let cachedTrials = 0;
@@ -60,9 +37,8 @@ async function measurePower(root: string, options: PowerOptions): Promise<void> 
   const planted = await plantedRegressions(root, plan, suite, copying);
   note(`drawing ${options.runs} gate runs of each kind from these trials`);
   const power = estimateGatePower(suite, planted, SHARES, options.runs);
-  process.stdout.write(options.json === true ? `${JSON.stringify(power, null, 2)}\n` : powerForTerminal(power));
   if (cachedTrials === 0) note(`This took ${formatMs(performance.now() - startedMs)} on ${jobs} cores.`);
-  if (options.write) await writeTable(join(root, RESULT_PLACE.page), powerForReadme(power), RESULT_PLACE.begin);
+  return power;
 }
 
 /** Measures the suite on the unchanged code, and once with each harmless change. */

@@ -1,14 +1,14 @@
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type Measurement, measuredTrialSchema, measurementOf } from '../../../reports/gate/measurement.ts';
-import { WorkerPool } from '../../experiment/runner/worker-pool.ts';
-import { resolveVariant } from '../../experiment/scenario/load.ts';
-import { writeWhole } from '../../files.ts';
-import { mutantProgram } from '../../mutants/mutate.ts';
-import type { PlannedSession } from '../../studies/compare/plan.ts';
-import type { Change } from './power-changes.ts';
-import type { CopyTask } from './power-worker.ts';
+import { type Measurement, measuredTrialSchema, measurementOf } from '../../../../reports/gate/measurement.ts';
+import { WorkerPool } from '../../../experiment/runner/worker-pool.ts';
+import { resolveVariant } from '../../../experiment/scenario/load.ts';
+import { writeWhole } from '../../../files.ts';
+import { mutantProgram } from '../../../mutants/mutate.ts';
+import type { PlannedSession } from '../../compare/plan.ts';
+import type { Change } from './changes.ts';
+import type { CopyTask } from './worker.ts';
 
 /** Scenarios to measure in one copy of the project, with an optional change. */
 export interface CopyOrder {
@@ -59,7 +59,7 @@ async function measureCopy(
   onMeasured: CopyOptions['onMeasured'],
   stop: AbortSignal,
 ): Promise<readonly Measurement[]> {
-  const copy = await mutantProgram(root, change, 'sim/cli/gate/power-worker.ts');
+  const copy = await mutantProgram(root, change, 'sim/studies/gate/power/worker.ts');
   const code = await readFile(copy.script);
   const thread = new WorkerPool<CopyTask, unknown>(copy.script, 1);
   stop.addEventListener('abort', () => thread.destroy());

@@ -1,8 +1,8 @@
-import { judgeWallClock } from '../../../reports/gate/judge/wall-clock.ts';
-import { medianWithInterval } from '../../../reports/statistics/median.ts';
-import { COSTS, type Cost, MAX_CALL_MS, unitOf } from '../../studies/traits/costs.ts';
-import type { Examiner } from '../../studies/traits/examiner.ts';
-import type { Source } from '../../studies/traits/worker.ts';
+import { judgeWallClock } from '../../../../reports/gate/judge/wall-clock.ts';
+import { medianWithInterval } from '../../../../reports/statistics/median.ts';
+import { COSTS, type Cost, MAX_CALL_MS, unitOf } from '../../traits/costs.ts';
+import type { Examiner } from '../../traits/examiner.ts';
+import type { Source } from '../../traits/worker.ts';
 import { timeInTurns } from './race.ts';
 
 /** One version of an algorithm, on a thread of its own. */

@@ -1,0 +1,34 @@
+import { basename, dirname, join, resolve } from 'node:path';
+import { failurePage, traitsPage } from '../../../reports/gate/output/page.ts';
+import { failingFigures } from '../../../reports/gate/words.ts';
+import { placeOf } from '../../experiment/scenario/file/find.ts';
+import { writeOwn } from '../../files.ts';
+import { writeReports } from '../compare/run.ts';
+import type { GateRun } from './against-baselines.ts';
+import type { SuiteOptions } from './suite.ts';
+
+/**
+ * Writes the HTML reports and returns their paths. Each takes a second, so by default only failing scenarios get one.
+ */
+export async function writeGateReports(
+  root: string,
+  { runs, bases, oldRecords, worse, result }: GateRun,
+  options: SuiteOptions & { readonly report?: true },
+): Promise<readonly string[]> {
+  const failed = new Set([...failingFigures(result), ...result.violated].map(({ scenario }) => scenario));
+  const paths: string[] = [];
+  for (const { trials, measurement } of runs) {
+    const { scenario } = measurement;
+    if (options.report !== true && !failed.has(scenario)) continue;
+    const report = await writeReports(root, trials, options);
+    const page = failed.has(scenario) ? join(dirname(report), 'gate.html') : report;
+    const records = { before: oldRecords?.get(scenario) ?? [], now: trials.records };
+    const sides = { baseline: bases.get(scenario)?.measurement, now: measurement, runs: records };
+    if (page !== report) await writeOwn(page, 'page', await failurePage(result, sides, basename(report)));
+    paths.push(placeOf(root, page));
+  }
+  if (worse.length === 0) return paths;
+  const page = resolve(root, options.out, 'traits.html');
+  await writeOwn(page, 'page', await traitsPage(result, worse));
+  return [...paths, placeOf(root, page)];
+}

@@ -1,0 +1,9 @@
+import { UserError } from '../experiment/user-error.ts';
+import { didYouMean } from '../names.ts';
+
+/** @throws UserError for the first name that is not known */
+export function requireKnown(option: string, names: readonly string[] | undefined, known: readonly string[]): void {
+  const unknown = names?.find((name) => !known.includes(name));
+  if (unknown !== undefined)
+    throw new UserError(`${option}: found '${unknown}'${didYouMean(unknown, known)}; accepted: ${known.join(', ')}`);
+}
