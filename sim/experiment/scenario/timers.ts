@@ -1,0 +1,95 @@
+import { clientConfigSchema } from '../../store/client/config.ts';
+import { metadataConfigSchema } from '../../store/metadata/config.ts';
+import type { Scenario } from '../schema/scenario-schema.ts';
+import { type Setting, valueAt, withSetting } from './file/set-path.ts';
+
+/** The store needs its timers in a certain order. Those that a scenario leaves out give way to those that it writes. */
+
+type StoreSettings = Scenario['cluster']['settings'];
+
+const HEARTBEAT = 'metadata.heartbeatMs';
+const LEASE = 'metadata.leaseMs';
+const SUSPECT = 'metadata.suspectAfterMs';
+const DOWN = 'metadata.downAfterMs';
+
+/** These change by one factor, so that a node is still suspect after as many missed heartbeats. */
+const DETECTION = [HEARTBEAT, LEASE, SUSPECT, DOWN];
+
+/** The longer timer is at least `times` the shorter one, plus `marginMs`. */
+const ORDER = [
+  { shorter: HEARTBEAT, longer: LEASE, times: 3 },
+  { shorter: HEARTBEAT, longer: SUSPECT },
+  { shorter: LEASE, longer: DOWN },
+  { shorter: SUSPECT, longer: DOWN },
+  { shorter: DOWN, longer: 'metadata.replaceAfterMs', times: 2 },
+  { shorter: 'metadata.garbageGraceMs', longer: 'metadata.tombstoneMs' },
+  { shorter: 'client.deadlineMs', longer: 'metadata.orphans.graceMs', marginMs: 1 },
+].map((rule) => ({ times: 1, marginMs: 0, ...rule }));
+
+/** Each timer comes after those that must be shorter. */
+const TIMERS = [...new Set(ORDER.flatMap(({ shorter, longer }) => [shorter, longer]))];
+
+/** More frequent heartbeats would dominate the simulation's work. */
+const MIN_TIMER_MS = 20;
+
+const DEFAULTS = {
+  metadata: metadataConfigSchema.parse({ members: ['-'] }),
+  client: { deadlineMs: clientConfigSchema.shape.deadlineMs.parse(undefined) },
+};
+
+type Times = ReadonlyMap<string, number>;
+
+/** A timer that cannot keep its default, by its path below `cluster.settings`. */
+interface FollowingTimer extends Setting {
+  readonly value: number;
+}
+
+/** The unwritten timers that must change. Empty if the defaults fit what is written. */
+export function followingTimers(settings: unknown): FollowingTimer[] {
+  const written = new Map<string, number>();
+  for (const timer of TIMERS) {
+    const value = valueAt(settings, timer);
+    if (typeof value === 'number' && value > 0) written.set(timer, value);
+  }
+  const factor = detectionFactor(written);
+  const times = new Map(written);
+  for (const timer of TIMERS.filter((each) => valueAt(settings, each) === undefined)) {
+    const wanted = Math.round(defaultOf(timer) * (DETECTION.includes(timer) ? factor : 1));
+    const allowed = Math.min(wanted, Math.floor(upperBound(timer, written)));
+    times.set(timer, Math.max(allowed, lowerBound(timer, times), MIN_TIMER_MS));
+  }
+  return Array.from(times, ([path, value]) => ({ path, value })).filter(
+    ({ path, value }) => !written.has(path) && value !== defaultOf(path),
+  );
+}
+
+export function withFollowingTimers(scenario: Scenario): Scenario {
+  const { cluster } = scenario;
+  const settings = followingTimers(cluster.settings).reduce(withSetting, cluster.settings) as StoreSettings;
+  return { ...scenario, cluster: { ...cluster, settings } };
+}
+
+/** The factor nearest to 1 that brings the unwritten timers of failure detection within their bounds. */
+function detectionFactor(written: Times): number {
+  const free = DETECTION.filter((timer) => !written.has(timer));
+  const least = Math.max(1, ...free.map((timer) => lowerBound(timer, written) / defaultOf(timer)));
+  return Math.min(least, ...free.map((timer) => upperBound(timer, written) / defaultOf(timer)));
+}
+
+function lowerBound(timer: string, known: Times): number {
+  const bounds = ORDER.filter(({ longer }) => longer === timer).map(
+    ({ shorter, times, marginMs }) => (known.get(shorter) ?? lowerBound(shorter, known)) * times + marginMs,
+  );
+  return Math.max(0, ...bounds);
+}
+
+function upperBound(timer: string, known: Times): number {
+  const bounds = ORDER.filter(({ shorter }) => shorter === timer).map(
+    ({ longer, times, marginMs }) => ((known.get(longer) ?? upperBound(longer, known)) - marginMs) / times,
+  );
+  return Math.min(...bounds);
+}
+
+function defaultOf(timer: string): number {
+  return Number(valueAt(DEFAULTS, timer));
+}
