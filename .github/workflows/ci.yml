@@ -52,6 +52,24 @@ jobs:
         with:
           name: reports-${{ matrix.step }}
           path: reports/out
+  systems:
+    name: ${{ matrix.system }}
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 20
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [macos-latest, windows-latest]
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm ci
+      - run: npm start
+      - run: npm test platform runner/command document/style init-workflow
+      - run: npm run test:slow determinism
   ceph:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest

@@ -1,3 +1,4 @@
+import nodePath from 'node:path';
 import { UserError } from './user-error.ts';
 
 /** Code that depends on the operating system or on the version of Node. */
@@ -17,4 +18,10 @@ export function refuseWindows(feature: string, reason: string, platform = proces
   throw new UserError(
     `${feature} does not work on Windows, because ${reason}; run it in WSL, on its Linux file system`,
   );
+}
+
+/** Whether a path is the folder or lies in it. On Windows, the relative path to another drive is an absolute one. */
+export function isInFolder(folder: string, path: string, paths = nodePath): boolean {
+  const relative = paths.relative(folder, path);
+  return !paths.isAbsolute(relative) && relative.split(paths.sep)[0] !== '..';
 }

@@ -1,3 +1,4 @@
+import { needsPosix } from './posix.ts';
 import { spawn } from 'node:child_process';
 import { stripVTControlCharacters } from 'node:util';
 import { vi } from 'vitest';
@@ -54,6 +55,7 @@ export function evenkeelProcess(
 
 /** Runs a line as a shell would. */
 export function shell(line: string): Promise<Ended> {
+needsPosix();
   return ended('sh', ['-c', line]);
 }
 

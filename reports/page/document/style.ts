@@ -17,9 +17,12 @@ export async function pageStyle(): Promise<string> {
 `;
 }
 
-/** The hash by which a content security policy allows an inline style or script. */
+/**
+ * The hash by which a content security policy allows an inline style or script. Browsers turn each line end into a line
+ * feed before they hash.
+ */
 export function policyHash(text: string): string {
-  return `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
+  return `'sha256-${createHash('sha256').update(text.replace(/\r\n?/g, '\n')).digest('base64')}'`;
 }
 
 /** A self-contained page in the style of the reports, which runs no script. */

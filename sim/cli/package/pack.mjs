@@ -3,9 +3,10 @@
 
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { join, posix, relative, sep } from 'node:path';
+import { join, posix, sep } from 'node:path';
 import { build } from 'esbuild';
 import { PAGE_SOURCES } from '../../../reports/page/document/bundle.ts';
+import { isInFolder } from '../../experiment/platform.ts';
 import { WORKER } from '../../experiment/runner/worker-pool.ts';
 import { HOME, PACKAGED_PROGRAM } from '../../installation.ts';
 import { MATH, PACKED_SOURCES } from '../../packed-sources.ts';
@@ -107,7 +108,7 @@ function writeLicences(bundled) {
  */
 function isGitInstall() {
   const cache = process.env.npm_config_cache;
-  return cache !== undefined && existsSync(cache) && !relative(realpathSync(cache), HOME).startsWith('..');
+  return cache !== undefined && existsSync(cache) && isInFolder(realpathSync(cache), HOME);
 }
 
 const step = process.env.npm_lifecycle_event;

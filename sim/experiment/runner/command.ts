@@ -40,7 +40,20 @@ function seedList(seeds: readonly number[]): string {
   return seeds.length === 1 ? `${seeds[0]},` : seeds.join(',');
 }
 
-/** Quotes a word for the shell. */
+/** Quotes a word for the user's shell. */
 export function quoted(word: string): string {
+  return process.platform === 'win32' ? quotedForWindows(word) : quotedForSh(word);
+}
+
+/**
+ * cmd.exe knows no single quotes, and PowerShell gives a meaning to a bare comma or `@`. A doubled quote keeps the rest
+ * of the word quoted in both. Backslashes escape only before a quote.
+ */
+export function quotedForWindows(word: string): string {
+  if (/^[\w./\\=:+-]+$/.test(word)) return word;
+  return `"${word.replace(/\\+(?="|$)/g, '$&$&').replaceAll('"', '""')}"`;
+}
+
+export function quotedForSh(word: string): string {
   return /^[\w./,=:@%+-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }

@@ -1,4 +1,4 @@
-import { quoted } from '../../../experiment/runner/command.ts';
+import { quotedForSh } from '../../../experiment/runner/command.ts';
 import { UserError } from '../../../experiment/user-error.ts';
 import { COMPAT } from '../../../topology/ceph/osd-map/crush-tree.ts';
 import { withLost, withoutWeight, withReweight, withTarget } from '../../../topology/ceph/osd-map/edits.ts';
@@ -48,7 +48,7 @@ export function removeOperation(start: OsdMap, target: string): Operation {
   const osds = osdsOf(start, '--remove', target);
   return {
     apply: (map) => withoutWeight(map, osds),
-    commands: [`ceph osd crush ${id < 0 ? 'reweight-subtree' : 'reweight'} ${quoted(name)} 0`],
+    commands: [`ceph osd crush ${id < 0 ? 'reweight-subtree' : 'reweight'} ${quotedForSh(name)} 0`],
     back: { osds, commands: osds.flatMap((osd) => restoreWeightCommands(start, osd)) },
   };
 }
@@ -65,7 +65,7 @@ function restoreWeightCommands({ crush, pools }: OsdMap, osd: number): readonly 
   const printed = (weight = 0) => Math.ceil((1e5 * weight) / FULL_WEIGHT) / 1e5;
   const inSets = Object.entries(crush.choose_args).flatMap(([key, args]) => {
     const pool = pools.find(({ id }) => `${id}` === key);
-    const verb = pool ? `reweight ${quoted(pool.name)}` : key === COMPAT && 'reweight-compat';
+    const verb = pool ? `reweight ${quotedForSh(pool.name)}` : key === COMPAT && 'reweight-compat';
     const sets = args.find(({ bucket_id }) => bucket_id === host.id)?.weight_set ?? [];
     const weights = sets.map((set) => printed(fixedWeight(set[at] ?? 0))).join(' ');
     return verb && weights ? `ceph osd crush weight-set ${verb} ${osdName(osd)} ${weights}` : [];
@@ -82,6 +82,6 @@ export function splitOperation(pool: Pool, count: number): Operation {
   };
   return {
     apply,
-    commands: ['pg_num', 'pgp_num'].map((key) => `ceph osd pool set ${quoted(pool.name)} ${key} ${count}`),
+    commands: ['pg_num', 'pgp_num'].map((key) => `ceph osd pool set ${quotedForSh(pool.name)} ${key} ${count}`),
   };
 }
