@@ -113,6 +113,11 @@ export function capitalised(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
+/** For a sentence that begins with an ordinary word, and never with a name. */
+export function uncapitalised(sentence: string): string {
+  return sentence.charAt(0).toLowerCase() + sentence.slice(1);
+}
+
 /** Formats a forecast's time span to two significant digits: `18 days`, `3.4 months`, `2.1 years`. */
 export function formatDays(days: number): string {
   const rounded = (count: number, unit: string) => counted(Number(count.toPrecision(2)), unit);

@@ -2,19 +2,20 @@ import type { TopLevelSpec } from 'vega-lite';
 import type { Notice } from '../../sim/notices/notice.ts';
 import type { Figure } from '../../sim/record/schema.ts';
 import { type ShapedAnswer, shapeAnswer } from './answer.ts';
+import type { Line } from './lines.ts';
 
 /** The result of a command that answers one question by a search: `capacity`, `durability`, `duel`. */
 export interface Study {
   readonly question: string;
   /** The answer in the terms of the question, with its figure. At most 100 characters. */
   readonly headline: string;
-  /** One or two sentences without full stops: the cause, or the remedy and its price. */
-  readonly why: readonly string[];
+  /** In any order. Empty lines are left out, and those of one label are joined. */
+  readonly lines: readonly Line[];
   /** All notices, including assumptions, in any order. */
   readonly notices?: readonly Notice[];
   /** Further results in sentences without full stops, for the page and `--verbose`. */
   readonly more?: readonly string[];
-  /** The full answer for `--json`, if `headline` and `why` leave something out. */
+  /** The full answer for `--json`, if `headline` and `lines` leave something out. */
   readonly sentence?: string;
   /** The table of results. The first cell of each row is the row's name. */
   readonly table: { readonly head: readonly string[]; readonly rows: readonly (readonly string[])[] };
@@ -80,6 +81,6 @@ export interface DiskPanel {
   }[];
 }
 
-export function answerOfStudy({ headline, why, notices = [] }: Study): ShapedAnswer {
-  return shapeAnswer({ headline, why, notices });
+export function answerOfStudy({ headline, lines, notices = [] }: Study): ShapedAnswer {
+  return shapeAnswer({ headline, why: lines.map(({ text }) => text).filter(Boolean), notices });
 }

@@ -23,7 +23,7 @@ describe('the page of a study', () => {
 
   it('links only to sections that it has', async () => {
     const { question, headline, table, command } = sampleStudy();
-    const page = bodyOf(await studyPage({ question, headline, why: [], table, command }));
+    const page = bodyOf(await studyPage({ question, headline, lines: [], table, command }));
     const links = Array.from(page.matchAll(/href="#(\w+)"/g), ([, id]) => id);
     expect(links).toEqual(['answer', 'method']);
     expect(Array.from(page.matchAll(/ id="(\w+)"/g), ([, id]) => id)).toEqual([...links, 'summary']);

@@ -1,3 +1,4 @@
+import { line } from '../answer/lines.ts';
 import { textNotices } from '../../sim/notices/notice.ts';
 import type { Study } from '../answer/study.ts';
 
@@ -13,7 +14,7 @@ export function sampleStudy(name = 'host05'): Study {
     subject: '24 disks on 6 hosts',
     question: `What is the effect of losing ${name}?`,
     headline: 'The data does not fit: osd.1 would reach 96 %, and Ceph stops at 90 %',
-    why: [`With enough room, the repair of ${name} takes 14.5 h`],
+    lines: [line('moves', `with enough room, the repair of ${name} takes 14.5 h`)],
     notices: [...textNotices(['Two pools are left out'], 'decisive'), ...textNotices(['Rates are assumed'], 'detail')],
     keyFigures: [
       { label: 'Fullest disk', value: '96 %', note: name, isBad: true },

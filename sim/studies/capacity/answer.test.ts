@@ -47,7 +47,10 @@ it.each<[Partial<CapacityResult>, string]>([
 
 it('names close rivals and the variant in use', () => {
   const capacities = [leader, { ...leader, variant: 'two', held: 460 }, other];
-  expect(capacityStudy({ ...result, capacities }, '').why?.[1]).toBe('About as good: two; random carries 300');
+  expect(capacityStudy({ ...result, capacities }, '').lines.slice(1)).toMatchObject([
+    { text: '"two" is about as good' },
+    { text: 'random carries 300' },
+  ]);
 });
 
 it('gives programs the rate of the headline, and counts growth up to it', () => {

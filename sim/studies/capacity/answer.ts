@@ -6,11 +6,11 @@ import {
   formatList,
   formatNumber,
   formatPercent,
-  formatSome,
   inSentence,
-  shorten,
+  uncapitalised,
 } from '../../../reports/answer/format.ts';
 import { firstThatFits } from '../../../reports/answer/headline.ts';
+import { type Line, line, named, namedList } from '../../../reports/answer/lines.ts';
 import type { Study, StudyRanking } from '../../../reports/answer/study.ts';
 import { legendColumns, quantitativeField, variantColour } from '../../../reports/charts/parts/layers.ts';
 import { notice } from '../../notices/notice.ts';
@@ -40,7 +40,7 @@ export function capacityStudy(result: CapacityResult, command: string): Study {
         : `How many data nodes does ${scenario} need for ${formatNumber(fixedQuantity(leader?.variant ?? ''))} requests/s?`,
     subject: `Capacity of ${scenario} · ${counted(capacities.length, 'variant')}, ${result.condition}`,
     headline: headlineOf(result),
-    why: explainHeadline(result),
+    lines: explainHeadline(result),
     ranking: rankingOf(result),
     table: {
       head: [
@@ -116,19 +116,21 @@ function headlineOf(result: CapacityResult): string {
   );
 }
 
-function explainHeadline(result: CapacityResult): readonly string[] {
+function explainHeadline(result: CapacityResult): readonly Line[] {
   const { capacities, curves, growth } = result;
   const [leader] = capacities;
   const objectives = formatList((curves[0]?.readings ?? []).map(describeObjective));
   if (leader?.held == null) {
     const missed = formatList((leader?.limitedBy ?? []).map(inSentence));
-    return [`The objectives are ${objectives}${missed === '' ? '' : `; runs miss ${missed}`}`];
+    return [line('result', `the objectives are ${objectives}${missed === '' ? '' : `; runs miss ${missed}`}`)];
   }
   const peak = hasPronouncedPeak(leader, result)
     ? `, with ${formatNumber(leader.peakRate ?? 0)} in the busiest second,`
     : '';
-  const kept = `At that load${peak} all ${leader.bySeed.length} seeds kept ${objectives}`;
-  return [kept, ...(growth ? [describeGrowth(leader.held, growth)] : describeOtherVariants(result))];
+  const kept = `at that load${peak} all ${leader.bySeed.length} seeds kept ${objectives}`;
+  return [kept, ...(growth ? [uncapitalised(describeGrowth(leader.held, growth))] : describeOtherVariants(result))].map(
+    (text) => line('result', text),
+  );
 }
 
 /** Names the variants that are about as good as the best, and gives the capacity of the variant in use today. */
@@ -139,14 +141,13 @@ function describeOtherVariants({
 }: CapacityResult): readonly string[] {
   const close = others.filter((other) => isCloseToLeader(other, leader, sought));
   const today = others.find((other) => other.variant === current && !close.includes(other));
-  const names = close.map(({ variant }) => shorten(variant));
-  const clauses = [
-    ...(names.length === 0 ? [] : [`About as good: ${formatSome(names, 3)}`]),
+  const names = close.map(({ variant }) => variant);
+  return [
+    ...(names.length === 0 ? [] : [`${namedList(names)} ${names.length === 1 ? 'is' : 'are'} about as good`]),
     ...(today?.held == null
       ? []
-      : [`${shorten(current)} ${sought === 'rate' ? 'carries' : 'needs'} ${formatNumber(today.held)}`]),
+      : [`${named(current)} ${sought === 'rate' ? 'carries' : 'needs'} ${formatNumber(today.held)}`]),
   ];
-  return clauses.length === 0 ? [] : [clauses.join('; ')];
 }
 
 function describeMethod(result: CapacityResult, hasPeak: boolean): readonly string[] {

@@ -1,5 +1,6 @@
 import { counted, formatValue, inSentence, NO_SAMPLE, shorten } from '../../../reports/answer/format.ts';
 import { firstThatFits, MAX_HEADLINE } from '../../../reports/answer/headline.ts';
+import { line, named } from '../../../reports/answer/lines.ts';
 import type { KeyFigure, Study } from '../../../reports/answer/study.ts';
 import { describeIngredients } from '../../../reports/answer/wording/duel.ts';
 import { formatEffectSize } from '../../../reports/compare/answer.ts';
@@ -83,37 +84,43 @@ function isCustomAlgorithmUnbeaten(worst: DuelFigures['worst']): boolean {
   return !first.isCustom && second.isCustom && !second.confirmed;
 }
 
-function answerOf({ worst, figure, cases, violation }: DuelFigures): Pick<Study, 'headline' | 'why'> {
+function answerOf({ worst, figure, cases, violation }: DuelFigures): Pick<Study, 'headline' | 'lines'> {
   const [first, second] = rankWorstCases(worst);
   const label = shorten(inSentence(figure.label), 40);
   const formatBothMeans = ({ subject, opponent }: WorstCase) =>
     `${formatMean(subject, figure)} against ${formatMean(opponent, figure)}`;
   const loses = (each: WorstCase) =>
-    `${each.subject.variant} loses ${describeIngredients(each.ingredients)}: ${label} ${formatBothMeans(each)}`;
+    `${named(each.subject.variant)} loses ${describeIngredients(each.ingredients)}: ${label} ${formatBothMeans(each)}`;
   if (violation !== null)
     return {
       headline: `A check was violated under ${shorten(violation.variant)}`,
-      why: [
-        ...violation.checks.map((id, i) => `Check ${id} demands: ${violation.statements[i]}`),
-        ...(first.confirmed ? [loses(first)] : []),
+      lines: [
+        ...violation.checks.map((id, i) => line('alarm', `the check ${id} demands: ${violation.statements[i]}`)),
+        ...(first.confirmed ? [line('result', loses(first))] : []),
       ],
     };
   if (!first.confirmed)
     return {
       headline: `No difference in ${label} was confirmed in a search of ${cases} cases`,
-      why: [`Neither ${first.subject.variant} nor ${second.subject.variant} lost its worst case on fresh seeds`],
+      lines: [
+        line(
+          'result',
+          `neither ${named(first.subject.variant)} nor ${named(second.subject.variant)} lost its worst case on fresh seeds`,
+        ),
+      ],
     };
   if (isCustomAlgorithmUnbeaten(worst)) {
     const [own, other] = [second, first].map(({ subject }) => shorten(subject.variant, 24));
     return {
       headline: `In ${cases} cases, no loss of ${own} to ${other} was confirmed`,
-      why: [`In turn, ${loses(first)}`],
+      lines: [line('result', loses(first))],
     };
   }
   const reverse = second.confirmed
-    ? `In turn, ${loses(second)}`
-    : `No case was confirmed in which ${second.subject.variant} loses`;
-  if (loses(first).length <= MAX_HEADLINE) return { headline: loses(first), why: [reverse] };
+    ? line('result', `in turn, ${loses(second)}`)
+    : line('result', `no case was confirmed in which ${named(second.subject.variant)} loses`);
+  const { text: headline } = line('result', loses(first));
+  if (headline.length <= MAX_HEADLINE) return { headline, lines: [reverse] };
   const [loser, winner] = [first.subject, first.opponent].map(({ variant }) => shorten(variant, 30));
   return {
     headline: firstThatFits(
@@ -121,7 +128,7 @@ function answerOf({ worst, figure, cases, violation }: DuelFigures): Pick<Study,
       `At its worst, ${loser} loses: ${label} ${formatBothMeans(first)}`,
       `At its worst, ${loser} loses: ${formatBothMeans(first)}`,
     ),
-    why: [`That is ${describeIngredients(first.ingredients)}`, reverse],
+    lines: [line('where', `${named(first.subject.variant)} loses ${describeIngredients(first.ingredients)}`), reverse],
   };
 }
 

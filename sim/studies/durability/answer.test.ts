@@ -34,9 +34,10 @@ it.each<[Partial<Row>, RegExp]>([
 it('names the safest design with its price, and keeps the premises among the notes', () => {
   const four = { ...base, code: '4', replicas: 4, storageOverhead: 4, ratioToBase: 1 / 130 };
   const { why, notes } = answerWith({}, { ...four, code: '2', replicas: 2, ratioToBase: 80 }, four);
-  expect(why.at(-1)).toBe(
-    'With 4 replicas the risk is 130 times smaller, but storage grows from 3 to 4 times the data',
-  );
+  expect(why.slice(-2)).toEqual([
+    'with 4 replicas the risk is 130 times smaller',
+    'storage grows from 3 to 4 times the data',
+  ]);
   expect(notes.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['machines-guessed', 'log-too-short']));
 });
 
@@ -48,11 +49,11 @@ it.each([
   [null, 1e-7, true],
 ])('gives the log’s risk of %s, at most %s, beside one of 1 in 100 000: %s', (probability, high, isGiven) => {
   const atLogRate = { probability, low: probability, high };
-  const { why } = durabilityStudy(
+  const { lines } = durabilityStudy(
     { ...result, atLogRate, durability: [{ ...base, probability: 1e-5 }] },
     undefined,
     '',
     '',
   );
-  expect(why[0]?.includes('your log')).toBe(isGiven);
+  expect(lines.some(({ label }) => label === 'doubt')).toBe(isGiven);
 });

@@ -1,6 +1,5 @@
 import { basename } from 'node:path';
 import {
-  capitalised,
   counted,
   formatBytes,
   formatChance,
@@ -10,6 +9,7 @@ import {
   formatPercent,
   shorten,
 } from '../../../reports/answer/format.ts';
+import { type Line, line } from '../../../reports/answer/lines.ts';
 import type { Study } from '../../../reports/answer/study.ts';
 import type { DurabilityResult, Row } from './durability.ts';
 import { assumptionNotes, formatDriveAge, methodNotes, noticesOf } from './notes.ts';
@@ -45,7 +45,11 @@ export function durabilityStudy(
         : `${basename(file)}: ${counted(nodes, 'disk')} on ${counted(hosts, 'host')}`,
     question: 'How likely is a loss of data within a year?',
     headline: `The chance of losing data within a year is ${base.probability === null || base.probability > 0.999 ? '' : 'about '}${formatRisk(base)}`,
-    why: [...describeRiskByLog(result), describeMainCause(result), ...describeSafestDesign(labelledDesigns(result))],
+    lines: [
+      ...describeRiskByLog(result),
+      line('cause', describeMainCause(result)),
+      ...describeSafestDesign(labelledDesigns(result)),
+    ],
     notices: [...result.notices, ...noticesOf(result)],
     keyFigures: [
       { label: 'Loss within a year', value: formatRisk(base), note: formatInterval(base) },
@@ -115,14 +119,14 @@ function causesTable(rows: readonly NamedRisk[]) {
   };
 }
 
-function describeRiskByLog({ durability: [base], atLogRate }: DurabilityResult): string[] {
+function describeRiskByLog({ durability: [base], atLogRate }: DurabilityResult): Line[] {
   if (atLogRate === null) return [];
   const ratio = probabilityOrBound(atLogRate) / probabilityOrBound(base);
   // An upper bound shows only that the risk is lower.
   const isHigher = atLogRate.probability !== null && ratio >= MIN_OPPOSING_FACTOR;
   const isLower = base.probability !== null && ratio <= 1 / MIN_OPPOSING_FACTOR;
   return isHigher || isLower
-    ? [`That is at assumed failure rates; at your log’s own rate it is ${formatRisk(atLogRate)}`]
+    ? [line('doubt', `the failure rates are assumed; at your log’s own rate the chance is ${formatRisk(atLogRate)}`)]
     : [];
 }
 
@@ -141,15 +145,16 @@ function describeMainCause({ durability: [base], pools: [worst, second], assumpt
         : ` within one repair time (${formatMs(base.repairMs)})`;
   const cause = `main cause is ${formatList(events)}${detail}`;
   if (worst && second && probabilityOrBound(worst) > MIN_SIGNIFICANT_FACTOR * probabilityOrBound(second))
-    return `Most of the risk is in the pool ${shorten(worst.name)} (${formatRedundancy(worst)}), and its ${cause}`;
-  return `With ${second ? 'your pools' : formatRedundancy(base)} on ${counted(assumptions.cluster.nodes, 'disk')}, the ${cause}`;
+    return `most of the risk is in the pool ${shorten(worst.name)} (${formatRedundancy(worst)}), and its ${cause}`;
+  return `with ${second ? 'your pools' : formatRedundancy(base)} on ${counted(assumptions.cluster.nodes, 'disk')}, the ${cause}`;
 }
 
 /** Names the safest alternative design, and what it costs. */
-function describeSafestDesign([base, ...others]: readonly (Row & NamedRisk)[]): readonly string[] {
+function describeSafestDesign([base, ...others]: readonly (Row & NamedRisk)[]): readonly Line[] {
   const [best] = others.toSorted((a, b) => a.ratioToBase - b.ratioToBase);
   if (base === undefined || best === undefined) return [];
-  if (best.ratioToBase > 1 / MIN_SIGNIFICANT_FACTOR) return ['None of the other designs halves the risk'];
+  if (best.ratioToBase > 1 / MIN_SIGNIFICANT_FACTOR)
+    return [line('remedy', 'none of the other designs halves the risk')];
   const storage = (row: Row) => formatNumber(row.storageOverhead);
   const prices = [
     best.storageOverhead > base.storageOverhead &&
@@ -159,7 +164,7 @@ function describeSafestDesign([base, ...others]: readonly (Row & NamedRisk)[]): 
       `a loss takes ${formatPercent(best.lostShare)} of the data`,
   ].filter((price) => price !== false);
   const gain = `${formatNumber(Number((1 / best.ratioToBase).toPrecision(2)))} times smaller`;
-  return [capitalised(`with ${best.name} the risk is ${gain}${prices.length > 0 ? `, but ${prices[0]}` : ''}`)];
+  return [line('remedy', `with ${best.name} the risk is ${gain}`), line('price', prices[0] ?? '')];
 }
 
 /** Labels a design by how it differs from the base design. */

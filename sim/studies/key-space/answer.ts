@@ -1,6 +1,7 @@
 import { basename } from 'node:path';
-import { formatMs, formatNumber, formatPercent } from '../../../reports/answer/format.ts';
+import { capitalised, formatMs, formatNumber, formatPercent, uncapitalised } from '../../../reports/answer/format.ts';
 import { firstThatFits } from '../../../reports/answer/headline.ts';
+import { line } from '../../../reports/answer/lines.ts';
 import type { Study } from '../../../reports/answer/study.ts';
 import { describePattern, formatKey, formatPatternKeys } from '../../../reports/answer/wording/hotspot.ts';
 import { keyMapPicture } from '../../../reports/page/sections/key-map.ts';
@@ -41,19 +42,21 @@ export function keySpaceStudy(mapped: MappedTrace, remedies: readonly string[], 
   const described = leading.map(describePattern);
   const kinds = `Found: ${leading.map(({ kind }) => KINDS[kind].label).join(', ')}`;
   const headline = described[0] === undefined ? none : firstThatFits(described[0], kinds);
-  const why = [
-    ...described.filter((sentence) => sentence !== headline),
+  const lines = [
+    ...described.filter((sentence) => sentence !== headline).map((sentence) => line('where', uncapitalised(sentence))),
     ...(patterns.some(({ kind }) => kind !== 'key')
-      ? ['Hot prefixes, ranges and sequential writes hurt only a store that keeps its keys in order']
+      ? [line('doubt', 'hot prefixes, ranges and sequential writes hurt only a store that keeps its keys in order')]
       : []),
-    ...(leading.length === 0 && !isFew ? ['That holds for the whole log; brief ones would show in the picture'] : []),
+    ...(leading.length === 0 && !isFew
+      ? [line('doubt', 'the whole log was counted; brief hotspots would show in the picture')]
+      : []),
   ];
   const rows = patterns.map((each) => [formatPatternKeys(each), KINDS[each.kind].label, formatPercent(each.share)]);
   const sampled = sampledShare < 1 ? `; shares are estimated from one in ${1 / sampledShare}` : '';
   return {
     question: `Which keys of ${formatKey(basename(origin.path))} are hot?`,
     headline,
-    why: why.slice(0, 2),
+    lines: lines.slice(0, 2),
     sentence: described.join('. ') || none,
     table: {
       head: ['keys', 'pattern', 'requests'],
@@ -62,7 +65,7 @@ export function keySpaceStudy(mapped: MappedTrace, remedies: readonly string[], 
     picture: keyMapPicture(keyMap, 'Keys against time'),
     notices: origin.notices,
     more: [
-      ...why.slice(2),
+      ...lines.slice(2).map(({ text }) => capitalised(text)),
       `${formatNumber(requests, 16)} requests in ${formatMs(durationMs)}, without lists${sampled}`,
       'Nothing was simulated. Requests are counted, not their bytes, and only keys that the log touches are known',
     ],

@@ -1,5 +1,6 @@
 import { formatList, formatNumber, formatSome, shorten } from '../../../reports/answer/format.ts';
 import { firstThatFits } from '../../../reports/answer/headline.ts';
+import { line } from '../../../reports/answer/lines.ts';
 import type { Study } from '../../../reports/answer/study.ts';
 import { describeTraitValue, exampleOf, formatTraitValue } from '../../../reports/traits/format.ts';
 import {
@@ -91,11 +92,11 @@ function answerForOwnAlgorithm(own: ExaminedAlgorithm, others: readonly Examined
   const mastered = listGroups(groups.filter(isMastered));
   return {
     headline: weakest ? describeWeakest(own.name, weakest) : describeFlawless(own.name, ignored),
-    why: [
-      ...(weakest ? [describeExample(weakest)] : []),
-      ...(weakest && mastered ? [`It does well on every trait about ${mastered}`] : []),
-      ...(weakest && ignored ? [`It ignores ${ignored}`] : []),
-      ...describeCost(own, others),
+    lines: [
+      ...(weakest ? [line('harm', describeExample(weakest))] : []),
+      ...(weakest && mastered ? [line('result', `it does well on every trait about ${mastered}`)] : []),
+      ...(weakest && ignored ? [line('result', `it ignores ${ignored}`)] : []),
+      ...describeCost(own, others).map((text) => line('price', text)),
     ],
     more: others.filter(({ isOwn }) => isOwn).map((each) => `${each.name} does well on ${countTraits(each, 'well')}`),
     table: {
@@ -131,7 +132,7 @@ function describeFlawless(name: string, ignored: string): string {
 }
 
 function describeExample({ trait, start }: Weakness): string {
-  return `${start.value === null ? 'Its run ended so' : 'On a typical seed'}: ${exampleOf(trait, start)}`;
+  return `${start.value === null ? 'its run ended so' : 'on a typical seed'}: ${exampleOf(trait, start)}`;
 }
 
 /** The trait with its standing, and below it the value with what it measures. */
@@ -160,7 +161,7 @@ function describeCost(own: ExaminedAlgorithm, others: readonly ExaminedAlgorithm
   const fastest = algorithmWithLowest(others, (each) => mainCosts(each)[0].value);
   const least = fastest && mainCosts(fastest)[0].value;
   const ratio = least ? `, ${formatNumber(time.value / least, 2)} × that of ${fastest.name}` : '';
-  return [`The time of ${time.timed.call} among ${time.timed.among} is ${formatCost(time)}${ratio}`];
+  return [`the time of ${time.timed.call} among ${time.timed.among} is ${formatCost(time)}${ratio}`];
 }
 
 function answerForAllAlgorithms(algorithms: readonly ExaminedAlgorithm[]) {
@@ -173,6 +174,7 @@ function answerForAllAlgorithms(algorithms: readonly ExaminedAlgorithm[]) {
     (trait, at) =>
       standingOf(trait) !== 'does not apply' && ranked.every(({ traits }) => standingOf(itemAt(traits, at)) !== 'well'),
   );
+  const names = lacked.map(({ name }) => `"${name}"`);
   const rows = ranked.map((each) => [
     each.name,
     ...[countTraits(each, 'well'), countTraits(each, 'partly'), countTraits(each, 'badly', 'fails')].map(String),
@@ -184,16 +186,9 @@ function answerForAllAlgorithms(algorithms: readonly ExaminedAlgorithm[]) {
       `${formatList(leaders)} ${leaders.length > 1 ? 'do' : 'does'} ${counts}`,
       `${leaders.length} of them do ${counts}`,
     ),
-    why: [
-      'Traits are trade-offs, so choose by those that you need; the page shows each',
-      ...(lacked.length === 0
-        ? []
-        : [
-            `None does well at ${formatSome(
-              lacked.map(({ name }) => `"${name}"`),
-              3,
-            )}`,
-          ]),
+    lines: [
+      line('doubt', 'traits are trade-offs, so choose by those that you need; the page shows each'),
+      ...(names.length === 0 ? [] : [line('result', `no algorithm does well at ${formatSome(names, 3)}`)]),
     ],
     table: {
       head: ['', 'well', 'partly', 'badly', 'not attempted', `time of ${mainCosts(first)[0].timed?.call}`, 'memory'],

@@ -44,7 +44,9 @@ it('praises no group for every trait if some gave no sample', () => {
   const traits = names.map((name) => measureOne('rebalancer', 'none', name));
   const cost = { name: 'memory', unit: 'bytes', value: null } as const;
   const own = { name: 'mine', isOwn: true, kind: 'module', traits, costs: [cost, cost] } as const;
-  expect(String(traitsStudy({ family: 'rebalancer', algorithms: [own] }, '').why)).not.toContain('every trait');
+  expect(JSON.stringify(traitsStudy({ family: 'rebalancer', algorithms: [own] }, '').lines)).not.toContain(
+    'every trait',
+  );
 });
 
 it('answers the probes of a balancer while its picks are timed', () => {

@@ -28,21 +28,23 @@ describe('growth', () => {
   });
 
   it.each([
-    [1, /^Whichever of the 6 hosts is lost, the data does not fit even today$/],
-    [0.92, /^For [1-5] of the 6 hosts \(.*host04\), a loss does not fit even today$/],
-    [0.7, /^The loss of a host stops fitting in .*, first that of host04$/],
+    [1, /^whichever of the 6 hosts is lost, the data does not fit even today$/],
+    [0.92, /^for [1-5] of the 6 hosts \(.*host04\), a loss does not fit even today$/],
+    [0.7, /^the loss of a host stops fitting in .*, first that of host04$/],
   ])('counts the hosts whose loss does not fit, with %d times the data', async (factor, sentence) => {
     const cluster = grown(factor);
     const { result, hostLoss } = await growthOf({ cluster });
     const hosts = [...new Set(result.disks.map(({ host }) => host))];
     const fits = await Promise.all(hosts.map(async (host) => (await ask({ cluster, lose: [host] })).result.fits));
     expect(hostLoss?.share).toEqual({ failing: fits.filter((each) => !each).length, hosts: 6 });
-    expect(whatIfStudy(result, { cluster, growth: DAILY }, '', []).why.at(-1)).toMatch(sentence);
+    expect(
+      whatIfStudy(result, { cluster, growth: DAILY }, '', []).lines.find(({ label }) => label === 'doubt')?.text,
+    ).toMatch(sentence);
   });
 
   it('shows no before, after or moves if nothing changes', async () => {
-    const { why, details } = whatIfStudy((await growthOf({})).result, { cluster: SMALL, growth: DAILY }, '', []);
-    expect(why[0]).toMatch(/^Evenly filled disks would last/);
+    const { lines, details } = whatIfStudy((await growthOf({})).result, { cluster: SMALL, growth: DAILY }, '', []);
+    expect(lines[0]?.text).toMatch(/^evenly filled disks would last/);
     expect(details).toMatchObject([{ head: ['disk', 'host', 'size', 'used'] }]);
   });
 

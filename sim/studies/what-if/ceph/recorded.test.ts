@@ -9,8 +9,12 @@ import { assessEachLoss } from './each-loss.ts';
 async function answer(dumps: string | Record<string, unknown>, change: Partial<Question> = {}) {
   const question = { cluster: folderWith(typeof dumps === 'string' ? recorded(dumps) : dumps), ...change };
   const { result } = await ask(question);
-  const { headline, why } = headlineAndReason(result, question);
-  return { ...result, headline: [headline, ...why].join('. '), kinds: result.notices.map(({ kind }) => kind) };
+  const { headline, lines } = headlineAndReason(result, question);
+  return {
+    ...result,
+    headline: [headline, ...lines.map(({ text }) => text)].join('. '),
+    kinds: result.notices.map(({ kind }) => kind),
+  };
 }
 
 describe('a cluster in motion', () => {
@@ -147,7 +151,7 @@ describe('each loss', () => {
     expect(result.losses.map(({ health }) => health.inactive)).toEqual([28, 28, 26, 25, 20, 0]);
     expect(eachLossStudy(result, question, '')).toMatchObject({
       headline: expect.stringContaining('PGs stop serving if you lose any one of 5 hosts'),
-      why: [expect.stringMatching(/^The worst is h5/), 'You can lose h2 without harm'],
+      lines: [{ text: expect.stringMatching(/^the worst is h5/) }, { text: 'you can lose h2 without harm' }],
     });
   });
 });

@@ -1,6 +1,7 @@
 import { basename } from 'node:path';
 import { counted, formatBytes, formatList, formatNumber, shorten } from '../../../../reports/answer/format.ts';
 import { firstThatFits } from '../../../../reports/answer/headline.ts';
+import { line } from '../../../../reports/answer/lines.ts';
 import type { Study } from '../../../../reports/answer/study.ts';
 import { groupBy } from '../../../collections.ts';
 import type { Question } from '../question.ts';
@@ -50,7 +51,10 @@ export function eachLossStudy(result: EachLoss, question: Question, command: str
   };
 }
 
-function headlineAndReason({ losses, limitPercent, notices }: EachLoss, noun: string): Pick<Study, 'headline' | 'why'> {
+function headlineAndReason(
+  { losses, limitPercent, notices }: EachLoss,
+  noun: string,
+): Pick<Study, 'headline' | 'lines'> {
   const [worst] = losses;
   if (worst === undefined) throw new RangeError(`there is no ${noun}`);
   const groups = groupBy(losses, verdictOf);
@@ -86,9 +90,12 @@ function headlineAndReason({ losses, limitPercent, notices }: EachLoss, noun: st
   const next =
     safe.length === 0
       ? `--lose ${name} ${verdict === 'no fit' ? 'says whether a plan makes it fit' : 'has the details'}`
-      : `You can lose ${safe.length > MAX_NAMED ? `any one of ${safe.length} others` : anyOf(safe)} without harm`;
+      : `you can lose ${safe.length > MAX_NAMED ? `any one of ${safe.length} others` : anyOf(safe)} without harm`;
   return {
     headline: firstThatFits(headlineAbout(anyOf(alike)), headlineAbout(anyOf(alike, 0))),
-    why: [`The worst is ${name}: ${cause}`, ...(verdict === 'safe' ? [] : [next])],
+    lines: [
+      line('where', `the worst is ${name}: ${cause}`),
+      ...(verdict === 'safe' ? [] : [line(safe.length === 0 ? 'remedy' : 'result', next)]),
+    ],
   };
 }

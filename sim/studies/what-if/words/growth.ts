@@ -1,12 +1,6 @@
-import {
-  capitalised,
-  formatBytes,
-  formatDays,
-  formatNumber,
-  formatPercent,
-  shorten,
-} from '../../../../reports/answer/format.ts';
+import { formatBytes, formatDays, formatNumber, formatPercent, shorten } from '../../../../reports/answer/format.ts';
 import { firstThatFits } from '../../../../reports/answer/headline.ts';
+import { line } from '../../../../reports/answer/lines.ts';
 import type { Study, StudyPicture } from '../../../../reports/answer/study.ts';
 import { type GrowthRate, PERIOD_DAYS, type Question } from '../question.ts';
 import type { Growth, Stage, WhatIf } from '../result.ts';
@@ -29,12 +23,15 @@ export function growthFindings(result: WhatIf, growth: Growth, question: Questio
     const amount = Math.abs(gained) < 1 ? 'no time' : formatDays(Math.abs(gained));
     return `${subject} ${gained <= -1 ? 'costs' : 'buys'} ${i > 0 && gained >= 1 ? 'another ' : ''}${amount}`;
   });
-  const moves = result.duration === null ? '' : `; ${formatBytesToMove(result)} move in ${formatDurationRange(result)}`;
+  const moves = result.duration === null ? '' : `${formatBytesToMove(result)} move in ${formatDurationRange(result)}`;
   const advice = growth.daysToAllFull > 1.1 * daysToLimit + 1 && !result.listing?.avoidsFullDisks;
-  const hint = advice ? [`Evenly filled disks would last ${formatDays(growth.daysToAllFull)}: try --balance`] : [];
+  const hint = advice ? `evenly filled disks would last ${formatDays(growth.daysToAllFull)}: try --balance` : '';
   return {
     headline,
-    why: [...(gains.length > 0 ? [capitalised(gains.join(', and ') + moves)] : hint), ...describeHostLoss(growth)],
+    lines: [
+      ...(gains.length > 0 ? [line('result', gains.join(', and ')), line('moves', moves)] : [line('remedy', hint)]),
+      ...describeHostLoss(growth).map((text) => line('doubt', text)),
+    ],
   };
 }
 
@@ -47,12 +44,12 @@ function describeHostLoss({ hostLoss }: Growth): readonly string[] {
   if (hostLoss === null) return [];
   const { days, isUnplaced, share } = hostLoss;
   const host = shorten(hostLoss.host);
-  if (days > 0) return [`The loss of a host stops fitting ${formatDaysAhead(days)}, first that of ${host}`];
+  if (days > 0) return [`the loss of a host stops fitting ${formatDaysAhead(days)}, first that of ${host}`];
   const fails = isUnplaced ? 'cannot be repaired at any fill, since too few hosts are left' : 'does not fit even today';
-  if (!share?.failing) return [`The loss of the worst host (${host}) ${fails}`];
+  if (!share?.failing) return [`the loss of the worst host (${host}) ${fails}`];
   const { failing, hosts } = share;
-  if (failing === hosts) return [`Whichever of the ${hosts} hosts is lost, the data ${fails}`];
-  return [`For ${failing} of the ${hosts} hosts (${failing > 1 ? 'worst: ' : ''}${host}), a loss ${fails}`];
+  if (failing === hosts) return [`whichever of the ${hosts} hosts is lost, the data ${fails}`];
+  return [`for ${failing} of the ${hosts} hosts (${failing > 1 ? 'worst: ' : ''}${host}), a loss ${fails}`];
 }
 
 /** Says how many hosts cannot be lost today, or else names the host whose loss stops fitting first. */

@@ -6,8 +6,10 @@ import {
   formatNumber,
   formatValue,
   shorten,
+  uncapitalised,
 } from '../../../../reports/answer/format.ts';
 import { firstThatFits } from '../../../../reports/answer/headline.ts';
+import { type Line, line } from '../../../../reports/answer/lines.ts';
 import type { Question } from '../question.ts';
 import { type DiskFill, fullestFirst, type Refusal, type WhatIf } from '../result.ts';
 import { growthFindings } from './growth.ts';
@@ -22,7 +24,7 @@ import {
 } from './phrases.ts';
 
 /** The headline and its reason. The worst finding leads: lost data, then inactive PGs, then data that does not fit. */
-export function headlineAndReason(result: WhatIf, question: Question): { headline: string; why: readonly string[] } {
+export function headlineAndReason(result: WhatIf, question: Question): { headline: string; lines: readonly Line[] } {
   const { health, fits, growth } = result;
   const changes = describeChanges(question);
   const after = (...wordings: string[]) => {
@@ -30,10 +32,13 @@ export function headlineAndReason(result: WhatIf, question: Question): { headlin
     const all = wordings.flatMap((text) => [...premise, ''].map((start) => capitalised(start + text)));
     return firstThatFits(...all);
   };
-  const movement = describeMovement(result);
+  const movement = [
+    line('moves', describeMovement(result)),
+    line('harm', result.bytesToMove > 0 ? describeLatency(result) : ''),
+  ];
   const fit =
     fits === false
-      ? `The data does not fit either: ${explainWhyNoFit(result, question)}`
+      ? `the data does not fit either: ${explainWhyNoFit(result, question)}`
       : describeFullestDisk(result, question);
   const state = result.placement === 'ceph' ? 'be inactive' : 'take no writes';
   if (health.lost > 0) {
@@ -42,33 +47,36 @@ export function headlineAndReason(result: WhatIf, question: Question): { headlin
       `data ${verb} lost: too few shards are left of ${formatPartitionCount(health.lost, result)}`,
     );
     const stopped =
-      health.inactive > 0 ? `Another ${formatPartitionCount(health.inactive, result)} would ${state}. ` : '';
-    return { headline, why: [stopped + (fits ? 'The rest fits' : fit), movement].filter(Boolean) };
+      health.inactive > 0 ? `another ${formatPartitionCount(health.inactive, result)} would ${state}` : '';
+    return { headline, lines: [line('harm', stopped), line('result', fits ? 'the rest fits' : fit), ...movement] };
   }
   if (health.inactive > 0) {
     const headline = after(`${formatPartitionCount(health.inactive, result)} would ${state}, with too few shards`);
-    return { headline, why: [fit, movement].filter(Boolean) };
+    return { headline, lines: [line('result', fit), ...movement] };
   }
   if (fits === false) {
     const isSure = !result.isEstimate || result.bytesMissing > 0 || health.unplaced > 0;
     const verdict = `the data ${isSure ? 'does' : 'may'} not fit`;
     const headline = after(`${verdict}: ${explainWhyNoFit(result, question)}`, verdict);
-    return { headline, why: [describeRemedy(result, question), ...describeUsable(result), movement].filter(Boolean) };
+    return {
+      headline,
+      lines: [line('remedy', describeRemedy(result, question)), ...describeUsable(result), ...movement],
+    };
   }
   const blocked = result.notices.find((each) => each.kind === 'blocked')?.facts.count;
   if (blocked) {
     const headline = after(
       `the data would fit, but ${formatPartitionCount(blocked, result)} may stay in backfill_toofull`,
     );
-    return { headline, why: [fit, movement].filter(Boolean) };
+    return { headline, lines: [line('result', fit), ...movement] };
   }
   if (growth) {
-    const { headline, why } = growthFindings(result, growth, question);
-    return { headline, why: [...why, describeLatency(result)].filter(Boolean) };
+    const { headline, lines } = growthFindings(result, growth, question);
+    return { headline, lines: [...lines, line('harm', describeLatency(result))] };
   }
   return {
     headline: successHeadline(result, changes),
-    why: [fit, ...describeUsable(result), describeLatency(result)].filter(Boolean),
+    lines: [line('result', fit), ...describeUsable(result), line('harm', describeLatency(result))],
   };
 }
 
@@ -102,32 +110,30 @@ function describeMovement(result: WhatIf): string {
   if (bytesToMove === 0) return '';
   const premise =
     placement === 'evenkeel'
-      ? 'On evenkeel’s own placement, '
+      ? 'on evenkeel’s own placement, '
       : fits !== false || (result.refusal && result.disksOverLimit === 0)
         ? ''
-        : 'With enough room, ';
+        : 'with enough room, ';
   const left = unfinished ? `, and ${formatBytes(unfinished.leftBytes)} are left` : '';
-  const latency = describeLatency(result, '; meanwhile');
-  return capitalised(`${premise}${formatBytesToMove(result)} move${describeDuration(result)}${left}${latency}`);
+  return `${premise}${formatBytesToMove(result)} move${describeDuration(result)}${left}`;
 }
 
-function describeUsable({ usableBytesBefore, usableBytes }: WhatIf): readonly string[] {
+function describeUsable({ usableBytesBefore, usableBytes }: WhatIf): readonly Line[] {
   if (usableBytesBefore === undefined || usableBytes === undefined) return [];
   const [before, after] = [usableBytesBefore, usableBytes].map((bytes) => formatBytes(bytes));
-  return [
-    `The usable capacity ${before === after ? 'stays at' : `goes from ${before} to`} ${after}, all copies counted`,
-  ];
+  const change = before === after ? 'stays at' : `goes from ${before} to`;
+  return [line('result', `the usable capacity ${change} ${after}, all copies counted`)];
 }
 
-function describeLatency({ latency }: WhatIf, meanwhile = 'Meanwhile'): string {
+function describeLatency({ latency }: WhatIf): string {
   if (latency === undefined) return '';
   const { before, during, requestsPerS } = latency;
   const where = `in evenkeel’s store at ${formatNumber(requestsPerS)} requests/s`;
   if (before.getP99Ms === null || during.getP99Ms === null)
-    return `${meanwhile} there are too few gets for a p99 ${where}: set --rate`;
+    return `while data moves, there are too few gets for a p99 ${where}: set --rate`;
   const failed = (during.availability ?? 1) < 1 ? `, and ${formatValue(during.availability, 'fraction')} succeed` : '';
   const change = `from ${formatMs(before.getP99Ms)} to ${formatMs(during.getP99Ms)}`;
-  return `${meanwhile} get p99 goes ${change}${failed}, ${where}`;
+  return `while data moves, get p99 goes ${change}${failed}, ${where}`;
 }
 
 function describeFullestDisk(result: WhatIf, question: Question): string {
@@ -135,7 +141,7 @@ function describeFullestDisk(result: WhatIf, question: Question): string {
   const [disk] = fullestFirst(result.disks);
   if (disk === undefined) return '';
   const name = isEstimate ? '' : `, ${shorten(disk.name)},`;
-  const subject = `${placement === 'evenkeel' ? 'On evenkeel’s own placement, the' : 'The'} fullest disk${name}`;
+  const subject = `${placement === 'evenkeel' ? 'on evenkeel’s own placement, the' : 'the'} fullest disk${name}`;
   const fill = formatEndFill(disk.percent, result);
   const bytes = formatBytes((disk.capacityBytes * disk.percent) / 100);
   if (fits === null) return `${subject} ends with ${isEstimate ? 'about ' : ''}${bytes}`;
@@ -177,14 +183,14 @@ function describeRemedy(result: WhatIf, question: Question): string {
   if (result.refusal?.tooFew === 'zones')
     return `${listing?.system} refuses such a layout: add a node in another zone, or lower the zone redundancy`;
   if (result.isEstimate && bytesMissing > 0)
-    return `Add disks: with the shards kept in different failure domains, the data passes ${listing?.limitName}`;
-  if (unfinished) return unfinished.why;
-  if (health.unplaced > 0) return 'Too few failure domains with room are left for all shards: add a host';
+    return `add disks: with the shards kept in different failure domains, the data passes ${listing?.limitName}`;
+  if (unfinished) return uncapitalised(unfinished.why);
+  if (health.unplaced > 0) return 'too few failure domains with room are left for all shards: add a host';
   const passing = `${counted(disksOverLimit, 'disk')} ${disksOverLimit === 1 ? 'passes' : 'pass'}`;
-  const premise = result.isEstimate ? 'By this estimate, ' : '';
+  const premise = result.isEstimate ? 'by this estimate, ' : '';
   const excess = `${premise}${passing} ${listing?.limitName ?? 'the limit'} by ${formatBytes(bytesOverLimit)}`;
-  if (bytesMissing > 0) return `Add disks: wherever the shards lie, room for ${formatBytes(bytesMissing)} is missing`;
-  if (balanceFits) return 'Other disks have room: --balance writes a plan that makes it fit';
+  if (bytesMissing > 0) return `add disks: wherever the shards lie, room for ${formatBytes(bytesMissing)} is missing`;
+  if (balanceFits) return 'other disks have room: --balance writes a plan that makes it fit';
   if (balanceFits === false || question.balance) return `${excess}, and no plan was found that makes it fit`;
   return `${excess}, while others have room: try --balance`;
 }

@@ -1,6 +1,7 @@
 import { basename } from 'node:path';
-import { capitalised, counted, formatBytes, formatNumber, shorten } from '../../../../reports/answer/format.ts';
+import { counted, formatBytes, formatNumber, shorten } from '../../../../reports/answer/format.ts';
 import { firstThatFits } from '../../../../reports/answer/headline.ts';
+import { line } from '../../../../reports/answer/lines.ts';
 import type { Study } from '../../../../reports/answer/study.ts';
 import type { Question } from '../question.ts';
 import type { Reading, WhatIf } from '../result.ts';
@@ -35,9 +36,9 @@ export function readingStudy(
     subject: `${basename(question.cluster)}: ${size}`,
     question: 'What does the listing say?',
     headline: firstThatFits(`The listing has ${size}${peak}`, `The listing has ${size}`),
-    why: [
-      capitalised(summary),
-      `Ask about a change by --lose, --drain, --add, --reweight, --balance or --growth${needs}`,
+    lines: [
+      line('result', summary),
+      line('remedy', `ask about a change by --lose, --drain, --add, --reweight, --balance or --growth${needs}`),
     ],
     notices,
     table: { head: columns.map(([title]) => title), rows },
