@@ -9,7 +9,7 @@ import { withScratchFolder } from '../../files.ts';
 import { readComparison } from '../../record/comparison-file.ts';
 import type { Resemblance, RunRecord } from '../../record/schema.ts';
 import type { TraceSpec } from '../../traffic/schema.ts';
-import { findRemedies } from './remedies.ts';
+import { fitHardware } from './hardware-fit.ts';
 import { compareTimes, hasLatencyMismatch, MAX_LATENCY_RATIO, MIN_SAMPLES } from './resemblance-times.ts';
 
 /** The log is replayed for long enough to answer this many gets, but between MIN_REPLAY_MS and MAX_REPLAY_MS. */
@@ -82,7 +82,7 @@ async function compareWithLog(
     perSecond: Number(((1_000 * requests) / (duration - warmup)).toPrecision(3)),
     factor: MAX_LATENCY_RATIO,
     times,
-    remedies: hasLatencyMismatch(times) && !isOverloaded(record) ? await findRemedies(cluster, times, attempt) : [],
+    remedies: hasLatencyMismatch(times) && !isOverloaded(record) ? await fitHardware(cluster, times, attempt) : [],
   };
 }
 

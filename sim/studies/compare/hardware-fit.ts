@@ -8,7 +8,7 @@ import type { Resemblance } from '../../record/schema.ts';
 import { meanOf, withMean } from '../../simulator/queueing/sampler.ts';
 import { type ComparedTime, largestLogRatio, MAX_LATENCY_RATIO } from './resemblance-times.ts';
 
-type Remedy = Resemblance['remedies'][number];
+type HardwareFit = Resemblance['remedies'][number];
 
 /** Reruns the simulation with one more `--set`, and compares its latencies with the log's. */
 export type TrySetting = (set: Override) => Promise<readonly ComparedTime[]>;
@@ -48,17 +48,17 @@ const NEGLIGIBLE_ERROR = ln(1.1);
  * Finds single hardware settings that bring the simulated latencies close to the logged ones: the best setting, and any
  * that fit about as well. Each was verified by a run. Empty if no single setting is enough.
  */
-export async function findRemedies(
+export async function fitHardware(
   cluster: ClusterSpec,
   times: readonly ComparedTime[],
   attempt: TrySetting,
-): Promise<Remedy[]> {
-  const found: Remedy[] = [];
+): Promise<HardwareFit[]> {
+  const found: HardwareFit[] = [];
   for (const setting of machineSettings(cluster)) {
-    const remedy = await tuneSetting(setting, times, attempt);
-    if (remedy !== undefined) found.push(remedy);
+    const fit = await tuneSetting(setting, times, attempt);
+    if (fit !== undefined) found.push(fit);
   }
-  const off = ({ simulatedMs }: Remedy) => largestLogRatio(times, simulatedMs);
+  const off = ({ simulatedMs }: HardwareFit) => largestLogRatio(times, simulatedMs);
   const least = Math.min(...found.map(off));
   return found.filter((each) => off(each) <= least + NEGLIGIBLE_ERROR).sort((one, other) => off(one) - off(other));
 }
@@ -101,7 +101,7 @@ async function tuneSetting(
   setting: MachineSetting,
   times: readonly ComparedTime[],
   attempt: TrySetting,
-): Promise<Remedy | undefined> {
+): Promise<HardwareFit | undefined> {
   const setOf = (value: number): Override => ({ path: setting.path, value: setting.write(value), origin: 'study' });
   const textOf = (value: number) => settingText(setOf(value));
   const off = ({ simulatedMs }: TriedValue) => largestLogRatio(times, simulatedMs);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { settingText } from '../../experiment/scenario/file/set-path.ts';
 import { scenarioSchema } from '../../experiment/schema/scenario-schema.ts';
 import { loggedTimes } from '../../record/operations.ts';
-import { findRemedies } from './remedies.ts';
+import { fitHardware } from './hardware-fit.ts';
 import { compareTimes } from './resemblance-times.ts';
 
 const { cluster } = scenarioSchema.parse({
@@ -36,13 +36,13 @@ function answersOf({ seekMs, networkMs, mibPerS }: Machines, largestMib: number)
 }
 
 /** The proposed settings for a log from different hardware. */
-async function remedies(other: Partial<Machines>, { largestMib = 0.1, ops = ['get', 'put'] } = {}) {
+async function fittingOptions(other: Partial<Machines>, { largestMib = 0.1, ops = ['get', 'put'] } = {}) {
   const pick = (machines: Machines) =>
     loggedTimes(answersOf(machines, largestMib)).operations.filter(({ op }) => ops.includes(op));
   const logged = { gridMs: 0, operations: pick({ ...SIMULATED, ...other }) };
   const compare = (machines: Machines) => compareTimes(logged, pick(machines));
   const tried: string[] = [];
-  const found = await findRemedies(cluster, compare(SIMULATED), async (set) => {
+  const found = await fitHardware(cluster, compare(SIMULATED), async (set) => {
     tried.push(settingText(set));
     const { path, value } = set;
     const field = path.endsWith('seek') ? 'seekMs' : path.includes('latency') ? 'networkMs' : 'mibPerS';
@@ -61,11 +61,11 @@ describe('the settings that bring simulated times to logged ones', () => {
     ['disks that transfer less', { mibPerS: 30 }, 10, '--set cluster.data.disk.bandwidthPerS=30mb'],
     ['a slower network, by its writes', { networkMs: 1.9 }, 0.1, NETWORK],
   ])('are found where the log comes from %s', async (_what, machines, largestMib, option) => {
-    expect(await remedies(machines, { largestMib })).toEqual([option]);
+    expect(await fittingOptions(machines, { largestMib })).toEqual([option]);
   });
 
   it('are all listed if the log cannot distinguish them', async () => {
-    const found = await remedies({ seekMs: 10.6 }, { ops: ['get'] });
+    const found = await fittingOptions({ seekMs: 10.6 }, { ops: ['get'] });
     expect(found.sort()).toEqual([NETWORK, '--set cluster.data.disk.seek=11ms']);
   });
 
@@ -74,6 +74,6 @@ describe('the settings that bring simulated times to logged ones', () => {
     ['no disk is so slow', { seekMs: 60 }, 0.1],
     ['no disk transfers so little', { mibPerS: 2 }, 3],
   ])('are none where %s', async (_what, machines, largestMib) => {
-    expect(await remedies(machines, { largestMib })).toEqual([]);
+    expect(await fittingOptions(machines, { largestMib })).toEqual([]);
   });
 });
