@@ -71,3 +71,15 @@ describe('withSetting', () => {
     expect(({} as Record<string, unknown>)['x']).toBeUndefined();
   });
 });
+
+it.each([
+  ['a.b.c', { 'a.b.c': 9, 'd.e': { f: 2 } }],
+  ['a.b', { 'a.b': 9, 'd.e': { f: 2 } }],
+  ['d.e.g', { 'a.b.c': 1, 'd.e': { f: 2, g: 9 } }],
+  ['x.y', { 'a.b.c': 1, 'd.e': { f: 2 }, 'x.y': 9 }],
+])('sets %s in one variant, and keeps its other settings', (path, set) => {
+  const variants = { 'v1.5': { set: { 'a.b.c': 1, 'd.e': { f: 2 } } }, v1: {} };
+  expect(withSetting({ variants }, { path: `variants.v1.5.set.${path}`, value: 9 })).toEqual({
+    variants: { 'v1.5': { set }, v1: {} },
+  });
+});

@@ -61,23 +61,32 @@ export function parseValue(text: string): unknown {
 
 /** A copy of `root` with one value replaced. Missing parents are created; the schema validates the result later. */
 export function withSetting(root: unknown, { path, value }: Setting): unknown {
-  return withValueAt(root, path.split('.'), 0, value);
+  return withValueAt(root, [], path.split('.'), value);
 }
 
-function withValueAt(node: unknown, steps: readonly string[], depth: number, value: unknown): unknown {
-  const step = steps[depth];
+function withValueAt(node: unknown, parents: readonly string[], steps: readonly string[], value: unknown): unknown {
+  const [step] = steps;
   if (step === undefined) return value;
+  const changed = (field: string, child: unknown) =>
+    withValueAt(child, [...parents, field], steps.slice(field.split('.').length), value);
   if (Array.isArray(node)) {
     const items: unknown[] = [...node];
     const place = Number(step);
     if (!/^\d+$/.test(step) || place > items.length) {
       throw new UserError(
-        `--set: ${steps.slice(0, depth).join('.')}: found '${step}'; accepted: the number of an item, 0 to ${items.length} (a new one)`,
+        `--set: ${parents.join('.')}: found '${step}'; accepted: the number of an item, 0 to ${items.length} (a new one)`,
       );
     }
-    items[place] = withValueAt(items[place], steps, depth + 1, value);
+    items[place] = changed(step, items[place]);
     return items;
   }
   const object = isObject(node) ? node : {};
-  return { ...object, [step]: withValueAt(object[step], steps, depth + 1, value) };
+  if (parents[0] !== 'variants') return { ...object, [step]: changed(step, object[step]) };
+  // A variant's name may have dots, and the fields of its `set` are whole paths.
+  const path = steps.join('.');
+  const isSet = parents.length === 3 && parents[2] === 'set';
+  const matches = Object.keys(object).filter((field) => `${path}.`.startsWith(`${field}.`));
+  const field = isSet ? (matches.at(-1) ?? path) : (matches.sort().at(-1) ?? step);
+  const kept = Object.entries(object).filter(([other]) => !(isSet && other.startsWith(`${path}.`)));
+  return { ...Object.fromEntries(kept), [field]: changed(field, object[field]) };
 }
