@@ -21,7 +21,7 @@ import { inTrueTime } from './true-time.ts';
 export interface ProbeRecord extends Pick<RunRecord, 'seed' | 'fingerprint' | 'operations' | 'figures' | 'checks'> {
   readonly variant: { readonly name: string };
   /** The number of requests that count against each figure, as in a full record. */
-  readonly harmed?: readonly Pick<Harmed, 'figure' | 'requests'>[] | undefined;
+  readonly harmed?: readonly Omit<Harmed, 'causes'>[] | undefined;
   /** Absent where a full record serves as a probe's. */
   readonly struck?: readonly StruckNodes[];
   /** The figure whose limit ended the probe early. All figures then cover only the time until then. */
@@ -138,7 +138,7 @@ export class Probe implements KernelObserver {
         ...computeFigures([...CLIENT_FIGURES, WORST_P99], run),
         ...this.#loads.finish(traffic?.openByLoad ?? new Map()),
       },
-      harmed: this.#harmed.finish().map(({ figure, requests }) => ({ figure, requests })),
+      harmed: this.#harmed.finish().map(({ causes, ...counts }) => counts),
       struck,
       checks: [],
       stoppedBy: this.#stoppedBy,

@@ -30,6 +30,7 @@ interface LatencyLimit {
   readonly load: string;
   readonly op: string;
   readonly maxMs: number;
+  answered: number;
 }
 
 interface CauseCount extends Pick<HarmCause, 'role' | 'how'> {
@@ -53,6 +54,8 @@ export class HarmedOperations {
   readonly #counts = new Map<string, Map<string, CauseCount>>();
   /** The latest operation, if it was harmed. It is kept because its load is reported in a separate, later call. */
   #last: { readonly event: OperationEvent; readonly blame: Blame; readonly calledMs: number } | undefined;
+  /** The kind of the latest operation, if it was measured and succeeded. */
+  #answeredOp: string | undefined;
 
   constructor(objectives: RunRecord['scenario']['slo'], buckets: Buckets) {
     this.#buckets = buckets;
@@ -60,7 +63,7 @@ export class HarmedOperations {
       const dot = figure.lastIndexOf('.');
       const op = /^(get|put)/.exec(figure.slice(dot + 1))?.[0] ?? 'all';
       return max !== undefined && isLatency(figure)
-        ? { figure, load: figure.slice(0, Math.max(0, dot)), op, maxMs: max }
+        ? { figure, load: figure.slice(0, Math.max(0, dot)), op, maxMs: max, answered: 0 }
         : [];
     });
     this.#strictestMs = Math.min(...this.#limits.map(({ maxMs }) => maxMs));
@@ -88,21 +91,24 @@ export class HarmedOperations {
   /** @param isMeasured - Whether the operation counts in the figures. */
   onOperation(event: OperationEvent, nowMs: number, isMeasured: boolean): void {
     this.#last = undefined;
-    if (!isMeasured || (event.status === 'ok' && event.latencyMs <= this.#strictestMs)) return;
+    this.#answeredOp = isMeasured && event.status === 'ok' ? event.op : undefined;
+    if (!isMeasured || (event.status === 'ok' && event.latencyMs <= this.#strictestMs)) return this.onLoad('');
     const calledMs = nowMs - event.latencyMs;
     const attempts = this.#badAttemptsOf(event.key).filter(({ fromMs }) => fromMs >= calledMs - SLACK_MS);
     this.#last = { event, blame: blameOf(event, attempts), calledMs };
     this.onLoad('');
   }
 
-  /** Counts the operation that has just ended, if it was harmed, against the figures of the given load. */
+  /** Counts the operation that has just ended towards the figures of the given load. */
   onLoad(load: string): void {
+    if (this.#answeredOp !== undefined)
+      for (const limit of this.#limits) if (covers(limit, load, this.#answeredOp)) limit.answered += 1;
     if (this.#last === undefined) return;
     const { event, blame, calledMs } = this.#last;
     if (event.status !== 'ok')
       return this.#countHarm(load === '' ? AVAILABILITY : `${load}.${AVAILABILITY}`, blame, calledMs);
     for (const limit of this.#limits)
-      if (limit.load === load && event.latencyMs > limit.maxMs && (limit.op === 'all' || limit.op === event.op))
+      if (event.latencyMs > limit.maxMs && covers(limit, load, event.op))
         this.#countHarm(limit.figure, blame, calledMs);
   }
 
@@ -118,9 +124,11 @@ export class HarmedOperations {
     return Array.from(this.#counts, ([figure, byCause]) => {
       const causes = Array.from(byCause.values(), (cause) => this.#summarise(cause));
       causes.sort((a, b) => b.requests - a.requests);
+      const limit = this.#limits.find((each) => each.figure === figure);
       return {
         figure,
         requests: causes.reduce((sum, { requests }) => sum + requests, 0),
+        ...(limit && { answered: limit.answered }),
         causes: causes.slice(0, MAX_CAUSES),
       };
     });
@@ -176,6 +184,10 @@ export class HarmedOperations {
       longestPauseMs: this.#buckets.widthMs * longestRunOfZeros(byBucket.slice(best.from, best.to)),
     };
   }
+}
+
+function covers(limit: LatencyLimit, load: string, op: string): boolean {
+  return limit.load === load && (limit.op === 'all' || limit.op === op);
 }
 
 function longestRunOfZeros(counts: readonly number[]): number {

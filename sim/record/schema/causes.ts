@@ -25,6 +25,7 @@ const harmCauseSchema = z.strictObject({
 export const harmedSchema = z.strictObject({
   figure: z.string().describe('availability for lost requests, with the name of a load in front for its own'),
   requests: count,
+  answered: count.optional().describe('of a latency: all successful requests that it covers'),
   causes: z.array(harmCauseSchema).describe('the commonest first'),
 });
 
