@@ -1,21 +1,23 @@
-import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import type { Plugin } from 'esbuild';
+import { z } from 'zod';
 import { build } from '../../../sim/bundler.ts';
 import { writeWhole } from '../../../sim/files.ts';
 import { programFolder } from '../../../sim/installation.ts';
 import { sourceFolder, sourceResolution } from '../../../sim/packed-sources.ts';
 import { policyHash } from './style.ts';
 
-/** The scripts of a report, minified. */
-export interface PageScripts {
-  readonly boot: string;
+const scriptsSchema = z.object({
+  boot: z.string(),
   /** The application is compressed once, because compressing it for each report would take a tenth of a second. */
-  readonly application: { readonly packed: string; readonly digest: string };
-}
+  application: z.object({ packed: z.string(), digest: z.string() }),
+});
+
+/** The scripts of a report, minified. */
+export type PageScripts = z.infer<typeof scriptsSchema>;
 
 /**
  * The entry points of the page's scripts. The package ships them as sources, because bundles would duplicate Vega,
@@ -34,11 +36,21 @@ export function pageScripts(): Promise<PageScripts> {
 }
 
 async function cachedScripts(file: string): Promise<PageScripts> {
-  if (existsSync(file)) return JSON.parse(gunzipSync(await readFile(file)).toString());
+  const cached = await readScripts(file);
+  if (cached !== undefined) return cached;
   const scripts = await bundlePageScripts();
   // If the installation is read-only, the write fails and each process bundles the scripts again.
   await writeWhole(file, gzipSync(JSON.stringify(scripts))).catch(() => {});
   return scripts;
+}
+
+/** Undefined if the file is missing or damaged. The checksum of gzip finds damage within the scripts. */
+export async function readScripts(file: string): Promise<PageScripts | undefined> {
+  try {
+    return scriptsSchema.parse(JSON.parse(gunzipSync(await readFile(file)).toString()));
+  } catch {
+    return undefined;
+  }
 }
 
 async function bundlePageScripts(): Promise<PageScripts> {
