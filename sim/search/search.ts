@@ -1,11 +1,12 @@
 import { setMaxListeners } from 'node:events';
 import { WorkerPool } from '../experiment/runner/worker-pool.ts';
+import { formatOverrun, timeLimit } from '../experiment/watchdog/time-budget.ts';
+import { watchThread } from '../experiment/watchdog/watchdog.ts';
 import { byName } from '../names.ts';
 import { drawTrial, type FuzzTrial, type TrialKey } from './fuzz-trial.ts';
 import { type Failure, type Verdict, verdictWithoutRecord } from './judge.ts';
 import { hasSameFailure, shrinkTrial } from './reductions.ts';
 import { writeScenario } from './scenario-file.ts';
-import { TrialLimit } from './trial-limit.ts';
 import type { FuzzTask, Unrunnable } from './worker.ts';
 
 /** The subject of a search: how it draws trials, and the worker module that judges them. */
@@ -25,7 +26,7 @@ export interface SearchPlan {
   readonly jobs: number;
   /** No new trial starts once this much wall-clock time has passed. */
   readonly timeLimitMs: number;
-  /** A trial that takes longer than this counts as hung. */
+  /** A trial that takes more processor time than this counts as hung. */
   readonly trialLimitMs: number;
   /** Where the scenarios of failures are written. */
   readonly outDir: string;
@@ -100,15 +101,16 @@ async function runWithinLimit(
   trial: FuzzTrial,
   interrupt: AbortSignal,
 ): Promise<Verdict | Unrunnable> {
-  const limit = new TrialLimit(plan.trialLimitMs);
+  const hang = new AbortController();
+  const unwatch = watchThread({ limit: timeLimit(plan.trialLimitMs), onHang: (overrun) => hang.abort(overrun) });
   try {
-    return await pool.run({ root: plan.root, trial }, { signal: AbortSignal.any([limit.signal, interrupt]) });
+    return await pool.run({ root: plan.root, trial }, { signal: AbortSignal.any([hang.signal, interrupt]) });
   } catch (error) {
-    if (interrupt.aborted || !limit.signal.aborted) throw error;
-    const detail = `the trial had not ended after ${plan.trialLimitMs / 1_000} s`;
+    if (interrupt.aborted || !hang.signal.aborted) throw error;
+    const detail = `the trial had not ended after ${formatOverrun(hang.signal.reason)}`;
     return verdictWithoutRecord([{ check: 'hang', kind: 'liveness', detail }]);
   } finally {
-    limit.cancel();
+    unwatch();
   }
 }
 

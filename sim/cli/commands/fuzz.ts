@@ -51,7 +51,7 @@ export function fuzzCommand(): Command {
     .option('--failed-before', 'also run the trials that failed in the past')
     .addOption(jobsOption())
     .option('--time-limit <time>', 'begin no trial after this time, such as 90s or 10m', parseTime)
-    .option('--trial-limit <time>', 'a trial that takes longer counts as hung', parseTime, 60_000)
+    .option('--trial-limit <time>', 'a trial that takes more processor time counts as hung', parseTime, 60_000)
     .option('--shrink-runs <n>', 'maximum trials for shrinking one failure; 0: no shrinking', parseWhole, 200)
     .option('--out <dir>', 'folder for the scenarios of failures', FOUND)
     .option('--keep-going', 'go on after the first failure')

@@ -31,7 +31,7 @@ export type Call = (typeof calls)[number];
  * Indexes into the pulse, the memory that a worker shares with its watchdog. The pulse holds a counter of the outermost
  * calls' starts and ends, and the method of the innermost call.
  */
-const COUNT_SLOT = 0;
+export const COUNT_SLOT = 0;
 const CALL_SLOT = 1;
 
 export function createPulse(): Int32Array<SharedArrayBuffer> {

@@ -1,17 +1,17 @@
-import { createContext, runInContext } from 'node:vm';
 import { z } from 'zod';
 import { foundAndAccepted } from '../../algorithms/algorithm.ts';
-import { isObject, strict } from '../../input/fields.ts';
+import { strict } from '../../input/fields.ts';
 import { InputError } from '../../input/input-error.ts';
 import type { TraceFormat, TraceRecord } from '../../traffic/readers/format.ts';
 import { operations } from '../../traffic/request.ts';
 import { TrafficError } from '../../traffic/traffic-error.ts';
 import type { CustomLogFormat } from '../schema/custom-parts.ts';
 import { messageOf } from '../user-error.ts';
-import { CallWatch, formatValue, leaveAllCalls } from './call-watch.ts';
+import { formatOverrun } from '../watchdog/time-budget.ts';
+import { CallWatch, formatValue } from './call-watch.ts';
 import { withoutNondeterminism } from './forbidden.ts';
 import { CALL_LIMIT_MS } from './hang-watch.ts';
-import { isDebugged } from './inspector.ts';
+import { runWatched } from './main-thread-watch.ts';
 import { PartFailure } from './part-failure.ts';
 
 const bytes = z.int().min(0).optional();
@@ -50,7 +50,6 @@ export function guardedLogFormat(definition: CustomLogFormat, title: string, lim
     }
     return records;
   };
-  const scope = createContext();
   return {
     name,
     title,
@@ -69,17 +68,14 @@ export function guardedLogFormat(definition: CustomLogFormat, title: string, lim
       };
       return { parse: (line) => checkRecords(watch.run('parse', () => attempt(line))) };
     },
-    // Logs are read on the main thread, which has neither the guards of a worker nor another thread to watch it.
+    // Logs are also read on the main thread, which lacks the guards of a worker.
     guard(work) {
       try {
-        withoutNondeterminism(() =>
-          runInContext('work()', Object.assign(scope, { work }), isDebugged() ? {} : { timeout: limitMs }),
-        );
+        const outcome = withoutNondeterminism(() => runWatched(work, limitMs));
+        if ('overrun' in outcome)
+          throw watch.failure('parse', `did not return within ${formatOverrun(outcome.overrun)}`);
       } catch (error) {
-        leaveAllCalls();
-        const isLate = isObject(error) && 'code' in error && error['code'] === 'ERR_SCRIPT_EXECUTION_TIMEOUT';
-        const failure = isLate ? watch.failure('parse', `did not return within ${limitMs / 1_000} s`) : error;
-        throw failure instanceof PartFailure ? new TrafficError(failure.message) : failure;
+        throw error instanceof PartFailure ? new TrafficError(error.message) : error;
       }
     },
   };

@@ -1,7 +1,9 @@
+import { type Overrun, timeLimit } from '../watchdog/time-budget.ts';
+import { watchThread } from '../watchdog/watchdog.ts';
 import { type Call, readPulse } from './call-watch.ts';
 import { isDebugged } from './inspector.ts';
 
-/** Wall-clock limit for one call of a custom part. */
+/** The processor time that one call of a custom part may take. */
 export const CALL_LIMIT_MS = 10_000;
 
 /**
@@ -10,22 +12,19 @@ export const CALL_LIMIT_MS = 10_000;
  *
  * @returns A function that stops watching.
  */
-export function watchForHang(pulse: Int32Array, limitMs: number, onHang: (call: Call) => void): () => void {
-  let seen = -1;
-  let since = performance.now();
-  const timer = setInterval(
-    () => {
-      const { count, running } = readPulse(pulse);
-      if (count !== seen || running === undefined || isDebugged()) {
-        seen = count;
-        since = performance.now();
-      } else if (performance.now() - since >= limitMs) {
-        clearInterval(timer);
-        onHang(running);
-      }
+export function watchForHang(
+  pulse: Int32Array,
+  limitMs: number,
+  onHang: (call: Call, overrun: Overrun) => void,
+): () => void {
+  let seen = readPulse(pulse);
+  return watchThread({
+    limit: timeLimit(limitMs),
+    hasProgressed() {
+      const { count } = seen;
+      seen = readPulse(pulse);
+      return seen.count !== count || seen.running === undefined || isDebugged();
     },
-    Math.min(1_000, limitMs / 4),
-  );
-  timer.unref();
-  return () => clearInterval(timer);
+    onHang: (overrun) => seen.running && onHang(seen.running, overrun),
+  });
 }

@@ -16,10 +16,10 @@ it('lets a call rest at a breakpoint for as long as an inspector is open', () =>
   publishPulseTo(pulse);
   watchForHang(pulse, 10_000, onHang);
   new CallWatch('rebalancer', 'mine').run('plan', () => {
-    vi.advanceTimersByTime(60_000);
+    vi.advanceTimersByTime(600_000);
     expect(onHang).not.toHaveBeenCalled();
     url.mockReturnValue(undefined);
-    vi.advanceTimersByTime(11_000);
+    vi.advanceTimersByTime(121_000);
   });
-  expect(onHang).toHaveBeenCalledWith('plan');
+  expect(onHang).toHaveBeenCalledWith('plan', expect.anything());
 });

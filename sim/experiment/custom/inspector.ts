@@ -9,7 +9,7 @@ const DEBUGGED = 'evenkeel-debugged';
 if (inspector.url() !== undefined) setEnvironmentData(DEBUGGED, true);
 
 /**
- * Whether a debugger may be attached. Wall-clock limits are then off, since the user may pause for any length of time.
+ * Whether a debugger may be attached. Time limits are then off, since the user may pause for any length of time.
  */
 export function isDebugged(): boolean {
   return getEnvironmentData(DEBUGGED) === true || inspector.url() !== undefined;
@@ -46,4 +46,28 @@ export function runWithBreakpoint<Result>(code: unknown, call: () => Result): Re
   } finally {
     session.disconnect();
   }
+}
+
+const TERMINABLE = 'evenkeel-terminable';
+
+/**
+ * Runs `work` inside an evaluation of the inspector, which is as far as `Runtime.terminateExecution` unwinds the stack.
+ * Returns undefined if the work was terminated.
+ */
+export function runTerminable<Result>(work: () => Result): { result: Result } | undefined {
+  let outcome: { result: Result } | { error: unknown } | undefined;
+  Reflect.set(globalThis, TERMINABLE, () => {
+    try {
+      outcome = { result: work() };
+    } catch (error) {
+      outcome = { error };
+    }
+  });
+  const session = new inspector.Session();
+  session.connect();
+  session.post('Runtime.evaluate', { expression: `globalThis['${TERMINABLE}']()` });
+  session.disconnect();
+  Reflect.deleteProperty(globalThis, TERMINABLE);
+  if (outcome !== undefined && 'error' in outcome) throw outcome.error;
+  return outcome;
 }

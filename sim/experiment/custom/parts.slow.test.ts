@@ -204,7 +204,15 @@ describe('a custom log format', () => {
     };
     await expect(read(() => byTime(String(Date.now())), 9)).rejects.toThrow('log format "mine": parse used Date.now');
     await expect(read(() => untyped(undefined), 9)).rejects.toThrow('parse returned undefined; accepted: a list');
-    await expect(read(hang, 9, 20)).rejects.toThrow('parse did not return within 0.02 s');
+    await expect(read(hang, 9, 20)).rejects.toThrow('parse did not return within');
     expect(Date.now()).toBeGreaterThanOrEqual(startMs);
+  });
+
+  it('is not charged for time in which it did not run', async () => {
+    const stalling: Parse = (line) => {
+      if (line === '1') Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1_000);
+      return byTime(line);
+    };
+    expect(await read(stalling, 1, 500)).toMatchObject({ count: 2 });
   });
 });

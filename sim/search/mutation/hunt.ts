@@ -37,7 +37,7 @@ export interface HuntLimits {
   readonly shrinkRuns: number;
 }
 
-/** A trial that takes longer than this counts as hung. */
+/** A trial that takes more processor time than this counts as hung. */
 export const TRIAL_LIMIT_MS = 30_000;
 
 /**

@@ -2,6 +2,8 @@ import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { z } from 'zod';
+import { formatOverrun, type Overrun, timeLimit } from '../../experiment/watchdog/time-budget.ts';
+import { watchProcess } from '../../experiment/watchdog/watchdog.ts';
 import type { FuzzTrial } from '../fuzz-trial.ts';
 import type { Failure } from '../judge.ts';
 
@@ -26,7 +28,7 @@ export class MutantProcess {
   readonly #trialLimitMs: number;
   #running: Running | undefined;
 
-  /** @param trialLimitMs - Wall-clock time after which a trial fails as `hang`. */
+  /** @param trialLimitMs - Processor time after which a trial fails as `hang`. */
   constructor(root: string, script: string, trialLimitMs: number) {
     this.#root = root;
     this.#script = script;
@@ -41,22 +43,25 @@ export class MutantProcess {
   async judge(trial: FuzzTrial): Promise<readonly Failure[] | undefined> {
     this.#running ??= this.#start();
     const { child, lines } = this.#running;
-    let hangs = false;
-    const limit = setTimeout(() => {
-      hangs = true;
-      child.kill('SIGKILL');
-    }, this.#trialLimitMs);
+    let hang: Overrun | undefined;
+    const unwatch = watchProcess(child.pid, {
+      limit: timeLimit(this.#trialLimitMs),
+      onHang(overrun) {
+        hang = overrun;
+        child.kill('SIGKILL');
+      },
+    });
     child.stdin.write(`${JSON.stringify(trial)}\n`);
     const line = await lines.next();
-    clearTimeout(limit);
+    unwatch();
     if (line.done !== true) {
       const answer = answerSchema.parse(JSON.parse(line.value));
       return 'failures' in answer ? answer.failures : undefined;
     }
     const { stderr } = this.#running;
     this.#running = undefined;
-    if (!hangs) throw new Error(`trial ${trial.seed}: ${stderr.trim()}`);
-    return [{ check: 'hang', kind: 'liveness', detail: `no end within ${this.#trialLimitMs / 1_000} s` }];
+    if (hang === undefined) throw new Error(`trial ${trial.seed}: ${stderr.trim()}`);
+    return [{ check: 'hang', kind: 'liveness', detail: `no end within ${formatOverrun(hang)}` }];
   }
 
   close(): void {

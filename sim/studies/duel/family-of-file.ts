@@ -1,9 +1,9 @@
-import { runInNewContext } from 'node:vm';
 import { completed, isDefinition, parseOptions } from '../../algorithms/algorithm.ts';
 import { placementAmbient } from '../../experiment/custom/ambient.ts';
-import { CallWatch, leaveAllCalls } from '../../experiment/custom/call-watch.ts';
+import { CallWatch } from '../../experiment/custom/call-watch.ts';
 import { withoutNondeterminism } from '../../experiment/custom/forbidden.ts';
 import { CALL_LIMIT_MS } from '../../experiment/custom/hang-watch.ts';
+import { runWatched } from '../../experiment/custom/main-thread-watch.ts';
 import { importPart } from '../../experiment/custom/part-file.ts';
 import type { Family } from '../../experiment/schema/scenario-schema.ts';
 
@@ -26,10 +26,10 @@ export async function familyOfFile(file: string): Promise<Family | undefined> {
     const options = parseOptions('placement', definition, {});
     const watch = new CallWatch('placement', given.name, placementAmbient(NODES));
     const create = () => watch.run('create', () => definition.create(NODES, options));
-    const built = withoutNondeterminism(() => runInNewContext('create()', { create }, { timeout: CALL_LIMIT_MS }));
-    return 'pick' in built ? undefined : METHODS.find(([, method]) => method in built)?.[0];
+    const built = withoutNondeterminism(() => runWatched(create, CALL_LIMIT_MS));
+    if ('overrun' in built || 'pick' in built.result) return undefined;
+    return METHODS.find(([, method]) => method in built.result)?.[0];
   } catch {
-    leaveAllCalls();
     return undefined;
   }
 }

@@ -6,7 +6,7 @@ import { CALL_LIMIT_MS, watchForHang } from '../../experiment/custom/hang-watch.
 import { measuredV8Flags } from '../../experiment/platform.ts';
 import { WorkerPool } from '../../experiment/runner/worker-pool.ts';
 import { messageOf } from '../../experiment/user-error.ts';
-import { formatMs } from '../../units.ts';
+import { formatOverrun } from '../../experiment/watchdog/time-budget.ts';
 import { failedTraits } from './measure.ts';
 import type { Kind, Question, Reply, Source, Task } from './worker.ts';
 
@@ -67,8 +67,8 @@ export class Examiner {
     const thread = await this.#thread;
     let hang: string | undefined;
     const stop = () => void this.stop();
-    const endWatch = watchForHang(this.#pulse, CALL_LIMIT_MS, (call) => {
-      hang = `${call} did not return within ${formatMs(CALL_LIMIT_MS)}`;
+    const endWatch = watchForHang(this.#pulse, CALL_LIMIT_MS, (call, overrun) => {
+      hang = `${call} did not return within ${formatOverrun(overrun)}`;
       stop();
     });
     this.#interrupt.addEventListener('abort', stop);

@@ -1,9 +1,10 @@
 import { stripVTControlCharacters } from 'node:util';
-import { MAX_LINE_BYTES } from './pipe.ts';
+import { formatOverrun } from '../../watchdog/time-budget.ts';
+import { MAX_LINE_BYTES, type Reply } from './pipe.ts';
 
 /** How a program has broken the protocol. */
 export type Fault =
-  | { readonly kind: 'ended' | 'late' | 'too-long'; readonly unfinished: string; readonly limitMs: number }
+  | Exclude<Reply, { kind: 'line' }>
   | { readonly kind: 'rubbish' | 'unsteady'; readonly line: string }
   | { readonly kind: 'stray'; readonly line: string; readonly id: number }
   | { readonly kind: 'invalid'; readonly problem: string };
@@ -35,7 +36,7 @@ function describeViolation(fault: Fault, ending: string): string {
       return ending || 'was killed, or printed bytes that are not UTF-8';
     case 'late': {
       const found = fault.unfinished === '' ? 'did not answer' : `did not end the line ${quoted(fault.unfinished)}`;
-      return `${found} within ${fault.limitMs / 1_000} s; accepted: one line, and then a flush of the output`;
+      return `${found} within ${formatOverrun(fault.overrun)}; accepted: one line, and then a flush of the output`;
     }
     case 'too-long':
       return `printed ${quoted(fault.unfinished)}; accepted: a line of at most ${MAX_LINE_BYTES / 1e6} MB`;

@@ -2,13 +2,16 @@ import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import * as fs from 'node:fs';
 import { dirname, join } from 'node:path';
 import { ScratchFolder } from '../../../files.ts';
+import { processTreeMeter } from '../../watchdog/processor-time.ts';
+import { type Overrun, TimeBudget, type TimeLimit, tickMsOf } from '../../watchdog/time-budget.ts';
 import { beatPulse } from '../call-watch.ts';
 import { ENDED, KEEPER, TICK, TICK_MS } from './keeper.ts';
 
 /** A line of the program's output, or the reason why no line arrived. */
 export type Reply =
   | { readonly kind: 'line'; readonly text: string }
-  | { readonly kind: 'ended' | 'late' | 'too-long'; readonly unfinished: string };
+  | { readonly kind: 'ended' | 'too-long'; readonly unfinished: string }
+  | { readonly kind: 'late'; readonly unfinished: string; readonly overrun: Overrun };
 
 export const MAX_LINE_BYTES = 64e6;
 /** Only this many bytes are kept from the end of one call's error output. */
@@ -49,13 +52,19 @@ export class Pipe {
   }
 
   /** Sends lines to the program, and blocks until it answers with one line. */
-  exchange(lines: string, limitMs: number): Reply {
+  exchange(lines: string, limit: TimeLimit): Reply {
+    const budget = new TimeBudget(limit);
+    const meter = processTreeMeter(this.#keeper.pid);
     this.#waitedMs = 0;
     let unsent: Buffer = Buffer.from(lines);
     while (!this.#hasLine) {
       const unfinished = this.#output;
       if (this.#hasEnded) return { kind: 'ended', unfinished };
-      if (this.#waitedMs > limitMs) return { kind: 'late', unfinished };
+      if (this.#waitedMs >= tickMsOf(limit)) {
+        const overrun = budget.charge(this.#waitedMs, meter());
+        if (overrun !== undefined) return { kind: 'late', unfinished, overrun };
+        this.#waitedMs = 0;
+      }
       if (unfinished.length > MAX_LINE_BYTES) return { kind: 'too-long', unfinished };
       unsent = this.#write(unsent);
       this.#read();

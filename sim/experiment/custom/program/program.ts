@@ -3,6 +3,7 @@ import type { Disruption } from '../../../algorithms/placements/placement.ts';
 import { isObject } from '../../../input/fields.ts';
 import { readableIssues } from '../../../input/readable-issues.ts';
 import type { Family } from '../../schema/scenario-schema.ts';
+import { timeLimit } from '../../watchdog/time-budget.ts';
 import type { ProgramHandle } from '../fresh-programs.ts';
 import { CALL_LIMIT_MS } from '../hang-watch.ts';
 import { isDebugged } from '../inspector.ts';
@@ -20,8 +21,8 @@ import {
   type Question,
 } from './protocol.ts';
 
-/** Time limits for a program's answers. The first is longer, because the program may have to be compiled. */
-const LIMITS = { startMs: 30_000, callMs: CALL_LIMIT_MS };
+/** Time limits for a program's answers. The first may compute for longer, since the program may have to be compiled. */
+const LIMITS = { start: { ...timeLimit(CALL_LIMIT_MS), processorMs: 30_000 }, call: timeLimit(CALL_LIMIT_MS) };
 /** How long a program may take to exit after its input has closed. */
 const GRACE_MS = 500;
 const KEPT_ERROR_CHARS = 4_000;
@@ -114,9 +115,9 @@ export class Program implements ProgramHandle {
     const id = session.questions++;
     session.sent = session.notices + formatCall(`"call":"${call}","id":${id}`, fields);
     session.notices = '';
-    const limitMs = id === 0 ? this.#limits.startMs : this.#limits.callMs;
-    const reply = session.pipe.exchange(session.sent, isDebugged() ? Infinity : limitMs);
-    if (reply.kind !== 'line') throw this.failure({ ...reply, limitMs });
+    const limit = id === 0 ? this.#limits.start : this.#limits.call;
+    const reply = session.pipe.exchange(session.sent, isDebugged() ? timeLimit(Infinity) : limit);
+    if (reply.kind !== 'line') throw this.failure(reply);
     const answer = this.#parse(call, id, reply.text);
     // The answer to `describe` is not compared, since the order of its defaults may vary. Their values show in
     // `create`.
