@@ -22,7 +22,7 @@ export default defineScenario({
     stored: SERVERS * 600e9,
     partitions: PARTITIONS,
     // The master of GFS keeps a table, and gives new replicas to the emptiest servers.
-    placement: { name: 'directory', options: { partitions: PARTITIONS } },
+    placement: 'directory',
     rebalancer: 'none',
     // The paper names no wait before the repair. This is the shortest that the store accepts.
     settings: { metadata: { replaceAfterMs: 10_000, transfers: { repairs: 91, bytesPerSecond: 6.25e6 } } },

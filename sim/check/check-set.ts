@@ -94,7 +94,7 @@ export class CheckSet {
     this.durability = new DurabilityCheck(model, truth, availability, resurrection, this.fatalLosses, layout);
     this.rebalance = new RebalanceProgressCheck(
       input.sizesBy ?? (() => []),
-      input.hysteresisMs ?? HYSTERESIS_MS,
+      { hysteresisMs: input.hysteresisMs ?? HYSTERESIS_MS, holdMs: input.holdMs ?? 0 },
       input.targetBy,
     );
     this.watch = new WatchCheck(input.mapWithinMs ?? MAP_WITHIN_MS);

@@ -2,7 +2,7 @@
 export type SettingNeed =
   'gets' | 'reads' | 'puts' | 'cacheable-gets' | 'figure-of-gets' | 'second-replica' | 'read-cache' | 'erasure-code';
 
-/** The facts of each kind of notice about a setting that the user gave, and that does nothing. */
+/** The facts of each kind of notice about a setting that the user gave, and that does nothing, or more than it says. */
 export type SettingFacts = {
   /** `option` gave the value, or else the scenario's file. `by` is the path that the variants set. */
   'replaced-by-variant': { setting: string; option: string | null; by: string; variants: readonly string[] };
@@ -11,4 +11,7 @@ export type SettingFacts = {
   /** In these variants the setting `by` takes precedence. */
   'replaced-by-setting': { setting: string; by: string; variants: readonly string[] };
   'setting-cannot-act': { setting: string; need: SettingNeed };
+  'backfill-beyond-disk': { backfillRate: number; diskBytesPerS: number };
+  /** `differs`: the variants get different disks, of which `diskBytesPerS` is the fastest. */
+  'disks-from-backfill': { diskBytesPerS: number; differs: boolean };
 };

@@ -1,5 +1,5 @@
 import type { SettingFacts, SettingNeed } from '../../../sim/notices/settings.ts';
-import { formatSome } from '../format.ts';
+import { formatBytes, formatSome } from '../format.ts';
 import type { Wording } from './wording.ts';
 
 const UNMET: Record<SettingNeed, string> = {
@@ -14,6 +14,13 @@ const UNMET: Record<SettingNeed, string> = {
 };
 
 export const SETTING_WORDING: Wording<SettingFacts> = {
+  'backfill-beyond-disk': ({ backfillRate, diskBytesPerS }) =>
+    `a disk with a bandwidth of ${formatBytes(diskBytesPerS)}/s cannot reach the backfill rate of ` +
+    `${formatBytes(backfillRate)}/s; if yours are faster, set cluster.data.disk.bandwidthPerS`,
+  'disks-from-backfill': ({ diskBytesPerS, differs }) =>
+    `to reach the backfill rate, your disks are assumed to have a bandwidth of ${differs ? 'up to ' : ''}` +
+    `${formatBytes(diskBytesPerS)}/s, which also lowers latency${differs ? ' in the faster variants' : ''}; ` +
+    'give the real one as cluster.data.disk.bandwidthPerS',
   'replaced-by-variant': ({ setting, option, by, variants }) => {
     const names = `the ${variants.length === 1 ? 'variant' : 'variants'} ${formatSome(variants, 3)}`;
     const given = option === '--set' ? `--set ${setting}` : (option ?? `the scenario's ${setting}`);

@@ -186,3 +186,16 @@ describe('the least bytes within limits', () => {
     expect(plan.every(({ to }) => to === 'n3')).toBe(true);
   });
 });
+
+it.each([
+  ['hosts in one zone', (at: number) => ({ zone: 'z', host: `h${at}` })],
+  ['racks in one zone', (at: number) => ({ zone: 'z', rack: `r${at}` })],
+  ['hosts in two zones', (at: number) => ({ zone: `z${at % 2}`, host: `h${at}` })],
+])('optimal evens out pairs of disks on six %s, and keeps the replicas apart', (_name, placeOf) => {
+  const cluster = [...Array(12).keys()].map((at) => ({ ...node(`${at >> 1}-${at % 2}`, ''), ...placeOf(at >> 1) }));
+  const owners = [...Array(80).keys()].map((at) => [0, 1, 2].map((i) => `${(at + i) % 4}-${(at >> (2 + i)) % 2}`));
+  const { last, moves } = settle(createRebalancer('optimal', { tolerance: 0 }), view(cluster, owners, []));
+  for (const { bytes } of new Layout(last).nodes) expect(Math.abs(bytes - 20)).toBeLessThanOrEqual(1);
+  for (const { replicas } of last.partitions) expect(new Set(replicas.map((id) => id[0])).size).toBe(3);
+  expect(moves.length).toBeLessThanOrEqual(4 * 20);
+});

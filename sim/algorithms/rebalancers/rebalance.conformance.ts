@@ -238,16 +238,17 @@ export function rebalancerConformance<Options>(
       });
     });
 
-    it('delays balance moves of recently moved partitions', () => {
+    it('delays moves for heat of recently moved partitions', () => {
       check(changing, (shape) => {
         const view = viewOf(shape);
         const partitions = view.partitions.map((partition) => ({ ...partition, movedMs: view.nowMs - 1 }));
         demandOfMoves(
           view,
           build().plan({ ...view, partitions }),
-          'if a partition has just moved, a move for balance has a `notBeforeMs` in the future, and no other has one',
+          'if a partition has just moved, a move for heat has a `notBeforeMs` in the future, and no evacuation has one',
           ({ cause, notBeforeMs, asReader }) =>
-            asReader || (isForBalance(cause) ? (notBeforeMs ?? 0) > view.nowMs : notBeforeMs === undefined),
+            asReader ||
+            (cause === 'heat' ? (notBeforeMs ?? 0) > view.nowMs : isForBalance(cause) || notBeforeMs === undefined),
         );
       });
     });

@@ -4,11 +4,11 @@ import { mapOf, verdictLine } from '../testdata/check-events.ts';
 import { RebalanceProgressCheck } from './rebalance-progress.ts';
 
 /** Four partitions of 100 bytes, one replica each; three of them on a. */
-function stage(target: readonly string[] = []) {
+function stage(target: readonly string[] = [], holdMs = 0) {
   const sizes = [100, 100, 100, 100];
   const check = new RebalanceProgressCheck(
     () => sizes,
-    10_000,
+    { hysteresisMs: 10_000, holdMs },
     () => target,
   );
   let transfers = 0;
@@ -190,6 +190,21 @@ describe('I12 rebalance progress', () => {
     move(3_000, 0, 'c', 'a');
     expect(verdict()).toContain('3 s: partition 0 goes from c back to a');
   });
+
+  it.each([
+    ['drain', 0, 2_000, false],
+    ['drain', 5_000, 2_000, true],
+    ['load', 1_000, 5_000, true],
+    ['load', 30_000, 20_000, true],
+  ] as const)(
+    'after a move for %s and with a hold of %i ms, a return at %i ms is early: %s',
+    (cause, holdMs, atMs, isEarly) => {
+      const { move, verdict } = stage([], holdMs);
+      move(1_000, 0, 'a', 'c', cause);
+      move(atMs, 0, 'c', 'a');
+      expect(verdict().includes('back to')).toBe(isEarly);
+    },
+  );
 
   it('catches a replica that goes there and back within the hysteresis', () => {
     const run = (pauseMs: number, cause: MoveCause) => {

@@ -1,4 +1,5 @@
 import { findAlgorithm, parseOptions } from '../../algorithms/algorithm.ts';
+import { fittedOptions } from '../../algorithms/placements/fitted-options.ts';
 import type { PlacementDefinition, PlacementNode } from '../../algorithms/placements/placement.ts';
 import { createPlacement, placements } from '../../algorithms/placements/registry.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
@@ -24,8 +25,9 @@ const LEVELS = ['zone', 'rack', 'host', 'id'] as const;
 const ROUND_ROBIN_PLACEMENTS = ['modulo', 'kafka', 'directory'];
 
 /**
- * Salts the scenario's placement for one seed. Which node a hash favours is luck, so a comparison must sample layouts
- * as it samples traffic. Seed 1 keeps the unsalted layout, as do all seeds under `cluster.layout: fixed`.
+ * Sizes the scenario's placement for its store, and salts it for one seed. Which node a hash favours is luck, so a
+ * comparison must sample layouts as it samples traffic. Seed 1 keeps the unsalted layout, as do all seeds under
+ * `cluster.layout: fixed`.
  *
  * @param tap - Wraps the placement inside the salt, so that it sees the salted input.
  */
@@ -34,15 +36,22 @@ export function withSeededLayout<Scenario extends { readonly cluster: ClusterSpe
   seed: number,
   tap?: (definition: Definition, salt: Salt) => Definition['create'],
 ): Scenario {
-  const { cluster } = scenario;
-  const layout = (seed + MAX_LAYOUTS - 1) % MAX_LAYOUTS;
-  const isOwn = cluster.layout === 'fixed' || layout === 0;
-  if (isOwn && tap === undefined) return scenario;
+  const layout = scenario.cluster.layout === 'fixed' ? 0 : (seed + MAX_LAYOUTS - 1) % MAX_LAYOUTS;
+  const cluster = withFittedPlacement(scenario.cluster, layout);
+  const isOwn = layout === 0;
+  if (isOwn && tap === undefined) return { ...scenario, cluster };
   const definition = findAlgorithm('placement', placements, cluster.placement.name);
   const saltOf = typeof cluster.placement.name === 'string' ? shippedSalt : customSalt;
   const salt = isOwn ? NO_SALT : saltOf(layout, definition, cluster);
   const name = saltedPlacement(tap ? { ...definition, create: tap(definition, salt) } : definition, salt);
   return { ...scenario, cluster: { ...cluster, placement: { ...cluster.placement, name } } };
+}
+
+/** Only trials do this: in a served cluster, other options than it began with would move its data. */
+function withFittedPlacement(cluster: ClusterSpec, layout: number): ClusterSpec {
+  const { placement, partitions, replication } = cluster;
+  const fitted = fittedOptions(placement.name, { partitions, replicas: replication, layout });
+  return { ...cluster, placement: { ...placement, options: { ...fitted, ...placement.options } } };
 }
 
 function shippedSalt(layout: number, definition: Definition, cluster: ClusterSpec): Salt {

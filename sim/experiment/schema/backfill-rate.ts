@@ -3,29 +3,42 @@ import { isObject } from '../../input/fields.ts';
 /** A value that switches off a limit of time, latency or count, being far above anything that the store reaches. */
 export const UNLIMITED = 1e9;
 
-/** A disk with a given backfill rate is assumed to have this many times that bandwidth, as the default disk has. */
+/** A real disk with a given backfill rate is assumed to have this many times that bandwidth, as the default disk has. */
 const DISK_HEADROOM = 2.5;
 export const DEFAULT_DISK_BYTES_PER_S = 150e6;
 
 interface Paced {
   readonly backfillRate?: number | undefined;
-  readonly data: { readonly disk?: { readonly bandwidthPerS?: number | undefined } | undefined };
+  readonly data: {
+    readonly disk?: { readonly bandwidthPerS?: number | undefined } | undefined;
+    readonly overrides: Readonly<Record<string, { readonly name?: string | undefined }>>;
+  };
   readonly settings: { readonly metadata: Readonly<Record<string, unknown>> };
 }
 
 /**
- * Derives transfer limits and disk bandwidth from `backfillRate`, where the scenario does not set them. The rate is
- * what the user's store achieves beside its clients, so evenkeel's own throttles must not slow it a second time.
+ * The bandwidth that an imported cluster's disks must have to reach its backfill rate, which no listing gives.
+ * Undefined if the default disk will do, and for a cluster whose hardware the scenario describes.
+ */
+export function impliedBandwidth({ backfillRate = 0, data }: Paced): number | undefined {
+  const isImported = Object.values(data.overrides).some(({ name }) => name !== undefined);
+  const bytesPerS = DISK_HEADROOM * backfillRate;
+  return isImported && bytesPerS > DEFAULT_DISK_BYTES_PER_S ? bytesPerS : undefined;
+}
+
+/**
+ * Derives transfer limits from `backfillRate`, where the scenario does not set them. The rate is what the user's store
+ * achieves beside its clients, so evenkeel's own throttles must not slow it a second time.
  */
 export function withBackfillRate<Cluster extends Paced>(cluster: Cluster): Cluster {
   const { backfillRate: bytesPerSecond, data, settings } = cluster;
   const { transfers: written = {} } = settings.metadata;
   if (bytesPerSecond === undefined || !isObject(written)) return cluster;
   const paced = { repairs: UNLIMITED, moves: UNLIMITED, clientP99LimitMs: UNLIMITED, perNode: 1, bytesPerSecond };
-  const bandwidthPerS = data.disk?.bandwidthPerS ?? Math.max(DEFAULT_DISK_BYTES_PER_S, DISK_HEADROOM * bytesPerSecond);
+  const bandwidthPerS = data.disk?.bandwidthPerS ?? impliedBandwidth(cluster);
   return {
     ...cluster,
-    data: { ...data, disk: { ...data.disk, bandwidthPerS } },
+    ...(bandwidthPerS !== undefined && { data: { ...data, disk: { ...data.disk, bandwidthPerS } } }),
     settings: { ...settings, metadata: { ...settings.metadata, transfers: { ...paced, ...written } } },
   };
 }

@@ -673,8 +673,8 @@ export type SettingHints = {
           silenceMs?: number | string;
           /** pause after a failed transfer, doubling with each @default 10000 */
           backoffMs?: number | string;
-          /** p99 of client gets beyond which transfers slow down and no rebalancing move begins, except copies
-           * of hot keys @default 250 */
+          /** p99 of client gets beyond which transfers slow down, by default 250 ms; if written, no move begins
+           * beyond it either, except repairs and copies of hot keys */
           clientP99LimitMs?: number | string;
           /** minimum rate of a throttled transfer @default 1048576 */
           leastBytesPerSecond?: number | string;
@@ -1461,22 +1461,23 @@ type Placement = "modulo"
 | {
   name?: "directory";
   options?: {
-    /** Rows of the table, ideally the store’s number of partitions; partition p has row p modulo this.
-     * @default 4096 */
+    /** Rows of the table, in a trial by default the store’s number of partitions; partition p has row p
+     * modulo this. @default 4096 */
     partitions?: number;
-    /** Replicas that the table names, ideally the store’s; any beyond them are drawn by hash and weight.
-     * @default 3 */
+    /** Replicas that the table names, in a trial by default the store’s; any beyond them are drawn by hash
+     * and weight. @default 3 */
     replicas?: number;
   };
 }
 | {
   name?: "swift-ring";
   options?: {
-    /** The ring has 2^partPower rows, ideally the store’s partitions; partition p has row p modulo that.
-     * With many more rows than partitions, a change of members may move none of those in use. @default 12 */
+    /** The ring has 2^partPower rows, in a trial by default the store’s partitions; partition p has row p
+     * modulo that. With many more rows than partitions, a change of members may move none of those in
+     * use. @default 12 */
     partPower?: number;
-    /** Replicas that the ring names, ideally the store’s; any beyond them are drawn by hash and weight.
-     * @default 3 */
+    /** Replicas that the ring names, in a trial by default the store’s; any beyond them are drawn by hash
+     * and weight. @default 3 */
     replicas?: number;
     /** How far a node may exceed its share to keep replicas apart. Swift’s default is 0, but the store
      * always keeps replicas apart, so the ring should plan for it. @default 100 */
@@ -1484,14 +1485,15 @@ type Placement = "modulo"
     /** Most rebalances after a change of members, each moving at most one replica of a partition. @default
      * 5 */
     rebalances?: number;
-    /** Seed for breaking ties; each rebalance seeds Python’s random with the next number. @default 0 */
+    /** Seed for breaking ties, by default another for each seed of a trial; each rebalance uses the next.
+     * @default 0 */
     seed?: number;
   };
 }
 | {
   name?: "copysets";
   options?: {
-    /** Nodes in a copyset; ideally the store’s number of replicas. @default 3 */
+    /** Nodes in a copyset; in a trial by default the store’s number of replicas. @default 3 */
     replicas?: number;
     /** Nodes that share data with a node, rounded up to a multiple of replicas − 1; fewer make losses
      * rarer but larger. @default 10 */
@@ -1504,7 +1506,7 @@ type Placement = "modulo"
 | {
   name?: "tiered-replication";
   options?: {
-    /** Nodes in a copyset; ideally the store’s number of replicas. @default 3 */
+    /** Nodes in a copyset; in a trial by default the store’s number of replicas. @default 3 */
     replicas?: number;
     /** Minimum number of other nodes that share data with a node, as far as zones allow. @default 10 */
     scatterWidth?: number;
@@ -1531,8 +1533,7 @@ type Rebalancer = "placement-target"
 | {
   name?: "placement-target";
   options?: {
-    /** A partition that moved less than this ago is left alone, unless a draining node owns it. @default
-     * 10000 */
+    /** A partition that moved less than this ago is left alone, unless a draining node owns it. @default 0 */
     holdMs?: number | string;
   };
 }
@@ -1546,8 +1547,8 @@ type Rebalancer = "placement-target"
     /** Number of useless candidates after which a plan stops searching from the fullest or the emptiest
      * node. @default 100 */
     retries?: number;
-    /** A partition that moved less than this ago is left alone, unless it has to leave its node. @default
-     * 10000 */
+    /** How long a partition rests after a move, unless it must leave its node; by default 10 s for heat
+     * only. */
     holdMs?: number | string;
   };
 }
@@ -1558,8 +1559,8 @@ type Rebalancer = "placement-target"
     thresholdPercent?: number | string;
     /** Most bytes that one node gives or takes in one plan; by default 10 GiB, or the largest replica. */
     maxBytesPerNode?: number | string;
-    /** A partition that moved less than this ago is left alone, unless it has to leave its node. @default
-     * 10000 */
+    /** How long a partition rests after a move, unless it must leave its node; by default 10 s for heat
+     * only. */
     holdMs?: number | string;
   };
 }
@@ -1576,8 +1577,8 @@ type Rebalancer = "placement-target"
     maxBytesEntering?: number | string;
     /** Maximum bytes in flight from one node; by default 26 GiB, or the largest replica. */
     maxBytesLeaving?: number | string;
-    /** A partition that moved less than this ago is left alone, unless it has to leave its node. @default
-     * 10000 */
+    /** How long a partition rests after a move, unless it must leave its node; by default 10 s for heat
+     * only. */
     holdMs?: number | string;
   };
 }
@@ -1601,8 +1602,8 @@ type Rebalancer = "placement-target"
     /** Nodes count as balanced if their weights differ by at most this multiple of the largest partition’s
      * weight. @default 1 */
     threshold?: number | string;
-    /** A partition that moved less than this ago is left alone, unless it has to leave its node. @default
-     * 10000 */
+    /** How long a partition rests after a move, unless it must leave its node; by default 10 s for heat
+     * only. */
     holdMs?: number | string;
   };
 }
@@ -1657,8 +1658,8 @@ type Rebalancer = "placement-target"
     /** While nodes serve fewer requests per second than this on average, nothing is moved for them.
      * @default 10 */
     leastPerS?: number;
-    /** A partition that moved less than this ago is left alone, unless it has to leave its node. @default
-     * 10000 */
+    /** How long a partition rests after a move, unless it must leave its node; by default 10 s for heat
+     * only. */
     holdMs?: number | string;
   };
 }
@@ -1683,8 +1684,8 @@ type Rebalancer = "placement-target"
     splitBelow?: number;
     /** A slice with so many times the mean load of slices is hot. @default 2 */
     splitFactor?: number;
-    /** A partition that moved less than this ago is left alone, unless it has to leave its node. @default
-     * 10000 */
+    /** How long a partition rests after a move, unless it must leave its node; by default 10 s for heat
+     * only. */
     holdMs?: number | string;
   };
 }
@@ -1699,8 +1700,8 @@ type Rebalancer = "placement-target"
     /** How many replicas more than the mean a node may have, as a share of it; two more in any case.
      * @default 0.05 */
     countThreshold?: number | string;
-    /** A partition that moved less than this ago is left alone, unless it has to leave its node. @default
-     * 10000 */
+    /** How long a partition rests after a move, unless it must leave its node; by default 10 s for heat
+     * only. */
     holdMs?: number | string;
   };
 }
@@ -1711,8 +1712,8 @@ type Rebalancer = "placement-target"
     busy?: number;
     /** Requests per second below which a node gives nothing away, whatever its share. @default 10 */
     leastPerS?: number;
-    /** A partition that moved less than this ago is left alone, unless it has to leave its node. @default
-     * 10000 */
+    /** How long a partition rests after a move, unless it must leave its node; by default 10 s for heat
+     * only. */
     holdMs?: number | string;
   };
 }
@@ -1723,8 +1724,8 @@ type Rebalancer = "placement-target"
     draws?: number;
     /** Seed of the draws. @default 0 */
     seed?: number;
-    /** A partition that moved less than this ago is left alone, unless it has to leave its node. @default
-     * 10000 */
+    /** How long a partition rests after a move, unless it must leave its node; by default 10 s for heat
+     * only. */
     holdMs?: number | string;
   };
 }
@@ -1733,8 +1734,8 @@ type Rebalancer = "placement-target"
   options?: {
     /** How far from its fair share a node may be, as a fraction of it, one partition aside. @default 0.05 */
     tolerance?: number | string;
-    /** A partition that moved less than this ago is left alone, unless it has to leave its node. @default
-     * 10000 */
+    /** How long a partition rests after a move, unless it must leave its node; by default 10 s for heat
+     * only. */
     holdMs?: number | string;
   };
 }

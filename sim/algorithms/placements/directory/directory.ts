@@ -9,13 +9,17 @@ const options = z.strictObject({
     .min(1)
     .max(1_048_576)
     .default(4096)
-    .describe('Rows of the table, ideally the store’s number of partitions; partition p has row p modulo this.'),
+    .describe(
+      'Rows of the table, in a trial by default the store’s number of partitions; partition p has row p modulo this.',
+    ),
   replicas: z
     .int()
     .min(1)
     .max(16)
     .default(3)
-    .describe('Replicas that the table names, ideally the store’s; any beyond them are drawn by hash and weight.'),
+    .describe(
+      'Replicas that the table names, in a trial by default the store’s; any beyond them are drawn by hash and weight.',
+    ),
 });
 
 export const directory: PlacementDefinition<z.infer<typeof options>> = {

@@ -11,14 +11,16 @@ const options = z.strictObject({
     .max(20)
     .default(12)
     .describe(
-      'The ring has 2^partPower rows, ideally the store’s partitions; partition p has row p modulo that. With many more rows than partitions, a change of members may move none of those in use.',
+      'The ring has 2^partPower rows, in a trial by default the store’s partitions; partition p has row p modulo that. With many more rows than partitions, a change of members may move none of those in use.',
     ),
   replicas: z
     .int()
     .min(1)
     .max(16)
     .default(3)
-    .describe('Replicas that the ring names, ideally the store’s; any beyond them are drawn by hash and weight.'),
+    .describe(
+      'Replicas that the ring names, in a trial by default the store’s; any beyond them are drawn by hash and weight.',
+    ),
   overload: z
     .number()
     .min(0)
@@ -35,7 +37,7 @@ const options = z.strictObject({
   seed: z
     .int()
     .default(0)
-    .describe('Seed for breaking ties; each rebalance seeds Python’s random with the next number.'),
+    .describe('Seed for breaking ties, by default another for each seed of a trial; each rebalance uses the next.'),
 });
 
 export type SwiftRingOptions = z.infer<typeof options>;

@@ -5,7 +5,12 @@ import { checkEqualWeights, unequalWeights } from '../shared/equal-weights.ts';
 import { GreedyCopysets } from './greedy-copysets.ts';
 
 const options = z.strictObject({
-  replicas: z.int().min(2).max(16).default(3).describe('Nodes in a copyset; ideally the store’s number of replicas.'),
+  replicas: z
+    .int()
+    .min(2)
+    .max(16)
+    .default(3)
+    .describe('Nodes in a copyset; in a trial by default the store’s number of replicas.'),
   scatterWidth: z
     .int()
     .min(1)

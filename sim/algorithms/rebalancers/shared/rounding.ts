@@ -1,6 +1,7 @@
+import { countIn, DomainTree } from './domain-tree.ts';
 import type { Layout, LayoutNode, LayoutPartition } from './layout.ts';
 import { type Arc, MinCostFlow } from './min-cost-flow.ts';
-import { type Piece, ZoneLimits } from './relaxation.ts';
+import type { Piece } from './relaxation.ts';
 
 const tiny = 1e-9;
 
@@ -18,11 +19,11 @@ export type WholeReplicas = ReadonlyMap<LayoutPartition, readonly LayoutNode[]>;
  * The pieces of each node fill slots of one replica each, the largest first, and each replica goes to a slot that has a
  * piece of it.
  *
- * Source: Shmoys and Tardos, "An approximation algorithm for the generalized assignment problem" (1993); zones keep it
- * a flow.
+ * Source: Shmoys and Tardos, "An approximation algorithm for the generalized assignment problem" (1993); nested
+ * domains keep it a flow.
  */
 export function roundUp(layout: Layout, given: readonly Piece[]): WholeReplicas {
-  const zones = new ZoneLimits(layout);
+  const tree = new DomainTree(layout);
   const owners = new Map<LayoutPartition, LayoutNode[]>(given.map(({ partition }) => [partition, []]));
   for (const piece of given) if (isWhole(piece)) owners.get(piece.partition)?.push(piece.node);
   // Whole parts are kept; the fractions are rounded as a separate problem.
@@ -31,25 +32,26 @@ export function roundUp(layout: Layout, given: readonly Piece[]): WholeReplicas 
   const numberOf = new Map(partitions.map((partition, number) => [partition, number]));
   const slots = layout.members().flatMap((node) => slotsOf(pieces.filter((piece) => piece.node === node)));
   const pieceAt = new Map(pieces.map((piece, at) => [piece, at]));
-  const firstPiece = partitions.length * (1 + zones.names.length);
+  const firstPiece = partitions.length * (1 + tree.domains.length);
   const firstSlot = firstPiece + pieces.length;
   const sink = firstSlot + slots.length;
   const flow = new MinCostFlow(sink + 1);
-  const hub = (partition: LayoutPartition, zone: number) =>
-    partitions.length + (numberOf.get(partition) ?? 0) * zones.names.length + zone;
+  const hub = (partition: LayoutPartition, domain: number) =>
+    partitions.length + (numberOf.get(partition) ?? 0) * tree.domains.length + domain;
   let replicas = 0;
   for (const [number, partition] of partitions.entries()) {
     const settled = owners.get(partition) ?? [];
     flow.addSurplus(number, partition.owners.length - settled.length);
     replicas += partition.owners.length - settled.length;
-    zones.staying(partition).forEach((count, zone) => {
-      const taken = settled.filter((node) => zones.of(node) === zone).length;
-      flow.addArc(number, hub(partition, zone), Math.max(count, zones.most(partition)) - taken, 0);
-    });
+    for (const domain of tree.domains) {
+      const most = Math.max(countIn(domain, partition.owners), domain.limits(partition).most);
+      const parent = domain.parent === undefined ? number : hub(partition, domain.parent);
+      flow.addArc(parent, hub(partition, domain.number), most - countIn(domain, settled), 0);
+    }
   }
   const arcs = pieces.map(({ partition, node }, at): Arc => {
     const cost = partition.owners.includes(node) ? 0 : partition.bytes;
-    return flow.addArc(hub(partition, zones.of(node) ?? 0), firstPiece + at, 1, cost);
+    return flow.addArc(hub(partition, tree.of(node)), firstPiece + at, 1, cost);
   });
   slots.forEach((slot, at) => {
     for (const piece of slot.pieces) flow.addArc(firstPiece + (pieceAt.get(piece) ?? 0), firstSlot + at, 1, 0);

@@ -14,7 +14,7 @@ export function standstill(view: RebalanceView, rule: (layout: Layout) => string
 }
 
 /** A rebalancer that first empties leaving nodes, then adds its own moves to the layout. */
-export function layoutRebalancer<Options extends { readonly holdMs: number }>(
+export function layoutRebalancer<Options extends { readonly holdMs?: number | undefined }>(
   balance: (layout: Layout, options: Options, view: RebalanceView) => void,
   whyNone: (layout: Layout, options: Options) => string,
   finding: Finding,

@@ -1,4 +1,4 @@
-import { holdMs } from '../../../algorithms/rebalancers/shared/layout.ts';
+import { HEAT_HOLD_MS, holdMs } from '../../../algorithms/rebalancers/shared/layout.ts';
 import type { NoticeFacts, NoticeKind } from '../../../notices/notice.ts';
 import type { FaultSpec } from '../../../simulator/faults/fault.ts';
 import { clientConfigSchema } from '../../../store/client/config.ts';
@@ -66,7 +66,7 @@ const tooFewParts = warnOfFirstVariant('cluster.keyLayout', 'too-few-parts', (va
 
 const splitUnfinished = warnOfFirstVariant('cluster.keyLayout', 'split-unfinished', (variant) => {
   const { cluster, warmup } = variant.scenario;
-  const splitMs = cluster.replication * (holdMs.safeParse(cluster.rebalancer.options['holdMs']).data ?? 0);
+  const splitMs = cluster.replication * (holdMs.safeParse(cluster.rebalancer.options['holdMs']).data ?? HEAT_HOLD_MS);
   if (!splitsRanges(variant) || warmup >= splitMs) return undefined;
   return { variant: variant.name, splitMs };
 });

@@ -38,8 +38,15 @@ describe('the pace of transfers', () => {
     expect(pace.bytesPerSecond).toBe(18 * mib);
   });
 
-  it('lets balance wait while the limit is passed, and until it has been kept by a margin for a while', () => {
+  it('slows transfers but pauses no move under the default limit', () => {
     const pace = new TransferPace(settings);
+    say(pace, 5_000, 0);
+    pace.step(0);
+    expect(pace).toMatchObject({ bytesPerSecond: 16 * mib, blocker: undefined });
+  });
+
+  it('lets balance wait while a written limit is passed, and until it has been kept by a margin for a while', () => {
+    const pace = new TransferPace(parseMetadataConfig({ members: ['m'], transfers: { clientP99LimitMs: 250 } }));
     const blockers: boolean[] = [];
     for (const [second, p99] of [100, 240, 260, 240, 210, 190, 190, 190, 190, 240].entries()) {
       say(pace, p99, 1_000 * second);

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../host.ts';
 import type { HealthReport } from '../../messages/metadata.ts';
-import type { MetadataSettings } from '../config.ts';
+import { DEFAULT_CLIENT_P99_LIMIT_MS, type MetadataSettings } from '../config.ts';
 
 /** Older reports are ignored. */
 const reportMs = 3_000;
@@ -42,11 +42,14 @@ export class TransferPace {
 
   /** Called in each round. @returns why the rate was lowered or fully restored; undefined otherwise. */
   step(nowMs: number): string | undefined {
-    const { clientP99LimitMs, bytesPerSecond, leastBytesPerSecond, increaseBytesPerSecond } = this.#settings;
+    const { clientP99LimitMs = DEFAULT_CLIENT_P99_LIMIT_MS } = this.#settings;
+    const { bytesPerSecond, leastBytesPerSecond, increaseBytesPerSecond } = this.#settings;
     const worstMs = this.#worst(nowMs);
     const reason = `p99 of client gets ${worstMs.toFixed(0)} ms, limit ${clientP99LimitMs} ms`;
     const over = worstMs > clientP99LimitMs;
-    if (worstMs > clientP99LimitMs * (this.blocker === undefined ? 1 : resumeShare)) {
+    // Moves may be what relieves the clients, so they wait only for a limit that the user has chosen.
+    const pauseAboveMs = this.#settings.clientP99LimitMs ?? Number.POSITIVE_INFINITY;
+    if (worstMs > pauseAboveMs * (this.blocker === undefined ? 1 : resumeShare)) {
       this.#overLimitMs = nowMs;
       this.blocker = reason;
     } else if (nowMs - this.#overLimitMs > resumeAfterMs) this.blocker = undefined;

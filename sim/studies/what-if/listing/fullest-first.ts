@@ -22,7 +22,7 @@ export function withFullestFirst(start: Start, goalPercent: number): Start {
   const rests = new Map(start.usedBytes);
   for (const id of start.owners.flat()) rests.set(id, (rests.get(id) ?? 0) - start.replicaBytes);
   const fillOf: FillOf = (node, moreBytes = 0) => fullPercent(node, Math.max(0, rests.get(node.id) ?? 0) + moreBytes);
-  const definition: RebalancerDefinition<{ holdMs: number }> = {
+  const definition: RebalancerDefinition<{ holdMs?: number | undefined }> = {
     name: 'fullest-first',
     summary: 'Moves shards from the fullest disk to the one that ends emptiest.',
     source: 'evenkeel',
