@@ -4,7 +4,7 @@ import { CODE_FIGURES } from './code-figures.ts';
 import { CLIENT_FIGURES, computeFigures, FIGURES } from './figures.ts';
 import { LONG_RUN_FIGURES } from './long-run-figures.ts';
 import { type EndedOperation, Operations } from './operations.ts';
-import type { Figure } from './schema.ts';
+import { type Figure, WORK_FIGURES } from './schema.ts';
 
 /** Figures that are also computed for each load. */
 const PER_LOAD_FIGURES = CLIENT_FIGURES.filter(({ name }) =>
@@ -22,7 +22,7 @@ export function figureLabels(loads: readonly string[]): ReadonlyMap<string, stri
   );
   return new Map([
     ...FIGURES.map(({ name, label }) => [name, label] as const),
-    ...Object.entries({ ...CODE_FIGURES, ...CACHE_FIGURES, ...LONG_RUN_FIGURES }).map(
+    ...Object.entries({ ...CODE_FIGURES, ...CACHE_FIGURES, ...LONG_RUN_FIGURES, ...WORK_FIGURES }).map(
       ([name, { label }]) => [name, label] as const,
     ),
     ...ofLoads,

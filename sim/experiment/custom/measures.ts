@@ -56,8 +56,9 @@ export class CustomMeasures {
   /** Adds the custom figures and the custom checks' verdicts to a record. */
   addTo(record: RunRecord): RunRecord {
     const copy = frozenCopy(record);
-    const custom = this.#figures.map((figure) => [figure.name, figure.finish(copy)] as const);
-    const figures = { ...Object.fromEntries(custom), ...record.figures };
+    const custom = Object.fromEntries(this.#figures.map((figure) => [figure.name, figure.finish(copy)]));
+    // Custom figures come first, and replace built-in ones of the same name.
+    const figures = { ...custom, ...record.figures, ...custom };
     const measured = Object.freeze({ ...copy, figures: frozenCopy(figures) });
     return { ...record, figures, checks: [...record.checks, ...this.#checks.map((check) => check.finish(measured))] };
   }
@@ -83,7 +84,8 @@ function startFigure(
     onEvent: (event, node, nowMs) => watch.run('onEvent', () => inner.onEvent?.(event, node, nowMs)),
     finish(record) {
       const value = watch.run('value', () => inner.value(record));
-      if (value === null || Number.isFinite(value)) return { label, unit, better, value: roundNullable(value) };
+      if (value === null || Number.isFinite(value))
+        return { label, unit, better, value: roundNullable(value), isCustom: true };
       throw watch.failure(
         'value',
         `returned ${formatValue(value)}; accepted: a finite number, or null without a sample`,

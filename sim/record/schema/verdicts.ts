@@ -10,7 +10,14 @@ export const figureSchema = z.strictObject({
   atLeast: z.literal(true).optional().describe('the run ended first: the value is a lower bound'),
   isEndless: z.literal(true).optional().describe('the state that it times never ends, so it keeps no maximum'),
   why: z.string().optional().describe('why the value is null or a lower bound'),
+  isCustom: z.literal(true).optional().describe("the scenario's own figure; absent in older records"),
 });
+
+/** A figure as evenkeel defines it. Undefined if the record lacks it, or a custom figure has taken its name. */
+export function builtInFigure({ figures }: { readonly figures: Readonly<Record<string, Figure>> }, name: string) {
+  const figure = figures[name];
+  return figure?.isCustom ? undefined : figure;
+}
 
 const LATENCIES = [
   'getP50Ms',

@@ -5,7 +5,7 @@ import type { Extent, ReadCache } from './read-cache.ts';
 /** The ways on which a read can go on. */
 interface ReadRoutes {
   fromMemory(operation: DiskOperation): void;
-  fromDisk(operation: DiskOperation): void;
+  fromDisk(operation: DiskOperation, chargedBytes: number): void;
   /** It stays where it is, until another read has ended. */
   wait(operation: DiskOperation): void;
 }
@@ -64,7 +64,7 @@ export class CachedReads {
     this.#cache.count(extent, false);
     read.fetch = { keys, waiting: [] };
     for (const key of keys) this.#underWay.set(key, read.fetch.waiting);
-    this.#routes.fromDisk(operation);
+    this.#routes.fromDisk(operation, extent.chargedBytes);
   }
 
   #hit({ extent, operation }: CachedRead): void {

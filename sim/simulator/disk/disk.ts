@@ -25,6 +25,8 @@ export class SimulatedDisk {
   readonly capacityBytes: number;
   /** Space that something else on the machine takes: the process sees it as used. */
   foreignBytes: number;
+  /** What the device was asked to do, in declared bytes. A read from the cache does not reach it. */
+  readonly work = { syncs: 0, readBytes: 0, writtenBytes: 0 };
   readonly cache: ReadCache | undefined;
   readonly #cachedReads: CachedReads | undefined;
   readonly #cacheSurvivesRestart: boolean;
@@ -78,6 +80,7 @@ export class SimulatedDisk {
       return offset;
     }
     const file = this.#content.append(name, bytes, chargedBytes, records);
+    this.work.writtenBytes += chargedBytes;
     this.cache?.admit({
       file: name,
       offset,
@@ -108,6 +111,7 @@ export class SimulatedDisk {
       : FAILED[file === undefined ? 'not-found' : 'out-of-range'];
     const transferMs = inside ? chargedBytes * this.#msPerByte : 0;
     if (this.#cachedReads === undefined || !result.ok || (handler.isScrub && this.cache?.isUnderLog)) {
+      if (inside) this.work.readBytes += chargedBytes;
       this.#submit('read', name, file, this.#seek, transferMs, result, handler, tag);
       return;
     }
@@ -122,6 +126,7 @@ export class SimulatedDisk {
   sync(name: string, handler: DiskHandler, tag: number): void {
     const file = this.#content.file(name);
     const result = file === undefined ? FAILED['not-found'] : OK;
+    this.work.syncs++;
     const operation = this.#submit('sync', name, file, this.#sync, 0, result, handler, tag);
     if (file !== undefined) this.#content.sync(operation, file);
   }
@@ -220,7 +225,8 @@ export class SimulatedDisk {
         if (read.result.ok) read.result = { ...read.result, isCached: true };
         this.#service.bypass(read);
       },
-      fromDisk: (read: DiskOperation) => {
+      fromDisk: (read: DiskOperation, chargedBytes: number) => {
+        this.work.readBytes += chargedBytes;
         read.accessMs = this.#sample(this.#seek);
         this.#service.submit(read);
       },

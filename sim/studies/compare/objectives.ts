@@ -8,6 +8,7 @@ import { CODE_FIGURES } from '../../record/code-figures.ts';
 import { FIGURES } from '../../record/figures.ts';
 import { figureLabels } from '../../record/loads.ts';
 import { LONG_RUN_FIGURES } from '../../record/long-run-figures.ts';
+import { WORK_FIGURES } from '../../record/schema.ts';
 
 /** One limit of `--slo`. */
 export interface Objective {
@@ -38,9 +39,9 @@ export function parseObjectives(text: string, earlier: readonly Objective[] = []
 
 /** Merges the objectives of `--slo` into the scenario's, replacing the scenario's limits for the same figures. */
 export function withObjectives({ slo, figures = [] }: Scenario, given: readonly Objective[]): readonly Override[] {
-  const optional = { ...CODE_FIGURES, ...CACHE_FIGURES, ...LONG_RUN_FIGURES };
+  const optional = { ...CODE_FIGURES, ...CACHE_FIGURES, ...LONG_RUN_FIGURES, ...WORK_FIGURES };
   const further = Object.entries(optional).map(([name, each]) => ({ name, ...each }));
-  const known = [...FIGURES, ...further, ...figures.flatMap(({ name }) => (typeof name === 'string' ? [] : name))];
+  const known = [...figures.flatMap(({ name }) => (typeof name === 'string' ? [] : name)), ...FIGURES, ...further];
   const limits: Record<string, object> = {};
   for (const { figure, limit, bound } of given) {
     // A figure of a single load is prefixed with the load's name.

@@ -16,6 +16,7 @@ import { log2 } from '../../../math.ts';
 import { MUTANTS } from '../../../mutants/mutants.ts';
 import { didYouMean } from '../../../names.ts';
 import { figureLabels } from '../../../record/loads.ts';
+import { RESERVED_FIGURES } from '../../../record/reserved-figures.ts';
 import { clientConfigSchema } from '../../../store/client/config.ts';
 import { MAX_PARTITIONS, metadataConfigSchema } from '../../../store/metadata/config.ts';
 import { loadsByPath } from '../../../traffic/schema.ts';
@@ -40,7 +41,7 @@ export function checkScenario(place: string, scenario: Scenario): void {
     ...keyLayoutMistakes(scenario),
     ...servingMistakes(scenario),
     ...algorithmMistakes(scenario),
-    ...customMistakes('figure', 'figures', scenario.figures, () => [...figureLabels([]).keys()]),
+    ...customMistakes('figure', 'figures', scenario.figures, () => RESERVED_FIGURES),
     ...customMistakes('check', 'checks.custom', scenario.checks.custom, checkIds),
     ...timeMistakes(scenario),
     ...realSizeMistakes(scenario),

@@ -1,0 +1,28 @@
+import { meanOf } from '../../../sim/collections.ts';
+import { isWorkCount, WORK_COUNTS } from '../../../sim/record/schema.ts';
+import { formatValue, shorten } from '../../answer/format.ts';
+import type { Trials } from '../../compare/statistics/trials.ts';
+import { type Html, html } from '../html.ts';
+import { numberHeadings, rowHeading, scrollingTable, tableCell, tableRow, textHeadings } from './table.ts';
+
+/** The work of each role for one operation, by variant. Null if the records hold no counts. */
+export function workSection({ variants, ran }: Trials): Html | null {
+  const rows = WORK_COUNTS.flatMap(({ name, title, about }) => {
+    const means = variants.map((variant) =>
+      meanOf(
+        ran(variant).map(({ figures }) => (isWorkCount(name, figures[name]) ? (figures[name]?.value ?? null) : null)),
+      ),
+    );
+    if (!means.some(Boolean)) return [];
+    return tableRow(
+      rowHeading(html`<span title="${name}">${title}</span>`, 'text'),
+      means.map((mean) => tableCell(formatValue(mean, about.unit))),
+    );
+  });
+  if (rows.length === 0) return null;
+  const head = [textHeadings('Per operation'), numberHeadings(...variants.map((name) => shorten(name, 28)))];
+  return html`<h2>What does an operation cost?</h2>
+<p class="look">What the nodes of each role sent, and asked of their disks, over the clients’ operations; the mean over
+the seeds. Background work counts too: heartbeats, repair, scrubbing and compaction.</p>
+${scrollingTable('Work per operation', head, rows)}`;
+}
