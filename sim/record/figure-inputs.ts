@@ -1,6 +1,7 @@
 import type { Buckets } from './buckets.ts';
 import type { ReducedTimes } from './cluster/durability.ts';
 import type { WholeRunEvenness } from './cluster/whole-run.ts';
+import type { HarmReadings } from './harm/client-harm.ts';
 import type { LatencyTrack } from './latency-track.ts';
 import type { moveFigures } from './moves/figures.ts';
 import type { Reading } from './reading.ts';
@@ -18,6 +19,7 @@ export interface FigureInputs extends Pick<RunRecord, 'operations' | 'phases' | 
   readonly wholeRun: WholeRunEvenness;
   /** Evenness of the data that the cluster map assigns to the nodes when the traffic ends. */
   readonly ownedPeakToMean: number | null;
+  readonly harm: HarmReadings;
   readonly worstP99Ms: number | null;
   readonly moves: ReturnType<typeof moveFigures>;
   readonly refusedMoves: number;

@@ -2,13 +2,14 @@ import type { Buckets } from './buckets.ts';
 import { CACHE_FIGURES, type CacheReads, cacheFigures } from './cache-figures.ts';
 import { CODE_FIGURES } from './code-figures.ts';
 import { CLIENT_FIGURES, computeFigures, FIGURES } from './figures.ts';
+import type { ClientHarm } from './harm/client-harm.ts';
 import { LONG_RUN_FIGURES } from './long-run-figures.ts';
 import { type EndedOperation, Operations } from './operations.ts';
 import { type Figure, WORK_FIGURES } from './schema.ts';
 
 /** Figures that are also computed for each load. */
 const PER_LOAD_FIGURES = CLIENT_FIGURES.filter(({ name }) =>
-  ['goodputPerS', 'availability', 'getP50Ms', 'getP99Ms', 'putP99Ms'].includes(name),
+  ['goodputPerS', 'availability', 'getP50Ms', 'getP99Ms', 'putP99Ms', 'harmedRequests', 'outageMs'].includes(name),
 );
 
 /** An operation of a named load that has ended. */
@@ -68,12 +69,13 @@ export class LoadFigures {
   }
 
   /** @param open - Operations that were never answered, by load: they count as unknown. */
-  finish(open: ReadonlyMap<string, number>): Record<string, Figure> {
+  finish(open: ReadonlyMap<string, number>, harm: ClientHarm): Record<string, Figure> {
     const figures: Record<string, Figure> = {};
     for (const [load, operations] of this.#operations) {
-      operations.addUnanswered({ clientEnded: 0, stillOpen: open.get(load) ?? 0, byOp: {} });
+      const stillOpen = open.get(load) ?? 0;
+      operations.addUnanswered({ clientEnded: 0, stillOpen, byOp: {} });
       const run = { operations: operations.finish(), warmupMs: this.#warmupMs, durationMs: this.#endMs };
-      const all = computeFigures(PER_LOAD_FIGURES, run);
+      const all = computeFigures(PER_LOAD_FIGURES, { ...run, harm: harm.readings(stillOpen, load) });
       const reads = this.#cacheReads.get(load);
       for (const [name, figure] of Object.entries({ ...all, ...cacheFigures(reads ? [reads] : []) }))
         figures[`${load}.${name}`] = { ...figure, label: `${figure.label} (${load})` };

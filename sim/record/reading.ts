@@ -7,6 +7,8 @@ import type { Figure } from './schema.ts';
  */
 export type Reading = Omit<Figure, 'label' | 'unit' | 'better'>;
 
+export const OUTLASTS_TRAFFIC = 'it went on when the traffic ended';
+
 export function exact(value: number): Reading {
   return { value: roundNullable(value) };
 }

@@ -2,6 +2,7 @@ import type { NodeId, TraceEvent } from '../../host.ts';
 import { Buckets } from '../../record/buckets.ts';
 import { HarmedOperations } from '../../record/causes/harmed-operations.ts';
 import { CLIENT_FIGURES, computeFigures, WORST_P99 } from '../../record/figures.ts';
+import { ClientHarm } from '../../record/harm/client-harm.ts';
 import { LoadFigures, type LoadOperation } from '../../record/loads.ts';
 import { type OperationEvent, Operations } from '../../record/operations.ts';
 import type { Harmed, RunRecord } from '../../record/schema.ts';
@@ -50,7 +51,11 @@ export class Probe implements KernelObserver {
   readonly #operations: Operations;
   readonly #loads: LoadFigures;
   readonly #harmed: HarmedOperations;
-  readonly #downClients = new DownClients((_client, requests) => this.#operations.addUnknownToBucket(requests));
+  readonly #harm: ClientHarm;
+  readonly #downClients = new DownClients((_client, requests) => {
+    this.#operations.addUnknownToBucket(requests);
+    this.#harm.onLostByClient(requests, this.#nowMs());
+  });
   readonly #stops: readonly { readonly stop: ProbeStop; bad: number }[];
   #cluster: Cluster | undefined;
   #originMs = 0;
@@ -63,7 +68,7 @@ export class Probe implements KernelObserver {
   #stoppedBy: string | undefined;
 
   constructor(trial: Trial, plan: TrafficPlan, stops: readonly ProbeStop[]) {
-    const { duration: durationMs, warmup: warmupMs, slo } = trial.variant.scenario;
+    const { duration: durationMs, warmup: warmupMs, slo, slowAbove } = trial.variant.scenario;
     this.#trial = trial;
     this.#plan = plan;
     this.#buckets = new Buckets(durationMs);
@@ -71,6 +76,18 @@ export class Probe implements KernelObserver {
     this.#operations = new Operations(this.#buckets);
     this.#loads = new LoadFigures(plan.names, this.#buckets, { warmupMs, durationMs });
     this.#harmed = new HarmedOperations(limitsOf(slo), this.#buckets);
+    this.#harm = new ClientHarm(
+      {
+        durationMs,
+        warmupMs,
+        slo: limitsOf(slo),
+        slowAboveMs: slowAbove,
+        loads: plan.names,
+        isClosedLoop: plan.isClosed,
+        disturbedAtMs: null,
+      },
+      this.#buckets,
+    );
     this.#stops = stops.map((stop) => ({ stop, bad: 0 }));
   }
 
@@ -110,6 +127,7 @@ export class Probe implements KernelObserver {
 
   onLoadOperation(load: string, ended: LoadOperation): void {
     this.#loads.record(load, ended, this.#nowMs());
+    this.#harm.onLoadOperation(load, ended, this.#nowMs());
     this.#harmed.onLoad(load);
   }
 
@@ -128,7 +146,8 @@ export class Probe implements KernelObserver {
     this.#closeBuckets(durationMs);
     this.#operations.addUnanswered({ clientEnded: 0, stillOpen, byOp: {} });
     const operations = this.#operations.finish();
-    const run = { operations, warmupMs, durationMs, worstP99Ms: this.#operations.worstP99.finish() };
+    const harm = this.#harm.readings(stillOpen);
+    const run = { operations, harm, warmupMs, durationMs, worstP99Ms: this.#operations.worstP99.finish() };
     return {
       variant: { name: variant.name },
       seed,
@@ -136,7 +155,7 @@ export class Probe implements KernelObserver {
       operations,
       figures: {
         ...computeFigures([...CLIENT_FIGURES, WORST_P99], run),
-        ...this.#loads.finish(traffic?.openByLoad ?? new Map()),
+        ...this.#loads.finish(traffic?.openByLoad ?? new Map(), this.#harm),
       },
       harmed: this.#harmed.finish().map(({ causes, ...counts }) => counts),
       struck,
@@ -152,6 +171,7 @@ export class Probe implements KernelObserver {
     const isMeasured = calledMs >= warmup && calledMs < duration;
     this.#closeBuckets(nowMs);
     this.#harmed.onOperation(operation, nowMs, isMeasured);
+    this.#harm.onOperation(operation, nowMs);
     if (calledMs < duration) this.#operations.record(operation, isMeasured, nowMs < duration);
     if (isMeasured) for (const each of this.#stops) if (isBad(operation, each.stop)) each.bad += 1;
   }

@@ -794,6 +794,9 @@ export type SettingHints = {
     /** lowest accepted value, in the figure’s unit */
     min?: number | string;
   }>;
+  /** a request that takes longer counts in harmedRequests; by default the objective on its operation’s
+   * p99 */
+  slowAbove?: Duration;
   /** how objects are stored before time 0: by puts, or in bulk, past clients and gateways; fastest is
    * bulk unless a custom layer or a client cache needs the puts */
   fill?: "clients" | "bulk" | "fastest";

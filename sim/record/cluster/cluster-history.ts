@@ -30,6 +30,7 @@ export class ClusterHistory {
   readonly lateRace: LateRace;
   readonly #durability: Durability;
   readonly #decisions = new CappedList<Decision>(2_000);
+  readonly #leaders = new CappedList<{ atMs: number; node: NodeId }>(2_000);
   readonly #epochs = new CappedList<RunRecord['epochs'][number]>(2_000);
   /** The times at which nodes joined, left, stopped or came back. */
   readonly changes = new CappedList<NodeChange>(1_000);
@@ -159,6 +160,7 @@ export class ClusterHistory {
       elections: this.#elections,
       decisions,
       crowding: this.#firstMap && this.#map ? crowdingBetween(this.#firstMap, this.#map) : [],
+      leaders: this.#leaders.entries,
       epochs: this.#epochs.entries,
     };
   }
@@ -220,6 +222,7 @@ export class ClusterHistory {
   #onElection(term: number, leader: NodeId, nowMs: number): void {
     // The first leader is reported at time 0.
     if (nowMs > this.#run.warmupMs && nowMs < this.#run.durationMs) this.#elections++;
+    this.#leaders.add({ atMs: Math.round(nowMs), node: leader });
     this.#addDecision(
       { by: 'metadata', subject: `term ${term}`, chose: leader, why: 'elected leader', rejected: [] },
       nowMs,

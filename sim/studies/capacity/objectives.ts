@@ -33,8 +33,11 @@ export function objectivesWithAvailability(scenario: Scenario, given: readonly O
   return [...all.filter((each) => !isAvailability(each)), all.find(isAvailability) ?? DEFAULT_AVAILABILITY];
 }
 
-export function needOnlyClientFigures(objectives: readonly Objective[]): boolean {
-  return objectives.every(({ figure }) => CLIENT_FIGURES.some(({ name }) => name === figure));
+export function needOnlyClientFigures(objectives: readonly Objective[], { figures = [] }: Scenario): boolean {
+  const custom = figures.map(({ name }) => (typeof name === 'string' ? name : name.name));
+  return objectives.every(
+    ({ figure }) => !custom.includes(figure) && CLIENT_FIGURES.some(({ name }) => name === figure),
+  );
 }
 
 /** A probe stops early once it misses an objective by this factor. Closer misses run to the end, for interpolation. */

@@ -15,6 +15,7 @@ import { checkIds } from '../../../check/check-set.ts';
 import { log2 } from '../../../math.ts';
 import { MUTANTS } from '../../../mutants/mutants.ts';
 import { didYouMean } from '../../../names.ts';
+import { hasSlowLimit } from '../../../record/harm/slow-limit.ts';
 import { figureLabels } from '../../../record/loads.ts';
 import { RESERVED_FIGURES } from '../../../record/reserved-figures.ts';
 import { clientConfigSchema } from '../../../store/client/config.ts';
@@ -48,6 +49,7 @@ export function checkScenario(place: string, scenario: Scenario): void {
     ...faultMistakes(scenario),
     ...variantMistakes(scenario),
     ...unknownMeasures(scenario),
+    ...harmWithoutLimit(scenario),
   ];
   if (mistakes.length > 0) throw new UserError(mistakes.map((mistake) => `${place}: ${mistake}`).join('\n'));
 }
@@ -203,6 +205,25 @@ function variantMistakes({ baseline, variants }: Scenario): string[] {
 function unknownNames(place: string, found: readonly string[], known: readonly string[]): string[] {
   return found.flatMap((name) =>
     known.includes(name) ? [] : [`${place}: found '${name}'; accepted: ${known.join(', ')}${didYouMean(name, known)}`],
+  );
+}
+
+/** Finds limits on `harmedRequests` that could never be judged, because nothing says which requests are slow. */
+function harmWithoutLimit({ slo, gate, slowAbove, traffic, figures }: Scenario): string[] {
+  const written = { slowAboveMs: slowAbove, slo: Object.entries(slo).map(([figure, { max }]) => ({ figure, max })) };
+  const loads = 'loads' in traffic ? Object.keys(traffic.loads) : [];
+  const uncounted = [
+    ...(hasSlowLimit(written, loads) ? [] : ['harmedRequests']),
+    ...loads.filter((load) => !hasSlowLimit(written, [load])).map((load) => `${load}.harmedRequests`),
+  ];
+  return Object.entries({ slo, gate }).flatMap(([place, limits]) =>
+    uncounted
+      .filter((figure) => figure in limits && !namesOf(figures).includes(figure))
+      .map(
+        (figure) =>
+          `${place}.${figure}: found no limit over which a request is slow; ` +
+          'accepted: with a setting such as slowAbove: 100ms, or with an objective on a p99',
+      ),
   );
 }
 

@@ -1,0 +1,101 @@
+import { describe, expect, it } from 'vitest';
+import { Buckets } from '../buckets.ts';
+import type { EndedOperation } from '../operations.ts';
+import { coarseQuantileMs, countLatencies } from '../schema.ts';
+import { ClientHarm } from './client-harm.ts';
+
+type Fate = Partial<EndedOperation> & { readonly load?: string };
+type Run = Partial<ConstructorParameters<typeof ClientHarm>[0]>;
+
+/** Sends a get every 10 ms, which succeeds in 5 ms unless its fate says otherwise. A fate of null is not sent. */
+function play(fateOf: (sentMs: number) => Fate | null, run: Run = {}) {
+  const { durationMs = 10_000 } = run;
+  const defaults = { durationMs, warmupMs: 1_000, slo: [], loads: [], isClosedLoop: false, disturbedAtMs: 3_000 };
+  const harm = new ClientHarm({ ...defaults, ...run }, new Buckets(durationMs));
+  const requests = Array.from({ length: durationMs / 10 }, (_, i) => 10 * i).flatMap((sentMs) => {
+    const fate = fateOf(sentMs);
+    const ended = { op: 'get', status: 'ok', latencyMs: 5, ...fate } as const;
+    return fate === null ? [] : { ended, nowMs: sentMs + ended.latencyMs };
+  });
+  for (const { ended, nowMs } of requests.sort((a, b) => a.nowMs - b.nowMs)) {
+    harm.onOperation(ended, nowMs);
+    if (ended.load !== undefined) harm.onLoadOperation(ended.load, ended, nowMs);
+  }
+  return harm;
+}
+
+const isStruck = (sentMs: number) => sentMs >= 3_000 && sentMs < 5_000;
+const FAILED: Fate = { status: 'failed' };
+const stalled = (sentMs: number): Fate => (isStruck(sentMs) ? { latencyMs: 5_000 - sentMs } : {});
+
+describe('harmed requests', () => {
+  it.each([10_000, 200_000])('are the same in a run of %i ms, as is the outage', (durationMs) => {
+    const readings = play(stalled, { durationMs, slowAboveMs: 500 }).readings(0);
+    expect(readings).toEqual({ harmedRequests: { value: 150 }, outageMs: { value: 2_000 } });
+  });
+
+  it('include lost and unanswered requests, but not the warm-up', () => {
+    const harm = play((ms) => (ms < 1_500 ? FAILED : {}), { slowAboveMs: 500 });
+    expect(harm.readings(7).harmedRequests.value).toBe(57);
+  });
+
+  it('need a limit on the tail', () => {
+    const harmedWith = (figure: string, run?: Run) =>
+      play(stalled, { slo: [{ figure, max: 1_000 }], ...run }).readings(0).harmedRequests.value;
+    expect(['getP50Ms', 'putP99Ms', 'getP99Ms', 'allP99Ms'].map((name) => harmedWith(name))).toEqual([
+      null,
+      0,
+      100,
+      100,
+    ]);
+    expect(harmedWith('getP99Ms', { slowAboveMs: 500 })).toBe(150);
+  });
+
+  it('are counted for each load by its own limit', () => {
+    const slo = [
+      { figure: 'getP99Ms', max: 10 },
+      { figure: 'web.getP99Ms', max: 1_000 },
+    ];
+    const harm = play((ms) => (ms % 20 ? { load: 'batch' } : { load: 'web', ...stalled(ms) }), {
+      slo,
+      loads: ['web', 'batch'],
+    });
+    expect(harm.readings(0, 'web')).toEqual({ harmedRequests: { value: 50 }, outageMs: { value: 2_000 } });
+    expect(harm.readings(0, 'batch')).toEqual({ harmedRequests: { value: 0 }, outageMs: { value: 0 } });
+    expect(harm.readings(0)).toEqual({ harmedRequests: { value: 50 }, outageMs: { value: 0 } });
+  });
+
+  it('stand in the bucket in which they were sent, and leave the calm before the disturbance alone', () => {
+    const [group] = play((ms) => (ms === 2_990 ? { latencyMs: 1_000 } : {})).finish().sent?.groups ?? [];
+    expect(group?.series.latencies.findIndex((bucket) => countLatencies(bucket, 900) === 1)).toBe(2_950 / 50);
+    expect(countLatencies(group?.after.latencies ?? [], 1_000)).toBe(0);
+    expect(coarseQuantileMs([group?.before.latencies ?? []], 1)).toBe(5);
+  });
+});
+
+describe('an outage', () => {
+  const thin = (fate: (ms: number) => Fate) => (ms: number) => (ms % 500 === 0 ? fate(ms) : null);
+  it.each<[string, (sentMs: number) => Fate | null, number]>([
+    ['fast errors', (ms) => (isStruck(ms) ? FAILED : {}), 2_000],
+    ['errors with a success in fifty', (ms) => (isStruck(ms) && ms % 500 !== 250 ? FAILED : {}), 2_000],
+    ['two spells with a short recovery', (ms) => (isStruck(ms) || isStruck(ms - 2_080) ? FAILED : {}), 2_000],
+    ['errors in thin traffic', thin((ms) => (isStruck(ms) ? FAILED : {})), 1_510],
+    ['a third of the requests succeeding', (ms) => (ms % 30 ? FAILED : {}), 0],
+    ['a pause of the traffic', (ms) => (isStruck(ms) ? null : {}), 0],
+    ['a long queue that is served', (ms) => ({ latencyMs: 5 + ms }), 0],
+    ['large objects', (ms) => (isStruck(ms) ? { latencyMs: 800 } : null), 0],
+    ['one slow request in thin traffic', thin((ms) => (ms === 3_000 ? { latencyMs: 400 } : {})), 0],
+  ])('is measured under %s', (_, fate, value) => {
+    expect(play(fate).readings(0).outageMs).toEqual({ value });
+  });
+
+  it('shows in a closed loop, which sends nothing meanwhile', () => {
+    const harm = play((ms) => (ms > 3_000 && ms < 5_000 ? null : stalled(ms)), { isClosedLoop: true });
+    expect(harm.finish().outage).toEqual({ fromMs: 3_000, toMs: 5_000, ok: 0 });
+  });
+
+  it('is a lower bound if it outlasts the traffic', () => {
+    const harm = play((ms) => (ms >= 8_000 ? { ...FAILED, latencyMs: 5_000 } : {}));
+    expect(harm.readings(0).outageMs).toMatchObject({ value: 2_000, atLeast: true });
+  });
+});

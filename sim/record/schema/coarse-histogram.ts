@@ -1,0 +1,69 @@
+import { z } from 'zod';
+import { count } from './fields.ts';
+
+/** Round steps, so that the requests over a round limit such as 45 ms can be counted exactly. */
+const STEPS = [10, 11, 12, 14, 16, 18, 20, 22, 25, 28, 30, 35, 40, 45, 50, 55, 60, 70, 80, 90];
+const DECADES = [1, 10, 100, 1_000, 10_000, 100_000, 1_000_000];
+
+/** The inclusive upper end of each bin, from 0.1 ms to 15 min. Stored records depend on these. */
+const BIN_ENDS_MS = DECADES.flatMap((decade) => STEPS.map((step) => (step * decade) / 100));
+
+export const coarseHistogramSchema = z
+  .array(count)
+  .describe(
+    `the number of its first bin, then the count of each bin from there; empty without values. Bins end at 0.1 ms, and in each decade at ${STEPS.join(', ')}`,
+  );
+
+/** Latencies in so few bins that a record can keep a histogram for each time bucket. */
+export type CoarseHistogram = readonly number[];
+
+export function binOf(latencyMs: number): number {
+  let low = 0;
+  let high = BIN_ENDS_MS.length - 1;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (latencyMs > binEndMs(middle)) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+function binEndMs(bin: number): number {
+  return BIN_ENDS_MS[bin] ?? 0;
+}
+
+/** A count of 0 for each bin. */
+export function emptyBins(): number[] {
+  return BIN_ENDS_MS.map(() => 0);
+}
+
+export function packBins(bins: readonly number[]): number[] {
+  const first = bins.findIndex(Boolean);
+  return first < 0 ? [] : [first, ...bins.slice(first, bins.findLastIndex(Boolean) + 1)];
+}
+
+/** The nearest latency at which a bin ends. */
+export function roundToBinEnd(latencyMs: number): number {
+  const bin = binOf(latencyMs);
+  const isNearerBelow = bin > 0 && latencyMs - binEndMs(bin - 1) < binEndMs(bin) - latencyMs;
+  return binEndMs(isNearerBelow ? bin - 1 : bin);
+}
+
+/** The number of latencies over a limit at which a bin ends; by default of all. */
+export function countLatencies(histogram: CoarseHistogram, overMs = 0): number {
+  const first = histogram[0] ?? 0;
+  return histogram.reduce((sum, values, i) => (i > 0 && binEndMs(first + i - 1) > overMs ? sum + values : sum), 0);
+}
+
+/** A quantile of several histograms together, interpolated within its bin; null if they are empty. */
+export function coarseQuantileMs(histograms: readonly CoarseHistogram[], quantile: number): number | null {
+  const bins = emptyBins();
+  for (const [first = 0, ...counts] of histograms)
+    for (const [i, values] of counts.entries()) bins[first + i] = (bins[first + i] ?? 0) + values;
+  let rank = quantile * bins.reduce((sum, values) => sum + values, 0);
+  for (const [bin, values] of bins.entries()) {
+    if (values > 0 && rank <= values) return binEndMs(bin - 1) + ((binEndMs(bin) - binEndMs(bin - 1)) * rank) / values;
+    rank -= values;
+  }
+  return null;
+}
