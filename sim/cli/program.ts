@@ -52,7 +52,7 @@ function addHelp(root: Command): void {
     .action((name: string | undefined) => {
       const command = name === undefined ? root : root.commands.find((each) => each.name() === name);
       if (command === undefined) root.error(`error: unknown command '${name}'`);
-      else command.help();
+      else command.outputHelp();
     });
   acceptQuiet(help);
   const showsAll = () => help.opts<{ readonly all?: true }>().all === true;

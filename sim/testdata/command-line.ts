@@ -1,3 +1,4 @@
+import type { Command, CommanderError } from 'commander';
 import { needsPosix } from './posix.ts';
 import { spawn } from 'node:child_process';
 import { stripVTControlCharacters } from 'node:util';
@@ -51,6 +52,24 @@ export function evenkeelProcess(
   onProgress: (text: string, kill: (signal: NodeJS.Signals) => void) => void = () => {},
 ): Promise<Ended> {
   return ended('node', ['sim/cli/start.mjs', ...uncached(words)], onProgress);
+}
+
+/** Parses a command line without running it. */
+export async function parserErrors(words: readonly string[]): Promise<readonly string[]> {
+  const disarm = (command: Command): Command => {
+    for (const sub of command.commands) disarm(sub);
+    if (command.parent !== null) command.action(() => {});
+    return command.exitOverride().configureOutput({ writeOut() {}, writeErr() {} });
+  };
+  // `--help` ends the parse with code 0, and prose may name a command without its arguments.
+  const isHarmless = ({ exitCode, code }: CommanderError) =>
+    exitCode === 0 || (words.length === 1 && code === 'commander.missingArgument');
+  return disarm(await program(words))
+    .parseAsync(words, { from: 'user' })
+    .then(
+      () => [],
+      (error: CommanderError) => (isHarmless(error) ? [] : [error.message]),
+    );
 }
 
 /** Runs a line as a shell would. */
