@@ -55,17 +55,35 @@ export async function withAmbientFor<Result>(
   find: () => Ambient | undefined,
   work: () => Promise<Result>,
 ): Promise<Result> {
-  restoreGlobals ??= replaceGlobals();
-  finders.push(find);
+  const remove = addFinder(find);
   try {
     return await work();
   } finally {
+    remove();
+  }
+}
+
+/** Like {@link withAmbient}, but leaves the thread's globals as they were. */
+export function withAmbientOnce(ambient: Ambient, work: () => void): void {
+  const remove = addFinder(() => ambient);
+  try {
+    work();
+  } finally {
+    remove();
+  }
+}
+
+/** Returns a function that removes the finder again. */
+function addFinder(find: () => Ambient | undefined): () => void {
+  restoreGlobals ??= replaceGlobals();
+  finders.push(find);
+  return () => {
     finders.splice(finders.indexOf(find), 1);
     if (!isInstalled && finders.length === 0) {
       restoreGlobals?.();
       restoreGlobals = undefined;
     }
-  }
+  };
 }
 
 /**
