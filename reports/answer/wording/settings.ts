@@ -1,4 +1,6 @@
+import { suggestion } from '../../../sim/names.ts';
 import type { SettingFacts, SettingNeed } from '../../../sim/notices/settings.ts';
+import { formatExactMs } from '../../../sim/units.ts';
 import { formatBytes, formatSome } from '../format.ts';
 import type { Wording } from './wording.ts';
 
@@ -32,4 +34,12 @@ export const SETTING_WORDING: Wording<SettingFacts> = {
   'replaced-by-setting': ({ setting, by, variants }) =>
     `${setting} is replaced by ${by} under ${formatSome(variants, 3)}; give only one of the two`,
   'setting-cannot-act': ({ setting, need }) => `${setting} ${UNMET[need]}`,
+  'unknown-cost': ({ kind, nearest, kinds }) =>
+    `these nodes get no message of the kind ${kind}, so its cost is ignored; ` +
+    `the kinds of request are ${kinds.join(', ')}${suggestion(nearest ?? undefined, ';')}`,
+  'timers-follow': ({ timers, variant }) => {
+    const values = timers.map(({ name, ms }) => `${name} ${formatExactMs(ms)}`).join(', ');
+    if (variant === null) return `unwritten timers follow the written ones: ${values}`;
+    return `the variants also differ in unwritten timers, which follow the written ones: ${variant} has ${values}`;
+  },
 };

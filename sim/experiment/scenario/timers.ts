@@ -27,7 +27,7 @@ const ORDER = [
 ].map((rule) => ({ times: 1, marginMs: 0, ...rule }));
 
 /** Each timer comes after those that must be shorter. */
-const TIMERS = [...new Set(ORDER.flatMap(({ shorter, longer }) => [shorter, longer]))];
+export const TIMERS = [...new Set(ORDER.flatMap(({ shorter, longer }) => [shorter, longer]))];
 
 /** More frequent heartbeats would dominate the simulation's work. */
 const MIN_TIMER_MS = 20;

@@ -104,3 +104,28 @@ describe('a setting that cannot act', () => {
     expect(await factsOf(load({}, {}, { cluster, ...only('get') }))).toEqual([]);
   });
 });
+
+async function noticesOf(kind: string, loaded: LoadedScenario) {
+  const { warnings } = await lint(ROOT, loaded, ['plain', 'changed']);
+  return warnings.map(({ notice }) => notice).filter((notice) => notice.kind === kind);
+}
+
+it('warns of the cost of a message that does not exist, or that goes to other nodes', async () => {
+  const kinds = ['default', 'object.lookup', 'raft.append', 'object.look-up', 'gateway.put'];
+  const costs = Object.fromEntries(kinds.map((kind) => [kind, { kind: 'fixed', meanMs: 1 }]));
+  expect(await noticesOf('unknown-cost', load({}, { 'cluster.metadata.cpu.costs': costs }))).toMatchObject([
+    { facts: { kind: 'object.look-up', nearest: 'object.lookup', kinds: expect.arrayContaining(['object.commit']) } },
+    { facts: { kind: 'gateway.put' } },
+  ]);
+});
+
+it('names timers that follow: on the page, or as a note if the variants differ in them', async () => {
+  const patient = { 'cluster.settings.metadata.downAfterMs': 40_000 };
+  const timers = [{ name: 'replaceAfterMs', ms: 80_000 }];
+  expect(await noticesOf('timers-follow', load({}, patient))).toMatchObject([
+    { severity: 'detail', facts: { timers } },
+  ]);
+  expect(await noticesOf('timers-follow', load(patient))).toMatchObject([
+    { severity: 'decisive', facts: { timers, variant: 'changed' } },
+  ]);
+});

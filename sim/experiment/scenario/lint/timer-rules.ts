@@ -1,0 +1,28 @@
+import { notice } from '../../../notices/notice.ts';
+import type { Warning } from '../../warning.ts';
+import { valueAt } from '../file/set-path.ts';
+import type { LoadedScenario } from '../loaded-scenario.ts';
+import { TIMERS } from '../timers.ts';
+import { writtenVariant } from '../variant.ts';
+import type { LintedVariant } from './rule.ts';
+
+/** Names the timers that followed written ones. Where variants differ in them, they may decide the comparison. */
+export function followedTimers(loaded: LoadedScenario, variants: readonly LintedVariant[]): Warning[] {
+  const all = variants.map((variant) => ({ name: variant.name, timers: followedIn(loaded, variant) }));
+  const first = all.find(({ timers }) => timers.length > 0);
+  if (first === undefined) return [];
+  const { name, timers } = first;
+  const areShared = all.every((each) => JSON.stringify(each.timers) === JSON.stringify(timers));
+  const facts = { timers, variant: areShared ? null : name };
+  return [{ path: 'cluster.settings', notice: notice('timers-follow', areShared ? 'detail' : 'decisive', facts) }];
+}
+
+function followedIn(loaded: LoadedScenario, { name, scenario, settings }: LintedVariant) {
+  const written = writtenVariant(loaded, name);
+  return TIMERS.flatMap((timer) => {
+    const path = `cluster.settings.${timer}`;
+    const ms = valueAt(scenario, path);
+    const isWritten = path in settings || valueAt(written, path) !== undefined;
+    return typeof ms === 'number' && !isWritten ? { name: timer.slice(timer.indexOf('.') + 1), ms } : [];
+  });
+}
