@@ -84,3 +84,28 @@ describe('several loads at once', () => {
     expect(issues.map((issue) => `${issue.path.join('.')}: ${issue.message}`).join('\n')).toMatch(message);
   });
 });
+
+describe('a load that begins late', () => {
+  const span = { at: '1s', duration: '2s' };
+
+  it.each([backup, { profile: 'nasa-web-day', rate: 100 }, { trace: 'scenarios/examples/nginx.log.gz', rate: 100 }])(
+    'sends its requests within its own time: %j',
+    async (load) => {
+      const times = (await play({ ...load, ...span })).map(({ atMs }) => atMs);
+      const early = await play({ ...load, duration: '2s' });
+      expect(Math.abs(times.length - early.length)).toBeLessThanOrEqual(1);
+      expect(Math.min(...times)).toBeGreaterThanOrEqual(1_000);
+      expect(Math.max(...times)).toBeLessThanOrEqual(3_000);
+    },
+  );
+
+  it('has its phases on the clock of the run, and ends with the run', async () => {
+    const plan = await open({
+      ...backup,
+      at: '2s',
+      duration: '9s',
+      phases: [{ kind: 'step', at: '3s', rateFactor: 2 }],
+    });
+    expect(plan).toMatchObject({ durationMs: 4_000, expectedRequests: 300 });
+  });
+});

@@ -1,3 +1,4 @@
+import { shifted } from '../../traffic/late-start.ts';
 import type { LoadPlan, SplitLog } from '../../traffic/load-plan.ts';
 import { mergeByTime } from '../../traffic/merge.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
@@ -51,15 +52,6 @@ function withoutMissingObjects(log: LoadPlan, streams: Streams): TrafficSource {
       if (request?.op === 'put') existing.add(request.key);
       if (request?.op === 'delete') existing.delete(request.key);
       return request;
-    },
-  };
-}
-
-function shifted(source: TrafficSource, byMs: number): TrafficSource {
-  return {
-    next() {
-      const request = source.next();
-      return request && { ...request, atMs: request.atMs + byMs };
     },
   };
 }

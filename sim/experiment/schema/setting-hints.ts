@@ -1790,7 +1790,9 @@ type Load = {
   sizes?: Sizes;
   mix?: Mix;
   phases?: Phases;
-  /** the traffic ends here; by default with the scenario, the trace or the profile */
+  /** when the load begins; 0 by default */
+  at?: Duration;
+  /** how long the load lasts; by default it ends with the scenario, the trace or the profile */
   duration?: Duration;
   /** number of client sessions, over which requests are spread evenly if the trace names no clients
    * @default 1000 */
@@ -1824,7 +1826,9 @@ type Load = {
   sizes?: Sizes;
   mix?: Mix;
   phases?: Phases;
-  /** the traffic ends here; by default with the scenario, the trace or the profile */
+  /** when the load begins; 0 by default */
+  at?: Duration;
+  /** how long the load lasts; by default it ends with the scenario, the trace or the profile */
   duration?: Duration;
   /** number of client sessions, over which requests are spread evenly if the trace names no clients
    * @default 1000 */
@@ -1852,7 +1856,9 @@ type Load = {
   sizes?: Sizes;
   mix?: Mix;
   phases?: Phases;
-  /** the traffic ends here; by default with the scenario, the trace or the profile */
+  /** when the load begins; 0 by default */
+  at?: Duration;
+  /** how long the load lasts; by default it ends with the scenario, the trace or the profile */
   duration?: Duration;
   /** number of client sessions, over which requests are spread evenly if the trace names no clients
    * @default 1000 */
@@ -1893,7 +1899,9 @@ type Load = {
   unknownSize?: ByteSize;
   /** larger objects are reduced to this size */
   largest?: ByteSize;
-  /** the traffic ends here; by default with the scenario, the trace or the profile */
+  /** when the load begins; 0 by default */
+  at?: Duration;
+  /** how long the load lasts; by default it ends with the scenario, the trace or the profile */
   duration?: Duration;
   /** number of client sessions, over which requests are spread evenly if the trace names no clients
    * @default 1000 */
@@ -1912,7 +1920,9 @@ type Load = {
   rate?: number;
   /** speed of the replay: 60 plays an hour in a minute @default 1 */
   timeScale?: number;
-  /** the traffic ends here; by default with the scenario, the trace or the profile */
+  /** when the load begins; 0 by default */
+  at?: Duration;
+  /** how long the load lasts; by default it ends with the scenario, the trace or the profile */
   duration?: Duration;
   /** number of client sessions, over which requests are spread evenly if the trace names no clients
    * @default 1000 */

@@ -82,3 +82,9 @@ describe('multipart uploads', () => {
     expect(requests('put') / requests('all')).toBeCloseTo(3 / 4, 1);
   });
 });
+
+it('lets the users of a closed loop begin late', async () => {
+  const arrivals = { kind: 'closed-loop', users: 5, thinkTime: '20ms' } as const;
+  const { operations, buckets } = await run({ traffic: { arrivals, keys: { count: 20 }, at: '1s' } });
+  expect(operations[0]?.series.requests.findIndex((count) => (count ?? 0) > 0)).toBe(1_000 / buckets.widthMs);
+});

@@ -36,7 +36,7 @@ export function canLengthenRun({ traffic }: TrialScenario, objectives: readonly 
 }
 
 function isSteadyLoad(load: LoadSpec): boolean {
-  if ('trace' in load || 'profile' in load || load.duration !== undefined) return false;
+  if ('trace' in load || 'profile' in load || load.at || load.duration !== undefined) return false;
   return (load.phases ?? []).every(
     (phase) => phase.kind === 'hot-key' && phase.at === 0 && phase.duration === undefined,
   );

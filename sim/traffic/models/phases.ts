@@ -202,7 +202,13 @@ function factorOf(spec: Level, { rate }: PhaseContext): number {
 }
 
 /** A factor that holds from one time to another, with slopes of the given lengths inside. */
-function plateau(fromMs: number, untilMs: number, factor: number, riseMs = 0, fallMs = 0): readonly FactorKnot[] {
+export function plateau(
+  fromMs: number,
+  untilMs: number,
+  factor: number,
+  riseMs = 0,
+  fallMs = 0,
+): readonly FactorKnot[] {
   const knots = [
     { atMs: fromMs, factor: 1 },
     { atMs: fromMs + riseMs, factor },

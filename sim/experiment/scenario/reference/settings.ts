@@ -64,9 +64,15 @@ export function allSettings(): readonly Setting[] {
     const unit = home === path ? unitOf(layers, path) : `like ${home}`;
     const fallback = hardware[path] ?? layers.find((layer) => 'default' in layer)?.default;
     const byDefault = isRequired ? 'required' : formatDefault(fallback, unit);
-    const meaning = layers.find(({ description }) => description)?.description ?? '';
+    const described = layers.filter(({ description }) => description);
+    const meaning = described.find((layer) => kindOf(layer) === undefined)?.description ?? '';
     // Groups and list items get no row unless they have a description; their fields or their list describe them.
     if (meaning !== '' || (unit !== '' && !path.endsWith('*'))) yield { path, of, unit, byDefault, meaning };
+    for (const layer of described) {
+      const kind = kindOf(layer);
+      if (kind !== undefined)
+        yield { path, of: kind, unit: `kind: ${kind}`, byDefault: '', meaning: layer.description ?? '' };
+    }
     const inherited = path.startsWith('traffic') && path.split('.').length === 2 ? '' : of;
     for (const field of fields) yield* settingsOf(field.schema, field.path, field.of || inherited, field.isRequired);
   }
@@ -143,10 +149,13 @@ function discriminatorOf(properties: Schema['properties'] = {}): readonly [field
   return [];
 }
 
+function kindOf({ properties }: Schema): string | undefined {
+  const [tag, value] = discriminatorOf(properties);
+  return tag === 'kind' ? value : undefined;
+}
+
 function unitOf(layers: readonly Schema[], path: string): string {
-  const kinds = layers
-    .map(({ properties }) => discriminatorOf(properties))
-    .flatMap(([tag, value]) => (tag === 'kind' ? value : []));
+  const kinds = layers.flatMap((layer) => kindOf(layer) ?? []);
   const values = layers.flatMap((layer) => layer.enum ?? layer.const ?? []).map(String);
   const units = layers.flatMap((layer) => (layer.enum || 'const' in layer ? [] : typesOf(layer, path)));
   const listed = values.length > MAX_LISTED_VALUES ? ['name'] : values;
