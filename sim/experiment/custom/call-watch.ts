@@ -70,13 +70,18 @@ export function beatPulse(): void {
   Atomics.add(pulse, COUNT_SLOT, 2);
 }
 
+/** Whether a method of a custom part is running. */
+export function isInCall(): boolean {
+  return callers.length > 0;
+}
+
 /**
  * Throws if custom code is running. The wrappers of forbidden globals call this.
  *
  * @throws Error if a custom part is running.
  */
 export function refuseInCall(what: string): void {
-  if (callers.length > 0) refuse(what);
+  if (isInCall()) refuse(what);
 }
 
 function refuse(what: string): never {

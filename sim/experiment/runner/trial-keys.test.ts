@@ -84,6 +84,21 @@ describe('the key of a trial', { timeout: TIMEOUT_MS }, () => {
     expect((await tuned(1)).mine).not.toBe((await tuned(2)).mine);
   });
 
+  it('changes with the code of a rival that configures a module of the algorithm, even if it does not run', async () => {
+    const variants = {
+      mine: { balancer: '../mine.ts' },
+      classic: { balancer: 'random' },
+      rival: { balancer: '../rival.ts' },
+    };
+    const tuned = async (bias: number) => {
+      await writeFile(join(folder, 'rival.ts'), `${ALGORITHM}choice.bias = ${bias};`);
+      return keysOf({ scenario: { variants } });
+    };
+    const first = await tuned(1);
+    expect((await tuned(2)).mine).not.toBe(first.mine);
+    expect(first.classic).toBe(before.classic);
+  });
+
   it('changes with the content of a trace', async () => {
     const scenario = { traffic: { trace: join(folder, 'trace.csv') } };
     const { classic } = await keysOf({ scenario });

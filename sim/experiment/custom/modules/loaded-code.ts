@@ -41,6 +41,30 @@ export async function loadedCode(files: readonly string[]): Promise<LoadedCode> 
   };
 }
 
+/**
+ * One of the `entries` that a thread loads may set a global, or configure a module that another imports. The returned
+ * function gives the code of all entries that are so linked to some files; undefined if no other entry is.
+ */
+export function codeSharingState(
+  entries: readonly string[],
+): (files: readonly string[]) => Promise<LoadedCode | undefined> {
+  let loading: Promise<({ readonly file: string } & LoadedCode)[]> | undefined;
+  return async (files) => {
+    if (entries.every((file) => files.includes(file))) return undefined;
+    loading ??= Promise.all(entries.map(async (file) => ({ file, ...(await loadedCode([file])) })));
+    const all = await loading;
+    const linked = new Set(all.filter(({ file }) => files.includes(file)));
+    const own = linked.size;
+    for (const one of linked) for (const other of all) if (mayShareState(one, other)) linked.add(other);
+    // The entries keep their order, since the last one to configure a module wins.
+    return linked.size === own ? undefined : loadedCode(all.flatMap((each) => (linked.has(each) ? each.file : [])));
+  };
+}
+
+function mayShareState(one: LoadedCode, other: LoadedCode): boolean {
+  return one.usesGlobals || other.usesGlobals || [...one.modules].some((module) => other.modules.has(module));
+}
+
 /** The files that Node loads for these modules. @throws Error if one never finishes loading */
 export async function loadedFiles(files: readonly string[]): Promise<readonly string[]> {
   return [...(await importGraph(files)).keys()].filter(isAbsolute);

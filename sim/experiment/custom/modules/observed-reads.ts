@@ -1,7 +1,8 @@
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import os from 'node:os';
-import { callersOf, isCustom, isOwn } from './call-stack.ts';
+import { isInCall } from '../call-watch.ts';
+import { callersOf, isCustom, isInstalled, isOwn } from './call-stack.ts';
 
 /**
  * Records which files and environment variables custom code and its packages read, since the trial cache must notice
@@ -15,15 +16,17 @@ export interface ObservedRead {
   readonly callers: readonly string[];
 }
 
-/** Limits the recorded reads: capturing a call stack is slow, and an algorithm may read a variable in every pick. */
+/** Limits custom code's reads: capturing a call stack is slow, and an algorithm may read a variable in every pick. */
 const MAX_READS = 1_000;
 
-const reads: ObservedRead[] = [];
+/** The first read of each list of callers. */
+const reads = new Map<string, ObservedRead>();
+let customReads = 0;
 let isObserving = false;
 
-/** All reads since the thread started, because a module may keep a value that it read during an earlier trial. */
+/** The reads since the thread started, because a module may keep a value that it read during an earlier trial. */
 export function observedReads(): readonly ObservedRead[] {
-  return reads;
+  return [...reads.values()];
 }
 
 /** Starts recording reads of files and environment variables. Worker threads call this before they load custom code. */
@@ -79,12 +82,16 @@ function observeEnvironment(): void {
  * stack frame is skipped.
  */
 function noteRead(what: string): void {
-  if (reads.length > MAX_READS) return;
+  if (customReads > MAX_READS) return;
   const [_observer, ...stack] = callersOf(noteRead);
   if (stack[0] === undefined || !isCustom(stack[0])) return;
   // Frames beyond the first of evenkeel's are ignored: importing evenkeel does not make its packages' reads custom.
   const end = stack.findIndex(isOwn);
   const callers = [...new Set((end === -1 ? stack : stack.slice(0, end)).filter(isCustom))];
-  // Reads beyond the limit are not recorded, so this last entry names no caller and thus counts against every file.
-  reads.push({ what, callers: reads.length === MAX_READS ? [] : callers });
+  // Once evenkeel is installed, its own packages look like custom code, and `yaml` reads a variable for each token.
+  if (isInCall() || !callers.every(isInstalled)) customReads++;
+  // Reads beyond the limit are not recorded, so the last entry names no caller and thus counts against every file.
+  const read = { what, callers: customReads > MAX_READS ? [] : callers };
+  const key = read.callers.join('\0');
+  if (!reads.has(key)) reads.set(key, read);
 }
