@@ -3,6 +3,7 @@ import * as fs from 'node:fs';
 import { mkdir, open, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { hostname, tmpdir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { threadId } from 'node:worker_threads';
 import { constants, gunzipSync } from 'node:zlib';
@@ -238,6 +239,31 @@ export async function withScratchFolder<T>(purpose: string, work: (folder: strin
     return await work(scratch.path);
   } finally {
     scratch.remove();
+  }
+}
+
+/** A lock is held for milliseconds. One of this age belongs to a stopped process, or to a dead one of another host. */
+const STALE_LOCK_MS = 60_000;
+const MAX_LOCK_RETRY_MS = 100;
+
+/**
+ * Runs synchronous work on a folder while no other command does. Each command makes a lock of its own, and steps back
+ * if it then sees another. Locks are scratch folders, so a killed command blocks nobody.
+ */
+export async function withFolderLock(folder: string, work: () => void): Promise<void> {
+  const madeMs = (path: string) => fs.statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+  for (;;) {
+    const lock = new ScratchFolder('lock', folder);
+    try {
+      const isContended = fs
+        .readdirSync(folder)
+        .filter((name) => name.includes('evenkeel-lock-') && name !== basename(lock.path))
+        .some((name) => Math.abs(madeMs(lock.path) - madeMs(join(folder, name))) < STALE_LOCK_MS);
+      if (!isContended) return work();
+    } finally {
+      lock.remove();
+    }
+    await sleep(Math.random() * MAX_LOCK_RETRY_MS);
   }
 }
 

@@ -1,7 +1,9 @@
+import { join } from 'node:path';
 import pc from 'picocolors';
 import { earlyWarnings } from '../../reports/answer/warnings.ts';
 import { describeReplay } from '../../reports/compare/statistics/load.ts';
 import { bullet } from '../../reports/export/terminal.ts';
+import { PLAYGROUND } from '../../reports/page/playground-link.ts';
 import { measureCauses, type ReplayPlan } from '../studies/causes/study.ts';
 import type { PlannedSession } from '../studies/compare/plan.ts';
 import {
@@ -34,13 +36,15 @@ export async function runSession(
     ),
     options.playground ? trialLimits(root, options) : undefined,
   );
-  // Write the playground before the report, which links to it.
   const playground = options.playground
-    ? await (await import('../studies/playground/playground.ts')).writePlayground(root, session, trials, options)
+    ? await (await import('../studies/playground/playground.ts')).buildPlayground(root, session, trials, options)
     : undefined;
-  if (typeof playground === 'object') sayNoPlayground(playground);
-  const report = await writeReports(root, trials, options);
-  return { ...trials, report, ...(typeof playground === 'string' && { playground }) };
+  if (Array.isArray(playground)) {
+    const report = await writeReports(root, trials, options, playground);
+    return { ...trials, report, playground: join(trials.folder, PLAYGROUND) };
+  }
+  if (playground !== undefined) sayNoPlayground(playground);
+  return { ...trials, report: await writeReports(root, trials, options) };
 }
 
 /** Replays a harmed trial to find its causes. An interrupt leaves the comparison as it is, without causes. */

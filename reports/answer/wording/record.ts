@@ -6,6 +6,13 @@ import type { Wording } from './wording.ts';
 const NOT_KEPT = { hotspots: 'hotspot episodes', spans: 'spans of reduced redundancy', epochs: 'epochs' };
 
 export const RECORD_WORDING: Wording<RecordFacts> = {
+  'foreign-records': ({ files: [first, ...others], command }) => [
+    'No answer: the folder holds records of another run',
+    `The comparison lists another fingerprint for ${first}${others.length > 0 ? ` and ${others.length} more` : ''}`,
+    `Run it again: ${command}`,
+  ],
+  'foreign-replays': ({ variant, seed }) =>
+    `The replays are left out: they belong to another run of variant ${variant}, seed ${seed}`,
   'closed-loop': () =>
     'Closed loop: users wait for each answer, and ask for less while the store is slow. ' +
     'Latencies leave out what others would have waited then (coordinated omission)',

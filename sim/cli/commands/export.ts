@@ -5,8 +5,8 @@ import { EXPORT_FORMATS, type ExportFormat, writeTables } from '../../../reports
 import { placeOf } from '../../experiment/scenario/file/find.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { writeWhole } from '../../files.ts';
-import { readComparison } from '../../record/comparison-file.ts';
 import type { RunRecord } from '../../record/schema.ts';
+import { openResult } from '../../studies/compare/stored-result.ts';
 
 interface ExportOptions {
   readonly format: ExportFormat;
@@ -27,7 +27,9 @@ export function exportCommand(): Command {
     .option('--seed <seed>', 'only this seed; with --perfetto the default is the first')
     .action(async (folder: string, options: ExportOptions) => {
       const root = process.cwd();
-      const { comparison, records } = await readComparison(resolve(root, folder));
+      const { comparison, records, foreignFiles } = await openResult(resolve(root, folder));
+      for (const file of foreignFiles)
+        process.stderr.write(`warning: ${file} is of another run than the one that comparison.json names\n`);
       const ofVariant = filterRecords(records, '--variant', options.variant, ({ variant }) => variant.name);
       const chosen = filterRecords(ofVariant, '--seed', options.seed, ({ seed }) => String(seed));
       if (options.perfetto !== undefined) {

@@ -15,7 +15,6 @@ import { commandLine } from '../../installation.ts';
 import { calibrationFor } from '../../live/fidelity/calibrate.ts';
 import { checkPlayable, type LiveSetup } from '../../live/fidelity/live-trial.ts';
 import { compareLive } from '../../live/fidelity/rounds.ts';
-import { writeComparison } from '../../record/comparison-file.ts';
 import { planSession } from '../../studies/compare/plan.ts';
 import { runSessionBatch, writeReports } from '../../studies/compare/run.ts';
 import { setExitCode } from '../failure.ts';
@@ -70,7 +69,6 @@ async function runLive(
 
   const cached = await runSessionBatch(root, session, options, progressOf('', true), new AbortController().signal);
   const comparison = { ...cached.comparison, live: result };
-  await writeComparison(cached.folder, comparison);
   const report = placeOf(root, await writeReports(root, { ...cached, comparison }, options));
   if (options.json) process.stdout.write(`${JSON.stringify({ ...summary, live: result, report }, null, 2)}\n`);
   else process.stdout.write(`machine ${options.machine}\nreport  ${report}\n`);

@@ -3,8 +3,8 @@ import { Command } from 'commander';
 import { writeIndex } from '../../../reports/page/index-page.ts';
 import { playgroundIn } from '../../../reports/page/playground-link.ts';
 import { writeReport } from '../../../reports/page/report.ts';
-import { readComparison } from '../../record/comparison-file.ts';
 import type { SessionResult } from '../../studies/compare/run.ts';
+import { openResult } from '../../studies/compare/stored-result.ts';
 import { verboseOption } from '../options.ts';
 import { comparisonText, printJson } from '../output/comparison.ts';
 import { openOption, openReport } from '../output/open-report.ts';
@@ -22,7 +22,7 @@ export function reportCommand(): Command {
       const results: SessionResult[] = [];
       for (const path of folders) {
         const folder = resolve(root, path);
-        const { comparison, records } = await readComparison(folder);
+        const { comparison, records } = await openResult(folder);
         const report = join(folder, 'report.html');
         await writeReport({ comparison, records, playground: playgroundIn(folder) }, report);
         await writeIndex(resolve(folder, '..'));

@@ -112,6 +112,18 @@ it('leaves no mixture of two results wherever it is killed, and the next command
   }
 });
 
+it('waits while another command publishes into the folder', async () => {
+  await publish('first', ['a']);
+  const lock = new files.ScratchFolder('lock', join(out, 'tiny'));
+  const stepsBack = vi.spyOn(Math, 'random');
+  const second = publish('second', ['b']);
+  await vi.waitFor(() => expect(stepsBack).toHaveBeenCalled(), 30_000);
+  expect(listed()).toContain('a-seed-1.json');
+  lock.remove();
+  await second;
+  expect(listed()).toEqual(['b-seed-1.json', 'comparison.json']);
+});
+
 it('clears away the staging folder of a killed command, and none of a running one or of the user', async () => {
   const running = basename((await StagedFolder.claim(out, 'other')).path);
   const killed = running.replace(`-${process.pid}-`, `-${spawnSync('true').pid}-`);

@@ -9,6 +9,8 @@ import {
   removeOwn,
   requireReplaceable,
   ScratchFolder,
+  withFolderLock,
+  writeWhole,
 } from '../../files.ts';
 import { COMPARISON_FILE, writeComparison } from '../../record/comparison-file.ts';
 import type { Comparison } from '../../record/schema.ts';
@@ -22,6 +24,13 @@ const PAGES = ['report.html', 'gate.html', 'playground.html'];
 /** The tables that `export` writes into its subfolder. Files with other names belong to the user and are kept. */
 const EXPORTED_TABLES = `trials figures operations latencies nodes imbalance durability phases faults hotspots
   moves flows requests decisions epochs checks course fills`.split(/\s+/);
+
+/** A page, or a file that a page needs, which is published with the records that it shows. */
+export interface PageFile {
+  readonly name: string;
+  readonly kind: FileKind;
+  readonly text: string;
+}
 
 /** A temporary folder that collects a batch's records. They replace an earlier result only when the batch has ended. */
 export class StagedFolder {
@@ -74,20 +83,24 @@ export class StagedFolder {
   }
 
   /**
-   * Moves the comparison and its records into place, and returns their folder. Other files there are kept. After each
-   * step a comparison file lists all records in the folder, so the next command can clean up after a kill. The steps
-   * are synchronous, so that no signal handler runs between them.
+   * Moves the comparison, its records and its pages into place, and returns their folder. Other files there are kept.
+   * After each step a comparison file lists all records in the folder, so the next command can clean up after a kill.
+   * Neither a signal handler nor another command runs between the steps.
    */
-  async publish(comparison: Comparison): Promise<string> {
+  async publish(comparison: Comparison, pages: readonly PageFile[] = []): Promise<string> {
     await writeComparison(this.path, comparison);
+    for (const { name, text } of pages) await writeWhole(join(this.path, name), text);
     const final = this.#final;
     const records = comparison.trials.map(({ file }) => file);
     await makeFolder(final);
-    requireReplaceableFiles(final, records);
-    removeResult(final);
-    moveOwn(join(this.path, COMPARISON_FILE), join(final, IN_TRANSIT), 'comparison');
-    for (const file of records) moveOwn(join(this.path, file), join(final, file), 'record');
-    moveOwn(join(final, IN_TRANSIT), join(final, COMPARISON_FILE), 'comparison');
+    await withFolderLock(final, () => {
+      requireReplaceableFiles(final, records);
+      removeResult(final);
+      moveOwn(join(this.path, COMPARISON_FILE), join(final, IN_TRANSIT), 'comparison');
+      for (const file of records) moveOwn(join(this.path, file), join(final, file), 'record');
+      moveOwn(join(final, IN_TRANSIT), join(final, COMPARISON_FILE), 'comparison');
+      for (const { name, kind } of pages) moveOwn(join(this.path, name), join(final, name), kind);
+    });
     this.#scratch.remove();
     return final;
   }

@@ -3,13 +3,16 @@ import { groupBy } from '../../collections.ts';
 import type { ClusterSource } from '../../experiment/cluster/source.ts';
 import { disksOf } from '../../experiment/long-run/start/disks.ts';
 import type { BatchResult } from '../../experiment/runner/run-batch.ts';
+import { valueAt } from '../../experiment/scenario/file/set-path.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import type { LoadedScenario } from '../../experiment/scenario/loaded-scenario.ts';
+import { writtenVariant } from '../../experiment/scenario/variant.ts';
 import type { TrialScenario } from '../../experiment/schema/scenario-schema.ts';
 import { UserError } from '../../experiment/user-error.ts';
+import { checkRecord } from '../../record/read.ts';
 import { roundValue } from '../../record/round.ts';
 import { type LongRunRecord, NEARLY_FULL, type RunRecord } from '../../record/schema.ts';
-import { writeRecord } from '../../record/write.ts';
+import { writeCheckedRecord } from '../../record/write.ts';
 import { type Device, deviceOn } from '../../topology/device.ts';
 import type { EndFills } from '../what-if/end-fills.ts';
 import type { Question } from '../what-if/question.ts';
@@ -27,12 +30,11 @@ const LASTING_FAULTS = ['crash', 'drain', 'add-nodes'];
 export async function withEndStates(
   root: string,
   loaded: LoadedScenario,
-  { folder, comparison }: BatchResult,
+  { folder, comparison }: Pick<BatchResult, 'folder' | 'comparison'>,
   records: readonly RunRecord[],
 ): Promise<readonly RunRecord[]> {
   const source = loaded.clusterSource;
-  if (!source || !records.some(({ longRun }) => longRun) || studiesPlacement(loaded, comparison.variants))
-    return records;
+  if (!source || !records.some(({ longRun }) => longRun)) return records;
   const { endFillsOf } = await import('../what-if/end-fills.ts');
   const known = new Map<string, EndFills | undefined>();
   const ask = async (question: Question, joining: readonly Device[]) => {
@@ -45,14 +47,15 @@ export async function withEndStates(
   for (const record of records) {
     const { longRun, variant, seed } = record;
     const { scenario } = resolveVariant(loaded, variant.name);
-    const question = longRun && questionOf(longRun, scenario, source);
-    const end = question && (await ask(question, joiningDisks(longRun, scenario)));
+    const question =
+      longRun && !studiesPlacement(loaded, variant.name) ? questionOf(longRun, scenario, source) : undefined;
+    const end = longRun && question && (await ask(question, joiningDisks(longRun, scenario)));
     const ended =
       longRun && end && hasSameDisks(end, scenario) && !losesOnlyAtOnce(end, longRun)
-        ? withFills(record, longRun, end)
+        ? checkRecord(withFills(record, longRun, end), variant.name)
         : record;
     const trial = comparison.trials.find((each) => each.variant === variant.name && each.seed === seed);
-    if (trial && ended !== record) await writeRecord(join(folder, trial.file), ended);
+    if (trial && ended !== record) await writeCheckedRecord(join(folder, trial.file), ended);
     all.push(ended);
   }
   return all;
@@ -62,14 +65,12 @@ function ignoreUserError(error: unknown): undefined {
   if (!(error instanceof UserError)) throw error;
 }
 
-/** Whether the user asks how a placement or a rebalancer fills the disks, and not how the store does. */
-function studiesPlacement(loaded: LoadedScenario, variants: readonly string[]): boolean {
-  const algorithms = variants.map((name) => {
-    const { placement, rebalancer } = resolveVariant(loaded, name).scenario.cluster;
-    return JSON.stringify([placement, rebalancer]);
-  });
-  const isChosen = loaded.overrides.some(({ path }) => /^(?:cluster\.)?(?:placement|rebalancer)/.test(path));
-  return isChosen || new Set(algorithms).size > 1;
+/** Whether a variant names a placement or a rebalancer, and so asks for that one's fills, not the store's. */
+function studiesPlacement(loaded: LoadedScenario, variant: string): boolean {
+  const written = writtenVariant(loaded, variant);
+  return ['cluster.placement', 'cluster.rebalancer'].some(
+    (path) => valueAt(written, path) !== undefined || loaded.sweep?.axis.path.startsWith(path),
+  );
 }
 
 /** The run's changes as a question for `what-if`; undefined unless all are lasting losses, drains and joins. */

@@ -4,9 +4,9 @@ import { StagedFolder } from '../../../experiment/runner/staged-folder.ts';
 import { resolveVariant } from '../../../experiment/scenario/load.ts';
 import { UserError } from '../../../experiment/user-error.ts';
 import { readComparison } from '../../../record/comparison-file.ts';
-import { RecordError } from '../../../record/read.ts';
+import { checkRecord, RecordError } from '../../../record/read.ts';
 import type { Comparison, RunRecord } from '../../../record/schema.ts';
-import { recordFileName, writeRecord } from '../../../record/write.ts';
+import { recordFileName } from '../../../record/write.ts';
 import type { PlannedSession } from '../../../studies/compare/plan.ts';
 import { type SessionResult, writeReports } from '../../../studies/compare/run.ts';
 import { findFirstDivergence } from '../../../studies/gate/first-divergence.ts';
@@ -33,8 +33,8 @@ export async function compareRevisions(
   const variant = chooseVariant(planned, options);
   const session = { ...planned, variants: [variant] };
   const { reference, loaded } = session;
-  const claim = () => StagedFolder.claim(resolve(root, options.out), `${loaded.scenario.name}-revisions`);
-  (await claim()).drop();
+  const name = `${loaded.scenario.name}-revisions`;
+  (await StagedFolder.claim(resolve(root, options.out), name)).drop();
   const compareWith = async (tree: Worktree) => {
     const here = await runTrials(root, session, { ...options, out: join(tree.root, 'reports/out/here') });
     if (!here.complete) return undefined;
@@ -57,12 +57,12 @@ export async function compareRevisions(
       command: (some) =>
         `${reproductionCommand('compare', reference, loaded.overrides, [variant], some)} --against ${tree.commit}`,
     });
-    const staged = await claim();
-    for (const record of records) {
-      const file = recordFileName(record.variant.name, record.seed, comparison.variants);
-      await writeRecord(join(staged.path, file), record);
-    }
-    const result = { folder: await staged.publish(comparison), comparison, records, complete: true };
+    const result = {
+      folder: resolve(root, options.out, name),
+      comparison,
+      records: records.map((record) => checkRecord(record, name)),
+      complete: true,
+    };
     return { ...result, report: await writeReports(root, result, options) };
   };
   return interruptible((interrupt) => withWorktree(root, revision, interrupt, compareWith));

@@ -1,0 +1,47 @@
+import { wordWarnings } from '../../../reports/answer/warnings.ts';
+import { notice } from '../../notices/notice.ts';
+import { readComparison, recordOfTrial } from '../../record/comparison-file.ts';
+import type { Comparison, RunRecord } from '../../record/schema.ts';
+
+interface StoredResult {
+  readonly comparison: Comparison;
+  readonly records: RunRecord[];
+  /** The records that are of another run than the comparison lists. */
+  readonly foreignFiles: readonly string[];
+}
+
+/**
+ * Reads a result folder, whose files may have been mixed with another run's. Such a record voids the answer, and such
+ * replays are left out; the comparison's warnings say so.
+ *
+ * @throws RecordError if a file is missing or invalid
+ */
+export async function openResult(folder: string): Promise<StoredResult> {
+  const { comparison: stored, records } = await readComparison(folder);
+  const comparison = withoutForeignReplays(stored, records);
+  const files = comparison.trials
+    .filter((trial) => trial.fingerprint !== recordOfTrial(records, trial)?.fingerprint)
+    .map(({ file }) => file);
+  const voiding = notice('foreign-records', 'voids', { files, command: comparison.command });
+  const warnings = wordWarnings(files.length === 0 ? [] : [{ path: 'trials', notice: voiding }]);
+  return {
+    comparison: { ...comparison, warnings: [...warnings, ...comparison.warnings] },
+    records,
+    foreignFiles: files,
+  };
+}
+
+function withoutForeignReplays(comparison: Comparison, records: readonly RunRecord[]): Comparison {
+  const { causes, ...rest } = comparison;
+  if (causes === undefined) return comparison;
+  const { variant, seed, findings } = causes;
+  const listed = comparison.trials.find((trial) => trial.variant === variant && trial.seed === seed);
+  const record = recordOfTrial(records, causes);
+  const fits =
+    record !== undefined &&
+    record.fingerprint === listed?.fingerprint &&
+    findings.every(({ figure, real }) => real.value === (record.figures[figure]?.value ?? null));
+  if (fits) return comparison;
+  const note = { path: 'causes', notice: notice('foreign-replays', 'decisive', { variant, seed }) };
+  return { ...rest, warnings: [...wordWarnings([note]), ...rest.warnings] };
+}
