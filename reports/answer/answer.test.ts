@@ -1,16 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { type Notice, notice, type Severity, textNotices } from '../../sim/notices/notice.ts';
 import { shapeAnswer } from './answer.ts';
+import { line } from './lines.ts';
 
 const shaped = (...notices: Notice[][]) =>
-  shapeAnswer({ headline: 'Use a', why: ['It is fast'], notices: notices.flat() });
+  shapeAnswer({ headline: 'Use a', lines: [line('result', 'It is fast')], notices: notices.flat() });
 const texts = (severity: Severity, ...all: string[]) => textNotices(all, severity);
 
 describe('the shape of an answer', () => {
   it('begins a note with a capital, but not a name or an identifier', () => {
     const first = (each: Notice) => shaped([each]).notes[0]?.text.split(' ')[0];
     expect(first(notice('backfill-left-out', 'decisive', {}))).toBe('The');
-    expect(first(notice('identical', 'decisive', { variants: ['today', 'tomorrow'] }))).toBe('tomorrow');
+    expect(first(notice('identical', 'decisive', { variants: ['today', 'planned'] }))).toBe('planned');
     expect(first(notice('failed-runs', 'decisive', { name: 'my ring', runs: 2, failure: 'it threw' }))).toBe('my');
     expect(first(notice('repair-untimed', 'decisive', { disk: 'osd.1' }))).toBe('what-if');
   });
@@ -21,19 +22,20 @@ describe('the shape of an answer', () => {
     expect(details.map(({ text }) => text)).toEqual(['d', 'small']);
   });
 
-  it('repeats neither the reason nor what was told', () => {
+  it('repeats no notice that was shown', () => {
     const findings = {
       headline: '',
-      why: ['The reason'],
-      told: texts('decisive', 'a'),
+      lines: [],
       notices: texts('decisive', 'a', 'b', 'c'),
     };
     const { notes, moreNotes } = shapeAnswer(findings, ({ text }) => text === 'b');
-    expect([notes.map(({ text }) => text), moreNotes]).toEqual([['c'], 0]);
+    expect([notes.map(({ text }) => text), moreNotes]).toEqual([['a', 'c'], 0]);
   });
 
   it('keeps a notice that only reads like the reason', () => {
-    expect(shapeAnswer({ headline: '', why: ['a'], notices: texts('decisive', 'a') }).notes).toHaveLength(1);
+    expect(
+      shapeAnswer({ headline: '', lines: [line('result', 'a')], notices: texts('decisive', 'a') }).notes,
+    ).toHaveLength(1);
   });
 
   it('never makes a note of a detail', () => {

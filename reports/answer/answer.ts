@@ -1,26 +1,26 @@
-import { type Notice, noticeKey } from '../../sim/notices/notice.ts';
-import { firstThatFits } from './headline.ts';
-import { noticeSentences, rankNotices, type WordedNotice } from './notices.ts';
+import type { Notice } from '../../sim/notices/notice.ts';
+import { MAX_HEADLINE } from './headline.ts';
+import { asSentence, inOrderOfLabels, type Line, line } from './lines.ts';
+import { noticeWords, rankNotices, type WordedNotice } from './notices.ts';
 
 export const MAX_NOTES = 3;
 
-/** What a command has found. No sentence ends with a full stop. */
-export interface Findings {
-  /** The answer in the terms of the question, with its figure. At most 100 characters: see `firstThatFits`. */
+/** What a command has to say. */
+interface Draft {
+  /** The verdict, in at most 100 characters and without a full stop. */
   readonly headline: string;
-  /** One or two sentences: the time, the node and the cause, or the remedy and its price. */
-  readonly why: readonly string[];
+  readonly lines: readonly Line[];
   /** All notices, in any order. */
   readonly notices: readonly Notice[];
-  /** The notices that `why` states already, and that are not repeated below the table. */
-  readonly told?: readonly Notice[];
 }
 
-/** The common shape of all answers, in the terminal and on a page. The table stands between `why` and `notes`. */
+/** The common shape of all answers, in the terminal and on a page. The table stands between `lines` and `notes`. */
 export interface ShapedAnswer {
   readonly headline: string;
+  readonly lines: readonly Line[];
+  /** The text of each line. */
   readonly why: readonly string[];
-  /** Whether a notice voids the answer, and so has replaced `headline` and `why`. */
+  /** Whether a notice voids the answer, and so has replaced `headline` and `lines`. */
   readonly isVoid: boolean;
   /** The notices shown below the table: at most {@link MAX_NOTES}, each of which may change the decision. */
   readonly notes: readonly WordedNotice[];
@@ -37,21 +37,19 @@ export interface ShapedAnswer {
  *
  * @param wasShown - Whether the reader has already seen a notice, so that it need not be repeated as a note.
  */
-export function shapeAnswer(
-  findings: Findings,
-  wasShown: (notice: WordedNotice) => boolean = () => false,
-): ShapedAnswer {
-  const notices = rankNotices(findings.notices);
+export function shapeAnswer(draft: Draft, wasShown: (notice: WordedNotice) => boolean = () => false): ShapedAnswer {
+  const notices = rankNotices(draft.notices);
   const voiding = notices.find(({ severity }) => severity === 'voids');
-  const { headline, why } = voiding === undefined ? findings : noticeAsAnswer(voiding);
-  const told = (voiding === undefined ? (findings.told ?? []) : [voiding]).map(noticeKey);
-  const others = notices.filter((notice) => !told.includes(noticeKey(notice)));
+  const { headline, lines: unordered } = voiding === undefined ? draft : noticeAsAnswer(voiding);
+  const lines = inOrderOfLabels(unordered);
+  const others = notices.filter((notice) => notice !== voiding);
   const pressing = others.filter((notice) => notice.severity !== 'detail' && !wasShown(notice));
   const notes = pressing.slice(0, MAX_NOTES);
   const details = others.filter((notice) => !notes.includes(notice));
   return {
     headline,
-    why,
+    lines,
+    why: lines.map(({ text }) => text),
     isVoid: voiding !== undefined,
     notes,
     moreNotes: pressing.length - notes.length,
@@ -60,10 +58,16 @@ export function shapeAnswer(
   };
 }
 
-function noticeAsAnswer(notice: Notice): Pick<Findings, 'headline' | 'why'> {
-  const sentences = noticeSentences(notice);
-  const headline = firstThatFits(...sentences.slice(0, 1), 'No answer');
-  return { headline, why: sentences.filter((_, i) => i > 0 || headline !== sentences[0]) };
+function noticeAsAnswer(notice: Notice): Omit<Draft, 'notices'> {
+  const [headline, ...rest] = noticeWords(notice);
+  const lines = rest.map((words) => (typeof words === 'string' ? line('remedy', words) : words));
+  if (headline.length <= MAX_HEADLINE) return { headline, lines };
+  return { headline: 'No answer', lines: [line('alarm', headline), ...lines] };
+}
+
+/** The headline and its lines as one text, for the key `sentence` of `--json`. */
+export function asOneText({ headline, lines }: ShapedAnswer): string {
+  return [headline, ...lines.map(asSentence)].join('. ');
 }
 
 /** Sentences as running text, each with its full stop. */

@@ -66,12 +66,27 @@ export function formatSome(items: readonly string[], most = 8): string {
     : formatList([...items.slice(0, most - 3), `${items.length - most + 3} more`]);
 }
 
+/** Names that plain text would take for a part of the sentence: "use none", "with one it is 5 ms". */
+const ORDINARY_WORDS = new Set(
+  [
+    'none nothing no yes all any both each either neither some few many more less half same other it this that',
+    'zero one two three four five six seven eight nine ten once twice',
+    'today tomorrow yesterday now later never always before after on off in out up down with without',
+  ].flatMap((words) => words.split(' ')),
+);
+
+export function isOrdinaryWord(name: string): boolean {
+  return ORDINARY_WORDS.has(name.toLowerCase());
+}
+
+/** A user's name within a sentence: shortened, and in quotes if it is an ordinary word. */
+export function formatName(name: string): string {
+  return isOrdinaryWord(name) ? `"${name}"` : shorten(name);
+}
+
 /** Formats a list of users' names, shortening both long names and a long list. */
 export function formatNames(names: readonly string[], most = 8): string {
-  return formatSome(
-    names.map((name) => shorten(name)),
-    most,
-  );
+  return formatSome(names.map(formatName), most);
 }
 
 /** Names a quantile: `median` or `p99`. */

@@ -1,4 +1,4 @@
-import { formatList, shorten } from './format.ts';
+import { capitalised, formatList, isOrdinaryWord, shorten } from './format.ts';
 
 /** The labels of an answer's lines, in the order in which they stand. sim/docs/reference/reports.md explains each. */
 export const LABELS = ['alarm', 'result', 'harm', 'cause', 'where', 'moves', 'remedy', 'price', 'doubt'] as const;
@@ -11,25 +11,26 @@ export interface PlainLine {
 }
 
 export interface Line extends PlainLine {
-  /** The text in pieces, so that a view can set off the names of variants. */
-  readonly spans: readonly { readonly text: string; readonly isVariant: boolean }[];
+  /** The text in pieces, so that a view can set off the names of variants, and commands. */
+  readonly spans: readonly { readonly text: string; readonly kind: 'words' | 'variant' | 'command' }[];
+  /** The id of the page's section that shows it, if that is not the usual one for its label. */
+  readonly section?: string | undefined;
 }
 
-/** Stands on both sides of a variant's name until `line` takes it out. Unicode reserves it for a program's own use. */
-const MARK = '\ufdd0';
-
-/** Names that plain text would take for a part of the sentence: "use none", "with one it is 5 ms". */
-const ORDINARY_WORDS = new Set(
-  [
-    'none nothing no yes all any both each either neither some few many more less half same other it this that',
-    'zero one two three four five six seven eight nine ten once twice',
-    'today tomorrow yesterday now later never always before after on off in out up down with without',
-  ].flatMap((words) => words.split(' ')),
-);
+/** These stand on both sides of a span until `line` takes them out. Unicode reserves them for a program's own use. */
+const VARIANT = '\ufdd0';
+const COMMAND = '\ufdd1';
 
 export function line(label: Label, words: string): Line {
-  const spans = words.split(MARK).map((text, i) => ({ text, isVariant: i % 2 === 1 }));
-  return { label, text: words.replaceAll(MARK, ''), spans };
+  const spans = words.split(/(\ufdd0.*?\ufdd0|\ufdd1.*?\ufdd1)/s).map((piece) => {
+    const kind = piece.startsWith(VARIANT) ? 'variant' : piece.startsWith(COMMAND) ? 'command' : 'words';
+    return { text: unmarked(piece), kind } as const;
+  });
+  return { label, text: unmarked(words), spans };
+}
+
+function unmarked(words: string): string {
+  return words.replaceAll(VARIANT, '').replaceAll(COMMAND, '');
 }
 
 export function plainLines(lines: readonly Line[]): PlainLine[] {
@@ -38,8 +39,13 @@ export function plainLines(lines: readonly Line[]): PlainLine[] {
 
 /** A variant's name for the words of a {@link line}. */
 export function named(variant: string, limit?: number): string {
-  const name = MARK + shorten(variant.replaceAll(MARK, ''), limit) + MARK;
-  return ORDINARY_WORDS.has(variant.toLowerCase()) ? `"${name}"` : name;
+  const name = VARIANT + shorten(unmarked(variant), limit) + VARIANT;
+  return isOrdinaryWord(variant) ? `"${name}"` : name;
+}
+
+/** A command or an option for the words of a {@link line}. No view wraps it, so that it can be copied. */
+export function pasteable(command: string): string {
+  return COMMAND + unmarked(command) + COMMAND;
 }
 
 /** Lists as many variants as fit into `room` characters, but at least one, and counts the others. */
@@ -49,6 +55,15 @@ export function namedList(variants: readonly string[], word: 'and' | 'or' = 'and
     return formatList(count < variants.length ? [...names, `${variants.length - count} more`] : names, word);
   };
   let count = variants.length;
-  while (count > 1 && listOf(count).replaceAll(MARK, '').length > room) count--;
+  while (count > 1 && unmarked(listOf(count)).length > room) count--;
   return listOf(count);
+}
+
+export function inOrderOfLabels<Labelled extends { readonly label: Label }>(all: readonly Labelled[]): Labelled[] {
+  return all.toSorted((a, b) => LABELS.indexOf(a.label) - LABELS.indexOf(b.label));
+}
+
+/** A line's text as a sentence of its own. A name at its start, such as `data-8` or `osd.1`, keeps its case. */
+export function asSentence({ text, spans }: Line): string {
+  return /^[a-z]+([,:]? |$)/.test(spans[0]?.text ?? '') ? capitalised(text) : text;
 }

@@ -8,6 +8,7 @@ import {
 } from '../../sim/notices/notice.ts';
 import type { RunRecord } from '../../sim/record/schema.ts';
 import { capitalised } from './format.ts';
+import { asSentence } from './lines.ts';
 import { ALGORITHM_WORDING } from './wording/algorithm.ts';
 import { BACKENDS_WORDING } from './wording/backends.ts';
 import { CACHE_WORDING } from './wording/cache.ts';
@@ -21,7 +22,7 @@ import { RECORD_WORDING } from './wording/record.ts';
 import { SCENARIO_WORDING } from './wording/scenario.ts';
 import { SETTING_WORDING } from './wording/settings.ts';
 import { STORE_WORDING } from './wording/store.ts';
-import type { Wording } from './wording/wording.ts';
+import type { NoticeWords, Wording } from './wording/wording.ts';
 
 /** The wording of notices about what was assumed or dropped when the user's input files were read. */
 const ALL_INPUT_WORDING = { ...INPUT_WORDING, text: ({ text }: { readonly text: string }) => text, ...IMPORT_WORDING };
@@ -50,10 +51,10 @@ const KINDS: readonly string[] = Object.keys(WORDING);
 export type WordedNotice = Notice & { readonly text: string };
 
 /** The sentences of a notice, without full stops. */
-export function noticeSentences<Kind extends NoticeKind>({ kind, facts }: Notice<Kind>): readonly string[] {
+export function noticeWords<Kind extends NoticeKind>({ kind, facts }: Notice<Kind>): NoticeWords {
   // A record from a later release may have a kind of notice that this release does not know.
   if (!KINDS.includes(kind)) return [`${kind}: ${JSON.stringify(facts)}`];
-  const words: string | readonly string[] = WORDING[kind](facts);
+  const words: string | NoticeWords = WORDING[kind](facts);
   return typeof words === 'string' ? [words] : words;
 }
 
@@ -61,7 +62,9 @@ export function noticeSentences<Kind extends NoticeKind>({ kind, facts }: Notice
  * A notice's text, without a final full stop. The text may begin in lower case, so that it can follow a setting's path.
  */
 export function wordNotice(notice: Notice): string {
-  return noticeSentences(notice).join('. ');
+  return noticeWords(notice)
+    .map((words) => (typeof words === 'string' ? words : asSentence(words)))
+    .join('. ');
 }
 
 /** Removes duplicate notices, adds each notice's text, and sorts the most important first. */

@@ -1,4 +1,5 @@
 import type { TopLevelSpec } from 'vega-lite';
+import { groupBy } from '../../sim/collections.ts';
 import type { Notice } from '../../sim/notices/notice.ts';
 import type { Figure } from '../../sim/record/schema.ts';
 import { type ShapedAnswer, shapeAnswer } from './answer.ts';
@@ -82,5 +83,12 @@ export interface DiskPanel {
 }
 
 export function answerOfStudy({ headline, lines, notices = [] }: Study): ShapedAnswer {
-  return shapeAnswer({ headline, why: lines.map(({ text }) => text).filter(Boolean), notices });
+  const said = lines.filter(({ text }) => text !== '');
+  const groups = groupBy(said, (each) => (each.label === 'alarm' ? each : each.label));
+  return shapeAnswer({ headline, lines: Array.from(groups.values(), (same) => same.reduce(joinLines)), notices });
+}
+
+function joinLines(first: Line, second: Line): Line {
+  const spans = [...first.spans, { text: '; ', kind: 'words' } as const, ...second.spans];
+  return { ...first, text: `${first.text}; ${second.text}`, spans };
 }

@@ -75,18 +75,19 @@ describe('the headline', () => {
     { [long]: [5, 6, 7] },
   ])('is short however long the names, with or without an objective: %#', (getP99Ms) => {
     for (const scenario of [{}, { slo }])
-      expect(answerTo(comparing({ getP99Ms }, scenario)).headline).not.toMatch(/^No short answer/);
+      expect(answerTo(comparing({ getP99Ms }, scenario)).headline).not.toMatch(/\bbut\b/);
   });
 
-  it('says what was seen of the objectives, and leaves the doubt to a note', () => {
+  it('says what was seen of the objectives, and leaves the doubt to its line', () => {
     expect(answerTo(comparing({ getP99Ms: { a: [400, 101, 102], b: [20, 99, 30] } }, { slo }))).toMatchObject({
-      headline: 'b meets your objective on all 3 seeds; a misses it on all 3',
+      headline: 'Only b meets your objective',
       decision: { kind: 'undecided', best: [] },
-      notes: [{ kind: 'may-be-chance', facts: { seeds: 3, enoughSeeds: 10 } }],
+      lines: [{ label: 'result' }, { label: 'doubt', text: '3 seeds cannot rule out chance: --seeds 10' }],
+      notes: [],
     });
   });
 
-  it('keeps a price, and gives up the margin for it', () => {
+  it('leaves a price to its line', () => {
     const priced = (retrying: readonly number[]) =>
       answerTo(
         comparing(
@@ -97,7 +98,10 @@ describe('the headline', () => {
           { answeredBy: ['availability', 'getP99Ms'] },
         ),
       );
-    expect(priced(around(143)).headline).toMatch(/but get p99 rises by 43 %$/);
+    expect(priced(around(143)).lines.at(-1)).toMatchObject({
+      label: 'price',
+      text: expect.stringMatching(/^get p99 is 143 ms .* against 100 ms with "today"$/),
+    });
     for (const noPrice of [around(105), [90, 300, 95, 120, 99]]) expect(priced(noPrice).decision.caveats).toEqual([]);
   });
 });

@@ -11,7 +11,7 @@ it('names a variant whose custom code failed, above the answer', () => {
     'report.html',
   );
   expect(markdown).toMatch(
-    /\*\*mine failed in custom code.*\n\nUse a.*- mine failed on seed 2 and is left out: it threw/s,
+    /\*\*mine failed in custom code.*alarm\*\* mine failed on seed 2 and is left out: it threw.*use a/s,
   );
 });
 

@@ -1,9 +1,8 @@
-import { asProse } from '../answer/answer.ts';
 import { type Answer, describeAlikeFigures, formatCell, remarkOnVariant } from '../compare/answer.ts';
 
 /** A comparison as Markdown, for a pull request or a job's summary. */
 export function comparisonMarkdown(answer: Answer, report: string): string {
-  const { card, leads, headline, why, notes, failures } = answer;
+  const { card, leads, headline, lines, notes, failures } = answer;
   const figures = answer.figures.shown;
   const hasRemarks = card.dropped.length > 0;
   const rows = card.variants.map((variant) => [
@@ -18,12 +17,12 @@ export function comparisonMarkdown(answer: Answer, report: string): string {
   return joinParagraphs([
     `## ${escapeMarkdown(card.scenario)}`,
     `**${escapeMarkdown(headline)}**`,
-    escapeMarkdown(asProse(why)),
+    markdownList(lines.map(({ label, text }) => ({ markup: `**${label}** ${escapeMarkdown(text)}` }))),
     card.load === null ? '' : escapeMarkdown(`This holds ${card.load.holds} (${card.load.replayed}).`),
     markdownTable(table.head, table.rows),
     markdownList([
       ...describeAlikeFigures(answer.figures),
-      ...failures.map(({ sentence }) => sentence),
+      ...failures.flatMap(({ kind, sentence }) => (kind === 'missed' ? sentence : [])),
       ...notes.map(({ text }) => text),
       reportLine(report),
     ]),

@@ -1,7 +1,9 @@
 import { stripVTControlCharacters } from 'node:util';
 import Table from 'cli-table3';
+import pc from 'picocolors';
 import wrapAnsi from 'wrap-ansi';
 import { withWholeQuantities } from '../answer/format.ts';
+import type { Line } from '../answer/lines.ts';
 
 type Rows = readonly (readonly (string | number)[])[];
 
@@ -27,14 +29,25 @@ export const MAX_COLUMNS = 100;
 /**
  * Wraps text between words, but never between a number and its unit. Continuation lines are indented by the width of
  * `prefix`.
+ *
+ * @param hard - Whether to break a word that is longer than a line.
  */
-export function wrapped(text: string, width = MAX_COLUMNS, prefix = ''): string {
-  const lines = wrapAnsi(withWholeQuantities(text), width - widthOf(prefix), { hard: true });
+export function wrapped(text: string, width = MAX_COLUMNS, prefix = '', hard = true): string {
+  const lines = wrapAnsi(withWholeQuantities(text), width - widthOf(prefix), { hard });
   return prefix + lines.replaceAll('\u00a0', ' ').replaceAll('\n', `\n${' '.repeat(widthOf(prefix))}`);
 }
 
 export function bullet(text: string, mark = '-'): string {
   return wrapped(text, MAX_COLUMNS, `${mark} `);
+}
+
+const SPAN_STYLES = { words: String, variant: pc.bold, command: (text: string) => text.replaceAll(' ', '\u00a0') };
+
+/** A line of an answer. It wraps under its text, but never within a command. */
+export function labelledLine({ label, spans }: Line): string {
+  const words = spans.map(({ text, kind }) => SPAN_STYLES[kind](text)).join('');
+  const hasCommand = spans.some(({ kind }) => kind === 'command');
+  return wrapped(words, MAX_COLUMNS, `  ${(label === 'alarm' ? pc.red : pc.dim)(label.padEnd(6))}  `, !hasCommand);
 }
 
 type Cells = readonly (readonly string[])[];

@@ -3,12 +3,13 @@ import { TIE_MARGIN } from '../compare/statistics/margins.ts';
 import { cellOf, rankVariants, type Scorecard } from '../compare/statistics/scorecard.ts';
 
 /**
- * The variant to show beside the baseline: the winner, or else the best variant that differs from the baseline.
+ * The variant to show beside the baseline: the first that the answer is about, or else the best that differs from it.
  * Undefined if all variants ran exactly like the baseline.
  */
 export function chooseRival(
   { rows, variants, baseline, alike, fitness }: Scorecard,
   decision: Decision,
+  subjects: readonly string[] = [],
 ): string | undefined {
   const row = rows.find(({ figure }) => figure === decision.figure);
   const order = row === undefined ? [] : rankVariants(row, fitness.contenders);
@@ -19,9 +20,15 @@ export function chooseRival(
     return mean !== null && (baselineMean === null || Math.abs(mean / baselineMean - 1) > TIE_MARGIN);
   });
   const twins = alike.find((group) => group.includes(baseline)) ?? [baseline];
-  return [...decision.best, ...decision.leaders, decision.against ?? baseline, ...unlike, ...order, ...variants].find(
-    (variant) => variants.includes(variant) && !twins.includes(variant),
-  );
+  return [
+    ...subjects,
+    ...decision.best,
+    ...decision.leaders,
+    decision.against ?? baseline,
+    ...unlike,
+    ...order,
+    ...variants,
+  ].find((variant) => variants.includes(variant) && !twins.includes(variant));
 }
 
 /** The label beside a variant's name in a picture: `baseline`, `recommended`, both, or ''. */

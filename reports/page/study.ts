@@ -4,6 +4,7 @@ import { answerOfStudy, type Study, type StudyPicture } from '../answer/study.ts
 import { staticDocument } from './document/style.ts';
 import { topBar } from './document/top-bar.ts';
 import { diskFillPicture } from './first-screen/fills.ts';
+import { answerLines } from './first-screen/lines.ts';
 import { keyFigures, studyRanking } from './first-screen/study-figures.ts';
 import { type Html, html, rawHtml } from './html.ts';
 import { summaryBlock } from './index-page.ts';
@@ -33,7 +34,7 @@ ${summaryBlock({ scenario: study.subject ?? '', question: study.question, verdic
 /** A study's first screen: the question and the answer, then the key figures and notes beside the picture. */
 async function firstScreen(study: Study): Promise<Html> {
   const { question, subject, table, picture, disks = [], ranking } = study;
-  const { headline, why, notes } = answerOfStudy(study);
+  const { headline, lines, notes } = answerOfStudy(study);
   const isBeside = table.head.length <= MAX_COLUMNS_BESIDE;
   const figures = html`${keyFigures(study.keyFigures)}${ranking && studyRanking(ranking)}`;
   const items = notes.map(({ text }) => html`<li>${joinSentences(text)}</li>`);
@@ -42,8 +43,8 @@ ${picture && (await studyFigure(picture))}`;
   return html`<header class="page" id="answer"><p class="eyebrow">${subject}</p>
 <h1>${question}</h1>
 <p class="answer">${withWholeQuantities(headline)}</p>
-${why.length > 0 && html`<p class="lede">${joinSentences(...why)}</p>`}
-<div class="first"><div>${figures}${isBeside && studyTable(table)}</div>
+${answerLines(lines, () => 'figures')}
+<div class="first" id="figures"><div>${figures}${isBeside && studyTable(table)}</div>
 <div class="picture">${pictures}</div>
 ${items.length > 0 && html`<ul class="details">${items}</ul>`}</div>
 ${!isBeside && studyTable(table)}</header>`;

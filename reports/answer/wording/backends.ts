@@ -12,6 +12,7 @@ import {
   shorten,
 } from '../format.ts';
 import { firstThatFits } from '../headline.ts';
+import { line } from '../lines.ts';
 import type { Wording } from './wording.ts';
 
 const SIGN_NAMES: Readonly<Record<Sign['kind'], string>> = {
@@ -41,16 +42,17 @@ const LEFT_OUT: Readonly<Record<BackendsFacts['left-out-of-replay']['what'], str
 const MIN_FULL_SHARE = 0.85;
 
 export const BACKENDS_WORDING: Wording<BackendsFacts> = {
-  'sign-voids': (facts) => describeDiagnosis(facts),
+  'sign-voids': (facts) => {
+    const { evidence, remedy } = describeSign(facts);
+    return [describeDiagnosis(facts), ...(evidence ? [line('result', evidence)] : []), line('remedy', remedy)];
+  },
   'replay-mismatch': ({ policy, stretch, cause, mismatches }) => {
     const what = stretch === 'whole' ? 'your log' : `the ${stretch} stretch of your log`;
+    const found = formatList(mismatches.map(describeMismatch));
     return [
-      firstThatFits(
-        `No reliable forecast: the replay of ${policy} does not match ${what}`,
-        'No reliable forecast: the replay does not match your log',
-      ),
-      `Likely cause: ${describeCause(cause)}`,
-      ...(mismatches.length === 0 ? [] : [`The replay gives ${formatList(mismatches.map(describeMismatch))}`]),
+      `No reliable forecast: the replay of ${shorten(policy, 18)} does not match ${what}`,
+      ...(found === '' ? [] : [line('result', `the replay gives ${found}`)]),
+      line('doubt', `the likely cause: ${describeCause(cause)}`),
     ];
   },
   'other-pools': ({ pool, others }) => `This is the pool of ${pool}; --pool chooses among ${formatSome(others, 3)}`,
@@ -94,10 +96,10 @@ export const BACKENDS_WORDING: Wording<BackendsFacts> = {
     `${tries === null ? 'every backend' : counted(tries, 'backend')} for a request (${source})`,
 };
 
-/** Words a problem found in a proxy's log as the answer: a headline, then the evidence and the remedy. */
-export function describeDiagnosis(facts: SignFacts): [string, ...string[]] {
-  const { headlines, evidence, found, remedy } = describeSign(facts);
-  return [firstThatFits(...headlines, found), ...(evidence ? [evidence] : []), capitalised(remedy)];
+/** The headline for a problem found in a proxy's log. */
+export function describeDiagnosis(facts: SignFacts): string {
+  const { headlines, found } = describeSign(facts);
+  return firstThatFits(...headlines, found);
 }
 
 interface SignWords {
@@ -177,7 +179,7 @@ function asNoForecast(finding: string): Omit<SignWords, 'remedy'> {
 }
 
 function withEvidence(headline: string, evidence: string): Omit<SignWords, 'remedy'> {
-  return { headlines: [headline], evidence: capitalised(evidence), found: `${headline}, since ${evidence}` };
+  return { headlines: [headline], evidence, found: `${headline}, since ${evidence}` };
 }
 
 type Failing = SignOf<'failing-backend'>;
@@ -188,7 +190,7 @@ function describeFailingSign(sign: Failing, adaptive: string, isStretch: boolean
   const brief = `${describeFailureMode(sign, true)} ${formatRequestShare(sign.share)}${sign.during ? ' for a time' : ''}`;
   return {
     headlines: [`${name} ${sign.during ? 'was' : 'is'} failing: it ${brief}`, `${name} is failing`],
-    evidence: `It ${what}`,
+    evidence: `it ${what}`,
     found: `${shorten(sign.backend)} ${what}`,
     remedy: `take it out${sign.during === null ? '' : ' when it does'}; ${adaptive} sends more to one that fails fast`,
   };

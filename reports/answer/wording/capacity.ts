@@ -1,11 +1,12 @@
 import type { CapacityFacts } from '../../../sim/notices/capacity.ts';
 import { formatNumber, formatPercent } from '../format.ts';
+import { line, pasteable } from '../lines.ts';
 import type { Wording } from './wording.ts';
 
 export const CAPACITY_WORDING: Wording<CapacityFacts> = {
   'capacity-check-violated': ({ check, command }) => [
     `No answer: a run violated the check ${check}`,
-    `To see it: ${command}`,
+    line('where', `to see it: ${pasteable(command)}`),
   ],
   'capacity-short-run': ({ measuredMs, overlooked }) =>
     `Runs of ${measuredMs / 1_000} s are too short to show a slowly growing queue, ` +

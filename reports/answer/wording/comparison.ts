@@ -4,6 +4,7 @@ import {
   formatBytes,
   formatList,
   formatMs,
+  formatName,
   formatNames,
   formatNumber,
   formatPercent,
@@ -45,12 +46,12 @@ export const COMPARISON_WORDING: Wording<ComparisonFacts> = {
   'switched-off': ({ variant, policy, why }) =>
     `${variant === policy ? policy : `${variant}: ${policy}`} switched itself off: ${why}`,
   'expected-violation': ({ variant, check, seeds, detail }) =>
-    `${shorten(variant)} violates ${check} on ${formatSeeds(seeds)}, as expected: ${shorten(detail, 200)}`,
+    `${formatName(variant)} violates ${check} on ${formatSeeds(seeds)}, as expected: ${shorten(detail, 200)}`,
   identical: ({ variants: [first = '', ...twins], reasons = [], onSeed }) => {
-    const found = `${formatNames(twins)} ran exactly as ${shorten(first)}${onSeed === undefined ? '' : ` for clients (seed ${onSeed})`}`;
+    const found = `${formatNames(twins)} ran exactly as ${formatName(first)}${onSeed === undefined ? '' : ` for clients (seed ${onSeed})`}`;
     const [reason] = reasons;
     if (reason === undefined) return found;
-    return `${found}: ${twins.length > 1 ? `under ${shorten(reason.variant)}, ` : ''}${describeWhyIdentical(reason)}`;
+    return `${found}: ${twins.length > 1 ? `under ${formatName(reason.variant)}, ` : ''}${describeWhyIdentical(reason)}`;
   },
   'ends-before-moves': () =>
     'The traffic ended before any repair or move had arrived, so latencies do not show their cost. Try a longer ' +
@@ -70,7 +71,7 @@ export const COMPARISON_WORDING: Wording<ComparisonFacts> = {
     tenant,
     seed,
   }) => {
-    const whose = first === undefined ? '' : ` under ${shorten(first)}`;
+    const whose = first === undefined ? '' : ` under ${formatName(first)}`;
     const state = (isSaturated ? 'overloaded' : 'near its limit') + whose;
     const by = tenant === null ? '' : `, mostly by the tenant ${shorten(tenant)}`;
     const when = `from ${formatMs(startMs)} to ${formatMs(endMs)}${seed === null ? '' : ` (seed ${seed})`}`;
@@ -86,7 +87,7 @@ export const COMPARISON_WORDING: Wording<ComparisonFacts> = {
       : '') +
     '. Peak to mean of busy time is measured alike for all',
   'chance-favours': ({ low, high }) =>
-    `${BY_CHANCE} ${formatChanceLevel(low)} but ${formatChanceLevel(high)}, so this figure may favour ${shorten(low.variant)}`,
+    `${BY_CHANCE} ${formatChanceLevel(low)} but ${formatChanceLevel(high)}, so this figure may favour ${formatName(low.variant)}`,
   'chance-is-high': ({ level, variant }) =>
     variant === null
       ? `${BY_CHANCE} about ${formatNumber(level, 2)} at this duration and rate`
@@ -100,13 +101,13 @@ export const COMPARISON_WORDING: Wording<ComparisonFacts> = {
   'moves-refused': ({ variant, seed, total, count, rule, isLongRun }) => {
     const share = count === total ? '' : `, ${formatNumber(count)} of them by one rule`;
     const kept = isLongRun ? '. A long run keeps plans, so a move may only have gone out of date' : '';
-    return `Metadata refused ${counted(total, 'move')} of ${shorten(variant)} on seed ${seed}${share}: ${rule}${kept}`;
+    return `Metadata refused ${counted(total, 'move')} of ${formatName(variant)} on seed ${seed}${share}: ${rule}${kept}`;
   },
   'stopped-early': ({ variants, seeds, allSeeds }) =>
     `Stopped after ${seeds} of ${allSeeds} seeds, with means over those only: ${formatNames(variants)}`,
 };
 
-function describeWhyIdentical(reason: WhyIdentical): string {
+export function describeWhyIdentical(reason: WhyIdentical): string {
   switch (reason.kind) {
     case 'rebalancer':
       return `at ${formatMs(reason.atMs)} its rebalancer chose to ${reason.chose} (${shorten(reason.why, 160)})`;
@@ -116,11 +117,11 @@ function describeWhyIdentical(reason: WhyIdentical): string {
       return 'its balancer never picked another replica';
     case 'no-effect':
       return reason.settings.length === 0
-        ? 'their settings are the same'
+        ? 'the settings are the same'
         : `${formatSome(reason.settings, 4)} changed no decision in this scenario`;
   }
 }
 
 function formatChanceLevel({ level, variant }: ChanceLevel): string {
-  return `${formatNumber(level)} under ${shorten(variant)}`;
+  return `${formatNumber(level)} under ${formatName(variant)}`;
 }

@@ -1,15 +1,25 @@
 import type { ComparisonFacts } from '../../../sim/notices/comparison.ts';
-import { capitalised, counted, formatBytes, formatList, formatMs, formatSome, inSentence, shorten } from '../format.ts';
+import {
+  capitalised,
+  counted,
+  formatBytes,
+  formatList,
+  formatMs,
+  formatName,
+  formatSome,
+  inSentence,
+  shorten,
+} from '../format.ts';
 
 export function describeProviso(proviso: ComparisonFacts['proviso']): string {
   const { variant, variants, seed, allVariants, allSeeds } = proviso;
   const names = (some: readonly string[]) =>
     formatSome(
-      some.map((name) => shorten(name)),
+      some.map((name) => formatName(name)),
       5,
     );
   const under = variants.length === allVariants ? '' : ` under ${names(variants)}`;
-  const run = [allVariants > 1 && `variant ${shorten(variant)}`, allSeeds > 1 && `seed ${seed}`].filter(Boolean);
+  const run = [allVariants > 1 && `variant ${formatName(variant)}`, allSeeds > 1 && `seed ${seed}`].filter(Boolean);
   const alike = variants.length > 1 ? `; likewise ${under === '' ? 'the others' : names(variants.slice(1))}` : '';
   const example = run.length === 0 ? '' : ` (${run.join(', ')}${alike})`;
   switch (proviso.kind) {
@@ -39,9 +49,9 @@ export function describeProviso(proviso: ComparisonFacts['proviso']): string {
       return `${what} ${formatList(proviso.labels.map(inSentence))}${under}: ${shorten(proviso.why, 320)}${where}`;
     }
     case 'scouted':
-      return `"hottest" is the busiest node under ${shorten(proviso.scout)}, and may be less busy${under}`;
+      return `"hottest" is the busiest node under ${formatName(proviso.scout)}, and may be less busy${under}`;
     case 'other-targets': {
-      const theirs = `"${shorten(proviso.rivalLine, 80)}" under ${shorten(proviso.rival)}`;
+      const theirs = `"${shorten(proviso.rivalLine, 80)}" under ${formatName(proviso.rival)}`;
       return `Faults strike different nodes: "${shorten(proviso.line, 80)}"${example}, but ${theirs}`;
     }
     case 'other-length': {

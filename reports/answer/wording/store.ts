@@ -1,5 +1,14 @@
 import type { StoreFacts, Under } from '../../../sim/notices/store.ts';
-import { counted, formatList, formatMs, formatNumber, formatPercent, formatSome, shorten } from '../format.ts';
+import {
+  counted,
+  formatList,
+  formatMs,
+  formatName,
+  formatNumber,
+  formatPercent,
+  formatSome,
+  shorten,
+} from '../format.ts';
 import type { Wording } from './wording.ts';
 
 const GATEWAY = 'cluster.settings.gateway';
@@ -86,7 +95,7 @@ function formatNodeNames(nodes: readonly string[], more: number): string {
 
 function withVariantsAndSeed({ variants, seed }: Under, finding: string): string {
   const names = formatSome(
-    variants.map((name) => shorten(name)),
+    variants.map((name) => formatName(name)),
     4,
   );
   const sentence = variants.length > 0 ? `Under ${names}, ${finding}` : finding;

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import type { Forecast, LoggedBackends, Sign } from '../../../sim/record/schema.ts';
+import { leadOf } from '../leads.ts';
 import type { Advice } from './advice.ts';
-import { summariseForecasts } from './lead.ts';
+import { summariseForecasts } from './topic.ts';
 import { isForecastVoid } from './voiding.ts';
 
 const logged = { getP50Ms: 100, getP99Ms: 1_000, errors: 50, shares: [0.5, 0.5] };
@@ -49,7 +50,8 @@ function forecastsOf(replay: Partial<Forecast>, others: readonly Partial<Forecas
 function advise({ replay = {}, others = [FAST], ...log }: Case) {
   const lead = summariseForecasts({ ...LOG, ...log }, replay.policy ?? 'now', forecastsOf(replay, others));
   if (lead === undefined) throw new Error('no lead');
-  return lead;
+  const { verdict, findings, details, ...data } = lead;
+  return { headline: '', ...leadOf(lead), ...data };
 }
 
 const usually = (other: Partial<Forecast>, replay = {}): Case => ({
@@ -103,7 +105,7 @@ it.each(Object.entries(CASES).flatMap(([kind, cases]) => cases.map((each) => [ki
       leaders: best,
       kind: best.length > 0 ? 'winner' : 'undecided',
     });
-    expect(/^(?:Use|Keep) ([^\s:]+)/.exec(lead.headline)?.slice(1) ?? []).toEqual(best);
+    expect(/^(?:Use|Keep) "?([^\s"]+)/.exec(lead.headline)?.slice(1) ?? []).toEqual(best);
     expect(answer.claims.length > 0).toBe(kind === 'change');
     const hasFigures = !['trial', 'mismatch', 'diagnosis'].includes(kind);
     expect(lead.withheld).toEqual(hasFigures ? [] : ['other']);

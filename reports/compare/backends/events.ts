@@ -5,8 +5,17 @@ import { failsWithoutErrors } from './voiding.ts';
 
 type Period = LoggedStretch['allSlow'][number];
 
+/** Something that happened to a backend, within a stretch of the log. */
+export type BackendEvent = Period &
+  Pick<LoggedStretch, 'clockMs' | 'durationMs'> & { readonly isWhole: boolean } & (
+    | { readonly kind: 'slow'; readonly name: string; readonly factor: number }
+    | { readonly kind: 'failing'; readonly name: string; readonly share: number }
+    | { readonly kind: 'absent'; readonly name: string }
+    | { readonly kind: 'all-slow' }
+  );
+
 /** The periods in which backends were slow, down or got no requests, in order of time, the worst stretch first. */
-export function backendEvents(log: LoggedBackends) {
+export function backendEvents(log: LoggedBackends): BackendEvent[] {
   // Next to a backend that rejects requests at once, all healthy backends would be reported as slow.
   if (log.signs.some(failsWithoutErrors)) return [];
   // Shed load and backends that the proxy marked down would be misreported as outages.
@@ -17,30 +26,33 @@ export function backendEvents(log: LoggedBackends) {
 }
 
 function eventsInStretch({ backends, allSlow, clockMs, durationMs }: LoggedStretch, isWhole: boolean) {
-  const when = ({ fromMs, untilMs }: Period) => {
-    const period = formatPeriod({ fromMs, untilMs }, clockMs);
-    const meetsEdge = fromMs < 0.01 * durationMs || untilMs > 0.99 * durationMs;
-    if (!isWhole) return meetsEdge ? `${period}, and perhaps beyond this stretch` : period;
-    return untilMs - fromMs > 0.99 * durationMs
-      ? 'throughout'
-      : `${period} (${formatMs(fromMs)} to ${formatMs(untilMs)} in)`;
-  };
-  const eventOf = (who: string, what: string, period: Period) => ({
-    fromMs: period.fromMs,
-    lengthMs: period.untilMs - period.fromMs,
-    sentence: `${who} ${what} ${when(period)}`,
-  });
   const events = backends.flatMap(({ name, slow, outages, absences }) => {
-    const event = (period: Period, what: string) => eventOf(shorten(name), what, period);
     const isOfOutage = ({ fromMs }: Period) => outages.some((each) => fromMs >= each.fromMs && fromMs <= each.untilMs);
     return [
-      ...slow.map((each) => event(each, `was ${formatNumber(each.factor, 2)} × slower than the others`)),
-      ...outages.map((each) =>
-        event(each, each.share > 0.95 ? 'was down' : `failed ${formatPercent(each.share)} of its requests`),
-      ),
-      ...absences.filter((each) => !isOfOutage(each)).map((each) => event(each, 'got no requests')),
+      ...slow.map((each) => ({ ...each, kind: 'slow', name }) as const),
+      ...outages.map((each) => ({ ...each, kind: 'failing', name }) as const),
+      ...absences.filter((each) => !isOfOutage(each)).map((each) => ({ ...each, kind: 'absent', name }) as const),
     ];
   });
-  const common = allSlow.map((period) => eventOf('All backends', 'were slow', period));
-  return [...events, ...common].sort((a, b) => a.fromMs - b.fromMs);
+  return [...events, ...allSlow.map((each) => ({ ...each, kind: 'all-slow' }) as const)]
+    .map((event) => ({ ...event, clockMs, durationMs, isWhole }))
+    .sort((a, b) => a.fromMs - b.fromMs);
+}
+
+export function describeEvent(event: BackendEvent): string {
+  const when = describePeriod(event);
+  if (event.kind === 'all-slow') return `all backends were slow ${when}`;
+  const name = shorten(event.name);
+  if (event.kind === 'absent') return `${name} got no requests ${when}`;
+  if (event.kind === 'slow') return `${name} was ${formatNumber(event.factor, 2)} × slower than the others ${when}`;
+  return `${name} ${event.share > 0.95 ? 'was down' : `failed ${formatPercent(event.share)} of its requests`} ${when}`;
+}
+
+function describePeriod({ fromMs, untilMs, clockMs, durationMs, isWhole }: BackendEvent): string {
+  const period = formatPeriod({ fromMs, untilMs }, clockMs);
+  const meetsEdge = fromMs < 0.01 * durationMs || untilMs > 0.99 * durationMs;
+  if (!isWhole) return meetsEdge ? `${period}, and perhaps beyond this stretch` : period;
+  return untilMs - fromMs > 0.99 * durationMs
+    ? 'throughout'
+    : `${period} (${formatMs(fromMs)} to ${formatMs(untilMs)} in)`;
 }

@@ -1,6 +1,7 @@
 import { groupBy } from '../../../sim/collections.ts';
 import {
   formatLimits,
+  formatName,
   formatNumber,
   formatSeeds,
   formatSome,
@@ -26,7 +27,7 @@ export function listFailures(card: Scorecard): Failure[] {
     sentences.map((sentence) => ({ kind, sentence }));
   const broken = card.broken.map(
     ({ variant, seed, failure }) =>
-      `${shorten(variant)} failed on seed ${seed} and is left out: ${shorten(failure, 400)}`,
+      `${formatName(variant)} failed on seed ${seed} and is left out: ${shorten(failure, 400)}`,
   );
   return [
     ...ofKind('broken', broken),
@@ -48,7 +49,7 @@ export function describeMetastable({ states, rows }: Scorecard, asExpected: bool
       ?.cells.find((cell) => cell.variant === variant);
     const amplified = attempts?.mean ? `, with ${formatNumber(attempts.mean)} attempts an operation` : '';
     return [
-      `${shorten(variant)} is metastable${asExpected ? ', as expected,' : ''} on ${formatSeeds(down.seeds)}: the faults were over, and goodput stayed below 90 % of what it had been${amplified}`,
+      `${formatName(variant)} is metastable${asExpected ? ', as expected,' : ''} on ${formatSeeds(down.seeds)}: the faults were over, and goodput stayed below 90 % of what it had been${amplified}`,
     ];
   });
 }
@@ -57,7 +58,7 @@ function listViolations(card: Scorecard, kind: 'correctness' | 'liveness'): Fail
   const violated = card.checks.filter((check) => check.kind === kind && check.violatedSeeds.length > 0);
   return [...groupBy(violated, ({ id }) => id)].map(([id, under]) => {
     const detail = under.find((check) => check.detail !== '')?.detail;
-    const where = under.map((check) => `${shorten(check.variant)} on ${formatSeeds(check.violatedSeeds)}`);
+    const where = under.map((check) => `${formatName(check.variant)} on ${formatSeeds(check.violatedSeeds)}`);
     const sentence = `${shorten(id)} is violated under ${formatSome(where)}${detail ? ` (${shorten(detail, 200)})` : ''}. The rule: ${under[0]?.statement.replace(/\.$/, '') ?? ''}`;
     return { kind: 'violated', sentence, witness: under.find((check) => check.witness !== '')?.witness ?? '' };
   });
@@ -73,12 +74,12 @@ function describeMissedObjectives(card: Scorecard): string[] {
       .filter((slo) => slo.failedSeeds.length > 0)
       .map(
         (slo) =>
-          `${shorten(slo.variant)} (${formatWorstMiss(slo)} at worst, on ${slo.failedSeeds.length} of ${slo.failedSeeds.length + slo.metSeeds} seeds${slo.unjudgedSeeds.length > 0 ? `, ${describeUnjudgedSeeds(slo)}` : ''})`,
+          `${formatName(slo.variant)} (${formatWorstMiss(slo)} at worst, on ${slo.failedSeeds.length} of ${slo.failedSeeds.length + slo.metSeeds} seeds${slo.unjudgedSeeds.length > 0 ? `, ${describeUnjudgedSeeds(slo)}` : ''})`,
       );
-    const met = same.filter(isMetOnEverySeed).map((slo) => shorten(slo.variant));
+    const met = same.filter(isMetOnEverySeed).map((slo) => formatName(slo.variant));
     const open = same
       .filter((slo) => slo.failedSeeds.length === 0 && slo.unjudgedSeeds.length > 0)
-      .map((slo) => `${shorten(slo.variant)} (${describeUnjudgedSeeds(slo)})`);
+      .map((slo) => `${formatName(slo.variant)} (${describeUnjudgedSeeds(slo)})`);
     return [
       `The objective ${inSentence(first.label)} ${formatLimits(first.max, first.min, first.unit)} is missed by ${formatSome(by)}${met.length > 0 ? `; met by ${formatSome(met)}` : ''}${open.length > 0 ? `; not judged throughout for ${formatSome(open)}` : ''}`,
     ];

@@ -1,15 +1,14 @@
 import { notice } from '../../../sim/notices/notice.ts';
-import { wordNotice } from '../../answer/notices.ts';
-import type { Compared, Lead } from './lead.ts';
+import type { Compared, Topic } from './topic.ts';
 
 /**
  * Warns that the cluster or the faults are a shipped scenario's, not the user's, when that scenario replays a user's
  * log.
  */
-export function summariseDemoParts({ comparison, records }: Compared): Lead | undefined {
+export function summariseDemoParts({ comparison, records }: Compared): Topic | undefined {
   const parts = comparison.replay?.borrowed ?? [];
   if (parts.length === 0) return undefined;
   const isOfBalancers = records.every(({ variant }) => 'cluster.balancer' in variant.settings);
   const borrowed = notice('borrowed', 'decisive', { parts, isOfBalancers });
-  return { kind: 'demo', isAside: true, sentences: [wordNotice(borrowed)], notices: [borrowed] };
+  return { kind: 'demo', findings: [], notices: [borrowed] };
 }

@@ -1,8 +1,8 @@
 import type { RunRecord } from '../../../sim/record/schema.ts';
-import { formatBytes, formatMs, formatNames, shorten } from '../../answer/format.ts';
-import { decide } from '../decision/decide.ts';
+import { defineFindings, nameTrial, type Trial } from '../../answer/findings.ts';
+import { formatBytes, formatMs, formatNames } from '../../answer/format.ts';
 import { cellOf, meanOfFigure } from '../statistics/scorecard.ts';
-import type { Compared, Lead } from './lead.ts';
+import { type Compared, type Topic, trialOf } from './topic.ts';
 
 /** A spell of reduced redundancy belongs to a crash if it begins this close to it. */
 const MAX_LAG_MS = 1_000;
@@ -16,24 +16,31 @@ interface Repair {
   readonly bytes: number;
 }
 
+const finding = defineFindings({
+  repair: {
+    label: 'moves',
+    word: ({ nodes, ms, bytes, trial }: Repair & { trial: Trial }) => {
+      const loss = `the loss of ${nodes.length === 0 ? 'nodes' : formatNames(nodes, 4)}`;
+      return [`repair copies ${formatBytes(bytes)}, and is done ${formatMs(ms)} after ${loss}`, nameTrial(trial)];
+    },
+  },
+});
+
 /** One line on the repair of nodes that were lost for good, unless the comparison is about that repair anyway. */
-export function summariseRepair(compared: Compared): Lead | undefined {
+export function summariseRepair(compared: Compared): Topic | undefined {
   const facts = findRepair(compared);
   if (facts === undefined) return undefined;
-  const { variant, nodes, ms, bytes } = facts;
-  const under = compared.card.variants.length > 1 ? ` under ${shorten(variant)}` : '';
-  const loss = nodes.length === 0 ? 'the loss' : `the loss of ${formatNames(nodes, 4)}`;
-  const why = [`After ${loss}, repair copies ${formatBytes(bytes)}, and redundancy is back in ${formatMs(ms)}${under}`];
-  return { kind: 'repair', isAside: true, isEssential: true, why, sentences: why, facts };
+  const trial = trialOf(compared.card, facts.variant);
+  return { kind: 'repair', findings: [finding('repair', { ...facts, trial })], facts };
 }
 
-function findRepair({ comparison, records, card }: Compared): Repair | undefined {
-  const { best, figure } = decide(card);
+function findRepair({ records, card, decision }: Compared): Repair | undefined {
+  const { best, figure } = decision;
   const [variant = card.baseline] = best;
   const row = card.rows.find((each) => each.figure === 'timeToFullRedundancyMs');
   const time = row && cellOf(row, variant);
   const runs = records.filter((record) => record.variant.name === variant);
-  if (comparison.backends !== undefined || figure === row?.figure || !time?.mean || time.atLeast) return undefined;
+  if (figure === row?.figure || !time?.mean || time.atLeast) return undefined;
   const lost = runs.map(lostNodes);
   // With other moves, or several losses, the figures would not be those of one repair.
   const isOneRepair = runs.every(

@@ -1,7 +1,5 @@
 import { groupBy } from '../../../sim/collections.ts';
 import type { Comparison } from '../../../sim/record/schema.ts';
-import { formatList, shorten } from '../../answer/format.ts';
-import { MAX_HEADLINE } from '../../answer/headline.ts';
 import { beatsSignificantly, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
 
 type Axis = NonNullable<Comparison['sweep']>;
@@ -35,14 +33,4 @@ export function changingWinners(
     ([line, won]) => ({ line, values: won.map(({ value }) => value) }),
   );
   return winners.length > 1 ? winners : [];
-}
-
-/** A headline that names the winners, or else the values at which they win as its reason. */
-export function describeWinners(winners: readonly Winner[], setting: string) {
-  const each = winners
-    .map(({ line, values }) => `${shorten(line)} at ${formatList(values.map((text) => shorten(text)))}`)
-    .join('; ');
-  const claim = `The winner changes with ${shorten(setting)}`;
-  const whole = `${claim}: ${each}`;
-  return whole.length <= MAX_HEADLINE ? { headline: whole, why: [] } : { headline: claim, why: [`It is ${each}`] };
 }

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { comparing, cutShort } from '../../testdata/comparing.ts';
-import { scorecard } from '../statistics/scorecard.ts';
-import { summariseSweep } from './sweep.ts';
+import { answerComparison } from '../answer.ts';
 
 const NOISE = [0, 2, 1, 3, 0, 1];
 const around = (name: string, ...means: number[]) =>
@@ -15,7 +14,7 @@ function lead(maxP99: number, { times = [800, 400, 200], unfinished = '', own = 
   );
   const comparison = { ...made.comparison, sweep: { path: 'v', setting: 'v', values: [], lines: [] } };
   const records = cutShort(made.records, unfinished);
-  return summariseSweep({ comparison, records, card: scorecard(comparison, records) });
+  return answerComparison({ comparison, records }).leads[0];
 }
 
 it.each([
@@ -41,9 +40,9 @@ it.each([1, 6])('puts none of two equal values ahead, on %i seeds', (seeds) => {
   const figures = { timeToBalanceMs: { a: times(800), b: times(200), c: times(200) } };
   const { records, ...made } = comparing(figures, { answeredBy: ['timeToBalanceMs'] });
   const comparison = { ...made.comparison, sweep: { path: 'v', setting: 'v', values: [], lines: [] } };
-  const found = summariseSweep({ comparison, records, card: scorecard(comparison, records) });
+  const found = answerComparison({ comparison, records }).leads[0];
   expect(found?.decision?.leaders.slice(0, 2)).toEqual(['b', 'c']);
-  expect(found?.headline).toMatch(/ ties?\b/);
+  expect(found?.headline).toMatch(/ b (or|and) c/);
 });
 
 it('states the price against the runner-up and against the baseline', () => {
@@ -54,14 +53,15 @@ it('states the price against the runner-up and against the baseline', () => {
 });
 
 it('keeps its headline short, however long the names', () => {
-  expect(lead(50, { name: 'v'.repeat(300) })?.headline).toMatch(/^v+…v+1 is best/);
+  expect(lead(50, { name: 'v'.repeat(300) })?.headline).toMatch(/^Use v+…v+1$/);
 });
 
 it('opens with a winner that changes', () => {
   const { records, ...made } = comparing({ getP99Ms: { ...around('a', 20, 90), ...around('b', 50, 50) } });
   const lines = ['a', 'b'].map((name) => ({ name, variants: [`${name}0`, `${name}1`] }));
   const comparison = { ...made.comparison, sweep: { path: 'rate', setting: 'rate', values: ['1', '2'], lines } };
-  expect(summariseSweep({ comparison, records, card: scorecard(comparison, records) })?.headline).toBe(
-    'The winner changes with rate: a at 1; b at 2',
-  );
+  expect(answerComparison({ comparison, records }).leads[0]?.sentences.slice(0, 2)).toEqual([
+    'The winner changes with rate',
+    'a wins at 1; b wins at 2',
+  ]);
 });

@@ -1,30 +1,38 @@
-import type { WhyIdentical } from '../../../sim/notices/comparison.ts';
+import type { ComparisonFacts, WhyIdentical } from '../../../sim/notices/comparison.ts';
 import { type Notice, notice } from '../../../sim/notices/notice.ts';
 import type { RunRecord } from '../../../sim/record/schema.ts';
-import { wordNotice } from '../../answer/notices.ts';
-import { shortlistedVariants } from '../decision/decide.ts';
+import { defineFindings } from '../../answer/findings.ts';
+import { named } from '../../answer/lines.ts';
+import { describeWhyIdentical } from '../../answer/wording/comparison.ts';
 import { rankableHeadlineRows } from '../decision/deciding-figure.ts';
-import { picturedSeed } from '../decision/pictured.ts';
 import { tieMargin } from '../statistics/margins.ts';
 import { cellOf, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
 import { differingSettings } from '../statistics/yardsticks.ts';
-import type { Compared, Lead } from './lead.ts';
+import type { Compared, Topic } from './topic.ts';
 
 /** Means that differ by less than this share count as equal. */
 const MAX_DIFFERENCE = 0.01;
 
-/** Says which variants ran exactly alike, and why. If all did, that is the headline's reason. */
-export function summariseTwins(compared: Compared): Lead | undefined {
-  const { comparison, records, card } = compared;
-  if (comparison.backends !== undefined) return undefined;
-  const seed = picturedSeed(compared);
-  const atStake = shortlistedVariants(card);
+const finding = defineFindings({
+  identical: {
+    label: 'cause',
+    section: 'decisions',
+    word: ({ reasons = [] }: ComparisonFacts['identical']) =>
+      reasons
+        .slice(0, 1)
+        .map((reason) => `with ${named(reason.variant)}, ${describeWhyIdentical(reason)}`)
+        .join(),
+  },
+});
+
+/** Which variants ran exactly alike, and why. If all did, the reason gets a line. */
+export function summariseTwins({ records, card, seed, shortlist }: Compared): Topic | undefined {
   const runs = records.filter((record) => record.seed === seed);
-  const noticeOf = (group: readonly string[], onSeed?: number): Notice => {
+  const noticeOf = (group: readonly string[], onSeed?: number): Notice<'identical'> => {
     const variants = group.toSorted((a, b) => Number(b === card.baseline) - Number(a === card.baseline));
     const [first, ...twins] = variants.flatMap((name) => runs.filter(({ variant }) => variant.name === name));
     const reasons = first === undefined ? [] : twins.map((twin) => explainTwin(twin, first));
-    const severity = group.some((variant) => atStake.includes(variant)) ? 'decisive' : 'detail';
+    const severity = group.some((variant) => shortlist.includes(variant)) ? 'decisive' : 'detail';
     return notice('identical', severity, { variants, reasons, ...(onSeed !== undefined && { onSeed }) });
   };
   const notices = [
@@ -33,8 +41,11 @@ export function summariseTwins(compared: Compared): Lead | undefined {
   ];
   if (notices.length === 0) return undefined;
   const areAll = card.alike[0]?.length === card.variants.length;
-  const reason = areAll && { why: notices.map(wordNotice), told: notices };
-  return { kind: 'identical', isAside: true, ...reason, sentences: [], notices };
+  return {
+    kind: 'identical',
+    findings: areAll ? notices.map(({ facts }) => finding('identical', facts)) : [],
+    notices,
+  };
 }
 
 /** The variants that differ from the baseline in events, but in no request of these runs and no headline figure. */

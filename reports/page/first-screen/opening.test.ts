@@ -8,7 +8,7 @@ it('says above the picture which variant its own algorithm broke, and how', () =
   const failures = [{ variant: 'mine', seed: 2, failure: 'balancer "mine": pick threw: out of ideas' }];
   const page = firstScreen(choosePageParts({ comparison: { ...comparison, failures }, records })).text;
   const message = 'mine failed on seed 2 and is left out: balancer &quot;mine&quot;: pick threw: out of ideas';
-  expect(page).toContain('1 variant failed in custom code');
+  expect(page).toContain('mine failed in custom code');
   expect(page).toContain(message);
   expect(page.indexOf(message)).toBeLessThan(page.indexOf('class="ranking"'));
 });

@@ -1,6 +1,6 @@
 import type { LoggedBackends } from '../../../sim/record/schema.ts';
 import { formatMs, formatPercent } from '../../answer/format.ts';
-import { backendEvents } from '../../compare/backends/events.ts';
+import { backendEvents, describeEvent } from '../../compare/backends/events.ts';
 import { type Html, html } from '../html.ts';
 import { studyTable } from '../study.ts';
 
@@ -21,7 +21,7 @@ export function backendsSection(log: LoggedBackends | undefined): Html | null {
 Every request counts as a get.
 ${log.usual !== undefined && 'The ranking and the charts are of the worst stretch.'}</p>
 ${studyTable({ head, rows })}
-<ul>${backendEvents(log).map(({ sentence }) => html`<li>${sentence}.</li>`)}
+<ul>${backendEvents(log).map((event) => html`<li>${describeEvent(event)}.</li>`)}
 <li>${log.proxy} is replayed with a time-out of ${formatMs(timeoutMs)}.
 A failed request ${retries ? 'goes' : 'does not go'} to another backend.
 ${failTimeoutMs > 0 && `A backend that fails is left out for ${formatMs(failTimeoutMs)}.`}</li>

@@ -5,7 +5,6 @@ import {
   describeObstacle,
   describeOutcome,
   describePlacementWarnings,
-  featuredLongRun,
 } from '../../compare/answer.ts';
 import { hasFills, hasOwnFills, type LongRecord, longRunRecords } from '../../compare/statistics/long-runs.ts';
 import { type Html, html } from '../html.ts';
@@ -13,8 +12,8 @@ import type { PageParts } from '../parts.ts';
 import { studyTable } from '../study.ts';
 
 /** How each variant of a long run ends, and its disks by name, on the seed that the answer describes. */
-export function longRunSection({ records, card, drawn: { variants } }: PageParts): Html | null {
-  const lead = featuredLongRun(records, card);
+export function longRunSection({ records, answer, drawn: { variants } }: PageParts): Html | null {
+  const lead = answer.featuredLongRun;
   if (lead === undefined) return null;
   const shown = longRunRecords(records).filter(
     (record) => record === lead || (record.seed === lead.seed && variants.includes(record.variant.name)),

@@ -111,7 +111,7 @@ it.each([
 it('notes where the simulated cluster is not the listed one', async () => {
   const cluster = 'scenarios/examples/small-24';
   const { notices } = await planCapacity(process.cwd(), 'outages', { cluster, set: [], cache: false, out: '' });
-  const { notes } = shapeAnswer({ headline: '', why: [], notices });
+  const { notes } = shapeAnswer({ headline: '', lines: [], notices });
   expect(notes[0]?.text).toMatch(/all data counts as 3 copies/i);
 });
 

@@ -1,12 +1,12 @@
 import pc from 'picocolors';
-import { asProse, type ShapedAnswer } from '../../../reports/answer/answer.ts';
+import type { ShapedAnswer } from '../../../reports/answer/answer.ts';
 import { counted } from '../../../reports/answer/format.ts';
-import { bullet, wrapped } from '../../../reports/export/terminal.ts';
+import { bullet, labelledLine, wrapped } from '../../../reports/export/terminal.ts';
 
 /** The table and the further lines that the terminal prints with an answer. */
 export interface Evidence {
   readonly table: string;
-  /** Lines that are always printed in full: violated checks, answers to an operator, commands to copy. */
+  /** Lines that are always printed in full: witnesses, answers to an operator, commands to copy. */
   readonly always?: readonly string[];
   /** Lines that only `--verbose` prints. */
   readonly more?: readonly string[];
@@ -15,7 +15,7 @@ export interface Evidence {
 }
 
 /**
- * Formats an answer for the terminal: the headline, the reason, the table, at most three notes, and the report's path.
+ * Formats an answer for the terminal: the headline, its lines, the table, at most three notes, and the report's path.
  */
 export function answerText(answer: ShapedAnswer, evidence: Evidence, verbose = false): string {
   const { table, always = [], more = [], paths } = evidence;
@@ -23,7 +23,7 @@ export function answerText(answer: ShapedAnswer, evidence: Evidence, verbose = f
   const hidden = verbose ? 0 : answer.moreNotes;
   const lines = [
     pc.bold(wrapped(answer.headline)),
-    wrapped(asProse(answer.why)),
+    ...answer.lines.map(labelledLine),
     table,
     ...always,
     ...notes.map(({ text }) => bullet(text)),

@@ -30,10 +30,10 @@ it('cuts a long table to its leaders', () => {
   expect(ranking([20, 20], false).match(/│ (v\d+|last)/g)).toHaveLength(5);
 });
 
-it('marks a difference that may be chance after its number, apart from the sign', () => {
+it('gives no number for a difference that may be chance', () => {
   const input = comparing({ getP99Ms: { a: [100, 1500], b: [8, 6] } });
   const text = comparisonText('.', { ...input, complete: true, folder: 'out', report: 'out/report.html' }, {});
-  expect(stripVTControlCharacters(text)).toMatch(/ −99.1\s%[^│]*\? .*\? may be chance/s);
+  expect(stripVTControlCharacters(text)).toMatch(/│ 7 ms {2}no clear difference/);
 });
 
 it('says if only some seeds gave a sample', () => {

@@ -2,6 +2,7 @@ import { basename } from 'node:path';
 import { plot } from 'asciichart';
 import { type ShapedAnswer, shapeAnswer } from '../../../reports/answer/answer.ts';
 import { counted, formatBytes, formatMs, formatNumber, formatPercent } from '../../../reports/answer/format.ts';
+import { line } from '../../../reports/answer/lines.ts';
 import { wordNotice } from '../../../reports/answer/notices.ts';
 import { ruledTable } from '../../../reports/export/terminal.ts';
 import type { TraceDescription } from '../../traffic/trace/describe-trace.ts';
@@ -28,11 +29,11 @@ export function traceAnswer(trace: TraceDescription): ShapedAnswer {
   const peak = `the busiest ${formatMs(rate.binMs)} had ${formatNumber(peakPerS)} requests a second`;
   return shapeAnswer({
     headline: `${counted(requests, 'request')} in ${formatMs(durationMs)} (${formatNumber(perS)}/s), for ${counted(keys, 'key')}`,
-    why: [
-      usual,
+    lines: [
+      line('result', usual),
       ...hottest
         .slice(0, 1)
-        .map((top) => `The hottest key draws ${formatPercent(top.requests / requests)}, and ${peak}`),
+        .map((top) => line('where', `the hottest key draws ${formatPercent(top.requests / requests)}, and ${peak}`)),
     ],
     notices: origin.notices,
   });

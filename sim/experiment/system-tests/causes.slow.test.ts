@@ -1,9 +1,8 @@
 import { sumSimple } from 'simple-statistics';
 import { describe, expect, it } from 'vitest';
+import { answerComparison } from '../../../reports/compare/answer.ts';
 import { scorecard } from '../../../reports/compare/statistics/scorecard.ts';
 import { findHarms } from '../../../reports/compare/topics/causes/harm.ts';
-import { summariseCauses } from '../../../reports/compare/topics/causes/lead.ts';
-import { summariseSafeguards } from '../../../reports/compare/topics/safeguards.ts';
 import { syntheticComparison } from '../../../reports/testdata/synthetic.ts';
 import { recordSchema } from '../../record/schema.ts';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
@@ -30,9 +29,9 @@ async function explain(changes: Partial<ScenarioInput>) {
   const record = await runTrial(trialOf(variantOf(scenario, 'only'), 1));
   const made = syntheticComparison({ variants: ['only'], seeds: 1, dataNodes: 3, buckets: 2, calm: true });
   const comparison = { ...made.comparison, scenario: scenario.name };
-  const card = scorecard(comparison, [record]);
-  const lead = summariseCauses({ comparison, records: [record], card });
-  const notices = summariseSafeguards({ comparison, records: [record], card })?.notices ?? [];
+  const { card, leads } = answerComparison({ comparison, records: [record] });
+  const lead = leads.find(({ kind }) => kind === 'causes');
+  const notices = leads.find(({ kind }) => kind === 'safeguards')?.notices ?? [];
   const [harm] = findHarms([record], card);
   const [all] = record.operations;
   expect(recordSchema.safeParse(record).error).toBeUndefined();
@@ -49,9 +48,7 @@ describe('a missed objective', () => {
     });
     expect(cause).toMatchObject({ role: 'data', how: 'slow', nodes: ['data-2'] });
     expect(cause?.span).toEqual({ fromMs: expect.closeTo(2_200, -3), toMs: expect.closeTo(4_800, -3) });
-    expect(lead?.why?.[0]).toMatch(
-      /^Slow reads waited for data-2 from [\d.]+ s to [\d.]+ s(, when it was \d+ % busy)?$/,
-    );
+    expect(lead?.why?.[0]).toMatch(/^the slow reads waited for data-2(, when it was \d+ % busy)?$/);
   });
 
   it('gives the time of the node that it names, not that of another slow node', async () => {

@@ -33,9 +33,8 @@ export function statementForRecords(records: readonly RunRecord[], baseline: str
     })),
   });
   const { decision, sentence, leads } = answerComparison({ comparison, records });
-  const topicsFirst = leads.toSorted((a, b) => Number(a.isAside === true) - Number(b.isAside === true));
   return {
     answer: { ...decision, sentence },
-    sentences: [...topicsFirst.flatMap(({ sentences }) => sentences), sentence],
+    sentences: [sentence, ...leads.flatMap(({ sentences }) => sentences)],
   };
 }

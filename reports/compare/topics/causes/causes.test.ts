@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { CauseFinding, EntryEffect, Replays } from '../../../../sim/record/schema.ts';
+import { lineOf } from '../../../answer/findings.ts';
 import { comparing, type Values } from '../../../testdata/comparing.ts';
 import { scorecard } from '../../statistics/scorecard.ts';
-import { describeFinding } from './cause-words.ts';
+import { findingsOfReplays } from './cause-findings.ts';
 import { areHarmless, listCauses } from './measured.ts';
 import { chooseHarmedTrial } from './subject.ts';
 
@@ -54,45 +55,34 @@ describe('a finding', () => {
     entries,
     findings: [{ figure: 'getP99Ms', limitMs: 100, real, verdict, effects, ...more }],
   });
-  const { card } = compared({ base: [900] });
+  const wordsOf = (replays: Replays) =>
+    replays.findings
+      .flatMap((each) => findingsOfReplays(each, replays, { variant: null, seed: null }))
+      .map((finding) => lineOf(finding).text);
   const withoutAll = (value: number, harmed: number) => ({ withoutAll: { value, harmed, requestsPerS: 800 } });
 
   it.each([
     [
       replaysOf('caused', [cause(0, 300, 160), cause(1, 890, 280)]),
-      'The crash of data-1 at 4 s is the main cause: without it, get p99 is 300 ms, not 900 ms; ' +
-        'the crash of data-1 at 9 s is another: without it, there are 280 slow reads, not 400, but get p99 is still 890 ms',
+      'the crash of data-1 at 4 s: without it, 160 reads are slow, not 400; ' +
+        'the crash of data-1 at 9 s: without it, 280 reads are slow, not 400',
     ],
     [
       replaysOf('together', [cause(2, 20, 0), cause(0, 30, 2)]),
-      'The flash crowd in the sale traffic and the crash of data-1 at 4 s do harm only together: ' +
-        'without either, get p99 is 30 ms or better',
+      'the flash crowd in the sale traffic and the crash of data-1 at 4 s together: ' +
+        'without either, at most 2 reads are slow',
     ],
     [
       replaysOf('load', [], withoutAll(880, 390)),
-      'No fault or phase of traffic causes this: without any, get p99 is 880 ms at 800 requests/s',
+      'no fault or phase of traffic: even without any, 390 reads are slow at 800 requests/s',
     ],
     [
       replaysOf('too-few', [], { real: { value: 900, harmed: 10 }, ...withoutAll(90, 4) }),
-      'The slow reads are too few to show a cause: 10 as it ran, and 4 without any fault or phase of traffic',
+      'the slow reads are too few to show a cause: 10 as it ran, and 4 without any fault or phase of traffic',
     ],
-    [replaysOf('unproven', []), 'The cause of the slow reads is not known, because a replay failed'],
+    [replaysOf('unproven', []), 'the cause of the slow reads is not known, because a replay failed'],
   ])('is worded with its proof: %#', (replays, sentence) => {
-    expect(replays.findings.map((finding) => describeFinding(finding, replays, card))).toEqual([sentence]);
-  });
-
-  it('cites a second figure that has the same cause', () => {
-    const { findings, ...rest } = replaysOf('caused', [cause(2, 20, 0)]);
-    const lost = findings.map((each) => ({
-      ...each,
-      figure: 'availability',
-      limitMs: null,
-      effects: [cause(2, 1, 0)],
-    }));
-    const replays = { ...rest, findings: [...findings, ...lost] };
-    expect(findings.map((finding) => describeFinding(finding, replays, card))).toEqual([
-      'The flash crowd in the sale traffic is the cause: without it, get p99 is 20 ms, and availability is 100 %',
-    ]);
+    expect(wordsOf(replays).join('; ')).toBe(sentence);
   });
 
   describe('beside one with another cause', () => {
@@ -110,9 +100,9 @@ describe('a finding', () => {
     const replays = { ...slow, findings: [...slow.findings, ...lost.findings] };
 
     it('says which harm it explains', () => {
-      expect(replays.findings.map((finding) => describeFinding(finding, replays, card))).toEqual([
-        'No fault or phase of traffic causes the slow reads: without any, get p99 is 400 ms at 800 requests/s',
-        'The crash of data-1 at 4 s is the cause of the lost requests: without it, availability is 100 %, not 55 %',
+      expect(wordsOf(replays)).toEqual([
+        'no fault or phase of traffic: even without any, 400 reads are slow at 800 requests/s',
+        'the crash of data-1 at 4 s: without it, no request is lost',
       ]);
     });
 

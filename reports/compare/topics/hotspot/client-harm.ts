@@ -1,11 +1,7 @@
-import { capitalised, counted, formatPercent, shorten } from '../../../answer/format.ts';
-import { firstThatFits } from '../../../answer/headline.ts';
-import { formatVariantNames } from '../../decision/caveat-words.ts';
-import { decide } from '../../decision/decide.ts';
-import { describeMissedObjective, meetObjectives } from '../../decision/headline.ts';
 import type { SloOutcome } from '../../statistics/failures.ts';
 import { failsMoreRequests } from '../../statistics/margins.ts';
-import { meanOfFigure, type Scorecard } from '../../statistics/scorecard.ts';
+import { meanOfFigure } from '../../statistics/scorecard.ts';
+import type { Compared } from '../topic.ts';
 import { type HotspotFinding, isFeltByClients } from './hotspot.ts';
 
 /** What a hotspot does to clients under the untreated variant, and which variants spare them. */
@@ -21,9 +17,9 @@ export type ClientHarm = {
 /** Lost requests come before slow ones. Undefined if few requests fail, and none is slower than an objective allows. */
 export function findClientHarm(
   { variant, untreated, remedies }: HotspotFinding,
-  card: Scorecard,
+  { card, decision }: Compared,
 ): ClientHarm | undefined {
-  const { split } = decide(card);
+  const { split } = decision;
   const met = split?.missed.includes(variant) ? split.met : [];
   if (failsMoreRequests(1 - untreated.failedShare, 1)) {
     const tried = remedies?.tried.map((remedy) => remedy.variant) ?? [];
@@ -34,21 +30,4 @@ export function findClientHarm(
     (slo) => slo.variant === variant && slo.failedSeeds.length > 0 && isFeltByClients(slo.figure),
   );
   return objective && { kind: 'missed', variant, met, objective };
-}
-
-export function describeClientHarm(harm: ClientHarm, card: Scorecard): string {
-  const { variant, met } = harm;
-  const found =
-    harm.kind === 'lost'
-      ? `${formatPercent(harm.share)} of all requests fail`
-      : describeMissedObjective(harm.objective, card);
-  const under = card.variants.length > 1 ? `Under ${shorten(variant, 24)}, ${found}` : capitalised(found);
-  const seeds = card.seeds.length > 1 ? ` on all ${card.seeds.length} seeds` : '';
-  const names = (variants: readonly string[]) =>
-    variants.length === 0 ? [] : [formatVariantNames(variants, 'and'), counted(variants.length, 'variant')];
-  const relief = [
-    ...[seeds, ''].flatMap((when) => names(met).map((who) => `${who} ${meetObjectives(met, card)}${when}`)),
-    ...(harm.kind === 'lost' ? names(harm.losingNone).map((who) => `with ${who} none does`) : []),
-  ];
-  return firstThatFits(...relief.map((text) => `${under}; ${text}`), under, capitalised(found));
 }

@@ -1,9 +1,11 @@
 import { expect, it } from 'vitest';
 import type { Hotspot, RunRecord } from '../../../../sim/record/schema.ts';
 import { comparing } from '../../../testdata/comparing.ts';
+import { answerComparison } from '../../answer.ts';
+import { withDecision } from '../../decision/compared.ts';
 import { scorecard } from '../../statistics/scorecard.ts';
 import { findHotspot } from './hotspot.ts';
-import { summariseHotspot } from './lead.ts';
+import { summariseHotspot } from './topic.ts';
 
 const SETTINGS: Record<string, Record<string, string>> = {
   salted: { 'traffic.salt': '8' },
@@ -26,11 +28,11 @@ function hot(id: string, share: number, firstKey: string, lastKey: string): Hots
   };
 }
 
-function compared(baseline: Partial<RunRecord>, remedy = 'salted') {
+function compared(baseline: Partial<RunRecord>) {
   const getP99Ms = {
     plain: [99, 100, 102],
     split: [98, 101, 99],
-    [remedy]: [20, 21, 20],
+    salted: [20, 21, 20],
     lucky: [5, 150, 40],
     quieter: [9, 9, 10],
   };
@@ -43,7 +45,7 @@ function compared(baseline: Partial<RunRecord>, remedy = 'salted') {
     variant: { ...record.variant, settings: SETTINGS[record.variant.name] ?? {} },
     ...(record.variant.name === 'plain' && baseline),
   }));
-  return { comparison, records, card: scorecard(comparison, records) };
+  return withDecision({ comparison, records, card: scorecard(comparison, records) });
 }
 
 it('groups the nodes of one range, and tells remedies from luck and from other traffic', () => {
@@ -59,26 +61,21 @@ it('groups the nodes of one range, and tells remedies from luck and from other t
 
 it.each([
   [1, 'overloaded'],
-  [0.8, 'near its limit'],
-])('opens with a cluster that is %d busy: %s', (busyShare, words) => {
+  [0.8, 'near their limit'],
+])('names a cluster that is %d busy: %s', (busyShare, words) => {
   const overloads = [{ startMs: 0, endMs: 3_000, busyShare, tenant: 'scans', harm: { requests: 9, share: 1 } }];
-  expect(summariseHotspot(compared({ overloads }))?.headline).toContain(`is ${words}, mostly by the tenant scans`);
+  const { leads, why } = answerComparison(compared({ overloads }));
+  expect(leads[0]?.kind).toBe('overload');
+  expect(why.join()).toContain(`are ${words}, mostly by the tenant scans`);
 });
 
 it('names the time that a share of busy time is of', () => {
   const hotspots = [{ ...hot('n1', 0.5, 'a', 'b'), startMs: 100, endMs: 300 }];
-  expect(summariseHotspot(compared({ hotspots }))?.sentences[0]).toContain('100 % busy from 100 ms to 300 ms');
+  expect(answerComparison(compared({ hotspots })).why.join()).toContain('100 % busy from 100 ms to 300 ms');
 });
 
 it('says nothing of a hotspot that hurts nobody', () => {
   expect(findHotspot(compared({ hotspots: [hot('n1', 0, 'a', 'b')] }))).toBeUndefined();
-});
-
-it('has a short headline, in which the keys give way', () => {
-  const headline = (key: string, remedy: string) =>
-    summariseHotspot(compared({ hotspots: [hot('n1', 0.5, `${key}1`, `${key}8`)] }, remedy))?.headline;
-  expect(headline('a', 'salted')).toMatch(/^1 node is hot from .*a1.*a8$/);
-  expect(headline('k'.repeat(300), 's'.repeat(300))).toMatch(/^1 node is hot$/);
 });
 
 it('gives no all-clear for a range that may be hotter than in the log', () => {
@@ -95,8 +92,7 @@ it('gives no all-clear for a range that may be hotter than in the log', () => {
     requestsPerS: 1,
     busyShare: 0.4,
   };
-  expect(summariseHotspot(made)?.headline).toMatch(/^No node is hot under plain/);
-  expect(summariseHotspot({ ...made, comparison: { ...made.comparison, replay } })?.headline).toContain(
-    'may be hotter',
-  );
+  const kindsOf = (input: typeof made) => summariseHotspot(input)?.findings.map(({ kind }) => kind);
+  expect(kindsOf(made)).not.toContain('may-be-hotter');
+  expect(kindsOf({ ...made, comparison: { ...made.comparison, replay } })).toContain('may-be-hotter');
 });

@@ -3,10 +3,12 @@ import type { RunRecord } from '../../../../sim/record/schema.ts';
 import { describeHeatCell } from '../../../charts/data/heat-cell.ts';
 import { heatGrids } from '../../../charts/data/heat-grid.ts';
 import { comparing } from '../../../testdata/comparing.ts';
+import { answerComparison } from '../../answer.ts';
+import { withDecision } from '../../decision/compared.ts';
 import { decide } from '../../decision/decide.ts';
 import { scorecard } from '../../statistics/scorecard.ts';
 import { findHotspot } from './hotspot.ts';
-import { summariseHotspot } from './lead.ts';
+import { summariseHotspot } from './topic.ts';
 
 interface Played {
   readonly settings?: Record<string, string>;
@@ -40,32 +42,31 @@ function compared(variants: Record<string, Played>, measuresMoves = true) {
   const bytesMoved = Object.fromEntries(Object.keys(variants).map((name) => [name, [0, 0, 0]]));
   const { comparison, records: bare } = comparing({ getP99Ms, ...(measuresMoves && { bytesMoved }) }, { warmupMs: 0 });
   const records = bare.map((record) => withHeat(record, variants[record.variant.name] ?? HOT));
-  return { comparison, records, card: scorecard(comparison, records) };
+  return withDecision({ comparison, records, card: scorecard(comparison, records) });
 }
 
 const HOT: Played = { p99Ms: 90, hot: [600, 600] };
 
 it('names key, nodes, cost and remedy, and takes less traffic for no remedy', () => {
-  const lead = summariseHotspot(
+  const { headline, why, more } = answerComparison(
     compared({
       today: { p99Ms: 20, hot: [300, 300], settings: { 'traffic.hottestKeyFactor': '1' } },
       doubled: HOT,
       cache: { p99Ms: 30, hot: [50, 50], settings: { cache: '1mb' } },
     }),
   );
-  expect(lead?.sentences).toEqual([
-    expect.stringMatching(
-      /^The key logo.png draws 50 % .* from 0 ms to .* osd.0, 80 % busy; .* 20 % \(doubled, seed 2\)$/,
-    ),
-    'Get p99 is 90 ms under doubled, against 20 ms with the traffic of today',
-    'Use cache: get p99 falls from 90 ms to 30 ms. It moves no more data, and fails no request',
+  expect([headline, ...why]).toEqual([
+    'Use cache',
+    'get p99 is 30 ms with cache, against 90 ms with doubled',
+    'the key logo.png draws 50 % of the requests: osd.0 is 80 % busy, the other nodes 20 % (doubled, seed 2)',
   ]);
+  expect(more).toContain('Get p99 is 90 ms with doubled, against 20 ms with the traffic of "today"');
 });
 
 it('does not say that a remedy moves no data if moves were not measured', () => {
   const cache = { p99Ms: 30, hot: [50, 50], settings: { cache: '1mb' } } as const;
   const lead = summariseHotspot(compared({ doubled: HOT, cache }, false));
-  expect(lead?.sentences.at(-1)).toMatch(/to 30 ms. It fails no request$/);
+  expect(lead?.findings.filter(({ label }) => label === 'price')).toEqual([]);
   expect(lead?.facts).toMatchObject({ remedy: { bytesMoved: null } });
 });
 
@@ -103,7 +104,7 @@ it('does not blame a remedy for failing more requests than fail under less load'
 it('names no remedy that is no better, and doubts one from a single seed', () => {
   const { comparison, records } = compared({ none: HOT, other: { ...HOT, p99Ms: 30, settings: { a: 'b' } } });
   const one = { comparison: { ...comparison, seeds: [1] }, records: records.filter(({ seed }) => seed === 1) };
-  expect(findHotspot({ ...one, card: scorecard(one.comparison, one.records) })).toMatchObject({
+  expect(findHotspot(withDecision({ ...one, card: scorecard(one.comparison, one.records) }))).toMatchObject({
     remedy: { variant: 'other' },
     isRemedySignificant: false,
   });
@@ -128,11 +129,8 @@ it('says what is in a cell of the heatmap', () => {
   expect(text).toMatch(/^osd.0 under none, .*: 80 % busy, 800 requests\nPartitions: 7 \(75 %\)\nKeys: logo.png \(75 %/);
 });
 
-it('opens with the key, and then with the remedy by the means of the table', () => {
-  expect(summariseHotspot(compared({ none: HOT, cache: at(30, { a: 'b' }) }))).toMatchObject({
-    headline: 'One key, logo.png, draws 50 % of the requests and heats 1 node',
-    advice: [expect.stringMatching(/^Use cache: get p99 falls from 90 ms to 30 ms/)],
-  });
+it('opens with the key if no variant wins', () => {
+  expect(answerComparison(compared({ none: HOT })).headline).toBe('One key heats 1 node');
 });
 
 it('takes a gain within a tie for no remedy', () => {
@@ -142,11 +140,10 @@ it('takes a gain within a tie for no remedy', () => {
 it('leaves the headline to the decision if the nodes of the key are idle, or a ranking is asked for', () => {
   const idle = { ...HOT, hot: [250, 250] } as const;
   expect(summariseHotspot(compared({ none: idle, other: { ...idle, p99Ms: 30 } }))).toMatchObject({
-    isAside: true,
-    why: [],
+    findings: [],
   });
   const { card, ...ranking } = compared({ mine: HOT, a: at(30), b: at(40) });
-  expect(summariseHotspot({ ...ranking, card: { ...card, asksForOwn: true } })?.isAside).toBe(true);
+  expect(summariseHotspot({ ...ranking, card: { ...card, asksForOwn: true } })?.role).toBeUndefined();
 });
 
 it('opens with the harm to clients, and with lost requests before slow ones', () => {
@@ -157,7 +154,7 @@ it('opens with the harm to clients, and with lost requests before slow ones', ()
       const figure = { label: 'Availability', unit: 'fraction', better: 'higher', value } as const;
       return { ...record, scenario: { ...record.scenario, slo }, figures: { ...record.figures, availability: figure } };
     });
-    return summariseHotspot({ comparison, records: runs, card: scorecard(comparison, runs) })?.facts;
+    return summariseHotspot(withDecision({ comparison, records: runs, card: scorecard(comparison, runs) }))?.facts;
   };
   const slo = [{ figure: 'getP99Ms', max: 50 }];
   expect(harmWith(0.8, slo)).toMatchObject({ clientHarm: { kind: 'lost', met: ['cache'], losingNone: ['cache'] } });

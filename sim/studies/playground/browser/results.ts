@@ -1,4 +1,5 @@
 import { colourClass } from '../../../../reports/page/colours.ts';
+import { answerLines } from '../../../../reports/page/first-screen/lines.ts';
 import { type Html, html } from '../../../../reports/page/html.ts';
 import type { RunRecord } from '../../../record/schema.ts';
 import type { AddedFault } from '../model/config.ts';
@@ -24,18 +25,19 @@ function describeState(state: TrialState): Html | string {
   }
 }
 
-/** The table of figures for the finished runs, with their warnings below it. */
+/** The table of figures for the finished runs, with their answer and warnings below it. */
 export function figuresTable(
   records: readonly RunRecord[],
   added: readonly AddedFault[],
   colourOf: (side: string) => number,
 ): Html {
-  const { warnings, rows } = summarizeRuns(records, added);
+  const { headline, lines, warnings, rows } = summarizeRuns(records, added);
   const items = warnings.map((warning) => html`<li>${warning}.</li>`);
-  const lines = rows.map(
+  const body = rows.map(
     ({ label, cells }) => html`<tr><th>${label}</th>${cells.map((cell) => html`<td>${cell}</td>`)}</tr>`,
   );
   const heads = records.map(({ variant: { name } }) => html`<th class="${colourClass(colourOf(name))}">${name}</th>`);
-  return html`<table><thead><tr><th>Seed ${records[0]?.seed}</th>${heads}</tr></thead><tbody>${lines}</tbody></table>
+  return html`<table><thead><tr><th>Seed ${records[0]?.seed}</th>${heads}</tr></thead><tbody>${body}</tbody></table>
+<div class="said"><p><b>${headline}</b></p>${answerLines(lines)}</div>
 ${items.length > 0 && html`<div class="warnings"><ul>${items}</ul></div>`}`;
 }

@@ -16,20 +16,21 @@ export function summarizeRuns(records: readonly RunRecord[], added: readonly Add
   // Caveats are produced only for figures that the scenario asks for, so all displayed figures count as asked for.
   const answeredBy = rows.map(({ figure }) => figure);
   const asked = records.map((record) => ({ ...record, scenario: { ...record.scenario, answeredBy } }));
-  const { failures, notices } = answerComparison({ comparison, records: asked });
+  const { headline, lines, notes, details } = answerComparison({ comparison, records: asked });
   const warmupMs = Math.max(...records.map(({ scenario }) => scenario.warmupMs));
   const early = `A fault begins in the warm-up: the figures of requests leave out the first ${formatMs(warmupMs)}`;
   const endMs = Math.min(...records.map(({ scenario }) => scenario.durationMs));
   const late = `A fault begins in the last ${formatMs(FAILURE_DETECTION_MS)} of the traffic: move it earlier to see its effect`;
   const neededMs = durationForMoves(records);
   return {
+    headline,
+    lines,
     warnings: [
       neededMs === undefined
         ? []
         : `Data still moves after the picture ends: set Duration to ${neededMs / 1_000} s to see it`,
       added.some(({ at }) => at < warmupMs) ? early : [],
-      failures.filter(({ kind }) => kind !== 'missed').map(({ sentence }) => sentence),
-      notices.filter(isWarning).map(({ text }) => text),
+      [...notes, ...details].filter(isWarning).map(({ text }) => text),
       added.some(({ at }) => at > endMs - FAILURE_DETECTION_MS) ? late : [],
     ].flat(),
     rows: rows.map((row) => ({

@@ -1,11 +1,12 @@
 import type { Comparison, Forecast, LoggedBackends, LoggedStretch, RunRecord } from '../../../sim/record/schema.ts';
 import { formatMs, formatNumber, formatPercent, shorten } from '../../answer/format.ts';
 import type { Scorecard } from '../statistics/scorecard.ts';
-import { adviceAsDecision, decideAdvice, isPolicyShown, type Replay } from './advice.ts';
-import { describeAdvice } from './advice-words.ts';
-import { forecastPolicies } from './forecasts.ts';
-import { describeLog } from './log-words.ts';
-import { backendNotices } from './notices.ts';
+import { type Advice, adviceAsDecision, decideAdvice, hasForecast, isPolicyShown, type Replay } from './advice.ts';
+import { backendEvents } from './events.ts';
+import { finding } from './findings.ts';
+import { compareReplayWithLog, forecastPolicies } from './forecasts.ts';
+import { backendNotices, mismatchNotice, signFacts } from './notices.ts';
+import { makesForecastOptimistic } from './voiding.ts';
 
 const MAX_ROWS = 8;
 
@@ -52,17 +53,23 @@ export function summariseForecasts(
       ...others.map((each) => row(each.policy, each)),
     ];
   });
-  const { headline, sentence, why } = describeAdvice(advice, log, replays);
-  const ofLog = describeLog(log, replays, advice);
+  const { verdict, findings } = findingsOfAdvice(advice, log, policy, replays);
+  const matches = hasForecast(advice) && replays.every((each) => compareReplayWithLog(each, each.current).length === 0);
+  const events = backendEvents(log)
+    .sort((a, b) => b.untilMs - b.fromMs - (a.untilMs - a.fromMs))
+    .map((event) => finding('event', event));
+  const isCalm = events.length === 0 && log.signs.length === 0 && advice.kind !== 'mismatch';
+  const isDiagnosed = advice.kind === 'diagnosis' || advice.kind === 'mismatch';
   return {
     kind: 'backends',
-    headline,
-    why: [...why, ...ofLog].slice(0, 2),
+    role: 'question' as const,
+    verdict,
+    findings: [...findings, ...(isDiagnosed ? [] : events), ...(isCalm ? [finding('no-event', log)] : [])],
+    details: [...(isDiagnosed ? events : []), finding('replayed', { log, replays, matches })],
     notices: backendNotices(log, advice, policy),
     decision,
     best: decision.best,
     withheld: forecasts.filter((each) => !shows(each)).map((each) => each.policy),
-    sentences: [sentence, ...why, ...ofLog],
     table: { head: ['Policy', 'p50', 'p99', 'Errors', 'Busiest backend'], rows },
     facts: {
       advice,
@@ -74,6 +81,46 @@ export function summariseForecasts(
       usual: log.usual && { logged: log.usual.logged, forecasts: log.usual.forecasts.filter(shows) },
     },
   };
+}
+
+function findingsOfAdvice(advice: Advice, log: LoggedBackends, current: string, replays: readonly Replay[]) {
+  switch (advice.kind) {
+    case 'diagnosis': {
+      const facts = signFacts(advice.sign, log);
+      const hasZone = advice.sign.kind === 'several-balancers' && log.proxy === 'nginx';
+      const policies = advice.sign.kind === 'cache' ? ['hash'] : hasZone ? ['least-conn'] : [];
+      const toTry = policies.filter((policy) => policy in log.directives).map((policy) => ({ policy, log }));
+      return {
+        verdict: finding('diagnosis', facts),
+        findings: [finding('evidence', facts), finding('cure', { ...facts, toTry })],
+      };
+    }
+    case 'mismatch':
+      return { verdict: finding('mismatch', mismatchNotice(advice, current)), findings: [] };
+    case 'keep':
+      return { verdict: finding('keep', current), findings: [finding('no-gain', { policy: current, log })] };
+    case 'trial': {
+      const { policy } = advice;
+      return {
+        verdict: finding('trial', current),
+        findings: [finding('looks-faster', policy), finding('setting', { policy, log })],
+      };
+    }
+    default: {
+      const { kind, stretch } = advice;
+      const { policy } = advice.to;
+      const gain = finding('gain', {
+        policy,
+        replays: replays.toSorted((a, b) => Number(b.name === stretch) - Number(a.name === stretch)),
+        isBestCase: log.signs.some(makesForecastOptimistic),
+      });
+      const isAdvised = kind === 'change' || kind === 'unsure';
+      return {
+        verdict: finding(kind, policy),
+        findings: isAdvised ? [gain, finding('setting', { policy, log })] : [gain],
+      };
+    }
+  }
 }
 
 function policyRow(name: string, { getP50Ms, getP99Ms, errors, shares }: LoggedStretch['logged'], log: LoggedStretch) {

@@ -3,13 +3,11 @@ import { NO_SAMPLE } from '../../../answer/format.ts';
 import { wordNotice } from '../../../answer/notices.ts';
 import { comparing } from '../../../testdata/comparing.ts';
 import { longRecord } from '../../../testdata/long-record.ts';
+import { answerComparison } from '../../answer.ts';
 import { decide } from '../../decision/decide.ts';
-import { featuredLongRun } from '../../decision/pictured.ts';
 import { pickWorstRun } from '../../statistics/long-runs.ts';
 import { scorecard } from '../../statistics/scorecard.ts';
 import { findRefusedMoves, refusalNotice } from '../refusals.ts';
-import { longRunHeadline } from './headline.ts';
-import { summariseLongRun } from './lead.ts';
 import { describeOutageTotals } from './outages.ts';
 import {
   describeAssumptions,
@@ -31,17 +29,23 @@ function withListing(listing: typeof onSubstitute.longRun.assumed.listing): type
   return { ...onSubstitute, longRun: { ...longRun, assumed: { ...longRun.assumed, listing } } };
 }
 
+/** The answer for these runs, as the seeds of one variant. */
+function answerTo(...seeds: (typeof healed)[]): string {
+  const { comparison } = comparing({ getP99Ms: { a: seeds.map(() => 1) } });
+  return answerComparison({ comparison, records: seeds.map((record, i) => ({ ...record, seed: i + 1 })) }).sentence;
+}
+
 describe('a long run that stands in for another store', () => {
   const disks = [{ id: 'a', name: 'osd.7', host: 'a', before: 0.8, after: 0.934 }];
   const headline = (change: Partial<typeof healed.longRun>) => {
     const record = { ...onSubstitute, longRun: { ...onSubstitute.longRun, ...change } };
-    return longRunHeadline(record, [record]).headline;
+    return answerTo(record);
   };
 
   it('names no disk, and says whose time it gives', () => {
     const { longRun } = onSubstitute;
-    expect(headline({})).toMatch(/2.49 h on evenkeel’s own placement$/);
-    expect(headline({ disks })).toContain('may not fit: a disk would reach about 93 %');
+    expect(headline({})).toMatch(/2.49 h on evenkeel’s own placement\./);
+    expect(headline({ disks })).toContain('may not fit. The fullest disk would reach about 93 %');
     expect([...describeBottlenecks(longRun), ...describeDiskFill(longRun)].join()).not.toContain('osd.');
   });
 
@@ -61,9 +65,9 @@ describe('a long run that stands in for another store', () => {
   it('takes its verdict and its disk from the store’s own end state', () => {
     const endState = { fits: false, isUnplaced: false, disk: 'osd.7', fill: 0.934, limit: 0.9 };
     expect(headline({ disks, endState, events: [] })).toContain(
-      'not fit: osd.7 would reach 93.4 %, and Ceph stops at 90 %',
+      'not fit. The fullest disk, osd.7, would reach 93.4 %, and Ceph stops at 90 %',
     );
-    expect(headline({ disks, endState: { ...endState, fits: true, limit: 0.95 } })).toContain('redundancy is back');
+    expect(headline({ disks, endState: { ...endState, fits: true, limit: 0.95 } })).toContain('Redundancy is back');
   });
 });
 
@@ -78,15 +82,14 @@ describe('the answer of a long run', () => {
   });
 
   it('has a headline of the worst seed', () => {
-    const headline = (...seeds: (typeof healed)[]) => longRunHeadline(seeds[0] ?? healed, seeds).headline;
     const changed = (change: Partial<typeof healed.longRun>) => ({
       ...healed,
       longRun: { ...healed.longRun, ...change },
     });
     const full = changed({ disks: [{ id: 'a', name: 'a', host: 'a', before: 0.8, after: 0.93 }] });
-    expect(headline(healed)).toMatch(/^With .*, redundancy is back after 2.49 h$/);
-    expect(headline(full, healed)).toMatch(/the data may not fit: a would reach 93 %$/);
-    expect(headline(stuck)).toMatch(/the data does not fit: 4 TB are left to move$/);
+    expect(answerTo(healed)).toMatch(/^Redundancy is back after 2.49 h\./);
+    expect(answerTo(full, healed)).toMatch(/^The data may not fit. The fullest disk, a, would reach 93 %/);
+    expect(answerTo(stuck)).toMatch(/^The data does not fit.* 4 TB are left/);
   });
 
   it('gives the means of the table, the fullest disk of the picture, and a caution as a note', () => {
@@ -109,14 +112,13 @@ describe('the answer of a long run', () => {
       ...record,
       variant: { ...record.variant, name: 'a' },
     }));
-    const card = scorecard(comparison, records);
-    const lead = summariseLongRun({ comparison, records, card });
-    expect(lead).toMatchObject({
+    const { leads, why, seed } = answerComparison({ comparison, records });
+    expect(leads[0]).toMatchObject({
       headline: expect.stringMatching(/back after 3 h$/),
       notices: [{ severity: 'decisive' }],
     });
-    expect(lead?.why?.[0]).toContain('osd.2 gets 40 % full on the worst of 2 seeds');
-    expect(featuredLongRun(records, card)?.seed).toBe(2);
+    expect(why).toContain('the fullest disk, osd.2, gets 40 % full (the worst of 2 seeds)');
+    expect(seed).toBe(2);
   });
 
   it('recommends no variant that does not fit, nor one that is as full without a move', () => {

@@ -1,0 +1,23 @@
+import { hasWords, lineOf, sentenceOf } from '../answer/findings.ts';
+import { wordNotice } from '../answer/notices.ts';
+import type { Topic } from './topics/topic.ts';
+
+/** A topic in words, as `--json` and the API give it. */
+export interface Lead extends Omit<Topic, 'role' | 'verdict' | 'findings' | 'details' | 'variant'> {
+  /** The topic's verdict, in at most 100 characters. */
+  readonly headline?: string;
+  /** The findings that deserve a line. */
+  readonly why?: readonly string[];
+  /** All findings, the most important first. A topic that has only notices gives those. */
+  readonly sentences: readonly string[];
+}
+
+export function leadOf({ role, verdict, findings, details = [], variant, ...rest }: Topic): Lead {
+  const all = [...(role && verdict ? [verdict] : []), ...findings, ...details].filter(hasWords);
+  return {
+    ...rest,
+    ...(verdict && { headline: sentenceOf(verdict) }),
+    why: findings.filter(hasWords).map((finding) => lineOf(finding).text),
+    sentences: all.length > 0 ? all.map(sentenceOf) : (rest.notices ?? []).map(wordNotice),
+  };
+}

@@ -1,0 +1,66 @@
+import { defineFindings, type Finding } from '../../answer/findings.ts';
+import { counted, formatSeeds } from '../../answer/format.ts';
+import { namedList } from '../../answer/lines.ts';
+import type { Failure } from '../decision/failures.ts';
+import type { Scorecard } from '../statistics/scorecard.ts';
+import type { Topic } from './topic.ts';
+
+interface Interruption {
+  readonly finished: number;
+  readonly planned: number;
+  readonly seeds: readonly number[];
+}
+
+/** Why a comparison's figures cannot be taken as they are. */
+export type Alarm =
+  | { readonly kind: 'violated'; readonly checks: readonly string[] }
+  | ({ readonly kind: 'interrupted' } & Interruption)
+  | { readonly kind: 'broken'; readonly variants: readonly string[] }
+  | { readonly kind: 'assumption'; readonly topic: string };
+
+const finding = defineFindings({
+  violated: { label: 'alarm', word: (checks: number) => `the store violated ${counted(checks, 'check')}` },
+  'idle-fault': { label: 'alarm', word: (_: null) => 'a fault of your scenario touched nothing, so it was not tested' },
+  interrupted: {
+    label: 'alarm',
+    word: ({ finished, planned }: Interruption) =>
+      `interrupted after ${finished} of ${planned} trials: no final answer`,
+  },
+  'few-seeds': { label: 'doubt', word: ({ seeds }: Interruption) => `the means cover only ${formatSeeds(seeds)}` },
+  broken: {
+    label: 'alarm',
+    word: (variants: readonly string[]) =>
+      `${namedList(variants, 'and', 50)} failed in custom code, and cannot be compared`,
+  },
+  failure: { label: 'alarm', word: ({ sentence }: Failure) => sentence },
+});
+
+/** The gravest alarm of a comparison and its topics, with the verdict that takes the headline. */
+export function findAlarm(card: Scorecard, topics: readonly Topic[]): { alarm: Alarm | null; verdict?: Finding } {
+  const { interrupted, seeds, broken } = card;
+  const checks = [...new Set(card.checks.flatMap(({ id, violatedSeeds }) => (violatedSeeds.length > 0 ? id : [])))];
+  if (checks.length > 0) {
+    // This check is about the script, and is no promise of the store.
+    const { length } = checks.filter((id) => id !== 'faults-fired');
+    const verdict = length === 0 ? finding('idle-fault', null) : finding('violated', length);
+    return { alarm: { kind: 'violated', checks }, verdict };
+  }
+  if (interrupted !== null) {
+    const alarm = { kind: 'interrupted', ...interrupted, seeds } as const;
+    return { alarm, verdict: finding('interrupted', alarm) };
+  }
+  const variants = broken.map(({ variant }) => variant);
+  if (variants.length > 0) return { alarm: { kind: 'broken', variants }, verdict: finding('broken', variants) };
+  const topic = topics.find(({ role }) => role === 'alarm');
+  return topic?.verdict
+    ? { alarm: { kind: 'assumption', topic: topic.kind }, verdict: topic.verdict }
+    : { alarm: null };
+}
+
+/** Missed objectives are left to the result and the table. */
+export function alarmFindings(alarm: Alarm | null, failures: readonly Failure[]): Finding[] {
+  return [
+    ...failures.flatMap((failure) => (failure.kind === 'missed' ? [] : finding('failure', failure))),
+    ...(alarm?.kind === 'interrupted' ? [finding('few-seeds', alarm)] : []),
+  ];
+}
