@@ -1,18 +1,15 @@
 import { meanOf } from '../../../sim/collections.ts';
-import { isWorkCount, WORK_COUNTS } from '../../../sim/record/schema.ts';
+import { WORK_COUNTS, workCountIn } from '../../../sim/record/schema.ts';
 import { formatValue, shorten } from '../../answer/format.ts';
 import type { Trials } from '../../compare/statistics/trials.ts';
 import { type Html, html } from '../html.ts';
 import { numberHeadings, rowHeading, scrollingTable, tableCell, tableRow, textHeadings } from './table.ts';
 
 /** The work of each role for one operation, by variant. Null if the records hold no counts. */
-export function workSection({ variants, ran }: Trials): Html | null {
+export function workSection(trials: Trials): Html | null {
+  const { variants } = trials;
   const rows = WORK_COUNTS.flatMap(({ name, title, about }) => {
-    const means = variants.map((variant) =>
-      meanOf(
-        ran(variant).map(({ figures }) => (isWorkCount(name, figures[name]) ? (figures[name]?.value ?? null) : null)),
-      ),
-    );
+    const means = variants.map((variant) => meanOf(trials.ran(variant).map((record) => workCountIn(record, name))));
     if (!means.some(Boolean)) return [];
     return tableRow(
       rowHeading(html`<span title="${name}">${title}</span>`, 'text'),

@@ -44,3 +44,8 @@ export const WORK_FIGURES: Readonly<Record<string, Omit<Figure, 'value'>>> = Obj
 export function isWorkCount(name: string, figure: Pick<Figure, 'label' | 'isCustom'> | undefined): boolean {
   return figure !== undefined && !figure.isCustom && WORK_FIGURES[name]?.label === figure.label;
 }
+
+/** A record's count of work; null if it has none of this name. */
+export function workCountIn({ figures }: { readonly figures: Readonly<Record<string, Figure>> }, name: string) {
+  return isWorkCount(name, figures[name]) ? (figures[name]?.value ?? null) : null;
+}
