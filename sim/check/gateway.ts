@@ -1,4 +1,5 @@
 import type { ClusterMap } from '../algorithms/cluster-map.ts';
+import { changedPartitions } from '../algorithms/map-changes.ts';
 import type { NodeId } from '../host.ts';
 import type { OperationEvent } from '../record/operations.ts';
 import type { StoreEvent } from '../store/events.ts';
@@ -131,9 +132,11 @@ export class GatewayCheck extends Check {
     const usable = maps.filter(({ replacedMs }) => replacedMs > nowMs - STALE_MS);
     this.#maps.set(holder, [...usable.slice(1 - MAX_MAPS), { map, replacedMs: Number.POSITIVE_INFINITY }]);
     if (map.epoch <= (this.#newest?.epoch ?? 0)) return;
-    this.#newest = map;
-    for (const { replicas, joining, readers = [] } of map.partitions)
+    for (const number of changedPartitions(this.#newest?.partitions ?? [], map.partitions)) {
+      const { replicas = [], joining = [], readers = [] } = map.partitions[number] ?? {};
       this.#owners = Math.max(this.#owners, replicas.length + joining.length + readers.length);
+    }
+    this.#newest = map;
   }
 
   /** A process answers each request at most once, and its attempts at data nodes are within its limits. */

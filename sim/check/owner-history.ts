@@ -1,4 +1,5 @@
 import type { ClusterMap } from '../algorithms/cluster-map.ts';
+import { changedPartitions } from '../algorithms/map-changes.ts';
 import type { NodeId } from '../host.ts';
 
 /** Replicas of a partition, and when a newer map replaced them; never for those of the newest map. */
@@ -16,7 +17,9 @@ export class OwnerHistory {
   #map: ClusterMap | undefined;
 
   onMap(map: ClusterMap, nowMs: number): void {
-    for (const [partition, { replicas }] of (this.#map?.partitions ?? []).entries()) {
+    const before = this.#map?.partitions ?? map.partitions;
+    for (const partition of changedPartitions(before, map.partitions)) {
+      const replicas = before[partition]?.replicas ?? [];
       const next = map.partitions[partition]?.replicas ?? [];
       if (replicas.every((id) => next.includes(id))) continue;
       this.#past.set(partition, [...(this.#past.get(partition) ?? []), { replicas, untilMs: nowMs }]);

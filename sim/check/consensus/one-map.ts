@@ -1,5 +1,6 @@
-import type { ClusterMap } from '../../algorithms/cluster-map.ts';
+import type { ClusterMap, PartitionEntry } from '../../algorithms/cluster-map.ts';
 import { murmur3 } from '../../algorithms/hashes/hash.ts';
+import { changedPartitions } from '../../algorithms/map-changes.ts';
 import type { NodeId } from '../../host.ts';
 import { Check } from '../check.ts';
 
@@ -52,36 +53,43 @@ const digests = new WeakMap<ClusterMap, string>();
 /** The map of each epoch: the first that any process has shown under its number. */
 export class MapsByEpoch {
   readonly #digests = new Map<number, string>();
+  /** The entries that were digested last, and the XOR of their hashes under two seeds. */
+  #entries: readonly PartitionEntry[] = [];
+  #hashes = [0, 0];
 
   /** True if the map equals the one that is known for its epoch. */
   agrees(map: ClusterMap): boolean {
-    const digest = digestOf(map);
+    const digest = digests.get(map) ?? this.#digest(map);
+    digests.set(map, digest);
     const known = this.#digests.get(map.epoch);
     if (known !== undefined) return known === digest;
     this.#digests.set(map.epoch, digest);
     if (this.#digests.size > REMEMBERED) this.#digests.delete(Math.min(...this.#digests.keys()));
     return true;
   }
-}
 
-function digestOf(map: ClusterMap): string {
-  let digest = digests.get(map);
-  if (digest === undefined) {
-    const text = textOf(map);
-    digest = `${murmur3(text, 1)} ${murmur3(text, 2)} ${text.length}`;
-    digests.set(map, digest);
+  #digest(map: ClusterMap): string {
+    for (const number of changedPartitions(this.#entries, map.partitions)) {
+      this.#toggle(number, this.#entries[number]);
+      this.#toggle(number, map.partitions[number]);
+    }
+    this.#entries = map.partitions;
+    const text = textOfNodes(map);
+    return this.#hashes.map((hash, seed) => hash ^ murmur3(text, seed)).join();
   }
-  return digest;
+
+  #toggle(number: number, entry: PartitionEntry | undefined): void {
+    if (entry === undefined) return;
+    const { replicas, joining, joiningPosition, readers = [] } = entry;
+    const text = `${number}:${replicas.join()}+${joining.join()}@${joiningPosition}+${readers.join()}`;
+    this.#hashes = this.#hashes.map((hash, seed) => hash ^ murmur3(text, seed));
+  }
 }
 
-/** The contents of a map in a fixed order: maps from a snapshot have their fields in another order. */
-function textOf({ replication, nodes, partitions }: ClusterMap): string {
+/** In a fixed order: maps from a snapshot have their fields in another order. */
+function textOfNodes({ replication, nodes }: ClusterMap): string {
   const places = nodes.map(({ id, zone, rack, host, weight, liveness, membership, gray, fullness }) =>
     [id, zone, rack, host, weight, liveness, membership, gray, fullness].join(),
   );
-  const owners = partitions.map(
-    ({ replicas, joining, joiningPosition, readers = [] }) =>
-      `${replicas.join()}+${joining.join()}@${joiningPosition}+${readers.join()}`,
-  );
-  return `${replication};${places.join(' ')};${owners.join(' ')}`;
+  return `${replication};${places.join(' ')}`;
 }

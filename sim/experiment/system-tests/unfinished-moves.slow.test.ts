@@ -9,12 +9,19 @@ const changes: NonNullable<ScenarioInput['faults']> = [
   { kind: 'set-weight', target: 'data-1', weight: 3, at: '2s' },
 ];
 
+const holding = (name: string) => ({ name, options: { holdMs: 10_000 } });
+
 it.each(changes)('gives time and bytes of $kind as lower bounds if the run ends between two waves', async (change) => {
   const after = async (duration: string) => {
     const scenario = smallScenario({
       duration,
       // The ring moves two replicas of some partitions, and the second must wait.
-      cluster: { data: { count: 6, standby: 2 }, partitions: 32, placement: 'ring' },
+      cluster: {
+        data: { count: 6, standby: 2 },
+        partitions: 32,
+        placement: 'ring',
+        rebalancer: holding('placement-target'),
+      },
       traffic: { ...smallScenario().traffic, rate: 20, mix: { get: 1 } },
       faults: [change],
     });
@@ -41,12 +48,19 @@ function trialWith(faults: typeof changes, duration: string, cluster: object) {
 
 it("gives an unfinished join as a lower bound if the run ends with the leader's crash", async () => {
   const faults: typeof changes = [...changes.slice(0, 1), { kind: 'crash', target: 'leader', at: '11.8s' }];
-  const { figures } = await trialWith(faults, '12s', { placement: 'ring', metadata: { count: 3 } });
+  const { figures } = await trialWith(faults, '12s', {
+    placement: 'ring',
+    rebalancer: holding('placement-target'),
+    metadata: { count: 3 },
+  });
   expect([figures['timeToBalanceMs']?.atLeast, figures['bytesMovedOverLeast']?.atLeast]).toEqual([true, true]);
 });
 
 it('gives the bytes for a new weight as a lower bound while any rebalancer has moves left', async () => {
-  const { figures } = await trialWith(changes.slice(1), '10s', { placement: 'ring', rebalancer: 'greedy-exceptions' });
+  const { figures } = await trialWith(changes.slice(1), '10s', {
+    placement: 'ring',
+    rebalancer: holding('greedy-exceptions'),
+  });
   expect(figures['bytesMoved']?.atLeast).toBe(true);
 });
 

@@ -1,4 +1,5 @@
 import type { ClusterMap, PartitionEntry } from '../../algorithms/cluster-map.ts';
+import { changedPartitions } from '../../algorithms/map-changes.ts';
 import type { NodeId } from '../../host.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { RunRecord } from '../schema.ts';
@@ -26,9 +27,10 @@ export class Flows {
   setMap(map: ClusterMap): void {
     if (map.epoch <= this.#epoch) return;
     this.#epoch = map.epoch;
-    for (const [partition, before] of this.#partitions.entries()) {
+    for (const partition of changedPartitions(this.#partitions, map.partitions)) {
+      const before = this.#partitions[partition];
       const now = map.partitions[partition];
-      if (now === before || now === undefined) continue;
+      if (before === undefined || now === undefined) continue;
       const leaving = before.replicas.filter((node) => !now.replicas.includes(node));
       for (const node of leaving) {
         const former = this.#formerOwners.get(partition) ?? new Set();

@@ -31,8 +31,11 @@ export function ownedPeakToMean(
 ): number | null {
   if (gauges.partitionBytes === undefined) return storedPeakToMean(nodes, gauges);
   const owned = new Map<string, number>();
-  for (const [partition, { replicas }] of partitions.entries())
-    for (const node of replicas) owned.set(node, (owned.get(node) ?? 0) + gauges.partitionBytes(partition));
+  for (let partition = 0; partition < partitions.length; partition++) {
+    const bytes = gauges.partitionBytes(partition);
+    if (bytes === 0) continue;
+    for (const node of partitions[partition]?.replicas ?? []) owned.set(node, (owned.get(node) ?? 0) + bytes);
+  }
   return storedPeakToMean(nodes, { storedBytes: (node) => owned.get(node) ?? 0 });
 }
 

@@ -69,6 +69,7 @@ export class OwnedData {
     const first = this.#history.firstMap?.partitions ?? partitions;
     for (const [partition, entry] of partitions.entries()) {
       const bytes = this.#gauges.partitionBytes?.(partition) ?? 0;
+      if (bytes === 0) continue;
       const before = holdersOf(first[partition] ?? entry);
       const now = holdersOf(entry);
       for (const id of now) add(id, before.includes(id) ? 'keptBytes' : 'gainedBytes', bytes);

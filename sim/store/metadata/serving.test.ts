@@ -22,7 +22,14 @@ function cluster() {
     options: z.strictObject({}),
     create: () => ({ plan: (view) => wish.plan(view), serve: (view) => wish.serve(view) }),
   };
-  const config = { expectedNodes: 5, partitions: 2, rebalancer: { name: own }, settleMs: 1, dropGraceMs: 2_000 };
+  const config = {
+    expectedNodes: 5,
+    partitions: 2,
+    transfers: { clientP99LimitMs: 250 },
+    rebalancer: { name: own },
+    settleMs: 1,
+    dropGraceMs: 2_000,
+  };
   const made = new TestCluster(config);
   for (let i = 1; i <= 5; i++) made.addNode(`data-${i}`, 'a');
   made.run(3_000);

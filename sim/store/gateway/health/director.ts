@@ -1,4 +1,5 @@
-import { type ClusterMap, positionIn } from '../../../algorithms/cluster-map.ts';
+import { type ClusterMap, type MapNode, type PartitionEntry, positionIn } from '../../../algorithms/cluster-map.ts';
+import { changedPartitions } from '../../../algorithms/map-changes.ts';
 import type { NodeId } from '../../../host.ts';
 import type { BackendPool, PooledBackend } from './backend-pool.ts';
 
@@ -38,14 +39,16 @@ const NOWHERE: Route = {
 };
 
 /**
- * The replicas to which a request for a partition may go, computed once for each epoch of the map.
+ * The replicas to which a request for a partition may go, computed again when the map changes them.
  *
  * A failure detector may be wrong, and a refused attempt costs less than an outage. So reads may fall back to replicas
  * that are not up, and writes go to suspect and gray ones, which redundancy needs.
  */
 export class Director {
   readonly #pool: BackendPool;
-  #routes: readonly Route[] = [];
+  readonly #routes: Route[] = [];
+  /** What the routes depend on beside their own entries: each node's backend, standing and room. */
+  #conditions: readonly unknown[] = [];
   #entries: ClusterMap['partitions'] = [];
 
   constructor(pool: BackendPool) {
@@ -56,24 +59,15 @@ export class Director {
   update(map: ClusterMap): void {
     const full = new Set(map.nodes.flatMap(({ id, fullness }) => (fullness === 'read-only' ? [id] : [])));
     const hasRoom = ({ id }: PooledBackend): boolean => !full.has(id);
+    const conditions = map.nodes.flatMap((node) => this.#conditionOf(node));
+    const areNodesSame =
+      conditions.length === this.#conditions.length && conditions.every((each, at) => each === this.#conditions[at]);
+    for (const number of areNodesSame ? changedPartitions(this.#entries, map.partitions) : map.partitions.keys()) {
+      const entry = map.partitions[number];
+      if (entry !== undefined) this.#routes[number] = this.#routeOf(entry, hasRoom);
+    }
     this.#entries = map.partitions;
-    this.#routes = map.partitions.map(({ replicas, joining, readers = [] }) => {
-      const owners = this.#known(replicas);
-      const all = readers.length === 0 ? owners : [...owners, ...this.#known(readers)];
-      const alive = keep(owners, isNotDown);
-      const voters = keep(alive, hasRoom);
-      const others = joining.length + readers.length === 0 ? NONE : this.#known([...joining, ...readers]);
-      const arriving = keep(keep(others, isNotDown), hasRoom);
-      return {
-        healthy: keep(all, isHealthy),
-        degraded: keep(all, isDegraded),
-        down: keep(all, isDown),
-        replicas: all,
-        writers: arriving.length === 0 ? voters : [...voters, ...arriving],
-        voters: voters.length,
-        full: alive.length - voters.length,
-      };
-    });
+    this.#conditions = conditions;
   }
 
   has(partition: number): boolean {
@@ -89,6 +83,29 @@ export class Director {
   positionOf(partition: number, node: NodeId): number {
     const entry = this.#entries[partition];
     return entry === undefined ? -1 : positionIn(entry, node);
+  }
+
+  #conditionOf({ id, fullness }: MapNode): readonly unknown[] {
+    const backend = this.#pool.get(id);
+    return [backend, backend?.standing, fullness];
+  }
+
+  #routeOf({ replicas, joining, readers = [] }: PartitionEntry, hasRoom: (backend: PooledBackend) => boolean): Route {
+    const owners = this.#known(replicas);
+    const all = readers.length === 0 ? owners : [...owners, ...this.#known(readers)];
+    const alive = keep(owners, isNotDown);
+    const voters = keep(alive, hasRoom);
+    const others = joining.length + readers.length === 0 ? NONE : this.#known([...joining, ...readers]);
+    const arriving = keep(keep(others, isNotDown), hasRoom);
+    return {
+      healthy: keep(all, isHealthy),
+      degraded: keep(all, isDegraded),
+      down: keep(all, isDown),
+      replicas: all,
+      writers: arriving.length === 0 ? voters : [...voters, ...arriving],
+      voters: voters.length,
+      full: alive.length - voters.length,
+    };
   }
 
   #known(ids: readonly NodeId[]): readonly PooledBackend[] {

@@ -24,7 +24,7 @@ interface Expected {
 export class ReplicaTraffic {
   readonly #settleMs: number;
   readonly #reported = new Map<NodeId, Report>();
-  readonly #expected = new Map<string, Expected>();
+  readonly #expected = new Map<number, Map<NodeId, Expected>>();
 
   /** @param settleMs - How long a new replica counts with its predecessor's traffic. */
   constructor(settleMs: number) {
@@ -37,29 +37,26 @@ export class ReplicaTraffic {
 
   /** `to` serves from now on what `from` did. */
   tookOver(partition: number, from: NodeId, to: NodeId, nowMs: number): void {
-    for (const [key, { untilMs }] of this.#expected) if (untilMs <= nowMs) this.#expected.delete(key);
     const traffic = this.of(partition, from, nowMs);
-    this.#expected.delete(keyOf(partition, from));
-    this.#expected.set(keyOf(partition, to), { traffic, untilMs: nowMs + this.#settleMs });
+    const expected = this.#expected.get(partition) ?? new Map<NodeId, Expected>();
+    this.#expected.set(partition, expected);
+    expected.delete(from);
+    expected.set(to, { traffic, untilMs: nowMs + this.#settleMs });
   }
 
   /** Reads prefer `to` from now on, as they did `from`: each serves what the other did. */
   swapped(partition: number, from: NodeId, to: NodeId, nowMs: number): void {
     const traffic = this.of(partition, to, nowMs);
     this.tookOver(partition, from, to, nowMs);
-    this.#expected.set(keyOf(partition, from), { traffic, untilMs: nowMs + this.#settleMs });
+    this.#expected.get(partition)?.set(from, { traffic, untilMs: nowMs + this.#settleMs });
   }
 
   of(partition: number, node: NodeId, nowMs: number): Traffic {
-    const expected = this.#expected.size === 0 ? undefined : this.#expected.get(keyOf(partition, node));
+    const expected = this.#expected.get(partition)?.get(node);
     if (expected !== undefined && nowMs < expected.untilMs) return expected.traffic;
     const report = this.#reported.get(node);
     if (report === undefined) return idle;
     report.byPartition ??= new Map(report.traffic.map((each) => [each.partition, each]));
     return report.byPartition.get(partition) ?? idle;
   }
-}
-
-function keyOf(partition: number, node: NodeId): string {
-  return `${partition}>${node}`;
 }

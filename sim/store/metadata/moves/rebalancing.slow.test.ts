@@ -101,7 +101,7 @@ describe('rebalancing waits', () => {
   });
 
   it('while clients suffer; and what runs already is slowed down, then let go again', () => {
-    const made = cluster();
+    const made = cluster({ transfers: { clientP99LimitMs: 250 } });
     const added = made.addNode('data-5', 'a');
     added.lazy = true;
     made.run(4_000);

@@ -1,0 +1,29 @@
+import type { PartitionEntry } from './cluster-map.ts';
+
+type Entries = readonly PartitionEntry[];
+
+/** By the later entries, then by the earlier ones. Both keys are weak, so no map keeps its predecessors alive. */
+const knownChanges = new WeakMap<Entries, WeakMap<Entries, readonly number[]>>();
+
+/** The entries of the next map, which shares all others with the last one. */
+export function withEntries(before: Entries, changes: ReadonlyMap<number, PartitionEntry>): Entries {
+  const after = before.slice();
+  for (const [number, entry] of changes) after[number] = entry;
+  const numbers = [...changes.keys()].sort((a, b) => a - b);
+  knownChanges.set(after, new WeakMap([[before, numbers]]));
+  return after;
+}
+
+/**
+ * The numbers of the partitions that may differ between two maps, in order. A drain makes about as many maps as it
+ * moves partitions, so whoever walks each map whole pays their square.
+ */
+export function changedPartitions(before: Entries, after: Entries): readonly number[] {
+  if (before === after) return [];
+  const known = knownChanges.get(after)?.get(before);
+  if (known !== undefined) return known;
+  const numbers: number[] = [];
+  const length = Math.max(before.length, after.length);
+  for (let number = 0; number < length; number++) if (before[number] !== after[number]) numbers.push(number);
+  return numbers;
+}
