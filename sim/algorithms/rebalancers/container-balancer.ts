@@ -11,7 +11,7 @@ import {
   type Step,
   sized,
 } from './shared/layout.ts';
-import { fullBesideMean, layoutRebalancer } from './shared/standstill.ts';
+import { fullBesideMean, layoutRebalancer, whyTooEmpty } from './shared/standstill.ts';
 
 const GIB = 1024 * 1024 * 1024;
 
@@ -105,7 +105,8 @@ function whyNone(layout: Layout, chosen: Options): string {
   const { thresholdPercent, maxInvolvedPercent } = chosen;
   const { members, maxInvolved, over, under } = classify(layout, chosen);
   const mean = `the mean utilisation, ${meanPercent(members).toFixed(1)} %`;
-  if (over.length + under.length === 0) return `every node is within ${thresholdPercent} points of ${mean}`;
+  if (over.length + under.length === 0)
+    return whyTooEmpty(layout, thresholdPercent) ?? `every node is within ${thresholdPercent} points of ${mean}`;
   if (over.length === 0 || under.length === 0)
     return `data moves only from nodes that are more than ${thresholdPercent} points above ${mean}, to nodes that are as far below it, and no node is so far ${over.length === 0 ? 'above' : 'below'} it`;
   if (maxInvolved < 2)

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { RebalancerDefinition } from './rebalancer.ts';
 import { fullPercent, holdMs, type Layout, type LayoutNode, meanPercent, sized } from './shared/layout.ts';
-import { fullBesideMean, layoutRebalancer } from './shared/standstill.ts';
+import { fullBesideMean, layoutRebalancer, whyTooEmpty } from './shared/standstill.ts';
 
 export const DEFAULT_BYTES_PER_NODE = 10 * 1024 * 1024 * 1024;
 
@@ -60,7 +60,7 @@ function whyNone(layout: Layout, { thresholdPercent }: Options): string {
   const mean = meanPercent(sized(layout));
   const far = sized(layout).filter((node) => Math.abs(fullPercent(node) - mean) > thresholdPercent);
   const limit = `${thresholdPercent} points of the mean utilisation, ${mean.toFixed(1)} %`;
-  if (far.length === 0) return `every node is within ${limit}`;
+  if (far.length === 0) return whyTooEmpty(layout, thresholdPercent) ?? `every node is within ${limit}`;
   return `${far.length} nodes are not within ${limit}, but no partition is small enough to move without overshooting it, or may go where there is room`;
 }
 

@@ -649,7 +649,7 @@ export type SettingHints = {
         };
         /** time between two rounds of planning @default 250 */
         planEveryMs?: number | string;
-        /** how long a rebalancer's plan is kept; by default for one round, and in a long run by its size */
+        /** how long a rebalancer's plan is kept; by default for one round, or longer in a large cluster */
         replanEveryMs?: number | string;
         /** how long membership must be stable before partitions are rebalanced @default 2000 */
         settleMs?: number | string;

@@ -10,6 +10,7 @@ export interface Evidence {
   readonly busyShare: number;
   readonly clientWork: { readonly own: number; readonly peers: number };
   readonly copyWork: { readonly own: number; readonly peers: number };
+  readonly compactionWork: { readonly own: number; readonly peers: number };
   /** The work that the node would save if its cache hit as often as its peers' caches. */
   readonly coldWork: number;
   /** The node's stored bytes, and its time per read, as ratios to those of its peers. */
@@ -36,15 +37,17 @@ const MIN_ITEMS = 10;
 
 /** Returns the most specific cause that explains a hot node. */
 export function causeOfNode(evidence: Evidence, rangeLength: number | undefined): HotspotCause {
-  const { busyShare, clientWork, copyWork, coldWork, dataRatio, readTimeRatio, hasDeviceFault, items } = evidence;
-  const work = clientWork.own + copyWork.own;
-  const peersWork = clientWork.peers + copyWork.peers;
+  const { busyShare, clientWork, copyWork, compactionWork, coldWork } = evidence;
+  const { dataRatio, readTimeRatio, hasDeviceFault, items } = evidence;
+  const work = clientWork.own + copyWork.own + compactionWork.own;
+  const peersWork = clientWork.peers + copyWork.peers + compactionWork.peers;
   // Busy time is load times slowness: the greater factor is the cause.
   const slowness = readTimeRatio * (hasDeviceFault ? busyShare / work : 1);
   if (slowness >= Math.max(MIN_SLOWNESS, work / readTimeRatio / peersWork || 0)) return { kind: 'slow-device' };
   if (!hasDeviceFault && work < MIN_EXPLAINED_SHARE * busyShare) return { kind: 'unknown' };
   const needed = MIN_EXPLAINED_SHARE * Math.max(0, work - peersWork);
   if (copyWork.own - copyWork.peers > needed) return { kind: 'repair' };
+  if (compactionWork.own - compactionWork.peers > needed) return { kind: 'compaction' };
   const keys = dominantKeys(items, Math.max(MIN_SHARE.keys, needed / clientWork.own), rangeLength);
   if (keys !== undefined) return keys;
   if (coldWork > Math.max(needed, MIN_SHARE.cold * work)) return { kind: 'cold-cache' };

@@ -1,6 +1,7 @@
 import { sumSimple } from 'simple-statistics';
 import { meanOf } from '../../collections.ts';
 import { byName } from '../../names.ts';
+import type { Compacted } from '../../store/background-work.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { Buckets } from '../buckets.ts';
 import type { TrackedNode } from '../cluster/node-table.ts';
@@ -51,6 +52,10 @@ export class Hotspots {
   copied(to: string, { from, sizeBytes }: Extract<StoreEvent, { kind: 'copied' }>, bucket: number): void {
     this.#work.get(from)?.copied('read', sizeBytes, bucket);
     this.#work.get(to)?.copied('write', sizeBytes, bucket);
+  }
+
+  compacted(node: string, event: Compacted, bucket: number): void {
+    this.#work.get(node)?.compacted(event, bucket);
   }
 
   /**

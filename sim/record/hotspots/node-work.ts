@@ -1,4 +1,5 @@
 import { Sample } from '../../collections.ts';
+import type { Compacted } from '../../store/background-work.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { Buckets } from '../buckets.ts';
 import type { NodeInfo } from '../cluster/node-table.ts';
@@ -27,6 +28,7 @@ export class NodeWork {
   /** The work for clients' requests in each bucket. `copyMs` is the work for repairs and moves. */
   readonly clientMs: number[];
   readonly copyMs: number[];
+  readonly compactionMs: number[];
   /**
    * The extra time over cache hits that clients' reads would take if all of them missed. `missMs` is that of the actual
    * misses.
@@ -41,6 +43,7 @@ export class NodeWork {
   constructor({ workMs = () => 1, cacheBytes = 0 }: NodeInfo, buckets: Buckets, keys: KeyFacts, sampleSize: number) {
     this.clientMs = buckets.zeros();
     this.copyMs = buckets.zeros();
+    this.compactionMs = buckets.zeros();
     this.diskReadMs = buckets.zeros();
     this.missMs = buckets.zeros();
     this.#hasCache = cacheBytes > 0;
@@ -59,6 +62,12 @@ export class NodeWork {
     this.clientMs[bucket] = (this.clientMs[bucket] ?? 0) + workMs;
     if (this.#sample.takesNext())
       this.#sample.add({ bucket, key, partition, workMs, tenant: this.#keys.tenantOf?.(key, op) });
+  }
+
+  compacted({ readBytes, writtenBytes }: Compacted, bucket: number): void {
+    // A segment is synced once, so a step pays only for the bytes that it writes.
+    const workMs = this.workMs('read', readBytes + writtenBytes);
+    this.compactionMs[bucket] = (this.compactionMs[bucket] ?? 0) + workMs;
   }
 
   copied(op: Served['op'], sizeBytes: number, bucket: number): void {

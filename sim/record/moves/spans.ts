@@ -25,6 +25,14 @@ export class Spans {
     return this.all.map(({ startMs, endMs }) => Math.max(0, Math.min(endMs, toMs) - Math.max(startMs, fromMs)));
   }
 
+  /** The parts of a period that no span covers. */
+  gapsIn({ startMs, endMs }: Span): Span[] {
+    const within = this.all.filter((span) => span.startMs < endMs && span.endMs > startMs);
+    return [startMs, ...within.map((span) => span.endMs)]
+      .map((fromMs, at) => ({ startMs: fromMs, endMs: within[at]?.startMs ?? endMs }))
+      .filter((gap) => gap.startMs < gap.endMs);
+  }
+
   totalMs(fromMs?: number, toMs?: number): number {
     return sum(this.lengthsMs(fromMs, toMs));
   }

@@ -58,3 +58,14 @@ export function fullBesideMean(node: LayoutNode, layout: Layout): string {
   const beyond = fullPercent(node) - meanPercent(sized(layout));
   return `partitions fill ${fullPercent(node).toFixed(1)} % of it, ${Math.abs(beyond).toFixed(1)} points ${beyond < 0 ? 'below' : 'above'} the mean`;
 }
+
+/** Why a threshold in points of capacity cannot act on disks this empty; undefined if it can. */
+export function whyTooEmpty(layout: Layout, thresholdPercent: number): string | undefined {
+  const nodes = sized(layout);
+  const mean = meanPercent(nodes);
+  if (mean > thresholdPercent || nodes.some((node) => fullPercent(node) - mean > thresholdPercent)) return undefined;
+  return (
+    `the disks are only ${Number(mean.toPrecision(2))} % full (cluster.stored), so even an empty one is within ` +
+    `${thresholdPercent} points of the mean (thresholdPercent)`
+  );
+}

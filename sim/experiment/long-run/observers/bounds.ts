@@ -1,15 +1,21 @@
 import { sum } from 'simple-statistics';
+import type { Copying } from '../../../record/moves/move-time.ts';
 import { roundTime } from '../../../record/round.ts';
 import type { Bound } from '../../../record/schema.ts';
 import type { Copy } from '../model/copies.ts';
+import type { Device } from '../model/hardware.ts';
 import type { MemoryMetadata } from '../model/memory-metadata.ts';
+
+type Limit = Exclude<Bound['by'], 'waiting'>;
 
 /** Attributes the duration of a long run to the bottlenecks that limited its transfers. */
 export class Bounds {
   readonly #metadata: MemoryMetadata;
   /** What the per-node limit is reported as. A backfill rate sets that limit, so the two are one bottleneck. */
-  readonly #perNode: Bound['by'];
-  readonly #ms = new Map<Bound['by'], Map<string, number>>();
+  readonly #perNode: Limit;
+  readonly #ms = new Map<Limit, Map<string, number>>();
+  /** By disk or link: the time that transfers have kept it busy. */
+  readonly #busyMs = new Map<Device, number>();
 
   constructor(metadata: MemoryMetadata, hasBackfillRate: boolean) {
     this.#perNode = hasBackfillRate ? 'backfillRate' : 'perNode';
@@ -20,7 +26,17 @@ export class Bounds {
    * Splits a period equally among the transfers that ran in it, and charges each share to that transfer's bottleneck.
    */
   charge(copies: readonly Copy[], ms: number): void {
-    for (const copy of copies) this.#addTime(ms / copies.length, ...this.#boundOf(copy));
+    for (const copy of copies) {
+      this.#addTime(ms / copies.length, ...this.#boundOf(copy));
+      for (const { resource, factor } of copy.loads)
+        if (resource.kind !== 'backfillRate')
+          this.#busyMs.set(resource, (this.#busyMs.get(resource) ?? 0) + factor * copy.bytesPerS * ms);
+    }
+  }
+
+  get copying(): Copying {
+    const limitedMs = new Map(Array.from(this.#ms, ([by, places]) => [by, sum([...places.values()])]));
+    return { limitedMs, boundMs: Math.max(0, ...this.#busyMs.values()) };
   }
 
   longestFirst(waitedMs: number): Bound[] {
@@ -32,7 +48,7 @@ export class Bounds {
     return [...booked, waiting].filter(({ ms }) => ms > 0).sort((a, b) => b.ms - a.ms);
   }
 
-  #boundOf({ bottleneck, order, maxBytesPerS, to, sources }: Copy): [by: Bound['by'], where?: string] {
+  #boundOf({ bottleneck, order, maxBytesPerS, to, sources }: Copy): [by: Limit, where?: string] {
     if (bottleneck !== undefined) return [bottleneck.kind, bottleneck.name];
     if (maxBytesPerS < order.bytesPerSecond) return ['latency'];
     const limits = this.#metadata.leader.settings.transfers;
@@ -43,7 +59,7 @@ export class Bounds {
     return busy === undefined ? ['bytesPerSecond'] : [this.#perNode, busy.disk.name];
   }
 
-  #addTime(ms: number, by: Bound['by'], where = ''): void {
+  #addTime(ms: number, by: Limit, where = ''): void {
     const places = this.#ms.get(by) ?? new Map<string, number>();
     this.#ms.set(by, places.set(where, (places.get(where) ?? 0) + ms));
   }

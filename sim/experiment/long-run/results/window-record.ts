@@ -4,7 +4,7 @@ import type { Moment } from '../moment.ts';
 
 /** Removes a window's artefacts from its record: its artificial moves and epochs, and the few bytes that it stored. */
 export function withoutStaging(record: RunRecord, { owners }: Moment, replicaBytes: number): RunRecord {
-  const { workLeft, crowding, forcedSpread, refusals, holdings, ...rest } = record;
+  const { workLeft, crowding, forcedSpread, refusals, holdings, moveTime, ...rest } = record;
   const { nodes, buckets, imbalance, ledger } = record;
   const constant = <T>(value: T) => new Array<T>(buckets.count).fill(value);
   const owned = new Map<NodeId, number>();

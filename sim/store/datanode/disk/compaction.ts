@@ -1,4 +1,5 @@
 import type { DiskHandler, DiskResult } from '../../../host.ts';
+import type { Compacted } from '../../background-work.ts';
 import type { BlockEntry } from './block-index.ts';
 import type { CommitWaiter } from './commit-queue.ts';
 import type { DiskHealth } from './disk-health.ts';
@@ -34,6 +35,7 @@ export class Compaction implements SegmentVisitor, CommitWaiter, DiskHandler {
   #damaged = false;
   /** Space that was reserved and is not used yet. */
   #reservedBytes: number;
+  #unreported = { readBytes: 0, writtenBytes: 0 };
 
   constructor(log: BlockLog, health: DiskHealth, pace: UpkeepPace, segment: Segment, owner: CompactionOwner) {
     this.#log = log;
@@ -62,6 +64,8 @@ export class Compaction implements SegmentVisitor, CommitWaiter, DiskHandler {
   onRecord(header: RecordHeader, offset: number, record: Uint8Array | undefined): void {
     const log = this.#log;
     if (record === undefined || this.#failed) return;
+    if (this.#unreported.readBytes >= log.config.scanWindowBytes) this.#reportStep();
+    this.#unreported.readBytes += header.sizeBytes;
     const entry = log.index.get(header.partition, header.id);
     if (header.type !== BLOCK) {
       this.#keepTombstone(header, record, entry);
@@ -80,6 +84,7 @@ export class Compaction implements SegmentVisitor, CommitWaiter, DiskHandler {
   }
 
   onEnd(): void {
+    this.#reportStep();
     if (this.#segment.liveBytes > this.#tombstoneBytes) this.#reportUnmet();
     this.#state = 'syncing';
     this.#log.settle(this);
@@ -151,6 +156,13 @@ export class Compaction implements SegmentVisitor, CommitWaiter, DiskHandler {
     this.#reservedBytes -= usedBytes;
     this.#log.space.release(usedBytes);
     this.#pace.pay(bytes);
+    this.#unreported.writtenBytes += bytes;
+  }
+
+  #reportStep(): void {
+    const event: Compacted = { kind: 'compacted', ...this.#unreported };
+    this.#log.host.trace.emit(event);
+    this.#unreported = { readBytes: 0, writtenBytes: 0 };
   }
 
   #end(outcome: CompactionOutcome): void {

@@ -33,6 +33,8 @@ export class Leader {
   readonly safeMode: SafeMode;
   /** Why nodes that have been down for long are not replaced, as of the last round: for their status. */
   readonly blockers = new Map<NodeId, string>();
+  /** Why the placement refused new nodes when they last asked to join. */
+  readonly refusedNodes = new Map<NodeId, string>();
   readonly usage: NodeUsage;
   readonly traffic: ReplicaTraffic;
   readonly outbox = new Outbox();

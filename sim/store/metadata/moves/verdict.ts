@@ -1,4 +1,5 @@
 import type { PlannedMove, Rebalancer } from '../../../algorithms/rebalancers/rebalancer.ts';
+import type { PlannerWait } from '../../background-work.ts';
 
 /** The rules by which metadata refuses a planned move. */
 export const MOVE_RULES = {
@@ -13,6 +14,13 @@ export const MOVE_RULES = {
   fullest: 'a plan must not make the fullest node fuller',
   hottest: 'a plan must not make the hottest node hotter',
 } as const;
+
+/** The rules that cease to refuse a move after a time, and the setting of that time. */
+export const TIMERS_OF_RULES: Readonly<Record<string, PlannerWait>> = {
+  [MOVE_RULES.noReturn]: 'hysteresisMs',
+  [MOVE_RULES.backOff]: 'backoffMs',
+  [MOVE_RULES.dropped]: 'dropGraceMs',
+};
 
 export interface Refusal {
   readonly kind: 'refused';

@@ -1,0 +1,51 @@
+import type { NodeId } from '../../host.ts';
+import type { CopyLimit } from '../../record/schema.ts';
+import { meanOf } from '../../simulator/queueing/sampler.ts';
+import type { World } from '../../simulator/world.ts';
+import { transferMs } from '../cluster/work.ts';
+
+/** A piece of hardware that a copy needs. */
+export interface CopyDevice {
+  readonly kind: Extract<CopyLimit, 'disk' | 'cpu' | 'link' | 'uplink'>;
+  /** Equal for all copies that share it. */
+  readonly key: unknown;
+  /** For how long it has been fully busy so far, with any work. */
+  busyMs(): number;
+  /** The least of that time that a block takes. */
+  leastMs(bytes: number): number;
+}
+
+export function devicesBetween(world: World, from: NodeId, to: NodeId): CopyDevice[] {
+  const links = world.fabric.links.between(world.node(from).place, world.node(to).place);
+  return [
+    ...devicesOf(world, from, meanOf(world.node(from).spec.disk.seekMs)),
+    // Writes can share a sync, so none is certain to pay for one.
+    ...devicesOf(world, to, 0),
+    ...(['link', 'uplink'] as const).flatMap((kind) =>
+      links[kind].map(
+        (link): CopyDevice => ({
+          kind,
+          key: link,
+          busyMs: () => link.busyMs,
+          leastMs: (bytes) => bytes * link.msPerByte,
+        }),
+      ),
+    ),
+  ];
+}
+
+/** A disk's accesses overlap up to its queue depth, but all bytes pass one channel. Either can be the limit. */
+function devicesOf(world: World, id: NodeId, accessMs: number): CopyDevice[] {
+  const { disk, cpu, spec } = world.node(id);
+  const fullyBusyMs = ({ gauge }: typeof disk | typeof cpu) => {
+    const { busyMs, servers } = gauge.read(world.kernel.nowMs);
+    return busyMs / servers;
+  };
+  const channelMs = (bytes: number) => transferMs(bytes, spec.disk);
+  const queueMs = (bytes: number) => (accessMs + channelMs(bytes)) / spec.disk.queueDepth;
+  return [
+    { kind: 'disk', key: disk, busyMs: () => disk.channelBusyMs, leastMs: channelMs },
+    { kind: 'disk', key: disk.gauge, busyMs: () => fullyBusyMs(disk), leastMs: queueMs },
+    { kind: 'cpu', key: cpu, busyMs: () => fullyBusyMs(cpu), leastMs: () => 0 },
+  ];
+}

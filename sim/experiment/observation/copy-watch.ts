@@ -1,0 +1,153 @@
+import type { ClusterMap } from '../../algorithms/cluster-map.ts';
+import type { NodeId } from '../../host.ts';
+import type { Copying } from '../../record/moves/move-time.ts';
+import type { MoveTimeline } from '../../record/moves/timeline.ts';
+import type { CopyLimit } from '../../record/schema.ts';
+import type { World } from '../../simulator/world.ts';
+import type { StoreEvent } from '../../store/events.ts';
+import { type MetadataSettings, metadataConfigSchema } from '../../store/metadata/config.ts';
+import type { ClusterSpec } from '../schema/scenario-schema.ts';
+import { type CopyDevice, devicesBetween } from './copy-devices.ts';
+
+type EventOf<Kind> = Extract<StoreEvent, { kind: Kind }>;
+
+/** A transfer that copies this share of what its rate allows is limited by that rate. */
+const MIN_PACED_SHARE = 0.8;
+/** A device that is busy for this share of a transfer's time limits it. */
+const MIN_BUSY_SHARE = 0.7;
+/** Below this share of the configured rate, the latency limit has slowed a transfer. */
+const MIN_UNTHROTTLED_SHARE = 0.9;
+
+/** Integrals over the time from 0. Two of them give the part of a transfer. */
+interface Progress {
+  readonly atMs: number;
+  /** The bytes that one transfer was allowed to copy. */
+  readonly allowedBytes: number;
+  /** The time, divided by the number of transfers that were open in it. */
+  readonly sharedMs: number;
+}
+
+interface OpenCopy {
+  readonly pool: 'repairs' | 'moves';
+  readonly to: NodeId;
+  readonly start: Progress;
+  /** By possible source: the devices on the way, and their busy times at the start. */
+  readonly paths: ReadonlyMap<NodeId, readonly { readonly device: CopyDevice; readonly busyMs: number }[]>;
+  readonly sources: Set<NodeId>;
+  lastByte: Progress;
+  bytes: number;
+}
+
+/** Finds what limits each transfer of an ordinary trial: its rate, or else the busiest device on its way. */
+export class CopyWatch {
+  readonly #world: World;
+  readonly #limits: MetadataSettings['transfers'];
+  readonly #isAtBackfillRate: boolean;
+  readonly #timeline: MoveTimeline;
+  readonly #open = new Map<number, OpenCopy>();
+  readonly #limitedMs = new Map<CopyLimit, number>();
+  /** By device: the least time that its copies take. */
+  readonly #leastMs = new Map<unknown, number>();
+  #now: Progress = { atMs: 0, allowedBytes: 0, sharedMs: 0 };
+  #bytesPerSecond: number;
+
+  constructor(world: World, { settings, backfillRate }: ClusterSpec, timeline: MoveTimeline) {
+    this.#world = world;
+    this.#limits = metadataConfigSchema.shape.transfers.parse(settings.metadata['transfers']);
+    this.#isAtBackfillRate = this.#limits.bytesPerSecond === backfillRate;
+    this.#timeline = timeline;
+    this.#bytesPerSecond = this.#limits.bytesPerSecond;
+  }
+
+  setRate(bytesPerSecond: number, nowMs: number): void {
+    this.#advance(nowMs);
+    this.#bytesPerSecond = bytesPerSecond;
+  }
+
+  /** The timeline must have had the event already. */
+  onEvent(event: StoreEvent, map: ClusterMap | undefined, nowMs: number): void {
+    if (event.kind === 'move-started') this.#begin(event, map, nowMs);
+    else if (event.kind === 'copied') this.#onCopied(event, nowMs);
+    else if (event.kind === 'move-ended') this.#end(event.transferId, nowMs);
+  }
+
+  finish(nowMs: number): Copying {
+    for (const transferId of this.#open.keys()) this.#end(transferId, nowMs);
+    return { limitedMs: this.#limitedMs, boundMs: Math.max(0, ...this.#leastMs.values()) };
+  }
+
+  #advance(nowMs: number): Progress {
+    const { atMs, allowedBytes, sharedMs } = this.#now;
+    this.#now = {
+      atMs: nowMs,
+      allowedBytes: allowedBytes + (this.#bytesPerSecond * (nowMs - atMs)) / 1_000,
+      sharedMs: sharedMs + (nowMs - atMs) / Math.max(1, this.#open.size),
+    };
+    return this.#now;
+  }
+
+  #begin(move: EventOf<'move-started'>, map: ClusterMap | undefined, nowMs: number): void {
+    const { transferId, cause, partition, to, blocks } = move;
+    const start = this.#advance(nowMs);
+    const holders = blocks === 0 ? [] : (map?.partitions[partition]?.replicas ?? []);
+    const pathFrom = (from: NodeId) =>
+      devicesBetween(this.#world, from, to).map((device) => ({ device, busyMs: device.busyMs() }));
+    const paths = new Map(holders.map((from) => [from, pathFrom(from)]));
+    const pool = cause === 'repair' ? 'repairs' : 'moves';
+    this.#open.set(transferId, { pool, to, start, paths, sources: new Set(), lastByte: start, bytes: 0 });
+  }
+
+  #onCopied({ transferId, from, sizeBytes, readBytes }: EventOf<'copied'>, nowMs: number): void {
+    const copy = this.#open.get(transferId);
+    // Bytes that no fault has moved extend no period, and their time is not divided.
+    if (copy === undefined || this.#timeline.periods.at(-1)?.endMs !== nowMs) return;
+    copy.lastByte = this.#advance(nowMs);
+    copy.bytes += sizeBytes;
+    // A rebuilt shard names only one of its sources.
+    for (const source of readBytes === undefined ? [from] : copy.paths.keys()) copy.sources.add(source);
+    for (const { device } of copy.paths.get(from) ?? []) addTo(this.#leastMs, device.key, device.leastMs(sizeBytes));
+  }
+
+  #end(transferId: number, nowMs: number): void {
+    const copy = this.#open.get(transferId);
+    this.#advance(nowMs);
+    if (copy !== undefined && copy.bytes > 0) this.#charge(copy);
+    this.#open.delete(transferId);
+  }
+
+  #charge(copy: OpenCopy): void {
+    const { start, lastByte, bytes } = copy;
+    const ms = this.#now.sharedMs - start.sharedMs;
+    const usedShareAt = ({ allowedBytes }: Progress) => Math.min(1, bytes / (allowedBytes - start.allowedBytes));
+    if (usedShareAt(lastByte) < MIN_PACED_SHARE) {
+      addTo(this.#limitedMs, this.#saturatedDevice(copy) ?? 'round-trips', ms);
+      return;
+    }
+    const pacedMs = ms * usedShareAt(this.#now);
+    addTo(this.#limitedMs, this.#bindingSetting(copy), pacedMs);
+    addTo(this.#limitedMs, 'round-trips', ms - pacedMs);
+  }
+
+  #saturatedDevice({ start, paths, sources }: OpenCopy): CopyLimit | undefined {
+    const [busiest] = [...sources]
+      .flatMap((source) => paths.get(source) ?? [])
+      .map(({ device, busyMs }) => ({ kind: device.kind, ms: device.busyMs() - busyMs }))
+      .sort((a, b) => b.ms - a.ms);
+    return busiest && busiest.ms >= MIN_BUSY_SHARE * (this.#now.atMs - start.atMs) ? busiest.kind : undefined;
+  }
+
+  #bindingSetting({ start, pool, to, sources }: OpenCopy): CopyLimit {
+    const limits = this.#limits;
+    const meanRate = (1_000 * (this.#now.allowedBytes - start.allowedBytes)) / (this.#now.atMs - start.atMs);
+    if (meanRate < MIN_UNTHROTTLED_SHARE * limits.bytesPerSecond) return 'latency';
+    if (this.#isAtBackfillRate) return 'backfillRate';
+    const open = [...this.#open.values()];
+    if (open.filter((other) => other.pool === pool).length >= limits[pool]) return pool;
+    const openAt = (node: NodeId) => open.filter((other) => other.to === node || other.sources.has(node)).length;
+    return [to, ...sources].some((node) => openAt(node) >= limits.perNode) ? 'perNode' : 'bytesPerSecond';
+  }
+}
+
+function addTo<Key>(sums: Map<Key, number>, key: Key, more: number): void {
+  sums.set(key, (sums.get(key) ?? 0) + more);
+}

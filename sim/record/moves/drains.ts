@@ -1,0 +1,50 @@
+import type { ClusterMap, PartitionEntry } from '../../algorithms/cluster-map.ts';
+import type { NodeId } from '../../host.ts';
+import { absent, exactOrLowerBound, type Reading } from '../reading.ts';
+import type { FaultRecord } from '../schema.ts';
+
+export type StruckFault = Pick<FaultRecord, 'kind' | 'startMs' | 'endMs'> & { readonly targets: readonly NodeId[] };
+
+/** Times each drain, from the operator's order until the node owns no partition. */
+export class Drains {
+  readonly #faults: () => readonly StruckFault[];
+  /** By drained node: the times at which it became empty. */
+  readonly #emptiedMs = new Map<NodeId, number[]>();
+  /** By node that is leaving: a partition that it owns, or -1. Looking there first spares a search in most maps. */
+  readonly #lastOwned = new Map<NodeId, number>();
+
+  constructor(faults: () => readonly StruckFault[]) {
+    this.#faults = faults;
+  }
+
+  setMap({ nodes, partitions }: ClusterMap, nowMs: number): void {
+    for (const { id, membership } of nodes) {
+      if (membership === 'draining' || membership === 'left') this.#noteIfEmpty(id, partitions, nowMs);
+      else this.#lastOwned.delete(id);
+    }
+  }
+
+  /** The longest drain. After `untilMs` no clients competed with it, so later time does not count. */
+  longest(untilMs: number, whyUnfinished = 'a drained node still owned data when the traffic ended'): Reading {
+    const drains = this.#faults()
+      .filter(({ kind }) => kind === 'drain' || kind === 'leave')
+      .flatMap(({ targets, startMs, endMs: cancelledMs }) =>
+        targets.flatMap((id) => {
+          const times = this.#emptiedMs.get(id) ?? [];
+          const endMs = times.find((ms) => ms >= startMs) ?? (this.#lastOwned.get(id) === -1 ? startMs : Infinity);
+          return endMs > (cancelledMs ?? Infinity) ? [] : { startMs, endMs };
+        }),
+      );
+    if (drains.length === 0) return absent('no node was drained, or its drain was cancelled');
+    const longestMs = Math.max(0, ...drains.map(({ startMs, endMs }) => Math.min(endMs, untilMs) - startMs));
+    return exactOrLowerBound(longestMs, drains.some(({ endMs }) => endMs > untilMs) ? whyUnfinished : undefined);
+  }
+
+  #noteIfEmpty(id: NodeId, partitions: readonly PartitionEntry[], nowMs: number): void {
+    const known = this.#lastOwned.get(id) ?? 0;
+    if (known < 0 || partitions[known]?.replicas.includes(id)) return;
+    const owned = partitions.findLastIndex(({ replicas }) => replicas.includes(id));
+    this.#lastOwned.set(id, owned);
+    if (owned < 0) this.#emptiedMs.set(id, [...(this.#emptiedMs.get(id) ?? []), nowMs]);
+  }
+}

@@ -1,0 +1,101 @@
+import type { NodeId } from '../../host.ts';
+import type { Wait } from '../schema.ts';
+import type { Span } from './spans.ts';
+
+interface WaitSpan {
+  readonly by: Wait;
+  readonly startMs: number;
+  endMs: number;
+}
+
+/** A data node's time out of service, until it returns or its repair begins. */
+interface Outage {
+  readonly startMs: number;
+  downMs: number;
+  endMs: number;
+  /** `other`: the node returned, or an operator drained it. */
+  endedBy?: 'repair' | 'other';
+}
+
+/** Records what repair and rebalancing wait for. */
+export class Waits {
+  readonly #leaderless: WaitSpan[] = [];
+  readonly #ofPlanner: WaitSpan[] = [];
+  readonly #outages: Outage[] = [];
+  readonly #open = new Map<NodeId, Outage>();
+
+  /** What the planner waits for now. */
+  get current(): Wait | undefined {
+    return openSpan(this.#ofPlanner)?.by;
+  }
+
+  setPlannerWait(by: Wait | undefined, nowMs: number): void {
+    switchTo(this.#ofPlanner, by, nowMs);
+  }
+
+  setHasLeader(hasLeader: boolean, nowMs: number): void {
+    switchTo(this.#leaderless, hasLeader ? undefined : 'leader', nowMs);
+  }
+
+  beginOutage(node: NodeId, startMs: number): void {
+    const outage: Outage = { startMs, downMs: Infinity, endMs: Infinity };
+    this.#outages.push(outage);
+    this.#open.set(node, outage);
+  }
+
+  markDown(node: NodeId, nowMs: number): void {
+    const outage = this.#open.get(node);
+    if (outage !== undefined) outage.downMs = Math.min(outage.downMs, nowMs);
+  }
+
+  endOutage(node: NodeId, by: 'repair' | 'other', nowMs: number): void {
+    const outage = this.#open.get(node);
+    if (outage === undefined) return;
+    outage.endMs = nowMs;
+    outage.endedBy = by;
+    this.#open.delete(node);
+  }
+
+  /** Divides idle periods among their reasons. Where several hold at once, the one that overrides the others counts. */
+  divide(idle: readonly Span[]): ReadonlyMap<Wait, number> {
+    const parts = new Map<Wait, number>();
+    const reasons: readonly WaitSpan[] = [
+      ...this.#leaderless,
+      ...this.#ofPlanner.filter(({ by }) => by === 'operator' || by === 'zoneGuard'),
+      // A repair does not wait for what holds the rebalancer back.
+      ...this.#outages.filter(({ endedBy }) => endedBy === 'repair').flatMap(timersOf),
+      ...this.#ofPlanner,
+      ...this.#outages.filter(({ endedBy }) => endedBy === 'other').map((span) => ({ ...span, by: 'outage' as const })),
+    ];
+    for (const { startMs, endMs } of idle) {
+      const during = reasons.filter((reason) => reason.startMs < endMs && reason.endMs > startMs);
+      const edges = during.flatMap((reason) => [reason.startMs, reason.endMs]);
+      for (let atMs = startMs; atMs < endMs; ) {
+        const nextMs = Math.min(endMs, ...edges.filter((ms) => ms > atMs));
+        const by = during.find((reason) => reason.startMs <= atMs && atMs < reason.endMs)?.by ?? 'plan';
+        parts.set(by, (parts.get(by) ?? 0) + nextMs - atMs);
+        atMs = nextMs;
+      }
+    }
+    return parts;
+  }
+}
+
+function timersOf({ startMs, downMs, endMs }: Outage): WaitSpan[] {
+  return [
+    { by: 'downAfterMs', startMs, endMs: Math.min(downMs, endMs) },
+    { by: 'replaceAfterMs', startMs: downMs, endMs },
+  ];
+}
+
+function openSpan(spans: readonly WaitSpan[]): WaitSpan | undefined {
+  const last = spans.at(-1);
+  return last?.endMs === Infinity ? last : undefined;
+}
+
+function switchTo(spans: WaitSpan[], by: Wait | undefined, nowMs: number): void {
+  const open = openSpan(spans);
+  if (open?.by === by) return;
+  if (open !== undefined) open.endMs = nowMs;
+  if (by !== undefined) spans.push({ by, startMs: nowMs, endMs: Infinity });
+}

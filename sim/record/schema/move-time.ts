@@ -1,0 +1,47 @@
+import { z } from 'zod';
+
+/** Why no data was being copied. Those in camel case are settings. */
+export const WAITS = [
+  'downAfterMs',
+  'replaceAfterMs',
+  'settleMs',
+  'holdMs',
+  'hysteresisMs',
+  'backoffMs',
+  'dropGraceMs',
+  'clientP99LimitMs',
+  'zoneGuard',
+  'operator',
+  'refusal',
+  'outage',
+  'leader',
+  'plan',
+] as const;
+
+/** Why copying was not faster: a setting of `transfers`, the latency limit, or a piece of hardware. */
+export const COPY_LIMITS = [
+  'repairs',
+  'moves',
+  'perNode',
+  'bytesPerSecond',
+  'latency',
+  'disk',
+  'link',
+  'uplink',
+  'backfillRate',
+] as const;
+
+/** What the time of repair and rebalancing went on, from each fault to the last byte that it moved. */
+export const moveTimeSchema = z.strictObject({
+  waiting: z
+    .array(z.strictObject({ by: z.enum(WAITS), ms: z.number() }))
+    .describe('the time without a transfer, the longest part first; `downAfterMs` is that of detecting a loss'),
+  copying: z
+    .array(z.strictObject({ by: z.enum([...COPY_LIMITS, 'cpu', 'round-trips']), ms: z.number() }))
+    .describe('the time with open transfers, by what limited them, the longest part first'),
+  boundMs: z.number().describe('the time that the busiest disk or link needs for its part of the copies alone'),
+});
+
+export type MoveTime = z.infer<typeof moveTimeSchema>;
+export type Wait = (typeof WAITS)[number];
+export type CopyLimit = MoveTime['copying'][number]['by'];
