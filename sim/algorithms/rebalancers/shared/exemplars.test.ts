@@ -250,7 +250,7 @@ describe('why nothing moves', () => {
 
   it('is a threshold in points of capacity', () => {
     expect(whyNone('threshold', view(pair, { full: tens(2), empty: [] }))).toEqual([
-      'every node is within 10 points of the mean utilisation, 10.0 %',
+      'the disks are only 10 % full (cluster.stored), so even an empty one is within 10 points of the mean (thresholdPercent)',
       'full: partitions fill 20.0 % of it, 10.0 points above the mean',
       'empty: partitions fill 0.0 % of it, 10.0 points below the mean',
     ]);
