@@ -1,4 +1,5 @@
 import type { RunRecord } from '../../../sim/record/schema.ts';
+import { findIncident } from '../../compare/statistics/harm/incident.ts';
 import { filmOf } from '../../page/motion/film.ts';
 import { openingShot } from '../../page/motion/moments.ts';
 import type { Reel } from '../../page/motion/scene.ts';
@@ -37,8 +38,14 @@ export function oldAndNewFilms(
   // A seed on which one revision has no value is shown only if no seed has a measured change.
   const pair = measured[Math.floor(measured.length / 2)] ?? changed[0];
   if (pair === undefined) return undefined;
+  const incident = findIncident(
+    Object.entries({ before: pair.before, now: pair.now }).map(([name, record]) => ({
+      ...record,
+      variant: { ...record.variant, name },
+    })),
+  );
   const reel = (record: RunRecord, name: string, command: string): Reel => ({
-    film: { ...filmOf(withUserNodeNames(record), { figure }), variant: name, command },
+    film: { ...filmOf(withUserNodeNames(record), { figure, incident }), variant: name, command },
     role: variant,
   });
   // The old record's own command names files in a temporary worktree, which has been deleted.

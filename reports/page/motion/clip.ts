@@ -1,3 +1,5 @@
+import type { SlowLimit } from '../../compare/statistics/harm/slow-limits.ts';
+
 /** What the picture of the cluster shows: how busy the nodes are, or the data that they hold. */
 export type Subject = 'load' | 'data';
 
@@ -22,6 +24,12 @@ export interface Clip {
     readonly p99Ms: readonly (number | null)[];
     /** The requests of all operations that failed or had an unknown outcome. */
     readonly failed: readonly number[];
+    /** The other requests; present in an incident, where all three series go by the time of sending. */
+    readonly answered?: {
+      readonly good: readonly number[];
+      readonly slow: readonly number[];
+      readonly limits: readonly SlowLimit[];
+    };
     readonly objectiveMs: number | null;
   };
   /** `label` is short, such as `crash data-3`; `line` has the details. */
@@ -44,6 +52,12 @@ export interface Clip {
 /** The time axis on which a film shows this subject. Only the data of a long run has an axis of its own. */
 export function clipOf(film: Clip & { readonly data: { readonly long: Clip | null } | null }, subject: Subject): Clip {
   return (subject === 'data' && film.data?.long) || film;
+}
+
+/** Whether the timeline of these clips stacks their good, slow and lost requests. */
+export function showsIncident(clips: readonly Clip[]): boolean {
+  const isHarmed = ({ clients }: Clip) => [...clients.failed, ...(clients.answered?.slow ?? [])].some(Boolean);
+  return clips.every(({ clients }) => clients.answered !== undefined) && clips.some(isHarmed);
 }
 
 export function frameAt({ frames, frameMs }: Pick<Clip, 'frames' | 'frameMs'>, atMs: number): number {

@@ -1,7 +1,8 @@
 import { formatMs } from '../../answer/format.ts';
+import { describeSlowLimits } from '../../compare/statistics/harm/limit-words.ts';
 import { BLUE, colourClass } from '../colours.ts';
 import { type Html, html } from '../html.ts';
-import { clipOf, type Subject } from './clip.ts';
+import { type Clip, clipOf, type Subject, showsIncident } from './clip.ts';
 import { columnMarks, describeColumn } from './columns.ts';
 import { heightsAt } from './data-panel.ts';
 import type { Film } from './film.ts';
@@ -18,10 +19,21 @@ export function playerLegend(reels: readonly Reel[], subject: Subject): Html {
   const { marks, notes } = subject === 'load' ? loadLegend(films) : dataLegend(films);
   const shared = {
     objective: marks['objective'] || (clips.some(({ clients }) => clients.objectiveMs !== null) && 'objective'),
-    failed: clips.some(({ clients }) => clients.failed.some(Boolean)) && 'below the axis: requests fail',
+    ...requestMarks(clips),
   };
   const last = reels.at(-1);
   return legendOf({ ...marks, ...shared }, notes, last && colourClassOf(last, reels.length - 1));
+}
+
+function requestMarks(clips: readonly Clip[]): Marks {
+  const hasLost = clips.some(({ clients }) => clients.failed.some(Boolean));
+  if (!showsIncident(clips)) return { failed: hasLost && 'below the axis: requests fail' };
+  const limits = clips[0]?.clients.answered?.limits ?? [];
+  return {
+    good: limits.length > 0 ? 'good' : 'answered',
+    slow: limits.length > 0 && `slow: ${describeSlowLimits(limits)}`,
+    lost: hasLost && 'lost',
+  };
 }
 
 export function legendOf(marks: Marks, notes: readonly (string | false)[], colour = colourClass(BLUE)): Html {
@@ -41,6 +53,7 @@ function loadLegend(films: readonly Film[]): { marks: Marks; notes: (string | fa
       full: `from ${BUSY_PERCENT.full} %`,
       queue: 'queued or in service',
       hot: films.some(({ hotspots }) => hotspots.length > 0) && 'hotspot: far above its peers',
+      leader: films.some(({ leaders }) => leaders.length > 0) && 'leader of metadata',
       moves: films.some(({ moves }) => moves.length > 0) && 'above the curves: data moves',
     },
     notes: [

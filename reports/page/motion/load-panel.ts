@@ -24,10 +24,11 @@ export function loadPanel(film: Film, options: PanelOptions): Html {
   return html`<p class="felt">${formatClientImpact(scene)}</p>${nodesSvg(film, scene, options)}`;
 }
 
-function formatClientImpact({ p99Ms, failed, nodes }: Scene): Html {
+function formatClientImpact({ p99Ms, failed, slow, nodes }: Scene): Html {
   const queue = Math.max(0, ...nodes.filter(isRunning).map((node) => node.queue));
   return html`<span>p99 now <b>${p99Ms === null ? '–' : formatMs(p99Ms)}</b></span>
-${failed > 0 && html`<span class="bad">${formatNumber(failed, 9)} failed</span>`}
+${failed > 0 && html`<span class="bad">${formatNumber(failed, 9)} lost</span>`}
+${slow > 0 && html`<span class="slow">${formatNumber(slow, 9)} slow</span>`}
 <span>longest queue <b>${queue}</b></span>`;
 }
 
@@ -59,13 +60,17 @@ function tileSvg(name: string, members: readonly SceneNode[], box: Box, selected
   if (lead === undefined) return null;
   const { x, y, width, height } = box;
   const isHot = members.some((node) => node.hotspot !== undefined && isRunning(node));
+  const isLeader = members.length === 1 && lead.isLeader;
   const fault = members.flatMap(({ faults }) => faults).at(-1)?.kind;
-  const label = [`${shorten(name)}: ${describeState(lead)}`, isHot && 'hotspot', fault].filter(Boolean).join(', ');
+  const label = [`${shorten(name)}: ${describeState(lead)}`, isLeader && 'leader', isHot && 'hotspot', fault]
+    .filter(Boolean)
+    .join(', ');
   const kind = isRunning(lead) ? isHot && ' hot' : ` off ${lead.state}`;
   const inset = width < 64 ? 3 : 7;
   return html`<g class="tile${kind}${members.some(({ id }) => id === selected) && ' selected'}" data-node="${lead.id}"
  transform="translate(${x},${y})"><title>${label}</title><rect class="edge" width="${width}" height="${height}" rx="3"/>
 ${isHot && html`<path class="corner" d="M${width},${height}h-12l12,-12z"/>`}
+${isLeader && html`<path class="leader" d="M${width - 9},${height - 14}l5,5l-5,5l-5,-5z"/>`}
 <text x="${inset}" y="${height < 40 ? 14 : 18}">${shortenToWidth(name, width - inset)}</text>
 ${loadLabels(lead, box, inset)}${fault !== undefined && faultTag(fault, width)}</g>`;
 }

@@ -1,14 +1,14 @@
 import { sum } from 'simple-statistics';
 import { meanOf } from '../../../sim/collections.ts';
 import { runsOfEqualValues } from '../../charts/data/bins.ts';
-import { type Clip, clipOf, frameAt, longestDurationMs, type Shot, type Subject } from './clip.ts';
+import { type Clip, clipOf, frameAt, longestDurationMs, type Shot, type Subject, showsIncident } from './clip.ts';
 import type { Film } from './film.ts';
 
 const MEASURES = {
   latency: ({ clients }, frame) => clients.p99Ms[frame] ?? null,
   failures: ({ clients }, frame) => clients.failed[frame] ?? 0,
   load: ({ nodes }, frame) => {
-    const busy = nodes.filter(({ isData }) => isData).map(({ busyPercent }) => busyPercent[frame] ?? 0);
+    const busy = nodes.filter(({ role }) => role === 'data').map(({ busyPercent }) => busyPercent[frame] ?? 0);
     return Math.max(0, ...busy) - (meanOf(busy) ?? 0);
   },
 } satisfies Record<string, (film: Film, frame: number) => number | null>;
@@ -22,6 +22,9 @@ type Measure = keyof typeof MEASURES;
 const NEIGHBOURS = 2;
 /** A stretch of differences lasts while they have this share of the largest. */
 const STRETCH_SHARE = 0.25;
+
+/** When the worst moment is chosen, a lost request counts as this many slow ones. */
+const LOST_WEIGHT = 3;
 
 /** Data moves at about its top speed from this share of the peak on. */
 const NEAR_PEAK_SHARE = 0.75;
@@ -42,7 +45,7 @@ export function openingShot(films: readonly Film[], figure: string): Shot {
 
 /** The most telling moment of a subject, on that subject's time axis. */
 export function restingMs(films: readonly Film[], subject: Subject, figure = ''): number {
-  if (subject === 'load') return momentOfLargestDifference(films, measureForFigure(figure));
+  if (subject === 'load') return worstMomentMs(films) ?? momentOfLargestDifference(films, measureForFigure(figure));
   const clips = films.map((film) => clipOf(film, subject));
   return busiestMovesMs(clips) ?? longestDurationMs(clips);
 }
@@ -61,6 +64,19 @@ export function busiestMovesMs(clips: readonly Clip[], fromMs = 0): number | und
   const peak = Math.max(0, ...moments.map(({ bytesPerS }) => bytesPerS));
   const near = moments.filter(({ bytesPerS }) => bytesPerS >= NEAR_PEAK_SHARE * peak);
   return peak > 0 ? Math.max(...near.map(({ atMs }) => atMs)) : undefined;
+}
+
+/** The moment at which the most requests are harmed, in the run that suffers most; undefined without an incident. */
+function worstMomentMs(films: readonly Film[]): number | undefined {
+  if (!showsIncident(films)) return undefined;
+  const runs = films.map(({ clients: { failed, answered }, frameMs, warmupMs }) => ({
+    frameMs,
+    harm: failed.map((lost, frame) =>
+      frame * frameMs < warmupMs ? 0 : LOST_WEIGHT * lost + (answered?.slow[frame] ?? 0),
+    ),
+  }));
+  const [worst] = runs.filter(({ harm }) => harm.some(Boolean)).sort((a, b) => sum(b.harm) - sum(a.harm));
+  return worst && (peakOfLargestStretch(worst.harm) + 0.5) * worst.frameMs;
 }
 
 function measureForFigure(figure: string): Measure {

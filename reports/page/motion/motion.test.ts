@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { RunRecord } from '../../../sim/record/schema.ts';
+import { findIncident } from '../../compare/statistics/harm/incident.ts';
+import { incident } from '../../testdata/incidents.ts';
 import { type SyntheticOptions, syntheticComparison } from '../../testdata/synthetic.ts';
 import { type Film, filmOf } from './film.ts';
 import { floorPlan } from './floor-plan.ts';
@@ -110,6 +112,35 @@ describe('the picture of the cluster', () => {
     expect(
       drawn(restingMs([bare], 'load'), bare) + nodeCard(bare, 'data-1', { subject: 'load', atMs: 0 })?.text,
     ).not.toMatch(/NaN|undefined|Infinity/);
+  });
+});
+
+describe('an incident', () => {
+  const { records } = incident({ hurt: { slow: 2_000, lost: 500 }, spared: {} }, { seeds: 1 });
+  const films = records.map((each) => filmOf(each, { incident: findIncident(records) }));
+
+  it('is stacked for each variant, with its limit, and is where the picture opens', () => {
+    const { atMs } = openingShot(films.toReversed(), 'peakToMean');
+    const page = drawn(atMs, ...films);
+    expect(films.map((each) => sceneAt(each, atMs))).toMatchObject([
+      { slow: 2_000, failed: 500, p99Ms: 1_000 },
+      { slow: 0, failed: 0, p99Ms: 10 },
+    ]);
+    expect(page.match(/sent-\w+/g)).toEqual(['sent-good', 'sent-slow', 'sent-lost', 'sent-good']);
+    expect(page).toMatch(/slow: get over 30\sms/);
+  });
+
+  it('leaves an older record its curve', () => {
+    expect(drawn(0, filmOf(record, { incident: findIncident([record]) }))).not.toContain('sent-');
+  });
+
+  it('shows who leads metadata, and nobody after a crash or without a majority', () => {
+    const nodes = film.nodes.slice(0, 3).map((node, i) => ({ ...node, id: `m${i}`, role: 'metadata' as const }));
+    const leaders = [0, 1].map((i) => ({ atMs: 3 * i * film.frameMs, node: `m${i}` }));
+    const down = (row: number, from: number) => ({ row, from, to: 9, state: 'down' as const });
+    const struck = { ...film, nodes, leaders, states: [down(0, 1), down(2, 5)] };
+    const leaderIn = (frame: number) => sceneAt(struck, frame * film.frameMs).nodes.find((node) => node.isLeader)?.id;
+    expect([0, 2, 4, 6].map(leaderIn)).toEqual(['m0', undefined, 'm1', undefined]);
   });
 });
 

@@ -34,7 +34,7 @@ function loadFacts(film: Film, node: SceneNode, atMs: number) {
     hotspot && `hot${hotspot.cause && ` from ${hotspot.cause}`}`,
     ...faults.map(({ line }) => line),
   ];
-  const hasKeys = film.nodes[index]?.isData && film.keys.length > 0;
+  const hasKeys = film.nodes[index]?.role === 'data' && film.keys.length > 0;
   return { name, facts: facts.filter(Boolean).join('; '), list: hasKeys ? keyList(film, node, atMs) : null };
 }
 

@@ -25,21 +25,38 @@ export function sceneAt(film: Film, atMs: number) {
   const faults = film.faults.filter(isNow);
   const hotspots = film.hotspots.filter(isNow);
   const states = film.states.filter(({ from, to }) => from <= frame && frame < to);
+  const leader = leaderIn(film, frame);
   return {
     moves: film.moves.filter(isNow),
     p99Ms: film.clients.p99Ms[frame] ?? null,
     failed: film.clients.failed[frame] ?? 0,
+    slow: film.clients.answered?.slow[frame] ?? 0,
     nodes: film.nodes.map(({ id, name, busyPercent, queue }, index) => ({
       index,
       id,
       name,
       state: states.find(({ row }) => row === index)?.state ?? 'up',
+      isLeader: id === leader,
       busyPercent: busyPercent[frame] ?? 0,
       queue: queue[frame] ?? 0,
       faults: faults.filter(({ nodes }) => nodes.includes(id)),
       hotspot: hotspots.find(({ node }) => node === index),
     })),
   };
+}
+
+/** The member of metadata that was elected last, unless it has stopped since, or lacks a majority. */
+function leaderIn({ leaders, nodes, states, frameMs }: Film, frame: number): string | undefined {
+  const elected = leaders.findLast(({ atMs }) => atMs < (frame + 1) * frameMs);
+  if (elected === undefined) return undefined;
+  const down = states.filter(
+    ({ row, state, from }) => nodes[row]?.role === 'metadata' && state === 'down' && from <= frame,
+  );
+  const hasStopped = down.some(
+    ({ row, from }) => nodes[row]?.id === elected.node && (from + 1) * frameMs > elected.atMs,
+  );
+  const members = nodes.filter(({ role }) => role === 'metadata').length;
+  return hasStopped || 2 * down.filter(({ to }) => frame < to).length >= members ? undefined : elected.node;
 }
 
 export function isRunning({ state }: SceneNode): boolean {

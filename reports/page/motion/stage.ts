@@ -74,10 +74,7 @@ function formatDataMovement(clip: Clip, atMs: number): Html | null {
   if (atMs > clip.frames * clip.frameMs) return null;
   const degraded = clip.degraded[frameAt(clip, atMs)] ?? 0;
   const bytesPerS = clip.movedBytesPerS[frameAt(clip, atMs)] ?? 0;
-  const facts = [
-    degraded > 0 && `${formatNumber(degraded, 9)} degraded`,
-    bytesPerS > 0 && `${formatBytes(bytesPerS)}/s moving`,
-  ].filter(Boolean);
-  if (facts.length === 0) return null;
-  return html`<span class="moving" title="A degraded partition lacks a replica">${facts.join(', ')}</span>`;
+  if (degraded === 0 && bytesPerS === 0) return null;
+  const lacking = html`<span class="degraded" title="Partitions that lack a replica">${formatNumber(degraded, 9)} degraded</span>`;
+  return html`<span class="moving">${degraded > 0 && lacking} ${bytesPerS > 0 && `${formatBytes(bytesPerS)}/s moving`}</span>`;
 }

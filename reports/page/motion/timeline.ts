@@ -2,14 +2,17 @@ import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../sim/units.ts';
 import { formatMs, shorten } from '../../answer/format.ts';
 import { runsOfEqualValues } from '../../charts/data/bins.ts';
 import { type Html, html } from '../html.ts';
-import { type Clip, clipOf, longestDurationMs, type Subject } from './clip.ts';
+import { type Clip, clipOf, longestDurationMs, type Subject, showsIncident } from './clip.ts';
 import type { Film } from './film.ts';
 import { type Lane, lanesOf } from './lanes.ts';
+import { requestStacks } from './request-stacks.ts';
 import { colourClassOf, type Reel } from './scene.ts';
 
 const TOP_PX = 18;
 /** All lanes together have about this height, with their titles. */
 const LANES_PX = { load: 112, data: 216 };
+/** In an incident, the stacks of requests take this height, and the other lanes give up some of theirs. */
+const INCIDENT_PX = { stacks: 96, given: 36 };
 const MAX_LANE_PX = 112;
 const TITLE_PX = 18;
 /** Curves are drawn in a view box of this width, which the browser stretches to the page. */
@@ -44,8 +47,12 @@ export function timelineSvg(reels: readonly Reel[], subject: Subject, atMs: numb
   const x = (ms: number) => `${((100 * Math.min(ms, endMs)) / endMs).toFixed(2)}%`;
   const axis = { endMs, x };
   const lanes = lanesOf(films, subject);
-  const lanePx = Math.min(MAX_LANE_PX, Math.floor(LANES_PX[subject] / Math.max(1, lanes.length)));
-  const bottom = TOP_PX + lanes.length * lanePx;
+  const isIncident = showsIncident(clips);
+  const stackPx = INCIDENT_PX.stacks / reels.length;
+  const lanesTop = TOP_PX + (isIncident ? INCIDENT_PX.stacks : 0);
+  const lanesPx = LANES_PX[subject] - (isIncident ? INCIDENT_PX.given : 0);
+  const lanePx = Math.min(MAX_LANE_PX, Math.floor(lanesPx / Math.max(1, lanes.length)));
+  const bottom = lanesTop + lanes.length * lanePx;
   const bands = labelledBands(films, subject, widthPx).map(({ kind, startMs, endMs: untilMs, label, labelMs }) => {
     const area = html`<rect class="band" x="${x(startMs)}" width="${x(Math.min(untilMs, endMs) - startMs)}"
  y="${TOP_PX}" height="${bottom - TOP_PX}"/>`;
@@ -59,12 +66,16 @@ ${label !== '' && html`<text x="${x(labelMs)}" y="12">${label}</text>`}</g>`;
   });
   const below = reels.map((reel, side) => {
     const clip = clipOf(reel.film, subject);
-    return html`<g class="${colourClassOf(reel, side)}">${bars('failed', clip, clip.clients.failed, bottom + 2 + 4 * side, axis)}</g>
-${subject === 'load' && bars('moves', clip, clip.movedBytesPerS, TOP_PX + 5 * side, axis)}`;
+    const movesTop = TOP_PX + (isIncident ? stackPx * side + 2 : 5 * side);
+    const failed = !isIncident && bars('failed', clip, clip.clients.failed, bottom + 2 + 4 * side, axis);
+    return html`<g class="${colourClassOf(reel, side)}">${failed}</g>
+${subject === 'load' && bars('moves', clip, clip.movedBytesPerS, movesTop, axis)}`;
   });
+  const titles = [...(isIncident ? ['good, slow and lost requests'] : []), ...lanes.map(({ title }) => title)];
   return html`<svg width="100%" height="${bottom + 26}" role="img"
- aria-label="Over time: ${lanes.map(({ title }) => title).join('; ')}">${bands}${times}${below}
-${lanes.map((lane, i) => laneSvg(lane, reels, subject, { top: TOP_PX + i * lanePx, heightPx: lanePx }, axis))}
+ aria-label="Over time: ${titles.join('; ')}">${bands}${times}${below}
+${isIncident && requestStacks(reels, { top: TOP_PX, heightPx: stackPx, endMs })}
+${lanes.map((lane, i) => laneSvg(lane, reels, subject, { top: lanesTop + i * lanePx, heightPx: lanePx }, axis))}
 <line class="now" x1="${x(atMs)}" x2="${x(atMs)}" y1="${TOP_PX}" y2="${bottom}"/>
 <circle class="now" cx="${x(atMs)}" cy="${bottom}" r="5"/></svg>`;
 }

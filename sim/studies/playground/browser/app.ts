@@ -1,3 +1,4 @@
+import { findIncident } from '../../../../reports/compare/statistics/harm/incident.ts';
 import { busiestMovesMs, openingShot } from '../../../../reports/page/motion/moments.ts';
 import { withUserNodeNames } from '../../../../reports/page/node-names.ts';
 import type { Footage, RunRecord } from '../../../record/schema.ts';
@@ -154,7 +155,8 @@ class Playground {
     if (records.length === 0) return;
     const { figure } = this.#config;
     this.#records = records;
-    this.#films = records.map((record) => filmOf(withUserNodeNames(record), { figure }));
+    const incident = findIncident(records);
+    this.#films = records.map((record) => filmOf(withUserNodeNames(record), { figure, incident }));
     const { subject, atMs } = this.#keepsPlayerTime ? this.#player.shot : openingShot(this.#films, figure);
     const repairMs = this.#repair && busiestMovesMs(this.#films, this.#nextMs);
     this.#player.show(

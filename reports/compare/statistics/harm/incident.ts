@@ -1,0 +1,139 @@
+import { sum } from 'simple-statistics';
+import type { RequestGroup } from '../../../../sim/record/schema.ts';
+import { addOutcomes, countRequests, type Outcomes, outcomesByBucket, outcomesOf, tallyAt } from './outcomes.ts';
+import { findSlowLimits, isDisturbed, limitOf, type Run, type SlowLimit, splitByVariant } from './slow-limits.ts';
+
+/** A spell of slow requests has at least this many on each seed, beyond what the calm rate explains. */
+const MIN_SPELL_REQUESTS = 3;
+/** The calm rate is only an estimate, so a spell must exceed it by this many standard errors. */
+const CALM_RATE_ERRORS = 3;
+/** With fewer requests before the disturbance, a trial has no calm rate, and all its slow requests count. */
+const MIN_CALM_REQUESTS = 20;
+
+/** Times of sending. */
+export interface TimeSpan {
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
+/**
+ * The time from the first disturbance until no variant harms requests any more. Harm is counted only within it, so that
+ * the chance tail of the calm time after it adds neither counts nor noise.
+ */
+export interface Incident extends TimeSpan {
+  readonly limits: readonly SlowLimit[];
+  /** When each variant harmed requests; no entry for one that did not. */
+  readonly spans: readonly (TimeSpan & { readonly variant: string })[];
+}
+
+/** What the clients of one trial suffered in an incident. */
+export interface TrialHarm {
+  readonly lost: number;
+  /** Slow requests beyond the trial's own rate before the disturbance. */
+  readonly slow: number;
+  /** The requests that were sent in the incident, whatever that rate. */
+  readonly sent: Outcomes;
+}
+
+/** Null if no request was harmed, and for older records. */
+export function findIncident(runs: readonly Run[], limits = findSlowLimits(runs)): Incident | null {
+  if (runs.some(({ sent }) => sent === undefined)) return null;
+  const spans = splitByVariant(runs).flatMap((own) => harmedSpan(own, limits) ?? []);
+  if (spans.length === 0) return null;
+  const disturbances = runs.map(({ sent, scenario }) => Math.max(scenario.warmupMs, sent?.disturbedAtMs ?? Infinity));
+  return {
+    limits,
+    spans,
+    fromMs: Math.min(...disturbances, ...spans.map(({ fromMs }) => fromMs)),
+    toMs: Math.max(...spans.map(({ toMs }) => toMs)),
+  };
+}
+
+/** From a variant's first lost request or spell of slow ones to its last, over all its seeds. */
+function harmedSpan(runs: readonly Run[], limits: readonly SlowLimit[]): Incident['spans'][number] | undefined {
+  const [first] = runs;
+  if (first === undefined) return undefined;
+  const { widthMs, count } = first.buckets;
+  const { warmupMs, durationMs } = first.scenario;
+  const bySeed = runs.map((run) => outcomesByBucket(run, limits));
+  const buckets = Array.from({ length: count }, (_, i) =>
+    addOutcomes((i + 1) * widthMs <= warmupMs ? [] : bySeed.flatMap((outcomes) => outcomes[i] ?? [])),
+  );
+  const calm = addOutcomes(
+    runs.flatMap((run) => (run.sent?.groups ?? []).map((group) => splitAtDisturbance(run, group, limits).calm)),
+  );
+  const answered = calm.good + calm.slow;
+  const allowedRate = answered === 0 ? 0 : (calm.slow + CALM_RATE_ERRORS * Math.sqrt(calm.slow + 1)) / answered;
+  const surplus = buckets.map(({ good, slow }) => slow - allowedRate * (good + slow));
+  const harmed = [
+    ...endsOfSpells(surplus, MIN_SPELL_REQUESTS * runs.length),
+    ...buckets.flatMap(({ lost }, i) => (lost > 0 ? i : [])),
+  ];
+  if (harmed.length === 0) return undefined;
+  return {
+    variant: first.variant.name,
+    fromMs: Math.max(warmupMs, Math.min(...harmed) * widthMs),
+    toMs: Math.min(durationMs, (Math.max(...harmed) + 1) * widthMs),
+  };
+}
+
+/**
+ * The indexes at which stretches with a sum of at least `least` begin and end (Page's CUSUM). The sum is capped there,
+ * so that a large spell does not hide a later, small one.
+ */
+function endsOfSpells(surplus: readonly number[], least: number): number[] {
+  const ends: number[] = [];
+  let start = 0;
+  let total = 0;
+  for (const [i, value] of surplus.entries()) {
+    if (total === 0) start = i;
+    total = Math.max(0, Math.min(least, total + value));
+    if (total === least && value > 0) ends.push(start, i);
+  }
+  return ends;
+}
+
+/**
+ * Splits a group's requests into those that give its calm rate, and those that are judged against it. A trial without
+ * any disturbance is all calm, unless `slowAbove` asks for the count.
+ */
+function splitAtDisturbance(run: Run, group: RequestGroup, limits: readonly SlowLimit[]) {
+  const limit = limitOf(group, limits);
+  const before = outcomesOf(group.before, limit);
+  const after = outcomesOf(group.after, limit);
+  const hasCalm = isDisturbed(run)
+    ? countRequests(before) >= MIN_CALM_REQUESTS
+    : run.scenario.slowAboveMs === undefined;
+  return hasCalm ? { calm: before, judged: after } : { calm: addOutcomes([]), judged: addOutcomes([before, after]) };
+}
+
+export function measureHarm(run: Run, incident: Incident): TrialHarm {
+  const { groups = [], unanswered = [] } = run.sent ?? {};
+  const { limits, toMs } = incident;
+  const later = bucketsOf(run, { fromMs: Math.ceil(toMs / run.buckets.widthMs) * run.buckets.widthMs, toMs: Infinity });
+  const slow = groups.map((group) => {
+    const { calm, judged } = splitAtDisturbance(run, group, limits);
+    if (countRequests(judged) === 0) return 0;
+    const rest = outcomesIn(group, later, limits);
+    const calmRate = calm.slow / Math.max(1, calm.good + calm.slow);
+    return Math.max(0, judged.slow - rest.slow - calmRate * (judged.good + judged.slow - rest.good - rest.slow));
+  });
+  const within = bucketsOf(run, incident);
+  const ofClients = { good: 0, slow: 0, lost: sum(within.map((bucket) => unanswered[bucket] ?? 0)) };
+  return {
+    lost: ofClients.lost + sum(groups.map(({ before, after }) => before.lost + after.lost)),
+    slow: Math.round(sum(slow)),
+    sent: addOutcomes([ofClients, ...groups.map((group) => outcomesIn(group, within, limits))]),
+  };
+}
+
+function outcomesIn(group: RequestGroup, buckets: readonly number[], limits: readonly SlowLimit[]): Outcomes {
+  const limit = limitOf(group, limits);
+  return addOutcomes(buckets.map((bucket) => outcomesOf(tallyAt(group, bucket), limit)));
+}
+
+/** The indexes of the time buckets that a span touches. */
+export function bucketsOf({ buckets: { widthMs, count } }: Run, { fromMs, toMs }: TimeSpan): number[] {
+  const first = Math.floor(fromMs / widthMs);
+  return Array.from({ length: Math.min(count, Math.ceil(toMs / widthMs)) - first }, (_, i) => first + i);
+}

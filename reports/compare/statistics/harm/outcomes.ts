@@ -1,0 +1,44 @@
+import { countLatencies, type RequestGroup, type RequestTally } from '../../../../sim/record/schema.ts';
+import { countSlow, limitOf, type Run, type SlowLimit } from './slow-limits.ts';
+
+/** What became of some requests. */
+export interface Outcomes {
+  readonly good: number;
+  readonly slow: number;
+  readonly lost: number;
+}
+
+export function outcomesOf(tally: RequestTally, limit: SlowLimit | undefined): Outcomes {
+  const slow = countSlow(tally, limit);
+  return { good: countLatencies(tally.latencies) - slow, slow, lost: tally.lost };
+}
+
+export function addOutcomes(parts: readonly Outcomes[]): Outcomes {
+  const total = { good: 0, slow: 0, lost: 0 };
+  for (const { good, slow, lost } of parts) {
+    total.good += good;
+    total.slow += slow;
+    total.lost += lost;
+  }
+  return total;
+}
+
+export function countRequests({ good, slow, lost }: Outcomes): number {
+  return good + slow + lost;
+}
+
+export function tallyAt({ series }: RequestGroup, bucket: number): RequestTally {
+  return { lost: series.lost[bucket] ?? 0, slow: series.slow[bucket] ?? 0, latencies: series.latencies[bucket] ?? [] };
+}
+
+/** The outcomes of the requests that were sent in each time bucket; none for an older record. */
+export function outcomesByBucket({ sent }: Run, limits: readonly SlowLimit[]): Outcomes[] {
+  if (sent === undefined) return [];
+  const groups = sent.groups.map((group) => ({ group, limit: limitOf(group, limits) }));
+  return sent.unanswered.map((lost, bucket) =>
+    addOutcomes([
+      { good: 0, slow: 0, lost },
+      ...groups.map(({ group, limit }) => outcomesOf(tallyAt(group, bucket), limit)),
+    ]),
+  );
+}

@@ -1,0 +1,47 @@
+import { formatNumber, shorten } from '../../answer/format.ts';
+import { type Html, html } from '../html.ts';
+import type { Clip } from './clip.ts';
+import { colourClassOf, type Reel } from './scene.ts';
+
+const TITLE_PX = 17;
+/** One harmed request among thousands must still be seen. */
+const MIN_LAYER_PX = 1.5;
+
+interface Place {
+  readonly top: number;
+  /** Of one stack, with its title. */
+  readonly heightPx: number;
+  readonly endMs: number;
+}
+
+/** A lane for each film, which stacks its lost, slow and good requests. Harm lies on the axis, where it is read best. */
+export function requestStacks(reels: readonly Reel[], { top, heightPx, endMs }: Place): Html[] {
+  const peakPerS = Math.max(1, ...reels.flatMap(({ film }) => upperEdges(film).good));
+  const plotPx = heightPx - TITLE_PX;
+  return reels.map((reel, side) => {
+    const { film } = reel;
+    const plotTop = top + side * heightPx + TITLE_PX;
+    const layers = Object.entries(upperEdges(film)).map(([kind, rates]) => {
+      const steps = rates.map((perS, frame) => {
+        const px = perS === 0 ? 0 : Math.max(MIN_LAYER_PX, (plotPx * perS) / peakPerS);
+        return `V${Number((plotPx - px).toFixed(1))}H${Math.min(frame + 1, film.durationMs / film.frameMs)}`;
+      });
+      return rates.some(Boolean) && html`<path class="sent-${kind}" d="M0,${plotPx}${steps}V${plotPx}"/>`;
+    });
+    const name = reels.length > 1 && html`<tspan>${shorten(film.variant, 24)}</tspan>: `;
+    return html`<g class="stack ${colourClassOf(reel, side)}">
+<svg y="${plotTop}" height="${plotPx}" viewBox="0 0 ${endMs / film.frameMs} ${plotPx}" preserveAspectRatio="none">${layers}</svg>
+<text x="-7" y="${plotTop + 8}" text-anchor="end">${formatNumber(peakPerS, 2)}/s</text>
+<text class="title" x="100%" y="${plotTop - 3}">${name}requests sent</text></g>`;
+  });
+}
+
+/** The upper edge of each layer in requests a second, in the order of painting. */
+function upperEdges({ clients: { failed, answered }, frameMs, durationMs }: Clip) {
+  const stack = (...layers: (readonly number[] | undefined)[]) =>
+    failed.map((lost, frame) => {
+      const requests = layers.reduce((sum, layer) => sum + (layer?.[frame] ?? 0), lost);
+      return (1_000 * requests) / Math.min(frameMs, durationMs - frame * frameMs);
+    });
+  return { good: stack(answered?.slow, answered?.good), slow: stack(answered?.slow), lost: stack() };
+}
