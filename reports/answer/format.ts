@@ -54,6 +54,11 @@ export function inSentence(label: string): string {
   return /^[A-Z][^A-Z]/.test(plain) ? plain.charAt(0).toLowerCase() + plain.slice(1) : plain;
 }
 
+/** A figure as the subject of "is". The label of a count is a plural: `the number of lost requests`. */
+export function asSubject(label: string, unit: Unit): string {
+  return `${unit === 'count' ? 'the number of ' : ''}${inSentence(label)}`;
+}
+
 /** A list as prose: `a`, `a and b`, `a, b and c`. */
 export function formatList(items: readonly string[], word = 'and'): string {
   return items.length < 2 ? (items[0] ?? '') : `${items.slice(0, -1).join(', ')} ${word} ${items.at(-1)}`;

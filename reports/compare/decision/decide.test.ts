@@ -6,7 +6,7 @@ import { syntheticComparison } from '../../testdata/synthetic.ts';
 import { chanceOfNeverFailing } from '../statistics/fitness.ts';
 import { scorecard } from '../statistics/scorecard.ts';
 import { decide } from './decide.ts';
-import { variantsFastByFailing } from './deciding-figure.ts';
+import { variantsFastByFailing } from './flattered.ts';
 import { evennessNotices } from './random-imbalance.ts';
 
 const answer = (...made: Parameters<typeof comparing>) => {
@@ -53,9 +53,10 @@ describe('the answer', () => {
     expect(answer({ getP99Ms, availability: losing(0.05) }).best).toEqual(['patient']);
     expect(answer({ getP99Ms, availability: losing(0.0001) }).best).toEqual(['hasty']);
     const answeredBy = ['getP99Ms', 'availability'];
-    expect(answer({ getP99Ms, availability: losing(0.05) }, { answeredBy })).toMatchObject({
+    expect(answer({ getP99Ms, availability: losing(0.05) }, { answeredBy }).best).toEqual(['patient']);
+    const slo = [{ figure: 'availability', min: 0.99 }];
+    expect(answer({ getP99Ms, availability: losing(0.005) }, { answeredBy, slo })).toMatchObject({
       best: ['hasty'],
-      caveats: [{ kind: 'fails-more', ours: { variant: 'hasty' }, theirs: { variant: 'patient', value: 1 } }],
     });
   });
 

@@ -1,5 +1,6 @@
 import { beatsSignificantly, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
-import { findDecidingRow, rankableHeadlineRows, variantsFastByFailing, variesByVariant } from './deciding-figure.ts';
+import { barredVariants, bestInLaterFigures, clearLeads, isStepOfHarm, leastHarmful } from './by-harm.ts';
+import { findDecidingRow, rankableHeadlineRows, separatesVariants, variesByVariant } from './deciding-figure.ts';
 
 /** Which value of a swept setting to use. */
 interface SweepDecision {
@@ -16,19 +17,29 @@ interface SweepDecision {
 export function decidingRowOfSweep(card: Scorecard): ScorecardRow | undefined {
   const rows = rankableHeadlineRows(card);
   const asked = card.fitness.asked.flatMap((name) => rows.filter(({ figure }) => figure === name));
-  return asked.find(variesByVariant) ?? findDecidingRow(card);
+  const isTie = card.harm.deciding !== null && !asked.some((row) => separatesVariants(row, card));
+  return (isTie ? undefined : asked.find(variesByVariant)) ?? findDecidingRow(card);
 }
 
 export function decideSweep(row: ScorecardRow, card: Scorecard): SweepDecision {
   const { fit, unfit, isBeyondChance } = card.fitness;
-  const failing = variantsFastByFailing(row, card);
-  const candidates = rankVariants(row, fit).filter((variant) => !failing.includes(variant));
-  const [first] = candidates;
-  if (first === undefined) return { kind: 'none-fits', figure: row.figure, leaders: [] };
-  const leaders = candidates.filter((variant) => !beatsSignificantly(row, first, variant));
+  const barred = barredVariants(row, card);
+  const order = rankVariants(row, fit);
+  const candidates = order.filter((variant) => !barred.includes(variant));
+  const tied = candidates.filter((variant) => !beatsSignificantly(row, candidates[0] ?? '', variant));
+  const leaders = isStepOfHarm(row, card) ? bestInLaterFigures(candidates, card) : leastHarmful(tied, card);
+  const [first] = leaders;
+  if (first === undefined) return { kind: order.length === 0 ? 'none-fits' : 'unsure', figure: row.figure, leaders };
+  const beatsFit = order.some((variant) => !leaders.includes(variant) && beatsSignificantly(row, first, variant));
   const surelyMisses = unfit.some(({ variant, missed }) =>
     card.rows.some((each) => missed.includes(each.figure) && beatsSignificantly(each, first, variant)),
   );
-  const isSure = leaders.length < fit.length || isBeyondChance || surelyMisses;
-  return { kind: isSure ? 'best' : 'unsure', figure: row.figure, leaders, runnerUp: candidates[1] };
+  const harmsLess = clearLeads(leaders, card).length > 0;
+  const isSure = beatsFit || harmsLess || order.length < fit.length || isBeyondChance || surelyMisses;
+  return {
+    kind: isSure ? 'best' : 'unsure',
+    figure: row.figure,
+    leaders,
+    runnerUp: candidates.find((variant) => variant !== first),
+  };
 }

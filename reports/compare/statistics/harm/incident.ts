@@ -70,10 +70,15 @@ function harmedSpan(runs: readonly Run[], limits: readonly SlowLimit[]): Inciden
     ...buckets.flatMap(({ lost }, i) => (lost > 0 ? i : [])),
   ];
   if (harmed.length === 0) return undefined;
+  const firstMs = Math.min(...harmed) * widthMs;
+  const disturbedAtMs = Math.min(...runs.map(({ sent }) => sent?.disturbedAtMs ?? Infinity));
+  const toMs = Math.min(durationMs, (Math.max(...harmed) + 1) * widthMs);
+  // Requests that were under way at the disturbance must not date the harm a whole bucket earlier.
+  const isFromDisturbance = disturbedAtMs <= firstMs + widthMs && disturbedAtMs < toMs;
   return {
     variant: first.variant.name,
-    fromMs: Math.max(warmupMs, Math.min(...harmed) * widthMs),
-    toMs: Math.min(durationMs, (Math.max(...harmed) + 1) * widthMs),
+    fromMs: Math.max(warmupMs, firstMs, isFromDisturbance ? disturbedAtMs : 0),
+    toMs,
   };
 }
 

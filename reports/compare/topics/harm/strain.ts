@@ -1,0 +1,67 @@
+import { sum } from 'simple-statistics';
+import { coarseQuantileMs, countLatencies, type RunRecord } from '../../../../sim/record/schema.ts';
+import { isMetOnEverySeed, type SloOutcome } from '../../statistics/failures.ts';
+import { bucketsOf, type TimeSpan } from '../../statistics/harm/incident.ts';
+import { tallyAt } from '../../statistics/harm/outcomes.ts';
+import { MIN_REQUESTS } from '../../statistics/harm/slow-limits.ts';
+import { scopeOf } from '../causes/harmed-requests.ts';
+
+/** An objective is far missed if the latency, or the share of lost requests, is this many times what it allows. */
+const MIN_MISS_RATIO = 2;
+/** A few requests make any figure look bad if its time is cut short enough. */
+const MIN_SPAN_MS = 1_000;
+
+/** An objective that holds over the run, but is far missed for a time. */
+export interface Strain extends TimeSpan, Pick<SloOutcome, 'label' | 'unit'> {
+  readonly limit: number;
+  /** Over the requests of all seeds. */
+  readonly value: number;
+}
+
+/**
+ * Judges a variant's objectives over the time in which it harmed requests. Calm time between faults can hide a miss
+ * there too, so the time of each fault is tried next.
+ */
+export function findStrain(
+  runs: readonly RunRecord[],
+  slos: readonly SloOutcome[],
+  harmed: TimeSpan,
+): Strain | undefined {
+  const [first] = runs;
+  if (first === undefined) return undefined;
+  const ofFaults = first.faults
+    .filter(({ startMs }) => startMs < harmed.toMs)
+    .map(({ startMs, endMs }) => ({
+      fromMs: Math.max(startMs, harmed.fromMs),
+      toMs: Math.min(endMs ?? startMs, harmed.toMs),
+    }));
+  for (const { fromMs, toMs } of [harmed, ...ofFaults]) {
+    const span = { fromMs, toMs: Math.min(first.scenario.durationMs, Math.max(toMs, fromMs + MIN_SPAN_MS)) };
+    const [strain] = slos.filter(isMetOnEverySeed).flatMap((slo) => judgeWithin(span, slo, runs) ?? []);
+    if (strain !== undefined) return strain;
+  }
+  return undefined;
+}
+
+function judgeWithin(span: TimeSpan, slo: SloOutcome, runs: readonly RunRecord[]): Strain | undefined {
+  const { figure, label, unit, max, min } = slo;
+  const { load, op } = scopeOf(figure);
+  const tallies = runs.flatMap((run) =>
+    (run.sent?.groups ?? [])
+      .filter((group) => (load === '' || group.load === load) && (op === 'all' || group.op === op))
+      .flatMap((group) => bucketsOf(run, span).map((bucket) => tallyAt(group, bucket))),
+  );
+  const histograms = tallies.map(({ latencies }) => latencies);
+  const answered = sum(histograms.map((histogram) => countLatencies(histogram)));
+  if (/(^|\.)availability$/.test(figure) && min !== null) {
+    const ofClients =
+      load === '' ? runs.flatMap((run) => bucketsOf(run, span).map((i) => run.sent?.unanswered[i] ?? 0)) : [];
+    const value = answered / (answered + sum(tallies.map(({ lost }) => lost)) + sum(ofClients));
+    return 1 - value > MIN_MISS_RATIO * (1 - min) ? { ...span, label, unit, limit: min, value } : undefined;
+  }
+  const digits = /(?:^|\.)(?:get|put|all)P(\d+)Ms$/.exec(figure)?.[1];
+  if (digits === undefined || max === null || answered < MIN_REQUESTS) return undefined;
+  // The bins are too coarse for more digits.
+  const value = Number(coarseQuantileMs(histograms, Number(`0.${digits}`))?.toPrecision(2));
+  return value > MIN_MISS_RATIO * max ? { ...span, label, unit, limit: max, value } : undefined;
+}

@@ -1,0 +1,26 @@
+import { expect, it } from 'vitest';
+import { incident } from '../../../testdata/incidents.ts';
+import { answerComparison } from '../../answer.ts';
+
+function answered(...made: Parameters<typeof incident>) {
+  const { headline, lines } = answerComparison(incident(...made));
+  return [headline, lines.find(({ label }) => label === 'harm')?.text].map((text) => text?.replaceAll('\u202f', ' '));
+}
+
+it('makes an outage the headline of a single variant, and prints the limit that it chose', () => {
+  expect(answered({ only: { outageMs: 1_000, lost: 300, slow: 40 } })).toEqual([
+    'No request succeeds for 1 s',
+    '300 requests are lost and 40 are slow, from 3 s to 4 s (slow: get over 30 ms, about 3 × the p99 before)',
+  ]);
+});
+
+it.each([
+  [{ figure: 'getP99Ms', max: 100 }, { slow: 5_000 }, 'of 100 ms over the run, but is about 1 s during that time'],
+  [{ figure: 'availability', min: 0.99 }, { lost: 5_000 }, 'of 99 % over the run, but is 50 % during that time'],
+])('says that %o holds only over the whole run', (objective, suffering, words) => {
+  expect(answered({ only: suffering }, { seconds: 60, slo: [objective] })[1]).toContain(words);
+});
+
+it('says nothing of a calm run, or of a tail that was always there', () => {
+  expect(answered({ calm: {}, tailed: { alwaysSlow: 20 } })[1]).toBeUndefined();
+});
