@@ -26,7 +26,12 @@ describe('the page of a study', () => {
     const page = bodyOf(await studyPage({ question, headline, lines: [], table, command }));
     const links = Array.from(page.matchAll(/href="#(\w+)"/g), ([, id]) => id);
     expect(links).toEqual(['answer', 'method']);
-    expect(Array.from(page.matchAll(/ id="(\w+)"/g), ([, id]) => id)).toEqual([...links, 'summary']);
+    expect(Array.from(page.matchAll(/ id="(\w+)"/g), ([, id]) => id)).toEqual([
+      'answer',
+      'figures',
+      'method',
+      'summary',
+    ]);
   });
 
   it('keeps the user’s text as text', async () => {

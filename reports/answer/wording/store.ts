@@ -40,6 +40,20 @@ export const STORE_WORDING: Wording<StoreFacts> = {
       ? 'So they change the figures of puts only through the load of reads'
       : 'This traffic has no gets, so all balancers run alike') +
     '; for requests that any node may take, use gets, with as many replicas as nodes',
+  'sole-metadata-struck': ({ domains, variants }) => [
+    withVariantsAndSeed(
+      { variants, seed: null },
+      `the fault on ${formatSome(domains, 4)} also strikes the only metadata member, which stands there by default`,
+    ),
+    'For a replicated one: --set cluster.metadata.count=3',
+  ],
+  'gateways-spared': ({ domains, variants }) => [
+    withVariantsAndSeed(
+      { variants, seed: null },
+      `the fault on ${formatSome(domains, 4)} strikes no gateway, since none stands there by default`,
+    ),
+    'To place one, set cluster.gateways.count or cluster.gateways.racks',
+  ],
   'reads-avoided': ({ reason, nodes, moreNodes, span, ...under }) => {
     const { did, setting } = AVOIDED[reason];
     const them = nodes.length + moreNodes === 1 ? 'it' : 'them';

@@ -37,7 +37,14 @@ async function explain(changes: Partial<ScenarioInput>) {
   expect(recordSchema.safeParse(record).error).toBeUndefined();
   const lost = record.harmed?.find(({ figure }) => figure === 'availability')?.requests ?? 0;
   expect(lost, 'every lost request has a cause').toBe((all?.failed ?? 0) + (all?.unknown ?? 0));
-  return { record, harm, cause: harm?.causes[0], notices, lead };
+  return {
+    record,
+    harm,
+    cause: harm?.causes[0],
+    notices,
+    lead,
+    metadata: leads.find(({ kind }) => kind === 'metadata'),
+  };
 }
 
 describe('a missed objective', () => {
@@ -149,7 +156,7 @@ describe('an intervention of the store', () => {
       explain({ faults, cluster: clusterWith({ code: '4+2', settings: { gateway: { ...gateway } } }) });
     expect((await dying({})).notices).toContainEqual({
       kind: 'reads-avoided',
-      severity: 'detail',
+      severity: 'decisive',
       facts: expect.objectContaining({ nodes: ['data-2'] }),
     });
     expect((await dying({ healthChecks: false })).notices.map(({ kind }) => kind)).not.toContain('reads-avoided');
@@ -194,5 +201,36 @@ describe('an intervention of the store', () => {
       });
     expect(kinds(await play(0.05))).toContain('retries-denied');
     expect(kinds(await play(1))).not.toContain('retries-denied');
+  });
+});
+
+describe('the answer names metadata', () => {
+  const strike = async (...faults: { kind: string; target: string | string[] }[]) => {
+    const { metadata } = await explain({
+      cluster: clusterWith({ metadata: { count: 3 } }),
+      traffic: { ...TRAFFIC, rate: 20 },
+      duration: '10s',
+      faults: faults.map((fault) => ({ ...fault, at: '1s', duration: '7s' })),
+    });
+    return metadata;
+  };
+
+  it('if most members are down', async () => {
+    expect((await strike({ kind: 'crash', target: ['metadata-1', 'metadata-2'] }))?.why).toEqual([
+      'metadata has no quorum from 1 s to 8 s: 2 of its 3 members are not running',
+    ]);
+  });
+
+  it('if the members cannot reach each other', async () => {
+    const found = await strike({ kind: 'isolate', target: 'metadata-1' }, { kind: 'isolate', target: 'metadata-2' });
+    expect(found?.facts).toMatchObject({ lostQuorum: { stopped: [], members: 3 } });
+  });
+
+  it('for a running node that it takes for down, but not for a dead one or a follower', async () => {
+    const found = await strike(
+      { kind: 'isolate', target: 'data-1' },
+      { kind: 'crash', target: ['data-2', 'follower'] },
+    );
+    expect(found?.facts).toMatchObject({ lostQuorum: null, falseDeath: { nodes: ['data-1'] } });
   });
 });

@@ -1,5 +1,5 @@
 import { sum } from 'simple-statistics';
-import type { Hotspot, HotspotCause, KeyPattern, Overload, RunRecord } from '../../../../sim/record/schema.ts';
+import type { Hotspot, HotspotCause, KeyPattern, RunRecord } from '../../../../sim/record/schema.ts';
 import type { Span } from './hot-key.ts';
 
 /** The most harmful hot node of a run, and the others that are hot for the same cause. */
@@ -32,20 +32,6 @@ export function findHotNodes({ hotspots, nodes, scenario }: RunRecord): HotNodes
     harmShare: Math.min(1, sum(alike.map(({ harm }) => harm?.share ?? 0))),
     harmedRequests: sum(alike.map(({ harm }) => harm?.requests ?? 0)),
   };
-}
-
-/** The longest overload in the first of these runs that has one. */
-export function findLongestOverload(
-  runs: readonly RunRecord[],
-): (Overload & { readonly variants: readonly string[] }) | null {
-  const measured = ({ overloads = [], scenario }: RunRecord) =>
-    overloads.filter(({ endMs }) => endMs > scenario.warmupMs);
-  const overloaded = runs.filter((run) => measured(run).length > 0);
-  const [longest] = overloaded
-    .slice(0, 1)
-    .flatMap(measured)
-    .sort((a, b) => b.endMs - b.startMs - (a.endMs - a.startMs));
-  return longest === undefined ? null : { ...longest, variants: overloaded.map(({ variant }) => variant.name) };
 }
 
 export function patternExplainsCause(pattern: KeyPattern, cause: HotspotCause): boolean {

@@ -1,0 +1,40 @@
+import { isLatency, type Overload, type RunRecord } from '../../../../sim/record/schema.ts';
+import { MIN_OVERLOAD_SHARE } from '../../../answer/wording/hotspot.ts';
+import { meanOfFigure, type Scorecard } from '../../statistics/scorecard.ts';
+import { differingSettings } from '../../statistics/yardsticks.ts';
+
+/** The settings that change the nodes, or the work that they are given. */
+const DEMAND_SETTINGS = /^(traffic|faults|cluster\.(data|replication|code))\b/;
+/** Without objectives, a variant copes if its p99 is at most this share of the other's. */
+const MAX_COPING_P99_SHARE = 0.5;
+
+/**
+ * The longest overload in the first of these runs that has one. Busy nodes are no overload if they harmed nobody, and
+ * are not near their limit if some variant copes on them.
+ */
+export function findLongestOverload(
+  runs: readonly RunRecord[],
+  card: Scorecard,
+): (Overload & { readonly variants: readonly string[] }) | null {
+  const overloadsOf = (run: RunRecord) =>
+    (run.overloads ?? [])
+      .filter(({ endMs, harm }) => endMs > run.scenario.warmupMs && harm.requests > 0)
+      .filter(({ busyShare }) => busyShare >= MIN_OVERLOAD_SHARE || !runs.some((other) => copes(other, run, card)));
+  const overloaded = runs.filter((run) => overloadsOf(run).length > 0);
+  const [longest] = overloaded
+    .slice(0, 1)
+    .flatMap(overloadsOf)
+    .sort((a, b) => b.endMs - b.startMs - (a.endMs - a.startMs));
+  return longest === undefined ? null : { ...longest, variants: overloaded.map(({ variant }) => variant.name) };
+}
+
+/** Whether a run serves its clients well on the nodes, and with the work, of the busy run. It may be that run itself. */
+function copes(run: RunRecord, busy: RunRecord, card: Scorecard): boolean {
+  if (differingSettings(run, busy).some((path) => DEMAND_SETTINGS.test(path))) return false;
+  const meansOf = (figure: string) => [run, busy].map(({ variant }) => meanOfFigure(card, figure, variant.name));
+  const [served, servedIfBusy] = meansOf('availability');
+  if ((served ?? 1) < (servedIfBusy ?? 1)) return false;
+  if (card.slos.some(({ figure }) => isLatency(figure))) return card.fitness.fit.includes(run.variant.name);
+  const [ours, theirs] = meansOf(busy.figures['getP99Ms']?.value == null ? 'putP99Ms' : 'getP99Ms');
+  return ours != null && theirs != null && ours <= MAX_COPING_P99_SHARE * theirs;
+}
