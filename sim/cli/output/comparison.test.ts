@@ -30,10 +30,12 @@ it('cuts a long table to its leaders', () => {
   expect(ranking([20, 20], false).match(/│ (v\d+|last)/g)).toHaveLength(5);
 });
 
-it('gives no number for a difference that may be chance', () => {
+it('gives no number for a difference that may be chance, except with --verbose', () => {
   const input = comparing({ getP99Ms: { a: [100, 1500], b: [8, 6] } });
-  const text = comparisonText('.', { ...input, complete: true, folder: 'out', report: 'out/report.html' }, {});
-  expect(stripVTControlCharacters(text)).toMatch(/│ 7 ms {2}no clear difference/);
+  const session = { ...input, complete: true, folder: 'out', report: 'out/report.html' };
+  const text = (verbose: boolean) => stripVTControlCharacters(comparisonText('.', session, { verbose }));
+  expect(text(false)).toMatch(/│ 7 ms {2}no clear difference/);
+  expect(text(true)).toMatch(/ −99.1\s% \[[^│]*\? .*\? may be chance/s);
 });
 
 it('says if only some seeds gave a sample', () => {

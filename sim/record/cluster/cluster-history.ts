@@ -30,7 +30,7 @@ export class ClusterHistory {
   readonly lateRace: LateRace;
   readonly #durability: Durability;
   readonly #decisions = new CappedList<Decision>(2_000);
-  readonly #leaders = new CappedList<{ atMs: number; node: NodeId }>(2_000);
+  readonly #leaders = new CappedList<{ atMs: number; node: NodeId; untilMs?: number }>(2_000);
   readonly #epochs = new CappedList<RunRecord['epochs'][number]>(2_000);
   /** The times at which nodes joined, left, stopped or came back. */
   readonly changes = new CappedList<NodeChange>(1_000);
@@ -120,6 +120,9 @@ export class ClusterHistory {
         return this.#addDecision(event, nowMs);
       case 'election':
         return this.#onElection(event.term, event.leader, nowMs);
+      case 'raft-state':
+        if (event.role !== 'leader') this.#endLeadership(id, nowMs);
+        return;
       default:
         return;
     }
@@ -131,6 +134,7 @@ export class ClusterHistory {
     const before = node.process;
     if (before === state) return;
     node.setProcess(state, nowMs);
+    if (state === 'down') this.#endLeadership(id, nowMs);
     this.truth.setRunning(id, state === 'up');
     this.#timeline.setRunning(id, state === 'up', nowMs);
     this.#durability.update(nowMs);
@@ -217,6 +221,11 @@ export class ClusterHistory {
     }
     this.#transfers.delete(event.transferId);
     this.#ledger.end(event, nowMs);
+  }
+
+  #endLeadership(id: NodeId, nowMs: number): void {
+    const last = this.#leaders.entries.at(-1);
+    if (last?.node === id) last.untilMs ??= Math.round(nowMs);
   }
 
   #onElection(term: number, leader: NodeId, nowMs: number): void {

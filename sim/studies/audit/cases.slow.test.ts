@@ -52,7 +52,7 @@ it('does not recommend the variant that never repairs, and tells of crowded zone
   const { all, answer, sentences, records } = await compared('no-repair-wins');
   expect(all('bytesMoved').at(-1)).toMatchObject({ value: 0, atLeast: true });
   expect(answer.best).toEqual(['repairs']);
-  expect(sentences[0]).toMatch(/never finishes \(variant never, .* redundancy does not return/);
+  expect(sentences[0]).toMatch(/never finishes with "never".* redundancy does not return/);
   expect(records[0]?.crowding?.[0]).toEqual({ level: 'zone', partitions: 16, most: 2, before: 1, isFatal: false });
   expect(sentences.join()).toContain('16 partitions ended with too many replicas in one zone');
 });
@@ -89,13 +89,13 @@ it('counts levelling, and charges it to no reboot', async () => {
   expect(values('timeToBalanceMs')).toEqual([0, 0]);
   expect(Math.min(...values('bytesMoved'))).toBeGreaterThan(0);
   expect(values('bytesMovedWithoutFault')).toEqual(values('bytesMoved'));
-  expect(sentences[0]).toMatch(/no data moves .* apart from that, 550 GB/);
+  expect(sentences.join()).toMatch(/no data moves .* apart from that, 550 GB/);
 });
 
 it('knows no minimum where data is lost', async () => {
   const { values, sentences } = await compared('less-than-least');
   expect(values('bytesMovedOverLeast')).toEqual([null, 1]);
-  expect(sentences.join()).toContain('under two: replicas are lost');
+  expect(sentences.join()).toContain('under "two": replicas are lost');
 });
 
 it('strikes the hottest running nodes, the same in every variant', async () => {
@@ -125,7 +125,7 @@ it('does not blame the store for a repair without room', async () => {
 it.each(['drain', 'leave'])('says first why a %s is refused', async (kind) => {
   const { all, violated, sentences } = await compared('drain-one-of-three', { 'faults.0.kind': kind });
   expect(all('timeToBalanceMs')).toMatchObject([{ value: 7_000, atLeast: true }]);
-  expect(sentences[0]).toMatch(/^Metadata refused .*: .*3/);
+  expect(sentences[0]).toMatch(/^The drain never finishes\. Metadata refused .*: .*3/);
   // A draining node keeps asking to leave, so only a drain counts as a fault that has fired.
   expect(violated.map(({ id }) => id)).toEqual(kind === 'drain' ? ['faults-fired'] : []);
 });

@@ -38,6 +38,6 @@ export function figuresTable(
   );
   const heads = records.map(({ variant: { name } }) => html`<th class="${colourClass(colourOf(name))}">${name}</th>`);
   return html`<table><thead><tr><th>Seed ${records[0]?.seed}</th>${heads}</tr></thead><tbody>${body}</tbody></table>
-<div class="said"><p><b>${headline}</b></p>${answerLines(lines)}</div>
+<div><p><b>${headline}</b></p>${answerLines(lines)}</div>
 ${items.length > 0 && html`<div class="warnings"><ul>${items}</ul></div>`}`;
 }

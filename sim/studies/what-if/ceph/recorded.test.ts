@@ -21,7 +21,7 @@ describe('a cluster in motion', () => {
   it.each([{}, { 'pg-dump': undefined }])('loses the PGs that a repair has not reached: %o', async (files) => {
     const { health, headline } = await answer({ ...recorded('lose-during-repair'), ...files }, { lose: ['h0', 'h5'] });
     expect(health).toMatchObject({ lost: 10, inactive: 62, degraded: 162 });
-    expect(headline).toMatch(/^[^.]*data is lost[^.]*\. Another 62 PGs would be inactive\. .*not fit.*once unpaused/);
+    expect(headline).toMatch(/^[^.]*data is lost[^.]*\. another 62 PGs would be inactive\. .*not fit.*once unpaused/);
   });
 
   it('is stuck, and is freed with no further moves', async () => {
