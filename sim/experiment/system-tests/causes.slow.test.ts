@@ -226,10 +226,10 @@ describe('the answer names metadata', () => {
     expect(found?.facts).toMatchObject({ lostQuorum: { stopped: [], members: 3 } });
   });
 
-  it('for a running node that it takes for down, but not for a dead one or a follower', async () => {
+  it('for a running node that it takes for down, but not for a dead one or a lost member', async () => {
     const found = await strike(
       { kind: 'isolate', target: 'data-1' },
-      { kind: 'crash', target: ['data-2', 'follower'] },
+      { kind: 'crash', target: ['data-2', 'metadata-3'] },
     );
     expect(found?.facts).toMatchObject({ lostQuorum: null, falseDeath: { nodes: ['data-1'] } });
   });
