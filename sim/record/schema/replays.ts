@@ -12,16 +12,19 @@ const scriptEntrySchema = z.strictObject({
 const measuredHarmSchema = z.strictObject({
   value: z.number().nullable().describe('of the figure'),
   harmed: count.describe('requests that were lost, or slower than the objective'),
+  allowed: count.optional().describe('slow requests that the objective’s percentile allows'),
 });
 
 /** What muting one entry, or one group of entries, did to a figure. */
 const entryEffectSchema = z.strictObject({
-  entries: z.array(z.string()).describe('a cause is always a single entry'),
+  entries: z.array(z.string()).describe('a cause is a single entry, unless the budget of replays ended first'),
   dependents: z.array(z.string()).describe('entries that need these, and were muted with them'),
+  alsoMuted: z.array(z.string()).optional().describe('causes that were found before, and muted in both runs'),
+  isAlone: z.literal(true).optional().describe('the entries were played without all others'),
   role: z
     .enum(['cause', 'minor', 'harmless', 'unproven'])
     .describe('unproven: a replay failed, or the harm fell by a cause’s share but within chance'),
-  with: measuredHarmSchema.nullable().describe('of the real run; where entries were tried alone, of that replay'),
+  with: measuredHarmSchema.nullable().describe('of the real run, unless other entries were muted too'),
   without: measuredHarmSchema.nullable(),
   failure: z.string().optional(),
 });
@@ -45,6 +48,16 @@ const findingSchema = z.strictObject({
   curve: seriesWithGaps
     .optional()
     .describe('p99 in ms or lost requests, by bucket: without all entries if that was played, or else the first cause'),
+  curveWithout: z.array(z.string()).optional().describe('the entries that the curve leaves out, if causes hid others'),
+});
+
+/** What lifting safeguards of the store did to the lost requests of a variant. */
+const liftedSafeguardSchema = z.strictObject({
+  variant: z.string(),
+  kinds: z.array(z.enum(['gateway-budget', 'client-budget', 'all-out'])),
+  role: entryEffectSchema.shape.role,
+  with: measuredHarmSchema,
+  without: measuredHarmSchema,
 });
 
 /** The results of replaying one harmed trial with entries of its script muted. */
@@ -53,6 +66,7 @@ export const replaysSchema = z.strictObject({
   seed: z.number().int(),
   entries: z.array(scriptEntrySchema),
   findings: z.array(findingSchema),
+  safeguards: z.array(liftedSafeguardSchema).optional().describe('replayed on the same seed'),
 });
 
 export type Replays = z.infer<typeof replaysSchema>;
@@ -60,3 +74,9 @@ export type ScriptEntry = z.infer<typeof scriptEntrySchema>;
 export type MeasuredHarm = z.infer<typeof measuredHarmSchema>;
 export type EntryEffect = z.infer<typeof entryEffectSchema>;
 export type CauseFinding = z.infer<typeof findingSchema>;
+export type LiftedSafeguard = z.infer<typeof liftedSafeguardSchema>;
+
+/** The harmed requests beyond those that the objective allows: half of all requests may exceed a median's limit. */
+export function excessHarm({ harmed, allowed = 0 }: MeasuredHarm): number {
+  return Math.max(0, harmed - allowed);
+}

@@ -1,18 +1,20 @@
 import { expect, it } from 'vitest';
-import { attributeHarm, type Suspect } from './search.ts';
+import type { Suspect } from './round.ts';
+import { attributeHarm } from './search.ts';
 
 /** Searches a script whose harm is a function of the entries that are played; undefined makes a replay fail. */
 async function search(
   script: readonly (string | Suspect)[],
   harmOf: (has: (path: string) => number) => number | undefined,
+  allowed = 0,
 ) {
   const suspects = script.map((entry) => (typeof entry === 'string' ? { path: entry, needs: [] } : entry));
   const replays = new Set<string>();
-  const real = { value: null, harmed: harmOf(() => 1) ?? 0 };
+  const real = { value: null, harmed: harmOf(() => 1) ?? 0, allowed };
   const { verdict, effects } = await attributeHarm(suspects, real, async (muted) => {
     replays.add(muted.join());
     const harmed = harmOf((path) => Number(!muted.includes(path)));
-    return harmed === undefined ? { failure: 'it threw' } : { value: null, harmed };
+    return harmed === undefined ? { failure: 'it threw' } : { value: null, harmed, allowed };
   });
   const withRole = (wanted: string) => effects.flatMap(({ role, entries }) => (role === wanted ? entries : []));
   return { verdict, effects, causes: withRole('cause'), harmless: withRole('harmless'), replays: replays.size };
@@ -20,7 +22,7 @@ async function search(
 
 it('names the entries without which the harm falls by a quarter, the largest first', async () => {
   const found = await search(['a', 'b', 'c', 'd'], (has) => 250 * has('a') + 510 * has('b') + 240 * has('c'));
-  expect(found).toMatchObject({ verdict: 'caused', causes: ['b', 'a'], harmless: ['d'], replays: 4 });
+  expect(found).toMatchObject({ verdict: 'caused', causes: ['b', 'a'], harmless: ['d'], replays: 6 });
 });
 
 it('says that two act only together if each removes nearly all', async () => {
@@ -79,4 +81,34 @@ it('concludes nothing from a replay that fails', async () => {
   const found = await search(['a', 'b'], (has) => (has('a') ? 300 : undefined));
   expect(found).toMatchObject({ verdict: 'unproven', causes: [], harmless: ['b'] });
   expect(found.effects[0]).toMatchObject({ role: 'unproven', failure: 'it threw' });
+});
+
+it('finds two entries that hide each other behind a smaller cause', async () => {
+  const found = await search([...'abcd'], (has) => 300 * has('a') + 800 * Math.max(has('b'), has('c')));
+  expect(found).toMatchObject({ causes: ['b', 'c', 'a'], harmless: ['d'] });
+  expect(found.effects[0]).toMatchObject({ isAlone: true, with: { harmed: 800 }, without: { harmed: 0 } });
+});
+
+it('finds an outage within a longer one, and another within that', async () => {
+  const found = await search([...'abcd'], (has) => Math.max(1_000 * has('a'), 600 * has('b'), 280 * has('c')));
+  expect(found).toMatchObject({ causes: ['a', 'b', 'c'], harmless: ['d'] });
+  expect(found.effects[2]).toMatchObject({ alsoMuted: ['a', 'b'], with: { harmed: 280 } });
+});
+
+it('does not clear entries that hide each other’s small share', async () => {
+  const found = await search([...'abcd'], (has) => 800 * has('a') + 200 * Math.max(has('b'), has('c')));
+  expect(found).toMatchObject({ causes: ['a'], harmless: ['d'] });
+});
+
+it.each([100, 50])('counts only the slow requests beyond those that a median allows: %i more', async (more) => {
+  const found = await search(['delay', 'noise'], (has) => 860 + more * has('delay') + 8 * has('noise'), 900);
+  expect(found).toMatchObject({ verdict: 'caused', causes: ['delay'] });
+});
+
+it.each([40, 400])('stops at its budget among %i entries, and names groups', async (length) => {
+  const script = Array.from({ length }, (_, i) => `e${i}`);
+  const found = await search(script, (has) => 500 * Math.max(...script.map(has)));
+  expect(found.replays).toBeLessThanOrEqual(28);
+  expect(found.causes).toEqual(script);
+  expect(found.effects.length).toBeLessThan(length);
 });

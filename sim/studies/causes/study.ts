@@ -14,6 +14,8 @@ import { messageOf } from '../../experiment/user-error.ts';
 import { writeComparison } from '../../record/comparison-file.ts';
 import { roundValue } from '../../record/round.ts';
 import type { CauseFinding, Comparison, MeasuredHarm, Replays, RunRecord } from '../../record/schema.ts';
+import { measureHarm } from './measured-harm.ts';
+import { liftSafeguards, suspectedSafeguards } from './safeguards.ts';
 import { type Entry, entriesOf, hasUnrecordedTargets, pinsOf } from './script.ts';
 import { attributeHarm } from './search.ts';
 
@@ -50,13 +52,15 @@ export async function measureCauses(
   const { record } = harmed;
   const trial = { variant: record.variant.name, seed: record.seed };
   const entries = entriesOf(resolveVariant(plan.loaded, trial.variant), record);
+  const guarded = [record, ...records].find((each) => each.seed === record.seed && suspectedSafeguards(each).length > 0);
   if (entries.length > 0) onStart?.(trial);
-  const findings = await withTrialRunner(plan, interrupt, async (_run, probe) => {
+  const measured = await withTrialRunner(plan, interrupt, async (_run, probe) => {
     const subject = { ...plan, variants: [trial.variant], seeds: [trial.seed] };
     const replay = replayer(subject, record, entries, probe, interrupt);
-    return Promise.all(harmed.figures.map((figure) => explainFigure(figure, record, entries, replay)));
+    const findings = await Promise.all(harmed.figures.map((figure) => explainFigure(figure, record, entries, replay)));
+    return { findings, ...(guarded && { safeguards: await liftSafeguards(plan, guarded, probe) }) };
   });
-  const causes = { ...trial, entries: entries.map(({ path, kind, of, atMs }) => ({ path, kind, of, atMs })), findings };
+  const causes = { ...trial, entries: entries.map(({ path, kind, of, atMs }) => ({ path, kind, of, atMs })), ...measured };
   await writeComparison(folder, { ...comparison, causes });
   return { ...comparison, causes };
 }
@@ -101,11 +105,11 @@ async function explainFigure(
   replay: Replay,
 ): Promise<CauseFinding> {
   const lost = (run: ProbeRecord | RunRecord) => harmedRequests(run, lostFigureOf(figure));
-  const harmOf = (run: ProbeRecord | RunRecord): MeasuredHarm => ({
-    value: run.figures[figure]?.value ?? null,
+  const harmOf = (run: ProbeRecord): MeasuredHarm => {
+    const harm = measureHarm(run, figure, limitMs);
     // A slow request that a replay loses instead has not been helped.
-    harmed: harmedRequests(run, figure) + (limitMs === null ? 0 : Math.max(0, lost(run) - lost(record))),
-  });
+    return limitMs === null ? harm : { ...harm, harmed: harm.harmed + Math.max(0, lost(run) - lost(record)) };
+  };
   const real = harmOf(record);
   const { verdict, effects } = await attributeHarm(entries, real, async (muted) => {
     const played = await replay(muted);
@@ -116,7 +120,11 @@ async function explainFigure(
   if (first === undefined) return finding;
   const hasCause = verdict === 'caused' || verdict === 'together';
   const paths = entries.map(({ path }) => path);
-  const muted = hasCause ? paths.filter((path) => [...first.entries, ...first.dependents].includes(path)) : paths;
+  const causes = effects.filter(({ role }) => role === 'cause');
+  // Where causes hide each other, the harm goes only without all of them.
+  const isMasked = hasCause && causes.some(({ alsoMuted }) => alsoMuted !== undefined);
+  const leftOut = (isMasked ? causes : [first]).flatMap((cause) => [...cause.entries, ...cause.dependents]);
+  const muted = hasCause ? paths.filter((path) => leftOut.includes(path)) : paths;
   const shown = await replay(muted);
   if ('failure' in shown) return finding;
   const { durationMs, warmupMs } = record.scenario;
@@ -125,5 +133,6 @@ async function explainFigure(
     ...finding,
     ...(!hasCause && { withoutAll: { ...harmOf(shown), requestsPerS } }),
     curve: harmCurve(shown, figure),
+    ...(isMasked && { curveWithout: muted }),
   };
 }
