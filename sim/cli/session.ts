@@ -30,10 +30,11 @@ export async function runSession(
   session: PlannedSession,
   options: RunOptions & PlaygroundOption,
 ): Promise<SessionResult> {
+  const plan = { root, ...session, ...trialLimits(root, options) };
   const trials = await whilePreparingPages(
-    runTrials(root, session, options, earlyWarnings(session.warnings)).then((played) =>
-      options.causes ? withCauses({ root, ...session, ...trialLimits(root, options) }, played, options) : played,
-    ),
+    runTrials(root, session, options, earlyWarnings(session.warnings))
+      .then((played) => (options.causes ? withCauses(plan, played, options) : played))
+      .then((played) => (options.remedies && played.complete ? withRemedies(plan, played, options) : played)),
     options.playground ? trialLimits(root, options) : undefined,
   );
   const playground = options.playground
@@ -47,22 +48,45 @@ export async function runSession(
   return { ...trials, report: await writeReports(root, trials, options) };
 }
 
-/** Replays a harmed trial to find its causes. An interrupt leaves the comparison as it is, without causes. */
+/** Replays a harmed trial to find its causes. */
 export function withCauses(
   plan: ReplayPlan,
   trials: SessionTrials,
   options: Pick<RunOptions, 'quiet' | 'json'>,
 ): Promise<SessionTrials> {
   const say = progressLines(trials.comparison.scenario, options);
+  return withFindings(trials, 'no cause was measured', (interrupt) =>
+    measureCauses(plan, trials, interrupt, ({ variant, seed }) =>
+      say(`replaying ${variant}, seed ${seed}, to find what harmed its requests`),
+    ),
+  );
+}
+
+async function withRemedies(plan: ReplayPlan, trials: SessionTrials, options: RunOptions): Promise<SessionTrials> {
+  const { findRemedies } = await import('../studies/remedies/study.ts');
+  const say = progressLines(trials.comparison.scenario, options);
+  return withFindings(trials, 'the search for a remedy did not finish', (interrupt) =>
+    findRemedies(plan, trials, interrupt, {
+      onSkip: () => say('no search for a remedy, since a variant misses no objective'),
+      onStart: ({ variant, seed, budget }) => say(`trying up to ${budget} changes on ${variant}, seed ${seed}`),
+      onTried: ({ changes, rejection }, count) =>
+        say(`${count}. ${changes.join(' and ')}: ${rejection === null ? 'confirmed' : 'no remedy'}`),
+    }),
+  );
+}
+
+/** Adds the findings of a study to a comparison. An interrupt leaves the comparison as it is. */
+function withFindings(
+  trials: SessionTrials,
+  ifInterrupted: string,
+  study: (interrupt: AbortSignal) => Promise<SessionTrials['comparison']>,
+): Promise<SessionTrials> {
   return interruptible(async (interrupt) => {
     try {
-      const comparison = await measureCauses(plan, trials, interrupt, ({ variant, seed }) =>
-        say(`replaying ${variant}, seed ${seed}, to find what harmed its requests`),
-      );
-      return { ...trials, comparison };
+      return { ...trials, comparison: await study(interrupt) };
     } catch (error) {
       if (!interrupt.aborted) throw error;
-      process.stderr.write(`${pc.yellow('interrupted')}: all trials are kept, but no cause was measured\n`);
+      process.stderr.write(`${pc.yellow('interrupted')}: all trials are kept, but ${ifInterrupted}\n`);
       setExitCode({ isInterrupted: true });
       return { ...trials, complete: false };
     }

@@ -7,8 +7,9 @@ import { measureCauses } from '../../studies/causes/study.ts';
 import type { SessionOptions } from '../../studies/compare/options.ts';
 import { planSession } from '../../studies/compare/plan.ts';
 import { runSessionBatch, trialLimits, writeReports } from '../../studies/compare/run.ts';
+import { findRemedies } from '../../studies/remedies/study.ts';
 import { exitCodeOf, outcomeOf } from '../failure.ts';
-import { sweepOption, withRunOptions } from '../options.ts';
+import { remediesOption, sweepOption, withRunOptions } from '../options.ts';
 import { plainResult } from '../output/comparison.ts';
 import type { CompareOptions } from './options.ts';
 import { type ScenarioChoice, scenarioReference } from './scenario-reference.ts';
@@ -64,19 +65,18 @@ export async function compare(scenario: ScenarioChoice, options: CompareOptions 
     },
     onTrial: (_: unknown, finished: number) => onTrial?.(finished, planned),
   };
-  const played = await runSessionBatch(root, session, run, progress, signal);
-  const keepIfAborted = (error: unknown) => (signal.aborted ? played.comparison : Promise.reject(error));
-  const comparison = causes
-    ? await measureCauses({ root, ...session, ...trialLimits(root, run) }, played, signal).catch(keepIfAborted)
-    : played.comparison;
-  const trials = { ...played, comparison };
+  let trials = await runSessionBatch(root, session, run, progress, signal);
+  const plan = { root, ...session, ...trialLimits(root, run) };
+  const keepIfAborted = (error: unknown) => (signal.aborted ? trials.comparison : Promise.reject(error));
+  if (causes) trials = { ...trials, comparison: await measureCauses(plan, trials, signal).catch(keepIfAborted) };
+  if (run.remedies) trials = { ...trials, comparison: await findRemedies(plan, trials, signal).catch(keepIfAborted) };
   const report = await writeReports(root, trials, run);
   return { ...plainResult(root, { ...trials, report }), exitCode: exitCodeOf(outcomeOf(trials)) };
 }
 
 /** Parses a program's options with the command line's parser, so that both are validated alike. */
 function parseAsCommandOptions(options: object): SessionOptions {
-  const command = withRunOptions(new Command(), DEFAULT_OUT).addOption(sweepOption());
+  const command = withRunOptions(new Command(), DEFAULT_OUT).addOption(sweepOption()).addOption(remediesOption());
   command.configureOutput({ writeErr: () => {} }).exitOverride(({ message }) => {
     throw new UserError(message.replace(/^error: /, ''));
   });

@@ -29,3 +29,18 @@ it('reads back the keys within reach, though the timeouts of the others use up i
   const answers = checks.find(({ id }) => id === 'I8-answers');
   expect(answers?.verdict).toBe('held');
 });
+
+it('reads back past a client’s cache, which may hold stale versions and lost bodies', async () => {
+  const cluster = { data: { count: 3 }, partitions: 8, client: { cacheBytes: '8mb', staleWithin: '60s' } };
+  const traffic = { rate: 100, keys: { count: 10 }, mix: { get: 0.8, put: 0.2 } };
+  const scenario = smallScenario({ duration: '1s', cluster, traffic });
+  const { checks } = await runTrial(trialOf(variantOf(scenario, 'only'), 1));
+  expect(checks.find(({ id }) => id === 'I1')?.verdict).toBe('held');
+
+  const faults = [{ kind: 'crash', target: 'role:data', at: 900 }];
+  const found: unknown[] = [];
+  await runTrial(trialOf(variantOf({ ...scenario, faults }, 'only'), 1), {
+    onStage: (_stage, { readBack }) => void found.push(...readBack.map((key) => key.found)),
+  });
+  expect(found).toEqual(Array(10).fill(undefined));
+});

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { loggedBackendsSchema } from './backends.ts';
 import { count, ms, notice, RECORD_VERSION } from './fields.ts';
+import { remedySearchSchema } from './remedies.ts';
 import { replaysSchema } from './replays.ts';
 
 /** The first point at which a trial differs from the same trial run by another revision. */
@@ -138,6 +139,7 @@ export const comparisonSchema = z.strictObject({
   backends: loggedBackendsSchema.optional().describe('written by compare backends'),
   live: liveSchema.optional().describe('written by evenkeel live'),
   causes: replaysSchema.optional().describe('present if a harmed trial was replayed to find its causes'),
+  remedies: remedySearchSchema.optional().describe('present if --remedies made a search'),
   environment: z.strictObject({
     evenkeel: z.string(),
     node: z.string(),

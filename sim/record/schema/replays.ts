@@ -64,6 +64,7 @@ const liftedSafeguardSchema = z.strictObject({
 export const replaysSchema = z.strictObject({
   variant: z.string(),
   seed: z.number().int(),
+  fingerprint: z.string().optional().describe('of the trial that was replayed; absent in older comparisons'),
   entries: z.array(scriptEntrySchema),
   findings: z.array(findingSchema),
   safeguards: z.array(liftedSafeguardSchema).optional().describe('replayed on the same seed'),

@@ -6,6 +6,7 @@ import { scenarioNames } from '../../experiment/scenario/file/find.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import type { SessionOptions } from '../compare/options.ts';
 import { type PlannedSession, planSession } from '../compare/plan.ts';
+import { refuseRemedies } from '../compare/remediable.ts';
 import type { SessionTrials } from '../compare/run.ts';
 import { defaultPolicy } from './defaults.ts';
 import { fitBackends } from './fit/fit.ts';
@@ -65,6 +66,7 @@ export async function planBackends(
   options: BackendsOptions,
   run: (session: PlannedSession, out: string) => Promise<SessionTrials>,
 ): Promise<PlannedSession | undefined> {
+  if (options.remedies) refuseRemedies('backends');
   const trace = checkOptionsAndGetLogPath(options);
   if (options.save !== undefined) await checkSavePath(root, options.save);
   const { usual: usualLog, ...log } = await readProxyLog(root, trace, options);

@@ -8,7 +8,8 @@ export function measureHarm(run: ProbeRecord, figure: string, limitMs: number | 
   const harmed = harmedRequests(run, figure);
   const percentile = /(?:get|put|all)P(\d+)Ms$/.exec(figure)?.[1];
   const answered = run.harmed?.find((each) => each.figure === figure)?.answered;
-  if (limitMs === null || value === null || percentile === undefined || answered === undefined) return { value, harmed };
+  if (limitMs === null || value === null || percentile === undefined || answered === undefined)
+    return { value, harmed };
   const allowed = Math.floor(answered * (1 - Number(`0.${percentile}`)));
   // A histogram rounds the figure, and the count must agree with it on whether the objective is met.
   return { value, harmed, allowed: value > limitMs ? Math.min(allowed, harmed - 1) : Math.max(allowed, harmed) };

@@ -11,7 +11,6 @@ import type { BatchPlan, BatchSubject } from '../../experiment/runner/batch-plan
 import { type RunProbes, withTrialRunner } from '../../experiment/runner/trial-runner.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import { messageOf } from '../../experiment/user-error.ts';
-import { writeComparison } from '../../record/comparison-file.ts';
 import { roundValue } from '../../record/round.ts';
 import type { CauseFinding, Comparison, MeasuredHarm, Replays, RunRecord } from '../../record/schema.ts';
 import { measureHarm } from './measured-harm.ts';
@@ -19,9 +18,8 @@ import { liftSafeguards, suspectedSafeguards } from './safeguards.ts';
 import { type Entry, entriesOf, hasUnrecordedTargets, pinsOf } from './script.ts';
 import { attributeHarm } from './search.ts';
 
-/** A comparison whose trials have run, and the folder that holds it. */
-interface Finished {
-  readonly folder: string;
+/** A comparison whose trials have run. */
+export interface Finished {
   readonly comparison: Comparison;
   readonly records: readonly RunRecord[];
 }
@@ -33,14 +31,14 @@ export type ReplayPlan = Pick<BatchPlan, 'root' | 'reference' | 'loaded' | 'jobs
 type Replay = (muted: readonly string[]) => Promise<ProbeRecord | { readonly failure: string }>;
 
 /**
- * Replays a harmed trial of a comparison without each entry of its script, and stores the findings in its
- * `comparison.json`. Returns the comparison, which is unchanged if there is nothing to explain.
+ * Replays a harmed trial of a comparison without each entry of its script. Returns the comparison with the findings,
+ * or unchanged if there is nothing to explain.
  *
  * @throws the reason of `interrupt`
  */
 export async function measureCauses(
   plan: ReplayPlan,
-  { folder, comparison, records }: Finished,
+  { comparison, records }: Finished,
   interrupt: AbortSignal,
   onStart?: (trial: Pick<Replays, 'variant' | 'seed'>) => void,
 ): Promise<Comparison> {
@@ -50,9 +48,11 @@ export async function measureCauses(
   const harmed = chooseHarmedTrial({ comparison, records, card: scorecard(comparison, records) });
   if (harmed === undefined) return comparison;
   const { record } = harmed;
-  const trial = { variant: record.variant.name, seed: record.seed };
+  const trial = { variant: record.variant.name, seed: record.seed, fingerprint: record.fingerprint };
   const entries = entriesOf(resolveVariant(plan.loaded, trial.variant), record);
-  const guarded = [record, ...records].find((each) => each.seed === record.seed && suspectedSafeguards(each).length > 0);
+  const guarded = [record, ...records].find(
+    (each) => each.seed === record.seed && suspectedSafeguards(each).length > 0,
+  );
   if (entries.length > 0) onStart?.(trial);
   const measured = await withTrialRunner(plan, interrupt, async (_run, probe) => {
     const subject = { ...plan, variants: [trial.variant], seeds: [trial.seed] };
@@ -60,8 +60,11 @@ export async function measureCauses(
     const findings = await Promise.all(harmed.figures.map((figure) => explainFigure(figure, record, entries, replay)));
     return { findings, ...(guarded && { safeguards: await liftSafeguards(plan, guarded, probe) }) };
   });
-  const causes = { ...trial, entries: entries.map(({ path, kind, of, atMs }) => ({ path, kind, of, atMs })), ...measured };
-  await writeComparison(folder, { ...comparison, causes });
+  const causes = {
+    ...trial,
+    entries: entries.map(({ path, kind, of, atMs }) => ({ path, kind, of, atMs })),
+    ...measured,
+  };
   return { ...comparison, causes };
 }
 

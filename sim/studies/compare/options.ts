@@ -33,6 +33,8 @@ export interface SessionOptions
   readonly shard?: Shard;
   /** Whether a harmed trial is replayed to find its causes. */
   readonly causes?: boolean;
+  /** Whether changes are tried where no variant meets the objectives. */
+  readonly remedies?: boolean;
   readonly out: string;
 }
 

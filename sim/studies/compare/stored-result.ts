@@ -1,7 +1,7 @@
 import { wordWarnings } from '../../../reports/answer/warnings.ts';
 import { notice } from '../../notices/notice.ts';
 import { readComparison, recordOfTrial } from '../../record/comparison-file.ts';
-import type { Comparison, RunRecord } from '../../record/schema.ts';
+import type { Comparison, RemedySearch, Replays, RunRecord } from '../../record/schema.ts';
 
 interface StoredResult {
   readonly comparison: Comparison;
@@ -32,16 +32,24 @@ export async function openResult(folder: string): Promise<StoredResult> {
 }
 
 function withoutForeignReplays(comparison: Comparison, records: readonly RunRecord[]): Comparison {
-  const { causes, ...rest } = comparison;
-  if (causes === undefined) return comparison;
-  const { variant, seed, findings } = causes;
-  const listed = comparison.trials.find((trial) => trial.variant === variant && trial.seed === seed);
-  const record = recordOfTrial(records, causes);
-  const fits =
+  const { causes, remedies, ...rest } = comparison;
+  const foreign = [causes, remedies].find((replays) => replays !== undefined && !belongTo(replays, comparison, records));
+  if (foreign === undefined) return comparison;
+  const { variant, seed } = foreign;
+  const path = foreign === causes ? 'causes' : 'remedies';
+  const note = { path, notice: notice('foreign-replays', 'decisive', { variant, seed }) };
+  return { ...rest, warnings: [...wordWarnings([note]), ...rest.warnings] };
+}
+
+function belongTo(replays: Replays | RemedySearch, { trials }: Comparison, records: readonly RunRecord[]): boolean {
+  const listed = trials.find(({ variant, seed }) => variant === replays.variant && seed === replays.seed);
+  const record = recordOfTrial(records, replays);
+  // Older replays have no fingerprint, and are known by their figures.
+  const findings = 'findings' in replays ? replays.findings : [];
+  return (
     record !== undefined &&
     record.fingerprint === listed?.fingerprint &&
-    findings.every(({ figure, real }) => real.value === (record.figures[figure]?.value ?? null));
-  if (fits) return comparison;
-  const note = { path: 'causes', notice: notice('foreign-replays', 'decisive', { variant, seed }) };
-  return { ...rest, warnings: [...wordWarnings([note]), ...rest.warnings] };
+    record.fingerprint === (replays.fingerprint ?? record.fingerprint) &&
+    findings.every(({ figure, real }) => real.value === (record.figures[figure]?.value ?? null))
+  );
 }

@@ -1,0 +1,114 @@
+import { mean, sampleStandardDeviation, sum } from 'simple-statistics';
+import { harmedRequests, lostFigureOf } from '../../../reports/compare/answer.ts';
+import { meanOf } from '../../collections.ts';
+import type { ProbeRecord } from '../../experiment/observation/probe.ts';
+import { ln } from '../../math.ts';
+import {
+  excessHarm,
+  type FigureChange,
+  isLatency,
+  isViolated,
+  type Rejection,
+  type RunRecord,
+} from '../../record/schema.ts';
+import { measureHarm } from '../causes/measured-harm.ts';
+
+export type Objective = RunRecord['scenario']['slo'][number];
+export type Run = ProbeRecord | RunRecord;
+
+/** A percentile leaves out lost requests, so an objective on latency implies this availability. */
+const IMPLIED_AVAILABILITY = 0.999;
+/** A fall of availability that is taken for chance. */
+export const LOSS_NOISE = 0.001;
+/** A load without objectives may lose this share of its requests more, which is then the remedy's price. */
+const MAX_LOSS_OF_OTHERS = 0.05;
+const LOSS_FIGURES = /(^|\.)(availability|failed|unknown)$/;
+
+export function isMissed({ figures }: Run, { figure, max = Infinity, min = -Infinity }: Objective): boolean {
+  const { value = null, atLeast = false } = figures[figure] ?? {};
+  return value === null || value > max || value < min || (atLeast && max < Infinity);
+}
+
+/** Why a run with a change shows no remedy, given the run of the same seed without it. Null if it shows one. */
+export function findRejection(run: Run, untreated: RunRecord, objectives: readonly Objective[]): Rejection | null {
+  const missed = objectives.find((objective) => isMissed(run, objective));
+  if (missed !== undefined) return { kind: 'misses', seed: run.seed, ...changeOf(missed.figure, [untreated], [run]) };
+  const hasLossObjective = (figure: string) =>
+    objectives.some(
+      (each) => LOSS_FIGURES.test(each.figure) && [figure, 'availability'].includes(lostFigureOf(each.figure)),
+    );
+  const lossy = objectives
+    .flatMap(({ figure }) => (isLatency(figure) ? lostFigureOf(figure) : []))
+    .find((figure) => !hasLossObjective(figure) && (run.figures[figure]?.value ?? 0) < IMPLIED_AVAILABILITY);
+  if (lossy !== undefined) return { kind: 'loses-requests', seed: run.seed, ...changeOf(lossy, [untreated], [run]) };
+  return findDamage(run, untreated, objectives);
+}
+
+/** What a change breaks, whether or not it meets the objectives. */
+export function findDamage(run: Run, untreated: RunRecord, objectives: readonly Objective[]): Rejection | null {
+  const { seed } = run;
+  const judged = objectives.map(({ figure }) => lostFigureOf(figure));
+  const shed = Object.keys(run.figures)
+    .filter((figure) => figure === lostFigureOf(figure))
+    .map((figure) => changeOf(figure, [untreated], [run]))
+    .findLast(({ figure, before, after }) => {
+      const allowed = judged.includes(figure) ? LOSS_NOISE : MAX_LOSS_OF_OTHERS;
+      return (after ?? 0) < (before ?? 0) - allowed;
+    });
+  if (shed !== undefined) return { kind: 'loses-requests', seed, ...shed };
+  const violated = run.checks.find((check) => isViolated(check) && check.id !== 'faults-fired');
+  if (violated !== undefined) return { kind: 'violates', seed, check: violated.id };
+  const hasMoved = (untreated.figures['bytesMoved']?.value ?? 0) > 0;
+  const postpones = 'ledger' in run && hasMoved && shareMovedInTraffic(run) < shareMovedInTraffic(untreated) / 2;
+  return postpones ? { kind: 'postpones', seed } : null;
+}
+
+/** The share of the moved bytes that arrived while clients could feel them. */
+function shareMovedInTraffic({ ledger, figures }: RunRecord): number {
+  const all = figures['bytesMoved']?.value ?? 0;
+  if (all === 0) return figures['timeToBalanceMs']?.atLeast || figures['timeToFullRedundancyMs']?.atLeast ? 0 : 1;
+  return Math.min(1, sum(Object.values(ledger.movedBytes).flat()) / all);
+}
+
+/** How far a run is from its objectives. Requests are counted, since a percentile often rests on a timeout. */
+export function distanceOf(run: Run, objectives: readonly Objective[]): number {
+  const distances = objectives.map((objective) => {
+    const { figure, max, min } = objective;
+    const lost = harmedRequests(run, lostFigureOf(figure));
+    if (isLatency(figure)) return ln(1 + excessHarm(measureHarm(run, figure, max ?? null)) + lost);
+    if (!isMissed(run, objective)) return 0;
+    if (LOSS_FIGURES.test(figure)) return ln(1 + lost);
+    const value = run.figures[figure]?.value ?? Number.MAX_SAFE_INTEGER;
+    const limit = min !== undefined && value < min ? min : (max ?? 0);
+    return 1 + Math.abs(limit > 0 && value > 0 ? ln(value / limit) : ln(1 + Math.abs(value - limit)));
+  });
+  return sum(distances);
+}
+
+/** The room between runs that met the objectives and the nearest limit, in standard deviations over their seeds. */
+export function headroomOf(runs: readonly Run[], objectives: readonly Objective[]): number {
+  const deviations = (rooms: number[]) => {
+    const spread = rooms.length > 1 ? sampleStandardDeviation(rooms) : 0;
+    return spread > 0 ? mean(rooms) / spread : Infinity;
+  };
+  const rooms = objectives.flatMap(({ figure, max = Infinity, min = -Infinity }) => {
+    const harms = runs.map((run) => measureHarm(run, figure, max));
+    // A percentile far below its limit jumps once a few more requests are slow.
+    const allowed = meanOf(harms.map((harm) => harm.allowed ?? null));
+    return [
+      deviations(harms.flatMap(({ value }) => (value === null ? [] : Math.min(max - value, value - min)))),
+      allowed === null ? Infinity : deviations(harms.map(({ harmed }) => allowed - harmed)),
+    ];
+  });
+  return Math.min(...rooms);
+}
+
+/** A figure's mean over the runs without a change, and over those with it. */
+export function changeOf(figure: string, before: readonly Run[], after: readonly Run[]): FigureChange {
+  const runs = { before, after };
+  const meanIn = (side: readonly Run[]) => meanOf(side.map(({ figures }) => figures[figure]?.value ?? null));
+  const lowerBounds = (['before', 'after'] as const).filter((side) =>
+    runs[side].some(({ figures }) => figures[figure]?.atLeast),
+  );
+  return { figure, before: meanIn(before), after: meanIn(after), ...(lowerBounds.length > 0 && { lowerBounds }) };
+}

@@ -1,0 +1,56 @@
+import type { FigureChange, Remedy, RunRecord } from '../../record/schema.ts';
+import type { Settings } from '../changed-variant.ts';
+import { CACHE_SHARE } from './catalogue.ts';
+import { changeOf, LOSS_NOISE } from './judge.ts';
+
+/** The runs of one seed without a change and with it. */
+export interface Pair {
+  readonly before: RunRecord;
+  readonly after: RunRecord;
+}
+
+/** The figures that can be a price, the gravest first, each with the share by which it must get worse. */
+const PRICED: readonly (readonly [figures: RegExp, margin: number])[] = [
+  [/\.availability$/, LOSS_NOISE],
+  [/^timeTo(FullRedundancy|Balance)Ms$/, 0.1],
+  [/(^|\.)(get|put)P(50|99)Ms$/, 0.1],
+  [/(^|\.)goodputPerS$/, 0.05],
+  [/^attemptsPerRequest$/, 0.03],
+  [/^bytesMoved$/, 0.1],
+];
+/** A figure that gets worse on a smaller share of the seeds does so by chance. */
+const MIN_WORSE_SHARE = 0.8;
+
+/** @param shown - The pairs on the comparison's own seeds, whose means the answer gives. */
+export function priceOf(settings: Settings, shown: readonly Pair[], all: readonly Pair[]): Remedy['price'] {
+  const [first] = shown;
+  const count = (role: string, record?: RunRecord) => record?.nodes.filter((node) => node.role === role).length ?? 0;
+  const added = (role: string) => count(role, first?.after) - count(role, first?.before);
+  const figures = PRICED.flatMap(([pattern, margin]) =>
+    Object.entries(first?.before.figures ?? {})
+      .filter(([figure]) => pattern.test(figure))
+      .flatMap(([figure, { better }]) => {
+        const isWorse = (pairs: readonly Pair[], by: number) => {
+          const { before, after, lowerBounds } = meanChange(figure, pairs);
+          if (before === null || after === null || lowerBounds?.includes('before')) return false;
+          return better === 'higher' ? after < (1 - by) * before : after > (1 + by) * before;
+        };
+        const isSteady = all.filter((pair) => isWorse([pair], 0)).length >= MIN_WORSE_SHARE * all.length;
+        const isPrice = isWorse(shown, margin) && (isSteady || figure.endsWith('availability'));
+        return isPrice ? meanChange(figure, shown) : [];
+      }),
+  );
+  return {
+    machines: { data: added('data'), gateway: added('gateway'), metadata: added('metadata') },
+    cacheShare: 'cluster.data.cacheBytes' in settings ? CACHE_SHARE : 0,
+    figures,
+  };
+}
+
+export function meanChange(figure: string, pairs: readonly Pair[]): FigureChange {
+  return changeOf(
+    figure,
+    pairs.map(({ before }) => before),
+    pairs.map(({ after }) => after),
+  );
+}

@@ -1,0 +1,78 @@
+import { availableParallelism } from 'node:os';
+import { curveOf } from '../../../reports/compare/topics/remedies/curve.ts';
+import { withTrialRunner } from '../../experiment/runner/trial-runner.ts';
+import { isUserError } from '../../experiment/user-error.ts';
+import type { Comparison, Rejection, RemedySearch } from '../../record/schema.ts';
+import type { Finished } from '../causes/study.ts';
+import { type Candidate, listCandidates } from './candidates.ts';
+import { confirm } from './confirm.ts';
+import { changeOf, distanceOf, findDamage, findRejection } from './judge.ts';
+import { findProblem, type Problem } from './problem.ts';
+import { type Attempt, CHANGE_BUDGET, searchRemedies, type Tester } from './search.ts';
+import { Trials } from './trials.ts';
+
+interface Progress extends Pick<Tester, 'onTried'> {
+  onSkip(): void;
+  onStart(search: Pick<RemedySearch, 'variant' | 'seed' | 'budget'>): void;
+}
+
+/** More attempts at once would mostly be wasted, since one of the first few changes usually cures. */
+const MAX_JOBS = 4;
+
+/**
+ * Searches for a change with which the best variant meets its objectives. Returns the comparison with the results, or
+ * unchanged if a variant meets them already.
+ *
+ * @throws the reason of `interrupt`
+ */
+export async function findRemedies(
+  plan: Problem['plan'],
+  finished: Finished,
+  interrupt: AbortSignal,
+  progress?: Progress,
+): Promise<Comparison> {
+  const { comparison } = finished;
+  const problem = comparison.interrupted === undefined ? findProblem(plan, finished) : undefined;
+  if (problem === undefined) {
+    progress?.onSkip();
+    return comparison;
+  }
+  const { seed, fingerprint } = problem.harmed;
+  const search = { variant: problem.variant, seed, fingerprint, budget: CHANGE_BUDGET };
+  progress?.onStart(search);
+  return withTrialRunner(plan, interrupt, async (run, probe) => {
+    const trials = new Trials(problem, run, probe);
+    const results = await searchRemedies(listCandidates(problem), {
+      jobs: Math.min(MAX_JOBS, plan.jobs ?? availableParallelism()),
+      attempt: (candidate) => attempt(candidate, problem, trials),
+      confirm: (candidate) => confirm(candidate, problem, trials).catch(rejectionFor),
+      onTried: (change, count) => progress?.onTried(change, count),
+    });
+    const [best] = results.found;
+    const cured = best === undefined ? [] : await trials.inPairs(best.set, [seed]);
+    const curves = cured.flatMap(({ after }) =>
+      problem.missed.map((figure) => ({ figure, values: curveOf(after, figure).values })),
+    );
+    return { ...comparison, remedies: { ...search, ...results, curves } };
+  });
+}
+
+async function attempt({ set }: Candidate, { harmed, objectives, missed }: Problem, trials: Trials): Promise<Attempt> {
+  try {
+    const run = await trials.onHarmedSeed(set);
+    return {
+      figures: missed.map((figure) => changeOf(figure, [harmed], [run])),
+      rejection: findRejection(run, harmed, objectives),
+      gain: distanceOf(harmed, objectives) - distanceOf(run, objectives),
+      isDamaging: findDamage(run, harmed, objectives) !== null,
+    };
+  } catch (error) {
+    return { figures: [], rejection: rejectionFor(error), gain: 0, isDamaging: false };
+  }
+}
+
+/** A change may contradict another setting, or make custom code fail. That ends only its own trial. */
+function rejectionFor(error: unknown): Rejection {
+  if (!isUserError(error) || error.name === 'WriteError') throw error;
+  return { kind: 'fails', failure: error.message };
+}
