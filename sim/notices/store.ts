@@ -6,6 +6,11 @@ type AtDomains = Pick<Under, 'variants'> & { domains: readonly string[] };
 
 type AtNodes = Under & { nodes: readonly string[]; moreNodes: number };
 
+export type Safeguard = 'gateway-budget' | 'client-budget' | 'all-out';
+
+/** The requests that a run lost, and that its replay lost with these safeguards lifted. */
+export type Lifted = Under & { lifted: readonly Safeguard[]; lost: number; lostWithout: number };
+
 /** The facts of each kind of notice about the store: where its own logic decided an outcome. */
 export type StoreFacts = {
   'balancers-of-writes': { hasReads: boolean };
@@ -23,8 +28,8 @@ export type StoreFacts = {
     weightShare: number;
     replicaShare: number;
   };
-  'all-left-out': Under & { fromMs: number };
+  'all-left-out': Lifted & { fromMs: number };
   'errors-ignored': AtNodes & { errors: number };
   'tried-anyway': Under & { reads: number };
-  'retries-denied': Under & { role: 'gateway' | 'client'; retries: number; lost: number };
+  'retries-denied': Lifted & { role: 'gateway' | 'client'; retries: number };
 };

@@ -1,4 +1,4 @@
-import type { StoreFacts, Under } from '../../../sim/notices/store.ts';
+import type { Lifted, Safeguard, StoreFacts, Under } from '../../../sim/notices/store.ts';
 import {
   counted,
   formatList,
@@ -31,6 +31,12 @@ const AVOIDED = {
     did: (nodes: string) => `gateways opened the circuit of ${nodes}`,
     setting: 'circuitBreaker governs that',
   },
+};
+
+const SAFEGUARDS: Readonly<Record<Safeguard, { name: string; setting: string }>> = {
+  'gateway-budget': { name: 'the retry budget of gateways', setting: `${GATEWAY}.retryBudget` },
+  'client-budget': { name: 'the retry budget of clients', setting: 'cluster.settings.client.retryBudget' },
+  'all-out': { name: 'passive health', setting: `${GATEWAY}.passiveHealth.maxFails` },
 };
 
 export const STORE_WORDING: Wording<StoreFacts> = {
@@ -72,13 +78,8 @@ export const STORE_WORDING: Wording<StoreFacts> = {
     ),
     `To let weight decide, give all nodes the same ${level} (cluster.${level === 'zone' ? 'zones' : 'data.overrides'})`,
   ],
-  'all-left-out': ({ fromMs, ...under }) => [
-    withVariantsAndSeed(
-      under,
-      `passive health left out every replica, first at ${formatMs(fromMs)}, and reads then failed at once`,
-    ),
-    `${GATEWAY}.passiveHealth.maxFails=0 turns that off`,
-  ],
+  'all-left-out': ({ fromMs, ...proof }) =>
+    withProof(`passive health left out every replica, first at ${formatMs(fromMs)}`, proof),
   'errors-ignored': ({ errors, nodes, moreNodes, ...under }) => [
     withVariantsAndSeed(
       under,
@@ -93,15 +94,20 @@ export const STORE_WORDING: Wording<StoreFacts> = {
     ),
     `nginx answers 502 instead; for that, set ${GATEWAY}.passiveHealth.whenAllOut=fail`,
   ],
-  'retries-denied': ({ role, retries, lost, ...under }) => [
-    withVariantsAndSeed(
-      under,
-      `the retry budget of ${role}s denied ${formatNumber(retries, 12)} retries, ` +
-        `and ${counted(lost, 'request')} were lost`,
-    ),
-    `cluster.settings.${role}.retryBudget governs that`,
-  ],
+  'retries-denied': ({ role, retries, ...proof }) =>
+    withProof(`the retry budget of ${role}s denied ${formatNumber(retries, 12)} retries`, proof),
 };
+
+export function nameSafeguards(kinds: readonly Safeguard[]): string {
+  return formatList(kinds.map((kind) => SAFEGUARDS[kind].name));
+}
+
+function withProof(action: string, { lifted, lost, lostWithout, ...under }: Lifted): [string, string] {
+  const others = lifted.length > 1 ? ` and ${nameSafeguards(lifted.slice(1))}` : '';
+  const proof = `without it${others}, lost requests fall from ${formatNumber(lost, 12)} to ${formatNumber(lostWithout, 12)}`;
+  const settings = formatList(lifted.map((kind) => SAFEGUARDS[kind].setting));
+  return [withVariantsAndSeed(under, `${action}; ${proof}`), `${settings} ${others ? 'govern' : 'governs'} that`];
+}
 
 function formatNodeNames(nodes: readonly string[], more: number): string {
   return formatList([...nodes.map((name) => shorten(name, 24)), ...(more > 0 ? [`${more} more`] : [])]);

@@ -11,8 +11,9 @@ export interface Topic {
   /**
    * `question`: the scenario asks about this topic, so it stands in for the usual verdict and its findings.
    * `alarm`: an assumption behind the figures fails, which comes before any other verdict.
+   * `advice`: it says what to do next, so its findings come before all others of their labels.
    */
-  readonly role?: 'question' | 'alarm' | undefined;
+  readonly role?: 'question' | 'alarm' | 'advice' | undefined;
   /** The headline if the topic has a role. Its words must fit 100 characters. */
   readonly verdict?: Finding;
   /** The findings that deserve a line, the most important first. */

@@ -1,16 +1,18 @@
 import type { CauseFinding, EntryEffect, MeasuredHarm, Replays } from '../../../sim/record/schema.ts';
 import { capitalised, formatNumber, inSentence, shorten } from '../../answer/format.ts';
 import type { StudyPicture } from '../../answer/study.ts';
+import { nameSafeguards } from '../../answer/wording/store.ts';
+import { curvePairSpec } from '../../charts/curve-pair.ts';
 import { variantColour } from '../../charts/parts/layers.ts';
-import { withoutCauseSpec } from '../../charts/without-cause.ts';
 import {
   areHarmless,
+  describeCurve,
   describeHarmedRequests,
   figureTerms,
   harmCurve,
-  isMedian,
+  isPlayedAlone,
+  nameEntries,
   nameMuted,
-  scopeOf,
 } from '../../compare/answer.ts';
 import { type Html, html } from '../html.ts';
 import type { PageParts } from '../parts.ts';
@@ -51,28 +53,28 @@ function causePicture(finding: CauseFinding, replays: Replays, parts: PageParts)
   const [first] = effects;
   const muted = withoutAll === undefined && first !== undefined ? shorten(nameMuted(first, replays), 32) : 'any entry';
   const under = parts.card.variants.length > 1 ? ` under ${shorten(variant)}` : '';
-  const { load, op } = scopeOf(figure);
-  const percentile = `the ${isMedian(figure) ? 'median' : 'p99'} of ${op} requests`;
-  const measure = `${limitMs === null ? 'lost requests a second' : percentile}${load === '' ? '' : ', all loads'}`;
+  const measure = limitMs === null ? 'lost' : 'latency';
   const pair = {
     real: { name: 'as it ran', colour: variantColour(parts.colourOf(variant)), values: harmCurve(record, figure) },
-    without: { name: `without ${muted}`, values: curve },
+    measure,
+    changed: { name: `without ${finding.curveWithout ? 'the causes' : muted}`, values: curve },
     bucketMs: record.buckets.widthMs,
     time: parts.page.time,
     limitMs,
-  };
+  } as const;
   return {
     title: `What caused the ${describeHarmedRequests(finding)}?`,
     caption:
-      `${capitalised(measure)}${under}, on seed ${seed}. The same run was played again without ` +
+      `${capitalised(describeCurve(measure, figure))}${under}, on seed ${seed}. The same run was played again without ` +
       `each entry of the script.${limitMs === null ? '' : ' The dashed line is the objective.'}`,
-    spec: (widthPx) => withoutCauseSpec(pair, widthPx),
+    spec: (widthPx) => curvePairSpec(pair, widthPx),
   };
 }
 
 function describeRole(effect: EntryEffect, replays: Replays): string {
   const { role, failure, dependents } = effect;
   if (failure !== undefined) return `${ROLES[role]}: ${shorten(failure, 160)}`;
+  if (role === 'cause' && effect.entries.length > 1) return 'the cause is among these';
   if (role === 'harmless' && dependents.length > 0) return 'adds no harm of its own';
   return areHarmless(effect, replays) ? 'harmless' : ROLES[role];
 }
@@ -87,15 +89,18 @@ function replayTable(finding: CauseFinding, replays: Replays, { card }: PagePart
       labelledCell(counted, harm === null ? '' : formatNumber(harm.harmed, 9)),
       tableCell(verdict, isCause ? 'text bad' : 'text'),
     );
-  const isAlone = finding.verdict === 'each-alone' && replays.entries.length > 1;
-  const rows = finding.effects.map((effect) =>
-    row(
-      `${isAlone ? 'Only' : 'Without'} ${nameMuted(effect, replays)}`,
+  const rows = finding.effects.map((effect) => {
+    const isAlone = isPlayedAlone(effect, finding) && replays.entries.length > 1;
+    return row(
+      isAlone ? `Only ${nameEntries(effect.entries, replays)}` : `Without ${nameMuted(effect, replays)}`,
       isAlone ? effect.with : effect.without,
       describeRole(effect, replays),
       effect.role === 'cause',
-    ),
-  );
+    );
+  });
+  const safeguards = (replays.safeguards ?? [])
+    .filter(({ variant }) => variant === replays.variant && finding.figure === 'availability')
+    .map(({ kinds, without, role }) => row(`Without ${nameSafeguards(kinds)}`, without, ROLES[role], role === 'cause'));
   const { withoutAll } = finding;
   return scrollingTable(
     `Replays, ${inSentence(label)}`,
@@ -103,6 +108,7 @@ function replayTable(finding: CauseFinding, replays: Replays, { card }: PagePart
     [
       row('As it ran', finding.real),
       rows,
+      safeguards,
       withoutAll && replays.entries.length > 1 && row('Without any entry', withoutAll),
     ],
     'tiles replays',

@@ -184,23 +184,10 @@ describe('an intervention of the store', () => {
     const refusals = { kind: 'fast-errors', requests: 'block.read' };
     expect(kinds(await twoBackends(refusals, { maxFails: 1 }))).toEqual(['tried-anyway']);
     const nginx = await twoBackends(refusals, { whenAllOut: 'fail', failTimeoutMs: 600_000 });
-    expect(kinds(nginx)).toEqual(['all-left-out']);
+    expect(nginx.record.interventions?.map(({ kind }) => kind)).toContain('all-out');
     expect(nginx.record.figures['availability']?.value).toBeLessThan(0.5);
     expect(nginx.record.checks.find(({ id }) => id === 'I1')?.verdict).toBe('held');
     expect(nginx.record.checks.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
-  });
-
-  it('is named where the retry budget loses requests, and a larger one saves them', async () => {
-    const faults = [{ kind: 'fast-errors', target: 'zone:a', rate: 1, requests: 'block.read', at: '1s' }];
-    const play = (ratio: number) =>
-      explain({
-        faults,
-        cluster: clusterWith({
-          settings: { client: { maxAttempts: 1 }, gateway: { retryBudget: { ratio }, passiveHealth: { maxFails: 0 } } },
-        }),
-      });
-    expect(kinds(await play(0.05))).toContain('retries-denied');
-    expect(kinds(await play(1))).not.toContain('retries-denied');
   });
 });
 

@@ -1,5 +1,4 @@
-import { answerComparison } from '../../../reports/compare/answer.ts';
-import { chooseUnmetVariant } from '../../../reports/compare/topics/remedies/subject.ts';
+import { answerComparison, chooseUnmetVariant } from '../../../reports/compare/answer.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import type { Finished, ReplayPlan } from '../causes/study.ts';
 import type { PlannedSession } from '../compare/plan.ts';

@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os';
-import { curveOf } from '../../../reports/compare/topics/remedies/curve.ts';
+import { curveOf } from '../../../reports/compare/answer.ts';
 import { withTrialRunner } from '../../experiment/runner/trial-runner.ts';
 import { isUserError } from '../../experiment/user-error.ts';
 import type { Comparison, Rejection, RemedySearch } from '../../record/schema.ts';

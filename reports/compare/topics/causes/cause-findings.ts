@@ -1,10 +1,16 @@
-import type { CauseFinding, EntryEffect, MeasuredHarm, Replays } from '../../../../sim/record/schema.ts';
+import {
+  type CauseFinding,
+  type EntryEffect,
+  excessHarm,
+  type MeasuredHarm,
+  type Replays,
+} from '../../../../sim/record/schema.ts';
 import { defineFindings, type Finding, nameTrial, type Trial } from '../../../answer/findings.ts';
 import { formatNumber, formatSome, formatValue } from '../../../answer/format.ts';
 import type { Scorecard } from '../../statistics/scorecard.ts';
 import { isPhase, nameEntry } from './entry-words.ts';
 import { countHarmed, describeHarmedRequests } from './harm-findings.ts';
-import { causesOf } from './measured.ts';
+import { isPlayedAlone } from './measured.ts';
 
 /** A combination needs an entry if the harm falls by this share without it. */
 const MIN_NEEDED_SHARE = 0.9;
@@ -17,19 +23,22 @@ interface Replayed extends CauseFinding, Pick<Replays, 'entries'> {
 const finding = defineFindings({
   caused: {
     label: 'cause',
-    word: ({ cause, ...facts }: Replayed & { cause: EntryEffect }) => [
-      `${nameEntries(cause.entries, facts)}: without it${describeDependents(cause, facts)}, ${describeProof(cause.without, facts)}`,
-      nameTrial(facts.trial),
-    ],
+    word: ({ cause, ...facts }: Replayed & { cause: EntryEffect }) => {
+      const { entries, alsoMuted, without } = cause;
+      const hidden =
+        alsoMuted === undefined
+          ? ''
+          : `, once ${nameEntries(alsoMuted, facts)} ${alsoMuted.length > 1 ? 'are' : 'is'} left out`;
+      const muted = `${entries.length > 1 ? 'them' : 'it'}${describeDependents(cause, facts)}`;
+      const proof = describeProof(without, { ...facts, real: (alsoMuted && cause.with) ?? facts.real });
+      return [`${nameCauses([cause], facts)}${hidden}: without ${muted}, ${proof}`, nameTrial(facts.trial)];
+    },
   },
   together: {
     label: 'cause',
     word: ({ needed, ...facts }: Replayed & { needed: readonly EntryEffect[] }) => {
       const most = Math.max(...needed.map(({ without }) => without?.harmed ?? 0));
-      const names = nameEntries(
-        needed.flatMap(({ entries }) => entries),
-        facts,
-      );
+      const names = nameCauses(needed, facts);
       const proof = `${most > 0 ? 'at most ' : ''}${countHarmed(most, facts)}`;
       return [
         `${names} together: without ${needed.length === 2 ? 'either' : 'any one'}, ${proof}`,
@@ -39,10 +48,11 @@ const finding = defineFindings({
   },
   'each-alone': {
     label: 'cause',
-    word: (facts: Replayed) => {
-      const causes = causesOf(facts);
-      const alone = `${nameEntries(causes, facts)} ${causes.length === 1 ? 'does' : 'each do'} harm alone`;
-      return [`${alone}: ${withoutAny(facts)}, ${describeProof(facts.withoutAll, facts)}`, nameTrial(facts.trial)];
+    word: ({ alone, ...facts }: Replayed & { alone: readonly EntryEffect[] }) => {
+      const least = countHarmed(Math.min(...alone.map((cause) => cause.with?.harmed ?? 0)), facts);
+      const proof = alone.length === 1 ? `with it alone, ${least}` : `with any one alone, at least ${least}`;
+      const calm = formatNumber(Math.max(...alone.map(({ without }) => without?.harmed ?? 0)), 9);
+      return [`${nameCauses(alone, facts)}: ${proof}, and ${calm} without it`, nameTrial(facts.trial)];
     },
   },
   spread: {
@@ -84,17 +94,21 @@ export function findingsOfReplays(measured: CauseFinding, { entries }: Replays, 
   const facts = { ...measured, entries, trial };
   const { verdict } = measured;
   const causes = measured.effects.filter(({ role }) => role === 'cause');
-  if (verdict === 'caused' || (verdict === 'each-alone' && entries.length === 1))
-    return causes.map((cause) => finding('caused', { ...facts, cause }));
-  if (verdict !== 'together') return [finding(verdict, facts)];
-  return [
-    finding(verdict, { ...facts, needed: causes.filter((cause) => shareOf(cause, measured) >= MIN_NEEDED_SHARE) }),
-  ];
+  if (verdict !== 'caused' && verdict !== 'together' && verdict !== 'each-alone') return [finding(verdict, facts)];
+  const alone = causes.filter((cause) => isPlayedAlone(cause, measured) && entries.length > 1);
+  const needed = causes.filter(
+    (cause) => verdict === 'together' && !cause.alsoMuted && shareOf(cause, measured) >= MIN_NEEDED_SHARE,
+  );
+  return causes.flatMap((cause) => {
+    if (alone.includes(cause)) return cause === alone[0] ? finding('each-alone', { ...facts, alone }) : [];
+    if (needed.includes(cause)) return cause === needed[0] ? finding('together', { ...facts, needed }) : [];
+    return finding('caused', { ...facts, cause });
+  });
 }
 
 /** `the addition of data-7, and so without the drain of data-7`: all that one replay left out. */
-export function nameMuted({ entries, dependents }: EntryEffect, replays: Replays): string {
-  const names = nameEntries(entries, replays);
+export function nameMuted({ entries, dependents, alsoMuted = [] }: EntryEffect, replays: Replays): string {
+  const names = nameEntries([...entries, ...alsoMuted], replays);
   return dependents.length === 0 ? names : `${names}, and so without ${nameEntries(dependents, replays)}`;
 }
 
@@ -108,10 +122,21 @@ export function figureTerms({ figure, limitMs }: CauseFinding, { rows }: Scoreca
 
 function describeProof(replay: MeasuredHarm | null | undefined, facts: Replayed): string {
   const harmed = replay?.harmed ?? 0;
-  return countHarmed(harmed, facts) + (harmed > 0 ? `, not ${formatNumber(facts.real.harmed, 9)}` : '');
+  const proof = countHarmed(harmed, facts) + (harmed > 0 ? `, not ${formatNumber(facts.real.harmed, 9)}` : '');
+  // Hundreds of slow requests are no harm to a median, which the counts alone would not show.
+  const isAllowed = harmed > 0 && replay != null && excessHarm(replay) === 0;
+  return isAllowed ? `${proof}, which meets the objective` : proof;
 }
 
-function nameEntries(paths: readonly string[], script: Pick<Replays, 'entries'>): string {
+/** A cause is one entry, or a group of consecutive entries at which the budget of replays ended. */
+function nameCauses(causes: readonly EntryEffect[], script: Pick<Replays, 'entries'>): string {
+  const names = causes.map(({ entries: [first = '', ...more] }) =>
+    more.length === 0 ? nameEntry(first, script) : `the group of ${first} to ${more.at(-1)}`,
+  );
+  return formatSome(names, 4);
+}
+
+export function nameEntries(paths: readonly string[], script: Pick<Replays, 'entries'>): string {
   const names = paths.map((path) => nameEntry(path, script));
   return formatSome(names, 4);
 }
@@ -131,5 +156,5 @@ function describeDependents({ dependents }: EntryEffect, facts: Replayed): strin
 }
 
 function shareOf({ without }: EntryEffect, { real }: CauseFinding): number {
-  return 1 - (without?.harmed ?? real.harmed) / real.harmed;
+  return 1 - excessHarm(without ?? real) / excessHarm(real);
 }

@@ -7,6 +7,8 @@ const MIN_HARMFUL_RATIO = 1.25;
 export interface MeasuredCause {
   /** The entry's path as written, such as `faults[0]` or `traffic.phases[0]`. */
   readonly entry: string;
+  /** Present if the budget of replays ended at a group: the cause is among these entries, and may be another. */
+  readonly group?: readonly string[];
   readonly variant: string;
   readonly seed: number;
   readonly figure: string;
@@ -25,6 +27,7 @@ export function listCauses({ causes: replays }: Pick<Comparison, 'causes'>): Mea
       .flatMap((effect) =>
         effect.entries.map((entry) => ({
           entry,
+          ...(effect.entries.length > 1 && { group: effect.entries }),
           variant,
           seed,
           figure,
@@ -33,6 +36,11 @@ export function listCauses({ causes: replays }: Pick<Comparison, 'causes'>): Mea
         })),
       ),
   );
+}
+
+/** Older comparisons say only by their verdict that entries were played alone. */
+export function isPlayedAlone({ isAlone, alsoMuted }: EntryEffect, { verdict }: CauseFinding): boolean {
+  return isAlone ?? (verdict === 'each-alone' && alsoMuted === undefined);
 }
 
 export function causesOf({ effects }: CauseFinding): string[] {

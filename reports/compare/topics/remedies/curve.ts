@@ -1,15 +1,34 @@
 import { sum } from 'simple-statistics';
 import { isLatency, type RunRecord } from '../../../../sim/record/schema.ts';
-import { harmCurve } from '../causes/harmed-requests.ts';
+import type { Measure } from '../../../charts/curve-pair.ts';
+import { harmCurve, isMedian, scopeOf } from '../causes/harmed-requests.ts';
 
-export interface Curve {
-  readonly measure: 'latency' | 'lost' | 'under-replicated' | 'copied' | 'imbalance';
+interface Curve {
+  readonly measure: Measure;
   /** By time bucket. */
   readonly values: (number | null)[];
 }
 
-/** The series of a run in which a missed figure shows. */
-export function curveOf(record: RunRecord, figure: string): Curve {
+const MEASURES = {
+  lost: 'lost requests a second',
+  'under-replicated': 'under-replicated partitions',
+  copied: 'bytes copied a second',
+  imbalance: 'requests of the busiest data node over the mean',
+};
+
+/** The series of a run in which a missed figure shows, with the objective if that is a level of the series. */
+export function curveOf(record: RunRecord, figure: string): Curve & { readonly limitMs: number | null } {
+  const objective = record.scenario.slo.find((each) => each.figure === figure && isLatency(figure));
+  return { ...seriesOf(record, figure), limitMs: objective?.max ?? null };
+}
+
+export function describeCurve(measure: Measure, figure: string): string {
+  const { load, op } = scopeOf(figure);
+  const percentile = `the ${isMedian(figure) ? 'median' : 'p99'} of ${op} requests`;
+  return `${measure === 'latency' ? percentile : MEASURES[measure]}${load === '' ? '' : ' over all loads'}`;
+}
+
+function seriesOf(record: RunRecord, figure: string): Curve {
   if (isLatency(figure)) return { measure: 'latency', values: harmCurve(record, figure) };
   if (/(availability|failed|unknown|goodputPerS|outageMs)$/.test(figure))
     return { measure: 'lost', values: harmCurve(record, figure) };

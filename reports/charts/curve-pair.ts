@@ -3,13 +3,16 @@ import { binsFor, fillGapsWithZero, maxPerBin, type SeriesWithGaps, sumPerBin } 
 import type { TimeAxis } from './data/time-axis.ts';
 import { legendColumns, MS_AXIS, quantitativeField, Y_AXIS } from './parts/layers.ts';
 
-/** A run's latency or lost requests by time bucket, as it was and as it is in a replay without the cause. */
+export type Measure = 'latency' | 'lost' | 'under-replicated' | 'copied' | 'imbalance';
+
+/** A run's series by time bucket, as it was and as it is without a cause, or with a remedy. */
 export interface CurvePair {
   readonly real: { readonly name: string; readonly colour: string; readonly values: SeriesWithGaps };
-  readonly without: { readonly name: string; readonly values: SeriesWithGaps };
+  readonly changed: { readonly name: string; readonly values: SeriesWithGaps };
+  readonly measure: Measure;
   readonly bucketMs: number;
   readonly time: Pick<TimeAxis, 'unit' | 'msPerUnit' | 'end'>;
-  /** The latency objective; null if the values are counts of lost requests. */
+  /** The latency objective. */
   readonly limitMs: number | null;
 }
 
@@ -17,17 +20,26 @@ const MAX_POINTS = 100;
 /** The lowest latency on the logarithmic axis. */
 const FLOOR_MS = 0.01;
 
-export function withoutCauseSpec({ real, without, bucketMs, time, limitMs }: CurvePair, widthPx: number): TopLevelSpec {
+/** The labels of the measures that are drawn as rates. */
+const RATE_LABELS: Partial<Record<Measure, string>> = {
+  lost: "datum.value + '/s'",
+  copied: "format(datum.value, '~s') + 'B/s'",
+};
+
+export function curvePairSpec(pair: CurvePair, widthPx: number): TopLevelSpec {
+  const { real, changed, measure, bucketMs, time, limitMs } = pair;
+  const labelExpr = RATE_LABELS[measure];
+  const floor = measure === 'latency' ? FLOOR_MS : 0;
   const bins = binsFor(real.values.length, MAX_POINTS);
   const binMs = bins.merged * bucketMs;
   const pointsOf = (values: SeriesWithGaps) =>
-    limitMs === null
-      ? sumPerBin(fillGapsWithZero(values), bins).map((lost) => (1_000 * lost) / binMs)
-      : maxPerBin(values, bins).map((ms) => (ms === null ? null : Math.max(FLOOR_MS, ms)));
-  const values = [real, without].flatMap(({ name, values: series }) =>
+    labelExpr !== undefined
+      ? sumPerBin(fillGapsWithZero(values), bins).map((amount) => (1_000 * amount) / binMs)
+      : maxPerBin(values, bins).map((level) => (level === null ? null : Math.max(floor, level)));
+  const values = [real, changed].flatMap(({ name, values: series }) =>
     pointsOf(series).map((value, i) => ({ name, value, at: ((i + 0.5) * binMs) / time.msPerUnit })),
   );
-  const names = [real.name, without.name];
+  const names = [real.name, changed.name];
   const x = {
     ...quantitativeField('at'),
     scale: { domain: [0, time.end], nice: false },
@@ -35,8 +47,8 @@ export function withoutCauseSpec({ real, without, bucketMs, time, limitMs }: Cur
   };
   const y = {
     ...quantitativeField('value'),
-    ...(limitMs === null
-      ? { axis: { ...Y_AXIS, tickCount: 4, labelExpr: "datum.value + '/s'" } }
+    ...(measure !== 'latency'
+      ? { axis: { ...Y_AXIS, tickCount: 4, ...(labelExpr && { labelExpr }) } }
       : { axis: MS_AXIS, scale: { type: 'log', nice: false, padding: 6 } as const }),
   };
   const color = {

@@ -1,0 +1,94 @@
+import type { FigureChange, Rejection, Remedy, RunRecord, TriedChange } from '../../../../sim/record/schema.ts';
+import { defineFindings, nameTrial, type Trial } from '../../../answer/findings.ts';
+import { counted, formatList, formatPercent, formatValue, inSentence } from '../../../answer/format.ts';
+import { named, pasteable } from '../../../answer/lines.ts';
+
+/** The labels and units of figures, by name. */
+type Terms = RunRecord['figures'];
+
+const MACHINES = { data: 'data node', gateway: 'gateway', metadata: 'metadata member' };
+/** A line gives this many figures of a price, and the page all. */
+const MAX_PRICED_FIGURES = 2;
+
+export const finding = defineFindings({
+  unsearched: {
+    label: 'remedy',
+    word: ({ objectives }: { objectives: number }) =>
+      `add ${pasteable('--remedies')} to search for a change that meets your objective${objectives > 1 ? 's' : ''}`,
+  },
+  found: {
+    label: 'remedy',
+    section: 'remedies',
+    word: ({ changes, figures, options, trial, terms }: Remedy & { trial: Trial; terms: Terms }) => {
+      const subject = trial.variant === null ? '' : `for ${named(trial.variant)} `;
+      const effects = formatList(figures.map((change) => describeFigure(change, terms)));
+      return `${subject}with ${formatList(changes)}, ${effects}: ${pasteable(options)}`;
+    },
+  },
+  price: {
+    label: 'price',
+    section: 'remedies',
+    word: ({ terms, ...remedy }: Remedy & { terms: Terms }) => describePrice(remedy, terms, MAX_PRICED_FIGURES),
+  },
+  narrow: {
+    label: 'doubt',
+    section: 'remedies',
+    word: ({ seeds }: Remedy) =>
+      `the remedy held on all ${seeds.length} seeds, but so narrowly that another seed may miss the objective`,
+  },
+  none: {
+    label: 'remedy',
+    section: 'remedies',
+    word: (facts: { tried: number; closest: TriedChange | null; trial: Trial; terms: Terms; objectives: number }) => {
+      const { tried, closest, trial, terms, objectives } = facts;
+      const none = `none of ${counted(tried, 'change')} met ${objectives > 1 ? 'them all' : 'it'}`;
+      if (!closest?.rejection) return [`${none}, or came any closer`, nameTrial(trial)];
+      const why = describeRejection(closest.rejection, terms);
+      return [`${none}; the closest is ${formatList(closest.changes)}, with which ${why}`, nameTrial(trial)];
+    },
+  },
+});
+
+export function describePrice({ price, overload }: Remedy, terms: Terms, maxFigures = Infinity): string {
+  const traffic = `at ${overload.factor} × the traffic`;
+  const machines = (['data', 'gateway', 'metadata'] as const).filter((role) => price.machines[role] > 0);
+  const parts = [
+    ...(overload.isWorse ? [`${traffic}, ${describeFigure({ figure: 'availability', ...overload }, terms)}`] : []),
+    ...machines.map((role) => counted(price.machines[role], `more ${MACHINES[role]}`)),
+    ...(price.cacheShare > 0 ? [`memory for ${formatPercent(price.cacheShare)} of the data`] : []),
+    ...price.figures.slice(0, maxFigures).map((change) => describeFigure(change, terms)),
+  ];
+  return parts.join('; ') || `none found for the remedy, which also loses no more requests ${traffic}`;
+}
+
+export function describeRejection(rejection: Rejection, terms: Terms): string {
+  if (rejection.kind === 'fails') return `the trial cannot be played: ${rejection.failure}`;
+  const onSeed = `on seed ${rejection.seed}`;
+  switch (rejection.kind) {
+    case 'misses':
+      return `${labelOf(rejection, terms)} is ${formatSide(rejection, 'after', terms)} ${onSeed}`;
+    case 'loses-requests':
+      return `the objective is met, but ${labelOf(rejection, terms)} is only ${formatSide(rejection, 'after', terms)} ${onSeed}`;
+    case 'postpones':
+      return `copying is put off until the traffic has ended ${onSeed}`;
+    case 'violates':
+      return `check ${rejection.check} is violated ${onSeed}`;
+  }
+}
+
+export function formatSide(change: FigureChange, side: 'before' | 'after', terms: Terms): string {
+  return formatValue(change[side], terms[change.figure]?.unit ?? 'count', change.lowerBounds?.includes(side));
+}
+
+function describeFigure(change: FigureChange, terms: Terms): string {
+  const label = labelOf(change, terms);
+  const after = formatSide(change, 'after', terms);
+  if (change.before === null || change.after === null) return `${label} is ${after}`;
+  const verb = change.after > change.before ? 'rises' : 'falls';
+  return `${label} ${verb} from ${formatSide(change, 'before', terms)} to ${after}`;
+}
+
+function labelOf({ figure }: FigureChange, terms: Terms): string {
+  const { label = figure, unit } = terms[figure] ?? {};
+  return unit === 'count' || figure === 'attemptsPerRequest' ? `the number of ${inSentence(label)}` : inSentence(label);
+}

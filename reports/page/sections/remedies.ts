@@ -1,0 +1,87 @@
+import type { RemedySearch, RunRecord, TriedChange } from '../../../sim/record/schema.ts';
+import { capitalised, counted, formatList, inSentence, shorten } from '../../answer/format.ts';
+import type { StudyPicture } from '../../answer/study.ts';
+import { curvePairSpec } from '../../charts/curve-pair.ts';
+import { variantColour } from '../../charts/parts/layers.ts';
+import { curveOf, describeCurve, describePrice, describeRejection, formatSide } from '../../compare/answer.ts';
+import { type Html, html } from '../html.ts';
+import type { PageParts } from '../parts.ts';
+import { studyFigure } from '../study.ts';
+import {
+  labelledCell,
+  numberHeadings,
+  rowHeading,
+  scrollingTable,
+  tableCell,
+  tableRow,
+  textHeadings,
+} from './table.ts';
+
+/** For each missed figure, the curve with the remedy beside the real one; then every change that was tried. */
+export async function remediesSection(parts: PageParts): Promise<Html | null> {
+  const search = parts.comparison.remedies;
+  const record = parts.records.find(({ variant, seed }) => variant.name === search?.variant && seed === search.seed);
+  if (search === undefined || record === undefined) return null;
+  const under = parts.card.variants.length > 1 ? ` under ${shorten(search.variant)}` : '';
+  const trial = `${under} on seed ${search.seed}`;
+  const pictures = search.curves.map((curve) => studyFigure(remedyPicture(curve, record, trial, parts)));
+  return html`${await Promise.all(pictures)}<h3>Which changes were tried?</h3>
+<p>The search played ${counted(search.tried.length, 'change')}${trial}, within a budget of ${search.budget}.
+A change that met the objectives there was played again on fresh seeds, with all checks.</p>
+${triedTable(search, record)}`;
+}
+
+function remedyPicture(
+  { figure, values }: RemedySearch['curves'][number],
+  record: RunRecord,
+  trial: string,
+  parts: PageParts,
+): StudyPicture {
+  const { measure, values: real, limitMs } = curveOf(record, figure);
+  const pair = {
+    real: { name: 'as it ran', colour: variantColour(parts.colourOf(record.variant.name)), values: real },
+    changed: { name: 'with the remedy', values },
+    measure,
+    bucketMs: record.buckets.widthMs,
+    time: parts.page.time,
+    limitMs,
+  };
+  const limit = limitMs === null ? '' : ' The dashed line is the objective.';
+  return {
+    title: `What does the remedy do for ${inSentence(record.figures[figure]?.label ?? figure)}?`,
+    caption: `${capitalised(describeCurve(measure, figure))}${trial}.${limit}`,
+    spec: (widthPx) => curvePairSpec(pair, widthPx),
+  };
+}
+
+function triedTable(search: RemedySearch, { figures: terms }: RunRecord): Html {
+  const columns = search.tried.find(({ figures }) => figures.length > 0)?.figures ?? [];
+  const labels = columns.map(({ figure }) => terms[figure]?.label ?? figure);
+  const cells = (figures: TriedChange['figures'], side: 'before' | 'after') =>
+    labels.map((label, i) => labelledCell(label, figures[i] ? formatSide(figures[i], side, terms) : ''));
+  const verdictOn = ({ rejection, options }: TriedChange) => {
+    const remedy = search.found.find((each) => each.options === options);
+    if (remedy !== undefined) {
+      const held = `${remedy.isNarrow ? 'holds narrowly' : 'holds'} on ${remedy.seeds.length} seeds`;
+      return html`<strong>${held}</strong>; price: ${describePrice(remedy, terms)}`;
+    }
+    const isInTable =
+      rejection?.kind === 'misses' &&
+      rejection.seed === search.seed &&
+      columns.some(({ figure }) => figure === rejection.figure);
+    return rejection === null || isInTable ? 'missed' : shorten(describeRejection(rejection, terms), 200);
+  };
+  const rows = search.tried.map((change) =>
+    tableRow(
+      rowHeading(html`${capitalised(formatList(change.changes))}<code>${change.options}</code>`, 'text'),
+      cells(change.figures, 'after'),
+      tableCell(verdictOn(change), 'text'),
+    ),
+  );
+  return scrollingTable(
+    'Changes that were tried',
+    [textHeadings('Change'), numberHeadings(...labels), textHeadings('Verdict')],
+    [tableRow(rowHeading('As it ran', 'text'), cells(columns, 'before'), tableCell('', 'text')), rows],
+    'tiles replays',
+  );
+}
