@@ -1,4 +1,5 @@
 import type { z } from 'zod';
+import { formatList } from '../../../reports/answer/format.ts';
 import { valueAt } from '../../experiment/scenario/file/set-path.ts';
 import { isObject } from '../../input/fields.ts';
 import { clientConfigSchema } from '../../store/client/config.ts';
@@ -14,6 +15,8 @@ interface Group {
   readonly shape: Readonly<Record<string, z.ZodType>>;
   /** The fields that may be undone. The user's value of another may be safer than its default. */
   readonly fields: RegExp;
+  /** The fields limit each other, so one alone cannot go back. */
+  readonly isCoupled?: true;
 }
 
 const GROUPS: readonly Group[] = [
@@ -24,7 +27,14 @@ const GROUPS: readonly Group[] = [
     path: 'cluster.settings.metadata',
     owner: 'metadata',
     shape: metadataConfigSchema.shape,
-    fields: /^(transfers|gray|suspicion|raft|(heartbeat|lease|\w+After|flapHold|settle|\w*planEvery)Ms)$/,
+    fields: /^(heartbeat|lease|\w+After)Ms$/,
+    isCoupled: true,
+  },
+  {
+    path: 'cluster.settings.metadata',
+    owner: 'metadata',
+    shape: metadataConfigSchema.shape,
+    fields: /^(transfers|gray|suspicion|raft|(flapHold|settle|\w*planEvery)Ms)$/,
   },
   {
     path: 'cluster.settings.dataNode',
@@ -43,11 +53,12 @@ export function undoings(written: unknown): Change[] {
     const values: Settings = Object(valueAt(written, group.path));
     const fields = Object.keys(values).filter((field) => group.fields.test(field));
     const undo = (chosen: readonly string[]): Change => ({
-      words: `the default ${chosen.join(', ')} of ${group.owner}`,
+      words: `the default ${formatList(chosen)} of ${group.owner}`,
       settings: defaultsOf(group, values, chosen),
       helps: [],
     });
-    return { singly: fields.map((field) => undo([field])), together: fields.length > 1 ? [undo(fields)] : [] };
+    const singly = group.isCoupled ? [] : fields.map((field) => undo([field]));
+    return { singly, together: fields.length > 0 ? [undo(fields)] : [] };
   });
   return [
     ...groups.flatMap(({ singly }) => singly).slice(0, MAX_SINGLE_SETTINGS),

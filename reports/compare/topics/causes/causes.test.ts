@@ -80,6 +80,20 @@ describe('a finding', () => {
       replaysOf('too-few', [], { real: { value: 900, harmed: 10 }, ...withoutAll(90, 4) }),
       'the slow reads are too few to show a cause: 10 as it ran, and 4 without any fault or phase of traffic',
     ],
+    [
+      replaysOf('caused', [cause(0, 300, 160), { ...cause(1, 9, 0), alsoMuted: ['faults[0]'] }]),
+      'the crash of data-1 at 4 s: without it, 160 reads are slow, not 400; ' +
+        'the crash of data-1 at 9 s, once the crash of data-1 at 4 s is left out: without it, no read is slow',
+    ],
+    [
+      replaysOf('each-alone', [cause(0, 9, 0), cause(1, 9, 0)]),
+      'the crash of data-1 at 4 s and the crash of data-1 at 9 s: ' +
+        'with any one alone, at least 400 reads are slow, and 0 without it',
+    ],
+    [
+      replaysOf('caused', [{ ...cause(0, 9, 0), entries: ['faults[0]', 'faults[1]'] }]),
+      'the group of faults[0] to faults[1]: without them, no read is slow',
+    ],
     [replaysOf('unproven', []), 'the cause of the slow reads is not known, because a replay failed'],
   ])('is worded with its proof: %#', (replays, sentence) => {
     expect(wordsOf(replays).join('; ')).toBe(sentence);

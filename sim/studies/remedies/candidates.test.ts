@@ -1,0 +1,61 @@
+import { expect, it } from 'vitest';
+import { parseSetting } from '../../experiment/scenario/file/set-path.ts';
+import { applySettings } from '../../experiment/scenario/variant.ts';
+import { type ScenarioInput, scenarioSchema } from '../../experiment/schema/scenario-schema.ts';
+import { runTrial } from '../../experiment/trial.ts';
+import { ROOT, smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
+import { listCandidates } from './candidates.ts';
+import { setupOf } from './setup.ts';
+
+const raw = smallScenario({
+  duration: 2_000,
+  cluster: {
+    data: { count: 4 },
+    metadata: { count: 3 },
+    partitions: 4,
+    settings: {
+      gateway: { circuitBreaker: {}, maxAttempts: 2 },
+      dataNode: { scrubBytesPerSecond: 9e6 },
+      metadata: { heartbeatMs: 200, downAfterMs: 600, replaceAfterMs: 1_200, zoneGuard: { maxFraction: 0.3 } },
+    },
+  },
+  traffic: { loads: { web: { rate: 20, keys: { count: 8 } } } },
+  faults: [{ kind: 'crash', target: 'data-1', at: 0 }],
+  variants: {
+    'v1.5': { balancer: 'random', set: { 'cluster.settings.client': { maxAttempts: 1 }, 'cluster.data.count': 5 } },
+    other: {},
+  },
+});
+const harmed = await runTrial(trialOf(variantOf(raw, 'v1.5'), 1));
+const candidates = listCandidates({
+  plan: { root: ROOT, reference: '', loaded: { file: '', scenario: scenarioSchema.parse(raw), raw, overrides: [] } },
+  variant: 'v1.5',
+  records: [harmed],
+  harmed,
+  objectives: [],
+  missed: ['timeToFullRedundancyMs'],
+});
+
+it('gives valid arguments, which change the variant in spite of its own settings, and no other', () => {
+  expect(candidates.length).toBeGreaterThan(30);
+  const [own, other] = ['v1.5', 'other'].map((name) => variantOf(raw, name).digest);
+  for (const { set } of candidates) {
+    const changed = applySettings(raw, set.map(parseSetting)) as ScenarioInput;
+    const { digest, scenario } = variantOf(changed, 'v1.5');
+    expect(() => setupOf(scenario, harmed), set.join()).not.toThrow();
+    expect([digest === own, variantOf(changed, 'other').digest], set.join()).toEqual([false, other]);
+  }
+});
+
+it('begins with a change for the symptom, and ends with hardware', () => {
+  expect(candidates[0]?.settings).toHaveProperty(['cluster.settings.metadata.replaceAfterMs']);
+  const areHardware = candidates.map(({ set }) => /\.(count|cacheBytes)=/.test(set.join()));
+  expect(areHardware).toEqual(areHardware.toSorted());
+});
+
+it('undoes written settings, but none that protects data, and names no node', () => {
+  const all = candidates.map(({ settings }) => settings);
+  expect(all).toContainEqual({ 'cluster.settings.client.maxAttempts': 3 });
+  expect(all).toContainEqual({ 'cluster.settings.gateway': { maxAttempts: 2 } });
+  expect(JSON.stringify(all)).not.toMatch(/scrub|zoneGuard|fsync|stale|Quorum|replication|data-\d/);
+});

@@ -1,0 +1,57 @@
+import { beforeAll, expect, it } from 'vitest';
+import { syntheticComparison } from '../../../reports/testdata/synthetic.ts';
+import { mapValues } from '../../collections.ts';
+import type { RunRecord } from '../../record/schema.ts';
+import { findRejection, headroomOf } from './judge.ts';
+
+const FAST = { figure: 'getP99Ms', max: 100 };
+
+let record: RunRecord;
+beforeAll(() => {
+  [record] = syntheticComparison({ variants: ['only'], seeds: 1, dataNodes: 3, buckets: 2, calm: true }).records as [
+    RunRecord,
+  ];
+});
+
+function run(values: Record<string, number>, bytesInTraffic = 0): RunRecord {
+  const figures = mapValues(
+    { getP99Ms: 50, availability: 1, ...values },
+    (value) => ({ label: '', unit: 'ms', better: 'lower', value }) as const,
+  );
+  return { ...record, figures, ledger: { ...record.ledger, movedBytes: { repair: [bytesInTraffic] } } };
+}
+
+it.each([
+  ['loses none', 1, 1, [], undefined],
+  ['loses the slow requests', 1, 0.98, [], 'loses-requests'],
+  ['loses them within an objective on availability', 1, 0.98, [0.9], 'loses-requests'],
+  ['goes on losing requests', 0.8, 0.9, [], 'loses-requests'],
+  ['goes on losing as many as an objective allows', 0.95, 0.95, [0.9], undefined],
+])('judges a change that meets a latency and %s', (_what, before, after, limits, kind) => {
+  const objectives = [FAST, ...limits.map((min) => ({ figure: 'availability', min }))];
+  expect(findRejection(run({ availability: after }), run({ availability: before }), objectives)?.kind).toBe(kind);
+});
+
+it('lets another tenant lose a few requests, but not many', () => {
+  const tenants = (batch: number) => run({ 'web.getP99Ms': 9, 'web.availability': 1, 'batch.availability': batch });
+  const objectives = [{ ...FAST, figure: 'web.getP99Ms' }];
+  expect(findRejection(tenants(0.97), tenants(1), objectives)).toBeNull();
+  expect(findRejection(tenants(0.9), tenants(1), objectives)).toMatchObject({ figure: 'batch.availability' });
+});
+
+it('rejects a change that puts off most copies until the traffic has ended', () => {
+  const moved = (inTraffic: number) => run({ bytesMoved: 100 }, inTraffic);
+  expect(findRejection(moved(60), moved(100), [FAST])).toBeNull();
+  expect(findRejection(moved(40), moved(100), [FAST])?.kind).toBe('postpones');
+});
+
+it('rejects a change that violates a check', () => {
+  const checks = record.checks.map((check) => ({ ...check, verdict: 'violated' as const }));
+  expect(findRejection({ ...run({}), checks }, run({}), [FAST])?.kind).toBe('violates');
+});
+
+it('sees little headroom where a few more slow requests would lift a low percentile', () => {
+  const withSlow = (requests: number) => ({ ...run({}), harmed: [{ figure: 'getP99Ms', requests, answered: 2_000 }] });
+  expect(headroomOf([12, 16, 20].map(withSlow), [FAST])).toBe(1);
+  expect(headroomOf([1, 2, 3].map(withSlow), [FAST])).toBe(18);
+});

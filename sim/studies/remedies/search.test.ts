@@ -1,0 +1,50 @@
+import { expect, it } from 'vitest';
+import type { Rejection, Remedy } from '../../record/schema.ts';
+import { type Attempt, CHANGE_BUDGET, searchRemedies } from './search.ts';
+
+const MISS: Rejection = { kind: 'misses', seed: 1, figure: 'getP99Ms', before: 900, after: 800 };
+const SOUND = { factor: 1.5, before: 0.96, after: 0.96, isWorse: false };
+const COLLAPSES = { overload: { ...SOUND, after: 0.7, isWorse: true } };
+
+/** What a change does. One with `confirmed` cures the harmed seed; one without an entry changes nothing. */
+type Effects = Record<string, Partial<Attempt> & { confirmed?: Partial<Remedy> | Rejection }>;
+
+async function search(names: Iterable<string>, effects: Effects, jobs = 1) {
+  const singles = [...names].map((name) => ({ changes: [name], settings: { [name]: 1 }, set: [`${name}=1`] }));
+  const nameOf = ({ changes }: { changes: string[] }) => changes.join('');
+  const { tried, found, closest } = await searchRemedies(singles, {
+    jobs,
+    onTried: () => {},
+    async attempt(candidate) {
+      const { confirmed, ...attempt } = effects[nameOf(candidate)] ?? {};
+      return { figures: [], rejection: confirmed ? null : MISS, gain: 0, isDamaging: false, ...attempt };
+    },
+    async confirm(candidate) {
+      const price = { machines: { data: 0, gateway: 0, metadata: 0 }, cacheShare: 0, figures: [] };
+      const facts = { options: '', variant: 'only', figures: [], seeds: [], isNarrow: false, price, overload: SOUND };
+      return { ...candidate, ...facts, ...effects[nameOf(candidate)]?.confirmed };
+    },
+  });
+  return { tried: tried.map(nameOf), found: found.map(nameOf), closest: closest && nameOf(closest) };
+}
+
+it.each([1, 4])('stops at the first change that fresh seeds confirm, on %i threads', async (jobs) => {
+  const effects = { b: { confirmed: { ...MISS, seed: 2 } }, c: { confirmed: {} }, d: { confirmed: {} } };
+  expect(await search('abcde', effects, jobs)).toEqual({ tried: [...'abc'], found: ['c'], closest: null });
+});
+
+it('prefers a later remedy to one that collapses under more traffic, and else keeps that one', async () => {
+  expect((await search('abc', { a: { confirmed: COLLAPSES }, c: { confirmed: {} } })).found).toEqual(['c', 'a']);
+  expect((await search('abc', { a: { confirmed: COLLAPSES } })).found).toEqual(['a']);
+});
+
+it('pairs the closest change that breaks nothing with each other', async () => {
+  const effects = { a: { gain: 5, isDamaging: true }, b: { gain: 2 }, c: { gain: 1 }, bc: { confirmed: {} } };
+  expect(await search('abcd', effects)).toMatchObject({ tried: [...'abcd', 'ba', 'bc'], found: ['bc'] });
+});
+
+it('gives up at its budget, with the closest', async () => {
+  const names = Array.from({ length: 50 }, (_, i) => `c${i}`);
+  const { tried, found, closest } = await search(names, { c7: { gain: 1 }, c7c2: { gain: 2 } });
+  expect([tried.length, found, closest]).toEqual([CHANGE_BUDGET, [], 'c7c2']);
+});
