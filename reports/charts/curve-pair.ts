@@ -1,9 +1,8 @@
 import type { TopLevelSpec } from 'vega-lite';
+import type { Measure } from '../compare/answer.ts';
 import { binsFor, fillGapsWithZero, maxPerBin, type SeriesWithGaps, sumPerBin } from './data/bins.ts';
 import type { TimeAxis } from './data/time-axis.ts';
 import { legendColumns, MS_AXIS, quantitativeField, Y_AXIS } from './parts/layers.ts';
-
-export type Measure = 'latency' | 'lost' | 'under-replicated' | 'copied' | 'imbalance';
 
 /** A run's series by time bucket, as it was and as it is without a cause, or with a remedy. */
 export interface CurvePair {

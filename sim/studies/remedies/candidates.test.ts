@@ -10,7 +10,7 @@ import { setupOf } from './setup.ts';
 const raw = smallScenario({
   duration: 2_000,
   cluster: {
-    data: { count: 4 },
+    data: { count: 4, cacheBytes: 0 },
     metadata: { count: 3 },
     partitions: 4,
     settings: {

@@ -1,7 +1,8 @@
 import { sum } from 'simple-statistics';
 import { isLatency, type RunRecord } from '../../../../sim/record/schema.ts';
-import type { Measure } from '../../../charts/curve-pair.ts';
 import { harmCurve, isMedian, scopeOf } from '../causes/harmed-requests.ts';
+
+export type Measure = 'latency' | 'lost' | 'under-replicated' | 'copied' | 'imbalance';
 
 interface Curve {
   readonly measure: Measure;
