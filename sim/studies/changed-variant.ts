@@ -20,13 +20,13 @@ export function setArguments(loaded: LoadedScenario, variant: string, settings: 
   return Object.entries(settings).map(([path, value]) => {
     if (isOnly && !overlaps(path, own)) return settingText({ path, value });
     const family = families.find((each) => path === `cluster.${each}` && !overlaps(path, ofSet));
-    return settingText({ path: `${variantPath(loaded, variant)}.${family ?? `set.${path}`}`, value });
+    return settingText({ path: `variants.${writtenName(loaded, variant)}.${family ?? `set.${path}`}`, value });
   });
 }
 
-/** Where a variant is written. The variants of a sweep are written once for all values. */
-export function variantPath({ sweep }: LoadedScenario, variant: string): string {
-  return `variants.${sweep?.axis.lines.find(({ variants }) => variants.includes(variant))?.name ?? variant}`;
+/** The name under which a variant is written. The variants of a sweep are written once for all values. */
+export function writtenName({ sweep }: LoadedScenario, variant: string): string {
+  return sweep?.axis.lines.find(({ variants }) => variants.includes(variant))?.name ?? variant;
 }
 
 /** Whether a path is one of these, or lies above or below one. */

@@ -2,12 +2,13 @@ import { unmetExpectations } from '../../../reports/compare/statistics/expectati
 import { firstSeeds } from '../../experiment/runner/batch-plan.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import type { Rejection, Remedy } from '../../record/schema.ts';
-import { setArguments, variantPath } from '../changed-variant.ts';
+import { setArguments, writtenName } from '../changed-variant.ts';
 import { type Candidate, optionsText } from './candidates.ts';
 import { findRejection, headroomOf } from './judge.ts';
+import { OVERLOAD_FACTOR } from './overload.ts';
 import { meanChange, type Pair, priceOf } from './price.ts';
 import type { Problem } from './problem.ts';
-import { OVERLOAD_FACTOR, type Trials } from './trials.ts';
+import type { Trials } from './trials.ts';
 
 const FRESH_SEEDS = 3;
 /** Of dozens of changes, one passes a few seeds by luck. A close call therefore gets this many fresh seeds in all. */
@@ -70,6 +71,6 @@ function waiversFor(pairs: readonly Pair[], { plan: { loaded }, variant }: Probl
   const defiesExpectation = pairs.some(({ after }) => unmetExpectations(after).length > 0);
   return [
     ...(avoidsFault && !allowsIdleFaults ? setArguments(loaded, variant, { 'checks.idleFaults': true }) : []),
-    ...(defiesExpectation ? [`${variantPath(loaded, variant)}.expect={}`] : []),
+    ...(defiesExpectation ? [`variants.${writtenName(loaded, variant)}.expect={}`] : []),
   ];
 }

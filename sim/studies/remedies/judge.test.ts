@@ -55,3 +55,9 @@ it('sees little headroom where a few more slow requests would lift a low percent
   expect(headroomOf([12, 16, 20].map(withSlow), [FAST])).toBe(1);
   expect(headroomOf([1, 2, 3].map(withSlow), [FAST])).toBe(18);
 });
+
+it('ignores an objective that never has a sample, but not one that loses its samples', () => {
+  const objectives = [FAST, { figure: 'putP99Ms', max: 100 }];
+  expect(findRejection(run({}), run({}), objectives)).toBeNull();
+  expect(findRejection(run({}), run({ putP99Ms: 500 }), objectives)?.kind).toBe('misses');
+});

@@ -24,14 +24,16 @@ export const LOSS_NOISE = 0.001;
 const MAX_LOSS_OF_OTHERS = 0.05;
 const LOSS_FIGURES = /(^|\.)(availability|failed|unknown)$/;
 
-export function isMissed({ figures }: Run, { figure, max = Infinity, min = -Infinity }: Objective): boolean {
-  const { value = null, atLeast = false } = figures[figure] ?? {};
-  return value === null || value > max || value < min || (atLeast && max < Infinity);
+/** An objective without a sample, such as one on puts where all requests read, is missed only if it had one before. */
+export function isMissed(run: Run, { figure, max = Infinity, min = -Infinity }: Objective, untreated = run): boolean {
+  const { value = null, atLeast = false, isEndless = false } = run.figures[figure] ?? {};
+  if (value === null) return isEndless || untreated.figures[figure]?.value != null;
+  return value > max || value < min || (atLeast && max < Infinity);
 }
 
 /** Why a run with a change shows no remedy, given the run of the same seed without it. Null if it shows one. */
 export function findRejection(run: Run, untreated: RunRecord, objectives: readonly Objective[]): Rejection | null {
-  const missed = objectives.find((objective) => isMissed(run, objective));
+  const missed = objectives.find((objective) => isMissed(run, objective, untreated));
   if (missed !== undefined) return { kind: 'misses', seed: run.seed, ...changeOf(missed.figure, [untreated], [run]) };
   const hasLossObjective = (figure: string) =>
     objectives.some(
@@ -71,12 +73,12 @@ function shareMovedInTraffic({ ledger, figures }: RunRecord): number {
 }
 
 /** How far a run is from its objectives. Requests are counted, since a percentile often rests on a timeout. */
-export function distanceOf(run: Run, objectives: readonly Objective[]): number {
+export function distanceOf(run: Run, objectives: readonly Objective[], untreated = run): number {
   const distances = objectives.map((objective) => {
     const { figure, max, min } = objective;
     const lost = harmedRequests(run, lostFigureOf(figure));
     if (isLatency(figure)) return ln(1 + excessHarm(measureHarm(run, figure, max ?? null)) + lost);
-    if (!isMissed(run, objective)) return 0;
+    if (!isMissed(run, objective, untreated)) return 0;
     if (LOSS_FIGURES.test(figure)) return ln(1 + lost);
     const value = run.figures[figure]?.value ?? Number.MAX_SAFE_INTEGER;
     const limit = min !== undefined && value < min ? min : (max ?? 0);

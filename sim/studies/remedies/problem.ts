@@ -21,10 +21,7 @@ export interface Problem {
 export function findProblem(plan: Problem['plan'], finished: Finished): Problem | undefined {
   const variant = chooseUnmetVariant(answerComparison(finished));
   const records = finished.records.filter((record) => record.variant.name === variant);
-  // No change gives samples to an objective that has none, such as one on puts where the traffic only reads.
-  const objectives = (records[0]?.scenario.slo ?? []).filter(({ figure }) =>
-    records.some(({ figures }) => figures[figure]?.value != null || figures[figure]?.isEndless),
-  );
+  const objectives = records[0]?.scenario.slo ?? [];
   const missed = objectives.filter((objective) => records.some((record) => isMissed(record, objective)));
   const [harmed] = records
     .filter((record) => missed.some((objective) => isMissed(record, objective)))

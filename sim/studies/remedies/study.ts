@@ -63,7 +63,7 @@ async function attempt({ set }: Candidate, { harmed, objectives, missed }: Probl
     return {
       figures: missed.map((figure) => changeOf(figure, [harmed], [run])),
       rejection: findRejection(run, harmed, objectives),
-      gain: distanceOf(harmed, objectives) - distanceOf(run, objectives),
+      gain: distanceOf(harmed, objectives) - distanceOf(run, objectives, harmed),
       isDamaging: findDamage(run, harmed, objectives) !== null,
     };
   } catch (error) {
