@@ -1,0 +1,50 @@
+import type { RunRecord, Wait } from '../../../../sim/record/schema.ts';
+import { defineFindings, type Finding, nameTrial, type Trial } from '../../../answer/findings.ts';
+import { shorten } from '../../../answer/format.ts';
+import { lastIdleDecision } from '../../statistics/rebalancing.ts';
+import { type Compared, type Topic, trialOf } from '../topic.ts';
+import { TIME_WORDS } from './time-words.ts';
+
+const finding = defineFindings({
+  'nothing-moved': {
+    label: 'moves',
+    section: 'more-on-moves',
+    word: ({ why, trial }: { why: string; trial: Trial }) => [`no data moves: ${shorten(why, 260)}`, nameTrial(trial)],
+  },
+  'still-waiting': {
+    label: 'moves',
+    section: 'more-on-moves',
+    word: ({ waitsFor, trial }: { waitsFor: Wait; trial: Trial }) => {
+      const [activity, setting = false] = TIME_WORDS[waitsFor];
+      return [`when the run ends, the planner is still ${activity}`, setting, nameTrial(trial)];
+    },
+  },
+});
+
+/** The recorded reason of each variant that moved nothing, or whose moves still wait. */
+export function summariseStandstills({ records, card, seed }: Compared): Topic | undefined {
+  const findings = card.variants.flatMap((variant): Finding | [] => {
+    const runs = records.filter((record) => record.variant.name === variant);
+    const run = runs.find((record) => record.seed === seed) ?? runs[0];
+    // The provisos report work that is stuck.
+    if (run === undefined || run.workLeft?.kind === 'stuck') return [];
+    const trial = trialOf(card, variant, run.seed);
+    const { kind, waitsFor } = run.workLeft ?? {};
+    const isIdle = runs.every(hasDoneNothing);
+    if (waitsFor !== undefined && (kind === 'due' || isIdle)) return finding('still-waiting', { waitsFor, trial });
+    const why = isIdle && isExpectedToMove(run) ? lastIdleDecision(run)?.why : undefined;
+    return why === undefined ? [] : finding('nothing-moved', { why, trial });
+  });
+  return findings.length === 0 ? undefined : { kind: 'standstill', findings };
+}
+
+/** A rebalancer may also act without copying, by sending reads to another replica. */
+function hasDoneNothing({ figures, decisions }: RunRecord): boolean {
+  const hasRedirected = decisions.entries.some(({ by, subject }) => by === 'rebalance' && subject.startsWith('reads'));
+  return figures['bytesMoved']?.value === 0 && !hasRedirected;
+}
+
+function isExpectedToMove({ variant, ledger }: RunRecord): boolean {
+  const chosen = variant.settings['cluster.rebalancer'];
+  return chosen === undefined ? ledger.leastBytes !== null : chosen !== 'none';
+}

@@ -1,0 +1,59 @@
+import { nameTrial, type Trial, type Words } from '../../../answer/findings.ts';
+import { formatMs } from '../../../answer/format.ts';
+import { namedList } from '../../../answer/lines.ts';
+import type { TimePart } from '../../statistics/move-time.ts';
+
+/** What happens in each part of the time of moves, and the setting that decides its length. */
+export const TIME_WORDS: Readonly<Record<TimePart['by'], readonly [activity: string, setting?: string]>> = {
+  downAfterMs: ['detecting the loss', 'downAfterMs'],
+  replaceAfterMs: ['waiting in case the node returns', 'replaceAfterMs'],
+  settleMs: ['waiting for a stable membership', 'settleMs'],
+  holdMs: ['waiting between two moves of a partition', 'holdMs'],
+  hysteresisMs: ['waiting until partitions may move back', 'hysteresisMs'],
+  backoffMs: ['waiting after failed transfers', 'transfers.backoffMs'],
+  dropGraceMs: ['waiting for former copies to be dropped', 'dropGraceMs'],
+  clientP99LimitMs: ['waiting for get p99 to fall', 'transfers.clientP99LimitMs'],
+  zoneGuard: ['waiting because too many nodes are down', 'zoneGuard'],
+  operator: ['waiting because transfers are paused'],
+  refusal: ['waiting because metadata refuses the planned moves'],
+  outage: ['waiting for a node that is out of service'],
+  leader: ['waiting for a metadata leader that can plan'],
+  plan: ['waiting for the next move to be planned'],
+  repairs: ['copying at the cluster’s limit', 'transfers.repairs × bytesPerSecond'],
+  moves: ['copying at the cluster’s limit', 'transfers.moves × bytesPerSecond'],
+  perNode: ['copying at a node’s limit', 'transfers.perNode × bytesPerSecond'],
+  bytesPerSecond: ['copying at each transfer’s limit', 'transfers.bytesPerSecond'],
+  backfillRate: ['copying at the backfill rate', 'backfillRate'],
+  latency: ['copying slowly to protect get p99', 'transfers.clientP99LimitMs'],
+  disk: ['copying as fast as the disks allow', 'data.disk'],
+  cpu: ['copying as fast as the processors allow', 'data.cpu'],
+  link: ['copying as fast as the hosts’ links allow', 'network.bandwidthPerS'],
+  uplink: ['copying as fast as the racks’ uplinks allow', 'network.rackUplinkPerS'],
+  'round-trips': ['round trips for blocks and hand-overs'],
+};
+
+export interface LargestPart {
+  readonly part: TimePart;
+  /** The variants whose copies the latency limit slows; null if it slows those of the only variant. */
+  readonly throttled: readonly string[] | null;
+}
+
+/** Continues a clause about moves with the largest part of their time, and remarks on the settings behind it. */
+export function withLargestPart(
+  clause: string,
+  largest: LargestPart | undefined,
+  { hasTotal, trial }: { readonly hasTotal: boolean; readonly trial: Trial },
+): Words {
+  if (largest === undefined) return [clause, nameTrial(trial)];
+  const { part, throttled } = largest;
+  const [activity, setting = false] = TIME_WORDS[part.by];
+  const time = formatMs(part.ms);
+  const isThrottleUnsaid = part.by !== 'latency' && throttled?.length !== 0;
+  return [
+    `${clause}; ${hasTotal ? `${time} of that is` : `the longest part is ${time} of`} ${activity}`,
+    setting,
+    nameTrial(trial),
+    isThrottleUnsaid &&
+      `transfers.clientP99LimitMs slows the copies${throttled ? ` of ${namedList(throttled, 'and', 50)}` : ''}`,
+  ];
+}

@@ -1,0 +1,57 @@
+import { expect, it } from 'vitest';
+import type { MoveTime, RunRecord } from '../../../../sim/record/schema.ts';
+import { comparing, cutShort } from '../../../testdata/comparing.ts';
+import { answerComparison } from '../../answer.ts';
+
+/** The answer on a join, in which each run has these parts of a record. */
+function answerWith(bytes: number, parts: (seed: number) => Partial<RunRecord>) {
+  const measured = {
+    timeToBalanceMs: { a: [5_000, 7_000], b: [9_000, 9_000] },
+    bytesMoved: { a: [bytes, bytes], b: [bytes, bytes] },
+  };
+  const { comparison, records: bare } = comparing(measured, { answeredBy: ['timeToBalanceMs'] });
+  const flows = [{ cause: 'join' as const, from: 'data-1', to: 'data-2', bytes }];
+  const records = (bytes === 0 ? cutShort(bare, 'a', 'b') : bare).map((record) => ({
+    ...record,
+    ledger: { ...record.ledger, entries: [], movedBytes: {}, flows, leastBytes: 1e6 },
+    ...parts(record.seed),
+  }));
+  const { lines, notices } = answerComparison({ comparison, records });
+  return { moves: lines.find(({ label }) => label === 'moves')?.text, all: JSON.stringify([lines, notices]) };
+}
+
+const timed = (by: MoveTime['copying'][number]['by']) => (seed: number) => ({
+  moveTime: {
+    waiting: [{ by: 'holdMs' as const, ms: 2_000 + 2_000 * seed }],
+    copying: [{ by, ms: 1_000 }],
+    boundMs: 1,
+  },
+});
+const idle = { atMs: 1, by: 'rebalance', subject: 'balance', chose: 'move nothing', why: 'too empty', rejected: [] };
+const decisions = { entries: [idle], omitted: 0 };
+
+it('names the largest part of the mean time, with its setting', () => {
+  const { moves } = answerWith(1e6, timed('disk'));
+  expect(moves).toMatch(/in 6\ss; 5\ss of that is waiting.*holdMs/);
+  expect(moves).not.toContain('clientP99LimitMs');
+});
+
+it('names the latency limit whenever it binds', () => {
+  expect(answerWith(1e6, timed('latency')).moves).toContain('clientP99LimitMs');
+});
+
+it('gives the reason of a rebalancer that moved nothing, and advises no longer run', () => {
+  const { moves, all } = answerWith(0, () => ({ decisions, workLeft: { kind: 'due', why: '' } }));
+  expect(moves).toContain('no data moves: too empty');
+  expect(all).not.toContain('longer');
+});
+
+it.each([
+  ['holdMs', true],
+  ['operator', false],
+] as const)('does not take a wait for %s for rest; a longer run may help: %s', (waitsFor, mayHelp) => {
+  const { moves, all } = answerWith(0, () => ({ decisions, workLeft: { kind: 'due', why: '', waitsFor } }));
+  expect(moves).toContain('still waiting');
+  expect(all).not.toContain('stopped-short');
+  expect(all.includes('longer')).toBe(mayHelp);
+});
