@@ -32,11 +32,12 @@ it.each([
   expect(findRejection(run({ availability: after }), run({ availability: before }), objectives)?.kind).toBe(kind);
 });
 
-it('lets another tenant lose a few requests, but not many', () => {
+it('lets another tenant lose a few requests, and many only if its objective allows that', () => {
   const tenants = (batch: number) => run({ 'web.getP99Ms': 9, 'web.availability': 1, 'batch.availability': batch });
   const objectives = [{ ...FAST, figure: 'web.getP99Ms' }];
   expect(findRejection(tenants(0.97), tenants(1), objectives)).toBeNull();
   expect(findRejection(tenants(0.9), tenants(1), objectives)).toMatchObject({ figure: 'batch.availability' });
+  expect(findRejection(tenants(0.9), tenants(1), [...objectives, { figure: 'batch.availability', min: 0.5 }])).toBeNull();
 });
 
 it('rejects a change that puts off most copies until the traffic has ended', () => {

@@ -49,20 +49,24 @@ export function findRejection(run: Run, untreated: RunRecord, objectives: readon
 /** What a change breaks, whether or not it meets the objectives. */
 export function findDamage(run: Run, untreated: RunRecord, objectives: readonly Objective[]): Rejection | null {
   const { seed } = run;
-  const judged = objectives.map(({ figure }) => lostFigureOf(figure));
   const shed = Object.keys(run.figures)
     .filter((figure) => figure === lostFigureOf(figure))
     .map((figure) => changeOf(figure, [untreated], [run]))
-    .findLast(({ figure, before, after }) => {
-      const allowed = judged.includes(figure) ? LOSS_NOISE : MAX_LOSS_OF_OTHERS;
-      return (after ?? 0) < (before ?? 0) - allowed;
-    });
+    .findLast(({ figure, before, after }) => (after ?? 0) < (before ?? 0) - allowedFall(figure, objectives));
   if (shed !== undefined) return { kind: 'loses-requests', seed, ...shed };
   const violated = run.checks.find((check) => isViolated(check) && check.id !== 'faults-fired');
   if (violated !== undefined) return { kind: 'violates', seed, check: violated.id };
   const hasMoved = (untreated.figures['bytesMoved']?.value ?? 0) > 0;
   const postpones = 'ledger' in run && hasMoved && shareMovedInTraffic(run) < shareMovedInTraffic(untreated) / 2;
   return postpones ? { kind: 'postpones', seed } : null;
+}
+
+/** By how much a change may lower the availability of one load, or of all. */
+function allowedFall(availability: string, objectives: readonly Objective[]): number {
+  const own = objectives.filter(({ figure }) => lostFigureOf(figure) === availability);
+  if (own.some(({ figure }) => !LOSS_FIGURES.test(figure))) return LOSS_NOISE;
+  // Objectives on losses alone say what a load may lose. The sum of the loads needs no limit beside theirs.
+  return own.length > 0 || availability === 'availability' ? Infinity : MAX_LOSS_OF_OTHERS;
 }
 
 /** The share of the moved bytes that arrived while clients could feel them. */

@@ -4,6 +4,7 @@ import { type Attempt, CHANGE_BUDGET, searchRemedies } from './search.ts';
 
 const MISS: Rejection = { kind: 'misses', seed: 1, figure: 'getP99Ms', before: 900, after: 800 };
 const SOUND = { factor: 1.5, before: 0.96, after: 0.96, isWorse: false };
+const FREE = { machines: { data: 0, gateway: 0, metadata: 0 }, cacheShare: 0, figures: [] };
 const COLLAPSES = { overload: { ...SOUND, after: 0.7, isWorse: true } };
 
 /** What a change does. One with `confirmed` cures the harmed seed; one without an entry changes nothing. */
@@ -20,8 +21,7 @@ async function search(names: Iterable<string>, effects: Effects, jobs = 1) {
       return { figures: [], rejection: confirmed ? null : MISS, gain: 0, isDamaging: false, ...attempt };
     },
     async confirm(candidate) {
-      const price = { machines: { data: 0, gateway: 0, metadata: 0 }, cacheShare: 0, figures: [] };
-      const facts = { options: '', variant: 'only', figures: [], seeds: [], isNarrow: false, price, overload: SOUND };
+      const facts = { options: '', variant: 'only', figures: [], seeds: [], isNarrow: false, price: FREE, overload: SOUND };
       return { ...candidate, ...facts, ...effects[nameOf(candidate)]?.confirmed };
     },
   });
@@ -33,9 +33,13 @@ it.each([1, 4])('stops at the first change that fresh seeds confirm, on %i threa
   expect(await search('abcde', effects, jobs)).toEqual({ tried: [...'abc'], found: ['c'], closest: null });
 });
 
-it('prefers a later remedy to one that collapses under more traffic, and else keeps that one', async () => {
-  expect((await search('abc', { a: { confirmed: COLLAPSES }, c: { confirmed: {} } })).found).toEqual(['c', 'a']);
-  expect((await search('abc', { a: { confirmed: COLLAPSES } })).found).toEqual(['a']);
+it.each([
+  ['collapses under more traffic', COLLAPSES],
+  ['holds narrowly', { isNarrow: true }],
+  ['makes requests wait', { price: { ...FREE, figures: [{ figure: 'getP99Ms', before: 20, after: 9_000 }] } }],
+])('prefers a later remedy to one that %s, and else keeps that one', async (_drawback, confirmed) => {
+  expect((await search('abc', { a: { confirmed }, c: { confirmed: {} } })).found).toEqual(['c', 'a']);
+  expect((await search('abc', { a: { confirmed } })).found).toEqual(['a']);
 });
 
 it('pairs the closest change that breaks nothing with each other', async () => {

@@ -42,9 +42,10 @@ export const finding = defineFindings({
     word: (facts: { tried: number; closest: TriedChange | null; trial: Trial; terms: Terms; objectives: number }) => {
       const { tried, closest, trial, terms, objectives } = facts;
       const none = `none of ${counted(tried, 'change')} met ${objectives > 1 ? 'them all' : 'it'}`;
-      if (!closest?.rejection) return [`${none}, or came any closer`, nameTrial(trial)];
+      if (!closest?.rejection) return [`${none}, or came close`, nameTrial(trial)];
       const why = describeRejection(closest.rejection, terms);
-      return [`${none}; the closest is ${formatList(closest.changes)}, with which ${why}`, nameTrial(trial)];
+      const fairly = closest.rejection.kind === 'misses' ? '' : ' without other harm';
+      return [`${none}${fairly}; the closest is ${formatList(closest.changes)}, with which ${why}`, nameTrial(trial)];
     },
   },
 });
@@ -58,7 +59,7 @@ export function describePrice({ price, overload }: Remedy, terms: Terms, maxFigu
     ...(price.cacheShare > 0 ? [`memory for ${formatPercent(price.cacheShare)} of the data`] : []),
     ...price.figures.slice(0, maxFigures).map((change) => describeFigure(change, terms)),
   ];
-  return parts.join('; ') || `none found for the remedy, which also loses no more requests ${traffic}`;
+  return parts.join('; ') || `none found for the remedy, even ${traffic}`;
 }
 
 export function describeRejection(rejection: Rejection, terms: Terms): string {
@@ -68,7 +69,7 @@ export function describeRejection(rejection: Rejection, terms: Terms): string {
     case 'misses':
       return `${labelOf(rejection, terms)} is ${formatSide(rejection, 'after', terms)} ${onSeed}`;
     case 'loses-requests':
-      return `the objective is met, but ${labelOf(rejection, terms)} is only ${formatSide(rejection, 'after', terms)} ${onSeed}`;
+      return `${labelOf(rejection, terms)} is only ${formatSide(rejection, 'after', terms)} ${onSeed}`;
     case 'postpones':
       return `copying is put off until the traffic has ended ${onSeed}`;
     case 'violates':
