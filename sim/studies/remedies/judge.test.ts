@@ -37,7 +37,9 @@ it('lets another tenant lose a few requests, and many only if its objective allo
   const objectives = [{ ...FAST, figure: 'web.getP99Ms' }];
   expect(findRejection(tenants(0.97), tenants(1), objectives)).toBeNull();
   expect(findRejection(tenants(0.9), tenants(1), objectives)).toMatchObject({ figure: 'batch.availability' });
-  expect(findRejection(tenants(0.9), tenants(1), [...objectives, { figure: 'batch.availability', min: 0.5 }])).toBeNull();
+  expect(
+    findRejection(tenants(0.9), tenants(1), [...objectives, { figure: 'batch.availability', min: 0.5 }]),
+  ).toBeNull();
 });
 
 it('rejects a change that puts off most copies until the traffic has ended', () => {

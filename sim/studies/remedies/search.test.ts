@@ -21,7 +21,15 @@ async function search(names: Iterable<string>, effects: Effects, jobs = 1) {
       return { figures: [], rejection: confirmed ? null : MISS, gain: 0, isDamaging: false, ...attempt };
     },
     async confirm(candidate) {
-      const facts = { options: '', variant: 'only', figures: [], seeds: [], isNarrow: false, price: FREE, overload: SOUND };
+      const facts = {
+        options: '',
+        variant: 'only',
+        figures: [],
+        seeds: [],
+        isNarrow: false,
+        price: FREE,
+        overload: SOUND,
+      };
       return { ...candidate, ...facts, ...effects[nameOf(candidate)]?.confirmed };
     },
   });

@@ -11,7 +11,7 @@ interface Curve {
 }
 
 const MEASURES = {
-  lost: 'lost requests a second',
+  lost: 'requests that fail each second',
   'under-replicated': 'under-replicated partitions',
   copied: 'bytes copied a second',
   imbalance: 'requests of the busiest data node over the mean',
@@ -25,7 +25,7 @@ export function curveOf(record: RunRecord, figure: string): Curve & { readonly l
 
 export function describeCurve(measure: Measure, figure: string): string {
   const { load, op } = scopeOf(figure);
-  const percentile = `the ${isMedian(figure) ? 'median' : 'p99'} of ${op} requests`;
+  const percentile = `the ${isMedian(figure) ? 'median' : 'p99'} of ${op} requests by the time of their answer`;
   return `${measure === 'latency' ? percentile : MEASURES[measure]}${load === '' ? '' : ' over all loads'}`;
 }
 
