@@ -15,19 +15,26 @@ const PER_LOAD_FIGURES = CLIENT_FIGURES.filter(({ name }) =>
 /** An operation of a named load that has ended. */
 export type LoadOperation = EndedOperation & { readonly key: string };
 
+/** Figures that only some runs have. */
+const OPTIONAL_FIGURES = Object.entries({
+  ...CODE_FIGURES,
+  ...CACHE_FIGURES,
+  ...LONG_RUN_FIGURES,
+  ...WORK_FIGURES,
+}).map(([name, figure]) => ({ name, ...figure }));
+
+/** A built-in figure. That of a single load has the load's name in front. */
+export function findFigure(figure: string): Pick<Figure, 'unit' | 'better'> | undefined {
+  return [...FIGURES, ...OPTIONAL_FIGURES].find(({ name }) => figure === name || figure.endsWith(`.${name}`));
+}
+
 /** Names and labels of all figures of a run with these loads, for objectives and policies. */
 export function figureLabels(loads: readonly string[]): ReadonlyMap<string, string> {
   const perLoad = [...PER_LOAD_FIGURES, ...Object.entries(CACHE_FIGURES).map(([name, { label }]) => ({ name, label }))];
   const ofLoads = loads.flatMap((load) =>
     perLoad.map(({ name, label }) => [`${load}.${name}`, `${label} (${load})`] as const),
   );
-  return new Map([
-    ...FIGURES.map(({ name, label }) => [name, label] as const),
-    ...Object.entries({ ...CODE_FIGURES, ...CACHE_FIGURES, ...LONG_RUN_FIGURES, ...WORK_FIGURES }).map(
-      ([name, { label }]) => [name, label] as const,
-    ),
-    ...ofLoads,
-  ]);
+  return new Map([...[...FIGURES, ...OPTIONAL_FIGURES].map(({ name, label }) => [name, label] as const), ...ofLoads]);
 }
 
 /** Computes figures for each named load of a scenario, which show whether one load suffers from another. */

@@ -1,17 +1,31 @@
 import { wrapped } from '../../../reports/export/terminal.ts';
 import { allSettings, findSettings, type Setting } from '../../experiment/scenario/reference/settings.ts';
+import { SETTING_WORDS, usualWordsFor } from '../../experiment/scenario/reference/usual-words.ts';
+import { findChoices } from '../../experiment/scenario/review/unknown-choices.ts';
 import { didYouMean } from '../../names.ts';
 
-/** Lists the settings that match the given words, wrapped to `width` columns. */
+/** Lists the algorithms, kinds and settings that match the given words, wrapped to `width` columns. */
 export function settingsList(words: readonly string[], width = 100): string {
-  const found = findSettings(words);
-  if (found.length > 0) return found.map((setting) => formatSetting(setting, width)).join('');
+  const name = words.join(' ');
+  const remarks = usualWordsFor(name, SETTING_WORDS).flatMap(({ remark }) => remark ?? []);
+  const entries = [
+    ...findChoices(name).map(({ path, tag, name, summary }) =>
+      formatEntry(`${path}: ${tag === 'kind' ? `{ kind: ${name} }` : name}`, summary, width),
+    ),
+    ...findSettings(words).map((setting) => formatSetting(setting, width)),
+    ...remarks.map((remark) => `${wrapped(`Note: ${remark}.`, width)}\n`),
+  ];
+  if (entries.length > 0) return entries.join('');
   const names = allSettings().flatMap(({ path }) => path.split('.'));
-  return `No setting matches '${words.join(' ')}'${didYouMean(words[0] ?? '', names) || '.'}\n`;
+  return `No setting matches '${name}'${didYouMean(words[0] ?? '', names) || '.'}\n`;
 }
 
 function formatSetting({ path, of, unit, byDefault, meaning }: Setting, width: number): string {
   const fallback = byDefault === '' || byDefault === 'required' ? byDefault : `default ${byDefault}`;
   const facts = [of && `for ${of}`, unit, fallback].filter(Boolean).join('; ');
-  return `${wrapped(facts === '' ? path : `${path} (${facts})`, width)}\n${wrapped(meaning, width, '    ')}\n`;
+  return formatEntry(facts === '' ? path : `${path} (${facts})`, meaning, width);
+}
+
+function formatEntry(title: string, meaning: string, width: number): string {
+  return `${wrapped(title, width)}\n${meaning && `${wrapped(meaning, width, '    ')}\n`}`;
 }

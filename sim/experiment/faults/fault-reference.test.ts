@@ -27,7 +27,7 @@ last. YAML and JSON have the same as plain data: \`{ at: 10s, kind: crash, targe
 | --- | --- |
 | \`data-3\` | this node |
 | \`zone:a\`, \`rack:a/1\`, \`host:h1\` | the servers there, not the clients |
-| \`role:data\`, \`role:client\`, \`all\` | all nodes of this role, or all |
+| \`role:data\`, \`role:client\`, \`all\` | all nodes of this role, or all; \`data-*\` is short for the first |
 | \`servers\` | all nodes but the clients |
 | \`leader\`, \`replicas-of:KEY\`, \`partition:7\` | metadata's leader, or the nodes that hold this, when the fault begins. The answer says so if variants differ in them |
 | \`hottest\` | the busiest running data node of the baseline (or of the first variant without custom code), and the same node in all variants |

@@ -9,7 +9,7 @@ import { faultRegistry } from './operations.ts';
 /** A cached fault registry for validation. Building its schemas takes longer than validating a whole scenario. */
 let cachedRegistry: FaultRegistry | undefined;
 
-function validatingRegistry(): FaultRegistry {
+export function validatingRegistry(): FaultRegistry {
   cachedRegistry ??= faultRegistry(() => undefined);
   return cachedRegistry;
 }

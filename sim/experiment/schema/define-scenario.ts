@@ -19,6 +19,19 @@ type ImportingScenario = Omit<ScenarioInput, 'cluster'> & {
  */
 export type ScenarioDefinition = ScenarioInput | ImportingScenario;
 
+type Widened<T, Field, Extra> = { [Name in keyof T]: Name extends Field ? T[Name] | Extra : T[Name] };
+type TerseLoad<T> = T extends { readonly loads: Readonly<Record<string, infer Load>> }
+  ? { readonly loads: Readonly<Record<string, TerseLoad<Load>>> }
+  : Widened<T, 'sizes', number | string>;
+type PlainScenario = WithUnits<Short<ScenarioDefinition>>;
+
+/** A scenario with short forms. */
+type TerseScenario = Omit<PlainScenario, 'cluster' | 'traffic' | 'slo'> & {
+  cluster: Widened<PlainScenario['cluster'], 'zones', number>;
+  traffic: TerseLoad<PlainScenario['traffic']>;
+  slo?: Widened<NonNullable<PlainScenario['slo']>, string, number | string>;
+};
+
 /**
  * Gives a scenario its types, with which editors complete and explain each setting. The loader checks the values.
  *
@@ -43,6 +56,8 @@ export function defineScenario(scenario: Hinted<WithUnits<ScenarioDefinition>>):
 export function defineScenario(
   scenario: Hinted<WithUnits<Short<ScenarioDefinition>>>,
 ): WithUnits<Short<ScenarioDefinition>>;
+/** Also accepts `zones: 3`, `sizes: '1mb'` and a bare limit under `slo`. */
+export function defineScenario(scenario: Hinted<TerseScenario>): TerseScenario;
 export function defineScenario(scenario: object): object {
   return scenario;
 }

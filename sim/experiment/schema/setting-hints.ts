@@ -32,8 +32,8 @@ export type SettingHints = {
   /** initial time that is excluded from all figures @default 0 */
   warmup?: Duration;
   cluster?: {
-    /** names of the zones, over which nodes are spread in turn @default ["a","b","c"] */
-    zones?: Array<string>;
+    /** names of the zones, over which nodes are spread in turn, or their number @default ["a","b","c"] */
+    zones?: Array<string> | number;
     /** racks in each zone, named r1, r2, …, over which its nodes are spread in turn @default 1 */
     racksPerZone?: number;
     /** needs a count, unless the cluster is imported */
@@ -787,13 +787,13 @@ export type SettingHints = {
   /** the figures that answer the question, the most important first; a variant for which one of them has
    * no end wins nothing */
   answeredBy?: Array<string>;
-  /** objectives, by figure */
+  /** objectives, by figure; a bare limit bounds the side on which the figure gets worse */
   slo?: Record<string, {
     /** highest accepted value, in the figure’s unit */
     max?: number | string;
     /** lowest accepted value, in the figure’s unit */
     min?: number | string;
-  }>;
+  } | number | string>;
   /** a request that takes longer counts in harmedRequests; by default the objective on its operation’s
    * p99 */
   slowAbove?: Duration;
@@ -2083,7 +2083,7 @@ type Sizes = {
     /** spread of each class around its median, as in `lognormal` @default 0 */
     sigma?: number;
   };
-};
+} | ByteSize;
 
 type Mix = {
   /** a read of a whole object */

@@ -73,10 +73,13 @@ describe('targets', () => {
   it('that match nothing are refused before the run', () => {
     const arm = (target: FaultSpec['target'], options: FaultInjectorOptions = {}) =>
       cluster([{ kind: 'pause', target, atMs: 1 }], 's', options);
-    expect(() => arm('data-9')).toThrow('faults[0] (pause): target "data-9" matches no node; did you mean "data-1"?');
-    expect(() => arm('role:dta')).toThrow('did you mean "role:data"?');
+    expect(() => arm('data-9')).toThrow(
+      /^faults\[0\] \(pause\): target "data-9" matches no node; accepted: .*data-1 to /,
+    );
+    expect(() => arm('role:dta')).toThrow('write `role:data`');
+    expect(() => arm('zone-a')).toThrow('write `zone:a`');
     expect(() => arm('zone:q')).toThrow(/"zone:q" matches no node/);
-    expect(() => arm(['data-1', 'nobody-at-all'])).toThrow(/"nobody-at-all" matches no node; known: /);
+    expect(() => arm(['data-1', 'nobody-at-all'])).toThrow(/"nobody-at-all" matches no node; accepted: /);
     expect(() => arm({ random: 5, of: 'role:data' })).toThrow('target wants 5 at random of role:data, which has 4');
     expect(() => arm('data-9', { futureNodes: ['data-9'] })).not.toThrow();
   });

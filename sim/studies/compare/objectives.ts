@@ -3,12 +3,7 @@ import { type Override, overrides } from '../../experiment/scenario/file/overrid
 import { withNumbers } from '../../experiment/scenario/file/quantities.ts';
 import type { Scenario } from '../../experiment/schema/scenario-schema.ts';
 import { UserError } from '../../experiment/user-error.ts';
-import { CACHE_FIGURES } from '../../record/cache-figures.ts';
-import { CODE_FIGURES } from '../../record/code-figures.ts';
-import { FIGURES } from '../../record/figures.ts';
-import { figureLabels } from '../../record/loads.ts';
-import { LONG_RUN_FIGURES } from '../../record/long-run-figures.ts';
-import { WORK_FIGURES } from '../../record/schema.ts';
+import { figureLabels, findFigure } from '../../record/loads.ts';
 
 /** One limit of `--slo`. */
 export interface Objective {
@@ -39,13 +34,10 @@ export function parseObjectives(text: string, earlier: readonly Objective[] = []
 
 /** Merges the objectives of `--slo` into the scenario's, replacing the scenario's limits for the same figures. */
 export function withObjectives({ slo, figures = [] }: Scenario, given: readonly Objective[]): readonly Override[] {
-  const optional = { ...CODE_FIGURES, ...CACHE_FIGURES, ...LONG_RUN_FIGURES, ...WORK_FIGURES };
-  const further = Object.entries(optional).map(([name, each]) => ({ name, ...each }));
-  const known = [...figures.flatMap(({ name }) => (typeof name === 'string' ? [] : name)), ...FIGURES, ...further];
+  const custom = figures.flatMap(({ name }) => (typeof name === 'string' ? [] : name));
   const limits: Record<string, object> = {};
   for (const { figure, limit, bound } of given) {
-    // A figure of a single load is prefixed with the load's name.
-    const { unit, better } = known.find(({ name }) => figure === name || figure.endsWith(`.${name}`)) ?? {};
+    const { unit, better } = custom.find(({ name }) => name === figure) ?? findFigure(figure) ?? {};
     if (unit === 'fraction' && limit > 1)
       throw new UserError(`--slo: ${figure}: found ${limit}; accepted: a share such as 0.999 or 99.9%`);
     limits[figure] = { ...limits[figure], [bound ?? (better === 'higher' ? 'min' : 'max')]: limit };

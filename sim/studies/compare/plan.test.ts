@@ -17,7 +17,7 @@ it("puts the objectives of --slo on the right side, beside the scenario's", asyn
     bytesMoved: { min: 1_024 },
   });
   await expect(load('availability=99')).rejects.toThrow('a share');
-  await expect(load('getP99=5')).rejects.toThrow("did you mean 'getP99Ms'");
+  await expect(load('getP99=5')).rejects.toThrow('--slo: slo: unknown field getP99; write `getP99Ms');
 });
 
 it.each<[Partial<SessionOptions>, string[]]>([

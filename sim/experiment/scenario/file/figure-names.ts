@@ -4,7 +4,8 @@ import { figureLabels } from '../../../record/loads.ts';
 import { UserError } from '../../user-error.ts';
 import { valueAt } from './set-path.ts';
 
-const MAX_SUGGESTIONS = 4;
+const MAX_SUGGESTIONS = 3;
+const USUAL_FIGURES = 'getP99Ms, availability, timeToFullRedundancyMs and the others in sim/docs/reference/figures.md';
 
 /** Maps words that people use for figures to the words in the figures' names and labels. */
 const SYNONYMS: Readonly<Record<string, string>> = {
@@ -49,7 +50,7 @@ export function unknownFigures(place: string, found: readonly string[], labels: 
     if (labels.has(name)) return [];
     const [best, ...others] = similarFigures(name, labels).map((each) => `'${each}' (${labels.get(each)})`);
     const mistake = `${place}: found '${name}', which is no figure`;
-    if (best === undefined) return [`${mistake}; accepted: ${[...labels.keys()].join(', ')}`];
+    if (best === undefined) return [`${mistake}; accepted: ${USUAL_FIGURES}`];
     return [`${mistake}; did you mean ${best}?${others.length === 0 ? '' : ` Also accepted: ${others.join(', ')}`}`];
   });
 }

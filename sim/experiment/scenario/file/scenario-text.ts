@@ -37,7 +37,7 @@ export class ScenarioText {
     this.#refuseCommaInNumber(text, file);
     const { errors } = this.#document;
     if (errors.length > 0)
-      throw new UserError(errors.map(({ message, pos: [at] }) => `${file}${this.#place(at)}: ${message}`).join('\n'));
+      throw new UserError(errors.map(({ message, pos: [at] }) => `${file}${this.placeAt(at)}: ${message}`).join('\n'));
     // `$schema` is only for editors.
     if (isMap(this.#document.contents)) this.#document.delete('$schema');
     try {
@@ -59,17 +59,34 @@ export class ScenarioText {
 
   /** The position, as `:12:5`, of the path with which a message begins, or of the unknown key that it names. */
   placeOf(message: string): string {
+    const [path = ''] = message.split(': ');
+    const { node, at: groupAt } = this.#follow(path);
+    const [, key = ''] = /: (?:unknown field|found) '?([\w.-]+)/.exec(message) ?? [];
+    const at = (isMap(node) ? stepInto(node, key)?.at : undefined) ?? groupAt;
+    return at === undefined ? '' : this.placeAt(at);
+  }
+
+  /** The offset in the text of the value at a path, or of the nearest group around it. */
+  offsetOf(path: readonly string[]): number | undefined {
+    return this.#follow(path.join('.')).at;
+  }
+
+  /** A position, as `:12:5`. */
+  placeAt(offset: number): string {
+    const { line, col } = this.#lines.linePos(offset);
+    return `:${line}:${col}`;
+  }
+
+  #follow(path: string): { node: unknown; at: number | undefined } {
     let node = this.#resolved(this.#document.contents);
     let at: number | undefined;
-    let [path = ''] = message.split(': ');
-    for (let step = stepInto(node, path); step !== undefined; step = stepInto(node, path)) {
+    let rest = path;
+    for (let step = stepInto(node, rest); step !== undefined; step = stepInto(node, rest)) {
       node = this.#resolved(step.value);
       at = step.at;
-      path = path.slice(step.name.length + 1);
+      rest = rest.slice(step.name.length + 1);
     }
-    const [, key = ''] = /: (?:unknown field|found) '?([\w.-]+)/.exec(message) ?? [];
-    at = (isMap(node) ? stepInto(node, key)?.at : undefined) ?? at;
-    return at === undefined ? '' : this.#place(at);
+    return { node, at };
   }
 
   /** Within braces, YAML reads `count: 25,000` as the value 25 and a further key. */
@@ -82,7 +99,7 @@ export class ScenarioText {
           const [found] = /^\d+(,\d[\w.]*)+/.exec(text.slice(at)) ?? [];
           if (found !== undefined)
             throw new UserError(
-              `${file}${this.#place(at)}: found ${found}; accepted: a number without commas, such as 25000 or 0.5`,
+              `${file}${this.placeAt(at)}: found ${found}; accepted: a number without commas, such as 25000 or 0.5`,
             );
         }
       },
@@ -91,11 +108,6 @@ export class ScenarioText {
 
   #resolved(node: unknown): unknown {
     return isAlias(node) ? node.resolve(this.#document) : node;
-  }
-
-  #place(offset: number): string {
-    const { line, col } = this.#lines.linePos(offset);
-    return `:${line}:${col}`;
   }
 }
 

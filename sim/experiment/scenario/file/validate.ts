@@ -45,6 +45,7 @@ export function checkScenario(place: string, scenario: Scenario): void {
     ...customMistakes('figure', 'figures', scenario.figures, () => RESERVED_FIGURES),
     ...customMistakes('check', 'checks.custom', scenario.checks.custom, checkIds),
     ...timeMistakes(scenario),
+    ...lateLoadMistakes(scenario),
     ...realSizeMistakes(scenario),
     ...faultMistakes(scenario),
     ...variantMistakes(scenario),
@@ -128,7 +129,10 @@ function algorithmMistakes({ cluster: { balancer, placement, rebalancer, replica
     family: string,
     registry: AlgorithmRegistry<C, I>,
     { name, options }: { readonly name: string | AlgorithmDefinition<unknown, C, I>; readonly options: unknown },
-  ) => algorithmErrorsOf(() => parseOptions(family, findAlgorithm(family, registry, name), options));
+  ) =>
+    algorithmErrorsOf(() => parseOptions(family, findAlgorithm(family, registry, name), options)).map(
+      (line) => `cluster.${family}: ${line}`,
+    );
   return [
     ...chosen('balancer', balancers, balancer),
     ...chosen('placement', placements, placement),
@@ -178,6 +182,14 @@ function choiceMistakes({ name, options }: Scenario['cluster']['balancer'], repl
 
 function timeMistakes({ warmup, duration }: Scenario): string[] {
   return warmup < duration ? [] : [`warmup: found ${warmup} ms; accepted: less than duration, ${duration} ms`];
+}
+
+function* lateLoadMistakes(scenario: Scenario): Generator<string> {
+  for (const [path, { at = 0 }] of loadsByPath(scenario.traffic)) {
+    if (at > 0 && isLongRun(scenario)) yield `${path}.at: found in a long run; accepted: 0, or cluster.stored: none`;
+    else if (at >= scenario.duration)
+      yield `${path}.at: found ${at} ms; accepted: before the end, ${scenario.duration} ms`;
+  }
 }
 
 function faultMistakes(scenario: Scenario): string[] {

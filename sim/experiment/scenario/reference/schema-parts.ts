@@ -19,3 +19,12 @@ export function definitionOf({ $ref = '' }: Schema): string {
 export function alternativesOf({ anyOf, oneOf, allOf }: Schema): readonly Schema[] {
   return anyOf ?? oneOf ?? allOf ?? [];
 }
+
+/** The discriminating field of a union's alternative (`kind` or `name`), and its value. */
+export function discriminatorOf(properties: Schema['properties'] = {}): readonly [field?: string, value?: string] {
+  for (const field of ['kind', 'name']) {
+    const schema = properties[field];
+    if (isSchema(schema) && typeof schema.const === 'string') return [field, schema.const];
+  }
+  return [];
+}

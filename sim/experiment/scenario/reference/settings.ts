@@ -2,7 +2,8 @@ import { settingWord } from '../../../units.ts';
 import { machineOf } from '../../cluster/machines.ts';
 import { plainUnit, shareUnit } from '../file/quantities.ts';
 import { scenarioJsonSchema } from './json-schema.ts';
-import { alternativesOf, definitionOf, definitionsOf, isSchema, type Schema } from './schema-parts.ts';
+import { alternativesOf, definitionOf, definitionsOf, discriminatorOf, isSchema, type Schema } from './schema-parts.ts';
+import { endsIn, SETTING_WORDS, usualWordsFor } from './usual-words.ts';
 
 /** A field of a scenario, or a group of fields. */
 export interface Setting {
@@ -90,11 +91,16 @@ export function allSettings(): readonly Setting[] {
   );
 }
 
-/** The settings that have all these words in their path, algorithm or description. */
+/** The settings that have all these words in their path, algorithm or description, after those that they stand for. */
 export function findSettings(words: readonly string[]): readonly Setting[] {
-  return allSettings().filter(({ path, of, meaning }) =>
+  const settings = allSettings();
+  const usual = usualWordsFor(words.join(' '), SETTING_WORDS)
+    .flatMap(({ means }) => means)
+    .flatMap((end) => settings.find(({ path }) => endsIn(path, end)) ?? []);
+  const literal = settings.filter(({ path, of, meaning }) =>
     words.every((word) => `${path} ${of} ${meaning}`.toLowerCase().includes(word.toLowerCase())),
   );
+  return [...new Set([...usual, ...literal])];
 }
 
 /** Merges identical settings that several alternatives share into one row. */
@@ -138,15 +144,6 @@ function* fieldsOf(
   for (const [name, schema] of [...Object.entries(properties), ['*', additionalProperties ?? items] as const])
     if (isSchema(schema) && name !== tag)
       yield { schema, path: parent === '' ? name : `${parent}.${name}`, of, isRequired: required.includes(name) };
-}
-
-/** The discriminating field of a union's alternative (`kind` or `name`), and its value. */
-function discriminatorOf(properties: Schema['properties'] = {}): readonly [field?: string, value?: string] {
-  for (const field of ['kind', 'name']) {
-    const schema = properties[field];
-    if (isSchema(schema) && typeof schema.const === 'string') return [field, schema.const];
-  }
-  return [];
 }
 
 function kindOf({ properties }: Schema): string | undefined {

@@ -1,0 +1,69 @@
+import { distance } from 'fastest-levenshtein';
+
+/** Compares names by their words, so that `replace_after`, `replaceAfter` and `replaceAfterMs` are the same. */
+
+/** Units and the like, which do not tell names apart. */
+const EMPTY_WORDS = ['ms', 's', 'per', 'second', 'of', 'the', 'a', 'config', 'setting', 'enabled'];
+const SPELLINGS = new Map([
+  ['num', 'count'],
+  ['number', 'count'],
+  ['retrie', 'retry'],
+  ['copie', 'copy'],
+  ['hedging', 'hedge'],
+  ['hedged', 'hedge'],
+  ['hashing', 'hash'],
+  ['grey', 'gray'],
+]);
+
+/** Words that begin with so many equal letters are related, as replica and replication are. */
+const STEM_LETTERS = 6;
+
+export function wordsOf(name: string): string[] {
+  const spaced = name.replace(/([a-z\d])([A-Z])/g, '$1 $2').toLowerCase();
+  return (spaced.match(/[a-z\d]+/g) ?? [])
+    .map((word) => word.replace(/(?<=\w{2}[^s])s$/, ''))
+    .map((word) => SPELLINGS.get(word) ?? word)
+    .filter((word) => !EMPTY_WORDS.includes(word));
+}
+
+export function hasAll(words: readonly string[], wanted: readonly string[]): boolean {
+  return wanted.length > 0 && wanted.every((word) => words.includes(word));
+}
+
+export function isSameName(a: string, b: string): boolean {
+  const spellings = (name: string) => [wordsOf(name).join(''), wordsOf(name).sort().join('')];
+  return a === b || spellings(a).some((spelling) => spelling !== '' && spellings(b).includes(spelling));
+}
+
+/** The item whose name `found` misspells: by swapped letters, or by one wrong letter in five. */
+export function misspelt<T>(found: string, items: readonly T[], nameOf: (item: T) => string): T[] {
+  const letters = (name: string) => [...name].sort().join('');
+  const slips = (item: T) => {
+    const edits = distance(found, nameOf(item));
+    return edits === 2 && letters(found) === letters(nameOf(item)) ? 1 : edits;
+  };
+  const maxSlips = found.length < 3 ? 0 : Math.max(1, found.length / 5);
+  return items
+    .filter((item) => slips(item) <= maxSlips)
+    .sort((a, b) => slips(a) - slips(b))
+    .slice(0, 1);
+}
+
+/**
+ * The items that share most with a name, the best first. An item must have half of the name's words.
+ *
+ * @param textsOf - An item's texts. A word counts the more, the earlier its text comes.
+ */
+export function rankedByWords<T>(name: string, items: readonly T[], textsOf: (item: T) => readonly string[]): T[] {
+  const stemsOf = (text: string) => wordsOf(text).map((word) => word.slice(0, STEM_LETTERS));
+  const wanted = stemsOf(name);
+  return items
+    .map((item) => {
+      const texts = textsOf(item).map(stemsOf);
+      const places = wanted.map((stem) => texts.findIndex((stems) => stems.includes(stem))).filter((at) => at >= 0);
+      return { item, shared: places.length, score: places.reduce((sum, at) => sum + 1 + 1 / (1 + at), 0) };
+    })
+    .filter(({ shared }) => shared > 0 && 2 * shared >= wanted.length)
+    .sort((a, b) => b.score - a.score)
+    .map(({ item }) => item);
+}

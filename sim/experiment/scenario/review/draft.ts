@@ -1,0 +1,135 @@
+import { isObject } from '../../../input/fields.ts';
+import { dotted, isWithin, type Path } from './outline.ts';
+
+const DATA = { count: 64 };
+const KEYS = { count: 100 };
+const LOAD = String.raw`traffic(\.loads\.[^.]+)?`;
+
+/** Valid values for what a scenario cannot do without, and for items whose positions must stay. */
+const STAND_INS: readonly (readonly [path: string, value: unknown])[] = [
+  ['duration', '1d'],
+  ['cluster', { data: DATA }],
+  ['cluster.data', DATA],
+  ['cluster.data.count', DATA.count],
+  ['cluster.(replication|writeQuorum)', 1],
+  [LOAD, { rate: 100, keys: KEYS }],
+  [`${LOAD}.keys`, KEYS],
+  [String.raw`${LOAD}.phases.\d+`, { kind: 'hot-key', at: 0, share: 0 }],
+  [String.raw`faults.\d+.at`, 0],
+  [String.raw`faults.\d+.target`, 'data-1'],
+];
+
+/** A scenario under review. Each mistake is corrected or set aside, so that it hides no other. */
+export class Draft {
+  #value: unknown;
+  readonly #moves: { readonly from: Path; readonly to: Path }[] = [];
+  readonly #setAside: Path[] = [];
+
+  constructor(value: unknown) {
+    this.#value = value;
+  }
+
+  get value(): unknown {
+    return this.#value;
+  }
+
+  at(path: Path): unknown {
+    return path.reduce<unknown>(
+      (node, step) => (Object.hasOwn(Object(node), step) ? Object(node)[step] : undefined),
+      this.#value,
+    );
+  }
+
+  /** Where the user wrote what is now at this path. */
+  originOf(path: Path): Path {
+    return this.#moves.reduceRight(
+      (now, { from, to }) => (isWithin(now, to) ? [...from, ...now.slice(to.length)] : now),
+      path,
+    );
+  }
+
+  /** Puts a value in the place of the one at `from`. A group that is already there keeps its fields. */
+  correct(from: Path, to: Path, value: unknown): void {
+    if (dotted(from) === dotted(to)) {
+      this.#trackNamedItems(from, value);
+      this.#put(to, value);
+      return;
+    }
+    this.#put(from, Array.isArray(this.at(from.slice(0, -1))) ? standInFor(from, {}) : undefined);
+    const present = this.at(to);
+    const isMerged = isObject(present) && isObject(value);
+    const parts = isMerged ? Object.keys(value).map((name) => [name]) : [[]];
+    for (const part of parts) this.#moves.push({ from: [...from, ...part], to: [...to, ...part] });
+    this.#put(to, isMerged ? { ...present, ...value } : value);
+  }
+
+  /** Removes a value or replaces it with a valid one. If that has been tried or cannot be done, its group goes. */
+  setAside(path: Path): void {
+    if (path.length === 0) return;
+    const group = path.slice(0, -1);
+    const standIn = standInFor(path, this.at(path));
+    const isRemovable = this.at(path) !== undefined && !Array.isArray(this.at(group));
+    if (this.#setAside.some((each) => dotted(each) === dotted(path)) || (standIn === undefined && !isRemovable)) {
+      this.setAside(group);
+      return;
+    }
+    this.#setAside.push(path);
+    this.#put(path, standIn);
+  }
+
+  /** Removes a group whose fields have all gone elsewhere. */
+  prune(path: Path): void {
+    const value = this.at(path);
+    if (path.length === 0 || isVariant(path) || !isObject(value) || Object.keys(value).length > 0) return;
+    this.#put(path, undefined);
+    this.prune(path.slice(0, -1));
+  }
+
+  /** The paths of the values that are no longer the user's. */
+  get gaps(): readonly Path[] {
+    return this.#setAside;
+  }
+
+  /** The items of a list that becomes a group are from then on known by their names. */
+  #trackNamedItems(path: Path, group: unknown): void {
+    const list = this.at(path);
+    if (!Array.isArray(list) || !isObject(group)) return;
+    const holder = 'loads' in group ? [...path, 'loads'] : path;
+    for (const [i, item] of list.entries())
+      this.#moves.push({ from: [...path, String(i)], to: [...holder, String(Object(item).name)] });
+  }
+
+  #put(path: Path, value: unknown): void {
+    this.#value = withValue(this.#value, path, value);
+  }
+}
+
+/** The path that a value has once its variant is applied. */
+export function settingAt(path: Path): string {
+  if (path[0] !== 'variants' || path.length < 3) return dotted(path);
+  return dotted(path[2] === 'set' ? path.slice(3) : ['cluster', ...path.slice(2)]);
+}
+
+export function isVariant(path: Path): boolean {
+  return path[0] === 'variants' && path.length === 2;
+}
+
+function standInFor(path: Path, written: unknown): unknown {
+  if (isVariant(path)) return {};
+  const setting = settingAt(path);
+  if (!/^faults\.\d+$/.test(setting))
+    return STAND_INS.find(([pattern]) => new RegExp(`^${pattern}$`).test(setting))?.[1];
+  // A fault's time and target can be checked whatever else is wrong with it.
+  const { at = 0, target = 'data-1' } = isObject(written) ? written : {};
+  return { kind: 'crash', at, target };
+}
+
+/** A copy with one value replaced, or removed if it is undefined. */
+export function withValue(node: unknown, [step, ...rest]: Path, value: unknown): unknown {
+  if (step === undefined) return value;
+  const inner = withValue(Object(node)[step], rest, value);
+  if (Array.isArray(node) || (node === undefined && step === '0'))
+    return Object.assign([...(node ?? [])], { [step]: inner });
+  const fields = Object.entries({ ...(isObject(node) && node), [step]: inner });
+  return Object.fromEntries(fields.filter(([, each]) => each !== undefined));
+}

@@ -1,0 +1,41 @@
+import { isObject } from '../../../input/fields.ts';
+import { UNLIMITED } from '../../schema/backfill-rate.ts';
+import { choicesOf, dotted, formsOf, groupAt, nameOf, type Place, takes } from './outline.ts';
+
+/** The value in the form that its place takes, such as `{ count: 9 }` for `9`. The same value if none is known. */
+export function inRightForm(place: Place): unknown {
+  const { schema, value } = place;
+  if (Array.isArray(value)) return takes(schema, 'array') ? value : (byName(place, value) ?? value);
+  if (typeof value === 'string' && takes(schema, 'number')) return numberIn(place, value) ?? value;
+  if (value === null || value === undefined || takes(schema, typeof value)) return value;
+  const items = formsOf(schema).find((form) => form.items)?.items;
+  if (isObject(items)) return takes(items, typeof value) ? [value] : value;
+  if (typeof value === 'string' && choicesOf(schema).length > 0 && /^[a-z][\w-]*$/i.test(value)) {
+    const usual = formsOf(schema).find((form) => Object(form.default).kind === value)?.default;
+    return usual ?? { kind: value };
+  }
+  const group = groupAt({ ...place, value: {} });
+  if (typeof value === 'number' && group?.properties?.['count'] !== undefined) return { count: value };
+  return value === true && group?.properties !== undefined && group.required === undefined ? {} : value;
+}
+
+/** Whether a value is of the sort that a place takes: a group, a list, a switch, a number or a text. */
+export function fits(place: Place): boolean {
+  const value = inRightForm(place);
+  if (Array.isArray(value)) return takes(place.schema, 'array');
+  return value !== null && takes(place.schema, typeof value);
+}
+
+/** Variants and loads are groups by name, where other tools have lists. */
+function byName({ path }: Place, items: readonly unknown[]): object | undefined {
+  const named = items.filter(isObject).filter(({ name }) => typeof name === 'string');
+  if (named.length === 0 || named.length < items.length) return undefined;
+  const group = Object.fromEntries(named.map(({ name, ...fields }) => [name, fields]));
+  return dotted(path) === 'traffic' ? { loads: group } : group;
+}
+
+function numberIn(place: Place, text: string): number | undefined {
+  if (/^(unlimited|infinite|never)$/.test(text) && /(Ms|PerS(econd)?)$/.test(nameOf(place))) return UNLIMITED;
+  const [, digits] = /^(\d+(?:\.\d+)?) ?(?:x|×|[rq]ps|(?:req|ops)?\/s)?$/.exec(text) ?? [];
+  return digits === undefined || takes(place.schema, 'string') ? undefined : Number(digits);
+}

@@ -1,0 +1,51 @@
+import type { Path } from './outline.ts';
+
+/** What to write in the place of a mistake. */
+export interface Correction {
+  readonly path: Path;
+  readonly value: unknown;
+  /** The fields that differ, if the rest of a group stays as it is written. */
+  readonly changes?: object | undefined;
+  /** What the setting or choice does, where the user knew it by another name. */
+  readonly meaning?: string | undefined;
+}
+
+/** A setting or a choice that may be what the user looks for. */
+export interface Neighbour {
+  readonly name: string;
+  readonly meaning: string;
+}
+
+/** What is known about a name that evenkeel does not have. */
+export interface Advice {
+  /** Alternatives, the likeliest first. */
+  readonly corrections: readonly Correction[];
+  readonly nearest?: readonly Neighbour[];
+  readonly remark?: string | undefined;
+}
+
+/** A mistake in the names or the form of a scenario. `path` leads to what must be replaced. */
+export type Misnomer = Advice & { readonly path: Path } & (
+    | {
+        readonly kind: 'unknown-field';
+        /** The known group around it, where that is not its parent. */
+        readonly group?: Path;
+        readonly accepted: readonly string[];
+        readonly owner?: Neighbour | undefined;
+      }
+    | { readonly kind: 'unknown-choice'; readonly found: string; readonly accepted: readonly string[] }
+    | { readonly kind: 'misplaced-choice'; readonly found: string; readonly home: string }
+    | { readonly kind: 'wrong-form'; readonly found: unknown }
+  );
+
+/** A value that one of the loader's checks has refused, in that check's words. */
+export interface Refusal {
+  readonly kind: 'refused';
+  /** Where the value is written; empty if the check does not say. */
+  readonly path: Path;
+  /** The value's path once its variant is applied. */
+  readonly setting: string;
+  readonly message: string;
+}
+
+export type Mistake = Misnomer | Refusal;

@@ -1,0 +1,64 @@
+import { isObject } from '../../../input/fields.ts';
+import { isAt } from '../file/override.ts';
+import { type Draft, settingAt } from './draft.ts';
+import type { Refusal } from './mistake.ts';
+import { isWithin, type Path } from './outline.ts';
+
+/** Each check begins its message with a path, after the option that set the value. An unknown key comes next. */
+const PLACE = /^(?:(?:set \S+|--[\w-]+): )?([^\s:]+): (?:(?:unknown field |found ['"])([^'";,]+))?/;
+
+/** The settings that are checked against others: if those are set aside, a refusal says nothing about the user's. */
+const DEPENDENCIES: readonly (readonly [dependent: RegExp, basis: RegExp])[] = [
+  [
+    /^faults\.\d+\.(target|other)|^cluster\.(data$|data\.(count|overrides)|\w+\.racks|stored)/,
+    /^cluster(\.(import|zones|racksPerZone|(data|gateways|metadata|clients)(\.(count|standby|overrides.*))?))?$/,
+  ],
+  [/^cluster\.(replication|writeQuorum|balancer\.options)/, /^cluster(\.(replication|code))?$/],
+  [/^(slo|gate|answeredBy|predictions)\b|\.expect\./, /^(figures|checks(\.custom)?|traffic\.loads)$/],
+  [/^(baseline|predictions)/, /^variants$/],
+];
+
+/** Finds the place in the draft that a line of the loader's error is about. */
+export function refusalOf(message: string, draft: Draft): Refusal {
+  const names = Object.keys(Object(draft.at(['variants'])));
+  const variant = names.find((name) => message.startsWith(`variants.${name}: `));
+  const inner = variant === undefined ? null : PLACE.exec(message.slice(`variants.${variant}: `.length));
+  const [, setting = '', key] = inner ?? PLACE.exec(message) ?? [];
+  const group =
+    variant !== undefined && inner ? placeInVariant(draft, variant, setting) : stepsOf(draft.value, setting);
+  const holder = draft.at(group);
+  const path = key !== undefined && isObject(holder) && Object.hasOwn(holder, key) ? [...group, key] : group;
+  return { kind: 'refused', path, setting, message };
+}
+
+/** Whether a refusal may only be due to a value that was set aside. */
+export function isConsequence({ path, setting }: Refusal, { gaps }: Draft): boolean {
+  return gaps.some((gap) => {
+    // The stand-in for a fault keeps the user's time and target.
+    const isKept = path.length > gap.length && /^faults\.\d+\.(at|target)$/.test(setting);
+    if (isWithin(gap, path) || (isWithin(path, gap) && !isKept)) return true;
+    if (gap[0] === 'variants' && gap.length > 1 && !isWithin(path, gap.slice(0, 2))) return false;
+    return DEPENDENCIES.some(([dependent, basis]) => dependent.test(setting) && basis.test(settingAt(gap)));
+  });
+}
+
+/** The field of a variant that gives a setting its value, or else the variant as a whole. */
+function placeInVariant(draft: Draft, name: string, setting: string): Path {
+  const variant = ['variants', name];
+  const keysAt = (path: Path) => Object.keys(Object(draft.at(path))).map((key) => [...path, key]);
+  const fields = [...keysAt(variant), ...keysAt([...variant, 'set'])];
+  const field = fields.findLast((each) => isAt({ path: setting }, settingAt(each)));
+  if (field === undefined) return fields.findLast((each) => isAt({ path: settingAt(each) }, setting)) ?? variant;
+  return [...field, ...stepsOf(draft.at(field), setting.slice(settingAt(field).length + 1))];
+}
+
+/** Splits a dotted path by the keys that a value has, since those may hold dots themselves. */
+function stepsOf(value: unknown, path: string): Path {
+  if (path === '') return [];
+  const keys = typeof value === 'object' && value !== null ? Object.keys(value) : [];
+  const key = keys
+    .filter((each) => isAt({ path }, each))
+    .sort()
+    .at(-1);
+  return key === undefined ? path.split('.') : [key, ...stepsOf(Object(value)[key], path.slice(key.length + 1))];
+}

@@ -1,0 +1,144 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { ROOT } from '../../../testdata/trials.ts';
+import { messageOf } from '../../user-error.ts';
+import { scenarioFiles } from '../file/find.ts';
+import { readScenario } from '../file/read.ts';
+import { checkSetup, loadScenario } from '../load.ts';
+import { allSettings, findSettings } from '../reference/settings.ts';
+import { CHOICE_WORDS, endsIn, SETTING_WORDS } from '../reference/usual-words.ts';
+import { firstMisnomers } from './misnomers.ts';
+import { findChoices } from './unknown-choices.ts';
+
+const CLUSTER = 'cluster: { data: { count: 6 } }';
+const TRAFFIC = 'traffic: { rate: 100, keys: { count: 50 } }';
+
+const folder = await mkdtemp(join(tmpdir(), 'evenkeel-review-'));
+afterAll(() => rm(folder, { recursive: true }));
+
+const misnomerIn = (line: string) => firstMisnomers({ ...parse(`${CLUSTER}\n${TRAFFIC}`), ...parse(line) })[0];
+
+async function errorsOf(...lines: string[]): Promise<string[]> {
+  await writeFile(join(folder, 'a.yaml'), lines.join('\n'));
+  return loadScenario(folder, 'a.yaml', [])
+    .then((loaded) => checkSetup(folder, 'a.yaml', loaded, Object.keys(loaded.scenario.variants)))
+    .then(
+      () => [],
+      (error: unknown) => messageOf(error).split('\n'),
+    );
+}
+
+const linesOf = (errors: readonly string[]) => errors.map((error) => Number(error.split(':')[1]));
+
+describe('an unknown name', () => {
+  it.each([
+    ['traffic: { keys: { count: 5, size: 1kb } }', 'traffic/sizes', '1kb'],
+    ['traffic: [{ name: web, rate: 5 }]', 'traffic', { loads: { web: { rate: 5 } } }],
+    ['faults: [{ kind: hot-key, at: 1s }]', 'traffic/phases/0', { kind: 'hot-key', at: '1s' }],
+    ['faults: [{ kind: rack-failure }]', 'faults/0', { kind: 'crash', mode: 'machine' }],
+    ['faults: [{ type: crash }]', 'faults/0/kind', 'crash'],
+    ['cluster: { num_gateways: 4 }', 'cluster/gateways/count', 4],
+    ['cluster: { placement: consistent-hash }', 'cluster/placement', 'ring'],
+    ['cluster: { balancer: consistent-hash }', 'cluster/balancer', 'ring-hash'],
+    ['cluster: { recovery: { throttle: 5mb } }', 'cluster/settings/metadata/transfers/bytesPerSecond', '5mb'],
+    ['variants: { a: { hedge: true } }', 'variants/a/set/cluster.client.hedge', {}],
+    ['variants: { a: { cluster: { data: { count: 9 } } } }', 'variants/a/set/cluster.data.count', 9],
+    ['variants: { a: { set: { trafic.rate: 9 } } }', 'variants/a/set/traffic.rate', 9],
+    ['sweep: { replicas: [2, 3] }', 'sweep/cluster.replication', [2, 3]],
+  ])('in `%s` is corrected at %s', (line, path, value) => {
+    expect(misnomerIn(line)?.corrections[0]).toMatchObject({ path: path.split('/'), value });
+  });
+
+  it.each([
+    'faults: [{ kind: crash, rate: 5 }]',
+    'variants: { a: { rateLimit: 5 } }',
+    'cluster: { cacheTtl: 5s }',
+    'cluster: { data: { count: 6 }, nodes: 9 }',
+    'constructor: 1',
+  ])('in `%s` gets no correction, which would change the question', (line) => {
+    expect(misnomerIn(line)).toMatchObject({ kind: 'unknown-field', corrections: [] });
+  });
+
+  it('gets at most three near settings, also by their descriptions', () => {
+    expect(misnomerIn('stampede: 1')?.nearest).toMatchObject([{ name: 'cluster.data.cacheCoalescesMisses' }]);
+    expect(misnomerIn('cacheTtl: 1')?.nearest).toHaveLength(3);
+  });
+
+  it.each(['scenarios', 'scenarios/incidents', 'scenarios/gate'])('is found nowhere in %s', async (shipped) => {
+    for (const file of await scenarioFiles(join(ROOT, shipped)))
+      expect.soft(firstMisnomers((await readScenario(join(ROOT, shipped, file), file)).raw), file).toEqual([]);
+  });
+});
+
+describe('usual words', () => {
+  it('stand for what exists', () => {
+    const paths = ['faults', 'traffic', ...allSettings().map(({ path }) => path)];
+    expect(
+      SETTING_WORDS.flatMap(({ means }) => means).filter((end) => !paths.some((path) => endsIn(path, end))),
+    ).toEqual([]);
+    expect(
+      CHOICE_WORDS.flatMap(({ means }) => means).filter(
+        (name) => !findChoices(name).some((each) => each.name === name),
+      ),
+    ).toEqual([]);
+  });
+
+  it('are known to the search for settings', () => {
+    expect(findSettings(['throttle'])[0]?.path).toBe('cluster.settings.metadata.transfers.bytesPerSecond');
+    expect(findChoices('least-connections')).toMatchObject([{ path: 'cluster.balancer', name: 'least-outstanding' }]);
+    expect(findChoices('noout')).toMatchObject([{ path: 'faults', name: 'pause-moves' }]);
+  });
+});
+
+describe('one run', () => {
+  it('reports the mistakes of all parts, each on its line', async () => {
+    const errors = await errorsOf(
+      'cluster:',
+      '  data: { count: 6 }',
+      '  partitions: 100',
+      '  settings: { gateway: { maxAttempts: 0 } }',
+      'traffic: { rate: fast, keys: { count: 50 } }',
+      'faults:',
+      '  - { kind: meltdown, target: data-7, at: 1s }',
+      '  - { kind: slow-disk, target: [x, y], at: soon, factor: 0 }',
+      'variants:',
+      '  a: { balancer: { name: power-of-d, options: { d: 0 } } }',
+      '  b:',
+      '    set: { cluster.replication: 7, warmup: never }',
+      'slo: { snappiness: 1, getP99Ms: low }',
+      'sweep: { cluster.gateways.count: [0, 1] }',
+    );
+    expect(linesOf(errors)).toEqual([3, 4, 5, 7, 7, 8, 8, 8, 8, 10, 12, 12, 13, 13, 14]);
+  });
+
+  it('keeps quiet about what only follows from another mistake', async () => {
+    const errors = await errorsOf(
+      'duration: long',
+      'cluster: { data: { count: many }, zones: [x, 7], replication: five, writeQuorum: 4 }',
+      TRAFFIC,
+      'faults: [{ kind: crash, target: [data-99, zone:x], at: 50s }]',
+    );
+    expect(linesOf(errors)).toEqual([1, 2, 2, 2]);
+  });
+
+  it('finds a mistake within a correction, on the line where it was written', async () => {
+    expect(await errorsOf(CLUSTER, TRAFFIC, 'faults:', '  - kind: hot-key', '    start: 1s', '    share: 2')).toEqual([
+      'a.yaml:4:5: faults.0: "hot-key" is a phase of traffic; write `phases: [ { kind: hot-key, share: 2, at: 1s } ]` under traffic instead',
+      'a.yaml:5:5: traffic.phases.0: unknown field start; write `at: 1s` (start of the phase)',
+      'a.yaml:6:5: traffic.phases.0.share: found 2; accepted: a number from 0 to 1',
+    ]);
+  });
+
+  it('counts a failure log as one entry', async () => {
+    await writeFile(join(folder, 'log.csv'), 'node,start,end\nx,0,1000\ny,500,900\n');
+    const faults = [
+      '- { kind: failure-log, file: log.csv }',
+      '- { kind: crash, target: data-9, at: 1s }',
+      '- { kind: crash, target: data-1, at: 1s }',
+    ];
+    expect(linesOf(await errorsOf(CLUSTER, TRAFFIC, 'faults:', ...faults))).toEqual([5]);
+  });
+});

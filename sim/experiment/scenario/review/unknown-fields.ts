@@ -1,0 +1,88 @@
+import { isObject } from '../../../input/fields.ts';
+import { families } from '../../schema/scenario-schema.ts';
+import { isSameName, misspelt } from '../reference/words.ts';
+import { meantSettings, nearestSettings, type Search } from './field-search.ts';
+import { inRightForm } from './forms.ts';
+import type { Correction, Misnomer } from './mistake.ts';
+import {
+  choiceAt,
+  choicesOf,
+  dotted,
+  fieldsOf,
+  isWithin,
+  meaningOf,
+  nameOf,
+  type Path,
+  type Place,
+  settingsBelow,
+} from './outline.ts';
+
+/** The settings of the cluster that a variant names without `set`. */
+const OF_VARIANT = [...families, 'code'].map((name) => `cluster.${name}`);
+
+/** Explains a field that its group does not have. An unknown group is explained field by field, if any is known. */
+export function unknownField(top: Place, group: Place, name: string, value: unknown): Misnomer[] {
+  const siblings = fieldsOf(group).filter((field) => nameOf(field) !== '$schema');
+  const settings = searchedSettings(top, group);
+  const choice = choiceAt(group);
+  const about = {
+    kind: 'unknown-field',
+    group: group.path,
+    accepted: siblings.map(nameOf),
+    owner: choice?.summary ? { name: choice.name, meaning: choice.summary } : undefined,
+  } as const;
+
+  const explain = (steps: Path, value: unknown): Misnomer[] => {
+    const path = [...group.path, ...steps];
+    const sample = group.path[0] === 'sweep' && Array.isArray(value) ? value[0] : value;
+    const search: Search = { name: dotted(steps), value: sample, group: group.path, siblings, settings };
+    const { places = [], remark } = meantSettings(search) ?? {};
+    const corrections = places
+      .filter((place) => canTake(place, group, value))
+      .map((place) => correctionTo(place, path, value));
+    if (corrections.length > 0) return [{ ...about, path, corrections, remark }];
+    const parts = isObject(value)
+      ? Object.entries(value).flatMap(([key, inner]) => explain([...steps, key], inner))
+      : [];
+    if (parts.some((part) => part.corrections.length > 0) || (parts.length > 0 && places.length > 0)) return parts;
+    const near = nearestSettings(search);
+    const nearest = near.places.map((place) => ({
+      name: siblings.some(({ path }) => dotted(path) === dotted(place.path)) ? nameOf(place) : dotted(place.path),
+      meaning: meaningOf(place),
+    }));
+    return [{ ...about, path, corrections: [], nearest, remark: near.remark }];
+  };
+  return explain([name], value);
+}
+
+/** The field of a fault, a phase or a limit is about that entry alone. */
+function searchedSettings(top: Place, group: Place): Place[] {
+  const [first = ''] = group.path;
+  const isEntry = group.path.some((step) => /^\d+$/.test(step)) || ['slo', 'gate'].includes(first);
+  if (isEntry || (first === 'variants' && group.path.length > 3) || group.path.includes('overrides'))
+    return settingsBelow(group);
+  const isAlgorithmOfVariant = first === 'variants' && group.path.length === 3;
+  return [...(isAlgorithmOfVariant ? settingsBelow(group) : []), ...settingsBelow(top)];
+}
+
+/** A correction must overwrite nothing else that the user wrote. Under `set`, a group would replace the scenario's. */
+function canTake(place: Place, group: Place, value: unknown): boolean {
+  const isGroup = isObject(value) && choicesOf(place.schema).length === 0;
+  if (group.path[0] === 'sweep') return true;
+  if (group.path[0] === 'variants' && !isWithin(place.path, group.path)) return !isGroup || place.value === undefined;
+  return place.value === undefined || isGroup || dotted(place.path.slice(0, -1)) === dotted(group.path);
+}
+
+function correctionTo(place: Place, from: Path, written: unknown): Correction {
+  const found = dotted(from).split('.').at(-1) ?? '';
+  const isSameWord = isSameName(found, nameOf(place)) || misspelt(found, [place], nameOf).length > 0;
+  const meaning = isSameWord ? undefined : meaningOf(place);
+  if (from[0] === 'sweep') return { path: ['sweep', dotted(place.path)], value: written, meaning };
+  const value = inRightForm({ ...place, value: written });
+  if (from[0] !== 'variants' || place.path[0] === 'variants') return { path: place.path, value, meaning };
+  const variant = from.slice(0, 2);
+  const setting = dotted(place.path);
+  if (typeof written === 'number' && isObject(value))
+    return { path: [...variant, 'set', `${setting}.count`], value: written };
+  return { path: [...variant, ...(OF_VARIANT.includes(setting) ? [nameOf(place)] : ['set', setting])], value, meaning };
+}
