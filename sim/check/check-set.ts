@@ -1,5 +1,4 @@
 import { ReplicaTruth } from '../record/cluster/replica-truth.ts';
-import { BlockLayout } from './block-layout.ts';
 import type { Check } from './check.ts';
 import type { CheckerInput } from './checker-input.ts';
 import { DisruptionCheck } from './consensus/disruption.ts';
@@ -79,11 +78,10 @@ export class CheckSet {
 
   constructor(input: CheckerInput) {
     const { writeQuorum, dataShards = 1, blocksOn = () => [] } = input;
-    const layout = new BlockLayout(input.partitionOf, input.blockBytes, dataShards);
     this.fatalLosses = writeQuorum - dataShards + 1;
     this.shards = dataShards > 1 ? new ShardsCheck(writeQuorum) : undefined;
     this.model = new KeyModel(input.mostKeys ?? MAX_KEYS);
-    this.stored = new PartitionBytes(layout);
+    this.stored = new PartitionBytes(input.blocksOf, dataShards);
     this.lease = new LeaseCheck(input.trueMs);
     this.needlessCopies = new NeedlessCopiesCheck(this.stored, input.placementDisruption, input.followsPlacement);
     this.restraint = new RestraintCheck(input.restraint);
@@ -91,7 +89,7 @@ export class CheckSet {
     this.revival = new RevivalCheck(blocksOn);
     this.lastCopy = new LastCopyCheck(blocksOn);
     const { model, truth, availability, resurrection } = this;
-    this.durability = new DurabilityCheck(model, truth, availability, resurrection, this.fatalLosses, layout);
+    this.durability = new DurabilityCheck(model, truth, availability, resurrection, this.fatalLosses, this.stored);
     this.rebalance = new RebalanceProgressCheck(
       input.sizesBy ?? (() => []),
       { hysteresisMs: input.hysteresisMs ?? HYSTERESIS_MS, holdMs: input.holdMs ?? 0 },
@@ -155,7 +153,7 @@ let allIds: readonly string[] | undefined;
 
 /** Ids of all checks that a record may hold: those of a set, and the one that compares several runs. */
 export function checkIds(): readonly string[] {
-  const nowhere = { writeQuorum: 3, dataShards: 2, convergeWithinMs: 0, partitionOf: () => 0 };
+  const nowhere = { writeQuorum: 3, dataShards: 2, convergeWithinMs: 0, blocksOf: () => [] };
   allIds ??= [...new CheckSet(nowhere).inOrder().map(({ id }) => id), 'I17'];
   return allIds;
 }

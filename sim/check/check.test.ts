@@ -46,7 +46,7 @@ it('the page on checks lists each of them with its kind', () => {
     id,
     mark !== undefined,
   ]);
-  const checks = new CheckSet({ writeQuorum: 3, dataShards: 2, convergeWithinMs: 0, partitionOf: () => 0 }).inOrder();
+  const checks = new CheckSet({ writeQuorum: 3, dataShards: 2, convergeWithinMs: 0, blocksOf: () => [] }).inOrder();
   const expected = [...checks.map(({ id, kind }) => [id, kind === 'liveness']), ['I17', false]];
   expect(listed.sort()).toEqual(expected.sort());
 });

@@ -105,9 +105,9 @@ export class OperationChecks {
     const { op, key, status, generation, checksum } = event;
     const calledMs = nowMs - event.latencyMs;
     if (op === 'delete') capacity.onDelete(event, nodeId, nowMs);
+    if (status === 'unknown' || generation > 0) stored.onWrite(key, nowMs);
     if (status === 'ok' && generation > 0) {
       if (op === 'put') oneContent.onPut(event, nodeId, nowMs);
-      stored.onWrite(event, nowMs);
       this.listing.onWrite(event, calledMs, nodeId, nowMs);
     }
     const history = model.of(key);

@@ -21,9 +21,9 @@ export const CHECK_MUTANTS: readonly Mutant[] = [
     description: 'all blocks of an object are assumed to be in the partition of its first one',
     edits: [
       {
-        file: 'sim/check/block-layout.ts',
-        find: 'this.#partitionOf(blockName(key, position))',
-        replace: 'this.#partitionOf(blockName(key, 0))',
+        file: 'sim/check/redundancy/partition-bytes.ts',
+        find: 'new Set(blocks.map(',
+        replace: 'new Set(blocks.slice(0, 1).map(',
       },
     ],
     expects: ['I1'],

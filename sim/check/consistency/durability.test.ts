@@ -99,19 +99,18 @@ describe('I1 durability', () => {
   });
 
   it('looks for every block of a large object in its own partition', () => {
-    for (const [sizeBytes, expected] of [
-      [150, 'held'],
-      [100, 'violated'],
+    for (const [partitions, expected] of [
+      [[0, 1], 'held'],
+      [[0], 'violated'],
     ] as const) {
       const { checker, put, map, finish } = stage({
-        partitionOf: (name) => (name === 'k/1' ? 1 : 0),
-        blockBytes: 100,
+        blocksOf: () => partitions.map((partition) => ({ id: `k/${partition}`, partition, sizeBytes: 100 })),
       });
       map(0, 1, [
         ['c', 'd'],
         ['a', 'b'],
       ]);
-      put(100, 1, 11, { key: 'k', sizeBytes });
+      put(100, 1, 11, { key: 'k' });
       for (const node of ['a', 'b']) checker.diskDestroyed(node, 200);
       checker.onEvent('metadata-0', { kind: 'lost', id: 'x', partition: 1 }, 300);
       checker.verifyReadBack('k', undefined, 'bad-gateway');

@@ -30,13 +30,8 @@ export class KeyHistory {
   unsampled = false;
   /** Operations on the key since then. */
   unsampledOperations = 0;
-  /**
-   * Blocks of some version may be in any partition: those of a copy are where its source's are, and the number of
-   * blocks of a write in doubt is unknown.
-   */
+  /** A write is in doubt, and its blocks may be in any partition. */
   scattered = false;
-  /** Size of the largest version that was acknowledged. */
-  mostBytes = 0;
   /** Oldest first; generations rise. */
   readonly #versions: KnownVersion[] = [];
   /** The last of them, which nearly every operation reads: saves access to the rest of the history. */

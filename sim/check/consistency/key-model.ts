@@ -51,7 +51,6 @@ export class KeyModel {
   preload(key: string, generation: number, checksum: number, sizeBytes = 0): void {
     const history = this.of(key);
     if (history === undefined) return;
-    history.mostBytes = sizeBytes;
     const sinceMs = Number.NEGATIVE_INFINITY;
     history.learn({
       generation,
@@ -66,8 +65,7 @@ export class KeyModel {
   recordWrite(event: OperationEvent, history: KeyHistory, nowMs: number): void {
     const { op, status, generation, checksum, sizeBytes } = event;
     const deleted = op === 'delete';
-    if (op === 'copy' || (op === 'put' && status === 'unknown')) history.scattered = true;
-    history.mostBytes = Math.max(history.mostBytes, sizeBytes);
+    if (!deleted && status === 'unknown') history.scattered = true;
     if (status === 'unknown') {
       if (deleted) history.doubtDelete();
       else history.doubtPut(checksum);

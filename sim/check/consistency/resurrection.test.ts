@@ -4,7 +4,7 @@ import { Checker } from '../checker.ts';
 import { operation } from '../testdata/check-events.ts';
 
 function stage() {
-  const checker = new Checker({ writeQuorum: 2, convergeWithinMs: 1, partitionOf: () => 0 });
+  const checker = new Checker({ writeQuorum: 2, convergeWithinMs: 1, blocksOf: () => [] });
   const report = (nowMs: number, change: Partial<OperationEvent>) =>
     checker.onEvent('client-1', operation(change), nowMs);
   const verdict = (id: string) => {
@@ -101,7 +101,7 @@ describe('conditions', () => {
 describe('bounded staleness', () => {
   it('lets a read be as old as it may, and no older', () => {
     const run = (staleWithinMs: number) => {
-      const checker = new Checker({ writeQuorum: 2, convergeWithinMs: 1, partitionOf: () => 0, staleWithinMs });
+      const checker = new Checker({ writeQuorum: 2, convergeWithinMs: 1, blocksOf: () => [], staleWithinMs });
       const report = (nowMs: number, change: Partial<OperationEvent>) =>
         checker.onEvent('client-1', operation(change), nowMs);
       report(100, { op: 'put', generation: 1, checksum: 11 });

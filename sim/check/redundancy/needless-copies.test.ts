@@ -2,10 +2,9 @@ import { describe, expect, it } from 'vitest';
 import type { MoveCause } from '../../algorithms/cluster-map.ts';
 import type { Disruption } from '../../algorithms/placements/placement.ts';
 import type { FaultRecord } from '../../record/schema.ts';
-import { BlockLayout } from '../block-layout.ts';
-import { operation, verdictLine } from '../testdata/check-events.ts';
+import { verdictLine } from '../testdata/check-events.ts';
 import { NeedlessCopiesCheck } from './needless-copies.ts';
-import { PartitionBytes } from './partition-bytes.ts';
+import { type BlocksOf, PartitionBytes } from './partition-bytes.ts';
 
 const join: FaultRecord = {
   kind: 'add-nodes',
@@ -18,16 +17,20 @@ const join: FaultRecord = {
 
 const GARBAGE_MS = 5_000;
 
+/** The blocks of the version that was committed last. */
+let committed: ReturnType<BlocksOf> = [];
+
 /** 100 partitions of 10 bytes each, long before anything moves. */
 function stock(): PartitionBytes {
-  const stored = new PartitionBytes(new BlockLayout((key) => Number(key)));
+  const stored = new PartitionBytes(() => committed);
   for (let key = 0; key < 100; key++) put(stored, key, 10, 0);
   stored.countTurnoverFrom(join.startMs, GARBAGE_MS);
   return stored;
 }
 
 function put(stored: PartitionBytes, key: number, sizeBytes: number, nowMs: number): void {
-  stored.onWrite(operation({ op: 'put', key: String(key), sizeBytes, generation: 1 }), nowMs);
+  committed = [{ id: `${key} at ${nowMs}`, partition: key, sizeBytes }];
+  stored.onWrite(String(key), nowMs);
 }
 
 function verdict(
@@ -107,15 +110,6 @@ describe('I9 needless copies', () => {
     expect(verdict(moves(551 + seen), 1_000, { stored })).toBe(
       'violated: 1629 bytes were moved, 1.63 times the least of 1000; 1.55 times are accepted and 78 bytes that were written meanwhile or were garbage',
     );
-  });
-
-  it('allows for all versions that ever existed if a copy may refer to them', () => {
-    const stored = stock();
-    put(stored, 1, 400, 100);
-    put(stored, 1, 10, 200);
-    expect(verdict(moves(560), 1_000, { stored })).toContain('violated');
-    stored.onWrite(operation({ op: 'copy', key: '99', sizeBytes: 10, generation: 1 }), 300);
-    expect(verdict(moves(560), 1_000, { stored })).toContain('held');
   });
 
   it('grants more where the bytes lie in few partitions', () => {

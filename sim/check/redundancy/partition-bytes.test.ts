@@ -1,29 +1,39 @@
 import { describe, expect, it } from 'vitest';
-import { BlockLayout } from '../block-layout.ts';
-import { operation } from '../testdata/check-events.ts';
-import { PartitionBytes } from './partition-bytes.ts';
+import { type BlocksOf, PartitionBytes } from './partition-bytes.ts';
+
+/** A stand-in for metadata's versions, and the count of their bytes. `commit` returns the new total. */
+function committedVersions(dataShards = 1) {
+  const versions = new Map<string, ReturnType<BlocksOf>>();
+  const stored = new PartitionBytes((key) => versions.get(key) ?? [], dataShards);
+  const commit = (key: string, blocks: ReturnType<BlocksOf>, nowMs = 0) => {
+    versions.set(key, blocks);
+    stored.onWrite(key, nowMs);
+    return stored.total;
+  };
+  return { stored, commit };
+}
+
+const block = (id: string, partition: number, sizeBytes: number) => ({ id, partition, sizeBytes });
 
 describe('PartitionBytes', () => {
-  it('counts the newest version of each key, by partition', () => {
-    const stored = new PartitionBytes(new BlockLayout((key) => Number(key.at(0))));
-    for (let i = 0; i < 20; i++) {
-      stored.onWrite(operation({ op: 'put', key: `${i % 2}-${i}`, sizeBytes: 10, generation: 1 + i }));
-    }
-    expect([stored.bytes(0), stored.total]).toEqual([100, 200]);
-    stored.onWrite(operation({ op: 'put', key: '0-0', sizeBytes: 30, generation: 50 }));
-    stored.onWrite(operation({ op: 'delete', key: '0-2', sizeBytes: 0, generation: 51 }));
-    stored.onWrite(operation({ op: 'copy', key: '1-new', sizeBytes: 5, generation: 52 }));
-    expect(stored.bytes(0)).toBe(110);
-    expect([stored.bytes(1), stored.total]).toEqual([105, 215]);
+  it('counts each block of the newest version where it lies', () => {
+    const { stored, commit } = committedVersions();
+    commit('k', [block('a', 2, 100), block('b', 1, 50)]);
+    expect([0, 1, 2].map((partition) => stored.bytes(partition))).toEqual([0, 50, 100]);
+    stored.countTurnoverFrom(0);
+    commit('k', [block('c', 1, 20)]);
+    expect([0, 1, 2].map((partition) => stored.bytes(partition))).toEqual([0, 20, 0]);
+    expect([stored.total, stored.turnover(1)]).toEqual([20, 50 + 20]);
   });
 
-  it('counts each block of a large object where it lies', () => {
-    const stored = new PartitionBytes(new BlockLayout((name) => Number(name.at(-1)), 100));
-    stored.onWrite(operation({ op: 'put', key: 'k0', sizeBytes: 250, generation: 1 }));
-    expect([0, 1, 2, 3].map((partition) => stored.bytes(partition))).toEqual([100, 100, 50, 0]);
-    stored.countTurnoverFrom(0);
-    stored.onWrite(operation({ op: 'put', key: 'k0', sizeBytes: 120, generation: 2 }));
-    expect([0, 1, 2, 3].map((partition) => stored.bytes(partition))).toEqual([100, 20, 0, 0]);
-    expect([stored.total, stored.turnover(1)]).toEqual([120, 100 + 20]);
+  it('counts a block once, for as long as a copy or a completed upload refers to it', () => {
+    const { stored, commit } = committedVersions();
+    const blocks = [block('a', 0, 100)];
+    const totals = [commit('part', blocks), commit('whole', blocks), commit('part', []), commit('whole', [])];
+    expect([totals, stored.bytes(0)]).toEqual([[100, 100, 100, 0], 0]);
+  });
+
+  it('counts one shard under an erasure code', () => {
+    expect(committedVersions(4).commit('k', [block('a', 0, 100)])).toBe(25);
   });
 });

@@ -19,7 +19,7 @@ export function stage(change: Partial<CheckerInput> = {}) {
   const checker = new Checker({
     writeQuorum: 2,
     convergeWithinMs: 60_000,
-    partitionOf: (key) => (key.startsWith('0') ? 0 : 1),
+    blocksOf: (key) => [{ id: key, partition: key.startsWith('0') ? 0 : 1, sizeBytes: 1 }],
     ...change,
   });
   const base: Operation = {
