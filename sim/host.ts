@@ -222,6 +222,11 @@ export interface Disk {
   readonly fileSystem?: FileSystemSpace | undefined;
 }
 
+export interface Resources {
+  /** For how long each resource, such as processor and disk, has been in use. Half of its cores count half. */
+  busyMs(): readonly number[];
+}
+
 export interface FileSystemSpace {
   readonly sizeBytes: number;
   readonly freeBytes: number;
@@ -247,6 +252,8 @@ export interface Host {
   readonly network: Network;
   readonly disk: Disk;
   readonly trace: Trace;
+  /** Absent where the machine cannot tell. */
+  readonly resources?: Resources | undefined;
   /**
    * Crashes this process at once, as after a failed sync or a broken invariant. None of its handlers runs afterwards.
    */

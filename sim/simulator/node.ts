@@ -129,6 +129,12 @@ export class SimulatedNode {
     };
   }
 
+  /** The busy time of its cores, its disk's slots and its disk's channel. */
+  busyMs(): readonly number[] {
+    const { cpu, disk, diskChannelBusyMs } = this.gauges();
+    return [cpu.busyMs / cpu.servers, disk.busyMs / disk.servers, diskChannelBusyMs];
+  }
+
   /** Starts a new interval for the highest queues. */
   resetPeaks(): void {
     this.cpu.gauge.resetPeak();

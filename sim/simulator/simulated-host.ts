@@ -11,6 +11,7 @@ import type {
   NodeId,
   Random,
   RandomStream,
+  Resources,
   Service,
   TimerHandler,
   TimerId,
@@ -50,6 +51,7 @@ export class SimulatedHost implements Host {
   readonly network: Network;
   readonly disk: Disk;
   readonly trace: Trace;
+  readonly resources: Resources;
   readonly #world: WorldAccess;
   readonly #node: SimulatedNode;
   readonly #life: number;
@@ -66,6 +68,7 @@ export class SimulatedHost implements Host {
     this.network = new SimulatedNetwork(world, node);
     this.disk = new SimulatedDiskPort(node);
     this.trace = new SimulatedTrace(world, node);
+    this.resources = { busyMs: () => node.busyMs() };
   }
 
   abort(reason: string): void {

@@ -21,6 +21,12 @@ export interface RebalanceNode {
   /** As of its last heartbeat. It lags behind the map: a replica that moved away counts until it is dropped. */
   readonly usedBytes: number;
   readonly capacityBytes: number;
+  /**
+   * The share of the last few seconds for which its processor or its disk was busy, whichever is more: 0 to 1. A
+   * saturated node completes few requests, so by `traffic` alone it looks cool. Absent for a node that has just started
+   * or is not up, in long runs, and on real processes.
+   */
+  readonly busyShare?: number | undefined;
 }
 
 /**

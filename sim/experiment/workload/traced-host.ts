@@ -27,6 +27,7 @@ export function tracedHost(host: Host, causality: Causality): Host {
     incarnation: host.incarnation,
     clock: host.clock,
     random: host.random,
+    resources: host.resources,
     timers: new TracedTimers(host.timers, causality),
     network: new TracedNetwork(host.id, host.network, causality),
     disk: new TracedDisk(host.id, host.disk, causality),

@@ -64,6 +64,7 @@ const node = z.object({
   accepts: z.boolean(),
   usedBytes: number,
   capacityBytes: number.nullable().describe('null if it has no limit'),
+  busyShare: number.optional().describe('of its processor or disk, from 0 to 1; absent if unknown'),
 } satisfies Fields<RebalanceNode>);
 const traffic = z.object({
   requestsPerS: number,

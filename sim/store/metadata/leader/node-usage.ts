@@ -6,6 +6,7 @@ interface Usage {
   usedBytes: number;
   capacityBytes: number;
   readOnly: boolean;
+  busyShare: number | undefined;
   /** Committed since: the beat may not have counted it yet. */
   writtenBytes: number;
 }
@@ -24,8 +25,8 @@ export class NodeUsage {
     this.#ratios = ratios;
   }
 
-  report(node: NodeId, usedBytes: number, capacityBytes: number, readOnly: boolean): void {
-    this.#byNode.set(node, { usedBytes, capacityBytes, readOnly, writtenBytes: 0 });
+  report(node: NodeId, usedBytes: number, capacityBytes: number, readOnly: boolean, busyShare?: number): void {
+    this.#byNode.set(node, { usedBytes, capacityBytes, readOnly, busyShare, writtenBytes: 0 });
   }
 
   /** A block was committed there. */
@@ -40,6 +41,10 @@ export class NodeUsage {
 
   usedBytes(node: NodeId): number {
     return this.#byNode.get(node)?.usedBytes ?? 0;
+  }
+
+  busyShare(node: NodeId): number | undefined {
+    return this.#byNode.get(node)?.busyShare;
   }
 
   /**
