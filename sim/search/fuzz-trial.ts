@@ -7,6 +7,7 @@ import { withReadCache } from './draw-cache.ts';
 import { drawCluster } from './draw-cluster.ts';
 import { drawFaults } from './draw-faults.ts';
 import { withHotspotSettings } from './draw-hotspots.ts';
+import { withNewDataPolicy } from './draw-new-data.ts';
 import { drawBlockWrites, drawTraffic } from './draw-traffic.ts';
 import { Draws } from './draws.ts';
 import type { Mode } from './fault-source.ts';
@@ -56,7 +57,10 @@ export function drawTrial(seed: number, focus?: FocusName): FuzzTrial {
   };
   const shaped =
     shape?.(drawn, seed) ?? (blockWrites === undefined ? drawn : withBlockSize(blockWrites.blockBytes, drawn));
-  const bare = focus === undefined ? withReadCache(withHotspotSettings(shaped, seed), seed) : shaped;
+  const bare =
+    focus === undefined
+      ? [withHotspotSettings, withReadCache, withNewDataPolicy].reduce((input, change) => change(input, seed), shaped)
+      : shaped;
   const { cluster, duration: durationMs } = scenarioSchema.parse(bare);
   const faults = drawFaults(seed, cluster, durationMs, mode, sources);
   return { seed, mode, input: { ...bare, faults: script?.(faults, seed, cluster) ?? faults } };

@@ -36,6 +36,7 @@ export function describeCause({ kind, firstKey = '', lastKey = '', tenant }: Hot
     range: `the range ${formatKeyRange({ firstKey, lastKey })}`,
     tenant: whose,
     data: 'too much data for the disk’s speed',
+    'new-data': 'new data',
     'slow-device': 'a slow device',
     'cold-cache': 'a cold cache',
     repair: 'copies for repair or rebalancing',

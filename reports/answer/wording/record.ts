@@ -1,5 +1,6 @@
 import type { RecordFacts } from '../../../sim/notices/record.ts';
 import { formatMs } from '../../../sim/units.ts';
+import { formatPercent } from '../format.ts';
 import { describeExposure } from './scenario.ts';
 import type { Wording } from './wording.ts';
 
@@ -30,6 +31,14 @@ export const RECORD_WORDING: Wording<RecordFacts> = {
         `a machine that stays down is replaced after ${both(replacedMs)}, and ${copied}`,
       'Requests are not sped up: their latencies and availability are those around failures, not those of the whole log',
     ];
+  },
+  'choices-unmet': ({ blocks, unmet, short, trial }) => {
+    const where = trial === undefined ? '' : ` (${trial.variant}, seed ${trial.seed})`;
+    const found = `For ${formatPercent(unmet / blocks)} of the new blocks, no partition had the nodes that the policy chose${where}`;
+    if (short === undefined) return found;
+    const setting = short.got === 0 ? 'cluster.rebalancer and cluster.partitions' : 'cluster.partitions';
+    const shares = `${formatPercent(short.got / blocks)} of the blocks in place of ${formatPercent(short.chosen / blocks)}`;
+    return [found, `So ${short.node} got ${shares}; see ${setting}`];
   },
   'bulk-fill': () => 'The store was filled in bulk, so balancers and caches saw no puts before time 0',
   unanswered: ({ requests, cause }) =>

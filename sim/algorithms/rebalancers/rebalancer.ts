@@ -24,7 +24,7 @@ export interface RebalanceNode {
   /**
    * The share of the last few seconds for which its processor or its disk was busy, whichever is more: 0 to 1. A
    * saturated node completes few requests, so by `traffic` alone it looks cool. Absent for a node that has just started
-   * or is not up, in long runs, and on real processes.
+   * or is down, in long runs, and on real processes.
    */
   readonly busyShare?: number | undefined;
 }

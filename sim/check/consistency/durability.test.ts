@@ -88,7 +88,9 @@ describe('I1 durability', () => {
       ['copy', 'held'],
       ['put', 'violated'],
     ] as const) {
-      const { checker, put, map, finish } = stage();
+      const { checker, put, map, finish } = stage({
+        blocksOf: () => [{ id: 'x', partition: op === 'copy' ? 1 : 0, sizeBytes: 1 }],
+      });
       map(0, 1, [ABC, ABC]);
       put(100, 1, op === 'copy' ? 0 : 11, { key: '0k', op });
       for (const node of ['a', 'b']) checker.diskDestroyed(node, 200);

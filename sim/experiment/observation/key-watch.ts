@@ -6,6 +6,7 @@ import { KeySample } from '../../traffic/key-space/key-sample.ts';
 import type { Load, TrafficPlan } from '../../traffic/plan.ts';
 import type { TrafficRequest } from '../../traffic/request.ts';
 import { rangeLengthOf } from '../cluster/key-ranges.ts';
+import { placesNewData } from '../schema/new-data.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
 
 /** How many recent requests are remembered with their tenant. Must exceed the number of requests in flight. */
@@ -14,12 +15,14 @@ const MAX_REMEMBERED = 50_000;
 /** Records which keys the loads request, for the key map of ordered keys and to attribute requests to tenants. */
 export class KeyWatch implements KeyFacts {
   readonly rangeLength: number | undefined;
+  readonly placesNewData: boolean;
   readonly #plan: TrafficPlan;
   readonly #sample: KeySample | undefined;
   readonly #tenants: LRUCache<string, string> | undefined;
 
   constructor(cluster: ClusterSpec, plan: TrafficPlan) {
     this.#plan = plan;
+    this.placesNewData = placesNewData(cluster);
     if (plan.names.length > 1) this.#tenants = new LRUCache({ max: MAX_REMEMBERED });
     if (cluster.keyLayout !== 'ordered') return;
     this.rangeLength = rangeLengthOf(cluster);

@@ -1,8 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterMap, MapNode, Membership } from '../../algorithms/cluster-map.ts';
-import { BlockLayout } from '../../check/block-layout.ts';
 import { PartitionBytes } from '../../check/redundancy/partition-bytes.ts';
-import { operation } from '../../check/testdata/check-events.ts';
 import { MembershipBytes } from './membership.ts';
 
 /** 12 partitions of 10 bytes, one replica each, given to `owners` in turn. */
@@ -28,9 +26,8 @@ function mapOf(epoch: number, members: Readonly<Record<string, Membership>>, own
 }
 
 function followed(...maps: readonly ClusterMap[]): MembershipBytes {
-  const stored = new PartitionBytes(new BlockLayout((key) => Number(key)));
-  for (let key = 0; key < 12; key++)
-    stored.onWrite(operation({ op: 'put', key: String(key), sizeBytes: 10, generation: 1 }));
+  const stored = new PartitionBytes((key) => [{ id: key, partition: Number(key), sizeBytes: 10 }]);
+  for (let key = 0; key < 12; key++) stored.onWrite(String(key));
   const bytes = new MembershipBytes(stored);
   const [first, ...others] = maps;
   if (first !== undefined) bytes.setMap(first);

@@ -22,6 +22,8 @@ export class OwnedData {
   readonly #timeline: MoveTimeline;
   readonly #buckets: Buckets;
   readonly #samples: Sample[] = [];
+  /** The partitions that had data while their first owners held them. One that moved empty took nothing from them. */
+  readonly #hadData = new Set<number>();
 
   constructor(
     nodes: readonly TrackedNode[],
@@ -73,7 +75,9 @@ export class OwnedData {
       const before = holdersOf(first[partition] ?? entry);
       const now = holdersOf(entry);
       for (const id of now) add(id, before.includes(id) ? 'keptBytes' : 'gainedBytes', bytes);
-      for (const id of before) if (!now.includes(id)) add(id, 'givenBytes', bytes);
+      const givers = before.filter((id) => !now.includes(id));
+      if (bytes > 0 && (givers.length === 0 || this.#samples.length === 0)) this.#hadData.add(partition);
+      if (this.#hadData.has(partition)) for (const id of givers) add(id, 'givenBytes', bytes);
     }
     return [...byId.values()];
   }

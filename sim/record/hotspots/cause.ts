@@ -11,6 +11,7 @@ export interface Evidence {
   readonly clientWork: { readonly own: number; readonly peers: number };
   readonly copyWork: { readonly own: number; readonly peers: number };
   readonly compactionWork: { readonly own: number; readonly peers: number };
+  readonly newDataWork: { readonly own: number; readonly peers: number };
   /** The work that the node would save if its cache hit as often as its peers' caches. */
   readonly coldWork: number;
   /** The node's stored bytes, and its time per read, as ratios to those of its peers. */
@@ -50,6 +51,7 @@ export function causeOfNode(evidence: Evidence, rangeLength: number | undefined)
   if (compactionWork.own - compactionWork.peers > needed) return { kind: 'compaction' };
   const keys = dominantKeys(items, Math.max(MIN_SHARE.keys, needed / clientWork.own), rangeLength);
   if (keys !== undefined) return keys;
+  if (evidence.newDataWork.own - evidence.newDataWork.peers > needed) return { kind: 'new-data' };
   if (coldWork > Math.max(needed, MIN_SHARE.cold * work)) return { kind: 'cold-cache' };
   const surplus = dataRatio * readTimeRatio - 1;
   if (surplus >= MIN_DATA_SURPLUS && surplus * clientWork.peers > needed) return { kind: 'data' };
@@ -61,6 +63,7 @@ export function causeOfNode(evidence: Evidence, rangeLength: number | undefined)
 }
 
 export function causeOfPartition(items: readonly WorkItem[], rangeLength: number | undefined): HotspotCause {
+  if (dominantGroup(items, ({ isPlaced }) => isPlaced, MIN_EXPLAINED_SHARE)[0]?.isPlaced) return { kind: 'new-data' };
   return dominantKeys(items, MIN_EXPLAINED_SHARE, rangeLength) ?? { kind: 'requests', ...dominantTenant(items) };
 }
 
@@ -74,7 +77,8 @@ function dominantKeys(
   minShare: number,
   rangeLength: number | undefined,
 ): HotspotCause | undefined {
-  const ofKey = dominantGroup(items, ({ key }) => key, minShare);
+  // A placed write would have come here under any key.
+  const ofKey = dominantGroup(items, (item) => (item.isPlaced ? item : item.key), minShare);
   if (ofKey[0] !== undefined) return { kind: 'key', firstKey: ofKey[0].key, ...dominantTenant(ofKey) };
   if (rangeLength === undefined) return undefined;
   const [ofRange = []] = [1, rangeLength]

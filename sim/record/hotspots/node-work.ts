@@ -1,3 +1,4 @@
+import { isReserved } from '../../algorithms/new-data/reserve.ts';
 import { Sample } from '../../collections.ts';
 import type { Compacted } from '../../store/background-work.ts';
 import type { StoreEvent } from '../../store/events.ts';
@@ -11,6 +12,8 @@ export type Served = Extract<StoreEvent, { kind: 'served' }>;
 export interface KeyFacts {
   /** How many neighbouring partitions make a range; absent if keys are hashed. */
   readonly rangeLength?: number | undefined;
+  /** Whether a policy, and not its key, decides where a new block goes. */
+  readonly placesNewData?: boolean;
   /** The load that asked for a key, if there are several. */
   tenantOf?(key: string, op: Served['op']): string | undefined;
 }
@@ -21,6 +24,8 @@ export interface WorkItem {
   readonly partition: number;
   readonly tenant: string | undefined;
   readonly workMs: number;
+  /** A write that a policy sent here. */
+  readonly isPlaced: boolean;
 }
 
 /** Accounts for one data node's work, measured in the time that a healthy node would take for it. */
@@ -29,6 +34,8 @@ export class NodeWork {
   readonly clientMs: number[];
   readonly copyMs: number[];
   readonly compactionMs: number[];
+  /** The clients' work for blocks that a policy placed: all writes, and the reads of partitions that began empty. */
+  readonly newDataMs: number[];
   /**
    * The extra time over cache hits that clients' reads would take if all of them missed. `missMs` is that of the actual
    * misses.
@@ -44,6 +51,7 @@ export class NodeWork {
     this.clientMs = buckets.zeros();
     this.copyMs = buckets.zeros();
     this.compactionMs = buckets.zeros();
+    this.newDataMs = buckets.zeros();
     this.diskReadMs = buckets.zeros();
     this.missMs = buckets.zeros();
     this.#hasCache = cacheBytes > 0;
@@ -60,8 +68,12 @@ export class NodeWork {
       if (!isCached) this.missMs[bucket] = (this.missMs[bucket] ?? 0) + diskMs;
     }
     this.clientMs[bucket] = (this.clientMs[bucket] ?? 0) + workMs;
+    const { placesNewData = false } = this.#keys;
+    const isPlaced = placesNewData && op === 'write';
+    if (isPlaced || (placesNewData && isReserved(partition)))
+      this.newDataMs[bucket] = (this.newDataMs[bucket] ?? 0) + workMs;
     if (this.#sample.takesNext())
-      this.#sample.add({ bucket, key, partition, workMs, tenant: this.#keys.tenantOf?.(key, op) });
+      this.#sample.add({ bucket, key, partition, workMs, isPlaced, tenant: this.#keys.tenantOf?.(key, op) });
   }
 
   compacted({ readBytes, writtenBytes }: Compacted, bucket: number): void {

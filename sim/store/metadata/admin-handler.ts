@@ -9,7 +9,7 @@ import { refused } from './replies.ts';
 import { staleEpoch } from './state/state.ts';
 
 /** Operator requests that do not change the state, and so need no log entry. */
-const QUERIES = ['admin.status', 'admin.plan', 'admin.trace', 'admin.lost', 'admin.scrub'] as const;
+const QUERIES = ['admin.status', 'admin.space', 'admin.plan', 'admin.trace', 'admin.lost', 'admin.scrub'] as const;
 export type AdminQuery = Extract<MetadataRequest, { kind: (typeof QUERIES)[number] }>;
 
 export function isAdminQuery(request: MetadataRequest): request is AdminQuery {
@@ -32,6 +32,10 @@ export class AdminHandler {
     switch (request.kind) {
       case 'admin.status':
         return this.#status();
+      case 'admin.space': {
+        const nodes = this.#leader.usage.freeBytes();
+        return { kind: 'admin.free-space', nodes, controlBytes: 16 + 24 * nodes.length };
+      }
       case 'admin.plan': {
         const plan = this.#planner.planNow();
         const lines = plan.moves.length + (plan.whyNone?.rejected.length ?? 0);

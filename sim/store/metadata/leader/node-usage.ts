@@ -43,6 +43,10 @@ export class NodeUsage {
     return this.#byNode.get(node)?.usedBytes ?? 0;
   }
 
+  freeBytes(): [node: NodeId, bytes: number][] {
+    return Array.from(this.#byNode, ([node, { capacityBytes, usedBytes }]) => [node, capacityBytes - usedBytes]);
+  }
+
   busyShare(node: NodeId): number | undefined {
     return this.#byNode.get(node)?.busyShare;
   }
