@@ -9,8 +9,7 @@ const NOT_KEPT = { hotspots: 'hotspot episodes', spans: 'spans of reduced redund
 export const RECORD_WORDING: Wording<RecordFacts> = {
   'foreign-records': ({ files: [first, ...others], command }) => [
     'No answer: the folder holds records of another run',
-    `The comparison lists another fingerprint for ${first}${others.length > 0 ? ` and ${others.length} more` : ''}`,
-    `Run it again: ${command}`,
+    `${first}${others.length > 0 ? ` and ${others.length} more do` : ' does'} not fit comparison.json; run it again: ${command}`,
   ],
   'foreign-replays': ({ variant, seed }) =>
     `The replays are left out: they belong to another run of variant ${variant}, seed ${seed}`,

@@ -48,7 +48,10 @@ it('publishes replays with their own records, over those of another command', as
 
 it('opens a folder with a record of another run, but gives no answer', async () => {
   const own = await publish('own', 'own');
+  const leaders = async () => answerComparison(await openResult(own.folder)).decision.front?.leaders ?? [];
+  expect(await leaders()).not.toEqual([]);
   await copyFile((await publish('other', 'other')).replayed, own.replayed);
+  expect(await leaders()).toEqual([]);
   expect(await open(own.folder)).toEqual({
     isVoid: true,
     hasReplays: false,
