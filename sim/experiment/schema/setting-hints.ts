@@ -160,6 +160,8 @@ export type SettingHints = {
       };
       /** the metadata members that serve reads */
       reads?: "leader" | "any";
+      /** chooses the nodes of each new block; a node that joins then gets no old data */
+      newData?: "most-room" | "two-choices" | "room-weighted" | "random";
     };
     network?: {
       latency?: {
@@ -186,7 +188,7 @@ export type SettingHints = {
     /** W: replicas on which a write is durable before it is acknowledged; k + 1 by default under a code
      * @default 2 */
     writeQuorum?: number;
-    /** units of placement, a power of two @default 256 */
+    /** units of placement, a power of two; more by default under `client.newData` @default 256 */
     partitions?: number;
     /** hashed, the default, or ordered: neighbouring keys share a partition, as in a store of ranges */
     keyLayout?: "hashed" | "ordered";
@@ -273,6 +275,10 @@ export type SettingHints = {
         parallelBlocks?: number;
         /** how long a client keeps to one gateway, unless it fails; by default each block takes the next */
         connectionMs?: number | string;
+        /** chooses the nodes of each new block; by default its name does */
+        newData?: "most-room" | "two-choices" | "room-weighted" | "random";
+        /** under `newData`, time between two looks at the free space @default 1000 */
+        spacePollMs?: number | string;
         /** polling interval for the map, in case a notification is lost @default 10000 */
         mapPollMs?: number | string;
         /** how long one member may take to answer @default 1000 */
@@ -1538,6 +1544,8 @@ type Rebalancer = "placement-target"
   options?: {
     /** A partition that moved less than this ago is left alone, unless a draining node owns it. @default 0 */
     holdMs?: number | string;
+    /** Only the partitions that `client.newData` keeps empty move for balance. */
+    onlyReserved?: boolean;
   };
 }
 | {

@@ -5,6 +5,7 @@ import { type ScenarioInput, scenarioSchema } from '../../experiment/schema/scen
 import { runTrial } from '../../experiment/trial.ts';
 import { ROOT, smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import { listCandidates } from './candidates.ts';
+import { catalogueFor } from './catalogue.ts';
 import { setupOf } from './setup.ts';
 
 const raw = smallScenario({
@@ -58,4 +59,16 @@ it('undoes written settings, but none that protects data, and names no node', ()
   expect(all).toContainEqual({ 'cluster.settings.client.maxAttempts': 3 });
   expect(all).toContainEqual({ 'cluster.settings.gateway': { maxAttempts: 2 } });
   expect(JSON.stringify(all)).not.toMatch(/scrub|zoneGuard|fsync|stale|Quorum|replication|data-\d/);
+});
+
+it('tries two choices for new data only in place of another policy', () => {
+  const tried = (client: ScenarioInput['cluster']['client']) => {
+    const { scenario } = variantOf(smallScenario({ cluster: { data: { count: 4 }, client } }), 'only');
+    return catalogueFor(setupOf(scenario, harmed)).flatMap(({ settings }) => settings['cluster.client.newData'] ?? []);
+  };
+  expect([tried({ newData: 'most-room' }), tried({ newData: 'two-choices' }), tried({})]).toEqual([
+    ['two-choices'],
+    [],
+    [],
+  ]);
 });

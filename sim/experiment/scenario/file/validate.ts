@@ -25,6 +25,7 @@ import { faultSpecs } from '../../faults/faults.ts';
 import { isLongRun, realSizeMistakes } from '../../real-size.ts';
 import { clusterCode } from '../../schema/cluster-code.ts';
 import type { CustomCheck, CustomFigure } from '../../schema/custom-parts.ts';
+import { placesNewData } from '../../schema/new-data.ts';
 import { dataNodeIds, type Scenario } from '../../schema/scenario-schema.ts';
 import { UserError } from '../../user-error.ts';
 import { codeMistakes } from './code-mistakes.ts';
@@ -40,6 +41,7 @@ export function checkScenario(place: string, scenario: Scenario): void {
     ...clusterMistakes(scenario),
     ...uploadMistakes(scenario),
     ...keyLayoutMistakes(scenario),
+    ...newDataMistakes(scenario),
     ...servingMistakes(scenario),
     ...algorithmMistakes(scenario),
     ...customMistakes('figure', 'figures', scenario.figures, () => RESERVED_FIGURES),
@@ -101,6 +103,15 @@ function uploadMistakes({ cluster: { settings } }: Scenario): string[] {
   if (!deadline.success || !orphans.success || deadline.data < orphans.data.graceMs) return [];
   const accepted = `less than cluster.settings.metadata.orphans.graceMs, ${orphans.data.graceMs}`;
   return [`cluster.settings.client.deadlineMs: found ${deadline.data}; accepted: ${accepted}`];
+}
+
+function* newDataMistakes(scenario: Scenario): Generator<string> {
+  if (!placesNewData(scenario.cluster)) return;
+  if (isLongRun(scenario))
+    yield 'cluster.client.newData: found in a long run, which writes no single blocks; accepted: cluster.stored: none';
+  if (scenario.cluster.keyLayout === 'ordered')
+    yield "cluster.client.newData: found with ordered keys, where a key's range decides its nodes; " +
+      'accepted: cluster.keyLayout: hashed';
 }
 
 function* keyLayoutMistakes(scenario: Scenario): Generator<string> {
