@@ -56,9 +56,9 @@ export const STORE_WORDING: Wording<StoreFacts> = {
   'gateways-spared': ({ domains, variants }) => [
     withVariantsAndSeed(
       { variants, seed: null },
-      `the fault on ${formatSome(domains, 4)} strikes no gateway, since none stands there by default`,
+      `the fault on ${formatSome(domains, 4)} strikes no gateway, since by default they stand elsewhere`,
     ),
-    'To place one, set cluster.gateways.count or cluster.gateways.racks',
+    'To place one there, set cluster.gateways.count or cluster.gateways.racks',
   ],
   'reads-avoided': ({ reason, nodes, moreNodes, span, ...under }) => {
     const { did, setting } = AVOIDED[reason];

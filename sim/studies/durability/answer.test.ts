@@ -34,7 +34,7 @@ it.each<[Partial<Row>, RegExp]>([
 it('names the safest design with its price, and keeps the premises among the notes', () => {
   const four = { ...base, code: '4', replicas: 4, storageOverhead: 4, ratioToBase: 1 / 130 };
   const { why, notes } = answerWith({}, { ...four, code: '2', replicas: 2, ratioToBase: 80 }, four);
-  expect(why.slice(-2)).toEqual([
+  expect(why.slice(1, 3)).toEqual([
     'with 4 replicas the risk is 130 times smaller',
     'storage grows from 3 to 4 times the data',
   ]);

@@ -6,7 +6,7 @@ import {
   type Replays,
 } from '../../../../sim/record/schema.ts';
 import { defineFindings, type Finding, nameTrial, type Trial } from '../../../answer/findings.ts';
-import { formatNumber, formatSome, formatValue } from '../../../answer/format.ts';
+import { formatNumber, formatPercent, formatSome, formatValue } from '../../../answer/format.ts';
 import type { Scorecard } from '../../statistics/scorecard.ts';
 import { isPhase, nameEntry } from './entry-words.ts';
 import { countHarmed, describeHarmedRequests } from './harm-findings.ts';
@@ -122,7 +122,9 @@ export function figureTerms({ figure, limitMs }: CauseFinding, { rows }: Scoreca
 
 function describeProof(replay: MeasuredHarm | null | undefined, facts: Replayed): string {
   const harmed = replay?.harmed ?? 0;
-  const proof = countHarmed(harmed, facts) + (harmed > 0 ? `, not ${formatNumber(facts.real.harmed, 9)}` : '');
+  // This seed's own count would be a second value beside the mean of the harm.
+  const fewer = formatPercent(Math.min(0.99, 1 - harmed / facts.real.harmed));
+  const proof = countHarmed(harmed, facts) + (harmed > 0 ? `, ${fewer} fewer` : '');
   // Hundreds of slow requests are no harm to a median, which the counts alone would not show.
   const isAllowed = harmed > 0 && replay != null && excessHarm(replay) === 0;
   return isAllowed ? `${proof}, which meets the objective` : proof;

@@ -64,8 +64,8 @@ describe('a finding', () => {
   it.each([
     [
       replaysOf('caused', [cause(0, 300, 160), cause(1, 890, 280)]),
-      'the crash of data-1 at 4 s: without it, 160 reads are slow, not 400; ' +
-        'the crash of data-1 at 9 s: without it, 280 reads are slow, not 400',
+      'the crash of data-1 at 4 s: without it, 160 reads are slow, 60 % fewer; ' +
+        'the crash of data-1 at 9 s: without it, 280 reads are slow, 30 % fewer',
     ],
     [
       replaysOf('together', [cause(2, 20, 0), cause(0, 30, 2)]),
@@ -82,7 +82,7 @@ describe('a finding', () => {
     ],
     [
       replaysOf('caused', [cause(0, 300, 160), { ...cause(1, 9, 0), alsoMuted: ['faults[0]'] }]),
-      'the crash of data-1 at 4 s: without it, 160 reads are slow, not 400; ' +
+      'the crash of data-1 at 4 s: without it, 160 reads are slow, 60 % fewer; ' +
         'the crash of data-1 at 9 s, once the crash of data-1 at 4 s is left out: without it, no read is slow',
     ],
     [

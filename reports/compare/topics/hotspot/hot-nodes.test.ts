@@ -60,15 +60,15 @@ it('groups the nodes of one range, and tells remedies from luck and from other t
 });
 
 it.each([
-  ['saturated', 1, 9, {}, true],
-  ['busy, and only more nodes help', 0.8, 9, { 'cluster.data.count': '9' }, true],
-  ['busy, while another variant copes', 0.8, 9, {}, false],
+  ['saturated', 1, 90, {}, true],
+  ['busy, and only more nodes help', 0.8, 90, { 'cluster.data.count': '9' }, true],
+  ['busy, while another variant copes', 0.8, 90, {}, false],
   ['saturated without harm', 1, 0, {}, false],
 ])('judges the limit of a cluster that is %s', (_, busyShare, requests, settings, isAtLimit) => {
   const overloads = [{ startMs: 0, endMs: 3_000, busyShare, tenant: 'scans', harm: { requests, share: 1 } }];
   const { comparison, records: all } = compared({ overloads });
   const records = all.map((run) =>
-    run.variant.name === 'salted' ? { ...run, variant: { ...run.variant, settings } } : run,
+    run.variant.name !== 'plain' ? { ...run, variant: { ...run.variant, settings } } : run,
   );
   expect(
     /(overloaded|limit), mostly by the tenant scans/.test(answerComparison({ comparison, records }).sentence),

@@ -5,8 +5,10 @@ import { differingSettings } from '../../statistics/yardsticks.ts';
 
 /** The settings that change the nodes, or the work that they are given. */
 const DEMAND_SETTINGS = /^(traffic|faults|cluster\.(data|replication|code))\b/;
-/** Without objectives, a variant copes if its p99 is at most this share of the other's. */
-const MAX_COPING_P99_SHARE = 0.5;
+/** Without objectives, a variant copes if its p99 is at most this share of the busy one's. */
+const MAX_COPING_P99_SHARE = { asBusy: 0.5, lessBusy: 0.9 };
+/** A few slow attempts occur at any load. */
+const MIN_HARMED = 10;
 
 /**
  * The longest overload in the first of these runs that has one. Busy nodes are no overload if they harmed nobody, and
@@ -18,7 +20,7 @@ export function findLongestOverload(
 ): (Overload & { readonly variants: readonly string[] }) | null {
   const overloadsOf = (run: RunRecord) =>
     (run.overloads ?? [])
-      .filter(({ endMs, harm }) => endMs > run.scenario.warmupMs && harm.requests > 0)
+      .filter(({ endMs, harm }) => endMs > run.scenario.warmupMs && harm.requests >= MIN_HARMED)
       .filter(({ busyShare }) => busyShare >= MIN_OVERLOAD_SHARE || !runs.some((other) => copes(other, run, card)));
   const overloaded = runs.filter((run) => overloadsOf(run).length > 0);
   const [longest] = overloaded
@@ -36,5 +38,9 @@ function copes(run: RunRecord, busy: RunRecord, card: Scorecard): boolean {
   if ((served ?? 1) < (servedIfBusy ?? 1)) return false;
   if (card.slos.some(({ figure }) => isLatency(figure))) return card.fitness.fit.includes(run.variant.name);
   const [ours, theirs] = meansOf(busy.figures['getP99Ms']?.value == null ? 'putP99Ms' : 'getP99Ms');
-  return ours != null && theirs != null && ours <= MAX_COPING_P99_SHARE * theirs;
+  return (
+    ours != null &&
+    theirs != null &&
+    ours <= MAX_COPING_P99_SHARE[run.overloads?.length ? 'asBusy' : 'lessBusy'] * theirs
+  );
 }

@@ -1,6 +1,6 @@
 import { answerComparison, formatCell } from '../../../../reports/compare/answer.ts';
-import { cellOf, type ScorecardRow, scorecard } from '../../../../reports/compare/statistics/scorecard.ts';
-import type { Notice } from '../../../notices/notice.ts';
+import { cellOf, type ScorecardRow } from '../../../../reports/compare/statistics/scorecard.ts';
+import { type Notice, noticeKey } from '../../../notices/notice.ts';
 import { type Comparison, RECORD_VERSION, type RunRecord } from '../../../record/schema.ts';
 import { formatMs } from '../../../units.ts';
 import type { AddedFault } from './config.ts';
@@ -9,14 +9,18 @@ import { durationForMoves } from './repair.ts';
 /** The metadata service takes about this long to declare a node down. */
 const FAILURE_DETECTION_MS = 5_000;
 
-/** The figures of the displayed runs, with the warnings that a report would give. One seed names no winner. */
+/** The figures of the displayed runs, with the answer and the warnings that a report would give. */
 export function summarizeRuns(records: readonly RunRecord[], added: readonly AddedFault[]) {
   const comparison = comparisonOf(records);
-  const rows = scorecard(comparison, records).rows.filter(isRowShown);
+  const { headline, lines, card, notices, notes, details } = answerComparison({ comparison, records });
+  const inLines = notices.filter((each) => !notes.includes(each) && !details.includes(each)).map(noticeKey);
+  const rows = card.rows.filter(isRowShown);
   // Caveats are produced only for figures that the scenario asks for, so all displayed figures count as asked for.
   const answeredBy = rows.map(({ figure }) => figure);
   const asked = records.map((record) => ({ ...record, scenario: { ...record.scenario, answeredBy } }));
-  const { headline, lines, notes, details } = answerComparison({ comparison, records: asked });
+  const doubts = answerComparison({ comparison, records: asked }).notices.filter(
+    (each) => !inLines.includes(noticeKey(each)),
+  );
   const warmupMs = Math.max(...records.map(({ scenario }) => scenario.warmupMs));
   const early = `A fault begins in the warm-up: the figures of requests leave out the first ${formatMs(warmupMs)}`;
   const endMs = Math.min(...records.map(({ scenario }) => scenario.durationMs));
@@ -30,7 +34,7 @@ export function summarizeRuns(records: readonly RunRecord[], added: readonly Add
         ? []
         : `Data still moves after the picture ends: set Duration to ${neededMs / 1_000} s to see it`,
       added.some(({ at }) => at < warmupMs) ? early : [],
-      [...notes, ...details].filter(isWarning).map(({ text }) => text),
+      doubts.filter(isWarning).map(({ text }) => text),
       added.some(({ at }) => at > endMs - FAILURE_DETECTION_MS) ? late : [],
     ].flat(),
     rows: rows.map((row) => ({
