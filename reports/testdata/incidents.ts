@@ -4,6 +4,8 @@ import { comparing } from './comparing.ts';
 /** What one made-up trial suffers in the second after its fault, and its figures of the whole run. */
 export interface Suffering {
   readonly slow?: number;
+  /** How long the slow requests take. */
+  readonly slowMs?: number;
   readonly lost?: number;
   readonly outageMs?: number;
   /** Slow requests in every second, with or without the fault. */
@@ -41,7 +43,7 @@ function suffer(record: RunRecord, suffering: Suffering, seconds: number): RunRe
     const harmed = { slow: length * alwaysSlow + (isStruck ? slow : 0), lost: isStruck ? lost : 0 };
     const bins = emptyBins()
       .with(binOf(10), length * perS - harmed.slow - harmed.lost)
-      .with(binOf(1_000), harmed.slow);
+      .with(binOf(suffering.slowMs ?? 1_000), harmed.slow);
     return { ...harmed, latencies: packBins(bins) };
   };
   const buckets = Array.from({ length: seconds }, (_, second) => tally(1, second === FAULT_S));
@@ -58,6 +60,7 @@ function suffer(record: RunRecord, suffering: Suffering, seconds: number): RunRe
   return {
     ...record,
     variant: { ...record.variant, settings },
+    operations: [],
     buckets: { widthMs: 1_000, count: seconds },
     sent: { disturbedAtMs: 1_000 * FAULT_S, isClosedLoop: false, groups: [group], unanswered: buckets.map(() => 0) },
     ...(outageMs > 0 && { outage: { fromMs: 1_000 * FAULT_S, toMs: 1_000 * FAULT_S + outageMs, ok: 0 } }),

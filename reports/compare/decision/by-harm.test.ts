@@ -25,6 +25,12 @@ describe('the order of judgement', () => {
     ['lost requests before slow ones', { slow: 900 }, { lost: 100 }, 'lostRequests'],
     ['thousands of slow requests before a handful of lost ones', { lost: 8 }, { slow: 3_000 }, 'harmedRequests'],
     ['slow requests before the p99', { slow: 3 }, { ...FAST, slow: 123 }, 'harmedRequests'],
+    [
+      'the p99 of the incident before that of the run',
+      { slow: 500, slowMs: 200 },
+      { ...FAST, slow: 500 },
+      'incidentP99Ms',
+    ],
     ['the p99 before a small ratio', { ...FAST, slow: 1_200 }, { slow: 1_000 }, 'getP99Ms'],
     ['the p99 before a small count', { ...FAST, slow: 8 }, { slow: 1 }, 'getP99Ms'],
     ['the incident before a tail that was always there', { alwaysSlow: 20 }, { slow: 100 }, 'harmedRequests'],

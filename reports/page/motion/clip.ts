@@ -29,6 +29,8 @@ export interface Clip {
       readonly good: readonly number[];
       readonly slow: readonly number[];
       readonly limits: readonly SlowLimit[];
+      /** Requests without a limit are among the good ones, however long they took. */
+      readonly haveAllLimits: boolean;
     };
     readonly objectiveMs: number | null;
   };

@@ -30,7 +30,7 @@ function requestMarks(clips: readonly Clip[]): Marks {
   if (!showsIncident(clips)) return { failed: hasLost && 'below the axis: requests fail' };
   const limits = clips[0]?.clients.answered?.limits ?? [];
   return {
-    good: limits.length > 0 ? 'good' : 'answered',
+    good: clips.every(({ clients }) => clients.answered?.haveAllLimits) ? 'good' : 'good, or without a limit',
     slow: limits.length > 0 && `slow: ${describeSlowLimits(limits)}`,
     lost: hasLost && 'lost',
   };

@@ -24,7 +24,7 @@ const NEIGHBOURS = 2;
 const STRETCH_SHARE = 0.25;
 
 /** When the worst moment is chosen, a lost request counts as this many slow ones. */
-const LOST_WEIGHT = 3;
+const LOST_WEIGHT = 10;
 
 /** Data moves at about its top speed from this share of the peak on. */
 const NEAR_PEAK_SHARE = 0.75;

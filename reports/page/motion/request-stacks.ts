@@ -5,7 +5,7 @@ import { colourClassOf, type Reel } from './scene.ts';
 
 const TITLE_PX = 17;
 /** One harmed request among thousands must still be seen. */
-const MIN_LAYER_PX = 1.5;
+const MIN_LAYER_PX = 3;
 
 interface Place {
   readonly top: number;

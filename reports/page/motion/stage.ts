@@ -1,6 +1,6 @@
 import { formatBytes, formatMs, formatNumber, formatSome, shorten } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
-import { type Clip, clipOf, frameAt, isInFrameAt, type Shot } from './clip.ts';
+import { type Clip, clipOf, frameAt, isInFrameAt, type Shot, showsIncident } from './clip.ts';
 import { dataPanel, scaleOf } from './data-panel.ts';
 import { playerLegend } from './legend.ts';
 import { loadPanel } from './load-panel.ts';
@@ -13,6 +13,8 @@ const PANEL_GAP_PX = 28;
 const STACKED_BELOW_PX = 560;
 /** The height available for a panel's nodes, chosen so that the whole picture fits on one screen. */
 const ROOM_PX = { load: { beside: 292, stacked: 240 }, data: { beside: 150, stacked: 120 } };
+/** The tiles give up this much of it where the timeline has to stack requests. */
+const GIVEN_TO_STACKS_PX = 54;
 
 /** A node by its id, and the index of the panel that shows it. */
 export interface Selected {
@@ -48,7 +50,9 @@ export function timeDependentParts(reels: readonly Reel[], shot: Shot, widthPx: 
   const across = widthPx < STACKED_BELOW_PX ? 1 : reels.length;
   const size = {
     widthPx: Math.floor((widthPx + PANEL_GAP_PX) / across - PANEL_GAP_PX),
-    heightPx: ROOM_PX[subject][across < reels.length ? 'stacked' : 'beside'],
+    heightPx:
+      ROOM_PX[subject][across < reels.length ? 'stacked' : 'beside'] -
+      (subject === 'load' && showsIncident(reels.map(({ film }) => film)) ? GIVEN_TO_STACKS_PX : 0),
   };
   const scale = subject === 'data' ? scaleOf(reels.flatMap(({ film }) => film.data ?? [])) : null;
   const panels = reels.map((reel, side) => {

@@ -1,14 +1,26 @@
 import { sum } from 'simple-statistics';
-import type { RequestGroup } from '../../../../sim/record/schema.ts';
+import {
+  coarseQuantileMs,
+  countLatencies,
+  type RequestGroup,
+  type RequestTally,
+} from '../../../../sim/record/schema.ts';
 import { addOutcomes, countRequests, type Outcomes, outcomesByBucket, outcomesOf, tallyAt } from './outcomes.ts';
-import { findSlowLimits, isDisturbed, limitOf, type Run, type SlowLimit, splitByVariant } from './slow-limits.ts';
+import {
+  findSlowLimits,
+  isDisturbed,
+  limitOf,
+  MIN_CALM_REQUESTS,
+  MIN_REQUESTS,
+  type Run,
+  type SlowLimit,
+  splitByVariant,
+} from './slow-limits.ts';
 
 /** A spell of slow requests has at least this many on each seed, beyond what the calm rate explains. */
 const MIN_SPELL_REQUESTS = 3;
 /** The calm rate is only an estimate, so a spell must exceed it by this many standard errors. */
 const CALM_RATE_ERRORS = 3;
-/** With fewer requests before the disturbance, a trial has no calm rate, and all its slow requests count. */
-const MIN_CALM_REQUESTS = 20;
 
 /** Times of sending. */
 export interface TimeSpan {
@@ -135,6 +147,37 @@ export function measureHarm(run: Run, incident: Incident): TrialHarm {
 function outcomesIn(group: RequestGroup, buckets: readonly number[], limits: readonly SlowLimit[]): Outcomes {
   const limit = limitOf(group, limits);
   return addOutcomes(buckets.map((bucket) => outcomesOf(tallyAt(group, bucket), limit)));
+}
+
+/** A load, or '' for all loads, and an operation, or `all`. */
+type Scope = Pick<RequestGroup, 'load' | 'op'>;
+
+export function talliesWithin(runs: readonly Run[], span: TimeSpan, { load, op }: Scope): RequestTally[] {
+  return runs.flatMap((run) =>
+    (run.sent?.groups ?? [])
+      .filter((group) => (load === '' || group.load === load) && (op === 'all' || group.op === op))
+      .flatMap((group) => bucketsOf(run, span).map((bucket) => tallyAt(group, bucket))),
+  );
+}
+
+/** A quantile of the requests that were sent in a span, to the two digits that bins allow; null with too few. */
+export function quantileWithinMs(
+  runs: readonly Run[],
+  span: TimeSpan,
+  scope: Scope,
+  quantile: number,
+  minRequests = MIN_REQUESTS,
+): number | null {
+  const histograms = talliesWithin(runs, span, scope).map(({ latencies }) => latencies);
+  const valueMs = coarseQuantileMs(histograms, quantile);
+  if (valueMs === null || sum(histograms.map((histogram) => countLatencies(histogram))) < minRequests) return null;
+  // Latencies cluster just above a round timeout, and interpolation would spread them over the whole bin.
+  const longest = runs.map(({ operations, scenario }) =>
+    span.fromMs < scenario.warmupMs
+      ? Infinity
+      : (operations.find(({ op }) => op === scope.op)?.latency.maxMs ?? Infinity),
+  );
+  return Number(Math.min(valueMs, Math.max(...longest)).toPrecision(2));
 }
 
 /** The indexes of the time buckets that a span touches. */

@@ -1,9 +1,7 @@
 import { sum } from 'simple-statistics';
-import { coarseQuantileMs, countLatencies, type RunRecord } from '../../../../sim/record/schema.ts';
+import { countLatencies, type RunRecord } from '../../../../sim/record/schema.ts';
 import { isMetOnEverySeed, type SloOutcome } from '../../statistics/failures.ts';
-import { bucketsOf, type TimeSpan } from '../../statistics/harm/incident.ts';
-import { tallyAt } from '../../statistics/harm/outcomes.ts';
-import { MIN_REQUESTS } from '../../statistics/harm/slow-limits.ts';
+import { bucketsOf, quantileWithinMs, type TimeSpan, talliesWithin } from '../../statistics/harm/incident.ts';
 import { scopeOf } from '../causes/harmed-requests.ts';
 
 /** An objective is far missed if the latency, or the share of lost requests, is this many times what it allows. */
@@ -45,23 +43,17 @@ export function findStrain(
 
 function judgeWithin(span: TimeSpan, slo: SloOutcome, runs: readonly RunRecord[]): Strain | undefined {
   const { figure, label, unit, max, min } = slo;
-  const { load, op } = scopeOf(figure);
-  const tallies = runs.flatMap((run) =>
-    (run.sent?.groups ?? [])
-      .filter((group) => (load === '' || group.load === load) && (op === 'all' || group.op === op))
-      .flatMap((group) => bucketsOf(run, span).map((bucket) => tallyAt(group, bucket))),
-  );
-  const histograms = tallies.map(({ latencies }) => latencies);
-  const answered = sum(histograms.map((histogram) => countLatencies(histogram)));
+  const scope = scopeOf(figure);
   if (/(^|\.)availability$/.test(figure) && min !== null) {
+    const tallies = talliesWithin(runs, span, scope);
+    const answered = sum(tallies.map(({ latencies }) => countLatencies(latencies)));
     const ofClients =
-      load === '' ? runs.flatMap((run) => bucketsOf(run, span).map((i) => run.sent?.unanswered[i] ?? 0)) : [];
+      scope.load === '' ? runs.flatMap((run) => bucketsOf(run, span).map((i) => run.sent?.unanswered[i] ?? 0)) : [];
     const value = answered / (answered + sum(tallies.map(({ lost }) => lost)) + sum(ofClients));
     return 1 - value > MIN_MISS_RATIO * (1 - min) ? { ...span, label, unit, limit: min, value } : undefined;
   }
   const digits = /(?:^|\.)(?:get|put|all)P(\d+)Ms$/.exec(figure)?.[1];
-  if (digits === undefined || max === null || answered < MIN_REQUESTS) return undefined;
-  // The bins are too coarse for more digits.
-  const value = Number(coarseQuantileMs(histograms, Number(`0.${digits}`))?.toPrecision(2));
-  return value > MIN_MISS_RATIO * max ? { ...span, label, unit, limit: max, value } : undefined;
+  if (digits === undefined || max === null) return undefined;
+  const value = quantileWithinMs(runs, span, scope, Number(`0.${digits}`));
+  return value !== null && value > MIN_MISS_RATIO * max ? { ...span, label, unit, limit: max, value } : undefined;
 }
