@@ -134,11 +134,14 @@ describe('an incident', () => {
     expect(drawn(0, filmOf(record, { incident: findIncident([record]) }))).not.toContain('sent-');
   });
 
-  it('shows who leads metadata, and nobody after a crash or without a majority', () => {
+  it('shows who leads metadata, and nobody between two terms', () => {
     const nodes = film.nodes.slice(0, 3).map((node, i) => ({ ...node, id: `m${i}`, role: 'metadata' as const }));
-    const leaders = [0, 1].map((i) => ({ atMs: 3 * i * film.frameMs, node: `m${i}` }));
-    const down = (row: number, from: number) => ({ row, from, to: 9, state: 'down' as const });
-    const struck = { ...film, nodes, leaders, states: [down(0, 1), down(2, 5)] };
+    const leaders = [0, 3].map((frame, i) => ({
+      atMs: frame * film.frameMs,
+      untilMs: (frame + 2) * film.frameMs,
+      node: `m${i}`,
+    }));
+    const struck = { ...film, nodes, leaders };
     const leaderIn = (frame: number) => sceneAt(struck, frame * film.frameMs).nodes.find((node) => node.isLeader)?.id;
     expect([0, 2, 4, 6].map(leaderIn)).toEqual(['m0', undefined, 'm1', undefined]);
   });

@@ -45,18 +45,11 @@ export function sceneAt(film: Film, atMs: number) {
   };
 }
 
-/** The member of metadata that was elected last, unless it has stopped since, or lacks a majority. */
-function leaderIn({ leaders, nodes, states, frameMs }: Film, frame: number): string | undefined {
-  const elected = leaders.findLast(({ atMs }) => atMs < (frame + 1) * frameMs);
-  if (elected === undefined) return undefined;
-  const down = states.filter(
-    ({ row, state, from }) => nodes[row]?.role === 'metadata' && state === 'down' && from <= frame,
-  );
-  const hasStopped = down.some(
-    ({ row, from }) => nodes[row]?.id === elected.node && (from + 1) * frameMs > elected.atMs,
-  );
-  const members = nodes.filter(({ role }) => role === 'metadata').length;
-  return hasStopped || 2 * down.filter(({ to }) => frame < to).length >= members ? undefined : elected.node;
+/** The member that leads metadata at the end of a frame, if any does. */
+function leaderIn({ leaders, frameMs }: Film, frame: number): string | undefined {
+  const endMs = (frame + 1) * frameMs;
+  const { node, untilMs = endMs } = leaders.findLast(({ atMs }) => atMs < endMs) ?? {};
+  return untilMs < endMs ? undefined : node;
 }
 
 export function isRunning({ state }: SceneNode): boolean {

@@ -66,7 +66,7 @@ function causePicture(finding: CauseFinding, replays: Replays, parts: PageParts)
     title: `What caused the ${describeHarmedRequests(finding)}?`,
     caption:
       `${capitalised(describeCurve(measure, figure))}${under}, on seed ${seed}. The same run was played again without ` +
-      `each entry of the script.${limitMs === null ? '' : ' The dashed line is the objective.'}`,
+      `each entry of the script.${limitMs === null ? '' : ' The dashed line is your limit.'}`,
     spec: (widthPx) => curvePairSpec(pair, widthPx),
   };
 }

@@ -75,19 +75,10 @@ export class Probe implements KernelObserver {
     this.everyMs = this.#buckets.widthMs;
     this.#operations = new Operations(this.#buckets);
     this.#loads = new LoadFigures(plan.names, this.#buckets, { warmupMs, durationMs });
-    this.#harmed = new HarmedOperations(limitsOf(slo), this.#buckets);
-    this.#harm = new ClientHarm(
-      {
-        durationMs,
-        warmupMs,
-        slo: limitsOf(slo),
-        slowAboveMs: slowAbove,
-        loads: plan.names,
-        isClosedLoop: plan.isClosed,
-        disturbedAtMs: null,
-      },
-      this.#buckets,
-    );
+    const limits = { slo: limitsOf(slo), slowAboveMs: slowAbove };
+    const traffic = { durationMs, warmupMs, loads: plan.names, isClosedLoop: plan.isClosed };
+    this.#harmed = new HarmedOperations(limits, this.#buckets);
+    this.#harm = new ClientHarm({ ...limits, ...traffic, disturbedAtMs: null }, this.#buckets);
     this.#stops = stops.map((stop) => ({ stop, bad: 0 }));
   }
 

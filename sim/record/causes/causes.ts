@@ -20,7 +20,7 @@ export class Causes {
   constructor(scenario: RunRecord['scenario'], table: NodeTable, buckets: Buckets) {
     this.#scenario = scenario;
     this.#table = table;
-    this.harmed = new HarmedOperations(scenario.slo, buckets);
+    this.harmed = new HarmedOperations(scenario, buckets);
   }
 
   onEvent(event: ExplainingEvent, nowMs: number): void {

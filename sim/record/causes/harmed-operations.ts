@@ -3,8 +3,9 @@ import type { NodeId } from '../../host.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { ExplainingEvent } from '../../store/interventions.ts';
 import type { Buckets } from '../buckets.ts';
+import type { WrittenLimits } from '../harm/slow-limit.ts';
 import type { OperationEvent } from '../operations.ts';
-import { type HarmCause, type Harmed, type HarmSpan, isLatency, type RunRecord } from '../schema.ts';
+import { type HarmCause, type Harmed, type HarmSpan, isLatency } from '../schema.ts';
 import { type BadAttempt, type Blame, blameOf } from './blame.ts';
 import { CountsByNode } from './counts-by-node.ts';
 
@@ -57,14 +58,15 @@ export class HarmedOperations {
   /** The kind of the latest operation, if it was measured and succeeded. */
   #answeredOp: string | undefined;
 
-  constructor(objectives: RunRecord['scenario']['slo'], buckets: Buckets) {
+  constructor({ slo, slowAboveMs }: WrittenLimits, buckets: Buckets) {
     this.#buckets = buckets;
-    this.#limits = objectives.flatMap(({ figure, max }) => {
+    const ofLoads = slo.flatMap(({ figure }) => /^(.+\.)(?:harmedRequests|outageMs)$/.exec(figure)?.[1] ?? []);
+    const counts = ['', ...new Set(ofLoads)].map((prefix) => ({ figure: `${prefix}harmedRequests`, max: slowAboveMs }));
+    const latencies = [...slo.filter(({ figure }) => isLatency(figure)), ...counts];
+    this.#limits = latencies.flatMap(({ figure, max }) => {
       const dot = figure.lastIndexOf('.');
       const op = /^(get|put)/.exec(figure.slice(dot + 1))?.[0] ?? 'all';
-      return max !== undefined && isLatency(figure)
-        ? { figure, load: figure.slice(0, Math.max(0, dot)), op, maxMs: max, answered: 0 }
-        : [];
+      return max !== undefined ? { figure, load: figure.slice(0, Math.max(0, dot)), op, maxMs: max, answered: 0 } : [];
     });
     this.#strictestMs = Math.min(...this.#limits.map(({ maxMs }) => maxMs));
     this.#longMs = Math.min(LONG_ATTEMPT_MS, LONG_SHARE_OF_LIMIT * this.#strictestMs);

@@ -76,6 +76,10 @@ export function readingsOf(
       throw new UserError(
         `--slo: ${figure} gets better with more load; accepted: figures that get worse, such as getP99Ms`,
       );
+    if (value === null && figure.endsWith('harmedRequests') && !found.isCustom)
+      throw new UserError(
+        `--slo: ${figure} is not counted, since ${found.why}; accepted: a short trial with --set slowAbove=100ms`,
+      );
     // A probe that stopped early misses only the objective that stopped it; its other figures are incomplete.
     if (stoppedBy !== undefined) return { label, unit, value, bound, limit, isMet: figure !== stoppedBy };
     // A figure without samples is a miss if requests failed. If no request failed, the traffic does not measure it.

@@ -114,9 +114,9 @@ export function nameMuted({ entries, dependents, alsoMuted = [] }: EntryEffect, 
 
 /** A figure's label and the format of its values. */
 export function figureTerms({ figure, limitMs }: CauseFinding, { rows }: Scorecard) {
-  const label = rows.find((row) => row.figure === figure)?.label ?? figure;
-  const format = (harm: MeasuredHarm | null | undefined) =>
-    formatValue(harm?.value ?? null, limitMs === null ? 'fraction' : 'ms');
+  const { label = figure, unit = limitMs === null ? 'fraction' : 'ms' } =
+    rows.find((row) => row.figure === figure) ?? {};
+  const format = (harm: MeasuredHarm | null | undefined) => formatValue(harm?.value ?? null, unit);
   return { label, format };
 }
 
