@@ -134,6 +134,9 @@ export const INPUT_WORDING: Wording<InputFacts> = {
   'time-unit-assumed': ({ unit }) => `times are assumed to be ${unit} from the start; --time-unit changes it`,
   'format-by-numbers': () => 'the format was recognised by numbers alone; --format names another',
   'gets-assumed': () => 'every request is assumed to be a get, because no column is named operation, op or method',
+  'labels-as-keys': () =>
+    'the results have no URL column, so each label counts as one key, which may make it hot; save them with ' +
+    '-Jjmeter.save.saveservice.url=true',
   'methods-assumed': ({ gets, puts, bytes }) =>
     `JMeter logs no method, so requests are taken for gets (${gets}), or for puts (${puts}) if they sent over ` +
     `${bytes} B or got status 201; a label such as "PUT photo" names the method`,
@@ -163,6 +166,8 @@ export const INPUT_WORDING: Wording<InputFacts> = {
   'duration-assumed': () =>
     'the number at the end of a line is assumed to be its duration in µs, as %D; ' +
     "--format with the server's own log format identifies it",
+  'duration-unit-assumed': ({ unit }) =>
+    `durations are whole numbers, and are read as ${unit} by their size; duration_format string names the unit`,
   'duration-without-unit': ({ title }) =>
     withoutControlCharacters(`${title} has no unit and is not read; name it ${title}_ms or ${title}_s`),
   'fields-unread': ({ names, samples }) =>

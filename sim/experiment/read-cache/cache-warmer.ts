@@ -2,6 +2,7 @@ import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import { blockName } from '../../algorithms/hashes/hash.ts';
 import type { NodeId, RandomStream } from '../../host.ts';
 import { Kernel } from '../../simulator/kernel/kernel.ts';
+import type { SimulatedNode } from '../../simulator/node.ts';
 import { meanOf } from '../../simulator/queueing/sampler.ts';
 import { within } from '../../store/client/get.ts';
 import type { ByteRange } from '../../store/messages/block.ts';
@@ -23,13 +24,18 @@ interface BlockAccess {
   readonly range?: ByteRange | undefined;
 }
 
+/** A paused process keeps its cache. */
+export function hasMemory({ state }: SimulatedNode): boolean {
+  return state === 'up' || state === 'paused';
+}
+
 /** Warms the real caches by playing requests against them on a separate clock, without the store's messages. */
 export class CacheWarmer {
   readonly kernel: Kernel;
   /** They differ from the trial's streams, or the caches would know the trial's requests in advance. */
   readonly streams: Streams;
   readonly random: RandomStream;
-  /** The data nodes that were running when it was made. */
+  /** The data nodes that were running or paused when it was made. */
   readonly nodes: ReadonlyMap<NodeId, DryNode>;
   readonly map: ClusterMap;
   hasQueues = true;
@@ -51,7 +57,7 @@ export class CacheWarmer {
     this.#metadata = metadata;
     this.#spec = spec;
     this.#isStriped = clusterCode(spec).striped;
-    const running = [...dataNodes].filter(([id]) => world.node(id).state === 'up');
+    const running = [...dataNodes].filter(([id]) => hasMemory(world.node(id)));
     this.nodes = new Map(running.map(([id, process]) => [id, new DryNode(world.node(id), process)]));
     const zones = gatewayIds.map((id) => world.node(id).spec.zone);
     this.#gateways = gatewayIds.map((id, position) => {

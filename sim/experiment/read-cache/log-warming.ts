@@ -1,9 +1,13 @@
+import type { SimulatedNode } from '../../simulator/node.ts';
 import type { MetadataView } from '../../store/metadata/view.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
-import { CacheWarmer } from './cache-warmer.ts';
+import { CacheWarmer, hasMemory } from './cache-warmer.ts';
 import { earlierRequests, nextPassStartMs } from './earlier-requests.ts';
+
+/** Also the time that a resumed node gets to hand its waiting reads to the disk. */
+const RESUME_POLL_MS = 10;
 
 /**
  * Gives the caches the content that the first part of a log leaves: at time 0, and again whenever the rest starts over.
@@ -35,9 +39,20 @@ export class LogWarming {
 
   #beginPass(atMs: number): void {
     this.#warm(atMs);
+    for (const node of this.#cluster.world.nodes()) if (node.state === 'paused') this.#endPassOnResume(node);
     const nextMs = nextPassStartMs(this.#plan, atMs);
     if (nextMs < this.#plan.durationMs)
       this.#cluster.world.kernel.post(nextMs - atMs, { onEvent: () => this.#beginPass(nextMs) }, 0);
+  }
+
+  /** The reads that wait for a paused node are of the earlier pass, although they reach its disk in this one. */
+  #endPassOnResume(node: SimulatedNode): void {
+    const { kernel } = this.#cluster.world;
+    const { cache } = node.disk;
+    if (cache === undefined || kernel.nowMs - this.#originMs > this.#plan.durationMs) return;
+    cache.pass++;
+    const onEvent = node.state === 'paused' ? () => this.#endPassOnResume(node) : () => void cache.pass++;
+    kernel.post(RESUME_POLL_MS, { onEvent }, 0);
   }
 
   #warm(atMs: number): void {
@@ -72,7 +87,7 @@ export class LogWarming {
     const { leader, dataNodes, world } = this.#cluster;
     const metadata = leader?.view ?? this.#metadata;
     const kept = metadata === this.#metadata && metadata.map === this.#warmer?.map ? this.#warmer : undefined;
-    const hasSameNodes = [...dataNodes.keys()].every((id) => kept?.nodes.has(id) === (world.node(id).state === 'up'));
+    const hasSameNodes = [...dataNodes.keys()].every((id) => kept?.nodes.has(id) === hasMemory(world.node(id)));
     this.#metadata = metadata;
     this.#warmer = kept && hasSameNodes ? kept : new CacheWarmer(this.#cluster, metadata, this.#spec, this.#seed);
     return this.#warmer;

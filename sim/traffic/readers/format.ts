@@ -103,3 +103,13 @@ export class BadField extends InputError {
 }
 
 export type MeanSizes = Partial<Pick<TraceFormat, 'unknownSizeBytes' | 'unknownPutBytes'>>;
+
+/** A malformed sample is skipped here, and reported when its line is parsed. */
+export function unlessMalformed<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof InputError) return undefined;
+    throw error;
+  }
+}

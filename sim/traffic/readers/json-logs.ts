@@ -1,6 +1,8 @@
-import { BadField, type TraceFormat } from './format.ts';
+import type { Notice } from '../../notices/notice.ts';
+import { caddyTimes } from './caddy-times.ts';
+import { BadField, type TraceFormat, unlessMalformed } from './format.ts';
 import { accessLog, type LineReader } from './shared/access-log.ts';
-import { fieldNamed } from './shared/fields.ts';
+import { type Field, fieldNamed } from './shared/fields.ts';
 import { isObject, jsonLine, valueAt } from './shared/json-line.ts';
 import { isMessage } from './shared/messages.ts';
 import { UnreadFields } from './shared/unread-fields.ts';
@@ -18,6 +20,12 @@ interface JsonLog {
   readonly fields: Readonly<Record<string, string>>;
   /** Usual fields that are redundant or do not affect a replay. Any other unread field is reported to the user. */
   readonly irrelevant: readonly string[];
+  /** For fields whose form depends on the server's settings: chooses them by their values in the first lines. */
+  readonly formsOf?: (valuesOf: (field: string) => readonly unknown[]) => {
+    readonly fields: Readonly<Record<string, Field>>;
+    readonly gridMs: number;
+    readonly notices: readonly Notice[];
+  };
   /** Returns the objects that a line lists, as a delete of many keys does. */
   readonly objects?: (line: Readonly<Record<string, unknown>>) => readonly string[] | undefined;
 }
@@ -129,7 +137,7 @@ const LOGS: readonly JsonLog[] = [
     title: 'Caddy',
     mark: '"http.log.access',
     fields: {
-      anyTime: 'ts timestamp',
+      time: 'ts timestamp',
       client: 'request.client_ip request.remote_ip request.remote_addr',
       forwarded: 'request.headers.X-Forwarded-For.0',
       method: 'request.method',
@@ -142,20 +150,33 @@ const LOGS: readonly JsonLog[] = [
       contentRange: 'resp_headers.Content-Range.0',
       cache: 'resp_headers.Cache-Status.0 resp_headers.X-Cache.0',
       agent: 'request.headers.User-Agent.0',
-      longest: 'duration',
+      duration: 'duration',
     },
+    formsOf: caddyTimes,
     irrelevant: ['user_id common_log retries'],
   },
 ];
 
 export const jsonLogs: readonly TraceFormat[] = LOGS.map((log) =>
-  accessLog({ name: log.name, title: log.title, gridMs: 0, reader: () => jsonReader(log) }),
+  accessLog({ name: log.name, title: log.title, gridMs: 0, reader: (first) => jsonReader(log, first) }),
 );
 
-function jsonReader({ mark, fields: paths, irrelevant, objects }: JsonLog): LineReader {
-  const fields = Object.entries(paths).map(([name, places]) => ({ field: fieldNamed(name), places: placesOf(places) }));
+function jsonReader(
+  { mark, fields: paths, irrelevant, objects, formsOf }: JsonLog,
+  first: readonly string[],
+): LineReader {
+  const fitted = formsOf?.((name) =>
+    first
+      .filter((line) => line.includes(mark))
+      .map((line) => unlessMalformed(() => valueAt(jsonLine(line), placesOf(paths[name] ?? '')))),
+  );
+  const fields = Object.entries(paths).map(([name, places]) => ({
+    field: fitted?.fields[name] ?? fieldNamed(name),
+    places: placesOf(places),
+  }));
   const unread = new UnreadFields([...Object.values(paths), ...irrelevant].join(' ').split(' '));
   return {
+    ...(fitted && { gridMs: fitted.gridMs, notices: () => fitted.notices }),
     unread: () => unread.paths,
     isMessage: (line) => !line.includes(mark) && isMessage(line),
     take(line, request) {

@@ -42,13 +42,16 @@ const TITLES = {
 
 /** Most lines are of other metrics, and need not be parsed. */
 const READ_METRICS = /http_req_duration|data_(?:sent|received)|iteration_duration/;
-/** A request with the tag `name` has that name as its URL, and `http.url` writes `${}` for each variable. */
-const WHOLE_URL = /^https?:\/\/(?!.*\$\{\})/i;
+/** A request with the tag `name` has that name as its URL. */
+const WHOLE_URL = /^https?:\/\//i;
+/** What stands for a variable in a name that looks like a URL: `:id`, `{id}`, `<id>`, `[id]`, `*`, or `${}`. */
+const PLACEHOLDER = /[/=](?:[:$][a-z_]\w*|\[[a-z_]+\])(?=[/?&.]|$)|\/\*|\{(?:[a-z_][\w.]*)?\}|<[a-z_][\w:]*>/i;
+const FIRST_REDIRECT = 300;
 
 /**
  * k6 writes a line for each metric of a request, at its end. It counts bytes only by iteration of the script, so a
- * request has a size of its own only if no other ended during its iteration. Of the others, gets share
- * what was received, and puts what was sent.
+ * request has a size of its own only if no other ended during its iteration. Of the others, the gets that were served
+ * share what was received, and the puts that were answered what was sent.
  */
 class K6Reader implements LineReader {
   readonly gridMs: number;
@@ -122,7 +125,7 @@ class K6Reader implements LineReader {
     this.#earlierEndMs = Math.max(this.#earlierEndMs, this.#endMs);
     this.#endMs = endMs;
     this.#countUnsized(next, 1);
-    if (WHOLE_URL.test(row('url'))) this.#held = next;
+    if (WHOLE_URL.test(row('url')) && !PLACEHOLDER.test(row('url'))) this.#held = next;
     else if (this.#grouped.count++ === 0) this.#grouped.example = row('url');
     return isComplete;
   }
@@ -140,8 +143,9 @@ class K6Reader implements LineReader {
     return true;
   }
 
-  #countUnsized({ method }: LoggedRequest, change: number): void {
-    if (method === 'GET') this.#unsized.gets += change;
+  #countUnsized({ method, status }: LoggedRequest, change: number): void {
+    if (status === 0) return;
+    if (method === 'GET' && status < FIRST_REDIRECT) this.#unsized.gets += change;
     if (method === 'PUT' || method === 'POST') this.#unsized.puts += change;
   }
 }

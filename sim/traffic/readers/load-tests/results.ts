@@ -1,8 +1,7 @@
-import { InputError } from '../../../input/input-error.ts';
 import { type Times, type TimeUnit, timesLike } from '../../../input/moments.ts';
 import { numbersLike } from '../../../input/numbers.ts';
 import { type Aliases, type TableShape, tableShapeOf } from '../../../input/table.ts';
-import { BadField } from '../format.ts';
+import { BadField, unlessMalformed } from '../format.ts';
 import type { LoggedRequest } from '../logged-request.ts';
 import { gridOf, LogClock } from '../shared/clock.ts';
 import { fieldNamed } from '../shared/fields.ts';
@@ -108,15 +107,5 @@ export class Results<Column extends string> {
 
   #cellsOf(column: Column | 'time'): readonly string[] {
     return this.#samples.flatMap((row) => row(column) || []);
-  }
-}
-
-/** A malformed sample is skipped here, and reported when its line is parsed. */
-function unlessMalformed<T>(read: () => T): T | undefined {
-  try {
-    return read();
-  } catch (error) {
-    if (error instanceof InputError) return undefined;
-    throw error;
   }
 }

@@ -31,11 +31,6 @@ const FIELDS = {
   epochTime: field('time', 'seconds since 1970, such as 1773480413.123', takeEpochTime),
   /** A time in the web servers' format or in ISO format. */
   writtenTime: field('time', '[01/Aug/1995:02:00:00 -0400] or [2026-03-14T09:26:53.123Z]', takeWrittenTime),
-  /** A time in seconds since 1970, in the web servers' format, or in ISO format. */
-  anyTime: field('time', 'seconds since 1970, or such as 2026-03-14T09:26:53.123Z', (request, text, from, to) => {
-    if (/^[\d.]+$/.test(text.slice(from, to))) return takeEpochTime(request, text, from, to);
-    return takeWrittenTime(request, text, from, to);
-  }),
   /** `2026-03-14` and `09:26:53`, each in a field of its own. */
   day: field('date', '2026-03-14', (request, text, from) => {
     request.timeMs = Math.max(request.timeMs, 0) + clock.day(text, from);

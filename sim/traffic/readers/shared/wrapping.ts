@@ -26,7 +26,7 @@ const CADDY_CONSOLE = /^([^\t]+)\t[^\t]+\t(http\.log\.access[^\t]*)\t[^\t]+\t\{(
 
 function caddyConsoleAsJson(line: string): string | undefined {
   const [, time = '', logger, fields] = CADDY_CONSOLE.exec(line) ?? [];
-  const ts = Number(time) || time.replaceAll('/', '-');
+  const ts = Number(time) || time;
   return fields === undefined ? undefined : `${JSON.stringify({ ts, logger }).slice(0, -1)},${fields}`;
 }
 
