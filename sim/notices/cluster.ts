@@ -54,7 +54,6 @@ type WhatIfFacts = {
   awareness: { isOn: boolean; code: string };
   'start-unsettled': { system: string; code: string; bytes: number };
   'start-overfull': { disk: string; percent: number };
-  'overlap-unlisted': None;
   'balance-by-hand': { system: string };
   'needs-cleanup': None;
   'full-before-moved': { days: number; ms: number };
@@ -69,6 +68,7 @@ type Risk = { probability: number | null; low: number | null; high: number };
 /** The facts of notices about `durability`. `lost` counts the logged outages that destroyed data. */
 export type DurabilityFacts = {
   'pools-left-out': { names: string[] };
+  'partitions-fixed': { system: string };
   'code-too-wide': { width: number };
   'log-without-ends': None;
   'causes-guessed': { causes: { cause: string; count: number }[] };

@@ -2,7 +2,7 @@ import { sum } from 'simple-statistics';
 import { groupBy, meanOf } from '../collections.ts';
 import { byteSize } from '../input/units.ts';
 import type { StoreRule } from '../notices/cluster.ts';
-import { type Notice, notice, type Severity } from '../notices/notice.ts';
+import { type Notice, type NoticeKind, notice, type Severity } from '../notices/notice.ts';
 import type { Device } from './device.ts';
 import type { Topology } from './read.ts';
 import { OPERATOR_MS, SYSTEMS, type System, throttleOf } from './systems.ts';
@@ -13,6 +13,19 @@ import { OPERATOR_MS, SYSTEMS, type System, throttleOf } from './systems.ts';
 const MAX_DISK_BYTES = 50e12;
 /** A disk of unknown size is assumed to have this many times the space that the fullest disk uses. */
 export const ASSUMED_ROOM = 20;
+
+/** These notices say where a long run departs from the store, which the store's own rule does not. */
+const OF_LONG_RUNS: readonly NoticeKind[] = [
+  'ring-unbalanced',
+  'ring-dispersed',
+  'zone-redundancy-unused',
+  'shards-unequal',
+];
+
+/** The listing's notices for an answer by the store's own rule, if it has one. */
+export function applicableNotices({ system, notices }: Topology): readonly Notice[] {
+  return system.balancing ? notices.filter(({ kind }) => !OF_LONG_RUNS.includes(kind)) : notices;
+}
 
 /** Names a rule that an answer has used, with its source. */
 export function ruleNotice({ name, sources }: System, used: StoreRule, severity: Severity): Notice {

@@ -16,12 +16,21 @@ export interface DeviceFilter {
   readonly oneClass?: { readonly named: readonly string[]; readonly setting: string };
 }
 
+/** The one class that was selected. */
+export interface Selection {
+  readonly name: string;
+  /** Other classes to which the data of the named disks may belong. */
+  readonly rivalClasses: readonly string[];
+  /** The disks outside it. */
+  readonly others: readonly Device[];
+}
+
 /** Selects the disks for a run, with notices about the disks left out. @throws InputError if no disk is selected */
 export function selectDevices(listed: readonly Device[], { root, class: wanted, oneClass }: DeviceFilter) {
   const found = listed.filter(({ weight }) => weight > 0);
-  const all = found.filter(({ deviceClass }) => wanted === undefined || deviceClass === wanted);
+  const all = found.filter((device) => wanted === undefined || isInClass(device, wanted));
   if (found.length > 0 && all.length === 0) {
-    const classes = new Set(found.map((device) => device.deviceClass || 'none'));
+    const classes = new Set(found.flatMap(classesOf).map((name) => name || 'none'));
     throw new InputError(`has no disks of the class '${wanted}'; accepted: ${[...classes].join(', ')}`);
   }
   const roots = groupBy(all, (device) => device.root);
@@ -31,9 +40,9 @@ export function selectDevices(listed: readonly Device[], { root, class: wanted, 
   const rooted = root === undefined ? most : (roots.get(root) ?? []);
   if (rooted.length === 0) throw new InputError('has no disks with a weight above 0');
 
-  const taken = wanted ?? (oneClass && largestClass(rooted, oneClass.named));
-  const isTaken = (each: Device) => each.root === rooted[0]?.root && (!taken || each.deviceClass === taken);
-  const devices = rooted.filter(isTaken);
+  const [taken = wanted, ...rivalClasses] = oneClass && !wanted ? likeliestClasses(rooted, oneClass.named) : [];
+  const isTaken = (each: Device) => each.root === rooted[0]?.root && (!taken || isInClass(each, taken));
+  const devices = rooted.filter(isTaken).map((device) => (taken ? { ...device, deviceClass: taken } : device));
   const left = rooted.filter((each) => !isTaken(each));
   const atRisk = namesOnlySelectedDevices(oneClass?.named ?? [], devices, left)
     ? []
@@ -48,6 +57,10 @@ export function selectDevices(listed: readonly Device[], { root, class: wanted, 
   const ofClass = { taken: taken ?? '', setting: oneClass?.setting ?? '' };
   return {
     devices,
+    selection:
+      taken === undefined
+        ? undefined
+        : { name: taken, rivalClasses, others: found.filter((each) => !isInClass(each, taken)) },
     notices: [
       ...noticeIf(
         devices.every(({ host }) => /^osd\.\d+$/.test(host)),
@@ -96,12 +109,32 @@ function repeatedDiskNames(devices: readonly Device[]): string[] {
   return [...byPath].flatMap(([path, { length }]) => (length > 1 ? path : []));
 }
 
-function largestClass(devices: readonly Device[], named: readonly string[]): string | undefined {
+function classesOf({ deviceClass, tiers = [deviceClass] }: Device): readonly string[] {
+  return tiers;
+}
+
+function isInClass(device: Device, name: string): boolean {
+  return device.deviceClass === name || classesOf(device).includes(name);
+}
+
+/**
+ * The class with the most data among the named disks, followed by those that have all these disks too. Classes of the
+ * same disks count once.
+ */
+function likeliestClasses(devices: readonly Device[], named: readonly string[]): readonly string[] {
   const classed = devices.filter(({ deviceClass }) => deviceClass !== '');
-  if (new Set(classed.map(({ deviceClass }) => deviceClass)).size < 2) return undefined;
+  if (new Set(classed.map((device) => `${device.deviceClass} ${classesOf(device)}`)).size < 2) return [];
   const names = new Set(named.map((name) => name.replace(/^(?:host|disk|rack|zone|rack-of):/, '')));
-  const struck = classed.filter(({ name, host, rack, zone }) => [name, host, rack, zone].some((at) => names.has(at)));
-  const bytesOf = (some: readonly Device[]) => sum(some.map((each) => storedOn(each) || each.weight));
-  const classes = groupBy(struck.length > 0 ? struck : classed, ({ deviceClass }) => deviceClass);
-  return [...classes].sort(([, a], [, b]) => bytesOf(b) - bytesOf(a))[0]?.[0];
+  const struck = classed.filter(({ name, host, rack, zone }) =>
+    [name, host, rack, zone, `${zone}/${rack}`].some((at) => names.has(at)),
+  );
+  const asked = struck.length > 0 ? struck : classed;
+  const bytesIn = (name: string) =>
+    sum(asked.map((each) => (isInClass(each, name) ? storedOn(each) || each.weight : 0)));
+  const alike = groupBy(new Set(asked.flatMap(classesOf)), (name) =>
+    classed.map((each) => isInClass(each, name)).join(),
+  );
+  return Array.from(alike.values(), ([name = '']) => name)
+    .sort((a, b) => bytesIn(b) - bytesIn(a))
+    .filter((name, rank) => rank === 0 || asked.every((each) => isInClass(each, name)));
 }

@@ -58,10 +58,10 @@ export const CLUSTER_WORDING: Wording<ClusterFacts> = {
   'start-overfull': ({ disk, percent }) =>
     `By its listed partitions, ${shorten(disk)} would be ${percent.toFixed(0)} % full already. Either --stored, ` +
     'which is of all disks together, is too high, or the disk is larger than its weight or capacity says',
-  'overlap-unlisted': () =>
-    'The listing does not show which disks share partitions, so the harm is that of an average layout',
   'balance-by-hand': ({ system }) =>
-    `${system} does not balance by fill: to get there, change weights or move shards by hand`,
+    system === 'HDFS'
+      ? 'To get there, run hdfs balancer. It stops within -threshold points of the mean fill, by default 10, and has its own bandwidth'
+      : `${system} does not balance by fill: to get there, ${system === 'Cassandra' ? 'move tokens' : 'change weights or move shards'} by hand`,
   'needs-cleanup': () => 'The old nodes keep what they have handed over until you run nodetool cleanup on them',
   'fills-others': ({ system, days }) =>
     `${system} then puts new data on other nodes. All are at the limit in ${formatDays(days)}`,

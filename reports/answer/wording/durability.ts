@@ -5,6 +5,7 @@ import type { Wording } from './wording.ts';
 export const DURABILITY_WORDING: Wording<DurabilityFacts> = {
   'pools-left-out': ({ names }) =>
     `These pools are left out, since they lie on other disks or have more than 4 spare shards: ${formatSome(names)}`,
+  'partitions-fixed': ({ system }) => `--partitions is not used, since ${system} itself decides their number`,
   'code-too-wide': ({ width }) =>
     `The cluster keeps ${width} copies or shards, more than can be estimated, so the base design is not yours`,
   'log-without-ends': () =>

@@ -35,7 +35,7 @@ export function durabilityStudy(
   replay: string,
 ): Study {
   const [base] = result.durability;
-  const { nodes, hosts } = result.assumptions.cluster;
+  const { nodes, hosts, datacenter } = result.assumptions.cluster;
   const all = designAndPoolRows(result, Infinity);
   const brief = designAndPoolRows(result, MAX_BRIEF_POOLS);
   return {
@@ -44,9 +44,13 @@ export function durabilityStudy(
         ? `${counted(nodes, 'node')} in ${counted(base.zones, 'zone')}`
         : `${basename(file)}: ${counted(nodes, 'disk')} on ${counted(hosts, 'host')}`,
     question: 'How likely is a loss of data within a year?',
-    headline: `The chance of losing data within a year is ${base.probability === null || base.probability > 0.999 ? '' : 'about '}${formatRisk(base)}`,
+    headline: `The chance of losing data${datacenter ? ` in ${shorten(datacenter, 24)}` : ''} within a year is ${base.probability === null || base.probability > 0.999 ? '' : 'about '}${formatRisk(base)}`,
     lines: [
       ...describeRiskByLog(result),
+      line(
+        'where',
+        datacenter ? `datacenter ${shorten(datacenter)} alone (--class); another one may still have a copy` : '',
+      ),
       line('cause', describeMainCause(result)),
       ...describeSafestDesign(labelledDesigns(result)),
     ],

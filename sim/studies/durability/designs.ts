@@ -17,8 +17,9 @@ import { scenarioSchema } from '../../experiment/schema/scenario-schema.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { InputError } from '../../input/input-error.ts';
 import { readCluster, type Topology } from '../../topology/read.ts';
-import type { Model } from './model.ts';
+import { distinctAmong, type Layout, type Model } from './model.ts';
 import { type PlacedPool, placedPools } from './pools.ts';
+import type { ListedStore } from './store-layout.ts';
 
 /** The data nodes of a design, and the fields of a scenario's `cluster` that produce them. */
 export interface Hardware {
@@ -49,6 +50,8 @@ export interface Design {
    * pool's.
    */
   readonly pools?: readonly PlacedPool[] | undefined;
+  /** The listed store, whose rule replaces `partitions` and `placement`. */
+  readonly store?: ListedStore | undefined;
   readonly repair: Repair;
   /** The age of all drives at the start of the year; null if the failure rate does not depend on age. */
   readonly ageYears: number | null;
@@ -146,12 +149,19 @@ export async function replicaSets(design: Design, root: string): Promise<Model['
  * The repair time of a design. A node's peers copy in parallel, so a placement with few replica sets repairs slowly. An
  * erasure code reads k shards for each shard that it rebuilds.
  */
-export function repairMsOf({ repair, code }: Design, sets: Model['sets']): number {
+export function repairMsOf({ repair, code }: Design, layout: Layout): number {
   if ('ms' in repair) return repair.ms;
+  return repair.waitMs + (1_000 * code.dataShards * repair.bytes) / (Math.max(1, meanPeers(layout)) * repair.bytesPerS);
+}
+
+function meanPeers({ sets, scatter }: Layout): number {
+  if (scatter) {
+    const { partitions, width, root } = scatter;
+    return (2 * distinctAmong(scatter, 2, (partitions * width * (width - 1)) / 2)) / root.holders.length;
+  }
   const sharers = new Map<number, Set<number>>();
   for (const set of sets)
     for (const node of set)
       for (const other of set) sharers.set(node, (sharers.get(node) ?? new Set<number>()).add(other));
-  const peers = Math.max(1, mean(Array.from(sharers.values(), ({ size }) => size - 1)));
-  return repair.waitMs + (1_000 * code.dataShards * repair.bytes) / (peers * repair.bytesPerS);
+  return mean(Array.from(sharers.values(), ({ size }) => size - 1));
 }

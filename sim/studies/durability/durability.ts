@@ -16,9 +16,10 @@ import {
 } from './hazards.ts';
 import { BURST_MS, countClosePairs, logHazards, upperBoundFit } from './log-fit.ts';
 import { lossScenario } from './loss-scenario.ts';
-import { countDomains, type Layout, type Model, survivedLevel } from './model.ts';
+import { countDomains, countSets, type Layout, type Model, survivedLevel } from './model.ts';
 import { layoutsOfPools } from './pools.ts';
 import type { Question } from './question.ts';
+import { listedPartitions, storeLayout } from './store-layout.ts';
 import { afrAtAge } from './survival.ts';
 
 export type DurabilityResult = Awaited<ReturnType<typeof assessDurability>>['result'];
@@ -42,7 +43,7 @@ export async function assessDurability(
 ) {
   const { base, alternatives } = question;
   await onStage(`design 1/${alternatives.length + 1}`);
-  const baseSets = await layoutsFor(base, root);
+  const baseSets = await layoutsFor(base, root, effort);
   const { row, model } = assessDesign(question, base, baseSets, effort);
   const others = [];
   const refused: string[] = [];
@@ -50,7 +51,7 @@ export async function assessDurability(
     await onStage(`design ${i + 2}/${alternatives.length + 1}`);
     try {
       const hasBaseSets = design.repair !== base.repair || design.ageYears !== base.ageYears;
-      const sets = hasBaseSets ? baseSets : await layoutsFor(design, root);
+      const sets = hasBaseSets ? baseSets : await layoutsFor(design, root, effort);
       others.push(assessDesign(question, design, sets, effort).row);
     } catch (error) {
       // A placement that refuses these nodes is skipped with a note, so that the other designs are still answered.
@@ -78,7 +79,8 @@ export async function assessDurability(
   };
 }
 
-async function layoutsFor(design: Design, root: string): Promise<readonly Layout[]> {
+async function layoutsFor(design: Design, root: string, { seed }: Sampling): Promise<readonly Layout[]> {
+  if (design.store) return [storeLayout(design.store, design.code, seed)];
   if (design.pools) return layoutsOfPools(design.pools);
   return [{ sets: await replicaSets(design, root), dataShards: design.code.dataShards }];
 }
@@ -143,7 +145,7 @@ function assessDesign(question: Question, design: Design, layouts: readonly Layo
   const { code, hardware, pools } = design;
   const [first = { sets: [] }, ...others] = layouts;
   const { nodes } = hardware;
-  const repairMs = repairMsOf(design, first.sets);
+  const repairMs = repairMsOf(design, first);
   const modelAt = (bound?: 'low' | 'high'): Model => ({
     nodes,
     ...first,
@@ -162,13 +164,13 @@ function assessDesign(question: Question, design: Design, layouts: readonly Layo
         : code.overhead,
       repairReadsPerByte: code.dataShards,
       survivesLossOf: survivedLevel(model),
-      placement: pools ? 'ceph' : design.placement.label,
+      placement: pools ? 'ceph' : (design.store?.topology.system.name.toLowerCase() ?? design.placement.label),
       repairMs,
       repairBytesPerS: design.repair.bytesPerS ?? null,
       zones: countDomains(nodes, 'zone'),
       ageYears: design.ageYears,
       afr: afrOf(question, design),
-      replicaSets: sumSimple(layouts.map(({ sets }) => sets.length)),
+      replicaSets: sumSimple(layouts.map(countSets)),
       ...risk,
     },
   };
@@ -223,7 +225,7 @@ function estimateWithUncertainRates(
 }
 
 function assumptionsOf(
-  { base: { hardware, partitions, pools, repair, ageYears }, afr, survival, outages, logs, timed }: Question,
+  { base: { hardware, partitions, pools, store, repair, ageYears }, afr, survival, outages, logs, timed }: Question,
   repairMs: number,
 ) {
   const { nodes, topology } = hardware;
@@ -239,7 +241,13 @@ function assumptionsOf(
       nodes: nodes.length,
       hosts: countDomains(nodes, 'host'),
       racks: countDomains(nodes, 'rack'),
-      partitions: pools ? sumSimple(pools.map(({ sets }) => sets.length)) : partitions,
+      partitions: pools
+        ? sumSimple(pools.map(({ sets }) => sets.length))
+        : store
+          ? listedPartitions(store)
+          : partitions,
+      isByRule: store !== undefined,
+      datacenter: topology?.datacenter ?? null,
       system: topology?.system.name ?? null,
     },
     copying: 'bytes' in repair ? { bytes: repair.bytes, detectionMs: repair.waitMs } : null,

@@ -63,10 +63,10 @@ export function estimateLoss(model: Model, wanted: number, seed: number): Estima
   const count = Math.max(MIN_YEARS, Math.round(wanted * Math.min(1, MAX_FAILURES_AT_FULL_EFFORT / failures)));
   const causes = [...causesOf(model, years.sources)].sort((a, b) => b.perYear - a.perYear);
   const sample: SampleYears = (cause, length) =>
-    Array.from({ length }, () => ({
-      weight: cause.perYear / years.simulateYear(cause.draw(random)),
-      lost: years.lostShare,
-    }));
+    Array.from({ length }, () => {
+      const losses = years.simulateYear(cause.draw(random));
+      return { weight: (cause.perYear * years.chanceOfData) / losses, lost: years.lostShare };
+    });
   return countLosses(years, PILOT_YEARS).probability >= MIN_PROBABILITY_FOR_COUNTING
     ? estimateByCounting(years, causes, sample, count)
     : estimateByImportanceSampling(causes, sample, count);
@@ -134,7 +134,7 @@ function estimateByImportanceSampling(causes: readonly Cause[], sample: SampleYe
  */
 function meanLostShare(years: YearSimulator, count: number): number {
   const sizes: number[] = [];
-  while (sizes.length < WHOLE_YEARS_SHARE * count) if (years.simulateYear([]) > 0) sizes.push(years.lostShare);
+  while (sizes.length < WHOLE_YEARS_SHARE * count) if (years.nextYearLosesData(Infinity)) sizes.push(years.lostShare);
   return mean(sizes);
 }
 

@@ -2,6 +2,8 @@ import { sumSimple } from 'simple-statistics';
 import { groupBy } from '../../collections.ts';
 import type { RandomStream } from '../../host.ts';
 import { byName } from '../../names.ts';
+import type { Scatter } from '../../topology/replica-sets/scatter.ts';
+import type { Branch } from '../../topology/replica-sets/set-tree.ts';
 import { domainsOf, fatalFailures, type Layout, type Model } from './model.ts';
 import { weightedDraw } from './statistics.ts';
 
@@ -40,6 +42,11 @@ const EMPTY: Subsets = { size: 0, parts: [], count: 1, pick: () => [] };
 export function fatalSets(layout: Layout, nodes: Model['nodes']): readonly SetFamily[] {
   const size = fatalFailures(layout);
   const levels = (['zone', 'rack', 'host', 'node'] as const).map((level) => domainsOf(nodes, level));
+  if (layout.scatter)
+    return allowedSets(layout.scatter, size).map(({ count, pick }) => ({
+      count,
+      pick: (random) => domainTreeOf(pick(random), levels).nodes,
+    }));
   const known = new Map<string, readonly Subsets[]>();
   const families = groupSetsByShape(layout.sets, levels).flatMap((sets) =>
     subsetsOf(domainTreeOf(sets[0] ?? [], levels), size, known)
@@ -54,6 +61,25 @@ export function fatalSets(layout: Layout, nodes: Model['nodes']): readonly SetFa
       })),
   );
   return mergeByShape(families);
+}
+
+/** The sets of this size that may share a partition, as `Scatter.countAmong` counts them. */
+function allowedSets(scatter: Scatter, size: number): readonly SetFamily[] {
+  const subsetsIn = ({ level, holders, parts, least, most }: Branch): readonly Subsets[] => {
+    const [left = [], right = []] = parts.map(subsetsIn);
+    const isAllowed = (each: Subsets) =>
+      each.size <= Math.min(most, size) && (size < scatter.width || each.size >= least);
+    if (level === 'fork')
+      return mergeByShape(left.flatMap((a) => right.map((b) => sideBySide(a, b))).filter(isAllowed));
+    const inner = level === 'node' ? [EMPTY, { ...EMPTY, size: 1, pick: () => holders.map(({ node }) => node) }] : left;
+    return inner.filter(isAllowed).map((each) => joinSubsets(EMPTY, each, 0));
+  };
+  return subsetsIn(scatter.root).filter((each) => each.size === size && scatter.countAmong(each.pick(), size) > 0);
+}
+
+function sideBySide(left: Subsets, right: Subsets): Subsets {
+  if (left.size === 0) return right;
+  return { ...joinSubsets(left, right, 0), parts: [...left.parts, ...right.parts].sort(byName) };
 }
 
 export function nodesAt(set: Nodes, positions: readonly number[]): Nodes {

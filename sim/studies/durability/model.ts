@@ -1,4 +1,7 @@
 import type { PlacementNode } from '../../algorithms/placements/placement.ts';
+import { groupBy } from '../../collections.ts';
+import { expm1 } from '../../math.ts';
+import type { Scatter } from '../../topology/replica-sets/scatter.ts';
 
 export const DAY_MS = 86_400_000;
 export const YEAR_MS = 365.25 * DAY_MS;
@@ -35,6 +38,8 @@ export interface Hazard {
 export interface Layout {
   /** The distinct replica sets, all of one size, as positions in the model's nodes. */
   readonly sets: readonly (readonly number[])[];
+  /** Stands for `sets` where a store places each partition by itself. Such a layout is its model's only one. */
+  readonly scatter?: Scatter;
   /** k of an erasure code; 1 by default, for copies. */
   readonly dataShards?: number;
   /** The share of all data that has this layout; 1 by default. */
@@ -62,8 +67,19 @@ export function longestRepairMs({ repairMs, hazards }: Model): number {
 }
 
 /** How many nodes of a set must be destroyed to lose its data: m + 1. */
-export function fatalFailures({ sets: [set = []], dataShards = 1 }: Layout): number {
-  return set.length - dataShards + 1;
+export function fatalFailures({ sets: [set = []], scatter, dataShards = 1 }: Layout): number {
+  return (scatter?.width ?? set.length) - dataShards + 1;
+}
+
+export function countSets({ sets, scatter }: Layout): number {
+  return scatter ? Math.round(distinctAmong(scatter, scatter.width, scatter.partitions)) : sets.length;
+}
+
+/** About how many different sets of this size a number of draws gives. */
+export function distinctAmong(scatter: Scatter, size: number, draws: number): number {
+  const nodes = scatter.root.holders.map(({ node }) => node);
+  const possible = Math.max(1, scatter.countAmong(nodes, size));
+  return -possible * expm1(-draws / possible);
 }
 
 /** One event of a hazard. */
@@ -98,6 +114,11 @@ export function survivedLevel(model: Model): Level | null {
     const domainOf = domainsOf(model.nodes, level);
     return layoutsOf(model).every((layout) => {
       const fatal = fatalFailures(layout);
+      const { scatter } = layout;
+      if (scatter) {
+        const domains = groupBy(domainOf.keys(), (node) => domainOf[node]);
+        return [...domains.values()].every((nodes) => scatter.countAmong(nodes, fatal) === 0);
+      }
       return layout.sets.every((set) =>
         set.every((node) => set.filter((other) => domainOf[other] === domainOf[node]).length < fatal),
       );

@@ -173,6 +173,9 @@ function modelNotes(base: Row, { cluster, copying, drives, outages, log, timed }
       : cluster.system === 'Ceph'
         ? ['The replica sets are those of evenkeel’s own placement; what-if --lose each:host follows Ceph’s']
         : []),
+    ...(cluster.isByRule
+      ? [`The replica sets of all rows follow ${cluster.system}’s own rule, and what your nodes hold`]
+      : []),
     `${repair}`,
   ];
 }

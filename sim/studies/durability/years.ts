@@ -1,6 +1,7 @@
 import { sumSimple } from 'simple-statistics';
 import type { RandomStream } from '../../host.ts';
 import { fatalFailures, type Layout, layoutsOf, longestRepairMs, type Model, type Strike, YEAR_MS } from './model.ts';
+import { ScatteredLosses } from './scattered-losses.ts';
 import { weightedDraw } from './statistics.ts';
 import { StrikeSource } from './strike-source.ts';
 
@@ -10,6 +11,7 @@ export class YearSimulator {
   readonly #model: Model;
   readonly #random: RandomStream;
   readonly #pools: readonly LossCounter[];
+  readonly #scattered: ScatteredLosses | undefined;
   /** For each node, the number of failure events that destroyed it and are not repaired yet. */
   readonly #open: Int32Array;
 
@@ -18,17 +20,24 @@ export class YearSimulator {
     this.#random = random;
     this.sources = model.hazards.map((hazard) => new StrikeSource(hazard, model.nodes));
     this.#open = new Int32Array(model.nodes.length);
-    this.#pools = layoutsOf(model).map((layout) => new LossCounter(layout, this.#open));
+    this.#scattered = model.scatter && new ScatteredLosses(model.scatter, fatalFailures(model));
+    this.#pools = model.scatter ? [] : layoutsOf(model).map((layout) => new LossCounter(layout, this.#open));
   }
 
   /** The share of the data that was lost in the last simulated year. */
   get lostShare(): number {
-    return sumSimple(this.#pools.map((pool) => pool.lostShare));
+    return this.#scattered?.lostShare ?? sumSimple(this.#pools.map((pool) => pool.lostShare));
   }
 
-  /** Simulates another year, and says whether it lost data. */
-  nextYearLosesData(): boolean {
-    return this.simulateYear([], 1) > 0;
+  /** The chance that the sets which the last simulated year destroyed held any data. */
+  get chanceOfData(): number {
+    return this.#scattered?.chance ?? 1;
+  }
+
+  /** Simulates another year, and says whether it lost data. @param enough - See {@link simulateYear}. */
+  nextYearLosesData(enough = 1): boolean {
+    if (this.simulateYear([], enough) === 0) return false;
+    return this.chanceOfData === 1 || this.#random.next() < this.chanceOfData;
   }
 
   /**
@@ -41,6 +50,7 @@ export class YearSimulator {
   simulateYear(planted: readonly Strike[], enough = Number.POSITIVE_INFINITY): number {
     const { repairMs } = this.#model;
     for (const pool of this.#pools) pool.lost.clear();
+    this.#scattered?.clear();
     const open = this.#open.fill(0);
     const repairs: { readonly node: number; readonly endMs: number }[] = [];
     let losses = 0;
@@ -49,13 +59,14 @@ export class YearSimulator {
         open[done.node] = (open[done.node] ?? 0) - 1;
         repairs.shift();
       }
+      if (this.#scattered && atMs >= 0) losses += this.#scattered.strike(nodes, repairs);
       const endMs = atMs + repairMs + delayMs;
       for (const node of nodes) {
         repairs.splice(repairs.findLastIndex((other) => other.endMs <= endMs) + 1, 0, { node, endMs });
         open[node] = (open[node] ?? 0) + 1;
         for (const pool of this.#pools)
           if (atMs >= 0 && repairs.length >= pool.fatal) losses += pool.lossesCompletedBy(node);
-        if (losses >= enough) return losses;
+        if (losses >= enough && this.chanceOfData === 1) return losses;
       }
     }
     return losses;

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import type { Device } from '../../topology/device.ts';
-import { isFolder } from '../../topology/read.ts';
+import { hasCephDumps } from '../../topology/read.ts';
 import { assessByRule } from './end-state/assess.ts';
 import { readListing } from './listing/assess.ts';
 import { loadCluster } from './pgs/load.ts';
@@ -17,9 +17,14 @@ export async function endFillsOf(
   joining: readonly Device[],
 ): Promise<EndFills | undefined> {
   // CRUSH places by the ids and buckets of new disks, which a scenario does not give.
-  if (await isFolder(resolve(root, question.cluster)))
+  if (await hasCephDumps(resolve(root, question.cluster)))
     return joining.length > 0 ? undefined : outcomeOf((await loadCluster(question, root)).cluster);
   const topology = await readListing(question, root);
   const { balancing } = topology.system;
-  return balancing && assessByRule(topology, balancing, question, joining).outcome;
+  // A run fills new nodes, which HDFS leaves to its balancer.
+  if (balancing === undefined || (balancing.kind === 'random-blocks' && joining.length > 0)) return undefined;
+  const tokens = topology.devices[0]?.tokens;
+  const added = joining.map((device) => ({ ...device, tokens }));
+  const { outcome } = assessByRule(topology, balancing, question, added);
+  return outcome.isEstimate ? undefined : outcome;
 }

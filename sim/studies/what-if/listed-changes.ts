@@ -1,14 +1,20 @@
 import { groupBy } from '../../collections.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import type { Device } from '../../topology/device.ts';
+import type { Topology } from '../../topology/read.ts';
 import { findTarget, type Question } from './question.ts';
 import { nodeId } from './store-trial.ts';
+
+const NEW_PLACE = 'a new zone:NAME or rack:NAME, or ';
+
+type Scope = Pick<Topology, 'selection' | 'datacenter'>;
 
 /**
  * Finds the disks that the requested changes name, and turns the changes into the faults of a scenario. Its data nodes
  * are the listed disks, followed by the new ones.
  */
-export function resolveChanges(listed: readonly Device[], question: Question) {
+export function resolveChanges(listed: readonly Device[], question: Question, scope: Scope = {}) {
+  refuseOtherClasses(listed, question, scope);
   const { drain = [], lose = [], reweight = [] } = question;
   const domains = domainsOf(listed);
   const added = newDevices(domains, question);
@@ -22,7 +28,7 @@ export function resolveChanges(listed: readonly Device[], question: Question) {
   const lost = new Set(named('--lose', lose));
   const drained = listed.filter((each) => factors.get(each) === 0 && !lost.has(each));
   const remaining = devices.filter((each) => factors.get(each) !== 0 && !lost.has(each));
-  if (remaining.length === 0)
+  if (remaining.length === 0 && scope.datacenter === undefined)
     throw new UserError('the change leaves no disk in service; accepted: a part of the cluster');
   const positions = new Map(devices.map((device, position) => [device, position]));
   const idsOf = (some: Iterable<Device>) => Array.from(some, (each) => nodeId(positions.get(each) ?? 0));
@@ -45,6 +51,23 @@ export function resolveChanges(listed: readonly Device[], question: Question) {
     lost: new Set(idsOf(lost)),
     remaining: new Set(idsOf(remaining)),
   };
+}
+
+/** @throws UserError for a change that names disks outside the one class that is computed */
+function refuseOtherClasses(listed: readonly Device[], { drain = [], lose = [] }: Question, scope: Scope): void {
+  const { selection, datacenter } = scope;
+  if (selection === undefined) return;
+  const namesIn = (some: readonly Device[]) =>
+    new Set(domainsOf(some).flatMap(({ type, name }) => [name, `${type}:${name}`]));
+  const inside = namesIn(listed);
+  const outside = namesIn(selection.others);
+  const stray = [...drain, ...lose].find((target) => outside.has(target) && !inside.has(target));
+  if (stray === undefined) return;
+  const kind = datacenter === undefined ? 'class' : 'datacenter';
+  throw new UserError(
+    `--${drain.includes(stray) ? 'drain' : 'lose'}: found '${stray}', which is not in the ${kind} ${selection.name}; ` +
+      `accepted: one ${kind} at a time, since no data moves between them`,
+  );
 }
 
 /**
@@ -81,8 +104,8 @@ function newDevices(domains: ReturnType<typeof domainsOf>, { add = [] }: Questio
   const nodes = ofType('disk').filter(({ devices }) => devices.every((device) => alone.has(device)));
   const hosts = add.flatMap(({ like, count, under }) => {
     const { devices } = findTarget('--add', like, [...ofType('host'), ...nodes]);
-    const [neighbour] = under === undefined ? [] : findTarget('--add', under, ofType('rack', 'zone')).devices;
-    const placed = devices.map((each) => (neighbour ? { ...each, rack: neighbour.rack, zone: neighbour.zone } : each));
+    const place = under === undefined ? {} : placeNamed(under, ofType('rack', 'zone'));
+    const placed = devices.map((each) => ({ ...each, ...place }));
     return Array.from({ length: count }, () => placed);
   });
   return hosts.flatMap((devices, i) =>
@@ -92,6 +115,19 @@ function newDevices(domains: ReturnType<typeof domainsOf>, { add = [] }: Questio
       name: `new-${i + 1}.${disk}`,
       usedBytes: undefined,
       otherBytes: undefined,
+      token: undefined,
     })),
   );
+}
+
+/** A listed rack or zone, or a new one: `zone:NAME`, `rack:NAME` in the model's zone, or `rack:ZONE/NAME`. */
+function placeNamed(target: string, known: ReturnType<typeof domainsOf>): Partial<Pick<Device, 'zone' | 'rack'>> {
+  const [, type, name = ''] = /^(zone|rack):\/?(.*[^/])$/.exec(target) ?? [];
+  if (type === undefined || known.some((each) => `${each.type}:${each.name}` === target)) {
+    const { zone = '', rack = '' } = findTarget('--add', target, known, NEW_PLACE).devices[0] ?? {};
+    return { zone, rack };
+  }
+  if (type === 'zone') return { zone: name };
+  const slash = name.lastIndexOf('/');
+  return { rack: name.slice(slash + 1), ...(slash > 0 && { zone: name.slice(0, slash) }) };
 }

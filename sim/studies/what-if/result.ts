@@ -1,6 +1,7 @@
 import { sumSimple } from 'simple-statistics';
 import { type Notice, type NoticeFacts, type NoticeKind, notice, type Severity } from '../../notices/notice.ts';
 import type { Device } from '../../topology/device.ts';
+import type { Balancing } from '../../topology/systems.ts';
 import type { GrowthRate, Rates } from './question.ts';
 
 export interface DiskFill {
@@ -18,6 +19,8 @@ export interface DiskFill {
   readonly limitPercent: number;
   /** The part of the disk's fill that is other data than the store's. */
   readonly otherPercent?: number;
+  /** Set for a disk above the limit that takes nothing, in a store where that stops no move. */
+  readonly isBystander?: true;
 }
 
 export interface ShardMove {
@@ -151,6 +154,14 @@ export type Refusal =
   | { readonly tooFew: 'nodes' | 'zones'; readonly found: number; readonly needed: number }
   | { readonly tooFew: 'nodes-in-zones'; readonly zones: number };
 
+/** A part of the question that the listing cannot decide. */
+export type Undecided =
+  /** Of the layouts that fit the listing, `chance` lose data, stop writes, or have tokens with which the data fits. */
+  | { readonly about: 'loss' | 'writes' | 'tokens'; readonly chance: number }
+  /** Whether the data fits if the leaving nodes' shards are all of one tier. */
+  | { readonly about: 'tiers'; readonly tiers: readonly { readonly name: string; readonly fits: boolean }[] }
+  | { readonly about: 'weights' };
+
 /** A listing as it was read. Sizes are null where it gives none. */
 export interface Reading {
   readonly format: string;
@@ -160,14 +171,18 @@ export interface Reading {
 }
 
 export interface WhatIf extends Omit<Outcome, 'fits'> {
-  /**
-   * Whether the data fits. Null if a listing gives no capacities; the fills then mean nothing, and are null in the
-   * JSON.
-   */
+  /** Whether the data fits. Null if that is `undecided`, or if a listing gives no capacities. */
   readonly fits: boolean | null;
-  /** What has placed the data: Ceph's mapping, the rule of a store that balances on purpose, or evenkeel's store. */
+  readonly undecided?: readonly Undecided[];
+  /** The least and the most percent of the fullest disk, over the rings that were tried. */
+  readonly fullestRange?: readonly [number, number];
+  /** The share of all data that is lost, by a store's rule. */
+  readonly lostShare?: number;
+  /** Set if the answer is about one datacenter of several. */
+  readonly datacenter?: string;
+  /** What has placed the data: Ceph's mapping, the rule of the listed store, or evenkeel's store. */
   readonly placement: 'ceph' | 'rule' | 'evenkeel';
-  /** Set if evenkeel's placement stands in for the store's. Fills are then estimates, and belong to no certain disk. */
+  /** Set if evenkeel's placement or a drawn ring stands in for the store's. Fills then belong to no certain disk. */
   readonly isEstimate?: true;
   /** Set if the store is known to move more than the end state needs. */
   readonly isLowerBound?: true;
@@ -186,6 +201,8 @@ export interface WhatIf extends Omit<Outcome, 'fits'> {
     readonly limitName: string;
     readonly avoidsFullDisks: boolean;
     readonly seeds: number;
+    readonly rule?: Balancing['kind'];
+    readonly hasCapacities?: boolean;
   };
   readonly pools: readonly (Totals & { readonly name: string })[];
   /** The backfill that was pending at the time of the dumps, and the number of PGs in `backfill_toofull`. */
@@ -226,6 +243,15 @@ export function verdictOf({ health, fits }: Loss) {
   return fits ? 'safe' : 'no fit';
 }
 
+/** Without capacities the percentages mean nothing, and only bytes are given. */
+export function hasFills({ fits, listing }: Pick<WhatIf, 'fits' | 'listing'>): boolean {
+  return listing?.hasCapacities ?? fits !== null;
+}
+
+export function isOverLimit({ percent, limitPercent, isBystander }: DiskFill): boolean {
+  return percent > limitPercent && !isBystander;
+}
+
 export function totalsOf(moves: readonly { readonly bytes: number }[]) {
   return { shardsToMove: moves.length, bytesToMove: sumSimple(moves.map(({ bytes }) => bytes)) };
 }
@@ -241,7 +267,7 @@ export function fullestFirst(disks: readonly DiskFill[]): readonly DiskFill[] {
  */
 export function fitOf(disks: readonly DiskFill[], { unplaced }: Health, missingByRules?: () => number) {
   const inService = fullestFirst(disks);
-  const over = inService.filter(({ percent, limitPercent }) => percent > limitPercent);
+  const over = inService.filter(isOverLimit);
   const excessOf = (some: readonly DiskFill[]) =>
     Math.round(
       sumSimple(

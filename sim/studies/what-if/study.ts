@@ -3,13 +3,14 @@ import { resolve } from 'node:path';
 import { placeOf } from '../../experiment/scenario/file/find.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { notice } from '../../notices/notice.ts';
+import { hasCephDumps } from '../../topology/read.ts';
 import { assessCeph } from './ceph/assess.ts';
 import { assessEachLoss } from './ceph/each-loss.ts';
 import { jsonOf } from './json.ts';
 import { measureLatency } from './latency.ts';
 import { assessListing } from './listing/assess.ts';
 import { replaceScripts } from './plan/script-files.ts';
-import type { OnStage, Question } from './question.ts';
+import { blameErrorsOn, type OnStage, type Question } from './question.ts';
 import { whatIfStudy } from './words/answer.ts';
 import { eachLossStudy } from './words/each-loss.ts';
 import { readingStudy } from './words/reading.ts';
@@ -74,7 +75,7 @@ async function answerQuestion(question: Question, root: string, command: string,
 async function checkOptionsForClusterKind(question: Question, root: string): Promise<boolean> {
   const found = await stat(resolve(root, question.cluster)).catch(() => undefined);
   if (found === undefined) return false;
-  if (found.isDirectory()) {
+  if (await blameErrorsOn('--cluster', question.cluster)(() => hasCephDumps(resolve(root, question.cluster)))) {
     refuseOptions(
       question,
       ['code', 'stored', 'capacity'],
@@ -84,7 +85,7 @@ async function checkOptionsForClusterKind(question: Question, root: string): Pro
       refuseOptions(question, ['pool', 'class', 'maxBytes'], 'it limits a plan; accepted: with --balance');
     return true;
   }
-  const needsDumps = '--cluster is a file; accepted: with a folder of Ceph’s dumps';
+  const needsDumps = `--cluster ${found.isDirectory() ? 'holds a listing' : 'is a file'}; accepted: with a folder of Ceph’s dumps`;
   refuseOptions(question, ['after', 'remove', 'pgNum', 'pool', 'maxBytes'], needsDumps);
   const each = question.lose?.find((target) => target.startsWith(EACH));
   if (each) throw new UserError(`--lose ${each}: ${needsDumps}`);

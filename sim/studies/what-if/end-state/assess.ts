@@ -1,14 +1,14 @@
 import { noticeIf } from '../../../input/notices.ts';
 import type { Notice } from '../../../notices/notice.ts';
 import { type Device, TIB } from '../../../topology/device.ts';
+import { sumOf } from '../../../topology/domains.ts';
 import type { Topology } from '../../../topology/read.ts';
 import type { Balancing } from '../../../topology/systems.ts';
 import { assumedCapacityBytes, type Question, type Rates } from '../question.ts';
-import { fitOf, type WhatIf } from '../result.ts';
+import { fitOf, type Undecided, type WhatIf } from '../result.ts';
 import type { Cluster } from './cluster.ts';
-import { sumOf } from './domains.ts';
 import { durationOf } from './duration.ts';
-import { type EndState, endStateOf } from './end-state.ts';
+import { type EndState, endStateOf, peakFillOf, possibleEnds, typicalEnd } from './end-state.ts';
 import { missingRoom } from './missing-room.ts';
 import { movesOf } from './moves.ts';
 import { fillsOf, settleByRule } from './settle.ts';
@@ -16,8 +16,10 @@ import { startOf } from './start.ts';
 
 /** A listing that its store's rule would change by less than this share of the replicas counts as settled. */
 const MAX_UNSETTLED_SHARE = 0.02;
+/** Possible ends count as the same if no member's bytes differ by more than this share. */
+const MAX_SAME_SHARE = 0.002;
 
-/** Computes where a change ends in a store that balances on purpose. @throws UserError */
+/** Computes where a change ends by the store's own rule. @throws UserError */
 export function assessByRule(
   topology: Topology,
   balancing: Balancing,
@@ -27,26 +29,43 @@ export function assessByRule(
   const { listed, changed } = startOf(topology, balancing, question, joining);
   const { code, members, levels } = changed;
   const { balance } = question;
-  const end = endStateOf(changed, balance === true ? 0 : balance);
+  const possible = possibleEnds(changed, balance === true ? 0 : balance);
+  const end = typicalEnd(possible);
   const unchanged = endStateOf(listed);
-  const { shardsToMove, health, refusal } = end;
-  const totals = { shardsToMove, bytesToMove: shardsToMove * end.shardBytes };
-  const disks = fillsOf(end);
+  const { shardsToMove, health, lostShare, refusal } = end;
+  const totals = { shardsToMove: Math.ceil(shardsToMove / changed.slices), bytesToMove: shardsToMove * end.shardBytes };
+  const disks = fillsOf(changed, end);
   const fit = fitOf(disks, health, () => {
     const placed = members.flatMap((member, i) => (disks[i] ? { ...member, ...disks[i] } : []));
     const bytes = sumOf([...end.ends.values()], ({ storedBytes }) => storedBytes);
     return missingRoom(placed, { bytes, shards: code.width, levels, isByRule: true });
   });
   const { name: system, limit, avoidsFullDisks } = topology.system;
+  const hasCapacities = assumedCapacityBytes(topology, question) === undefined;
+  const isEstimate = possible.some((other) => !isSameEnd(other, end));
+  const peaks = possible.map((each) => 100 * peakFillOf(each));
+  const fitting = possible.filter((each) => fitOf(fillsOf(changed, each), health).fits).length / possible.length;
+  const hasWeights = balancing.kind !== 'random-blocks' && balancing.kind !== 'token-ring';
+  const undecided: readonly Undecided[] = [
+    ...(!hasWeights && question.reweight?.some(({ factor }) => factor % 1 > 0) ? [{ about: 'weights' } as const] : []),
+    ...(end.undecided ? [end.undecided] : []),
+    ...(hasCapacities && fitting > 0 && fitting < 1 ? [{ about: 'tokens', chance: fitting } as const] : []),
+  ];
+  const isFitOpen = undecided.some(({ about }) => about === 'tokens' || about === 'weights');
   const outcome: Omit<WhatIf, 'duration'> = {
     placement: 'rule',
     ...totals,
     ...fit,
-    ...(assumedCapacityBytes(topology, question) !== undefined && fit.fits && { fits: null }),
+    ...((isFitOpen || (!hasCapacities && fit.fits)) && { fits: null }),
+    ...(undecided.length > 0 && { undecided }),
+    ...(isEstimate && { isEstimate }),
+    ...(isEstimate && hasCapacities && { fullestRange: [Math.min(...peaks), Math.max(...peaks)] as const }),
+    ...(lostShare > 0 && { lostShare }),
+    ...(topology.datacenter && { datacenter: topology.datacenter }),
     ...(refusal && { refusal }),
     ...(balancing.kind === 'weight-then-spread' && { isLowerBound: true }),
     ...(topology.devices.every(({ capacityBytes }) => capacityBytes) && usableCapacity(unchanged, end)),
-    listing: { system, limitName: limit.name, avoidsFullDisks, seeds: 1 },
+    listing: { system, limitName: limit.name, avoidsFullDisks, seeds: 1, rule: balancing.kind, hasCapacities },
     pools: [{ name: `all data, as ${code.name}${code.striped ? '' : ' copies'}`, ...totals }],
     health,
     plan: null,
@@ -54,7 +73,6 @@ export function assessByRule(
     notices: [
       ...startNotices(system, listed, unchanged),
       ...noticeIf(balance !== undefined && refusal === undefined, 'balance-by-hand', { system }),
-      ...noticeIf(members.filter(({ fate }) => fate === 'lost').length > 1, 'overlap-unlisted', {}, harmOf(end)),
     ],
     disks,
     moves: movesOf(changed, end),
@@ -68,8 +86,11 @@ export function assessByRule(
   };
 }
 
-function harmOf({ health }: EndState) {
-  return health.lost + health.inactive > 0 ? 'decisive' : 'detail';
+function isSameEnd(a: EndState, b: EndState): boolean {
+  return [...a.ends].every(
+    ([member, { storedBytes }]) =>
+      Math.abs((b.ends.get(member)?.storedBytes ?? 0) - storedBytes) <= MAX_SAME_SHARE * storedBytes,
+  );
 }
 
 /** Garage's weights are its capacities, in TiB. */

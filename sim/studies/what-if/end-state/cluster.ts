@@ -1,25 +1,24 @@
 import type { Code } from '../../../algorithms/codes/code.ts';
+import { type Domain, domainTree, sumOf } from '../../../topology/domains.ts';
+import type { Holder } from '../../../topology/replica-sets/holders.ts';
+import { type ReplicaSets, replicaSetsOf } from '../../../topology/replica-sets/replica-sets.ts';
 import type { Balancing, System } from '../../../topology/systems.ts';
 import type { Refusal } from '../result.ts';
-import { type Domain, domainTree, type Placed, sumOf } from './domains.ts';
 import type { Shares } from './pour.ts';
 
 /** A listed disk or node before the change, and what the change does to it. */
-export interface Member extends Placed {
-  readonly name: string;
+export interface Member extends Holder {
   /** The weight that the store's rule goes by, after the change. */
   readonly weight: number;
   readonly capacityBytes: number;
   /** The share of its capacity up to which it may fill. */
   readonly limit: number;
-  /** The number of replicas that it holds. */
-  readonly held: number;
   readonly storedBytes: number;
   readonly otherBytes: number;
   readonly fate: 'stays' | 'drained' | 'lost';
 }
 
-/** A cluster of a store that balances on purpose. */
+/** A cluster of a store whose rule is known. */
 export interface Cluster extends Pick<System, 'sender' | 'levels'> {
   readonly balancing: Balancing;
   readonly members: readonly Member[];
@@ -28,6 +27,24 @@ export interface Cluster extends Pick<System, 'sender' | 'levels'> {
   readonly writeQuorum: number;
   /** The replicas of all partitions. */
   readonly replicas: number;
+  /** Token ranges differ in size, so each counts as this many partitions on average. 1 for other stores. */
+  readonly slices: number;
+  /** Which members share data before the change. */
+  sets(): ReplicaSets;
+}
+
+/** Gives a cluster the replica sets of what its members hold now. They are worked out when first asked for. */
+export function withSets(cluster: Omit<Cluster, 'sets'>): Cluster {
+  const { balancing, levels, members, code } = cluster;
+  const holdings = { holders: members, width: code.width, isStriped: code.striped, partitions: partitionsOf(cluster) };
+  let sets: ReplicaSets | undefined;
+  return {
+    ...cluster,
+    sets() {
+      sets ??= replicaSetsOf(balancing, levels, holdings);
+      return sets;
+    },
+  };
 }
 
 export interface Placement {
@@ -39,7 +56,7 @@ export interface Placement {
 }
 
 /** Not a whole number if Elasticsearch's indices differ in their copies. */
-export function partitionsOf({ replicas, code }: Cluster): number {
+export function partitionsOf({ replicas, code }: Pick<Cluster, 'replicas' | 'code'>): number {
   return replicas / code.width;
 }
 

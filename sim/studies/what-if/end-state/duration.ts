@@ -1,8 +1,8 @@
 import { groupBy } from '../../../collections.ts';
+import { type Domain, domainTree, sumOf } from '../../../topology/domains.ts';
 import type { Rates } from '../question.ts';
 import type { Bottleneck, Duration } from '../result.ts';
 import { type Cluster, type Member, partitionsOf } from './cluster.ts';
-import { type Domain, domainTree, sumOf } from './domains.ts';
 import type { EndState } from './end-state.ts';
 
 /** The time that the busiest disk or link needs for its bytes. A disk's rate counts both directions together. */

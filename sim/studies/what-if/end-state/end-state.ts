@@ -1,21 +1,23 @@
-import type { Health, Refusal } from '../result.ts';
+import { median } from 'simple-statistics';
+import { domainTree, sumOf } from '../../../topology/domains.ts';
+import type { Refusal } from '../result.ts';
 import { type Cluster, type Member, type Placement, partitionsOf, replicaBytesOn } from './cluster.ts';
-import { domainTree, sumOf } from './domains.ts';
 import { placeEvenCounts } from './even-counts.ts';
-import { lossesOf } from './health.ts';
+import { type Losses, lossesOf } from './health.ts';
 import { placeLargestPartitions } from './largest-partitions.ts';
 import { levelFills } from './level-fills.ts';
 import { type Shares, wholeShares } from './pour.ts';
+import { placeRandomBlocks } from './random-blocks.ts';
+import { placeOnRings } from './token-ring.ts';
 import { placeByWeightThenSpread } from './weight-then-spread.ts';
 
 /** Where a change ends. What moves is the sum of the members' gains, which is the least that any store can move. */
-export interface EndState {
+export interface EndState extends Losses {
   /** Each member with the replicas and the store's bytes that it ends with. */
   readonly ends: ReadonlyMap<Member, Pick<Member, 'held' | 'storedBytes'>>;
   readonly shardsToMove: number;
   /** The mean size of the replicas that move. */
   readonly shardBytes: number;
-  readonly health: Health;
   /** The part of the members' weights that the store can use, if it works that out. */
   readonly usableWeight?: number | undefined;
   /** Set if the rule has no place for all copies. */
@@ -24,23 +26,56 @@ export interface EndState {
 
 const MAX_ROUNDS = 5;
 
-/** @param goal - The fill to which the fullest members are relieved after the store's own rule, as a share of 1. */
-export function endStateOf(cluster: Cluster, goal?: number): EndState {
+type Rule = (arrivingBytes: number) => Placement;
+
+/**
+ * Where a change may end: in one state, unless that turns on tokens which the listing does not show.
+ *
+ * @param goal - The fill to which the fullest members are relieved after the store's own rule, as a share of 1.
+ */
+export function possibleEnds(cluster: Cluster, goal?: number): readonly EndState[] {
+  const losses = lossesOf(cluster);
+  return rulesOf(cluster).map((rule) => endByRule(cluster, rule, losses, goal));
+}
+
+/** The end that is nearest to the median, both by its fullest member and by what moves. */
+export function typicalEnd(ends: readonly EndState[]): EndState {
+  const figures = [peakFillOf, ({ shardsToMove }: EndState) => shardsToMove].map((figureOf) => {
+    const middle = median(ends.map(figureOf));
+    return (end: EndState) => Math.abs(figureOf(end) - middle) / (middle || 1);
+  });
+  const distanceOf = (end: EndState) => sumOf(figures, (offBy) => offBy(end));
+  return ends.reduce((a, b) => (distanceOf(b) < distanceOf(a) ? b : a));
+}
+
+export function endStateOf(cluster: Cluster): EndState {
+  return typicalEnd(possibleEnds(cluster));
+}
+
+export function peakFillOf({ ends }: EndState): number {
+  let peak = 0;
+  for (const [{ fate, otherBytes, capacityBytes }, { storedBytes }] of ends)
+    if (fate === 'stays') peak = Math.max(peak, (storedBytes + otherBytes) / capacityBytes);
+  return peak;
+}
+
+function endByRule(cluster: Cluster, rule: Rule, losses: Losses, goal: number | undefined): EndState {
   const leaving = cluster.members.filter(({ fate }) => fate !== 'stays');
-  const { health, survivingShare } = lossesOf(cluster);
+  const { health, survivingShare } = losses;
   const endWith = (arrivingBytes: number): EndState => {
-    const { shares, refusal, usableWeight } = placeByRule(cluster, arrivingBytes);
+    const { shares, refusal, usableWeight } = rule(arrivingBytes);
     const byRule = shares ? countsOf(cluster, shares) : new Map(cluster.members.map((member) => [member, member.held]));
     if (refusal) {
+      const whole = (count: number) => Math.ceil(count / cluster.slices);
       const stranded = sumOf(leaving, (member) => byRule.get(member) ?? 0);
-      const unplaced = Math.max(1, Math.min(stranded, Math.ceil(partitionsOf(cluster)) - health.lost));
-      return { ...moveTo(cluster, byRule, survivingShare), health: { ...health, unplaced }, refusal };
+      const unplaced = Math.max(1, Math.min(whole(stranded), whole(partitionsOf(cluster)) - health.lost));
+      return { ...moveTo(cluster, byRule, survivingShare), ...losses, health: { ...health, unplaced }, refusal };
     }
     const counts = goal === undefined ? byRule : countsOf(cluster, levelFills(cluster, byRule, goal, arrivingBytes));
-    return { ...moveTo(cluster, counts, survivingShare), health, usableWeight };
+    return { ...moveTo(cluster, counts, survivingShare), ...losses, usableWeight };
   };
   // How many replicas a member has room for depends on their size, and that on which members give them up.
-  let arrivingBytes = replicaBytesOn(leaving) || replicaBytesOn(cluster.members);
+  let arrivingBytes = survivingShare * replicaBytesOn(leaving) || replicaBytesOn(cluster.members);
   let end = endWith(arrivingBytes);
   for (let round = 1; round < MAX_ROUNDS && end.shardBytes > arrivingBytes + 1; round++) {
     arrivingBytes = end.shardBytes;
@@ -49,18 +84,22 @@ export function endStateOf(cluster: Cluster, goal?: number): EndState {
   return end;
 }
 
-function placeByRule(cluster: Cluster, arrivingBytes: number): Placement {
+function rulesOf(cluster: Cluster): readonly Rule[] {
   const { balancing, members, code } = cluster;
   const found = members.filter(({ fate }) => fate === 'stays').length;
   const tooFewNodes: Placement | undefined =
     found < code.width ? { refusal: { tooFew: 'nodes', found, needed: code.width } } : undefined;
   switch (balancing.kind) {
     case 'largest-partitions':
-      return tooFewNodes ?? placeLargestPartitions(cluster, balancing.zoneRedundancy);
+      return [() => tooFewNodes ?? placeLargestPartitions(cluster, balancing.zoneRedundancy)];
     case 'weight-then-spread':
-      return tooFewNodes ?? placeByWeightThenSpread(cluster, balancing.overload);
+      return [() => tooFewNodes ?? placeByWeightThenSpread(cluster, balancing.overload)];
     case 'even-counts':
-      return { ...placeEvenCounts(cluster, arrivingBytes), ...tooFewNodes };
+      return [(bytes) => ({ ...placeEvenCounts(cluster, balancing.highWatermark, bytes), ...tooFewNodes })];
+    case 'random-blocks':
+      return [(bytes) => tooFewNodes ?? placeRandomBlocks(cluster, bytes)];
+    case 'token-ring':
+      return (tooFewNodes ? [tooFewNodes] : placeOnRings(cluster)).map((placement) => () => placement);
   }
 }
 

@@ -1,4 +1,6 @@
 import { groupBy } from '../../../collections.ts';
+import { domainTree, sumOf } from '../../../topology/domains.ts';
+import { limitOn } from '../../../topology/systems.ts';
 import {
   boundlessFill,
   type Cluster,
@@ -8,17 +10,20 @@ import {
   remainingTree,
   replicasAt,
 } from './cluster.ts';
-import { domainTree, sumOf } from './domains.ts';
 import { type Bounds, lowestEnough, pour, roomIn, type Shares } from './pour.ts';
 
 /** Indices differ in their copies, so a zone may hold this much more than awareness allows for the stated number. */
 const MAX_ZONE_EXCESS = 1.1;
 
 /**
- * Elasticsearch's rule: even counts of shards, on nodes below the watermark. Shards that find no room there are shown
- * above it, so that the fills say by how much the data does not fit.
+ * Elasticsearch's rule: even counts of shards, on nodes below the low watermark. Shards that find no room there are
+ * shown above it, so that the fills say by how much the data does not fit.
  */
-export function placeEvenCounts(cluster: Cluster, arrivingBytes: number): Placement {
+export function placeEvenCounts(
+  cluster: Cluster,
+  highWatermark: Parameters<typeof limitOn>[0],
+  arrivingBytes: number,
+): Placement {
   const { members, replicas } = cluster;
   const tree = remainingTree(cluster);
   const whole = domainTree(members, cluster.levels, cluster.code.width);
@@ -27,18 +32,28 @@ export function placeEvenCounts(cluster: Cluster, arrivingBytes: number): Placem
   const perZone = mostInZone(cluster, zones);
   const held = heldByZone(members);
   const perNode = Math.ceil(partitionsOf(cluster));
-  const boundsAt = (beyondLimit: number, kept?: Shares<Member>): Bounds<Member> => ({
-    claimOf: (member) => ({
-      weight: member.weight,
-      keeps: kept?.get(member) ?? 0,
-      room: Math.max(member.held, Math.min(perNode, replicasAt(member, member.limit + beyondLimit, arrivingBytes))),
-    }),
-    ceilingOf: (domain) =>
-      domain === tree || domain === whole ? replicas : Math.max(perZone, held.get(domain.disks[0]?.zone ?? '') ?? 0),
+  const hasNewZone = zones > [...held.values()].filter((count) => count > 0).length;
+  /** @param stuck - Of the shards above the high watermark or beyond awareness, the share that finds no other place. */
+  const boundsAt = (beyondLimit: number, kept?: Shares<Member>, stuck = 1): Bounds<Member> => ({
+    claimOf(member) {
+      const high = Math.max(member.limit, limitOn(highWatermark, member.capacityBytes));
+      const evicted = Math.max(0, member.held - replicasAt(member, high, arrivingBytes));
+      const below = Math.min(perNode, replicasAt(member, member.limit + beyondLimit, arrivingBytes));
+      const room = Math.max(member.held - Math.ceil((1 - stuck) * evicted), below);
+      return { weight: member.weight, keeps: kept?.get(member) ?? 0, room };
+    },
+    ceilingOf(domain) {
+      if (domain === tree || domain === whole) return replicas;
+      const excess = Math.max(0, (held.get(domain.disks[0]?.zone ?? '') ?? 0) - perZone);
+      return perZone + (hasNewZone ? Math.floor(stuck * excess) : excess);
+    },
   });
   const fitting = roomIn(tree, boundsAt(0));
+  if (fitting === replicas) {
+    const isEnough = (stuck: number) => roomIn(tree, boundsAt(0, undefined, stuck)) === replicas;
+    return { shares: pour(tree, replicas, boundsAt(0, undefined, isEnough(0) ? 0 : lowestEnough(0, 1, isEnough))) };
+  }
   const below = pour(tree, fitting, boundsAt(0));
-  if (fitting === replicas) return { shares: below };
   const boundless = boundlessFill(cluster, arrivingBytes);
   const placeable = roomIn(tree, boundsAt(boundless));
   const holdsAll = (beyondLimit: number) => roomIn(tree, boundsAt(beyondLimit)) >= placeable;

@@ -1,5 +1,5 @@
+import { sumOf } from '../../../topology/domains.ts';
 import { type Cluster, type Member, type Placement, partitionsOf, remainingTree } from './cluster.ts';
-import { sumOf } from './domains.ts';
 import { type Bounds, lowestEnough, pour, roomIn } from './pour.ts';
 
 /**

@@ -1,6 +1,6 @@
+import { domainTree, type Placed, sumOf } from '../../../topology/domains.ts';
 import type { Level } from '../../../topology/systems.ts';
 import type { DiskFill } from '../result.ts';
-import { domainTree, type Placed, sumOf } from './domains.ts';
 import { EPSILON, roomIn } from './pour.ts';
 
 interface FilledDisk extends Placed, DiskFill {}

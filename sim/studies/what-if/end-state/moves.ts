@@ -1,9 +1,9 @@
+import { type Domain, domainTree } from '../../../topology/domains.ts';
 import type { ShardMove } from '../result.ts';
 import type { Cluster, Member } from './cluster.ts';
-import { type Domain, domainTree } from './domains.ts';
 import type { EndState } from './end-state.ts';
 
-/** Beyond this many, the replicas that go from one member to another are listed as one move. */
+/** Beyond this many replicas, and for blocks and ranges, all that goes from one member to another is one move. */
 const MAX_SINGLE_MOVES = 100_000;
 
 interface Balance {
@@ -15,11 +15,15 @@ interface Balance {
  * Pairs what members give up with what others gain, within the narrowest failure domain first. A listing does not show
  * which partitions a member has, so the moves are merely numbered.
  */
-export function movesOf({ members, levels, code }: Cluster, { ends, shardsToMove, shardBytes }: EndState): ShardMove[] {
+export function movesOf(
+  { members, levels, code, balancing }: Cluster,
+  { ends, shardsToMove, shardBytes }: EndState,
+): ShardMove[] {
   const moves: ShardMove[] = [];
+  const isSummed = shardsToMove > MAX_SINGLE_MOVES || ['random-blocks', 'token-ring'].includes(balancing.kind);
   let moved = 0;
   const record = (from: Member, to: Member, count: number) => {
-    const step = shardsToMove > MAX_SINGLE_MOVES ? count : 1;
+    const step = isSummed ? count : 1;
     for (const last = moved + count; moved < last; moved += step) {
       const partition = step === 1 ? `${moved + 1}` : `${moved + 1}-${moved + step}`;
       moves.push({ partition, from: from.name, to: to.name, bytes: step * shardBytes });

@@ -1,4 +1,4 @@
-import { type Domain, sumOf } from './domains.ts';
+import { type Domain, sumOf } from '../../../topology/domains.ts';
 
 /** Fills a tree of failure domains like water: the level rises alike in all disks, until a disk or a domain is full. */
 

@@ -1,17 +1,21 @@
 import { groupBy } from '../../../collections.ts';
+import { sumOf } from '../../../topology/domains.ts';
+import { hasListedTokens } from '../../../topology/replica-sets/token-ring.ts';
 import { firstDiskToFill, type HostLoss, pooledGrowthFactor, type SettledCluster } from '../growth.ts';
 import type { DiskFill } from '../result.ts';
-import type { Cluster, Member } from './cluster.ts';
-import { sumOf } from './domains.ts';
+import { type Cluster, type Member, withSets } from './cluster.ts';
 import { type EndState, endStateOf } from './end-state.ts';
 
 /** Each loss takes time in proportion to the members, so a large cluster tries only the hosts that hold most. */
 const MAX_TRIED_MEMBERS = 200_000;
+/** A ring whose tokens are not listed is played many times over for each loss. */
+const MAX_HOSTS_ON_DRAWN_RINGS = 12;
 
-export function fillsOf({ ends }: EndState): DiskFill[] {
+export function fillsOf({ balancing }: Cluster, { ends }: EndState): DiskFill[] {
   return Array.from(ends, ([member, end]) => {
     const { name, host, capacityBytes, storedBytes, otherBytes, limit, fate } = member;
     const percentOf = (bytes: number) => (100 * bytes) / capacityBytes;
+    const isOver = end.storedBytes + otherBytes > limit * capacityBytes;
     return {
       name,
       host,
@@ -21,6 +25,7 @@ export function fillsOf({ ends }: EndState): DiskFill[] {
       percentBefore: percentOf(storedBytes + otherBytes),
       percent: percentOf(end.storedBytes + otherBytes),
       limitPercent: 100 * limit,
+      ...(balancing.kind === 'even-counts' && isOver && end.held <= member.held && { isBystander: true }),
       ...(otherBytes > 0 && { otherPercent: percentOf(otherBytes) }),
     };
   });
@@ -31,10 +36,14 @@ export function settleByRule(cluster: Cluster, end: EndState): SettledCluster {
   const members = [...end.ends].flatMap(([member, held]) => (member.fate === 'stays' ? { ...member, ...held } : []));
   const hosts = [...groupBy(members, ({ host }) => host)];
   const bytesOn = (own: readonly Member[]) => sumOf(own, ({ storedBytes }) => storedBytes);
-  const tried = hosts.sort(([, a], [, b]) => bytesOn(b) - bytesOn(a)).slice(0, MAX_TRIED_MEMBERS / members.length);
-  const disks = fillsOf(end);
+  const isDrawn = cluster.balancing.kind === 'token-ring' && !hasListedTokens(members);
+  const settled = withSets({ ...cluster, members });
+  const tried = hosts
+    .sort(([, a], [, b]) => bytesOn(b) - bytesOn(a))
+    .slice(0, isDrawn ? MAX_HOSTS_ON_DRAWN_RINGS : MAX_TRIED_MEMBERS / members.length);
+  const disks = fillsOf(cluster, end);
   if (hosts.length < 2) return { disks, hostLoss: undefined };
-  const losses = tried.map(([host]) => (end.refusal ? unplaced(host) : lossOf(host, { ...cluster, members })));
+  const losses = tried.map(([host]) => (end.refusal ? unplaced(host) : lossOf(host, settled)));
   const worst = losses.reduce((a, b) => (b.factor < a.factor ? b : a));
   const failing = losses.filter(({ factor, isUnplaced }) => (worst.isUnplaced ? isUnplaced : factor <= 1)).length;
   return {
@@ -54,7 +63,7 @@ function lossOf(host: string, cluster: Cluster): HostLoss {
   const end = endStateOf({ ...cluster, members });
   if (end.refusal) return unplaced(host);
   if (end.health.lost > 0) return { host, factor: 0 };
-  const fills = fillsOf(end);
+  const fills = fillsOf(cluster, end);
   if (cluster.balancing.kind !== 'even-counts') return { host, factor: firstDiskToFill(fills).factor };
   // Such a store fills the nodes that can take the data until they all are at the limit.
   const heirs = fills.filter(({ isIn, percent, percentBefore }) => isIn && percent > percentBefore);

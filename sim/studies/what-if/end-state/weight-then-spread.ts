@@ -1,5 +1,5 @@
+import { type Domain, sumOf } from '../../../topology/domains.ts';
 import { type Cluster, type Member, type Placement, partitionsOf, remainingTree } from './cluster.ts';
-import { type Domain, sumOf } from './domains.ts';
 import { EPSILON, lowestEnough, pour, type Shares } from './pour.ts';
 
 /**

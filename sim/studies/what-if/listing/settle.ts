@@ -2,7 +2,7 @@ import { sumSimple } from 'simple-statistics';
 import { groupBy } from '../../../collections.ts';
 import { type Device, storedOn } from '../../../topology/device.ts';
 import type { Topology } from '../../../topology/read.ts';
-import { firstDiskToFill, pooledGrowthFactor, type SettledCluster } from '../growth.ts';
+import { firstDiskToFill, type SettledCluster } from '../growth.ts';
 import type { ListingRuns } from './play.ts';
 
 /**
@@ -37,12 +37,7 @@ export async function settleListing(
   const { outcome: after } = await play({ ...topology, devices: settled }, host);
   if (after.unfinished || after.health.lost + after.health.unplaced > 0)
     return { disks, hostLoss: { host, factor: 0 } };
-  if (!topology.system.avoidsFullDisks)
-    return { disks, hostLoss: { host, factor: firstDiskToFill(after.disks).factor } };
-  const heirs = new Set(
-    disksThatTakeOver(hosts.find(([name]) => name === host)?.[1] ?? [], settled, copies).map(({ name }) => name),
-  );
-  return { disks, hostLoss: { host, factor: pooledGrowthFactor(after.disks.filter(({ name }) => heirs.has(name))) } };
+  return { disks, hostLoss: { host, factor: firstDiskToFill(after.disks).factor } };
 }
 
 /**

@@ -1,9 +1,9 @@
 import { sumSimple } from 'simple-statistics';
 import { groupBy } from '../../../collections.ts';
 import { type Block, placesIn } from '../../../topology/ceph/osd-map/pool-rule.ts';
+import { FlowNode, maxFlowShortfall } from '../../../topology/max-flow.ts';
 import { type Cluster, type Disk, inService, type Pg } from './cluster.ts';
 import { Fills } from './fills.ts';
-import { FlowNode, maxFlowShortfall } from './max-flow.ts';
 import { isLost, isTooFull, type Move } from './moves.ts';
 
 /**

@@ -15,7 +15,7 @@ import { groupBy } from '../../../collections.ts';
 import { quoted } from '../../../experiment/runner/command.ts';
 import { type Notice, notice } from '../../../notices/notice.ts';
 import type { Question } from '../question.ts';
-import { type Bottleneck, type DiskFill, fullestFirst, type Plan, type WhatIf } from '../result.ts';
+import { type Bottleneck, type DiskFill, fullestFirst, hasFills, type Plan, type WhatIf } from '../result.ts';
 import { describeFailingHosts, growthPicture, growthTable, isNamed } from './growth.ts';
 import { headlineAndReason } from './headline.ts';
 import { describeMethod } from './method.ts';
@@ -36,7 +36,7 @@ const MAX_DISK_ROWS = 8;
 /** Words the result of `evenkeel what-if`. `scripts` holds the paths of plan.sh and undo.sh, if there is a plan. */
 export function whatIfStudy(result: WhatIf, question: Question, command: string, scripts: readonly string[]): Study {
   const changes = describeChanges(question);
-  const { plan, growth, disks, fits, placement } = result;
+  const { plan, growth, disks, placement } = result;
   const isStill = changes === '' && result.shardsToMove === 0;
   const fullest = {
     title: 'The fullest disks',
@@ -51,14 +51,14 @@ export function whatIfStudy(result: WhatIf, question: Question, command: string,
   const hosts = new Set(old.map(({ host }) => host)).size;
   const asked = growth ? 'When are the disks full' : changes === '' ? 'How does the running backfill end' : '';
   return {
-    subject: `${basename(question.cluster)}: ${counted(old.length, 'disk')} on ${counted(hosts, 'host')}`,
+    subject: `${basename(question.cluster)}${result.datacenter ? `, datacenter ${result.datacenter}` : ''}: ${counted(old.length, 'disk')} on ${counted(hosts, 'host')}`,
     question: asked === '' ? `What is the effect of ${changes}?` : `${asked}${changes && ` after ${changes}`}?`,
     ...headlineAndReason(result, question),
     notices: [...result.notices, ...secondWaveNotices(result)],
     keyFigures: keyFiguresOf(result),
     table,
     ...(table === fullest && { briefRows: fullest.rows.slice(0, BRIEF_DISK_ROWS) }),
-    ...(growth ? { picture: growthPicture(growth) } : fits !== null && { disks: diskPanels(result, changes) }),
+    ...(growth ? { picture: growthPicture(growth) } : hasFills(result) && { disks: diskPanels(result, changes) }),
     details: [...tables, ...(plan ? [capacityTable(plan), planPicture(plan)] : [])],
     more: [
       ...underWayNotes(result),
@@ -74,7 +74,7 @@ export function whatIfStudy(result: WhatIf, question: Question, command: string,
 }
 
 function keyFiguresOf(result: WhatIf): readonly KeyFigure[] {
-  const { shardsToMove, duration, fullest, fits, growth, disksOverLimit } = result;
+  const { shardsToMove, duration, fullest, growth, disksOverLimit } = result;
   const ahead = (label: string, days: number, note: string) => ({
     label,
     value: days === 0 ? 'now' : `in ${formatDays(days)}`,
@@ -104,7 +104,7 @@ function keyFiguresOf(result: WhatIf): readonly KeyFigure[] {
     note: result.isEstimate ? 'an estimate' : shorten(fullest.name, 24),
   };
   return [
-    ...(fits === null ? [] : [{ ...peak, ...(disksOverLimit > 0 && { isBad: true as const }) }]),
+    ...(!hasFills(result) ? [] : [{ ...peak, ...(disksOverLimit > 0 && { isBad: true as const }) }]),
     moves,
     ...(duration ? [{ label: 'Time', value: formatDurationRange(result) }] : []),
   ];
@@ -197,30 +197,32 @@ function secondWaveNotices({ secondWave }: WhatIf): readonly Notice[] {
   return [notice('second-wave', 'decisive', { bytes: secondWave.bytesToMove, shards: secondWave.shardsToMove })];
 }
 
-function diskTable({ disks, fits }: WhatIf, isStill: boolean): Study['table'] {
+function diskTable(result: WhatIf, isStill: boolean): Study['table'] {
+  const { disks } = result;
   const fullest = fullestFirst(disks).slice(0, MAX_DISK_ROWS);
   return {
-    head: ['disk', 'host', ...(fits === null ? [] : ['size']), ...(isStill ? ['used'] : ['before', 'after'])],
+    head: ['disk', 'host', ...(!hasFills(result) ? [] : ['size']), ...(isStill ? ['used'] : ['before', 'after'])],
     rows: fullest.map(({ name, host, capacityBytes, percentBefore, percent }) => [
       shorten(name),
       shorten(host),
-      ...(fits === null ? [] : [formatBytes(capacityBytes)]),
+      ...(!hasFills(result) ? [] : [formatBytes(capacityBytes)]),
       ...(isStill ? [percent] : [percentBefore, percent]).map((each) =>
-        fits === null ? formatBytes((capacityBytes * each) / 100) : formatFill(each),
+        !hasFills(result) ? formatBytes((capacityBytes * each) / 100) : formatFill(each),
       ),
     ]),
   };
 }
 
 /** The range of fills, for a placement that cannot say which disk gets which. */
-function estimateTable({ disks, fits }: WhatIf): Study['table'] {
+function estimateTable(result: WhatIf): Study['table'] {
+  const { disks } = result;
   const amountOf = (disk: DiskFill, percent: number) =>
-    fits === null ? (disk.capacityBytes * percent) / 100 : percent;
+    !hasFills(result) ? (disk.capacityBytes * percent) / 100 : percent;
   const before = disks
     .filter(({ percentBefore }) => percentBefore > 0)
     .map((disk) => amountOf(disk, disk.percentBefore));
   const after = fullestFirst(disks).map((disk) => amountOf(disk, disk.percent));
-  const format = (amount: number) => (fits === null ? formatBytes(amount) : `${amount.toFixed(0)} %`);
+  const format = (amount: number) => (!hasFills(result) ? formatBytes(amount) : `${amount.toFixed(0)} %`);
   return {
     head: ['disk', 'before', 'after, estimated'],
     rows: Object.entries({ fullest: max, median, emptiest: min }).map(([name, pick]) => [
@@ -259,7 +261,7 @@ function healthNote(result: WhatIf): string {
   return `Degraded: ${count(degraded)}${blocked}. Without a place: ${count(unplaced)}`;
 }
 
-function durationNotes({ duration, isEstimate, placement }: WhatIf): readonly string[] {
+function durationNotes({ duration, isEstimate, isLowerBound, placement }: WhatIf): readonly string[] {
   if (duration === null) return [];
   const { fast, slow } = duration;
   const backfills = `${counted(fast.backfillsPerDisk, 'backfill')} a disk (--max-backfills), `;
@@ -268,7 +270,7 @@ function durationNotes({ duration, isEstimate, placement }: WhatIf): readonly st
   return [
     ...cases.map(
       ({ ms, diskBytesPerS, bottleneck }) =>
-        `At ${formatBytes(diskBytesPerS)}/s a disk: ${formatMs(ms)}${cause(bottleneck)}`,
+        `At ${formatBytes(diskBytesPerS)}/s a disk: ${isLowerBound ? 'at least ' : ''}${formatMs(ms)}${cause(bottleneck)}`,
     ),
     `Assumed: these rates (--backfill-rate), ${placement === 'rule' ? '' : backfills}` +
       `${formatNumber((8 * fast.hostBytesPerS) / 1e9)} Gbit/s a host (--network)`,

@@ -4,6 +4,7 @@ import {
   formatBytes,
   formatMs,
   formatNumber,
+  formatPercent,
   formatValue,
   shorten,
   uncapitalised,
@@ -11,7 +12,7 @@ import {
 import { firstThatFits } from '../../../../reports/answer/headline.ts';
 import { type Line, line } from '../../../../reports/answer/lines.ts';
 import type { Question } from '../question.ts';
-import { type DiskFill, fullestFirst, type Refusal, type WhatIf } from '../result.ts';
+import { type DiskFill, fullestFirst, hasFills, isOverLimit, type Refusal, type WhatIf } from '../result.ts';
 import { growthFindings } from './growth.ts';
 import {
   describeChanges,
@@ -22,10 +23,26 @@ import {
   formatPartitionCount,
   hasDoubtfulInput,
 } from './phrases.ts';
+import { describeUndecided } from './undecided.ts';
 
-/** The headline and its reason. The worst finding leads: lost data, then inactive PGs, then data that does not fit. */
-export function headlineAndReason(result: WhatIf, question: Question): { headline: string; lines: readonly Line[] } {
-  const { health, fits, growth } = result;
+interface Answer {
+  readonly headline: string;
+  readonly lines: readonly Line[];
+}
+
+export function headlineAndReason(result: WhatIf, question: Question): Answer {
+  const { headline, lines } = leadingAnswer(result, question);
+  const { undecided = [], datacenter } = result;
+  const doubts = undecided.map((each) => line('doubt', describeUndecided(each, result).why));
+  const where = datacenter
+    ? [line('where', `datacenter ${shorten(datacenter)} alone; each other one keeps the copies that it has`)]
+    : [];
+  return { headline, lines: [...lines, ...where, ...doubts] };
+}
+
+/** The worst finding leads: lost data, then inactive PGs, then data that does not fit. */
+function leadingAnswer(result: WhatIf, question: Question): Answer {
+  const { health, fits, growth, lostShare, datacenter, undecided: [open] = [] } = result;
   const changes = describeChanges(question);
   const after = (...wordings: string[]) => {
     const premise = changes === '' ? [] : [`after ${changes}, `, 'after this change, '];
@@ -38,14 +55,20 @@ export function headlineAndReason(result: WhatIf, question: Question): { headlin
   ];
   const fit =
     fits === false
-      ? `the data does not fit either: ${explainWhyNoFit(result, question)}`
+      ? `the data does not fit${open ? '' : ' either'}: ${explainWhyNoFit(result, question)}`
       : describeFullestDisk(result, question);
   const state = result.placement === 'ceph' ? 'be inactive' : 'take no writes';
+  const isAboutFit = open?.about === 'tokens' || open?.about === 'tiers';
+  if (open && !(isAboutFit && health.lost + health.inactive > 0)) {
+    const claim = `The listing cannot tell ${describeUndecided(open, result).question}`;
+    const isStopped = open.about === 'loss' && health.inactive > 0;
+    const harm = isStopped ? `about ${formatPartitionCount(health.inactive, result)} would ${state}` : '';
+    const lines = open.about === 'weights' ? [] : [line('result', fit), line('harm', harm), ...movement];
+    return { headline: firstThatFits(`${claim} after ${changes || 'this change'}`, claim), lines };
+  }
   if (health.lost > 0) {
-    const verb = result.notices.some(({ kind }) => kind === 'overlap-unlisted') ? 'may be' : 'is';
-    const headline = after(
-      `data ${verb} lost: too few shards are left of ${formatPartitionCount(health.lost, result)}`,
-    );
+    const lost = `${lostShare ? `${formatPercent(lostShare)} of the data` : 'data'} is lost${datacenter ? ` in ${shorten(datacenter, 24)}` : ''}`;
+    const headline = after(`${lost}: too few shards are left of ${formatPartitionCount(health.lost, result)}`, lost);
     const stopped =
       health.inactive > 0 ? `another ${formatPartitionCount(health.inactive, result)} would ${state}` : '';
     return { headline, lines: [line('harm', stopped), line('result', fits ? 'the rest fits' : fit), ...movement] };
@@ -54,8 +77,19 @@ export function headlineAndReason(result: WhatIf, question: Question): { headlin
     const headline = after(`${formatPartitionCount(health.inactive, result)} would ${state}, with too few shards`);
     return { headline, lines: [line('result', fit), ...movement] };
   }
+  if (result.refusal && result.listing?.rule === 'token-ring' && question.drain) {
+    const claim = `${result.listing.system} refuses ${changes}`;
+    return {
+      headline: firstThatFits(
+        `${claim}: ${describeRefusal(result.refusal)}`,
+        claim,
+        `${result.listing.system} refuses this drain`,
+      ),
+      lines: [line('remedy', 'add a node first, or lower the replication factor')],
+    };
+  }
   if (fits === false) {
-    const isSure = !result.isEstimate || result.bytesMissing > 0 || health.unplaced > 0;
+    const isSure = !result.isEstimate || result.placement === 'rule' || result.bytesMissing > 0 || health.unplaced > 0;
     const verdict = `the data ${isSure ? 'does' : 'may'} not fit`;
     const headline = after(`${verdict}: ${explainWhyNoFit(result, question)}`, verdict);
     return {
@@ -76,7 +110,12 @@ export function headlineAndReason(result: WhatIf, question: Question): { headlin
   }
   return {
     headline: successHeadline(result, changes),
-    lines: [line('result', fit), ...describeUsable(result), line('harm', describeLatency(result))],
+    lines: [
+      line('result', fit),
+      ...describeUsable(result),
+      ...describeBalancer(result, question),
+      line('harm', describeLatency(result)),
+    ],
   };
 }
 
@@ -125,6 +164,11 @@ function describeUsable({ usableBytesBefore, usableBytes }: WhatIf): readonly Li
   return [line('result', `the usable capacity ${change} ${after}, all copies counted`)];
 }
 
+function describeBalancer({ listing, bytesToMove }: WhatIf, { add, balance }: Question): readonly Line[] {
+  if (listing?.rule !== 'random-blocks' || !add || balance || bytesToMove > 0) return [];
+  return [line('remedy', 'run hdfs balancer to fill the new nodes; --balance shows what that moves')];
+}
+
 function describeLatency({ latency }: WhatIf): string {
   if (latency === undefined) return '';
   const { before, during, requestsPerS } = latency;
@@ -137,17 +181,24 @@ function describeLatency({ latency }: WhatIf): string {
 }
 
 function describeFullestDisk(result: WhatIf, question: Question): string {
-  const { fits, placement, plan, isEstimate } = result;
+  const { placement, plan, isEstimate, fullestRange, undecided = [] } = result;
   const [disk] = fullestFirst(result.disks);
   if (disk === undefined) return '';
   const name = isEstimate ? '' : `, ${shorten(disk.name)},`;
   const subject = `${placement === 'evenkeel' ? 'on evenkeel’s own placement, the' : 'the'} fullest disk${name}`;
   const fill = formatEndFill(disk.percent, result);
   const bytes = formatBytes((disk.capacityBytes * disk.percent) / 100);
-  if (fits === null) return `${subject} ends with ${isEstimate ? 'about ' : ''}${bytes}`;
+  if (!hasFills(result)) return `${subject} ends with ${isEstimate ? 'about ' : ''}${bytes}`;
+  const limit = describeLimit(result, disk, question);
+  if (undecided.some(({ about }) => about === 'tiers')) return '';
+  const range = [...new Set(fullestRange?.map((percent) => percent.toFixed(0)))];
+  if (range.length > 1 || result.fits === null)
+    return `${subject} ends at ${range.join(' to ')} %, ${result.fits ? 'below' : 'against'} ${limit}`;
+  if (disk.isBystander)
+    return `every shard finds a place; ${subject} ends at ${fill} and takes none, being above ${limit}`;
   const { balance, maxBytes } = question;
   const isShort = typeof balance === 'number' && (plan?.reachedPercent ?? disk.percent) > 100 * balance;
-  if (!isShort) return `${subject} ends at ${fill}, below ${describeLimit(result, disk, question)}`;
+  if (!isShort) return `${subject} ends at ${fill}, below ${limit}`;
   const within = maxBytes === undefined ? '' : ` within ${formatBytes(maxBytes)}`;
   const goal = `the goal of ${formatNumber(100 * balance, 4)} %`;
   return `${subject} ends at ${fill}: no move was found${within} that gets nearer to ${goal}`;
@@ -161,8 +212,8 @@ function describeLimit({ listing }: WhatIf, { limitPercent }: Pick<DiskFill, 'li
 function explainWhyNoFit(result: WhatIf, question: Question): string {
   const { disks, health, unfinished, refusal, isEstimate, bytesMissing } = result;
   if (refusal) return describeRefusal(refusal);
-  if (isEstimate && bytesMissing > 0) return `room for ${formatBytes(bytesMissing)} is missing`;
-  const over = fullestFirst(disks).find(({ percent, limitPercent }) => percent > limitPercent);
+  if (isEstimate && !result.fullestRange && bytesMissing > 0) return `room for ${formatBytes(bytesMissing)} is missing`;
+  const over = fullestFirst(disks).find(isOverLimit);
   if (unfinished) return `it stops with ${formatBytes(unfinished.leftBytes)} left`;
   if (health.unplaced > 0 || over === undefined)
     return `no disk is found for a shard of ${formatPartitionCount(health.unplaced, result)}`;
@@ -192,5 +243,8 @@ function describeRemedy(result: WhatIf, question: Question): string {
   if (bytesMissing > 0) return `add disks: wherever the shards lie, room for ${formatBytes(bytesMissing)} is missing`;
   if (balanceFits) return 'other disks have room: --balance writes a plan that makes it fit';
   if (balanceFits === false || question.balance) return `${excess}, and no plan was found that makes it fit`;
+  if (listing?.rule === 'random-blocks') return `${excess}, while others have room: run hdfs balancer (--balance)`;
+  if (listing?.rule === 'token-ring')
+    return `${excess}, since ranges go to the next tokens, however full their nodes are: try --add`;
   return `${excess}, while others have room: try --balance`;
 }

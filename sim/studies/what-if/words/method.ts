@@ -11,7 +11,11 @@ const LISTING_METHOD =
 const RULE_METHOD =
   'The end state follows from the store’s own rule, starting from the listed partitions or shards. The data to move ' +
   'is what the disks gain. The time is what the busiest disk or link needs for its bytes, in and out, as if no disk ' +
-  'filled up';
+  'filled up. Where the listing does not show which lost disks share data, the harm is the mean over the layouts';
+
+const RING_METHOD =
+  'Tokens that the listing does not show are drawn at random, and their ranges fitted to the listed ownership. The ' +
+  'figures are those of a typical ring, and a verdict holds for all rings that were tried';
 
 const GROWTH_METHOD =
   'All data grows alike, so each disk gets the share of new data that it has of the old. A percentage compounds, ' +
@@ -20,6 +24,7 @@ const GROWTH_METHOD =
 export function describeMethod(result: WhatIf, question: Question): readonly string[] {
   const methods = { ceph: describeCephMethod(result, question), rule: [RULE_METHOD], evenkeel: [LISTING_METHOD] };
   const moves = [...methods[result.placement]];
+  if (result.placement === 'rule' && result.isEstimate) moves.push(RING_METHOD);
   if (question.growth) moves.push(GROWTH_METHOD);
   if (result.latency === undefined) return moves;
   const { pool, windowMs } = result.latency;

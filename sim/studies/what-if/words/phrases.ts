@@ -18,7 +18,10 @@ export function describeChanges({
   return formatList(
     [
       after && `changing to the maps in ${after}`,
-      ...add.map(({ like, count }) => `adding ${counted(count, 'host')} like ${like}`),
+      ...add.map(
+        ({ like, count, under }) =>
+          `adding ${counted(count, 'host')} like ${like}${under?.includes(':') ? ` in ${readableTargets([under])}` : ''}`,
+      ),
       weights.length > 0 && `reweighting ${formatSome(weights)}`,
       remove && `removing ${formatSome(readableTargets(remove))}`,
       drain && `draining ${formatSome(readableTargets(drain))}`,
@@ -38,8 +41,11 @@ function readableTargets(targets: readonly string[]): string[] {
   );
 }
 
-export function formatDurationRange({ duration }: WhatIf): string {
-  return [...new Set(duration === null ? [] : [duration.fast.ms, duration.slow.ms].map(formatMs))].join(' to ');
+export function formatDurationRange({ duration, isLowerBound }: WhatIf): string {
+  if (duration === null) return '';
+  return (
+    (isLowerBound ? 'at least ' : '') + [...new Set([duration.fast.ms, duration.slow.ms].map(formatMs))].join(' to ')
+  );
 }
 
 export function formatBytesToMove({ bytesToMove, isLowerBound }: WhatIf): string {
@@ -51,7 +57,9 @@ export function formatEndFill(percent: number, { isEstimate }: Pick<WhatIf, 'isE
   return isEstimate ? `about ${percent.toFixed(0)} %` : formatFill(percent);
 }
 
-export function formatPartitionCount(count: number, { placement }: WhatIf): string {
+export function formatPartitionCount(count: number, { placement, listing }: WhatIf): string {
+  if (listing?.rule === 'random-blocks') return counted(count, 'block');
+  if (listing?.rule === 'token-ring') return counted(count, 'token range');
   return counted(count, placement === 'ceph' ? 'PG' : 'partition');
 }
 

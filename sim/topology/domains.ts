@@ -1,5 +1,5 @@
-import { groupBy } from '../../../collections.ts';
-import type { Level } from '../../../topology/systems.ts';
+import { groupBy } from '../collections.ts';
+import type { Level } from './systems.ts';
 
 export type Placed = Readonly<Record<Level, string>>;
 

@@ -1,0 +1,80 @@
+import seedrandom from 'seedrandom';
+import { sumOf } from '../../../topology/domains.ts';
+import type { ReplicaSet } from '../../../topology/replica-sets/holders.ts';
+import {
+  drawTokens,
+  ownership,
+  rangeBefore,
+  replicasOn,
+  type Token,
+} from '../../../topology/replica-sets/token-ring.ts';
+import type { Cluster, Member, Placement } from './cluster.ts';
+
+/** The tokens of nodes that join a listed ring are drawn this often. */
+const JOIN_DRAWS = 50;
+
+/**
+ * Cassandra's rule: the tokens of leaving nodes go, those of new nodes come, and each range lies where the new ring
+ * puts it, however full a node is. Gives a placement for each ring that was tried.
+ */
+export function placeOnRings(cluster: Cluster): readonly Placement[] {
+  const { members } = cluster;
+  const sets = cluster.sets();
+  const isJoined = members.some(isNew);
+  if (sets.kind !== 'layouts' || (!isJoined && members.every(({ fate }) => fate === 'stays'))) return [{}];
+  const rings = sets.isListed && isJoined ? Array.from({ length: JOIN_DRAWS }, sets.sample).flat() : sets.sample();
+  const random = seedrandom('new tokens');
+  return rings.map((ring) => {
+    const joining = members.flatMap((member, node) => (isNew(member) ? drawTokens(member, node, random) : []));
+    return placeOnRing(cluster, ring, joining);
+  });
+}
+
+function isNew({ held, fate }: Member): boolean {
+  return held === 0 && fate === 'stays';
+}
+
+function placeOnRing(cluster: Cluster, ring: readonly ReplicaSet[], joining: readonly Token[]): Placement {
+  const { members } = cluster;
+  const { given, taken } = handovers(cluster, ring, joining);
+  const owned = ownership(ring, members.length);
+  const gives = ownership(given, members.length);
+  const takes = ownership(taken, members.length);
+  const kept = members.map(({ held, fate }, node) =>
+    fate === 'stays' && held > 0 ? held * (1 - (gives[node] ?? 0) / (owned[node] || 1)) : 0,
+  );
+  const moving = cluster.replicas - sumOf(kept, (count) => count);
+  const allTaken = takes.reduce((sum, share) => sum + share, 0);
+  const staying = members.filter(({ fate }) => fate === 'stays').length;
+  // If no range survives, the replicas that move are empty, and may lie anywhere.
+  const partOf = (node: number) => (allTaken > 0 ? (takes[node] ?? 0) / allTaken : 1 / staying);
+  const shares = members.map((member, node) => [member, (kept[node] ?? 0) + moving * partOf(node)] as const);
+  return { shares: new Map(shares.filter(([{ fate }]) => fate === 'stays')) };
+}
+
+/** For each stretch between two old or new tokens, the nodes that give it up, and those that get its data. */
+function handovers({ members, code }: Cluster, ring: readonly ReplicaSet[], joining: readonly Token[]) {
+  let at = 0;
+  const listed = ring.map(({ nodes: [node = 0], share }) => {
+    at += share;
+    return { node, at };
+  });
+  const all = [...listed, ...joining].sort((a, b) => a.at - b.at);
+  const remaining = all.filter(({ node }) => members[node]?.fate === 'stays');
+  const replicasAt = replicasOn(remaining, members, code.width);
+  const given: ReplicaSet[] = [];
+  const taken: ReplicaSet[] = [];
+  const next = { listed: 0, remaining: 0 };
+  for (const [position, token] of all.entries()) {
+    const before = ring[next.listed % ring.length]?.nodes ?? [];
+    const after = replicasAt(next.remaining);
+    if (token === listed[next.listed]) next.listed++;
+    if (token === remaining[next.remaining]) next.remaining++;
+    if (after.every((node) => before.includes(node))) continue;
+    const share = rangeBefore(all, position);
+    given.push({ nodes: before.filter((node) => !after.includes(node)), share });
+    if (before.some((node) => members[node]?.fate !== 'lost'))
+      taken.push({ nodes: after.filter((node) => !before.includes(node)), share });
+  }
+  return { given, taken };
+}

@@ -1,0 +1,38 @@
+import { formatList, formatPercent } from '../../../../reports/answer/format.ts';
+import type { Undecided, WhatIf } from '../result.ts';
+
+/** Words what a listing cannot decide: the question that stays open, and why. */
+export function describeUndecided(undecided: Undecided, { listing }: WhatIf): { question: string; why: string } {
+  switch (undecided.about) {
+    case 'loss':
+    case 'writes': {
+      const harm = undecided.about === 'loss' ? 'data is lost' : 'writes stop';
+      const layouts = `${formatShare(undecided.chance)} of the layouts that match it`;
+      return {
+        question: `whether ${harm}`,
+        why: `the listing does not show which disks share data, and ${harm} in ${layouts}`,
+      };
+    }
+    case 'tokens':
+      return {
+        question: 'whether the data fits',
+        why: `the listing lacks tokens that decide who takes the data, which fits in ${formatShare(undecided.chance)} of the rings tried`,
+      };
+    case 'tiers': {
+      const cases = undecided.tiers.map(({ name, fits }) => `${fits ? 'fit' : 'do not fit'} if all are ${name}`);
+      return {
+        question: 'whether the data fits',
+        why: `the listing does not show the tier of the leaving shards: they ${formatList(cases)} (--class)`,
+      };
+    }
+    case 'weights':
+      return {
+        question: 'what moves',
+        why: `${listing?.system} has no weights to change; ask by --drain, --add or --balance`,
+      };
+  }
+}
+
+function formatShare(share: number): string {
+  return share < 0.01 ? 'very few' : formatPercent(share);
+}

@@ -1,0 +1,41 @@
+import { sumSimple } from 'simple-statistics';
+import { sumOf } from '../domains.ts';
+import type { Layouts, ReplicaSets } from './replica-sets.ts';
+import type { Scatter } from './scatter.ts';
+
+/** The data that has at least some number of its copies on certain nodes, on average over the possible layouts. */
+export interface Overlap {
+  readonly partitions: number;
+  readonly share: number;
+  /** The chance that there is any. It may be 0 where such a layout is possible, but too rare to be drawn. */
+  readonly chance: number;
+  readonly isPossible: boolean;
+}
+
+export function overlapWith(sets: ReplicaSets, nodes: ReadonlySet<number>): (copies: number) => Overlap {
+  return sets.kind === 'scatter' ? ofScatter(sets, nodes) : ofLayouts(sets, nodes);
+}
+
+function ofScatter(scatter: Scatter, nodes: ReadonlySet<number>) {
+  const shares = scatter.sharesOn(nodes);
+  return (copies: number): Overlap => {
+    const share = Math.min(1, sumSimple(shares.slice(copies)));
+    return { partitions: share * scatter.partitions, share, chance: scatter.chanceOfAny(share), isPossible: share > 0 };
+  };
+}
+
+function ofLayouts(layouts: Layouts, nodes: ReadonlySet<number>) {
+  const struck = layouts.sample().map((sets) => sets.filter((set) => set.nodes.some((node) => nodes.has(node))));
+  return (copies: number): Overlap => {
+    const found = struck.map((sets) =>
+      sets.filter((set) => set.nodes.filter((node) => nodes.has(node)).length >= copies),
+    );
+    const all = found.flat();
+    return {
+      partitions: all.length / found.length,
+      share: sumOf(all, ({ share }) => share) / found.length,
+      chance: found.filter(({ length }) => length > 0).length / found.length,
+      isPossible: all.length > 0 || (!layouts.isListed && layouts.mostOn(nodes) >= copies),
+    };
+  };
+}
