@@ -55,6 +55,7 @@ type WhatIfFacts = {
   'start-unsettled': { system: string; code: string; bytes: number };
   'start-overfull': { disk: string; percent: number };
   'balance-by-hand': { system: string };
+  'racks-ignored': None;
   'needs-cleanup': None;
   'full-before-moved': { days: number; ms: number };
   'fills-others': { system: string; days: number };

@@ -85,7 +85,6 @@ describe('what a listing holds beside its disks', () => {
     ['worker1 (decommission in progress)', HDFS.replace('Normal', 'Decommission in progress')],
     ['Missing blocks (7)', `Under replicated blocks: 0\nMissing blocks: 7\n${HDFS}`],
     ['dispersion is 12.5', SWIFT.replace('0.00 dispersion', '12.50 dispersion')],
-    ['between datacenters', `${NODETOOL.replace(' (effective)', '')}Datacenter: west\nUN  db9  1 TB  16  ?  5d1f  r1`],
     ['take data in a run: b', 'shards disk.used disk.total node\n4 1gb 9gb a\n0 0b 9gb b'],
     ['b (failed)', 'host,size,state\na,4TB,up\nb,0,failed'],
     ['not used: Disks, Draining', 'host,Disks,size,Draining,owner\na,12,4TB,yes,me'],

@@ -3,6 +3,7 @@ import { mean } from 'simple-statistics';
 import { z } from 'zod';
 import type { Code } from '../../algorithms/codes/code.ts';
 import { domainLimitOf } from '../../algorithms/codes/domain-limit.ts';
+import { fittedOptions } from '../../algorithms/placements/fitted-options.ts';
 import type { PlacementNode } from '../../algorithms/placements/placement.ts';
 import { createPlacement } from '../../algorithms/placements/registry.ts';
 import { withinLimit } from '../../algorithms/placements/shared/within-limit.ts';
@@ -17,9 +18,9 @@ import { scenarioSchema } from '../../experiment/schema/scenario-schema.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { InputError } from '../../input/input-error.ts';
 import { readCluster, type Topology } from '../../topology/read.ts';
+import type { ListedStore } from '../what-if/listed-store.ts';
 import { distinctAmong, type Layout, type Model } from './model.ts';
 import { type PlacedPool, placedPools } from './pools.ts';
-import type { ListedStore } from './store-layout.ts';
 
 /** The data nodes of a design, and the fields of a scenario's `cluster` that produce them. */
 export interface Hardware {
@@ -56,9 +57,6 @@ export interface Design {
   /** The age of all drives at the start of the year; null if the failure rate does not depend on age. */
   readonly ageYears: number | null;
 }
-
-/** Placements whose option `replicas` must equal the cluster's number of replicas. */
-const COPYSET_PLACEMENTS = ['copysets', 'tiered-replication'];
 
 const clusterSchema = z.object({ cluster: scenarioSchema.shape.cluster });
 
@@ -115,7 +113,7 @@ export function parsePlacements(list: string, root: string): readonly PlacementC
 
 /** Writes a design as the `cluster` section of a scenario. */
 export function clusterOf({ hardware, partitions, code, placement: { name, options } }: Design): object {
-  const size = COPYSET_PLACEMENTS.includes(name) ? { replicas: Math.max(2, code.width) } : {};
+  const size = fittedOptions(name, { partitions, replicas: code.width, layout: 0 });
   return {
     ...hardware.fields,
     partitions,

@@ -3,6 +3,7 @@ import { AlgorithmError } from '../../algorithms/algorithm.ts';
 import type { Notice } from '../../notices/notice.ts';
 import { guardNotices, waitNotice } from '../../topology/rules.ts';
 import { OPERATOR_MS } from '../../topology/systems.ts';
+import { listedPartitions } from '../what-if/listed-store.ts';
 import { withRepairDelay } from './delays.ts';
 import { type Design, repairMsOf, replicaSets } from './designs.ts';
 import { estimateLoss } from './estimate.ts';
@@ -19,7 +20,7 @@ import { lossScenario } from './loss-scenario.ts';
 import { countDomains, countSets, type Layout, type Model, survivedLevel } from './model.ts';
 import { layoutsOfPools } from './pools.ts';
 import type { Question } from './question.ts';
-import { listedPartitions, storeLayout } from './store-layout.ts';
+import { storeLayout } from './store-layout.ts';
 import { afrAtAge } from './survival.ts';
 
 export type DurabilityResult = Awaited<ReturnType<typeof assessDurability>>['result'];

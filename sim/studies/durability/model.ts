@@ -38,6 +38,8 @@ export interface Hazard {
 export interface Layout {
   /** The distinct replica sets, all of one size, as positions in the model's nodes. */
   readonly sets: readonly (readonly number[])[];
+  /** Each set's part of the layout's data; equal by default. */
+  readonly parts?: readonly number[];
   /** Stands for `sets` where a store places each partition by itself. Such a layout is its model's only one. */
   readonly scatter?: Scatter;
   /** k of an erasure code; 1 by default, for copies. */

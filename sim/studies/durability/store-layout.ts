@@ -1,53 +1,23 @@
 import type { Code } from '../../algorithms/codes/code.ts';
-import type { Topology } from '../../topology/read.ts';
+import { groupBy } from '../../collections.ts';
+import { sumOf } from '../../topology/domains.ts';
 import type { Balancing } from '../../topology/systems.ts';
-import { partitionsOf, withSets } from '../what-if/end-state/cluster.ts';
-import { startOf } from '../what-if/end-state/start.ts';
+import { type ListedStore, listedSets } from '../what-if/listed-store.ts';
 import type { Layout } from './model.ts';
-
-/** A listing whose data is placed by its own store's rule. */
-export interface ListedStore {
-  readonly topology: Topology;
-  readonly balancing: Balancing;
-  /** The redundancy that the listed counts are taken to have. */
-  readonly code: Code;
-  /** Replaces the listed number of partitions, shards or blocks. */
-  readonly partitions: number | undefined;
-}
 
 export function hasErasureCodes({ kind }: Balancing): boolean {
   return kind === 'random-blocks' || kind === 'weight-then-spread';
 }
 
-export function hasFixedPartitions({ kind }: Balancing): boolean {
-  return kind === 'largest-partitions' || kind === 'token-ring';
-}
-
 /** The replica sets that the store gives the listed data with this redundancy. */
 export function storeLayout(store: ListedStore, code: Code, seed: number): Layout {
-  const sets = clusterWith(store, code).sets();
+  const sets = listedSets(store, code);
   const dataShards = Math.min(code.dataShards, sets.width);
   if (sets.kind === 'scatter') return { sets: [], scatter: sets, dataShards };
-  const sorted = sets.draw(seed).map(({ nodes }) => nodes.toSorted((a, b) => a - b));
-  return { sets: [...new Map(sorted.map((set) => [set.join(), set])).values()], dataShards };
-}
-
-export function listedPartitions(store: ListedStore): number {
-  const cluster = clusterWith(store, store.code);
-  return Math.round(partitionsOf(cluster) / cluster.slices);
-}
-
-function clusterWith(store: ListedStore, code: Code) {
-  const { topology, balancing } = store;
-  const start = (devices: Topology['devices'], { name }: Code) =>
-    startOf({ ...topology, devices }, balancing, { cluster: '', code: name }, []).listed;
-  const listed = start(topology.devices, store.code);
-  // With another redundancy the store would give the nodes other shares.
-  const unassigned = topology.devices.map((device) => ({ ...device, assigned: undefined }));
-  const cluster = code.name === store.code.name ? listed : start(unassigned, code);
-  if (hasFixedPartitions(balancing)) return cluster;
-  // HDFS makes one group of k blocks.
-  const perGroup = balancing.kind === 'random-blocks' ? code.dataShards / store.code.dataShards : 1;
-  const partitions = store.partitions ?? Math.max(1, partitionsOf(listed) / perGroup);
-  return withSets({ ...cluster, levels: listed.levels, replicas: partitions * code.width });
+  const alike = [...groupBy(sets.draw(seed), ({ nodes }) => nodes.toSorted((a, b) => a - b).join()).values()];
+  return {
+    sets: alike.map(([first]) => first?.nodes ?? []),
+    parts: alike.map((same) => sumOf(same, ({ share }) => share)),
+    dataShards,
+  };
 }

@@ -121,7 +121,8 @@ class LossCounter {
   }
 
   get lostShare(): number {
-    const { share = 1, sets } = this.#layout;
+    const { share = 1, sets, parts } = this.#layout;
+    if (parts) return share * sumSimple(Array.from(this.lost, (set) => parts[set] ?? 0));
     return (share * this.lost.size) / sets.length;
   }
 

@@ -1,7 +1,11 @@
 import { sumSimple } from 'simple-statistics';
+import { expm1 } from '../../math.ts';
 import { sumOf } from '../domains.ts';
 import type { Layouts, ReplicaSets } from './replica-sets.ts';
 import type { Scatter } from './scatter.ts';
+
+/** Fewer layouts are too few to count a chance, but so large that their struck sets follow a Poisson distribution. */
+const MIN_COUNTED_LAYOUTS = 100;
 
 /** The data that has at least some number of its copies on certain nodes, on average over the possible layouts. */
 export interface Overlap {
@@ -31,10 +35,12 @@ function ofLayouts(layouts: Layouts, nodes: ReadonlySet<number>) {
       sets.filter((set) => set.nodes.filter((node) => nodes.has(node)).length >= copies),
     );
     const all = found.flat();
+    const partitions = all.length / found.length;
+    const isCounted = layouts.isListed || found.length >= MIN_COUNTED_LAYOUTS;
     return {
-      partitions: all.length / found.length,
+      partitions,
       share: sumOf(all, ({ share }) => share) / found.length,
-      chance: found.filter(({ length }) => length > 0).length / found.length,
+      chance: isCounted ? found.filter(({ length }) => length > 0).length / found.length : -expm1(-partitions),
       isPossible: all.length > 0 || (!layouts.isListed && layouts.mostOn(nodes) >= copies),
     };
   };

@@ -39,7 +39,7 @@ export function replicaSetsOf(balancing: Balancing, levels: readonly Level[], li
       return new Scatter(holdings, rackAwareness(holdings));
     case 'largest-partitions': {
       const spread = Math.min(holdings.width, countOf(nodes, 'zone'), balancing.zoneRedundancy ?? Infinity);
-      const size = holdings.partitions * nodes.length;
+      const size = holdings.partitions * (nodes.length + 2 * countOf(nodes, 'zone'));
       return layoutsOf(holdings, { level: 'zone', spread, size }, (random) => zoneFlow(holdings, spread, random));
     }
     case 'token-ring': {

@@ -13,6 +13,8 @@ const FITTING_ROUNDS = 200;
 const TOLERANCE = 1e-4;
 /** Many tokens need few rounds, so a large ring gets no more than this many steps. */
 const MAX_FITTING_STEPS = 2_000_000;
+/** Some orders of few tokens cannot give the listed ownership, and are drawn again. */
+const MAX_REDRAWN_TOKENS = 300;
 
 export function hasListedTokens(holders: readonly Holder[]): boolean {
   return holders.every(({ held, token }) => held === 0 || token !== undefined);
@@ -24,16 +26,17 @@ export function drawTokens({ tokens = 1 }: Holder, node: number, random: () => n
 
 /** The listed ring, or else a random one whose ranges are stretched until the nodes own what the listing says. */
 export function tokenRing({ holders, width }: Holdings, random: () => number): readonly ReplicaSet[] {
-  const isListed = hasListedTokens(holders);
-  const tokens = withData(holders)
-    .flatMap((holder) =>
-      isListed ? { node: holder.node, at: holder.token ?? 0 } : drawTokens(holder, holder.node, random),
-    )
-    .sort((a, b) => a.at - b.at);
-  const replicasAt = replicasOn(tokens, holders, width);
-  const ranges = tokens.map((_, i) => ({ nodes: replicasAt(i), share: rangeBefore(tokens, i) }));
-  if (!isListed) stretch(ranges, holders, width);
-  return ranges;
+  const owners = withData(holders);
+  const rangesOf = (unsorted: readonly Token[]) => {
+    const tokens = unsorted.toSorted((a, b) => a.at - b.at);
+    const replicasAt = replicasOn(tokens, holders, width);
+    return tokens.map((_, i) => ({ nodes: replicasAt(i), share: rangeBefore(tokens, i) }));
+  };
+  if (hasListedTokens(holders)) return rangesOf(owners.map(({ node, token = 0 }) => ({ node, at: token })));
+  for (let draws = 1; ; draws++) {
+    const ranges = rangesOf(owners.flatMap((holder) => drawTokens(holder, holder.node, random)));
+    if (stretch(ranges, holders, width) || draws * ranges.length >= MAX_REDRAWN_TOKENS) return ranges;
+  }
 }
 
 export function rangeBefore(tokens: readonly Token[], position: number): number {
@@ -41,8 +44,8 @@ export function rangeBefore(tokens: readonly Token[], position: number): number 
 }
 
 /**
- * `NetworkTopologyStrategy`: a range lies on the nodes of the next tokens, and takes a rack twice only as often as there
- * are too few racks.
+ * `NetworkTopologyStrategy`: a range lies on the nodes of the next tokens, and takes a rack twice only as often as
+ * there are too few racks.
  */
 export function replicasOn(tokens: readonly Token[], holders: readonly Holder[], width: number) {
   const racks = new Set(tokens.map(({ node }) => holders[node]?.rack)).size;
@@ -66,6 +69,7 @@ export function ownership(ranges: readonly ReplicaSet[], count: number): Float64
   return owned;
 }
 
+/** @returns whether the nodes now own what the listing says */
 function stretch(
   ranges: { readonly nodes: readonly number[]; share: number }[],
   holders: readonly Holder[],
@@ -76,11 +80,12 @@ function stretch(
     const factors = ownership(ranges, holders.length).map((owned, node) =>
       owned > 0 ? (holders[node]?.held ?? 0) / partitions / owned : 1,
     );
-    if (factors.every((factor) => Math.abs(factor - 1) < TOLERANCE)) return;
+    if (factors.every((factor) => Math.abs(factor - 1) < TOLERANCE)) return true;
     for (const range of ranges) {
       let sum = 0;
       for (const node of range.nodes) sum += factors[node] ?? 1;
       range.share *= sum / width;
     }
   }
+  return false;
 }

@@ -11,6 +11,12 @@ describe('a change of a Ceph cluster', () => {
     expect(await mappingOf({ cluster: RULES, ...change })).toEqual(JSON.parse(unzipped(`${RULES}-pgs.json.gz`))[name]);
   });
 
+  it('fills hosts in a new rack', async () => {
+    const { result } = await ask({ cluster: RULES, add: [{ like: 'h2', count: 2, under: 'rack:r9' }] });
+    const filled = result.disks.filter(({ percentBefore, percent }) => percentBefore === 0 && percent > 0);
+    expect(filled.map(({ host }) => host)).toEqual(expect.arrayContaining(['new-1', 'new-2']));
+  });
+
   it('moves the same for a drain and a loss, but only the loss degrades PGs', async () => {
     const { result: drain } = await ask({ cluster: SMALL, drain: ['host03'] });
     const { result: loss } = await ask({ cluster: SMALL, lose: ['host03'] });

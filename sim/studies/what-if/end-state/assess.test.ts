@@ -5,7 +5,7 @@ import { assessListing } from '../listing/assess.ts';
 import type { Question } from '../question.ts';
 import type { WhatIf } from '../result.ts';
 import { folderWith, unzipped } from '../testdata/clusters.ts';
-import { garageLayout, UNEQUAL_RING } from '../testdata/listings.ts';
+import { cassandraRing, garageLayout, hdfsReport, UNEQUAL_RING } from '../testdata/listings.ts';
 import { headlineAndReason } from '../words/headline.ts';
 
 interface Recorded {
@@ -83,7 +83,7 @@ describe('Swift', () => {
   it('starts from the listed partitions, and moves at least the gains', async () => {
     const result = await swift({ drain: [target] });
     for (const { percentBefore } of result.disks) expect(percentBefore).toBeCloseTo(60, 0);
-    expect(headlineAndReason(result, { cluster: '' }).headline).toContain('moves at least 2.4 TB');
+    expect(headlineAndReason(result, { cluster: '' }).headline).toContain('moves at least 2.4 TB in at least');
   });
 
   it('gives a disk of half its weight half the share', async () => {
@@ -127,7 +127,15 @@ describe('Garage', () => {
     // Garage 2.2.0 gave these zones two copies of 56, 57 and 62 partitions.
     const { health } = await losing(garageLayout('aaabbbccc', 2), 'zone:a');
     expect(health).toMatchObject({ inactive: expect.closeTo(58, -1), lost: 0 });
-    expect((await losing(garageLayout('aaabbbccc', 1), 'zone:a')).health.lost).toBeGreaterThan(0);
+    // With a redundancy of 1, it put 26 to 31 partitions wholly into each zone.
+    expect((await losing(garageLayout('aaabbbccc', 1), 'zone:a')).health.lost).toBeCloseTo(28.5, -0.8);
+  });
+
+  it('gives a new zone its part', async () => {
+    const adding = (under: string) =>
+      ask({ 'listing.txt': garageLayout('abc') }, { stored: '40%', add: [{ like: 'n1', count: 1, under }] });
+    expect(fillsOf(await adding('zone:d'))).toEqual([30, 30, 30, 30]);
+    await expect(adding('d')).rejects.toThrow('a new zone:NAME');
   });
 });
 
@@ -201,8 +209,100 @@ describe('Elasticsearch', () => {
     expect(bytesToMove / GIB).toBeCloseTo(1000 - 2 * health.lost, -1);
   });
 
+  it.each([
+    [870, 400, 87],
+    [1000, 400, 90],
+    [1000, 680, 100],
+  ])('drains past a node of %i GiB beside others of %i, and leaves it at %i percent', async (full, used, percent) => {
+    const nodes = [[100, full, 1000] as const, ...times(5, () => [100, used, 1000] as const)];
+    const result = await ask(elasticsearch(nodes), { drain: ['es-6'] });
+    expect([result.fits, fillsOf(result)[0]]).toEqual([true, percent]);
+  });
+
+  it('has a generic node in all tiers, and no verdict if its own shards fit into only one', async () => {
+    const rows = ['600gb a his', '600gb b his', '600gb c his', '800gb d w', '800gb e w', '600gb f dim'];
+    const files = {
+      'listing.txt': ['disk.total disk.used node node.role', ...rows.map((row) => `1000gb ${row}`)].join('\n'),
+    };
+    expect(fillsOf(await ask(files, { drain: ['a'] }))).toEqual([0, 80, 80, 80]);
+    expect(await ask(files, { drain: ['f'] })).toMatchObject({ fits: null, undecided: [{ about: 'tiers' }] });
+    expect((await ask(files, { drain: ['f'], class: 'warm' })).fits).toBe(false);
+  });
+
   it('moves no more than the excess for --balance', async () => {
     const result = await ask(elasticsearch([[40, 400, 500], ...four]), { code: '2', balance: 0.6 });
     expect([result.fullest.percent, result.bytesToMove / GIB]).toEqual([60, 100]);
+  });
+});
+
+describe('HDFS', () => {
+  const hdfs = (racks: readonly number[], change: Partial<Question>) =>
+    ask({ 'listing.txt': hdfsReport(racks, 45) }, change);
+  const adding = (under?: string) => ({ add: [{ like: 'r1n1', count: 1, under }] });
+
+  it.each([
+    // Each neighbour gets a fifth of the single copies, and a third of the paired ones: 13 / 45 in all.
+    [[3, 3, 3], { drain: ['r1n1'] }, [0, 58, 58, 48, 48, 48, 48, 48, 48]],
+    [[3, 3, 3], { drain: ['r1n1'], code: '2', stored: '50%' }, [0, 60, 60, 55, 55, 55, 55, 55, 55]],
+    // The small rack has just one copy of each block, and must keep it.
+    [[2, 4], { drain: ['r1n1'] }, [0, 90, 45, 45, 45, 45]],
+    [[1, 1, 1, 1], { lose: ['r1n1'] }, [0, 60, 60, 60]],
+    [[2, 2], adding(), [45, 45, 45, 45, 0]],
+    [[2, 2], { ...adding(), balance: true as const }, [36, 36, 36, 36, 36]],
+    [[4], adding('rack:new'), [30, 30, 30, 30, 60]],
+  ])('with racks of %j ends %j at %j', async (racks, change, fills) => {
+    expect(fillsOf(await hdfs(racks, change))).toEqual(fills);
+  });
+
+  it.each([
+    [['r1'], 0],
+    [['r1', 'r2'], 1 / 3],
+    [['r1n1', 'r2n1', 'r3n1'], 0],
+    [['r1n1', 'r1n2', 'r3n1'], 1 / 54],
+  ])('loses with %j the share %f', async (lose, share) => {
+    const { lostShare = 0, undecided } = await hdfs([3, 3, 3], { lose });
+    expect([lostShare, undecided]).toEqual([expect.closeTo(share, 6), undefined]);
+  });
+
+  it('is read from a folder that has one listing', async () => {
+    const from = (files: Record<string, string>) => assessListing({ cluster: folderWith(files) }, '.', async () => {});
+    expect((await from({ a: hdfsReport([3]), notes: 'to do' })).result.listing?.system).toBe('HDFS');
+    await expect(from({ a: hdfsReport([3]), b: UNEQUAL_RING })).rejects.toThrow('one of its files a, b');
+  });
+});
+
+describe('Cassandra', () => {
+  const cassandra = (listing: string, change: Partial<Question>) =>
+    ask({ 'listing.txt': listing }, { capacity: 1000 * GIB, ...change });
+  const two = cassandraRing('aaaa', { tokens: 8 }) + cassandraRing('aaa', { name: 'w', tokens: 8, copies: 2 });
+
+  it.each([
+    ['the next three tokens', cassandraRing('aaaaaa'), 'n5', [80, 80, 60, 60, 0, 80]],
+    ['its rack', cassandraRing('abcabc', { tokens: 4 }), 'n1', [0, 60, 60, 120, 60, 60]],
+    ['any rack, if the ownership ignores racks', cassandraRing('aaabbc'), 'n5', [80, 80, 60, 60, 0, 80]],
+    ['its datacenter', two, 'n1', [0, 80, 80, 80]],
+    ['its datacenter of two copies', two, 'w1', [0, 90, 90]],
+  ])('gives a drained node’s data to %s', async (_, listing, node, fills) => {
+    const result = await cassandra(listing, { drain: [node] });
+    expect([fillsOf(result), result.isEstimate]).toEqual([fills, undefined]);
+  });
+
+  it('refuses a drain below the copies of a datacenter, and answers for one at a time', async () => {
+    expect((await cassandra(two, { drain: ['w1', 'w2'] })).refusal).toEqual({ tooFew: 'nodes', found: 1, needed: 2 });
+    await expect(cassandra(two, { drain: ['n1', 'w1'] })).rejects.toThrow('one datacenter at a time');
+  });
+
+  it('loses a range only with its three nodes', async () => {
+    const losing = (...lose: string[]) => cassandra(cassandraRing('aaaaaaaa'), { lose });
+    expect((await losing('n8', 'n1', 'n2')).lostShare).toBeCloseTo(1 / 8);
+    expect(await losing('n1', 'n2', 'n4')).toMatchObject({ health: { lost: 0, inactive: 3 } });
+  });
+
+  it.each([
+    [{ drain: ['n1'] }, 'the data fits'],
+    [{ lose: ['n1', 'n2', 'n3'] }, 'data is lost'],
+  ])('has no verdict on %j where unlisted tokens decide', async (change, question) => {
+    const result = await cassandra(cassandraRing('aaaaaaaaaa', { tokens: 2 }), change);
+    expect(headlineAndReason(result, { cluster: '' }).headline).toContain(`cannot tell whether ${question}`);
   });
 });

@@ -5,19 +5,18 @@ import { sumOf } from '../../../topology/domains.ts';
 import type { Topology } from '../../../topology/read.ts';
 import type { Balancing } from '../../../topology/systems.ts';
 import { assumedCapacityBytes, type Question, type Rates } from '../question.ts';
-import { fitOf, type Undecided, type WhatIf } from '../result.ts';
-import type { Cluster } from './cluster.ts';
+import { fitOf, type WhatIf } from '../result.ts';
+import { type Cluster, treeByRule } from './cluster.ts';
 import { durationOf } from './duration.ts';
-import { type EndState, endStateOf, peakFillOf, possibleEnds, typicalEnd } from './end-state.ts';
+import { type EndState, endStateOf, possibleEnds, typicalEnd } from './end-state.ts';
 import { missingRoom } from './missing-room.ts';
 import { movesOf } from './moves.ts';
 import { fillsOf, settleByRule } from './settle.ts';
 import { startOf } from './start.ts';
+import { uncertaintyOf } from './uncertainty.ts';
 
 /** A listing that its store's rule would change by less than this share of the replicas counts as settled. */
 const MAX_UNSETTLED_SHARE = 0.02;
-/** Possible ends count as the same if no member's bytes differ by more than this share. */
-const MAX_SAME_SHARE = 0.002;
 
 /** Computes where a change ends by the store's own rule. @throws UserError */
 export function assessByRule(
@@ -27,7 +26,7 @@ export function assessByRule(
   joining: readonly Device[] = [],
 ) {
   const { listed, changed } = startOf(topology, balancing, question, joining);
-  const { code, members, levels } = changed;
+  const { code, members } = changed;
   const { balance } = question;
   const possible = possibleEnds(changed, balance === true ? 0 : balance);
   const end = typicalEnd(possible);
@@ -36,30 +35,18 @@ export function assessByRule(
   const totals = { shardsToMove: Math.ceil(shardsToMove / changed.slices), bytesToMove: shardsToMove * end.shardBytes };
   const disks = fillsOf(changed, end);
   const fit = fitOf(disks, health, () => {
-    const placed = members.flatMap((member, i) => (disks[i] ? { ...member, ...disks[i] } : []));
+    const placed = members.flatMap((member, i) => (disks[i]?.isIn ? { ...member, ...disks[i] } : []));
     const bytes = sumOf([...end.ends.values()], ({ storedBytes }) => storedBytes);
-    return missingRoom(placed, { bytes, shards: code.width, levels, isByRule: true });
+    return missingRoom(treeByRule(changed, placed), { bytes, isByRule: true });
   });
   const { name: system, limit, avoidsFullDisks } = topology.system;
   const hasCapacities = assumedCapacityBytes(topology, question) === undefined;
-  const isEstimate = possible.some((other) => !isSameEnd(other, end));
-  const peaks = possible.map((each) => 100 * peakFillOf(each));
-  const fitting = possible.filter((each) => fitOf(fillsOf(changed, each), health).fits).length / possible.length;
-  const hasWeights = balancing.kind !== 'random-blocks' && balancing.kind !== 'token-ring';
-  const undecided: readonly Undecided[] = [
-    ...(!hasWeights && question.reweight?.some(({ factor }) => factor % 1 > 0) ? [{ about: 'weights' } as const] : []),
-    ...(end.undecided ? [end.undecided] : []),
-    ...(hasCapacities && fitting > 0 && fitting < 1 ? [{ about: 'tokens', chance: fitting } as const] : []),
-  ];
-  const isFitOpen = undecided.some(({ about }) => about === 'tokens' || about === 'weights');
   const outcome: Omit<WhatIf, 'duration'> = {
     placement: 'rule',
     ...totals,
     ...fit,
-    ...((isFitOpen || (!hasCapacities && fit.fits)) && { fits: null }),
-    ...(undecided.length > 0 && { undecided }),
-    ...(isEstimate && { isEstimate }),
-    ...(isEstimate && hasCapacities && { fullestRange: [Math.min(...peaks), Math.max(...peaks)] as const }),
+    ...(!hasCapacities && fit.fits && { fits: null }),
+    ...uncertaintyOf(changed, possible, question, hasCapacities),
     ...(lostShare > 0 && { lostShare }),
     ...(topology.datacenter && { datacenter: topology.datacenter }),
     ...(refusal && { refusal }),
@@ -86,13 +73,6 @@ export function assessByRule(
   };
 }
 
-function isSameEnd(a: EndState, b: EndState): boolean {
-  return [...a.ends].every(
-    ([member, { storedBytes }]) =>
-      Math.abs((b.ends.get(member)?.storedBytes ?? 0) - storedBytes) <= MAX_SAME_SHARE * storedBytes,
-  );
-}
-
 /** Garage's weights are its capacities, in TiB. */
 function usableCapacity({ usableWeight: before }: EndState, { usableWeight: after }: EndState) {
   return before && after ? { usableBytesBefore: Math.round(before * TIB), usableBytes: Math.round(after * TIB) } : {};
@@ -108,6 +88,7 @@ function startNotices(system: string, listed: Cluster, { shardsToMove, shardByte
     .reduce((a, b) => (b.percent > a.percent ? b : a));
   return [
     ...noticeIf(Math.round(fullest.percent) > 100, 'start-overfull', fullest),
+    ...noticeIf(balancing.kind === 'token-ring' && balancing.ignoresRacks === true, 'racks-ignored', {}),
     ...noticeIf(hasZones, 'awareness', { isOn: levels.length > 0, code: code.name }),
     ...noticeIf(shardsToMove > MAX_UNSETTLED_SHARE * replicas, 'start-unsettled', facts),
   ];

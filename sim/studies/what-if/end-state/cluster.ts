@@ -1,6 +1,7 @@
 import type { Code } from '../../../algorithms/codes/code.ts';
-import { type Domain, domainTree, sumOf } from '../../../topology/domains.ts';
-import type { Holder } from '../../../topology/replica-sets/holders.ts';
+import { type Domain, domainTree, type Placed, sumOf } from '../../../topology/domains.ts';
+import { mostInRack } from '../../../topology/replica-sets/bounds.ts';
+import { type Holder, racksOf } from '../../../topology/replica-sets/holders.ts';
 import { type ReplicaSets, replicaSetsOf } from '../../../topology/replica-sets/replica-sets.ts';
 import type { Balancing, System } from '../../../topology/systems.ts';
 import type { Refusal } from '../result.ts';
@@ -61,12 +62,19 @@ export function partitionsOf({ replicas, code }: Pick<Cluster, 'replicas' | 'cod
 }
 
 /** The tree of the members that stay. */
-export function remainingTree({ members, levels, code }: Cluster): Domain<Member> {
-  return domainTree(
-    members.filter(({ fate }) => fate === 'stays'),
-    levels,
-    code.width,
-  );
+export function remainingTree(cluster: Cluster): Domain<Member> {
+  const staying = cluster.members.filter(({ fate }) => fate === 'stays');
+  return treeByRule(cluster, staying);
+}
+
+/** Arranges disks by the store's failure domains. HDFS lets a rack have more copies than its even part. */
+export function treeByRule<Disk extends Placed>(
+  { balancing, levels, code }: Cluster,
+  disks: readonly Disk[],
+): Domain<Disk> {
+  if (balancing.kind !== 'random-blocks') return domainTree(disks, levels, code.width);
+  const most = mostInRack(disks, code.width, code.striped);
+  return { disks, children: racksOf(disks).map((rack) => domainTree(rack, [], most)), evenCopies: code.width };
 }
 
 /** The mean size of these members' replicas; 0 if they hold none. */

@@ -1,14 +1,13 @@
 import { sumOf } from '../../../topology/domains.ts';
 import { boundlessFill, type Cluster, type Member, partitionsOf, remainingTree, replicasAt } from './cluster.ts';
 import { type Bounds, EPSILON, lowestEnough, pour, roomIn, type Shares } from './pour.ts';
-import { rackTree } from './random-blocks.ts';
 
 /**
  * Takes replicas off the fullest members until these are at the goal, or as near as they get. No failure domain gets
  * more crowded than the store's rule has left it.
  */
 export function levelFills(cluster: Cluster, counts: Shares<Member>, goal: number, arrivingBytes: number) {
-  const tree = cluster.balancing.kind === 'random-blocks' ? rackTree(cluster) : remainingTree(cluster);
+  const tree = remainingTree(cluster);
   const partitions = partitionsOf(cluster);
   const countOn = (member: Member) => counts.get(member) ?? 0;
   const boundsAt = (fill: number): Bounds<Member> => ({

@@ -1,27 +1,17 @@
-import { domainTree, type Placed, sumOf } from '../../../topology/domains.ts';
-import type { Level } from '../../../topology/systems.ts';
+import { type Domain, sumOf } from '../../../topology/domains.ts';
 import type { DiskFill } from '../result.ts';
 import { EPSILON, roomIn } from './pour.ts';
-
-interface FilledDisk extends Placed, DiskFill {}
 
 interface Data {
   /** The store's bytes, all shards counted. */
   readonly bytes: number;
-  readonly shards: number;
-  readonly levels: readonly Level[];
   /** Whether the store's own rule has put the data where it is, so that a domain may hold as much as it has. */
   readonly isByRule: boolean;
 }
 
 /** The bytes that exceed the limit wherever the shards lie, as long as no failure domain has more than its part. */
-export function missingRoom(disks: readonly FilledDisk[], { bytes, shards, levels, isByRule }: Data): number {
-  const tree = domainTree(
-    disks.filter(({ isIn }) => isIn),
-    levels,
-    shards,
-  );
-  const oneOfEach = bytes / shards;
+export function missingRoom(tree: Domain<DiskFill>, { bytes, isByRule }: Data): number {
+  const oneOfEach = bytes / tree.evenCopies;
   const bytesUpTo = (percent: number, { capacityBytes, otherPercent = 0 }: DiskFill) =>
     Math.max(0, (capacityBytes * (percent - otherPercent)) / 100);
   const heldOn = (some: readonly DiskFill[]) => (isByRule ? sumOf(some, (disk) => bytesUpTo(disk.percent, disk)) : 0);

@@ -1,8 +1,15 @@
-import { type Domain, domainTree, sumOf } from '../../../topology/domains.ts';
-import { mostInRack } from '../../../topology/replica-sets/bounds.ts';
+import { sumOf } from '../../../topology/domains.ts';
 import { racksOf } from '../../../topology/replica-sets/holders.ts';
 import { blockTargets } from './block-targets.ts';
-import { boundlessFill, type Cluster, type Member, type Placement, partitionsOf, replicasAt } from './cluster.ts';
+import {
+  boundlessFill,
+  type Cluster,
+  type Member,
+  type Placement,
+  partitionsOf,
+  remainingTree,
+  replicasAt,
+} from './cluster.ts';
 import { type Bounds, EPSILON, lowestEnough, pour, roomIn } from './pour.ts';
 
 /** A node that is nobody's first choice still takes what the others have no room for. */
@@ -13,7 +20,7 @@ const LAST_CHOICE = 1e-6;
  * these are full. Blocks that find no room are shown above 100 %.
  */
 export function placeRandomBlocks(cluster: Cluster, arrivingBytes: number): Placement {
-  const tree = rackTree(cluster);
+  const tree = remainingTree(cluster);
   const blocks = Math.ceil(partitionsOf(cluster));
   // When a cluster gets its second rack, the namenode moves a copy of each block there.
   const wasOneRack = racksOf(cluster.members.filter(({ held }) => held > 0)).length === 1;
@@ -34,11 +41,4 @@ export function placeRandomBlocks(cluster: Cluster, arrivingBytes: number): Plac
   const holdsAll = (fill: number) => roomIn(tree, boundsAt(fill)) >= moving - EPSILON;
   const gains = pour(tree, moving, boundsAt(lowestEnough(1, boundlessFill(cluster, arrivingBytes), holdsAll)));
   return { shares: new Map(Array.from(gains, ([member, gain]) => [member, keptBy(member) + gain])) };
-}
-
-/** The racks of the members that stay, each with as many copies of a block as HDFS allows it. */
-export function rackTree({ members, code }: Cluster): Domain<Member> {
-  const disks = members.filter(({ fate }) => fate === 'stays');
-  const most = mostInRack(disks, code.width, code.striped);
-  return { disks, children: racksOf(disks).map((rack) => domainTree(rack, [], most)), evenCopies: code.width };
 }

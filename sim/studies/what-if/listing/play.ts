@@ -11,6 +11,7 @@ import { trafficOf } from '../../../experiment/trial.ts';
 import { UserError } from '../../../experiment/user-error.ts';
 import { crowdingBetween } from '../../../record/cluster/crowding.ts';
 import type { LongRunRecord, Obstacle } from '../../../record/schema.ts';
+import { domainTree } from '../../../topology/domains.ts';
 import type { Topology } from '../../../topology/read.ts';
 import { limitOn, SYSTEMS, type System } from '../../../topology/systems.ts';
 import { missingRoom } from '../end-state/missing-room.ts';
@@ -203,7 +204,8 @@ function withRoomByDomain(
   const { partitions, replication: shards } = start.settings;
   const placed = devices.flatMap((device, i) => (disks[i] ? { ...device, ...disks[i] } : []));
   const bytes = partitions * shards * start.replicaBytes;
-  const bytesMissing = missingRoom(placed, { bytes, shards, levels: system.levels, isByRule: false });
+  const inService = placed.filter(({ isIn }) => isIn);
+  const bytesMissing = missingRoom(domainTree(inService, system.levels, shards), { bytes, isByRule: false });
   return bytesMissing > fit.bytesMissing ? { ...fit, fits: false, bytesMissing } : fit;
 }
 

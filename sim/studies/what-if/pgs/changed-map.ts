@@ -1,6 +1,12 @@
 import { UserError } from '../../../experiment/user-error.ts';
 import type { Dumps } from '../../../topology/ceph/osd-map/dumps.ts';
-import { withCrush, withHostLike, withNewOsds, withSplitsDone } from '../../../topology/ceph/osd-map/edits.ts';
+import {
+  withCrush,
+  withEmptyBucket,
+  withHostLike,
+  withNewOsds,
+  withSplitsDone,
+} from '../../../topology/ceph/osd-map/edits.ts';
 import { locationsIn, type OsdMap, osdMapOf } from '../../../topology/ceph/osd-map/osd-map.ts';
 import { withValidUpmaps } from '../../../topology/ceph/osd-map/pg-mapping.ts';
 import { findTarget, type Question } from '../question.ts';
@@ -63,7 +69,7 @@ function mapWithNewHosts(dumped: OsdMap, dumps: Dumps, { after, add = [] }: Ques
   const models = new Map<number, number>();
   for (const { like, count, under } of add)
     for (let i = 0; i < count; i++) {
-      const grown = withNewHost(map, like, under);
+      const grown = withNewHost(withDomain(map, like, under), like, under);
       map = grown.map;
       for (const [osd, model] of grown.models) models.set(osd, models.get(model) ?? model);
     }
@@ -72,6 +78,22 @@ function mapWithNewHosts(dumped: OsdMap, dumps: Dumps, { after, add = [] }: Ques
     ...(add.length > 0 ? ['# Add the hosts. If they get other ids than assumed, take new dumps and plan again.'] : []),
   ];
   return { map, models, commands };
+}
+
+/** Creates the bucket `TYPE:NAME` if it is new, beside the bucket of that type which holds the host `like`. */
+function withDomain(map: OsdMap, like: string, under = ''): OsdMap {
+  const [, type, name] = /^([^:]+):([\w.-]+)$/.exec(under) ?? [];
+  const buckets = bucketsOf(map);
+  if (name === undefined || buckets.some((bucket) => bucket.name === name)) return map;
+  const parentOf = (child: { readonly id: number }) =>
+    buckets.find(({ items }) => items.some(({ id }) => id === child.id));
+  let model = parentOf(findTarget('--add', like, buckets));
+  while (model && model.type !== type) model = parentOf(model);
+  const parent = model && parentOf(model);
+  if (model && parent) return withEmptyBucket(map, model, parent, name);
+  throw new UserError(
+    `--add: found '${under}', but ${like} is in no ${type}; accepted: a type of bucket that it is in`,
+  );
 }
 
 function withNewHost(map: OsdMap, like: string, under: string | undefined) {

@@ -54,7 +54,7 @@ function leadingAnswer(result: WhatIf, question: Question): Answer {
     line('harm', result.bytesToMove > 0 ? describeLatency(result) : ''),
   ];
   const fit =
-    fits === false
+    fits === false && result.disks.some(({ isIn }) => isIn)
       ? `the data does not fit${open ? '' : ' either'}: ${explainWhyNoFit(result, question)}`
       : describeFullestDisk(result, question);
   const state = result.placement === 'ceph' ? 'be inactive' : 'take no writes';
@@ -94,7 +94,12 @@ function leadingAnswer(result: WhatIf, question: Question): Answer {
     const headline = after(`${verdict}: ${explainWhyNoFit(result, question)}`, verdict);
     return {
       headline,
-      lines: [line('remedy', describeRemedy(result, question)), ...describeUsable(result), ...movement],
+      lines: [
+        line('result', result.fullestRange ? describeFullestDisk(result, question) : ''),
+        line('remedy', describeRemedy(result, question)),
+        ...describeUsable(result),
+        ...movement,
+      ],
     };
   }
   const blocked = result.notices.find((each) => each.kind === 'blocked')?.facts.count;
@@ -190,9 +195,10 @@ function describeFullestDisk(result: WhatIf, question: Question): string {
   const bytes = formatBytes((disk.capacityBytes * disk.percent) / 100);
   if (!hasFills(result)) return `${subject} ends with ${isEstimate ? 'about ' : ''}${bytes}`;
   const limit = describeLimit(result, disk, question);
-  if (undecided.some(({ about }) => about === 'tiers')) return '';
+  const [tier] = undecided.flatMap((each) => (each.about === 'tiers' ? each.tiers : []));
+  if (tier) return `if all leaving shards are ${tier.name}, ${subject} ends at ${fill}`;
   const range = [...new Set(fullestRange?.map((percent) => percent.toFixed(0)))];
-  if (range.length > 1 || result.fits === null)
+  if (range.length > 1 || (!result.fits && fullestRange))
     return `${subject} ends at ${range.join(' to ')} %, ${result.fits ? 'below' : 'against'} ${limit}`;
   if (disk.isBystander)
     return `every shard finds a place; ${subject} ends at ${fill} and takes none, being above ${limit}`;
@@ -233,7 +239,7 @@ function describeRemedy(result: WhatIf, question: Question): string {
   const { disksOverLimit, bytesOverLimit, bytesMissing, health, unfinished, balanceFits, listing } = result;
   if (result.refusal?.tooFew === 'zones')
     return `${listing?.system} refuses such a layout: add a node in another zone, or lower the zone redundancy`;
-  if (result.isEstimate && bytesMissing > 0)
+  if (result.isEstimate && !result.fullestRange && bytesMissing > 0)
     return `add disks: with the shards kept in different failure domains, the data passes ${listing?.limitName}`;
   if (unfinished) return uncapitalised(unfinished.why);
   if (health.unplaced > 0) return 'too few failure domains with room are left for all shards: add a host';
@@ -244,7 +250,6 @@ function describeRemedy(result: WhatIf, question: Question): string {
   if (balanceFits) return 'other disks have room: --balance writes a plan that makes it fit';
   if (balanceFits === false || question.balance) return `${excess}, and no plan was found that makes it fit`;
   if (listing?.rule === 'random-blocks') return `${excess}, while others have room: run hdfs balancer (--balance)`;
-  if (listing?.rule === 'token-ring')
-    return `${excess}, since ranges go to the next tokens, however full their nodes are: try --add`;
+  if (listing?.rule === 'token-ring') return `${excess}, since the next tokens take all: try --add`;
   return `${excess}, while others have room: try --balance`;
 }

@@ -16,7 +16,9 @@ export function describeUndecided(undecided: Undecided, { listing }: WhatIf): { 
     case 'tokens':
       return {
         question: 'whether the data fits',
-        why: `the listing lacks tokens that decide who takes the data, which fits in ${formatShare(undecided.chance)} of the rings tried`,
+        why:
+          'the listing lacks the tokens that decide who takes the data; ' +
+          `it fits in ${formatShare(undecided.chance)} of the rings tried`,
       };
     case 'tiers': {
       const cases = undecided.tiers.map(({ name, fits }) => `${fits ? 'fit' : 'do not fit'} if all are ${name}`);

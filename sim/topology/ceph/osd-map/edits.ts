@@ -63,12 +63,36 @@ export function withHostLike(map: OsdMap, model: Bucket, parent: Bucket, name: s
   const copies = new Map(model.items.map(({ id }) => [id, allocateId(takenOsds, 0, 1)]));
   for (const [old, id] of copies)
     crush.devices.push({ id, class: crush.devices.findLast((device) => device.id === old)?.class ?? '' });
+  addBucketLike(crush, model, parent, name, ({ items }) =>
+    items.map((item) => ({ ...item, id: copies.get(item.id) ?? item.id })),
+  );
+  return {
+    map: withNewOsds(withCrush(map, crush), [...copies.values()]),
+    models: new Map(Array.from(copies, ([old, id]) => [id, old])),
+  };
+}
+
+/** Adds an empty bucket of the same type as `model` below `parent`. */
+export function withEmptyBucket(map: OsdMap, model: Bucket, parent: Bucket, name: string): OsdMap {
+  const crush = structuredClone(map.crush);
+  addBucketLike(crush, model, parent, name, () => []);
+  return withCrush(map, crush);
+}
+
+/** Adds a bucket, and one for each of the model's device classes. */
+function addBucketLike(
+  crush: Crush,
+  model: Bucket,
+  parent: Bucket,
+  name: string,
+  itemsFor: (bucket: Bucket) => Bucket['items'],
+): void {
   const takenBuckets = new Set(crush.buckets.map(({ id }) => id));
   const shadows = crush.buckets.filter((bucket) => bucket.id !== model.id && realName(bucket) === model.name);
   for (const bucket of [model, ...shadows]) {
     const suffix = bucket.name.slice(model.name.length);
     const id = allocateId(takenBuckets, -1, -1);
-    const items = bucket.items.map((item) => ({ ...item, id: copies.get(item.id) ?? item.id }));
+    const items = itemsFor(bucket);
     crush.buckets.push({ ...bucket, id, name: name + suffix, items });
     const above = crush.buckets.find((each) => each.name === parent.name + suffix);
     above?.items.push({ id, weight: 0 });
@@ -79,10 +103,6 @@ export function withHostLike(map: OsdMap, model: Bucket, parent: Bucket, name: s
     }
     setWeight(crush, id, weightOf(items));
   }
-  return {
-    map: withNewOsds(withCrush(map, crush), [...copies.values()]),
-    models: new Map(Array.from(copies, ([old, id]) => [id, old])),
-  };
 }
 
 function allocateId(taken: Set<number>, first: number, step: number): number {
