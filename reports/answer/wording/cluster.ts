@@ -62,7 +62,8 @@ export const CLUSTER_WORDING: Wording<ClusterFacts> = {
     system === 'HDFS'
       ? 'To get there, run hdfs balancer. It stops within -threshold points of the mean fill, by default 10, ' +
         'and has its own bandwidth'
-      : `${system} does not balance by fill: to get there, ${system === 'Cassandra' ? 'move tokens' : 'change weights or move shards'} by hand`,
+      : `${system} does not balance by fill: to get there, ` +
+        `${system === 'Cassandra' ? 'move tokens' : 'change weights or move shards'} by hand`,
   'racks-ignored': () =>
     'The listed ownership does not keep copies in different racks, so the keyspace is taken to use SimpleStrategy',
   'needs-cleanup': () => 'The old nodes keep what they have handed over until you run nodetool cleanup on them',

@@ -36,6 +36,8 @@ export function durabilityStudy(
 ): Study {
   const [base] = result.durability;
   const { nodes, hosts, datacenter } = result.assumptions.cluster;
+  const where = datacenter ? ` in ${shorten(datacenter, 24)}` : '';
+  const about = base.probability === null || base.probability > 0.999 ? '' : 'about ';
   const all = designAndPoolRows(result, Infinity);
   const brief = designAndPoolRows(result, MAX_BRIEF_POOLS);
   return {
@@ -44,7 +46,7 @@ export function durabilityStudy(
         ? `${counted(nodes, 'node')} in ${counted(base.zones, 'zone')}`
         : `${basename(file)}: ${counted(nodes, 'disk')} on ${counted(hosts, 'host')}`,
     question: 'How likely is a loss of data within a year?',
-    headline: `The chance of losing data${datacenter ? ` in ${shorten(datacenter, 24)}` : ''} within a year is ${base.probability === null || base.probability > 0.999 ? '' : 'about '}${formatRisk(base)}`,
+    headline: `The chance of losing data${where} within a year is ${about}${formatRisk(base)}`,
     lines: [
       ...describeRiskByLog(result),
       line(

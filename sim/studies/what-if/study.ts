@@ -85,7 +85,8 @@ async function checkOptionsForClusterKind(question: Question, root: string): Pro
       refuseOptions(question, ['pool', 'class', 'maxBytes'], 'it limits a plan; accepted: with --balance');
     return true;
   }
-  const needsDumps = `--cluster ${found.isDirectory() ? 'holds a listing' : 'is a file'}; accepted: with a folder of Ceph’s dumps`;
+  const what = found.isDirectory() ? 'holds a listing' : 'is a file';
+  const needsDumps = `--cluster ${what}; accepted: with a folder of Ceph’s dumps`;
   refuseOptions(question, ['after', 'remove', 'pgNum', 'pool', 'maxBytes'], needsDumps);
   const each = question.lose?.find((target) => target.startsWith(EACH));
   if (each) throw new UserError(`--lose ${each}: ${needsDumps}`);

@@ -16,15 +16,15 @@ export function garageLayout(zones: string, redundancy: number | 'maximum' = 'ma
 export function hdfsReport(racks: readonly number[], percent = 50): string {
   const node = (rack: string, name: string) =>
     `Name: ${name}:9866\nRack: /${rack}\nConfigured Capacity: ${1e13}\nDFS Used: ${percent * 1e11}\n`;
-  return racks.flatMap((length, r) => Array.from({ length }, (_, n) => node(`r${r + 1}`, `r${r + 1}n${n + 1}`))).join('\n');
+  const nodes = racks.flatMap((length, r) => Array.from({ length }, (_, n) => node(`r${r + 1}`, `r${r + 1}n${n + 1}`)));
+  return nodes.join('\n');
 }
 
 /** A Cassandra datacenter with an equal node of 600 GiB for each letter, which is its rack. */
 export function cassandraRing(racks: string, { name = 'n', tokens = 0, copies = 3 } = {}): string {
   const owns = `${((100 * copies) / racks.length).toFixed(1)}%`;
   const onlyToken = (i: number) => (BigInt(i) << 64n) / BigInt(racks.length) - (1n << 63n);
-  const rows = [...racks].map(
-    (rack, i) => `UN ${name}${i + 1} 600 GiB ${tokens ? `${tokens} ${owns} id` : `${owns} id ${onlyToken(i)}`} ${rack}\n`,
-  );
+  const middle = (i: number) => (tokens ? `${tokens} ${owns} id` : `${owns} id ${onlyToken(i)}`);
+  const rows = [...racks].map((rack, i) => `UN ${name}${i + 1} 600 GiB ${middle(i)} ${rack}\n`);
   return `Datacenter: ${name}\n-- Address Load Owns (effective)\n${rows.join('')}`;
 }

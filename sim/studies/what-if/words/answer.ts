@@ -49,9 +49,10 @@ export function whatIfStudy(result: WhatIf, question: Question, command: string,
   ];
   const old = disks.filter(({ percentBefore, isIn }) => percentBefore > 0 || (isIn && !question.add));
   const hosts = new Set(old.map(({ host }) => host)).size;
+  const part = result.datacenter ? `, datacenter ${result.datacenter}` : '';
   const asked = growth ? 'When are the disks full' : changes === '' ? 'How does the running backfill end' : '';
   return {
-    subject: `${basename(question.cluster)}${result.datacenter ? `, datacenter ${result.datacenter}` : ''}: ${counted(old.length, 'disk')} on ${counted(hosts, 'host')}`,
+    subject: `${basename(question.cluster)}${part}: ${counted(old.length, 'disk')} on ${counted(hosts, 'host')}`,
     question: asked === '' ? `What is the effect of ${changes}?` : `${asked}${changes && ` after ${changes}`}?`,
     ...headlineAndReason(result, question),
     notices: [...result.notices, ...secondWaveNotices(result)],
@@ -266,11 +267,12 @@ function durationNotes({ duration, isEstimate, isLowerBound, placement }: WhatIf
   const { fast, slow } = duration;
   const backfills = `${counted(fast.backfillsPerDisk, 'backfill')} a disk (--max-backfills), `;
   const cause = (bottleneck: Bottleneck | null) => (bottleneck && !isEstimate ? describeBottleneck(bottleneck) : '');
+  const bound = isLowerBound ? 'at least ' : '';
   const cases = fast.diskBytesPerS === slow.diskBytesPerS ? [fast] : [fast, slow];
   return [
     ...cases.map(
       ({ ms, diskBytesPerS, bottleneck }) =>
-        `At ${formatBytes(diskBytesPerS)}/s a disk: ${isLowerBound ? 'at least ' : ''}${formatMs(ms)}${cause(bottleneck)}`,
+        `At ${formatBytes(diskBytesPerS)}/s a disk: ${bound}${formatMs(ms)}${cause(bottleneck)}`,
     ),
     `Assumed: these rates (--backfill-rate), ${placement === 'rule' ? '' : backfills}` +
       `${formatNumber((8 * fast.hostBytesPerS) / 1e9)} Gbit/s a host (--network)`,

@@ -67,7 +67,8 @@ function leadingAnswer(result: WhatIf, question: Question): Answer {
     return { headline: firstThatFits(`${claim} after ${changes || 'this change'}`, claim), lines };
   }
   if (health.lost > 0) {
-    const lost = `${lostShare ? `${formatPercent(lostShare)} of the data` : 'data'} is lost${datacenter ? ` in ${shorten(datacenter, 24)}` : ''}`;
+    const where = datacenter ? ` in ${shorten(datacenter, 24)}` : '';
+    const lost = `${lostShare ? `${formatPercent(lostShare)} of the data` : 'data'} is lost${where}`;
     const headline = after(`${lost}: too few shards are left of ${formatPartitionCount(health.lost, result)}`, lost);
     const stopped =
       health.inactive > 0 ? `another ${formatPartitionCount(health.inactive, result)} would ${state}` : '';
