@@ -79,8 +79,8 @@ export function selectDevices(listed: readonly Device[], { root, class: wanted, 
 }
 
 /**
- * Whether a question names only disks and hosts that are wholly in the selection. A rack or an outage log may affect
- * any class.
+ * Whether a question names only disks, hosts and zones that are wholly in the selection. A rack or an outage log may
+ * affect any class.
  */
 function namesOnlySelectedDevices(
   named: readonly string[],
@@ -88,7 +88,9 @@ function namesOnlySelectedDevices(
   left: readonly Device[],
 ): boolean {
   const has = (some: readonly Device[], wanted: string) =>
-    some.some(({ name, host }) => [name, host, `${host}/${name}`].includes(wanted.replace(/^(?:host|disk):/, '')));
+    some.some(({ name, host, zone }) =>
+      [name, host, `${host}/${name}`, `zone:${zone}`].includes(wanted.replace(/^(?:host|disk):/, '')),
+    );
   return named.length > 0 && named.every((name) => /^data-\d+$/.test(name) || (has(taken, name) && !has(left, name)));
 }
 

@@ -76,7 +76,9 @@ describe('evenkeel what-if on a listing', () => {
 
   it('prints what was read if no change is given', async () => {
     const { stdout } = await whatIf(listing(), '--quiet');
-    expect(stdout).toMatch(/^The listing has 6 disks on 6 hosts; the fullest, d0, is at 70.0 %\nRead as a table/);
+    expect(stdout).toMatch(
+      /^The listing has 6 disks on 6 hosts; the fullest, d0, is at 70.0 %\n +result +read as a table/,
+    );
     expect(stdout).toMatch(/d5 +│ h5 +│ 10 TB │ 4 TB/);
   });
 

@@ -137,8 +137,9 @@ function describeRiskByLog({ durability: [base], atLogRate }: DurabilityResult):
 }
 
 function describeMainCause({ durability: [base], pools: [worst, second], assumptions }: DurabilityResult): string {
+  const whole = assumptions.cluster.datacenter ? 'datacenter' : 'cluster, which has one zone';
   const events = base.causeEvents.map(({ name, scope, count }) => {
-    const where = scope === 'zone' && base.zones === 1 ? ' (the whole cluster, which has one zone)' : '';
+    const where = scope === 'zone' && base.zones === 1 ? ` (the whole ${whole})` : '';
     return `${count > 1 ? `${count} ×` : 'a'} ${name}${where}`;
   });
   const [first, ...others] = base.causeEvents;

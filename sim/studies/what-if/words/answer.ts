@@ -23,8 +23,8 @@ import {
   describeChanges,
   formatBytesToMove,
   formatDurationRange,
-  formatEndFill,
   formatFill,
+  formatFullest,
   formatPartitionCount,
 } from './phrases.ts';
 import { planPicture } from './pictures.ts';
@@ -101,11 +101,13 @@ function keyFiguresOf(result: WhatIf): readonly KeyFigure[] {
     ];
   const peak = {
     label: 'Fullest disk',
-    value: formatEndFill(fullest.percent, result),
+    value: formatFullest(result),
     note: result.isEstimate ? 'an estimate' : shorten(fullest.name, 24),
   };
   return [
-    ...(!hasFills(result) ? [] : [{ ...peak, ...(disksOverLimit > 0 && { isBad: true as const }) }]),
+    ...(!hasFills(result) || fullest.name === ''
+      ? []
+      : [{ ...peak, ...(disksOverLimit > 0 && { isBad: true as const }) }]),
     moves,
     ...(duration ? [{ label: 'Time', value: formatDurationRange(result) }] : []),
   ];

@@ -20,6 +20,7 @@ import {
   formatDurationRange,
   formatEndFill,
   formatFill,
+  formatFullest,
   formatPartitionCount,
   hasDoubtfulInput,
 } from './phrases.ts';
@@ -95,12 +96,7 @@ function leadingAnswer(result: WhatIf, question: Question): Answer {
     const headline = after(`${verdict}: ${explainWhyNoFit(result, question)}`, verdict);
     return {
       headline,
-      lines: [
-        line('result', result.fullestRange ? describeFullestDisk(result, question) : ''),
-        line('remedy', describeRemedy(result, question)),
-        ...describeUsable(result),
-        ...movement,
-      ],
+      lines: [line('remedy', describeRemedy(result, question)), ...describeUsable(result), ...movement],
     };
   }
   const blocked = result.notices.find((each) => each.kind === 'blocked')?.facts.count;
@@ -187,20 +183,18 @@ function describeLatency({ latency }: WhatIf): string {
 }
 
 function describeFullestDisk(result: WhatIf, question: Question): string {
-  const { placement, plan, isEstimate, fullestRange, undecided = [] } = result;
+  const { placement, plan, isEstimate, undecided = [] } = result;
   const [disk] = fullestFirst(result.disks);
   if (disk === undefined) return '';
   const name = isEstimate ? '' : `, ${shorten(disk.name)},`;
   const subject = `${placement === 'evenkeel' ? 'on evenkeel’s own placement, the' : 'the'} fullest disk${name}`;
-  const fill = formatEndFill(disk.percent, result);
+  const fill = formatFullest(result);
   const bytes = formatBytes((disk.capacityBytes * disk.percent) / 100);
   if (!hasFills(result)) return `${subject} ends with ${isEstimate ? 'about ' : ''}${bytes}`;
   const limit = describeLimit(result, disk, question);
   const [tier] = undecided.flatMap((each) => (each.about === 'tiers' ? each.tiers : []));
   if (tier) return `if all leaving shards are ${tier.name}, ${subject} ends at ${fill}`;
-  const range = [...new Set(fullestRange?.map((percent) => percent.toFixed(0)))];
-  if (range.length > 1 || (!result.fits && fullestRange))
-    return `${subject} ends at ${range.join(' to ')} %, ${result.fits ? 'below' : 'against'} ${limit}`;
+  if (result.fits === null) return `${subject} ends at ${fill}, against ${limit}`;
   if (disk.isBystander)
     return `every shard finds a place; ${subject} ends at ${fill} and takes none, being above ${limit}`;
   const { balance, maxBytes } = question;
@@ -225,7 +219,8 @@ function explainWhyNoFit(result: WhatIf, question: Question): string {
   if (health.unplaced > 0 || over === undefined)
     return `no disk is found for a shard of ${formatPartitionCount(health.unplaced, result)}`;
   const limit = result.listing ? `${formatNumber(over.limitPercent)} %` : describeLimit(result, over, question);
-  return `${isEstimate ? 'a disk' : over.name} reaches ${formatEndFill(over.percent, result)}, above ${limit}`;
+  const fill = result.fullestRange ? formatFullest(result) : formatEndFill(over.percent, result);
+  return `${isEstimate ? 'a disk' : over.name} reaches ${fill}, above ${limit}`;
 }
 
 function describeRefusal(refusal: Refusal): string {

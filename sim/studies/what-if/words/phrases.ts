@@ -57,6 +57,12 @@ export function formatEndFill(percent: number, { isEstimate }: Pick<WhatIf, 'isE
   return isEstimate ? `about ${percent.toFixed(0)} %` : formatFill(percent);
 }
 
+/** The fill of the fullest disk over the rings that were tried, or else in the one end state. */
+export function formatFullest(result: WhatIf): string {
+  const range = [...new Set(result.fullestRange?.map((percent) => percent.toFixed(0)))];
+  return range.length > 1 ? `${range.join(' to ')} %` : formatEndFill(result.fullest.percent, result);
+}
+
 export function formatPartitionCount(count: number, { placement, listing }: WhatIf): string {
   if (listing?.rule === 'random-blocks') return counted(count, 'block');
   if (listing?.rule === 'token-ring') return counted(count, 'token range');
