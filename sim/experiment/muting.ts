@@ -4,14 +4,17 @@ import type { GeneratedSpec, LoadSpec, TrafficSpec } from '../traffic/schema.ts'
 
 /** The entries of a script that a replay leaves out, and the nodes that its other faults must strike. */
 export interface Muting extends Required<ScriptChanges> {
-  /** The muted phases of traffic. `load` is '' if the traffic has no named loads. */
-  readonly phases: readonly { readonly load: string; readonly position: number }[];
+  /** The muted phases of traffic. `load` is '' if the traffic has no named loads; `all` mutes the load. */
+  readonly phases: readonly { readonly load: string; readonly position: number | 'all' }[];
 }
 
 export function withoutMutedPhases(traffic: TrafficSpec, { phases }: Muting): TrafficSpec {
   const muteIn = (load: LoadSpec, name: string): LoadSpec => {
     if (!('phases' in load)) return load;
-    const isMuted = (position: number) => phases.some((each) => each.load === name && each.position === position);
+    const isMuted = (position: number | 'all') =>
+      phases.some((each) => each.load === name && each.position === position);
+    // The load's objects are still stored.
+    if (isMuted('all')) return { ...load, duration: 0 };
     return { ...load, phases: load.phases.flatMap((phase, i) => (isMuted(i) ? idleStandIn(phase) : [phase])) };
   };
   return 'loads' in traffic ? { loads: mapValues(traffic.loads, muteIn) } : muteIn(traffic, '');

@@ -98,3 +98,13 @@ describe('the entries of a script', () => {
     ]);
   });
 });
+
+it('has an entry for a load that begins late, and leaves it out of a replay', async () => {
+  const { variant, trial, record } = await play({ traffic: { loads: { web: LOAD, backup: { ...LOAD, at: '1s' } } } });
+  const entries = entriesOf(variant, record);
+  expect(entries).toMatchObject([{ path: 'traffic.loads.backup', kind: 'load', atMs: 1_000 }]);
+  expect(record.scenario.trafficPhases).toMatchObject([{ load: 'backup', startMs: 1_000 }]);
+  const muting = { muted: [], pinned: [], phases: entries.flatMap(({ phases }) => phases) };
+  const { figures } = await runProbe({ ...trial, muting }, []);
+  expect(figures['goodputPerS']?.value).toBe(record.figures['web.goodputPerS']?.value);
+});

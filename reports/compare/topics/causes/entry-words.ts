@@ -73,6 +73,7 @@ export function isPhase({ path }: Pick<ScriptEntry, 'path'>): boolean {
 
 function plainName(entry: ScriptEntry): string {
   const { kind, of } = entry;
+  if (kind === 'load') return `the ${shorten(of.join())} traffic`;
   if (isPhase(entry))
     return `the ${PHASE_NOUNS[kind] ?? kind} in ${of[0] === undefined ? 'traffic' : `the ${shorten(of[0])} traffic`}`;
   if (of.length === 0) return `the ${kind} entry`;
