@@ -50,7 +50,7 @@ export class Draft {
 
   /** Puts a value in the place of the one at `from`. A group that is already there keeps its fields. */
   correct(from: Path, to: Path, value: unknown): void {
-    if (dotted(from) === dotted(to)) {
+    if (from.length === to.length && isWithin(from, to)) {
       this.#trackNamedItems(from, value);
       this.#put(to, value);
       return;
@@ -90,13 +90,13 @@ export class Draft {
     return this.#setAside;
   }
 
-  /** The items of a list that becomes a group are from then on known by their names. */
+  /** Variants and loads that get their right form are from then on known by their names. */
   #trackNamedItems(path: Path, group: unknown): void {
-    const list = this.at(path);
-    if (!Array.isArray(list) || !isObject(group)) return;
+    const items = this.at(path);
+    if (!isObject(group) || !(Array.isArray(items) || 'loads' in group)) return;
     const holder = 'loads' in group ? [...path, 'loads'] : path;
-    for (const [i, item] of list.entries())
-      this.#moves.push({ from: [...path, String(i)], to: [...holder, String(Object(item).name)] });
+    for (const [key, item] of Object.entries(Object(items)))
+      this.#moves.push({ from: [...path, key], to: [...holder, Array.isArray(items) ? Object(item).name : key] });
   }
 
   #put(path: Path, value: unknown): void {

@@ -1,7 +1,15 @@
-import { endsIn, FIELD_WORDS, SETTING_WORDS, usualWordsIn, type WordMatch } from '../reference/usual-words.ts';
+import {
+  endsIn,
+  FIELD_WORDS,
+  SETTING_WORDS,
+  usualWordsFor,
+  usualWordsIn,
+  type WordMatch,
+} from '../reference/usual-words.ts';
 import { hasAll, isSameName, misspelt, rankedByWords, wordsOf } from '../reference/words.ts';
+import { isVariant } from './draft.ts';
 import { fits } from './forms.ts';
-import { dotted, meaningOf, nameOf, type Path, type Place, sharedSteps } from './outline.ts';
+import { choicesOf, dotted, isWithin, meaningOf, nameOf, type Path, type Place, sharedSteps } from './outline.ts';
 
 /** Finds the setting that an unknown name stands for. */
 
@@ -23,11 +31,21 @@ export interface Search {
 interface Found {
   readonly places: readonly Place[];
   readonly remark?: string | undefined;
+  /** Set if the name stands for these settings, but its value cannot go there. */
+  readonly isNamed?: true;
 }
 
-/** The settings that the name surely means, if any. There are several if it is ambiguous. */
+/** The settings that the name surely means and that take the value, if any. There are several if it is ambiguous. */
 export function meantSettings(search: Search): Found | undefined {
-  const { name, value, siblings } = search;
+  const takesValue = (place: Place) => fits({ ...place, value: search.value });
+  return readingsOf(search)
+    .map((found) => ({ ...found, places: found.places.filter(takesValue).slice(0, MAX_OFFERS) }))
+    .find(({ places }) => places.length > 0);
+}
+
+/** The ways to read a name, the likeliest first. */
+function readingsOf(search: Search): Found[] {
+  const { name, group, siblings, settings } = search;
   const free = siblings.filter((place) => place.value === undefined);
   const isPlain = (match: WordMatch, place: Place) =>
     match.rest.every((word) => [...FILLERS, ...wordsOf(dotted(place.path))].includes(word));
@@ -38,20 +56,34 @@ export function meantSettings(search: Search): Found | undefined {
         places: placesOf(match, places, search).filter((place) => isPlain(match, place)),
         remark: match.remark,
       }));
-  const likeliestFirst: Found[] = [
+  const related = settings.filter((place) => isRelated(place, group));
+  return [
     { places: siblings.filter((place) => isSameName(name, nameOf(place))) },
     ...usual(usualWordsIn(name, FIELD_WORDS), free),
-    ...usual(usualWordsIn(name, SETTING_WORDS), search.settings),
-    { places: namesakes(search) },
+    ...usual(usualWordsIn(name, SETTING_WORDS), settings),
+    ...usual(isPart(group) ? usualWordsFor(`${group.at(-1)} ${name}`, SETTING_WORDS) : [], settings),
+    {
+      places: closest(
+        related.filter(({ path }) => endsIn(dotted(path), name)),
+        search,
+      ),
+    },
+    { places: namesakes({ ...search, settings: related }) },
     { places: misspelt(name, siblings, nameOf) },
     { places: misspeltPath(search) },
-  ];
-  return likeliestFirst
-    .map((found) => ({
-      ...found,
-      places: found.places.filter((place) => fits({ ...place, value })).slice(0, MAX_OFFERS),
-    }))
-    .find(({ places }) => places.length > 0);
+  ].filter(({ places }) => places.length > 0);
+}
+
+/** Whether a group describes one part, such as the gateways or an algorithm. */
+function isPart(group: Path): boolean {
+  return group.length > 1 && !isVariant(group) && !['set', 'settings'].includes(group.at(-1) ?? '');
+}
+
+/** A part's field may belong further out or in, but not to another part: a disk's bandwidth is not the network's. */
+function isRelated({ path }: Place, group: Path): boolean {
+  return (
+    !isPart(group) || isWithin(group, path.slice(0, -1)) || hasAll(wordsOf(dotted(path)), wordsOf(group.at(-1) ?? ''))
+  );
 }
 
 /** The settings that have most to do with the name, by usual words, paths and descriptions. */
@@ -60,11 +92,20 @@ export function nearestSettings(search: Search): Found {
     (match) => match.isLoose && placesOf(match, search.siblings, search).length > 0,
   );
   if (local !== undefined) return { places: [], remark: local.remark };
+  const [named] = readingsOf(search);
+  if (named !== undefined) return { places: named.places.slice(0, MAX_OFFERS), isNamed: true };
   const [usual] = usualWordsIn(search.name, SETTING_WORDS);
   const related = usual === undefined ? [] : placesOf(usual, search.settings, search);
   if (usual?.rest.length === 0 && related.length > 0)
-    return { places: related.slice(0, MAX_OFFERS), remark: usual.remark };
-  const textsOf = (place: Place) => [nameOf(place), dotted(place.path), meaningOf(place)];
+    return { places: related.slice(0, MAX_OFFERS), remark: usual.remark, isNamed: true };
+  const textsOf = (place: Place) => [
+    nameOf(place),
+    dotted(place.path),
+    meaningOf(place),
+    choicesOf(place.schema)
+      .map(({ name }) => name)
+      .join(' '),
+  ];
   const ranked = rankedByWords(search.name, byDistance(search.settings, search), textsOf);
   const places = usual?.remark === undefined ? [...ranked, ...related] : [...related, ...ranked];
   return { places: [...new Set(places)].slice(0, MAX_OFFERS), remark: related.length > 0 ? usual?.remark : undefined };

@@ -1,5 +1,6 @@
 import { isObject } from '../../../input/fields.ts';
 import { UNLIMITED } from '../../schema/backfill-rate.ts';
+import { isVariant } from './draft.ts';
 import { choicesOf, dotted, formsOf, groupAt, nameOf, type Place, takes } from './outline.ts';
 
 /** The value in the form that its place takes, such as `{ count: 9 }` for `9`. The same value if none is known. */
@@ -7,6 +8,8 @@ export function inRightForm(place: Place): unknown {
   const { schema, value } = place;
   if (Array.isArray(value)) return takes(schema, 'array') ? value : (byName(place, value) ?? value);
   if (typeof value === 'string' && takes(schema, 'number')) return numberIn(place, value) ?? value;
+  if (value === null && isVariant(place.path)) return {};
+  if (dotted(place.path) === 'traffic' && areLoads(value)) return { loads: value };
   if (value === null || value === undefined || takes(schema, typeof value)) return value;
   const items = formsOf(schema).find((form) => form.items)?.items;
   if (isObject(items)) return takes(items, typeof value) ? [value] : value;
@@ -32,6 +35,12 @@ function byName({ path }: Place, items: readonly unknown[]): object | undefined 
   if (named.length === 0 || named.length < items.length) return undefined;
   const group = Object.fromEntries(named.map(({ name, ...fields }) => [name, fields]));
   return dotted(path) === 'traffic' ? { loads: group } : group;
+}
+
+function areLoads(value: unknown): boolean {
+  const isLoad = (load: unknown) =>
+    isObject(load) && ['rate', 'keys', 'trace', 'profile'].some((field) => field in load);
+  return isObject(value) && !('loads' in value) && Object.keys(value).length > 0 && Object.values(value).every(isLoad);
 }
 
 function numberIn(place: Place, text: string): number | undefined {

@@ -84,12 +84,16 @@ function* choiceMisnomers(top: Place, place: Place, parent: Place): Generator<Mi
 function* misspeltFigures({ value: scenario }: Place, slo: object): Generator<Misnomer[]> {
   if (valueAt(scenario, 'figures') !== undefined) return;
   const figures = [...figureLabels(Object.keys(Object(valueAt(scenario, 'traffic.loads')))).keys()];
-  for (const [name, value] of Object.entries(slo).filter(([name]) => !figures.includes(name))) {
-    const meant = figures.find((figure) => isSameName(name, figure));
-    if (meant !== undefined)
-      yield [
-        { kind: 'unknown-field', path: ['slo', name], accepted: [], corrections: [{ path: ['slo', meant], value }] },
-      ];
+  for (const [name, limit] of Object.entries(slo).filter(([name]) => !figures.includes(name))) {
+    // The figures of a load or an operation may be written as a group.
+    const inner = isObject(limit) ? Object.entries(limit).map(([key, value]) => ({ steps: [name, key], value })) : [];
+    for (const { steps, value } of [{ steps: [name], value: limit }, ...inner]) {
+      const corrections = figures
+        .filter((figure) => isSameName(dotted(steps), figure))
+        .map((figure) => ({ path: ['slo', figure], value }));
+      if (corrections.length > 0)
+        yield [{ kind: 'unknown-field', path: ['slo', ...steps], group: ['slo'], accepted: [], corrections }];
+    }
   }
 }
 

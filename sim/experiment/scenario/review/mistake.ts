@@ -14,6 +14,8 @@ export interface Correction {
 export interface Neighbour {
   readonly name: string;
   readonly meaning: string;
+  /** Its own fields, if it is a group. */
+  readonly fields?: readonly string[] | undefined;
 }
 
 /** What is known about a name that evenkeel does not have. */
@@ -21,6 +23,8 @@ export interface Advice {
   /** Alternatives, the likeliest first. */
   readonly corrections: readonly Correction[];
   readonly nearest?: readonly Neighbour[];
+  /** Set if the name stands for the nearest settings, but its value cannot go there. */
+  readonly isNamed?: true | undefined;
   readonly remark?: string | undefined;
 }
 

@@ -47,6 +47,15 @@ describe('an unknown name', () => {
     ['variants: { a: { hedge: true } }', 'variants/a/set/cluster.client.hedge', {}],
     ['variants: { a: { cluster: { data: { count: 9 } } } }', 'variants/a/set/cluster.data.count', 9],
     ['variants: { a: { set: { trafic.rate: 9 } } }', 'variants/a/set/traffic.rate', 9],
+    ['cluster: { metadata: { replicas: 3 } }', 'cluster/metadata/count', 3],
+    ['cluster: { rebalancer: { name: none, bandwidth: 1 } }', 'cluster/settings/metadata/transfers/bytesPerSecond', 1],
+    [
+      'variants: { a: { settings: { metadata: { lease: 9s } } } }',
+      'variants/a/set/cluster.settings',
+      { metadata: { lease: '9s' } },
+    ],
+    ['traffic: { web: { rate: 5 } }', 'traffic', { loads: { web: { rate: 5 } } }],
+    ['slo: { get: { p99: 5ms } }', 'slo/getP99Ms', '5ms'],
     ['sweep: { replicas: [2, 3] }', 'sweep/cluster.replication', [2, 3]],
   ])('in `%s` is corrected at %s', (line, path, value) => {
     expect(misnomerIn(line)?.corrections[0]).toMatchObject({ path: path.split('/'), value });
@@ -57,6 +66,7 @@ describe('an unknown name', () => {
     'variants: { a: { rateLimit: 5 } }',
     'cluster: { cacheTtl: 5s }',
     'cluster: { data: { count: 6 }, nodes: 9 }',
+    'cluster: { gateways: { lossRate: 0.1 } }',
     'constructor: 1',
   ])('in `%s` gets no correction, which would change the question', (line) => {
     expect(misnomerIn(line)).toMatchObject({ kind: 'unknown-field', corrections: [] });
@@ -108,10 +118,10 @@ describe('one run', () => {
       '  a: { balancer: { name: power-of-d, options: { d: 0 } } }',
       '  b:',
       '    set: { cluster.replication: 7, warmup: never }',
-      'slo: { snappiness: 1, getP99Ms: low }',
+      'slo: { snappiness: 1, get: { p99: low } }',
       'sweep: { cluster.gateways.count: [0, 1] }',
     );
-    expect(linesOf(errors)).toEqual([3, 4, 5, 7, 7, 8, 8, 8, 8, 10, 12, 12, 13, 13, 14]);
+    expect(linesOf(errors)).toEqual([3, 4, 5, 7, 7, 8, 8, 8, 8, 10, 12, 12, 13, 13, 13, 14]);
   });
 
   it('keeps quiet about what only follows from another mistake', async () => {

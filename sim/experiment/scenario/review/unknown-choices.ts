@@ -12,7 +12,11 @@ const SUBJECTS = wordsOf(
 );
 
 /** A choice, with the fields that make it mean what the user wrote. */
-type Meant = Choice & { readonly fields?: object | undefined; readonly isOtherWord?: true };
+type Meant = Choice & {
+  readonly fields?: object | undefined;
+  readonly remark?: string | undefined;
+  readonly isOtherWord?: true;
+};
 
 /** Explains the name of an algorithm or a kind that its place does not have. */
 export function unknownChoice(top: Place, place: Place, found: string): Misnomer {
@@ -26,8 +30,8 @@ export function unknownChoice(top: Place, place: Place, found: string): Misnomer
       return { path: to.path, value: { ...value, ...changes }, changes: to === place ? changes : undefined, meaning };
     });
   const about = { kind: 'unknown-choice', path, found, accepted: choices.map(({ name }) => name) } as const;
-  const corrections = correctionsAt(place, meantChoices(found, choices));
-  if (corrections.length > 0) return { ...about, corrections };
+  const meant = meantChoices(found, choices);
+  if (meant.length > 0) return { ...about, corrections: correctionsAt(place, meant), remark: meant[0]?.remark };
   for (const [home, other] of otherHomes(top, place)) {
     const there = correctionsAt(other, meantChoices(found, choicesOf(other.schema)));
     if (there.length > 0) return { kind: 'misplaced-choice', path, found, home, corrections: there };
@@ -51,10 +55,10 @@ export function meantChoices(found: string, choices: readonly Choice[]): Meant[]
     .join(' ');
   const usual = usualWordsIn(found, CHOICE_WORDS)
     .filter(({ rest }) => rest.every((word) => SUBJECTS.includes(word)))
-    .map(({ means, fields }) =>
+    .map(({ means, fields, remark }) =>
       means
         .flatMap((name) => choices.filter((choice) => choice.name === name))
-        .map((choice): Meant => ({ ...choice, fields, isOtherWord: true })),
+        .map((choice): Meant => ({ ...choice, fields, remark, isOtherWord: true })),
     );
   const likeliestFirst = [
     choices.filter(({ name }) => isSameName(found, name)),

@@ -49,8 +49,9 @@ export function unknownField(top: Place, group: Place, name: string, value: unkn
     const nearest = near.places.map((place) => ({
       name: siblings.some(({ path }) => dotted(path) === dotted(place.path)) ? nameOf(place) : dotted(place.path),
       meaning: meaningOf(place),
+      fields: near.isNamed && fieldsOf(place).map(nameOf),
     }));
-    return [{ ...about, path, corrections: [], nearest, remark: near.remark }];
+    return [{ ...about, path, corrections: [], nearest, remark: near.remark, isNamed: near.isNamed }];
   };
   return explain([name], value);
 }

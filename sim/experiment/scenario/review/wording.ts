@@ -74,7 +74,7 @@ function wordAlternatives(misnomer: Misnomer): (string | undefined)[] {
   const list = isListed ? accepted.join(', ') : referenceFor(misnomer);
   const offers = nearest.map(withMeaning).join(', ');
   if (kind === 'unknown-choice') return [isListed || offers === '' ? `accepted: ${list}` : `nearest: ${offers}`];
-  const verdict = remark ?? 'evenkeel has no such setting';
+  const verdict = remark ?? (misnomer.isNamed ? undefined : 'evenkeel has no such setting');
   if (misnomer.owner !== undefined) return [verdict, `accepted by ${withMeaning(misnomer.owner)}: ${list}`];
   if (offers === '') return [verdict, `accepted: ${list}`];
   return [verdict, `nearest${isVariant(groupOf(misnomer)) ? ', as paths under set' : ''}: ${offers}`];
@@ -94,9 +94,10 @@ function subjectAt(path: Path): string {
     : (/\b(balancer|placement|rebalancer)$/.exec(setting)?.[0] ?? 'kind');
 }
 
-function withMeaning({ name, meaning }: Neighbour): string {
+function withMeaning({ name, meaning, fields = [] }: Neighbour): string {
+  const title = fields.length === 0 ? name : `${name}: { ${fields.slice(0, MAX_LISTED).join(', ')} }`;
   const [gist = ''] = meaning.split(/; |\.( |$)/);
-  return gist === '' ? name : `${name} (${gist.replace(/^[A-Z](?=[a-z]* )/, (letter) => letter.toLowerCase())})`;
+  return gist === '' ? title : `${title} (${gist.replace(/^[A-Z](?=[a-z]* )/, (letter) => letter.toLowerCase())})`;
 }
 
 /** Undefined for a value that a shell would need in quotes. */
