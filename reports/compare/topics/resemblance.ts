@@ -10,7 +10,7 @@ export function describeResemblance({ resemblance: found }: Pick<Comparison, 're
   return [
     `Logged in the ${formatMs(found.playedMs)} compared: ${formatLatencies(found, logged)}. ` +
       `Simulated with ${found.variant} at the log’s own pace: ${formatLatencies(found, simulated)}`,
-    [describeConsequence(found), ...describeRemedy(found)].join('. '),
+    [describeConsequence(found), ...describeHardwareFit(found)].join('. '),
   ];
 }
 
@@ -23,7 +23,7 @@ export function logMismatchNotices({ resemblance: found }: Pick<Comparison, 'res
   return [notice('unlike-log', 'decisive', { isSure: far.some(({ apart }) => apart === 'surely'), times, options })];
 }
 
-function describeRemedy({ times, remedies }: Resemblance): readonly string[] {
+function describeHardwareFit({ times, remedies }: Resemblance): readonly string[] {
   const [best] = remedies;
   if (best === undefined)
     return times.some(({ apart }) => apart === 'surely')

@@ -5,7 +5,7 @@ import { bullet } from '../../../reports/export/terminal.ts';
 import { logFormatOf } from '../../experiment/custom/load-parts.ts';
 import { quoted } from '../../experiment/runner/command.ts';
 import { claimFolder, STUDY_FILES, writeWhole } from '../../files.ts';
-import { keySpaceStudy, remedyCommands } from '../../studies/key-space/answer.ts';
+import { keySpaceStudy, mitigationCommands } from '../../studies/key-space/answer.ts';
 import type { TraceOptions } from '../../studies/trace-options.ts';
 import { mapTrace } from '../../traffic/key-space/map-trace.ts';
 import { profileFile, serializeProfile } from '../../traffic/profile/profile-file.ts';
@@ -63,7 +63,7 @@ async function drawKeySpace(file: string, options: TraceOptions, output: StudyOp
     const unit = typeof value === 'number' ? (UNITS[option.flags.replace(/.* /, '')] ?? '') : '';
     return value === undefined ? [] : `${option.long}=${value}${unit}`;
   });
-  const remedies = remedyCommands(mapped, flags);
+  const remedies = mitigationCommands(mapped, flags);
   const study = keySpaceStudy(mapped, remedies, `${repeatCommand(command)} --out ${quoted(output.out)}`);
   await presentStudy(process.cwd(), '', study, { ...mapped, origin: plainOrigin(mapped.origin), remedies }, output);
 }

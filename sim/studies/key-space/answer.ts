@@ -25,7 +25,7 @@ const MIN_REQUESTS = 600;
  * The `compare` commands that try remedies for the hot spots found. `flags` are the options with which the log was
  * read.
  */
-export function remedyCommands({ origin, keyMap }: MappedTrace, flags: readonly string[]): string[] {
+export function mitigationCommands({ origin, keyMap }: MappedTrace, flags: readonly string[]): string[] {
   const scenarios = new Set(keyMap.patterns.map(({ kind }) => KINDS[kind].scenario));
   const trace = ['--trace', origin.path, ...flags].map(quoted).join(' ');
   return Array.from(scenarios, (scenario) => `${commandLine('compare')} ${scenario} ${trace}`);

@@ -127,7 +127,7 @@ function describeProof(replay: MeasuredHarm | null | undefined, facts: Replayed)
   const proof = countHarmed(harmed, facts) + (harmed > 0 ? `, ${fewer} fewer` : '');
   // Hundreds of slow requests are no harm to a median, which the counts alone would not show.
   const isAllowed = harmed > 0 && replay != null && excessHarm(replay) === 0;
-  return isAllowed ? `${proof}, which meets the objective` : proof;
+  return isAllowed ? `${proof}, and the objective is met` : proof;
 }
 
 /** A cause is one entry, or a group of consecutive entries at which the budget of replays ended. */
