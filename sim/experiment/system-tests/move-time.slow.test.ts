@@ -128,6 +128,12 @@ describe('a new node', () => {
     else expect(why).toMatch(reason);
   });
 
+  it('does not wait for the hysteresis under goals, though most partitions have just moved', async () => {
+    const join = { ...JOIN, target: ['data-7', 'data-8', 'data-9'] };
+    const set = { duration: '6s', 'traffic.keys.count': 600, 'traffic.sizes.bytes': 256e3, 'cluster.data.standby': 3 };
+    expect((await play(join, { ...set, 'cluster.rebalancer': 'goals' })).workLeft).toBeUndefined();
+  });
+
   it('stays out if the placement refuses its weight, and the record says so', async () => {
     const { workLeft } = await play(JOIN, {
       ...SMALL,

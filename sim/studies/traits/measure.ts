@@ -25,7 +25,7 @@ import type { Family } from '../../experiment/schema/scenario-schema.ts';
 import { messageOf } from '../../experiment/user-error.ts';
 
 /** Raise this version when a trait's run or scale changes, so that the gate never compares incompatible values. */
-export const TRAITS_VERSION = 2;
+export const TRAITS_VERSION = 3;
 
 export const SEEDS = 8;
 

@@ -179,7 +179,9 @@ export class StoreRules implements Rules {
   }
 
   mayMove(replica: Replica): boolean {
-    const { replicas, firstLeader } = replica.partition;
+    const { replicas, firstLeader, movedLately } = replica.partition;
+    // Measured load is noisy, and would send the same partitions round and round.
+    if (movedLately && this.#resource !== 'disk' && !this.#cluster.isFilling) return false;
     return replicas[0] === firstLeader && replicas.every((each) => each === replica || each.member === each.origin);
   }
 
@@ -189,11 +191,15 @@ export class StoreRules implements Rules {
 
   accepts(action: Action): boolean {
     if (action.kind === 'lead') return this.#raisesNone(action.to, flowOf(action, this.#resource));
-    if (this.#cluster.crowds(action.replica, action.to)) return false;
-    if (action.kind === 'swap' && this.#cluster.crowds(action.other, action.from)) return false;
+    if (!this.#mayGo(action.replica, action.to)) return false;
+    if (action.kind === 'swap' && !this.#mayGo(action.other, action.from)) return false;
     const isFirst = action.kind === 'move' || firstOf(action) === action.replica;
     const [{ load }, to] = isFirst ? [action.replica, action.to] : [action.other, action.from];
     return to.load.disk + load.disk <= to.capacity.disk && this.#raisesNone(to, load[this.#resource]);
+  }
+
+  #mayGo(replica: Replica, to: Member): boolean {
+    return replica.partition.layout.barredFrom !== to.node.id && !this.#cluster.crowds(replica, to);
   }
 
   #raisesNone(member: Member, more: number): boolean {

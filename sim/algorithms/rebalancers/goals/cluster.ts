@@ -76,7 +76,7 @@ export class Replica {
 export class Partition {
   readonly layout: LayoutPartition;
   readonly topic: number;
-  /** A partition that recently moved for balance may move only to a new node. */
+  /** Whether it moved for balance within the hysteresis. */
   readonly movedLately: boolean;
   /** Its place within the topic. */
   readonly place: number;
@@ -165,7 +165,7 @@ export class Cluster {
   /** The member's movable replicas, in the default order. */
   movable(member: Member): readonly Replica[] {
     const mayLeave = ({ partition: { layout, movedLately } }: Replica) =>
-      layout.open && (!movedLately || (this.isFilling && !member.node.joining));
+      layout.open && !(movedLately && member.node.joining);
     member.movable ??= [...member.replicas].filter(mayLeave).sort(byPlace);
     return member.movable;
   }

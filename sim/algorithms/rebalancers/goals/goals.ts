@@ -73,8 +73,8 @@ function planned(view: RebalanceView, chosen: Options): Layout {
  *   uneven by chance alone, and the three soft goals that use them are off unless named in `goals`. Nine nodes under
  *   even load moved 280 MB within eight seconds with them, 37 MB without.
  * - Cruise Control makes one plan and carries it out. Here plans are made all the time, so a partition that has moved
- *   for balance stays until it may move back, or goes to a new node. A plan changes each partition once, and makes
- *   neither the fullest nor the hottest node worse (`StoreRules`).
+ *   for balance does not return within the hysteresis, and moves for heat only to a new node. A plan changes each
+ *   partition once, and makes neither the fullest nor the hottest node worse (`StoreRules`).
  * - Replicas that must leave a node permanently are planned before any goal, as by all rebalancers here.
  * - A hard goal that cannot be met leaves its nodes as they are instead of failing the plan, since the leader checks
  *   capacity itself.
