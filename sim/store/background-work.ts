@@ -2,6 +2,7 @@
  * What keeps the planner from starting a transfer: the setting of that name, or else
  *
  * - `operator`: moves or repairs are paused, or none may be open.
+ * - `no-route`: a repair has no source, or no node that can take it.
  * - `refusal`: the planned moves break a rule that no timer lifts.
  */
 export type PlannerWait =
@@ -13,6 +14,7 @@ export type PlannerWait =
   | 'clientP99LimitMs'
   | 'zoneGuard'
   | 'operator'
+  | 'no-route'
   | 'refusal';
 
 /** Reported whenever it changes. */

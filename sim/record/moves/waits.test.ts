@@ -6,6 +6,7 @@ it('charges a repair’s wait to its timers, but for the time without a leader',
   waits.setPlannerWait('holdMs', 0);
   waits.beginOutage('data-1', 10);
   waits.markDown('data-1', 15);
+  expect([waits.current(() => true), waits.current(() => false)]).toEqual(['replaceAfterMs', 'holdMs']);
   waits.setHasLeader(false, 17);
   waits.setHasLeader(true, 20);
   waits.endOutage('data-1', 'repair', 28);

@@ -24,9 +24,12 @@ export class Waits {
   readonly #outages: Outage[] = [];
   readonly #open = new Map<NodeId, Outage>();
 
-  /** What the planner waits for now. */
-  get current(): Wait | undefined {
-    return openSpan(this.#ofPlanner)?.by;
+  /** What the planner waits for now. An outage counts only if the node still owns data. */
+  current(ownsData: (node: NodeId) => boolean): Wait | undefined {
+    const ofPlanner = openSpan(this.#ofPlanner)?.by;
+    const [, outage] = [...this.#open].find(([node]) => ownsData(node)) ?? [];
+    if (outage === undefined || holdsRepairs(ofPlanner)) return ofPlanner;
+    return openSpan(this.#leaderless)?.by ?? (outage.downMs === Infinity ? 'downAfterMs' : 'replaceAfterMs');
   }
 
   setPlannerWait(by: Wait | undefined, nowMs: number): void {
@@ -61,7 +64,7 @@ export class Waits {
     const parts = new Map<Wait, number>();
     const reasons: readonly WaitSpan[] = [
       ...this.#leaderless,
-      ...this.#ofPlanner.filter(({ by }) => by === 'operator' || by === 'zoneGuard'),
+      ...this.#ofPlanner.filter(({ by }) => holdsRepairs(by)),
       // A repair does not wait for what holds the rebalancer back.
       ...this.#outages.filter(({ endedBy }) => endedBy === 'repair').flatMap(timersOf),
       ...this.#ofPlanner,
@@ -79,6 +82,10 @@ export class Waits {
     }
     return parts;
   }
+}
+
+function holdsRepairs(by: Wait | undefined): boolean {
+  return by === 'operator' || by === 'zoneGuard' || by === 'no-route';
 }
 
 function timersOf({ startMs, downMs, endMs }: Outage): WaitSpan[] {

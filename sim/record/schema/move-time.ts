@@ -12,6 +12,7 @@ export const WAITS = [
   'clientP99LimitMs',
   'zoneGuard',
   'operator',
+  'no-route',
   'refusal',
   'outage',
   'leader',

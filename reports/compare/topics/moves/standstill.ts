@@ -31,20 +31,28 @@ export function summariseStandstills({ records, card, seed }: Compared): Topic |
     const trial = trialOf(card, variant, run.seed);
     const { kind, waitsFor } = run.workLeft ?? {};
     const isIdle = runs.every(hasDoneNothing);
-    if (waitsFor !== undefined && (kind === 'due' || isIdle)) return finding('still-waiting', { waitsFor, trial });
-    const why = isIdle && isExpectedToMove(run) ? lastIdleDecision(run)?.why : undefined;
+    if (waitsFor !== undefined && (kind === 'due' || (kind === 'planned' && isIdle)))
+      return finding('still-waiting', { waitsFor, trial });
+    const why = isIdle && isExpectedToMove(run, records) ? lastIdleDecision(run)?.why : undefined;
     return why === undefined ? [] : finding('nothing-moved', { why, trial });
   });
   return findings.length === 0 ? undefined : { kind: 'standstill', findings };
 }
 
 /** A rebalancer may also act without copying, by sending reads to another replica. */
-function hasDoneNothing({ figures, decisions }: RunRecord): boolean {
+function hasDoneNothing({ figures, decisions, moveTime }: RunRecord): boolean {
   const hasRedirected = decisions.entries.some(({ by, subject }) => by === 'rebalance' && subject.startsWith('reads'));
-  return figures['bytesMoved']?.value === 0 && !hasRedirected;
+  return figures['bytesMoved']?.value === 0 && moveTime === undefined && !hasRedirected;
 }
 
-function isExpectedToMove({ variant, ledger }: RunRecord): boolean {
+function isExpectedToMove(run: RunRecord, records: readonly RunRecord[]): boolean {
+  const { variant, ledger, durability, seed } = run;
   const chosen = variant.settings['cluster.rebalancer'];
-  return chosen === undefined ? ledger.leastBytes !== null : chosen !== 'none';
+  // The rebalancer's reason does not explain a repair that is missing.
+  if (chosen === 'none' || durability.spans.some(({ endMs }) => endMs === null)) return false;
+  // The note on variants that ran alike gives the reason already.
+  const isOnlyIdle = records.every(
+    (other) => other === run || other.seed !== seed || other.figures['bytesMoved']?.value !== 0,
+  );
+  return ledger.leastBytes !== null || (chosen !== undefined && isOnlyIdle);
 }

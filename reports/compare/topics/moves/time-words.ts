@@ -15,6 +15,7 @@ export const TIME_WORDS: Readonly<Record<TimePart['by'], readonly [activity: str
   clientP99LimitMs: ['waiting for get p99 to fall', 'transfers.clientP99LimitMs'],
   zoneGuard: ['waiting because too many nodes are down', 'zoneGuard'],
   operator: ['waiting because transfers are paused'],
+  'no-route': ['waiting because repairs lack a source or a target'],
   refusal: ['waiting because metadata refuses the planned moves'],
   outage: ['waiting for a node that is out of service'],
   leader: ['waiting for a metadata leader that can plan'],

@@ -40,6 +40,11 @@ it('names the latency limit whenever it binds', () => {
   expect(answerWith(1e6, timed('latency')).moves).toContain('clientP99LimitMs');
 });
 
+it('names the timer that kept all copies until after the traffic', () => {
+  const { moves } = answerWith(0, (seed) => ({ decisions, ...timed('disk')(seed) }));
+  expect(moves).toMatch(/nothing before the traffic ends.*holdMs/);
+});
+
 it('gives the reason of a rebalancer that moved nothing, and advises no longer run', () => {
   const { moves, all } = answerWith(0, () => ({ decisions, workLeft: { kind: 'due', why: '' } }));
   expect(moves).toContain('no data moves: too empty');
