@@ -38,14 +38,15 @@ export function findSuffering(variant: string, { comparison, records, card }: Co
   const runs = arrangeTrials(comparison, records).ran(variant);
   const harms = runs.map((run) => measureHarm(run, incident));
   const lost = mean(harms.map((harm) => harm.lost));
-  const slow = mean(harms.map((harm) => harm.slow));
+  const slow = Math.round(mean(harms.map((harm) => harm.slow)));
   const isMany = lost + slow >= MIN_AMOUNT.harmed;
   if (lost === 0 && !isMany) return undefined;
   const sent = addOutcomes(runs.map((run) => measureHarm(run, { ...incident, ...span }).sent));
   const slos = card.slos.filter((slo) => slo.variant === variant);
   return {
     ...span,
-    lost,
+    // A request that is lost on only one of the seeds must not be rounded away.
+    lost: Math.round(lost) || lost,
     slow,
     isBeyondUsual: sent.slow > (1 + TIE_MARGIN) * sum(harms.map((harm) => harm.slow)),
     lostShare: sent.lost / countRequests(sent),
