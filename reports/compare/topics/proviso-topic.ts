@@ -3,6 +3,7 @@ import { notice } from '../../../sim/notices/notice.ts';
 import { defineFindings, nameTrial } from '../../answer/findings.ts';
 import { shorten } from '../../answer/format.ts';
 import { namedList } from '../../answer/lines.ts';
+import { lacksRoom, longRunRecords } from '../statistics/long-runs.ts';
 import { findProvisos, type Proviso } from './provisos.ts';
 import type { Compared, Topic } from './topic.ts';
 
@@ -35,9 +36,11 @@ const finding = defineFindings({
 
 /** Reports the provisos: as an alarm if the usual answer would mislead, and otherwise as notices. */
 export function summariseProvisos({ records, card, seed, shortlist, featuredLongRun }: Compared): Topic[] {
+  const isMisfitOfAll = featuredLongRun !== undefined && longRunRecords(records).every(lacksRoom);
   const isOfLongRun = ({ kind, variants }: Proviso) =>
-    ['stuck', 'steps', 'without-fault'].includes(kind) &&
-    variants.every((variant) => variant === featuredLongRun?.variant.name);
+    (kind === 'stuck' && isMisfitOfAll) ||
+    (['stuck', 'steps', 'without-fault'].includes(kind) &&
+      variants.every((variant) => variant === featuredLongRun?.variant.name));
   const all = findProvisos(records, card, seed).filter((proviso) => !isOfLongRun(proviso));
   const noticeOf = ({ isUrgent, ...proviso }: Proviso) => {
     const matters =

@@ -30,9 +30,11 @@ const MOVE_FIGURES = /^(bytesMoved|timeToBalance|balance|timeToFullRedundancy|re
 /** @param seed - The seed to take examples from, where it has any. */
 export function findProvisos(records: readonly RunRecord[], card: Scorecard, seed?: number): Proviso[] {
   const shown = card.rows.filter(({ headline }) => headline !== null).map(({ figure }) => figure);
-  const asked = shown.filter(
-    (figure) => card.fitness.asked.includes(figure) || figure === findDecidingRow(card)?.figure,
-  );
+  // A comparison counts the harmed requests itself, where records have no limit for them.
+  const isCounted = (figure: string) => figure === 'harmedRequests' && card.harm.figures.includes(figure);
+  const asked = shown
+    .filter((figure) => !isCounted(figure))
+    .filter((figure) => card.fitness.asked.includes(figure) || figure === findDecidingRow(card)?.figure);
   const ran = card.variants.flatMap((name) => records.filter(({ variant }) => variant.name === name));
   const found = ran.flatMap((record) => {
     const rival = ran.find(({ seed, variant }) => seed === record.seed && variant.name === card.baseline) ?? record;

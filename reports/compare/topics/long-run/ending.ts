@@ -21,8 +21,8 @@ export interface Fill {
   readonly isEstimate: boolean;
   /** The number of seeds, if their fills differ. */
   readonly worstOf: number | null;
-  /** The limit that the disk would pass, and the store that sets it. */
-  readonly over: { readonly limit: number; readonly system: string } | null;
+  /** The limit that the disk would pass, and its name, which says if it is only assumed. */
+  readonly over: { readonly limit: number; readonly name: string } | null;
 }
 
 /** @param seeds - All runs of the variant, of which the first argument is the worst. */
@@ -47,7 +47,10 @@ export function findFill({ longRun }: LongRecord, seeds: readonly LongRecord[]):
   const { endState, assumed, obstacle } = longRun;
   const runs = seeds.map((each) => each.longRun);
   const worstOf = fillsDiffer(seeds) ? seeds.length : null;
-  const over = { limit: endState?.limit ?? assumed.capacity.noBackfill, system: assumed.listing?.system ?? '' };
+  const over = {
+    limit: endState?.limit ?? assumed.capacity.noBackfill,
+    name: assumed.listing?.limitName ?? 'the limit',
+  };
   if (endState?.fits === false) return { disk: endState.disk, share: endState.fill, isEstimate: false, worstOf, over };
   if (obstacle !== undefined || !hasFills(longRun)) return undefined;
   const share = Math.max(...runs.map(highestDiskFill));

@@ -65,7 +65,7 @@ describe('a long run that stands in for another store', () => {
   it('takes its verdict and its disk from the store’s own end state', () => {
     const endState = { fits: false, isUnplaced: false, disk: 'osd.7', fill: 0.934, limit: 0.9 };
     expect(headline({ disks, endState, events: [] })).toContain(
-      'not fit. The fullest disk, osd.7, would reach 93.4 %, and Ceph stops at 90 %',
+      'not fit. The fullest disk, osd.7, would reach 93.4 %, above Ceph’s backfill-full ratio of 90 %',
     );
     expect(headline({ disks, endState: { ...endState, fits: true, limit: 0.95 } })).toContain('Redundancy is back');
   });
