@@ -3,6 +3,7 @@ import { dirname, relative, resolve, sep } from 'node:path';
 import { inspect } from 'node:util';
 import type { RebalancePartition } from '../../algorithms/rebalancers/rebalancer.ts';
 import { risingMoves } from '../../algorithms/rebalancers/shared/rising-moves.ts';
+import { withSeededLayout } from '../../experiment/cluster/seeded-layout.ts';
 import { customParts } from '../../experiment/custom/parts.ts';
 import type { Moment, PlacementCall, PlanCall } from '../../experiment/replay/findings.ts';
 import type { ClusterSpec, Family } from '../../experiment/schema/scenario-schema.ts';
@@ -33,7 +34,9 @@ export function prepareTestSaver(root: string, written: string, { variant, seed 
       `the ${family} stands in the scenario, where a test cannot import it; accepted: one that is named by its path`,
     );
   const isTyped = file.endsWith('ts');
-  const { name, options } = scenario.cluster[family];
+  const { name } = scenario.cluster[family];
+  // A trial sizes a shipped placement for its store.
+  const { options } = (family === 'placement' && !origin ? withSeededLayout(scenario, seed) : scenario).cluster[family];
   const path =
     origin &&
     relative(dirname(file), origin.file)
