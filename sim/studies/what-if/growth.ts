@@ -6,10 +6,7 @@ import { DAY_MS } from '../../units.ts';
 import type { GrowthRate, Question } from './question.ts';
 import type { DiskFill, Growth, HostShare, Stage, WhatIf } from './result.ts';
 
-/**
- * Forecasts when disks are full. All data grows at the same rate, so each disk keeps its share. A factor here is how
- * many times the data may grow.
- */
+/** Forecasts when disks are full. A factor here is how many times the data may grow. */
 
 const CURVE_POINTS = 24;
 
@@ -26,9 +23,16 @@ export interface HostLoss {
   readonly share?: HostShare;
 }
 
+export interface GrowingDisk extends DiskFill {
+  /** What it gains while all data doubles; by default as much as it holds. */
+  readonly gainBytes?: number;
+}
+
 /** A cluster after all its moves have finished. */
 export interface SettledCluster {
-  readonly disks: readonly DiskFill[];
+  readonly disks: readonly GrowingDisk[];
+  /** True if a loss can still fit once a disk is at its limit. */
+  readonly hasBystanders?: boolean;
   /** The host whose loss fits worst; undefined for a cluster of one host. */
   readonly hostLoss: HostLoss | undefined;
 }
@@ -37,15 +41,20 @@ function storedBytesOn({ capacityBytes, percent, otherPercent = 0 }: DiskFill): 
   return (capacityBytes * (percent - otherPercent)) / 100;
 }
 
+function gainOf(disk: GrowingDisk): number {
+  return disk.gainBytes ?? storedBytesOn(disk);
+}
+
 /** The factor by which the data on these disks may grow until they all reach their limits, if it is spread ideally. */
-export function pooledGrowthFactor(disks: readonly DiskFill[]): number {
+export function pooledGrowthFactor(disks: readonly GrowingDisk[]): number {
   const room = disks.map((disk) => storedBytesOn({ ...disk, percent: disk.limitPercent }));
   const stored = sumSimple(disks.map(storedBytesOn));
-  return stored > 0 ? sumSimple(room) / stored : Infinity;
+  const gain = sumSimple(disks.map(gainOf));
+  return gain > 0 ? 1 + (sumSimple(room) - stored) / gain : Infinity;
 }
 
 /** The disk in service that reaches its limit first. */
-export function firstDiskToFill(disks: readonly DiskFill[]) {
+export function firstDiskToFill(disks: readonly GrowingDisk[]) {
   const factors = disks.filter(({ isIn }) => isIn).map((disk) => ({ disk, factor: pooledGrowthFactor([disk]) }));
   return factors.reduce((a, b) => (b.factor < a.factor ? b : a));
 }
@@ -101,22 +110,26 @@ function questionPerStage(question: Question): readonly (readonly [Stage['name']
   ];
 }
 
-function stageOf(name: Stage['name'], { disks, hostLoss }: SettledCluster, rate: GrowthRate): Stage {
+function stageOf(name: Stage['name'], { disks, hostLoss, hasBystanders }: SettledCluster, rate: GrowthRate): Stage {
   const inService = disks.filter(({ isIn }) => isIn);
   const storedBytes = sumSimple(inService.map(storedBytesOn));
   if (storedBytes <= 0)
     throw new UserError('--growth: found no used bytes that could grow; accepted: a cluster with data');
   const days = (factor: number) => daysToGrowBy(factor, rate, storedBytes);
   const { disk, factor } = firstDiskToFill(disks);
-  const { percent, otherPercent = 0 } = disk;
-  const pointAt = (grown: number) => ({ days: days(grown), percent: otherPercent + grown * (percent - otherPercent) });
-  const hostFactor = hostLoss && Math.max(1, Math.min(hostLoss.factor, factor));
+  const { percent, limitPercent, capacityBytes } = disk;
+  const gainedAt = (grown: number) => Math.max(0, Math.min(grown, factor) - 1) * gainOf(disk);
+  const pointAt = (grown: number) => ({
+    days: days(grown),
+    percent: percent + (100 * gainedAt(grown)) / capacityBytes,
+  });
+  const hostFactor = hostLoss && Math.max(1, Math.min(hostLoss.factor, hasBystanders ? Infinity : factor));
   const steps = factor > 1 ? CURVE_POINTS : 0;
   return {
     name,
     disk: disk.name,
     percent,
-    limitPercent: disk.limitPercent,
+    limitPercent,
     daysToLimit: days(factor),
     daysToAllFull: days(pooledGrowthFactor(inService.filter(({ group }) => group === disk.group))),
     hostLoss:

@@ -306,3 +306,29 @@ describe('Cassandra', () => {
     expect(headlineAndReason(result, { cluster: '' }).headline).toContain(`cannot tell whether ${question}`);
   });
 });
+
+describe('growth', () => {
+  const growth = { bytes: 1e12, days: 1 };
+
+  it.each([
+    // Each old node has 4 TB of room, and gets a quarter of the new data, or a sixth beside two new nodes.
+    [[4], {}, 16],
+    [[4], { add: [{ like: 'r1n1', count: 2, under: undefined }] }, 24],
+    [[2, 2], { add: [{ like: 'r1n1', count: 2, under: 'rack:new' }] }, 24],
+    // A node of a small rack gets 11 of 108 copies.
+    [[6, 3, 3], {}, (4 * 108) / 11],
+    // A rack of one node gets a copy of each block.
+    [[2, 1], {}, 12],
+  ])('gives HDFS’s new blocks to old and new nodes alike: racks of %j, %j', async (racks, change, days) => {
+    const result = await ask({ 'listing.txt': hdfsReport(racks) }, { ...change, growth });
+    expect(result.growth?.daysToLimit).toBeCloseTo(days, 3);
+    expect(result.growth?.stages.at(-1)?.curve.at(-1)?.percent).toBeCloseTo(90, 3);
+  });
+
+  it('lets a loss fit in Elasticsearch although a bystander is full', async () => {
+    const nodes = elasticsearch([[100, 870, 1_000], ...times(4, () => [100, 400, 1_000] as const)]);
+    const result = await ask(nodes, { growth: { bytes: GIB, days: 1 } });
+    expect(result.growth?.daysToLimit).toBe(0);
+    expect(result.growth?.hostLoss?.days).toBeCloseTo(4 * 850 - 2_470, -1);
+  });
+});

@@ -10,7 +10,7 @@ import {
   remainingTree,
   replicasAt,
 } from './cluster.ts';
-import { type Bounds, EPSILON, lowestEnough, pour, roomIn } from './pour.ts';
+import { type Bounds, EPSILON, lowestEnough, pour, roomIn, type Shares } from './pour.ts';
 
 /** A node that is nobody's first choice still takes what the others have no room for. */
 const LAST_CHOICE = 1e-6;
@@ -41,4 +41,26 @@ export function placeRandomBlocks(cluster: Cluster, arrivingBytes: number): Plac
   const holdsAll = (fill: number) => roomIn(tree, boundsAt(fill)) >= moving - EPSILON;
   const gains = pour(tree, moving, boundsAt(lowestEnough(1, boundlessFill(cluster, arrivingBytes), holdsAll)));
   return { shares: new Map(Array.from(gains, ([member, gain]) => [member, keptBy(member) + gain])) };
+}
+
+/**
+ * Each node's share of new data, whatever it holds. A block's first copy goes to any node, and the next two to the rack
+ * of a random node elsewhere, so the nodes of a small rack get more.
+ */
+export function newBlockShares(cluster: Cluster): Shares<Member> {
+  const { width, striped } = cluster.code;
+  const tree = remainingTree(cluster);
+  const racks = racksOf(tree.disks);
+  const remoteCopies = striped || racks.length === 1 ? 0 : Math.min(2, width - 1);
+  const weights = new Map<Member, number>();
+  for (const rack of racks) {
+    const fromOthers = sumOf(racks, (other) =>
+      other === rack ? 0 : other.length / (tree.disks.length - other.length),
+    );
+    for (const member of rack) weights.set(member, width - remoteCopies + remoteCopies * fromOthers);
+  }
+  return pour(tree, 1, {
+    claimOf: (member) => ({ weight: weights.get(member) ?? 1, keeps: 0, room: 1 / width }),
+    ceilingOf: ({ evenCopies }) => evenCopies / width,
+  });
 }

@@ -1,10 +1,17 @@
 import { groupBy } from '../../../collections.ts';
 import { sumOf } from '../../../topology/domains.ts';
 import { hasListedTokens } from '../../../topology/replica-sets/token-ring.ts';
-import { firstDiskToFill, type HostLoss, pooledGrowthFactor, type SettledCluster } from '../growth.ts';
+import {
+  firstDiskToFill,
+  type GrowingDisk,
+  type HostLoss,
+  pooledGrowthFactor,
+  type SettledCluster,
+} from '../growth.ts';
 import type { DiskFill } from '../result.ts';
 import { type Cluster, type Member, withSets } from './cluster.ts';
 import { type EndState, endStateOf } from './end-state.ts';
+import { newBlockShares } from './random-blocks.ts';
 
 /** Each loss takes time in proportion to the members, so a large cluster tries only the hosts that hold most. */
 const MAX_TRIED_MEMBERS = 200_000;
@@ -41,15 +48,26 @@ export function settleByRule(cluster: Cluster, end: EndState): SettledCluster {
   const tried = hosts
     .sort(([, a], [, b]) => bytesOn(b) - bytesOn(a))
     .slice(0, isDrawn ? MAX_HOSTS_ON_DRAWN_RINGS : MAX_TRIED_MEMBERS / members.length);
-  const disks = fillsOf(cluster, end);
+  const disks = growingDisks(cluster, end);
   if (hosts.length < 2) return { disks, hostLoss: undefined };
   const losses = tried.map(([host]) => (end.refusal ? unplaced(host) : lossOf(host, settled)));
   const worst = losses.reduce((a, b) => (b.factor < a.factor ? b : a));
   const failing = losses.filter(({ factor, isUnplaced }) => (worst.isUnplaced ? isUnplaced : factor <= 1)).length;
   return {
     disks,
+    hasBystanders: cluster.balancing.kind === 'even-counts',
     hostLoss: tried.length < hosts.length ? worst : { ...worst, share: { failing, hosts: hosts.length } },
   };
+}
+
+/** Partitions and shards grow where they are, but HDFS places each new block afresh. */
+function growingDisks(cluster: Cluster, end: EndState): GrowingDisk[] {
+  const fills = fillsOf(cluster, end);
+  if (cluster.balancing.kind !== 'random-blocks' || end.refusal) return fills;
+  const shares = newBlockShares(cluster);
+  const bytes = sumOf([...end.ends.values()], ({ storedBytes }) => storedBytes);
+  const gains = Array.from(end.ends.keys(), (member) => bytes * (shares.get(member) ?? 0));
+  return fills.map((fill, i) => ({ ...fill, gainBytes: gains[i] ?? 0 }));
 }
 
 function unplaced(host: string): HostLoss {
@@ -63,9 +81,10 @@ function lossOf(host: string, cluster: Cluster): HostLoss {
   const end = endStateOf({ ...cluster, members });
   if (end.refusal) return unplaced(host);
   if (end.health.lost > 0) return { host, factor: 0 };
-  const fills = fillsOf(cluster, end);
+  const fills = growingDisks({ ...cluster, members }, end);
   if (cluster.balancing.kind !== 'even-counts') return { host, factor: firstDiskToFill(fills).factor };
   // Such a store fills the nodes that can take the data until they all are at the limit.
   const heirs = fills.filter(({ isIn, percent, percentBefore }) => isIn && percent > percentBefore);
-  return { host, factor: pooledGrowthFactor(heirs) };
+  // They also take the growth of those that are full.
+  return { host, factor: Math.min(pooledGrowthFactor(heirs), pooledGrowthFactor(fills.filter(({ isIn }) => isIn))) };
 }
