@@ -52,6 +52,26 @@ jobs:
         with:
           name: reports-${{ matrix.step }}
           path: reports/out
+  against:
+    if: github.event_name == 'pull_request'
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 20
+          cache: npm
+      - run: npm ci
+      # The checkout is the pull request merged into its base, which is the first parent.
+      - run: npm run gate -- --against HEAD^
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: reports-against
+          path: reports/out
   systems:
     name: ${{ matrix.system }}
     runs-on: ${{ matrix.system }}

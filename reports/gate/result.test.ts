@@ -81,6 +81,20 @@ describe('the result', () => {
 });
 
 describe('its outputs', () => {
+  it('lead with the counts of work, each once, where it grew most', () => {
+    const syncs = {
+      figure: 'metadataSyncsPerOp',
+      label: 'Metadata syncs per operation',
+      unit: 'ratio',
+      base: 0.31,
+    } as const;
+    const counts = [0.41, 0.51].map((head) => figure('regressed', { ...syncs, head, worse: head - syncs.base }));
+    const lines = formatForTerminal(result([figure('regressed'), ...counts])).split('\n');
+    expect(lines[0]).toContain('metadata syncs per operation: 0.31 → 0.51');
+    expect(lines[1]).toContain('also in 1 other variant');
+    expect(lines[2]).toContain('Get, p99');
+  });
+
   const mixed = result(
     [
       figure('same', { variant: 'ring' }),

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { checkSchema, figureSchema, firstDivergenceSchema } from '../../sim/record/schema.ts';
+import { checkSchema, figureSchema, firstDivergenceSchema, isWorkCount } from '../../sim/record/schema.ts';
 
 const RESULT_VERSION = 1;
 
@@ -35,6 +35,12 @@ const judgedFigure = z.strictObject({
   chance: number.describe('p-value of exceeding the allowance; null unless the policy is paired'),
   sameCourse: z.boolean().nullable().describe('whether all of its trials have the fingerprints of the baseline'),
   note: z.string(),
+});
+
+const grownCount = judgedFigure.pick({ scenario: true, variant: true, figure: true, label: true }).extend({
+  unit: figureSchema.shape.unit,
+  base: z.number(),
+  head: z.number(),
 });
 
 const judgedTask = z.strictObject({
@@ -93,6 +99,11 @@ export const resultSchema = z.strictObject({
   verdict: z.enum(['passed', 'regressed', 'cannot-judge', 'correctness-violated', 'liveness-violated']),
   against: z.string().describe('what it was compared with'),
   figures: z.array(judgedFigure).readonly(),
+  grownWork: z
+    .array(grownCount)
+    .readonly()
+    .optional()
+    .describe('counts of work without a policy that grew in a variant that regressed; they fail nothing'),
   violated: z.array(violation).readonly().describe('checks that this run found violated'),
   wallClock: z.array(judgedTask).readonly().describe('empty unless another revision was timed'),
   traits: z.array(judgedTrait).readonly().optional().describe('traits and costs of custom algorithms'),
@@ -103,6 +114,7 @@ export const resultSchema = z.strictObject({
 
 export type GateResult = z.infer<typeof resultSchema>;
 export type JudgedFigure = z.infer<typeof judgedFigure>;
+export type GrownCount = z.infer<typeof grownCount>;
 export type JudgedTask = z.infer<typeof judgedTask>;
 export type JudgedTrait = z.infer<typeof judgedTrait>;
 export type Divergence = z.infer<typeof divergence>;
@@ -134,6 +146,17 @@ function verdictOf({
 
 export function failsGate({ judgement }: JudgedFigure): boolean {
   return judgement === 'regressed' || judgement === 'cannot-judge';
+}
+
+export const STEP_LABELS = {
+  stepGrowth: 'Growth of steps with the keys',
+  stepsPerOp: 'Steps per operation',
+  stepsPerOpWithMoreKeys: 'Steps per operation with more keys',
+};
+
+/** Whether a row counts work or steps. Such a row names a cause, where a latency shows only the effect. */
+export function isCount(row: JudgedFigure): boolean {
+  return isWorkCount(row.figure, row) || Object.values(STEP_LABELS).includes(row.label);
 }
 
 export function isCost({ unit }: JudgedTrait): boolean {

@@ -1,5 +1,6 @@
 import { formatList } from '../answer/format.ts';
 import type { Baseline, Environment } from './baseline.ts';
+import { findGrownWork } from './judge/grown-work.ts';
 import { type Case, judge, orphanedBaselineRow, unjudgedRow } from './judge/judge.ts';
 import type { Measurement } from './measurement.ts';
 import { modelVersionOf } from './model-version.ts';
@@ -35,8 +36,10 @@ export function judgeSuite(
 ) {
   const cases = runs.map((run) => ({ ...caseOf(run, baselines.get(run.measurement.scenario)), hint }));
   const dropped = [...baselines.keys()].filter((scenario) => !suite.includes(scenario));
+  const judged = judge(cases);
   return {
-    figures: [...runs.flatMap(failedVariants), ...judge(cases), ...dropped.map(orphanedBaselineRow)],
+    figures: [...runs.flatMap(failedVariants), ...judged, ...dropped.map(orphanedBaselineRow)],
+    grownWork: findGrownWork(cases, judged),
     notes: [
       ...describeOlderModels(cases, hint),
       ...runs.flatMap(({ measurement, environment }) => [

@@ -5,6 +5,8 @@ import {
   type Divergence,
   failsGate,
   type GateResult,
+  type GrownCount,
+  isCount,
   type JudgedFigure,
   type JudgedTask,
   type Violation,
@@ -12,7 +14,18 @@ import {
 
 /** The judged figures that fail the gate. */
 export function failingFigures({ figures }: GateResult): readonly JudgedFigure[] {
-  return figures.filter(failsGate);
+  return countsFirst(figures.filter(failsGate));
+}
+
+/** Puts the counts first, beginning with the one that changed by the largest factor. */
+export function countsFirst(rows: readonly JudgedFigure[]): JudgedFigure[] {
+  const size = ({ base, head, worse }: JudgedFigure) => Math.abs(worse ?? 0) / ((base ?? 0) + (head ?? 0) || 1);
+  return [...rows.filter(isCount).sort((a, b) => size(b) - size(a)), ...rows.filter((row) => !isCount(row))];
+}
+
+export function describeGrownCount(row: GrownCount): string {
+  const { label, unit, base, head } = row;
+  return `${scenarioAndVariant(row)}: ${inSentence(label)}: ${formatValue(base, unit)} → ${formatValue(head, unit)}`;
 }
 
 /** Names a row's scenario and variant, as in `gate-steady power-of-two`. The variant may be empty. */
@@ -123,7 +136,7 @@ function percentOf(value: number, base: number): string {
 
 /** The advice that ends a message about a missing or unusable baseline. `flags` must already be quoted for a shell. */
 export function acceptHint(flags: readonly string[] = []): string {
-  return [`accept the current figures: ${commandLine('gate', 'gate')} accept --reason '…'`, ...flags].join(' ');
+  return [`accept the current figures: ${commandLine('gate', 'gate')} accept --reason "…"`, ...flags].join(' ');
 }
 
 /** One judged figure as the cells of a table. */
@@ -131,7 +144,8 @@ export type Row = ReturnType<typeof tableRowOf>;
 
 /** Table rows for the figures that changed, regressions first, and a sentence for each that can't be judged. */
 export function tableRowsOf({ figures }: Pick<GateResult, 'figures'>) {
-  const of = (judgement: JudgedFigure['judgement']) => figures.filter((row) => row.judgement === judgement);
+  const of = (judgement: JudgedFigure['judgement']) =>
+    countsFirst(figures.filter((row) => row.judgement === judgement));
   return {
     judged: (['regressed', 'unclear', 'improved', 'different'] as const).flatMap(of).map(tableRowOf),
     unjudged: of('cannot-judge').map(describeFigure),
@@ -148,6 +162,7 @@ function tableRowOf(row: JudgedFigure) {
     variant: row.variant,
     where: scenarioAndVariant(row),
     figure: label,
+    isCount: isCount(row),
     before: value(base, row.baseAtLeast),
     now: value(head, row.headAtLeast) + (worstSeed ? ` on seed ${worstSeed.seed}` : ''),
     change: describeChange(row),

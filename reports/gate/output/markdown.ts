@@ -9,6 +9,7 @@ import {
 import type { GateResult } from '../result.ts';
 import {
   describeDivergence,
+  describeGrownCount,
   describeViolation,
   describeWallClock,
   gateHeadline,
@@ -26,6 +27,7 @@ export function gateMarkdown(result: GateResult): string {
   return joinParagraphs([
     `## ${escapeMarkdown(gateHeadline(result))}`,
     markdownList(result.violated.map(describeViolation)),
+    markdownList((result.grownWork ?? []).map(describeGrownCount)),
     markdownTable(HEAD, judged.map(markdownCells)),
     markdownList(unjudged),
     markdownList(describeWallClock(result)),

@@ -13,8 +13,16 @@ import { gradedStarts } from '../../traits/grade.ts';
 import { type MatrixRow, traitMatrix } from '../../traits/matrix.ts';
 import { flawList, traitsDocument } from '../../traits/page.ts';
 import type { Measurement } from '../measurement.ts';
-import type { GateResult, JudgedFigure } from '../result.ts';
-import { describeDivergence, describeViolation, type Row, tableRowsOf } from '../words.ts';
+import { type GateResult, isCount, type JudgedFigure } from '../result.ts';
+import {
+  countsFirst,
+  describeDivergence,
+  describeFigure,
+  describeGrownCount,
+  describeViolation,
+  type Row,
+  tableRowsOf,
+} from '../words.ts';
 import { oldAndNewFilms, type Runs } from './old-and-new.ts';
 import {
   adviceOnTraits,
@@ -33,6 +41,7 @@ interface Sides {
 }
 
 const MAX_IN_OPENING = 4;
+const MAX_CHARTS = 8;
 
 /**
  * The page of a scenario that fails the gate. It compares each variant with its own baseline, while the linked report
@@ -47,9 +56,11 @@ export async function failurePage(result: GateResult, sides: Sides, reportFile: 
   const [first = '', ...others] = [
     ...result.violated.filter(isOwn).map(describeViolation),
     ...judged.slice(0, Math.min(1, regressed.length)).map((row) => describeRegression(row, regressed.length - 1)),
+    ...(result.grownWork ?? []).filter(isOwn).map(describeGrownCount),
     ...unjudged,
   ];
   const causes = [
+    ...regressed.filter((row) => isCount(row) && row.note !== '').map((row) => html`<p>${describeFigure(row)}</p>`),
     ...result.divergences
       .filter(isOwn)
       .map(describeDivergence)
@@ -58,13 +69,15 @@ export async function failurePage(result: GateResult, sides: Sides, reportFile: 
   ];
   const checks = new Set(result.violated.filter(isOwn).map(({ id }) => id)).size;
   const headline = firstThatFits(first, ...shorterHeadlines(checks, judged.slice(0, regressed.length)));
-  const [worst] = regressed;
+  // Steps are counted on one seed, outside the records.
+  const drawn = countsFirst(regressed).filter(({ variant, figure }) => sides.now.variants[variant]?.figures[figure]);
+  const [worst] = drawn;
   const motion = worst && oldAndNewFilms(worst, sides.runs, result.against);
-  const charts = await Promise.all(regressed.map((row) => studyFigure(seedBySeedChart(row, sides))));
+  const charts = await Promise.all(drawn.slice(0, MAX_CHARTS).map((row) => studyFigure(seedBySeedChart(row, sides))));
   const picture = motion
     ? html`<div id="motion">${clusterPlayerHtml(motion.reels, motion.shot)}</div>`
     : charts.shift();
-  const seeds = regressed.slice(0, MAX_IN_OPENING).map((row) => beforeAndNowDotPlot(row, sides));
+  const seeds = drawn.slice(0, MAX_IN_OPENING).map((row) => beforeAndNowDotPlot(row, sides));
   const hint = html`<code>gate --against REVISION</code> also plays the cluster of both sides.`;
   const opening = html`<div class="first"><div>${seeds}<p class="key">A dot is a seed, a stroke their mean.
 ${sides.runs.before.length === 0 && hint}</p></div><div class="picture">${picture}</div></div>`;

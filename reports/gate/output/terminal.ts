@@ -1,8 +1,11 @@
 import pc from 'picocolors';
+import { groupBy } from '../../../sim/collections.ts';
+import { counted, inSentence } from '../../answer/format.ts';
 import type { GateResult, JudgedTrait } from '../result.ts';
 import {
   describeDivergence,
   describeFigure,
+  describeGrownCount,
   describeTask,
   describeViolation,
   describeWallClock,
@@ -21,7 +24,8 @@ export function formatForTerminal(result: GateResult): string {
   const { judged, unjudged } = tableRowsOf(result);
   const traits = summariseTraits(result);
   return [
-    ...judged.filter(({ judgement }) => judgement !== 'different').flatMap(figureLines),
+    ...(result.grownWork ?? []).map((row) => `work    ${describeGrownCount(row)}`),
+    ...withEachCountOnce(judged.filter(({ judgement }) => judgement !== 'different')).flatMap(figureLines),
     ...unjudged.map((why) => `${pc.red('?')} ${why}`),
     ...describeWallClock(result),
     ...traits.shown.flatMap(traitLines),
@@ -35,10 +39,22 @@ export function formatForTerminal(result: GateResult): string {
   ].join('\n');
 }
 
-function figureLines({ judgement, where, figure, before, now, change, allowed, note }: Row): string[] {
+/** A change of the store moves the same count in many variants. The largest change stands for all. */
+function withEachCountOnce(rows: readonly Row[]): Row[] {
+  const groups = groupBy(rows, (row) => (row.isCount ? `${row.judgement} ${row.figure}` : row));
+  return [...groups.values()].flatMap(([first, ...others]) => {
+    if (first === undefined || others.length === 0) return first ?? [];
+    return {
+      ...first,
+      note: [first.note, `also in ${counted(others.length, 'other variant')}`].filter(Boolean).join('; '),
+    };
+  });
+}
+
+function figureLines({ judgement, where, figure, isCount, before, now, change, allowed, note }: Row): string[] {
   const limit = judgement === 'improved' || change === '' ? '' : `allowed: ${allowed}`;
   return [
-    `${colourJudgement(judgement)} ${where}: ${figure} ${before} → ${now}`,
+    `${colourJudgement(judgement)} ${where}: ${isCount ? `${inSentence(figure)}:` : figure} ${before} → ${now}`,
     `  ${[change, limit, note].filter(Boolean).join('; ')}`,
   ];
 }

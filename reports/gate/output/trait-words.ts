@@ -81,7 +81,7 @@ export function adviceOnTraits(result: Pick<GateResult, 'traits'>): string[] {
   const regressed = traitsWithJudgement(result, 'regressed');
   if (regressed.length === 0) return [];
   const costs = regressed.filter(isCost);
-  const accepting = `run ${commandLine('gate', 'gate')} accept --reason '…' and commit the baseline`;
+  const accepting = `run ${commandLine('gate', 'gate')} accept --reason "…" and commit the baseline`;
   if (costs.length === regressed.length) return [`if a change is intended, ${adviseExcepting(costs)}`];
   // A baseline holds no costs.
   if (costs.length > 0) return [`if a change is intended, ${accepting}; for its cost, ${adviseExcepting(costs)}`];

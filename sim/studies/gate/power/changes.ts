@@ -108,7 +108,7 @@ export const REGRESSIONS: readonly Regression[] = [
   {
     id: 'favoured-node',
     description: 'the balancer sends a fifth of its picks to one node, wherever that has a replica',
-    scenario: 'gate-steady',
+    scenario: 'gate-busy',
     variant: 'power-of-two',
     figure: 'peakToMean',
     edits: [
@@ -128,8 +128,8 @@ export const REGRESSIONS: readonly Regression[] = [
   {
     id: 'copies-twice',
     description: 'the mover copies one block in twenty twice',
-    scenario: 'gate-crash',
-    variant: 'power-of-two',
+    scenario: 'gate-join',
+    variant: 'rendezvous',
     figure: 'bytesMoved',
     edits: [
       {

@@ -1,5 +1,5 @@
+import { median } from 'simple-statistics';
 import { judgeWallClock } from '../../../../reports/gate/judge/wall-clock.ts';
-import { medianWithInterval } from '../../../../reports/statistics/median.ts';
 import { COSTS, type Cost, MAX_CALL_MS, unitOf } from '../../traits/costs.ts';
 import type { Examiner } from '../../traits/examiner.ts';
 import type { Source } from '../../traits/worker.ts';
@@ -87,7 +87,7 @@ async function compareCost(base: Side, head: Side, cost: Cost): Promise<JudgedCo
 
 async function compareTime(base: Side, head: Side, { name: trait, isRare }: Cost): Promise<JudgedCost> {
   const timing = await timeInTurns(base, head, (side) => sampleCost(side, trait), trait, 'one call');
-  const times = { base: median(timing.base), head: median(timing.head) };
+  const times = { base: median([...timing.base]), head: median([...timing.head]) };
   const found = judgeWallClock([timing], MIN_EFFECT)[0]?.judgement;
   const matters = Math.abs(times.head - times.base) > (isRare ? MIN_EXTRA_OF_RARE_CALL_MS : MIN_EXTRA.ms);
   const judgement = matters && (found === 'regressed' || found === 'improved') ? found : 'same';
@@ -108,8 +108,4 @@ async function compareMemory(base: Side, head: Side, trait: string, first: numbe
   }
   const judgement = exceeds(now, before) ? 'regressed' : exceeds(before, now) ? 'improved' : 'same';
   return { trait, unit: 'bytes', judgement, base: median(before), head: median(now), example: '' };
-}
-
-function median(values: readonly number[]): number {
-  return medianWithInterval(values).value;
 }

@@ -1,0 +1,28 @@
+import { WORK_COUNTS } from '../../../sim/record/schema.ts';
+import type { GrownCount, JudgedFigure } from '../result.ts';
+import type { Case } from './judge.ts';
+
+/** Harmless changes move a count by a few percent, and one that is next to nothing by any factor. */
+const MIN_FACTOR = 1.1;
+const MIN_RISE = { ratio: 0.01, bytes: 50 };
+const MAX_COUNTS = 3;
+
+/** The counts without a policy that grew most in the variants that regressed. */
+export function findGrownWork(cases: readonly Case[], judged: readonly JudgedFigure[]): GrownCount[] {
+  const regressed = judged.filter(({ judgement }) => judgement === 'regressed');
+  return cases
+    .filter(({ modelsAhead = 0 }) => modelsAhead === 0)
+    .flatMap((each) => Object.keys(each.head.variants).flatMap((variant) => grownCounts(each, variant)))
+    .filter(({ scenario, variant }) => regressed.some((row) => row.scenario === scenario && row.variant === variant))
+    .sort((a, b) => a.base / a.head - b.base / b.head)
+    .slice(0, MAX_COUNTS);
+}
+
+function grownCounts({ baseline, head: { scenario, variants } }: Case, variant: string): GrownCount[] {
+  return WORK_COUNTS.flatMap(({ name, about: { label, unit } }) => {
+    const base = baseline?.variants[variant]?.work?.[name];
+    const head = variants[variant]?.work?.[name];
+    if (base === undefined || head === undefined || head <= MIN_FACTOR * base + MIN_RISE[unit]) return [];
+    return { scenario, variant, figure: name, label, unit, base, head };
+  });
+}
