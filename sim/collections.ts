@@ -1,3 +1,5 @@
+import { quickselect } from 'simple-statistics';
+
 /** `Map.groupBy`, which Node 20 lacks. */
 export function groupBy<T, Key>(items: Iterable<T>, keyOf: (item: T) => Key): Map<Key, T[]> {
   const groups = new Map<Key, T[]>();
@@ -59,4 +61,13 @@ export class Sample<T> {
     this.items = this.items.filter((_, i) => (this.#lots[i] ?? 1) < this.share);
     this.#lots = this.#lots.filter((lot) => lot < this.share);
   }
+}
+
+/** The median, or the lower of the two middle values, so that one outlier among two does not set what is usual. */
+export function lowerMedian(values: Iterable<number>): number | undefined {
+  const copy = [...values];
+  if (copy.length === 0) return undefined;
+  const middle = (copy.length - 1) >> 1;
+  quickselect(copy, middle);
+  return copy[middle];
 }

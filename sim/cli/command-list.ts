@@ -50,7 +50,7 @@ export const COMMANDS: Readonly<Record<string, CommandEntry>> = {
     group: 'Start',
     summary: 'fail if a change made a figure worse',
     page: 'sim/docs/guides/gate.md',
-    examples: ['gate', 'gate --against main', "gate accept --reason 'The first version'", 'gate history --open'],
+    examples: ['gate', 'gate --against main', 'gate accept --reason "The first version"', 'gate history --open'],
     load: async () => (await import('./gate/command.ts')).gateCommand(),
   },
   init: {

@@ -1,3 +1,4 @@
+import { lowerMedian } from '../../collections.ts';
 /** What an attempt says about its data node: `fault`, `success` (the node answered as it should), or `nothing`. */
 export type Verdict = 'success' | 'fault' | 'nothing';
 
@@ -21,8 +22,7 @@ export class TrafficWindow {
 
   /** Median latency of the latest successful reads; undefined if there were none. */
   get medianMs(): number | undefined {
-    const sorted = new Float64Array(this.#latencies.slice(0, this.#reads)).sort();
-    return sorted[(sorted.length - 1) >> 1];
+    return lowerMedian(this.#latencies.slice(0, this.#reads));
   }
 
   clear(): void {

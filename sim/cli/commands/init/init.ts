@@ -69,7 +69,7 @@ See what your algorithm does well and badly, compare it with known ones, test it
   ${chosen.map((family) => commandLine(`traits scenarios/${algorithmFiles(family, language).entry} --open`)).join('\n  ')}
   ${chosen.map((family) => commandLine(`compare scenarios/${EXAMPLES[family].name}.yaml --open`)).join('\n  ')}
   ${testCommands(root, repository.manager).join('\n  ')}
-  ${commandLine("gate accept --reason 'The first version'")}
+  ${commandLine('gate accept --reason "The first version"')}
 
 Manual: ${relative(root, join(home, MANUAL))}
 `;

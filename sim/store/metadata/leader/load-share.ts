@@ -1,3 +1,4 @@
+import { lowerMedian } from '../../../collections.ts';
 import type { NodeHealth } from '../../messages/metadata.ts';
 
 /** A node with this many times the traffic of the others is hot. */
@@ -9,11 +10,5 @@ const hotFactor = 1.5;
  */
 export function isHot(health: NodeHealth, all: readonly NodeHealth[]): boolean {
   const others = all.filter(({ node }) => node !== health.node).map(({ attempts }) => attempts);
-  return others.length > 0 && health.attempts > hotFactor * median(others);
-}
-
-/** The lower median; 0 for an empty list. */
-export function median(values: readonly number[]): number {
-  const sorted = [...values].sort((a, b) => a - b);
-  return sorted[(sorted.length - 1) >> 1] ?? 0;
+  return health.attempts > hotFactor * (lowerMedian(others) ?? Infinity);
 }

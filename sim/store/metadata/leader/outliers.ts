@@ -1,9 +1,10 @@
+import { lowerMedian } from '../../../collections.ts';
 import type { NodeId } from '../../../host.ts';
 import { percent } from '../../../units.ts';
 import type { HealthReport, NodeHealth } from '../../messages/metadata.ts';
 import type { MetadataSettings } from '../config.ts';
 import { HoldDown } from './hold-down.ts';
-import { isHot, median } from './load-share.ts';
+import { isHot } from './load-share.ts';
 
 /** One gateway's observations of one node. */
 interface Observation {
@@ -105,11 +106,11 @@ export class Outliers {
     const others = all.filter(({ node, attempts }) => node !== health.node && attempts >= leastAttempts);
     if (others.length === 0) return undefined;
     const share = health.failures / health.attempts;
-    const usualShare = median(others.map(({ failures, attempts }) => failures / attempts));
+    const usualShare = lowerMedian(others.map(({ failures, attempts }) => failures / attempts)) ?? 0;
     if (share >= errorShare && 2 * usualShare <= share) {
       return `${percent(share, { decimals: 0 })} of attempts fail, ${percent(usualShare, { decimals: 0 })} elsewhere`;
     }
-    const usualMs = median(others.filter(({ p50Ms }) => p50Ms > 0).map(({ p50Ms }) => p50Ms));
+    const usualMs = lowerMedian(others.filter(({ p50Ms }) => p50Ms > 0).map(({ p50Ms }) => p50Ms)) ?? 0;
     if (usualMs > 0 && health.p50Ms >= slowLeastMs && health.p50Ms >= slowFactor * usualMs) {
       return `its median latency is ${health.p50Ms.toFixed(1)} ms, ${usualMs.toFixed(1)} ms elsewhere`;
     }

@@ -1,4 +1,5 @@
 import { max, median, quantile, sum } from 'simple-statistics';
+import { lowerMedian } from '../../../collections.ts';
 import { log2 } from '../../../math.ts';
 import { Column } from '../../../traffic/trace/column.ts';
 import { firstWhere } from '../../../traffic/trace/sorted-order.ts';
@@ -60,7 +61,7 @@ function scoreBlocks(
   // as errors.
   return blocks.map(({ score, refusals }) => {
     const [most = 0, ...others] = [...refusals.values()].sort((a, b) => b - a);
-    const usual = others[others.length >> 1] ?? most;
+    const usual = lowerMedian(others) ?? most;
     return score + ERROR_SCORE * Math.max(0, most - usual - 3 * Math.sqrt(most + usual));
   });
 }
