@@ -18,7 +18,7 @@ export type SettingHints = {
     /** variants behind all others */
     worst?: Array<string>;
   }>;
-  /** the incident that the scenario replays */
+  /** the incident that the scenario models */
   incident?: {
     /** what happened, in two sentences */
     story?: string;
@@ -1886,16 +1886,16 @@ type Load = {
   elseProfile?: string;
   /** name of the log’s format, or the path of a custom one; by default recognised by content */
   format?: string;
-  /** start of the replayed part: a time after the first request, or of the log’s clock, such as 14:05 */
+  /** start of the played part: a time after the first request, or of the log’s clock, such as 14:05 */
   from?: number | string;
-  /** end of the replayed part, written like `from` */
+  /** end of the played part, written like `from` */
   until?: number | string;
-  /** speed of the replay: 60 plays an hour in a minute @default 1 */
+  /** speed of the log: 60 plays an hour in a minute @default 1 */
   timeScale?: number;
   /** requests per second, in place of timeScale; without `from` the busiest part is played, repeated if
    * short */
   rate?: number;
-  /** share of the requests that is replayed, picked at random @default 1 */
+  /** share of the requests that is played, picked at random @default 1 */
   sample?: number | string;
   /** how many times the trace is played, end to end @default 1 */
   loops?: number;
@@ -1926,7 +1926,7 @@ type Load = {
   profile?: string;
   /** mean requests per second; by default the trace's times `timeScale` */
   rate?: number;
-  /** speed of the replay: 60 plays an hour in a minute @default 1 */
+  /** speed of the log: 60 plays an hour in a minute @default 1 */
   timeScale?: number;
   /** when the load begins; 0 by default */
   at?: Duration;
