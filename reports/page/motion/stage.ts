@@ -13,8 +13,8 @@ const PANEL_GAP_PX = 28;
 const STACKED_BELOW_PX = 560;
 /** The height available for a panel's nodes, chosen so that the whole picture fits on one screen. */
 const ROOM_PX = { load: { beside: 292, stacked: 240 }, data: { beside: 150, stacked: 120 } };
-/** The tiles give up this much of it where the timeline has to stack requests. */
-const GIVEN_TO_STACKS_PX = 54;
+/** The nodes give up this much of it where the timeline has to stack requests. */
+const GIVEN_TO_STACKS_PX = { load: 54, data: 40 };
 
 /** A node by its id, and the index of the panel that shows it. */
 export interface Selected {
@@ -52,7 +52,7 @@ export function timeDependentParts(reels: readonly Reel[], shot: Shot, widthPx: 
     widthPx: Math.floor((widthPx + PANEL_GAP_PX) / across - PANEL_GAP_PX),
     heightPx:
       ROOM_PX[subject][across < reels.length ? 'stacked' : 'beside'] -
-      (subject === 'load' && showsIncident(reels.map(({ film }) => film)) ? GIVEN_TO_STACKS_PX : 0),
+      (showsIncident(reels.map(({ film }) => clipOf(film, subject))) ? GIVEN_TO_STACKS_PX[subject] : 0),
   };
   const scale = subject === 'data' ? scaleOf(reels.flatMap(({ film }) => film.data ?? [])) : null;
   const panels = reels.map((reel, side) => {
@@ -79,6 +79,8 @@ function formatDataMovement(clip: Clip, atMs: number): Html | null {
   const degraded = clip.degraded[frameAt(clip, atMs)] ?? 0;
   const bytesPerS = clip.movedBytesPerS[frameAt(clip, atMs)] ?? 0;
   if (degraded === 0 && bytesPerS === 0) return null;
-  const lacking = html`<span class="degraded" title="Partitions that lack a replica">${formatNumber(degraded, 9)} degraded</span>`;
-  return html`<span class="moving">${degraded > 0 && lacking} ${bytesPerS > 0 && `${formatBytes(bytesPerS)}/s moving`}</span>`;
+  const lacking = html`<span class="degraded" title="Partitions that lack a replica">
+${formatNumber(degraded, 9)} degraded${bytesPerS > 0 && ','}</span>`;
+  const moving = `${formatBytes(bytesPerS)}/s moving`;
+  return html`<span class="moving">${degraded > 0 && lacking} ${bytesPerS > 0 && moving}</span>`;
 }
