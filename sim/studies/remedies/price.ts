@@ -1,4 +1,7 @@
-import type { FigureChange, Remedy, RunRecord } from '../../record/schema.ts';
+import { mean } from 'simple-statistics';
+import { isLarge } from '../../../reports/compare/statistics/harm/gaps.ts';
+import { findIncident, measureHarm } from '../../../reports/compare/statistics/harm/incident.ts';
+import { type FigureChange, isLatency, type Remedy, type RunRecord } from '../../record/schema.ts';
 import type { Settings } from '../changed-variant.ts';
 import { CACHE_SHARE } from './catalogue.ts';
 import { changeOf, LOSS_NOISE } from './judge.ts';
@@ -43,8 +46,17 @@ export function priceOf(settings: Settings, shown: readonly Pair[], all: readonl
   return {
     machines: { data: added('data'), gateway: added('gateway'), metadata: added('metadata') },
     cacheShare: 'cluster.data.cacheBytes' in settings ? CACHE_SHARE : 0,
-    figures,
+    figures: figures.some(({ figure }) => isLatency(figure)) ? figures : [...figures, ...moreSlowRequests(shown)],
   };
+}
+
+/** Calm time pushes the waits of an incident out of every percentile, so they are counted as well. */
+function moreSlowRequests(pairs: readonly Pair[]): FigureChange[] {
+  const incident = findIncident(pairs.flatMap(({ before, after }) => [before, after]));
+  if (incident === null) return [];
+  const slow = (side: keyof Pair) => Math.round(mean(pairs.map((pair) => measureHarm(pair[side], incident).slow)));
+  const change = { figure: 'slowRequests', before: slow('before'), after: slow('after') };
+  return isLarge('harmed', change.before, change.after) ? [change] : [];
 }
 
 export function meanChange(figure: string, pairs: readonly Pair[]): FigureChange {

@@ -7,6 +7,8 @@ import { named, pasteable } from '../../../answer/lines.ts';
 type Terms = RunRecord['figures'];
 
 const MACHINES = { data: 'data node', gateway: 'gateway', metadata: 'metadata member' };
+/** Figures of a price that records lack. */
+const COUNTED: Terms = { slowRequests: { label: 'Slow requests', unit: 'count', better: 'lower', value: null } };
 /** A line gives this many figures of a price, and the page all. */
 const MAX_PRICED_FIGURES = 2;
 
@@ -90,6 +92,6 @@ function describeFigure(change: FigureChange, terms: Terms): string {
 }
 
 function labelOf({ figure }: FigureChange, terms: Terms): string {
-  const { label = figure, unit } = terms[figure] ?? {};
+  const { label = figure, unit } = terms[figure] ?? COUNTED[figure] ?? {};
   return unit === 'count' || figure === 'attemptsPerRequest' ? `the number of ${inSentence(label)}` : inSentence(label);
 }
