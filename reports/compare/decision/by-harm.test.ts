@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { incident, type Suffering } from '../../testdata/incidents.ts';
 import { nextRound } from '../race.ts';
 import { cellOf, rowOf, scorecard } from '../statistics/scorecard.ts';
+import { chooseUnmetVariant } from '../topics/remedies/subject.ts';
 import { decide } from './decide.ts';
 
 function scored(...made: Parameters<typeof incident>) {
@@ -113,6 +114,23 @@ describe('what the scenario asks for', () => {
     expect(decided({ fair: web(50, 0), shedding: web(10, 9_000) }, { answeredBy: ['web.getP99Ms'] }).best).toEqual([
       'shedding',
     ]);
+  });
+
+  it.each([6, 300])('is not won by the tail of survivors in a run of %i s', (seconds) => {
+    expect(decided({ failing: { ...FAST, lost: 2_000 }, whole: {} }, { answeredBy, seconds }).best).toEqual(['whole']);
+  });
+
+  it('is not met by losing the slow requests, unless an objective allows the losses', () => {
+    const variants = { failing: { ...FAST, lost: 9_000 }, whole: {} };
+    const slo = [{ figure: 'getP99Ms', max: 8 }];
+    expect(decided(variants, { slo })).toMatchObject({ kind: 'nearest', best: [], leaders: ['whole'] });
+    expect(decided(variants, { slo: [...slo, { figure: 'availability', min: 0.8 }] }).best).toEqual(['failing']);
+  });
+
+  it.each([2, 8])('is sought from the variant that answers, under a limit of %i ms', (max) => {
+    const slo = [{ figure: 'getP99Ms', max }];
+    const card = scored({ failing: { ...FAST, lost: 9_000 }, whole: {} }, { slo, seeds: 1 });
+    expect(chooseUnmetVariant({ card, decision: decide(card) })).toBe('whole');
   });
 
   it('is not won by being sent more', () => {

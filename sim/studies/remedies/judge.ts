@@ -1,5 +1,5 @@
 import { mean, sampleStandardDeviation, sum } from 'simple-statistics';
-import { harmedRequests, lostFigureOf } from '../../../reports/compare/answer.ts';
+import { harmedRequests, hasLossObjective, isLossFigure, lostFigureOf } from '../../../reports/compare/answer.ts';
 import { meanOf } from '../../collections.ts';
 import type { ProbeRecord } from '../../experiment/observation/probe.ts';
 import { ln } from '../../math.ts';
@@ -22,7 +22,6 @@ const IMPLIED_AVAILABILITY = 0.999;
 export const LOSS_NOISE = 0.001;
 /** A load without objectives may lose this share of its requests more, which is then the remedy's price. */
 const MAX_LOSS_OF_OTHERS = 0.05;
-const LOSS_FIGURES = /(^|\.)(availability|failed|unknown)$/;
 
 /** An objective without a sample, such as one on puts where all requests read, is missed only if it had one before. */
 export function isMissed(run: Run, { figure, max = Infinity, min = -Infinity }: Objective, untreated = run): boolean {
@@ -35,13 +34,11 @@ export function isMissed(run: Run, { figure, max = Infinity, min = -Infinity }: 
 export function findRejection(run: Run, untreated: RunRecord, objectives: readonly Objective[]): Rejection | null {
   const missed = objectives.find((objective) => isMissed(run, objective, untreated));
   if (missed !== undefined) return { kind: 'misses', seed: run.seed, ...changeOf(missed.figure, [untreated], [run]) };
-  const hasLossObjective = (figure: string) =>
-    objectives.some(
-      (each) => LOSS_FIGURES.test(each.figure) && [figure, 'availability'].includes(lostFigureOf(each.figure)),
-    );
   const lossy = objectives
     .flatMap(({ figure }) => (isLatency(figure) ? lostFigureOf(figure) : []))
-    .find((figure) => !hasLossObjective(figure) && (run.figures[figure]?.value ?? 0) < IMPLIED_AVAILABILITY);
+    .find(
+      (figure) => !hasLossObjective(figure, objectives) && (run.figures[figure]?.value ?? 0) < IMPLIED_AVAILABILITY,
+    );
   if (lossy !== undefined) return { kind: 'loses-requests', seed: run.seed, ...changeOf(lossy, [untreated], [run]) };
   return findDamage(run, untreated, objectives);
 }
@@ -64,7 +61,7 @@ export function findDamage(run: Run, untreated: RunRecord, objectives: readonly 
 /** By how much a change may lower the availability of one load, or of all. */
 function allowedFall(availability: string, objectives: readonly Objective[]): number {
   const own = objectives.filter(({ figure }) => lostFigureOf(figure) === availability);
-  if (own.some(({ figure }) => !LOSS_FIGURES.test(figure))) return LOSS_NOISE;
+  if (own.some(({ figure }) => !isLossFigure(figure))) return LOSS_NOISE;
   // Objectives on losses alone say what a load may lose. The sum of the loads needs no limit beside theirs.
   return own.length > 0 || availability === 'availability' ? Infinity : MAX_LOSS_OF_OTHERS;
 }
@@ -83,7 +80,7 @@ export function distanceOf(run: Run, objectives: readonly Objective[], untreated
     const lost = harmedRequests(run, lostFigureOf(figure));
     if (isLatency(figure)) return ln(1 + excessHarm(measureHarm(run, figure, max ?? null)) + lost);
     if (!isMissed(run, objective, untreated)) return 0;
-    if (LOSS_FIGURES.test(figure)) return ln(1 + lost);
+    if (isLossFigure(figure)) return ln(1 + lost);
     const value = run.figures[figure]?.value ?? Number.MAX_SAFE_INTEGER;
     const limit = min !== undefined && value < min ? min : (max ?? 0);
     return 1 + Math.abs(limit > 0 && value > 0 ? ln(value / limit) : ln(1 + Math.abs(value - limit)));

@@ -1,4 +1,5 @@
 import { isLatency, type RunRecord } from '../../../../sim/record/schema.ts';
+import { lostFigureOf } from '../../statistics/survivors.ts';
 
 /** What a full trial and a probe both know of their clients. */
 interface ClientResults extends Pick<RunRecord, 'operations' | 'figures'> {
@@ -9,12 +10,6 @@ interface ClientResults extends Pick<RunRecord, 'operations' | 'figures'> {
 export function scopeOf(figure: string): { readonly load: string; readonly op: string } {
   const dot = figure.lastIndexOf('.');
   return { load: figure.slice(0, Math.max(0, dot)), op: /^(get|put)/.exec(figure.slice(dot + 1))?.[0] ?? 'all' };
-}
-
-/** The figure under which a record counts the lost requests of the same load. */
-export function lostFigureOf(figure: string): string {
-  const { load } = scopeOf(figure);
-  return load === '' ? 'availability' : `${load}.availability`;
 }
 
 export function isHarmCount(figure: string): boolean {

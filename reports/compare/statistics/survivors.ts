@@ -1,0 +1,34 @@
+import { isLatency, type RunRecord } from '../../../sim/record/schema.ts';
+import type { Trials } from './trials.ts';
+
+/** The availability of the load that a figure is about. */
+export function lostFigureOf(figure: string): string {
+  return figure.replace(/[^.]+$/, 'availability');
+}
+
+export function isLossFigure(figure: string): boolean {
+  return /(^|\.)(availability|failed|unknown)$/.test(figure);
+}
+
+/** Whether an objective says how many requests of this figure's load may be lost. */
+export function hasLossObjective(figure: string, objectives: readonly { readonly figure: string }[]): boolean {
+  const covering = [lostFigureOf(figure), 'availability'];
+  return objectives.some((each) => isLossFigure(each.figure) && covering.includes(lostFigureOf(each.figure)));
+}
+
+/**
+ * Whether a trial meets an objective on latency only with its survivors: rivals answer more requests than the
+ * percentile may leave out, and all of those miss it.
+ */
+export function meetsByLosing(record: RunRecord, trials: Trials): boolean {
+  const { slo } = record.scenario;
+  const rivals = trials.variants.flatMap((variant) => trials.at(variant, record.seed) ?? []);
+  const read = ({ figures }: RunRecord, figure: string) => figures[figure]?.value ?? Number.NaN;
+  return slo.some(({ figure, max = Infinity }) => {
+    if (!isLatency(figure) || hasLossObjective(figure, slo)) return false;
+    const leftOut = 1 - Number(`0.${/P(\d+)[a-z]+$/i.exec(figure)?.[1]}`);
+    const answered = (run: RunRecord) => read(run, lostFigureOf(figure));
+    const answering = rivals.filter((rival) => answered(rival) - answered(record) > leftOut);
+    return answering.length > 0 && answering.every((rival) => read(rival, figure) > max);
+  });
+}
