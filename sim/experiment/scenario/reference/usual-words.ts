@@ -38,6 +38,12 @@ export const FIELD_WORDS: readonly UsualWord[] = [
   { words: 'override', means: ['set'] },
   { words: 'vnodes, tokens', means: ['virtualNodes'] },
   { words: 'until, end, stop, recover', means: ['at'], remark: 'an end is given as a duration', isLoose: true },
+  {
+    words: 'read, write, get, put',
+    means: ['mix'],
+    remark: 'the shares of operations are a mix, such as `mix: { get: 90%, put: 10% }`',
+    isLoose: true,
+  },
   { words: 'count', means: ['target'], remark: 'the target names the nodes', isLoose: true },
   {
     words: 'batch, parallel, concurrency, max unavailable',

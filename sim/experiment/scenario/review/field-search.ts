@@ -93,7 +93,7 @@ export function nearestSettings(search: Search): Found {
   );
   if (local !== undefined) return { places: [], remark: local.remark };
   const [named] = readingsOf(search);
-  if (named !== undefined) return { places: named.places.slice(0, MAX_OFFERS), isNamed: true };
+  if (named !== undefined) return { places: named.places.slice(0, MAX_OFFERS), remark: named.remark, isNamed: true };
   const [usual] = usualWordsIn(search.name, SETTING_WORDS);
   const related = usual === undefined ? [] : placesOf(usual, search.settings, search);
   if (usual?.rest.length === 0 && related.length > 0)

@@ -1,5 +1,7 @@
 import { isObject } from '../../../input/fields.ts';
 import { UNLIMITED } from '../../schema/backfill-rate.ts';
+import { plainUnit } from '../file/quantities.ts';
+import type { Schema } from '../reference/schema-parts.ts';
 import { isVariant } from './draft.ts';
 import { choicesOf, dotted, formsOf, groupAt, nameOf, type Place, takes } from './outline.ts';
 
@@ -22,11 +24,22 @@ export function inRightForm(place: Place): unknown {
   return value === true && group?.properties !== undefined && group.required === undefined ? {} : value;
 }
 
-/** Whether a value is of the sort that a place takes: a group, a list, a switch, a number or a text. */
+/** Whether a place takes a value. The contents of a group or a list, and the name of a choice, are reviewed later. */
 export function fits(place: Place): boolean {
   const value = inRightForm(place);
   if (Array.isArray(value)) return takes(place.schema, 'array');
-  return value !== null && takes(place.schema, typeof value);
+  if (value === null || !takes(place.schema, typeof value)) return false;
+  if (typeof value === 'object' || choicesOf(place.schema).length > 0) return true;
+  const unit = plainUnit(dotted(place.path));
+  if (typeof value === 'string' && unit !== undefined) return unit.read(value) !== undefined;
+  return formsOf(place.schema).some((form) => form.type && takes(form, typeof value) && allows(form, value));
+}
+
+function allows(form: Schema, value: unknown): boolean {
+  const { minimum = -Infinity, maximum = Infinity, pattern = '' } = form;
+  const listed = form.const === undefined ? form.enum : [form.const];
+  if (listed !== undefined) return listed.some((each) => each === value);
+  return typeof value === 'number' ? value >= minimum && value <= maximum : new RegExp(pattern).test(String(value));
 }
 
 /** Variants and loads are groups by name, where other tools have lists. */

@@ -55,6 +55,8 @@ describe('an unknown name', () => {
       { metadata: { lease: '9s' } },
     ],
     ['traffic: { web: { rate: 5 } }', 'traffic', { loads: { web: { rate: 5 } } }],
+    ['traffic: { keys: { zipf: 1.2 } }', 'traffic/keys/popularity', { kind: 'zipf', exponent: 1.2 }],
+    ['traffic: { keys: { hotSet: { share: 0.9 } } }', 'traffic/keys/popularity', { kind: 'hot-set', share: 0.9 }],
     ['slo: { get: { p99: 5ms } }', 'slo/getP99Ms', '5ms'],
     ['sweep: { replicas: [2, 3] }', 'sweep/cluster.replication', [2, 3]],
   ])('in `%s` is corrected at %s', (line, path, value) => {
@@ -67,6 +69,10 @@ describe('an unknown name', () => {
     'cluster: { cacheTtl: 5s }',
     'cluster: { data: { count: 6 }, nodes: 9 }',
     'cluster: { gateways: { lossRate: 0.1 } }',
+    'traffic: { reads: 90% }',
+    'traffic: { keys: { zipf: steep } }',
+    'cluster: { retries: 0 }',
+    'cluster: { timeout: 5mb }',
     'constructor: 1',
   ])('in `%s` gets no correction, which would change the question', (line) => {
     expect(misnomerIn(line)).toMatchObject({ kind: 'unknown-field', corrections: [] });
@@ -140,6 +146,14 @@ describe('one run', () => {
       'a.yaml:5:5: traffic.phases.0: unknown field start; write `at: 1s` (start of the phase)',
       'a.yaml:6:5: traffic.phases.0.share: found 2; accepted: a number from 0 to 1',
     ]);
+  });
+
+  it.each([
+    ['variants: { a: { cluster: { rebalancer: { bandwidth: 1MB/s } } } }', ['transfers.bytesPerSecond: 1MB/s']],
+    ['variants: [{ name: a, lb: random }, { name: b }]', ['`variants: { a: …, b: {} }`', '`balancer: random`']],
+    ['faults: [{ type: hot-key, at: 1s, share: 0.5 }]', ['kind: hot-key']],
+  ])('gives only the final correction of `%s`, and gives it once', async (line, advice) => {
+    expect(await errorsOf(CLUSTER, TRAFFIC, line)).toEqual(advice.map((words) => expect.stringContaining(words)));
   });
 
   it('counts a failure log as one entry', async () => {

@@ -1,8 +1,10 @@
+import { mapValues } from '../../../collections.ts';
+import { isObject } from '../../../input/fields.ts';
 import { isUserError } from '../../user-error.ts';
 import { Draft, withValue } from './draft.ts';
 import { firstMisnomers } from './misnomers.ts';
 import type { Misnomer, Mistake, Refusal } from './mistake.ts';
-import { isWithin, type Path } from './outline.ts';
+import { dotted, isWithin, type Path } from './outline.ts';
 import { isConsequence, refusalOf } from './refusals.ts';
 
 /**
@@ -57,7 +59,19 @@ function correctNames(draft: Draft): Finding[] {
       draft.prune(path.slice(0, -1));
     }
   }
-  return findings.map((finding) => withLaterCorrections(finding, draft));
+  return findings.flatMap((finding, i) => {
+    const later = findings.slice(i + 1);
+    return isSuperseded(finding, later, draft) ? [] : withLaterCorrections(finding, later, draft);
+  });
+}
+
+/** Whether later corrections have moved all of a corrected value on, so that it never belonged there. */
+function isSuperseded({ corrections: [first] }: Misnomer, later: readonly Misnomer[], draft: Draft): boolean {
+  if (first === undefined) return false;
+  const isEmptied = draft.at(first.path) === undefined;
+  return later
+    .filter(({ path, corrections: [next] }) => next !== undefined && !isWithin(next.path, path))
+    .some(({ path }) => isWithin(first.path, path) || (isEmptied && isWithin(path, first.path)));
 }
 
 /** A value that is corrected twice needs one line, since that shows the final result. */
@@ -67,11 +81,18 @@ function isSameAdvice(a: Finding & Misnomer, b: Finding & Misnomer): boolean {
   return placesOf(a) === placesOf(b);
 }
 
-/** A correction is shown with the corrections within it, so that it can be pasted. */
-function withLaterCorrections(finding: Finding & Misnomer, draft: Draft): Finding {
+/**
+ * A correction is shown with the corrections within it, so that it can be pasted. Of a list of variants, those
+ * that have lines of their own are left out.
+ */
+function withLaterCorrections(finding: Finding & Misnomer, later: readonly Misnomer[], draft: Draft): Finding {
   const [first, ...others] = finding.corrections;
   if (first === undefined || draft.gaps.some((gap) => isWithin(first.path, gap))) return finding;
-  return { ...finding, corrections: [{ ...first, value: draft.at(first.path) ?? first.value }, ...others] };
+  const whole = draft.at(first.path) ?? first.value;
+  const hasLine = (name: string) => later.some(({ path }) => isWithin(path, [...first.path, name]));
+  const isRegrouped = finding.kind === 'wrong-form' && isObject(whole) && dotted(first.path) === 'variants';
+  const value = isRegrouped ? mapValues(whole, (item, name) => (hasLine(name) ? '…' : item)) : whole;
+  return { ...finding, corrections: [{ ...first, value }, ...others] };
 }
 
 async function refusalsOf(draft: Draft, refused: Refused): Promise<Refusal[]> {

@@ -2,9 +2,20 @@ import { isObject } from '../../../input/fields.ts';
 import { families } from '../../schema/scenario-schema.ts';
 import { CHOICE_WORDS, usualWordsIn } from '../reference/usual-words.ts';
 import { isSameName, misspelt, rankedByWords, wordsOf } from '../reference/words.ts';
-import { MAX_OFFERS } from './field-search.ts';
+import { MAX_OFFERS, type Search } from './field-search.ts';
+import { fits } from './forms.ts';
 import type { Correction, Misnomer } from './mistake.ts';
-import { type Choice, childOf, choicesOf, nameOf, type Place, settingsBelow, topOf } from './outline.ts';
+import {
+  type Choice,
+  childOf,
+  choicesOf,
+  fieldsOf,
+  isWithin,
+  nameOf,
+  type Place,
+  settingsBelow,
+  topOf,
+} from './outline.ts';
 
 /** Words that only say what a fault strikes, as in `zone-outage`. Its target says that. */
 const SUBJECTS = wordsOf(
@@ -67,6 +78,27 @@ export function meantChoices(found: string, choices: readonly Choice[]): Meant[]
     misspelt(found, choices, ({ name }) => name),
   ];
   return likeliestFirst.find((meant) => meant.length > 0) ?? [];
+}
+
+/** Reads a field as a kind or an algorithm, as in `zipf: 1.2`. Returns the free settings that have it, filled in. */
+export function choicesNamedBy({ name, value, group, settings }: Search): Place[] {
+  const free = settings.filter((place) => place.value === undefined && isWithin(place.path, group));
+  return free.flatMap((place) =>
+    meantChoices(name, choicesOf(place.schema)).flatMap((choice) => {
+      const bare = { [choice.tag]: choice.name };
+      const fields = fieldsOf({ ...place, value: bare }).filter((field) => nameOf(field) !== choice.tag);
+      const chosen = { ...bare, ...asFields(value, fields) };
+      const isComplete = (choice.form.required ?? []).every((field) => field in chosen);
+      const isUsed = value === true || Object.keys(chosen).length > 1;
+      return isComplete && isUsed ? { ...place, value: chosen } : [];
+    }),
+  );
+}
+
+/** A bare value can only mean a choice's single field. */
+function asFields(value: unknown, [only, ...others]: readonly Place[]): object {
+  if (isObject(value)) return value;
+  return only !== undefined && others.length === 0 && fits({ ...only, value }) ? { [nameOf(only)]: value } : {};
 }
 
 /** Where else such a name may belong: an entry among the faults or the phases, an algorithm in another family. */

@@ -16,6 +16,7 @@ import {
   type Place,
   settingsBelow,
 } from './outline.ts';
+import { choicesNamedBy } from './unknown-choices.ts';
 
 /** The settings of the cluster that a variant names without `set`. */
 const OF_VARIANT = [...families, 'code'].map((name) => `cluster.${name}`);
@@ -41,6 +42,9 @@ export function unknownField(top: Place, group: Place, name: string, value: unkn
       .filter((place) => canTake(place, group, value))
       .map((place) => correctionTo(place, path, value));
     if (corrections.length > 0) return [{ ...about, path, corrections, remark }];
+    const chosen = group.path[0] === 'sweep' ? [] : choicesNamedBy(search);
+    if (chosen.length > 0)
+      return [{ ...about, path, corrections: chosen.map((place) => correctionTo(place, path, place.value)) }];
     const parts = isObject(value)
       ? Object.entries(value).flatMap(([key, inner]) => explain([...steps, key], inner))
       : [];
