@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { sampleStudy } from '../testdata/study.ts';
-import { studyPage } from './study.ts';
+import { studyPage, studyTable } from './study.ts';
 
 const bodyOf = (page: string) => page.slice(page.indexOf('<body>'));
 
@@ -19,6 +19,10 @@ describe('the page of a study', () => {
     expect(over?.length).toBeGreaterThan(0);
     const [, outlines = ''] = /<path class="over" d="([^"]*)"/.exec(await studyPage(study)) ?? [];
     expect(outlines.match(/M/g)).toHaveLength(over?.length ?? 0);
+  });
+
+  it('leaves out a table without rows', () => {
+    expect(studyTable({ head: ['disk'], rows: [] }).text).toBe('');
   });
 
   it('links only to sections that it has', async () => {

@@ -82,6 +82,7 @@ function commandBlock(title: string, lines: readonly string[]): Html {
 
 /** A study's table. On a phone each row becomes a list of labelled cells, so that no figure is cut off. */
 export function studyTable({ head, rows }: Study['table']): Html {
+  if (rows.length === 0) return html``;
   const cell = (text: string, i: number) =>
     i === 0 ? html`<th>${text}</th>` : html`<td data-label="${head[i]}">${text}</td>`;
   return html`<div class="scroll" tabindex="0"><table class="study">

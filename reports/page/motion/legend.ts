@@ -12,6 +12,9 @@ import { colourClassOf, type Reel } from './scene.ts';
 /** The text of each mark, by its class; false for a mark that does not occur. */
 type Marks = Readonly<Record<string, string | false>>;
 
+/** These marks get a swatch for each variant that is shown. */
+const IN_VARIANT_COLOUR = ['kept', 'gained', 'done'];
+
 /** The legend of the cluster picture. It lists only the marks that occur in these films. */
 export function playerLegend(reels: readonly Reel[], subject: Subject): Html {
   const films = reels.map(({ film }) => film);
@@ -21,8 +24,7 @@ export function playerLegend(reels: readonly Reel[], subject: Subject): Html {
     objective: marks['objective'] || (clips.some(({ clients }) => clients.objectiveMs !== null) && 'objective'),
     ...requestMarks(clips),
   };
-  const last = reels.at(-1);
-  return legendOf({ ...marks, ...shared }, notes, last && colourClassOf(last, reels.length - 1));
+  return legendOf({ ...marks, ...shared }, notes, reels.map(colourClassOf));
 }
 
 function requestMarks(clips: readonly Clip[]): Marks {
@@ -36,11 +38,13 @@ function requestMarks(clips: readonly Clip[]): Marks {
   };
 }
 
-export function legendOf(marks: Marks, notes: readonly (string | false)[], colour = colourClass(BLUE)): Html {
-  const entries = Object.entries(marks).map(
-    ([mark, text]) => text && html`<span><i class="mark-${mark}"></i>${text}</span>`,
-  );
-  return html`<p class="marks ${colour}">${entries}${notes.map((note) => note && html`<span>${note}</span>`)}</p>`;
+export function legendOf(marks: Marks, notes: readonly (string | false)[], colours = [colourClass(BLUE)]): Html {
+  const swatches = (mark: string) =>
+    IN_VARIANT_COLOUR.includes(mark)
+      ? colours.map((colour) => html`<i class="mark-${mark} ${colour}"></i>`)
+      : html`<i class="mark-${mark}"></i>`;
+  const entries = Object.entries(marks).map(([mark, text]) => text && html`<span>${swatches(mark)}${text}</span>`);
+  return html`<p class="marks">${entries}${notes.map((note) => note && html`<span>${note}</span>`)}</p>`;
 }
 
 function loadLegend(films: readonly Film[]): { marks: Marks; notes: (string | false)[] } {

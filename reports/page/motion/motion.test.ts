@@ -5,6 +5,7 @@ import { incident } from '../../testdata/incidents.ts';
 import { type SyntheticOptions, syntheticComparison } from '../../testdata/synthetic.ts';
 import { type Film, filmOf } from './film.ts';
 import { floorPlan } from './floor-plan.ts';
+import { legendOf } from './legend.ts';
 import { openingShot, restingMs, subjectOfFigure } from './moments.ts';
 import { nodeCard } from './node-card.ts';
 import { sceneAt } from './scene.ts';
@@ -199,4 +200,9 @@ it('gives a node its own decisions, and the command that stops at the moment', (
   const card = nodeCard(decided, 'data-1', { subject: 'load', atMs: 12_500 })?.text;
   expect(card).toContain('<li>1 s: health, data-1: gray; slow</li><li>Next, at 90 s');
   expect(card).toContain(`${record.command} --at 12.5s`);
+});
+
+it('shows a mark in the colour of each variant, if it is drawn so', () => {
+  const { text } = legendOf({ gained: 'gained', fair: 'fair share' }, [], ['v0', 'v1']);
+  expect(text.match(/mark-[^"]+/g)).toEqual(['mark-gained v0', 'mark-gained v1', 'mark-fair']);
 });

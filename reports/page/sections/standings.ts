@@ -1,6 +1,6 @@
 import { shorten } from '../../answer/format.ts';
 import {
-  describeConsistentLoss,
+  describeConsistentGap,
   formatDifference,
   formatMean,
   placeOf,
@@ -55,7 +55,7 @@ function standingCell(row: ScorecardRow, variant: string): Html {
   const rank = place === null ? null : html`<span class="place">${place}. </span>`;
   const delta = isPartial
     ? `a sample on ${cell.samples} of ${cell.trials} seeds`
-    : (describeConsistentLoss(cell, row) ?? formatDifference(cell, row));
+    : (describeConsistentGap(cell, row) ?? formatDifference(cell, row));
   const value = html`<span class="value">${rank}${formatMean(cell, row.unit)}</span>`;
   return html`<td class="${cell.judgement}">${value}<span class="delta">${delta}</span></td>`;
 }

@@ -24,3 +24,8 @@ it.each([
 it('says nothing of a calm run, or of a tail that was always there', () => {
   expect(answered({ calm: {}, tailed: { alwaysSlow: 20 } })[1]).toBeUndefined();
 });
+
+it('leaves the amount to the price, if that gives it', () => {
+  const variants = { gentle: {}, fast: { getP99Ms: 5, slow: 400 } };
+  expect(answered(variants, { answeredBy: ['getP99Ms'] })[1]).toMatch(/^with fast, some requests are slow from 3 s/);
+});

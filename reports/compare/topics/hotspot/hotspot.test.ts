@@ -58,7 +58,7 @@ it('names key, nodes, cost and remedy, and takes less traffic for no remedy', ()
   expect([headline, ...why]).toEqual([
     'Use cache',
     'get p99 is 30 ms with cache, against 90 ms with doubled',
-    'the key logo.png draws 50 % of the requests: osd.0 is 80 % busy, the other nodes 20 % (doubled, seed 2)',
+    'the key logo.png draws 50 % of the requests: osd.0 is 80 % busy, the other nodes 20 % (with doubled, seed 2)',
   ]);
   expect(more).toContain('Get p99 is 90 ms with doubled, against 20 ms with the traffic of "today"');
 });

@@ -155,9 +155,7 @@ describe('the answer of a long run', () => {
   it('names the limit where it does not fit', () => {
     const { obstacle } = stuck.longRun;
     expect(describeOutcome(stuck)).toBe('With host store4 (2 disks) drained, it does not fit: 2.4 TB moved, 4 TB left');
-    expect(obstacle && describeObstacle(obstacle, stuck.longRun)).toContain(
-      '107 % full; the limit is Ceph’s backfill-full',
-    );
+    expect(obstacle && describeObstacle(obstacle, stuck.longRun)).toContain('107 % full, above Ceph’s backfill-full');
     expect(describeDiskFill(stuck.longRun)[0]).not.toContain('fits');
   });
 

@@ -11,6 +11,8 @@ const MACHINES = { data: 'data node', gateway: 'gateway', metadata: 'metadata me
 const COUNTED: Terms = { slowRequests: { label: 'Slow requests', unit: 'count', better: 'lower', value: null } };
 /** A line gives this many figures of a price, and the page all. */
 const MAX_PRICED_FIGURES = 2;
+/** What the search looks at for a price. */
+const CHECKED = 'the remedy’s availability, latency, goodput, attempts or moves';
 
 export const finding = defineFindings({
   unsearched: {
@@ -61,7 +63,7 @@ export function describePrice({ price, overload }: Remedy, terms: Terms, maxFigu
     ...(price.cacheShare > 0 ? [`memory for ${formatPercent(price.cacheShare)} of the data`] : []),
     ...price.figures.slice(0, maxFigures).map((change) => describeFigure(change, terms)),
   ];
-  return parts.join('; ') || `none found for the remedy, even ${traffic}`;
+  return parts.join('; ') || `none found in ${CHECKED}, nor in availability ${traffic}`;
 }
 
 export function describeRejection(rejection: Rejection, terms: Terms): string {
