@@ -22,7 +22,7 @@ export interface Standings {
 
 /** Ranks the variants of a comparison; null where they are few enough to be read side by side. */
 export function rankManyVariants(card: Scorecard, recommended: readonly string[] = []): Standings | null {
-  if (card.variants.length <= MAX_SIDE_BY_SIDE) return null;
+  if (!hasStandings(card)) return null;
   const headlines = card.rows.filter((row) => row.headline !== null);
   const first = pickRankingRow(headlines);
   if (first === undefined) return null;
@@ -83,13 +83,15 @@ export function remarkOnVariant(variant: string, { fitness, dropped, rows }: Sco
  */
 export function placeOf({ rankedBy: own }: ScorecardCell, { cells, better }: ScorecardRow): number | null {
   if (own === null || cells.every(({ atLeast, mean }) => atLeast || mean === null)) return null;
-  const others = cells.flatMap(({ rankedBy }) => rankedBy ?? []);
-  return 1 + others.filter((other) => (better === 'lower' ? other < own : other > own)).length;
+  const isAhead = (other: number) => (better === 'lower' ? other < own : other > own);
+  return 1 + cells.filter(({ rankedBy }) => rankedBy !== null && isAhead(rankedBy)).length;
 }
 
 function variantsByPlace(row: ScorecardRow): readonly string[] {
-  const place = (cell: ScorecardCell) => placeOf(cell, row) ?? row.cells.length + 1;
-  return [...row.cells].sort((a, b) => place(a) - place(b)).map(({ variant }) => variant);
+  return row.cells
+    .map((cell) => ({ variant: cell.variant, place: placeOf(cell, row) ?? row.cells.length + 1 }))
+    .sort((a, b) => a.place - b.place)
+    .map(({ variant }) => variant);
 }
 
 /**
@@ -106,5 +108,9 @@ function pickRankingRow(rows: readonly ScorecardRow[]): ScorecardRow | undefined
 
 /** Whether the question is how the baseline ranks among the others, rather than which variant is best. */
 export function asksForBaselineRank(card: Scorecard): boolean {
-  return (card.asksForOwn && card.variants.length > 2) || rankManyVariants(card) !== null;
+  return (card.asksForOwn && card.variants.length > 2) || hasStandings(card);
+}
+
+function hasStandings({ variants, rows }: Scorecard): boolean {
+  return variants.length > MAX_SIDE_BY_SIDE && rows.some(({ headline }) => headline !== null);
 }
