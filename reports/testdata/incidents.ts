@@ -61,6 +61,10 @@ function suffer(record: RunRecord, suffering: Suffering, seconds: number): RunRe
     ...record,
     variant: { ...record.variant, settings },
     operations: [],
+    harmed: [
+      { figure: 'availability', requests: lost, causes: [] },
+      { figure: 'getP99Ms', requests: slow + seconds * alwaysSlow, causes: [] },
+    ].filter(({ requests }) => requests > 0),
     buckets: { widthMs: 1_000, count: seconds },
     sent: { disturbedAtMs: 1_000 * FAULT_S, isClosedLoop: false, groups: [group], unanswered: buckets.map(() => 0) },
     ...(outageMs > 0 && { outage: { fromMs: 1_000 * FAULT_S, toMs: 1_000 * FAULT_S + outageMs, ok: 0 } }),

@@ -120,6 +120,30 @@ describe('what the scenario asks for', () => {
     expect(decided({ failing: { ...FAST, lost: 2_000 }, whole: {} }, { answeredBy, seconds }).best).toEqual(['whole']);
   });
 
+  it.each([6, 300])('is not won by the median of survivors in a run of %i s', (seconds) => {
+    const median = (ms: number, lost: number) => (seed: number) => ({ lost, figures: { getP50Ms: ms + seed / 100 } });
+    const variants = { failing: median(5, 2_000), whole: median(10, 0) };
+    expect(decided(variants, { answeredBy: ['getP50Ms'], seconds }).best).toEqual(['whole']);
+  });
+
+  it.each([6, 300])('has no winner while a large loss is unclear, in a run of %i s', (seconds) => {
+    const failing = (seed: number) => ({ ...FAST, lost: seed === 1 ? 5_000 : 0 });
+    expect(decided({ failing, whole: {} }, { answeredBy, seconds }).best).toEqual([]);
+    expect(decided({ failing, whole: {}, twin: {} }, { answeredBy, seconds, own: ['failing'] }).best).toEqual([]);
+  });
+
+  it.each([6, 15])('is not met by losing what a rival answers late, in a run of %i s', (seconds) => {
+    const options = { slo: [{ figure: 'getP99Ms', max: 8 }], seconds };
+    const fitWith = (lost: number) =>
+      scored({ hasty: { ...FAST, lost, slow: 500 }, whole: { slow: 1_600 } }, options).fitness.fit;
+    expect([fitWith(1_100), fitWith(8)]).toEqual([[], ['hasty']]);
+  });
+
+  it.each([6, 300])('does not have the latency of survivors as its price, in a run of %i s', (seconds) => {
+    const { best, caveats } = decided({ failing: { ...FAST, lost: 2_000 }, whole: {} }, { seconds });
+    expect([best, caveats.filter(({ kind }) => kind === 'price')]).toEqual([['whole'], []]);
+  });
+
   it('is not met by losing the slow requests, unless an objective allows the losses', () => {
     const variants = { failing: { ...FAST, lost: 9_000 }, whole: {} };
     const slo = [{ figure: 'getP99Ms', max: 8 }];

@@ -1,4 +1,5 @@
 import { isLatency, type RunRecord } from '../../../sim/record/schema.ts';
+import { isLarge } from './harm/gaps.ts';
 import type { Trials } from './trials.ts';
 
 /** The availability of the load that a figure is about. */
@@ -18,7 +19,7 @@ export function hasLossObjective(figure: string, objectives: readonly { readonly
 
 /**
  * Whether a trial meets an objective on latency only with its survivors: rivals answer more requests than the
- * percentile may leave out, and all of those miss it.
+ * percentile may leave out, or answer late what it loses, and all of those miss it.
  */
 export function meetsByLosing(record: RunRecord, trials: Trials): boolean {
   const { slo } = record.scenario;
@@ -28,7 +29,18 @@ export function meetsByLosing(record: RunRecord, trials: Trials): boolean {
     if (!isLatency(figure) || hasLossObjective(figure, slo)) return false;
     const leftOut = 1 - Number(`0.${/P(\d+)[a-z]+$/i.exec(figure)?.[1]}`);
     const answered = (run: RunRecord) => read(run, lostFigureOf(figure));
-    const answering = rivals.filter((rival) => answered(rival) - answered(record) > leftOut);
+    const answering = rivals.filter(
+      (rival) => answered(rival) - answered(record) > leftOut || answersLate(rival, record, figure),
+    );
     return answering.length > 0 && answering.every((rival) => read(rival, figure) > max);
   });
+}
+
+/** Whether a trial loses far more requests than a rival, and about as many as it keeps from being slow, or more. */
+function answersLate(rival: RunRecord, record: RunRecord, latency: string): boolean {
+  const count = ({ harmed }: RunRecord, figure: string) =>
+    harmed?.find((each) => each.figure === figure)?.requests ?? 0;
+  const lost = (run: RunRecord) => count(run, lostFigureOf(latency));
+  const spared = count(rival, latency) - count(record, latency);
+  return isLarge('lost', lost(rival), lost(record)) && !isLarge('harmed', lost(record) - lost(rival), spared);
 }
