@@ -33,6 +33,9 @@ const triedChangeSchema = changeSchema.extend({
   rejection: rejectionSchema.nullable(),
 });
 
+/** Figures that only a price has: the requests that are answered after a long wait. A bin ends at each limit. */
+export const STALLS = [1, 4, 16].map((seconds) => ({ figure: `requestsOver${seconds}s`, overMs: 1_000 * seconds }));
+
 const remedySchema = changeSchema.extend({
   variant: z.string(),
   figures: z.array(figureChangeSchema).describe('of the missed objectives: means over the seeds of the comparison'),

@@ -5,7 +5,7 @@ import type { Rejection, Remedy } from '../../record/schema.ts';
 import { setArguments, writtenName } from '../changed-variant.ts';
 import { type Candidate, optionsText } from './candidates.ts';
 import { findRejection, headroomOf } from './judge.ts';
-import { OVERLOAD_FACTOR } from './overload.ts';
+import { judgeOverload } from './losses.ts';
 import { meanChange, type Pair, priceOf } from './price.ts';
 import type { Problem } from './problem.ts';
 import type { Trials } from './trials.ts';
@@ -15,8 +15,6 @@ const FRESH_SEEDS = 3;
 const FRESH_SEEDS_IF_CLOSE = 9;
 /** Standard deviations between a figure and its limit: below the first a call is close, below the second narrow. */
 const HEADROOM = { clear: 5, enough: 2.5 };
-/** Under overload, a change is worse if it loses this many times the requests, and this share of all on top. */
-const OVERLOAD_LOSS = { factor: 1.1, share: 0.01 };
 /** A fault that touches fewer requests than this on one seed may touch none on another. */
 const FEW_EFFECTS = 20;
 
@@ -48,7 +46,6 @@ export async function confirm(candidate: Candidate, problem: Problem, trials: Tr
   }
   const shown = pairs.filter(({ after }) => own.includes(after.seed));
   const { before, after } = await trials.underOverload(set);
-  const isWorse = 1 - after > OVERLOAD_LOSS.factor * (1 - before) + OVERLOAD_LOSS.share;
   return {
     changes,
     set,
@@ -58,7 +55,7 @@ export async function confirm(candidate: Candidate, problem: Problem, trials: Tr
     seeds: pairs.map((pair) => pair.after.seed).sort((a, b) => a - b),
     isNarrow: headroom() < HEADROOM.enough,
     price: priceOf(settings, shown, pairs),
-    overload: { factor: OVERLOAD_FACTOR, before, after, isWorse },
+    overload: judgeOverload(before, after),
   };
 }
 

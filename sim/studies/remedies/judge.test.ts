@@ -13,12 +13,21 @@ beforeAll(() => {
   ];
 });
 
-function run(values: Record<string, number>, bytesInTraffic = 0): RunRecord {
+function run(values: Record<string, number>, bytesInTraffic = 0, sent = 1_000): RunRecord {
   const figures = mapValues(
     { getP99Ms: 50, availability: 1, ...values },
     (value) => ({ label: '', unit: 'ms', better: 'lower', value }) as const,
   );
-  return { ...record, figures, ledger: { ...record.ledger, movedBytes: { repair: [bytesInTraffic] } } };
+  const harmed = Object.entries(values)
+    .filter(([figure]) => figure.endsWith('availability'))
+    .map(([figure, share]) => ({ figure, requests: Math.round(sent * (1 - share)), causes: [] }));
+  return {
+    ...record,
+    operations: [],
+    harmed,
+    figures,
+    ledger: { ...record.ledger, movedBytes: { repair: [bytesInTraffic] } },
+  };
 }
 
 it.each([
@@ -30,6 +39,12 @@ it.each([
 ])('judges a change that meets a latency and %s', (_what, before, after, limits, kind) => {
   const objectives = [FAST, ...limits.map((min) => ({ figure: 'availability', min }))];
   expect(findRejection(run({ availability: after }), run({ availability: before }), objectives)?.kind).toBe(kind);
+});
+
+it.each([5_000, 500_000])('rejects a change that loses 50 of %i requests, but not one that loses 2', (sent) => {
+  const losing = (lost: number) =>
+    findRejection(run({ availability: 1 - lost / sent }, 0, sent), run({}), [FAST])?.kind;
+  expect([losing(50), losing(2)]).toEqual(['loses-requests', undefined]);
 });
 
 it('lets another tenant lose a few requests, and many only if its objective allows that', () => {

@@ -12,14 +12,13 @@ import {
   type RunRecord,
 } from '../../record/schema.ts';
 import { measureHarm } from '../causes/measured-harm.ts';
+import { losesMore } from './losses.ts';
 
 export type Objective = RunRecord['scenario']['slo'][number];
 export type Run = ProbeRecord | RunRecord;
 
 /** A percentile leaves out lost requests, so an objective on latency implies this availability. */
 const IMPLIED_AVAILABILITY = 0.999;
-/** A fall of availability that is taken for chance. */
-export const LOSS_NOISE = 0.001;
 /** A load without objectives may lose this share of its requests more, which is then the remedy's price. */
 const MAX_LOSS_OF_OTHERS = 0.05;
 
@@ -48,9 +47,8 @@ export function findDamage(run: Run, untreated: RunRecord, objectives: readonly 
   const { seed } = run;
   const shed = Object.keys(run.figures)
     .filter((figure) => figure === lostFigureOf(figure))
-    .map((figure) => changeOf(figure, [untreated], [run]))
-    .findLast(({ figure, before, after }) => (after ?? 0) < (before ?? 0) - allowedFall(figure, objectives));
-  if (shed !== undefined) return { kind: 'loses-requests', seed, ...shed };
+    .findLast((figure) => losesTooMany(figure, run, untreated, objectives));
+  if (shed !== undefined) return { kind: 'loses-requests', seed, ...changeOf(shed, [untreated], [run]) };
   const violated = run.checks.find((check) => isViolated(check) && check.id !== 'faults-fired');
   if (violated !== undefined) return { kind: 'violates', seed, check: violated.id };
   const hasMoved = (untreated.figures['bytesMoved']?.value ?? 0) > 0;
@@ -58,12 +56,14 @@ export function findDamage(run: Run, untreated: RunRecord, objectives: readonly 
   return postpones ? { kind: 'postpones', seed } : null;
 }
 
-/** By how much a change may lower the availability of one load, or of all. */
-function allowedFall(availability: string, objectives: readonly Objective[]): number {
+/** Whether a change loses more requests of one load, or of all, than it may. */
+function losesTooMany(availability: string, run: Run, untreated: Run, objectives: readonly Objective[]): boolean {
   const own = objectives.filter(({ figure }) => lostFigureOf(figure) === availability);
-  if (own.some(({ figure }) => !isLossFigure(figure))) return LOSS_NOISE;
+  if (own.some(({ figure }) => !isLossFigure(figure))) return losesMore(availability, [untreated], [run]);
   // Objectives on losses alone say what a load may lose. The sum of the loads needs no limit beside theirs.
-  return own.length > 0 || availability === 'availability' ? Infinity : MAX_LOSS_OF_OTHERS;
+  if (own.length > 0 || availability === 'availability') return false;
+  const { before, after } = changeOf(availability, [untreated], [run]);
+  return (after ?? 0) < (before ?? 0) - MAX_LOSS_OF_OTHERS;
 }
 
 /** The share of the moved bytes that arrived while clients could feel them. */

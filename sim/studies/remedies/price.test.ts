@@ -6,7 +6,26 @@ it.each([
   [200, [{ figure: 'slowRequests', before: 0, after: 200 }]],
   [3, []],
 ])('prices %i slow requests that calm time hides from the p99', (slow, figures) => {
-  const [before, after] = incident({ before: { lost: 200 }, after: { slow } }, { seeds: 1, seconds: 60 }).records;
+  const [before, after] = incident(
+    { before: { lost: 200 }, after: { slow, slowMs: 300 } },
+    { seeds: 1, seconds: 60 },
+  ).records;
   const pairs = before && after ? [{ before, after }] : [];
   expect(priceOf({}, pairs, pairs).figures).toEqual(figures);
+});
+
+it.each([6, 300])('prices longer stalls and the losses of another load in a run of %i s', (seconds) => {
+  const suffering = (slowMs: number, lost: number) => ({
+    slow: 200,
+    slowMs,
+    figures: { 'batch.availability': 1 - lost / (1_000 * seconds) },
+  });
+  const variants = { before: suffering(2_000, 0), after: suffering(9_000, 50) };
+  const [before, after] = incident(variants, { seeds: 1, seconds }).records;
+  const harmed = [{ figure: 'batch.availability', requests: 50, causes: [] }];
+  const pairs = before && after ? [{ before, after: { ...after, harmed } }] : [];
+  expect(priceOf({}, pairs, pairs).figures).toMatchObject([
+    { figure: 'batch.availability' },
+    { figure: 'requestsOver4s', before: 0, after: 200 },
+  ]);
 });

@@ -1,10 +1,18 @@
-import { mean } from 'simple-statistics';
+import { mean, sum } from 'simple-statistics';
 import { isLarge } from '../../../reports/compare/statistics/harm/gaps.ts';
 import { findIncident, measureHarm } from '../../../reports/compare/statistics/harm/incident.ts';
-import { type FigureChange, isLatency, type Remedy, type RunRecord } from '../../record/schema.ts';
+import {
+  countLatencies,
+  type FigureChange,
+  isLatency,
+  type Remedy,
+  type RunRecord,
+  STALLS,
+} from '../../record/schema.ts';
 import type { Settings } from '../changed-variant.ts';
 import { CACHE_SHARE } from './catalogue.ts';
-import { changeOf, LOSS_NOISE } from './judge.ts';
+import { changeOf } from './judge.ts';
+import { losesMore } from './losses.ts';
 
 /** The runs of one seed without a change and with it. */
 export interface Pair {
@@ -14,7 +22,6 @@ export interface Pair {
 
 /** The figures that can be a price, the gravest first, each with the share by which it must get worse. */
 const PRICED: readonly (readonly [figures: RegExp, margin: number])[] = [
-  [/\.availability$/, LOSS_NOISE],
   [/^timeTo(FullRedundancy|Balance)Ms$/, 0.1],
   [/(^|\.)(get|put)P(50|99)Ms$/, 0.1],
   [/(^|\.)goodputPerS$/, 0.05],
@@ -39,15 +46,42 @@ export function priceOf(settings: Settings, shown: readonly Pair[], all: readonl
           return better === 'higher' ? after < (1 - by) * before : after > (1 + by) * before;
         };
         const isSteady = all.filter((pair) => isWorse([pair], 0)).length >= MIN_WORSE_SHARE * all.length;
-        const isPrice = isWorse(shown, margin) && (isSteady || figure.endsWith('availability'));
-        return isPrice ? meanChange(figure, shown) : [];
+        return isSteady && isWorse(shown, margin) ? meanChange(figure, shown) : [];
       }),
   );
+  const hasLatency = figures.some(({ figure }) => isLatency(figure));
   return {
     machines: { data: added('data'), gateway: added('gateway'), metadata: added('metadata') },
     cacheShare: 'cluster.data.cacheBytes' in settings ? CACHE_SHARE : 0,
-    figures: figures.some(({ figure }) => isLatency(figure)) ? figures : [...figures, ...moreSlowRequests(shown)],
+    figures: [
+      ...lossesOfLoads(shown),
+      ...figures,
+      ...moreStalls(shown),
+      ...(hasLatency ? [] : moreSlowRequests(shown)),
+    ],
   };
+}
+
+function lossesOfLoads(pairs: readonly Pair[]): FigureChange[] {
+  const before = pairs.map((pair) => pair.before);
+  const after = pairs.map((pair) => pair.after);
+  return Object.keys(before[0]?.figures ?? {})
+    .filter((figure) => figure.endsWith('.availability') && losesMore(figure, before, after))
+    .map((figure) => changeOf(figure, before, after));
+}
+
+/** The longest wait that far more requests exceed, as when longer timeouts turn lost requests into slow ones. */
+function moreStalls(pairs: readonly Pair[]): FigureChange[] {
+  const changes = STALLS.map(({ figure, overMs }) => {
+    const stalled = (side: keyof Pair) => Math.round(mean(pairs.map((pair) => countOver(pair[side], overMs))));
+    return { figure, before: stalled('before'), after: stalled('after') };
+  });
+  return changes.filter(({ before, after }) => isLarge('harmed', before, after)).slice(-1);
+}
+
+function countOver({ sent }: RunRecord, ms: number): number {
+  const tallies = (sent?.groups ?? []).flatMap(({ before, after }) => [before, after]);
+  return sum(tallies.map(({ latencies }) => countLatencies(latencies, ms)));
 }
 
 /** Calm time pushes the waits of an incident out of every percentile, so they are counted as well. */

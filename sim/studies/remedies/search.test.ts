@@ -44,7 +44,7 @@ it.each([1, 4])('stops at the first change that fresh seeds confirm, on %i threa
 it.each([
   ['collapses under more traffic', COLLAPSES],
   ['holds narrowly', { isNarrow: true }],
-  ['makes requests wait', { price: { ...FREE, figures: [{ figure: 'getP99Ms', before: 20, after: 9_000 }] } }],
+  ['makes requests wait', { price: { ...FREE, figures: [{ figure: 'requestsOver4s', before: 0, after: 90 }] } }],
 ])('prefers a later remedy to one that %s, and else keeps that one', async (_drawback, confirmed) => {
   expect((await search('abc', { a: { confirmed }, c: { confirmed: {} } })).found).toEqual(['c', 'a']);
   expect((await search('abc', { a: { confirmed } })).found).toEqual(['a']);

@@ -1,4 +1,4 @@
-import { isLatency, type Rejection, type Remedy, type TriedChange } from '../../record/schema.ts';
+import { type Rejection, type Remedy, STALLS, type TriedChange } from '../../record/schema.ts';
 import { type Candidate, optionsText, pairsWith } from './candidates.ts';
 
 /** What a change did on the harmed seed. */
@@ -22,8 +22,6 @@ export const CHANGE_BUDGET = 64;
 const MAX_REMEDIES = 4;
 /** A change must come this much closer, about a tenth, to be called the closest. */
 const MIN_GAIN = 0.1;
-/** Raising a latency beyond this is a drawback. Longer timeouts do so when they turn lost requests into slow ones. */
-const MAX_WAIT_MS = 1_000;
 
 /** Tries single changes in order, then the one that came closest with each other, until one is a sound remedy. */
 export async function searchRemedies(singles: readonly Candidate[], tester: Tester) {
@@ -63,6 +61,6 @@ export async function searchRemedies(singles: readonly Candidate[], tester: Test
 /** The rank of a remedy's gravest drawback; 0 if it has none. */
 function drawbackOf({ isNarrow, price, overload }: Remedy): number {
   const harmsOthers = price.figures.some(({ figure }) => figure.endsWith('availability'));
-  const stalls = price.figures.some(({ figure, after }) => isLatency(figure) && (after ?? 0) > MAX_WAIT_MS);
+  const stalls = price.figures.some(({ figure }) => STALLS.some((stall) => stall.figure === figure));
   return [stalls, harmsOthers, overload.isWorse, isNarrow].lastIndexOf(true) + 1;
 }
