@@ -49,16 +49,12 @@ export function priceOf(settings: Settings, shown: readonly Pair[], all: readonl
         return isSteady && isWorse(shown, margin) ? meanChange(figure, shown) : [];
       }),
   );
-  const hasLatency = figures.some(({ figure }) => isLatency(figure));
+  const stalls = moreStalls(shown);
+  const showsWaits = stalls.length > 0 || figures.some(({ figure }) => isLatency(figure));
   return {
     machines: { data: added('data'), gateway: added('gateway'), metadata: added('metadata') },
     cacheShare: 'cluster.data.cacheBytes' in settings ? CACHE_SHARE : 0,
-    figures: [
-      ...lossesOfLoads(shown),
-      ...figures,
-      ...moreStalls(shown),
-      ...(hasLatency ? [] : moreSlowRequests(shown)),
-    ],
+    figures: [...lossesOfLoads(shown), ...figures, ...stalls, ...(showsWaits ? [] : moreSlowRequests(shown))],
   };
 }
 

@@ -1,4 +1,11 @@
-import type { FigureChange, Rejection, Remedy, RunRecord, TriedChange } from '../../../../sim/record/schema.ts';
+import {
+  type FigureChange,
+  type Rejection,
+  type Remedy,
+  type RunRecord,
+  STALLS,
+  type TriedChange,
+} from '../../../../sim/record/schema.ts';
 import { defineFindings, nameTrial, type Trial } from '../../../answer/findings.ts';
 import { counted, formatList, formatPercent, formatValue, inSentence } from '../../../answer/format.ts';
 import { named, pasteable } from '../../../answer/lines.ts';
@@ -8,7 +15,12 @@ type Terms = RunRecord['figures'];
 
 const MACHINES = { data: 'data node', gateway: 'gateway', metadata: 'metadata member' };
 /** Figures of a price that records lack. */
-const COUNTED: Terms = { slowRequests: { label: 'Slow requests', unit: 'count', better: 'lower', value: null } };
+const COUNTED: Terms = Object.fromEntries(
+  [
+    { figure: 'slowRequests', label: 'Slow requests' },
+    ...STALLS.map(({ figure, overMs }) => ({ figure, label: `Requests over ${formatValue(overMs, 'ms')}` })),
+  ].map(({ figure, label }) => [figure, { label, unit: 'count', better: 'lower', value: null }]),
+);
 /** A line gives this many figures of a price, and the page all. */
 const MAX_PRICED_FIGURES = 2;
 /** What the search looks at for a price. */
