@@ -126,6 +126,14 @@ describe('the notes', () => {
     expect([alarm, ...notes.map(({ kind }) => kind)]).toEqual([null, 'text', 'one-seed']);
   });
 
+  it('do not repeat the doubt about one seed', () => {
+    const { comparison, records } = comparing({ getP99Ms: { random: [800], least: [20] } });
+    const warnings = wordWarnings([{ path: 'seeds', notice: notice('one-seed', 'decisive', {}) }]);
+    const { why, notes, notices } = answerTo({ records, comparison: { ...comparison, warnings } });
+    expect(why).toContainEqual(expect.stringContaining('--seeds'));
+    expect([notes, notices[0]?.kind]).toEqual([[], 'one-seed']);
+  });
+
   it('show the texts of an older comparison and its records', () => {
     const comparison = { ...clear.comparison, warnings: [{ path: 'seeds', message: 'too few' }] };
     const records = clear.records.map((record) => ({ ...record, notes: ['Closed loop'] }));
