@@ -139,9 +139,12 @@ describe('what the scenario asks for', () => {
     expect([fitWith(1_100), fitWith(8)]).toEqual([[], ['hasty']]);
   });
 
-  it.each([6, 300])('does not have the latency of survivors as its price, in a run of %i s', (seconds) => {
-    const { best, caveats } = decided({ failing: { ...FAST, lost: 2_000 }, whole: {} }, { seconds });
-    expect([best, caveats.filter(({ kind }) => kind === 'price')]).toEqual([['whole'], []]);
+  it.each([6, 300])('marks or drops the latency of survivors as a price, in a run of %i s', (seconds) => {
+    const variants = { failing: { ...FAST, lost: 2_000 }, whole: {} };
+    const costs = (slo: { figure: string; max: number }[]) =>
+      decided(variants, { seconds, slo }).caveats.flatMap((caveat) => (caveat.kind === 'price' ? caveat.costs : []));
+    expect(costs([])).toMatchObject([{ figure: 'getP99Ms', isFromSurvivors: true }]);
+    expect(costs([{ figure: 'getP99Ms', max: 8 }])).toEqual([]);
   });
 
   it('is not met by losing the slow requests, unless an objective allows the losses', () => {
