@@ -14,7 +14,9 @@ interface Place {
   readonly endMs: number;
 }
 
-/** A lane for each film, which stacks its lost, slow and good requests. Harm lies on the axis, where it is read best. */
+/**
+ * A lane for each film, which stacks its lost, slow and good requests. Harm lies on the axis, where it is read best.
+ */
 export function requestStacks(reels: readonly Reel[], { top, heightPx, endMs }: Place): Html[] {
   const peakPerS = Math.max(1, ...reels.flatMap(({ film }) => upperEdges(film).good));
   const plotPx = heightPx - TITLE_PX;

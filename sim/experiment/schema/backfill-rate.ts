@@ -3,7 +3,9 @@ import { isObject } from '../../input/fields.ts';
 /** A value that switches off a limit of time, latency or count, being far above anything that the store reaches. */
 export const UNLIMITED = 1e9;
 
-/** A real disk with a given backfill rate is assumed to have this many times that bandwidth, as the default disk has. */
+/**
+ * A real disk with a given backfill rate is assumed to have this many times that bandwidth, as the default disk has.
+ */
 const DISK_HEADROOM = 2.5;
 export const DEFAULT_DISK_BYTES_PER_S = 150e6;
 

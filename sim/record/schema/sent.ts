@@ -33,7 +33,6 @@ export const outageSchema = z.strictObject({
   ok: count.describe('the few requests that succeeded in it'),
 });
 
-export type SentRequests = z.infer<typeof sentSchema>;
 export type RequestGroup = z.infer<typeof groupSchema>;
 export type RequestTally = z.infer<typeof tallySchema>;
 export type Outage = z.infer<typeof outageSchema>;

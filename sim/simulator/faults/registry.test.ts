@@ -43,7 +43,7 @@ describe('the schema of faults', () => {
       );
     expect(refusal({ kind: 'pause', target: 'a', atMs: -5 })?.[0]).toMatch(/^atMs: .*found -5; accepted: at least 0$/);
     expect(refusal({ kind: 'packet-loss', target: 'a', atMs: 5, rate: 1.5 })?.[0]).toMatch(
-      /^rate: .*found 1.5; accepted: at most 1$/,
+      /^rate: .*found 1.5; accepted: at most 1 \(share of the messages, 0 to 1\)$/,
     );
     expect(refusal({ atMs: 5 })).toHaveLength(1);
   });

@@ -34,7 +34,9 @@ export async function attributeHarm(
   return { verdict: first.verdict, effects: ordered.map(({ share: _share, ...effect }) => effect) };
 }
 
-/** Mutes each suspect in turn. If none matters by itself, all are muted; if the harm then goes, each is played alone. */
+/**
+ * Mutes each suspect in turn. If none matters by itself, all are muted; if the harm then goes, each is played alone.
+ */
 async function findCauses(round: Round, real: MeasuredHarm): Promise<RankedAttribution> {
   const muted = await round.narrow((group) => round.mute(group));
   if (muted.some(isCause)) {

@@ -93,8 +93,12 @@ it('says that a drain of an imported disk moves a stand-in, and that it begins i
   const faults = [{ kind: 'drain', target: 'data-1', at: 500 }] as const;
   const { after } = await copied('web-day', { ...SMALL, ...IMPORTED }, { faults });
   expect(isLongRun(after.scenario)).toBe(false);
-  const { warnings } = summarizeRuns([await runTrial({ root: HOME, variant: after, seed: 1, command: '' })], faults);
-  expect(warnings.join('\n')).toMatch(/warm-up.*\n.*cluster\.stored is none/);
+  const { lines, warnings } = summarizeRuns(
+    [await runTrial({ root: HOME, variant: after, seed: 1, command: '' })],
+    faults,
+  );
+  expect(warnings.join()).toContain('warm-up');
+  expect(lines.find(({ label }) => label === 'doubt')?.text).toContain('cluster.stored is none');
 });
 
 it('says how long a run must be to hold a repair, and that run holds it', async () => {

@@ -30,7 +30,9 @@ export function findLongestOverload(
   return longest === undefined ? null : { ...longest, variants: overloaded.map(({ variant }) => variant.name) };
 }
 
-/** Whether a run serves its clients well on the nodes, and with the work, of the busy run. It may be that run itself. */
+/**
+ * Whether a run serves its clients well on the nodes, and with the work, of the busy run. It may be that run itself.
+ */
 function copes(run: RunRecord, busy: RunRecord, card: Scorecard): boolean {
   if (differingSettings(run, busy).some((path) => DEMAND_SETTINGS.test(path))) return false;
   const meansOf = (figure: string) => [run, busy].map(({ variant }) => meanOfFigure(card, figure, variant.name));

@@ -6,7 +6,6 @@ import { parse } from 'yaml';
 import { ROOT } from '../../../testdata/trials.ts';
 import { messageOf } from '../../user-error.ts';
 import { scenarioFiles } from '../file/find.ts';
-import { readScenario } from '../file/read.ts';
 import { checkSetup, loadScenario } from '../load.ts';
 import { allSettings, findSettings } from '../reference/settings.ts';
 import { CHOICE_WORDS, endsIn, SETTING_WORDS } from '../reference/usual-words.ts';
@@ -85,7 +84,7 @@ describe('an unknown name', () => {
 
   it.each(['scenarios', 'scenarios/incidents', 'scenarios/gate'])('is found nowhere in %s', async (shipped) => {
     for (const file of await scenarioFiles(join(ROOT, shipped)))
-      expect.soft(firstMisnomers((await readScenario(join(ROOT, shipped, file), file)).raw), file).toEqual([]);
+      expect.soft(firstMisnomers((await import(join(ROOT, shipped, file))).default), file).toEqual([]);
   });
 });
 
