@@ -98,7 +98,7 @@ it('says that a drain of an imported disk moves a stand-in, and that it begins i
     faults,
   );
   expect(warnings.join()).toContain('warm-up');
-  expect(lines.find(({ label }) => label === 'doubt')?.text).toContain('cluster.stored is none');
+  expect(lines.find(({ label }) => label === 'alarm')?.text).toContain('cluster.stored is none');
 });
 
 it('says how long a run must be to hold a repair, and that run holds it', async () => {
