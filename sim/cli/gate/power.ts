@@ -20,7 +20,7 @@ export function powerCommand(): Command {
     .description(
       'measure the gate itself: plant harmless changes and real regressions in copies of the project, and count which of them fail it',
     )
-    .option('--runs <n>', 'gate runs to draw for each share of the seeds', wholeBetween(1, MAX_RUNS), 400)
+    .option('--runs <n>', 'gate runs to draw for each share of the seeds', wholeBetween(1, MAX_RUNS), 100)
     .option('--only <scenarios>', 'only these scenarios of the suite, comma-separated', parseNames)
     .addOption(jobsOption())
     .option('--json', 'print the result as JSON')
