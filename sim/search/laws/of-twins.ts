@@ -13,6 +13,8 @@ import {
   readingOf,
 } from './law.ts';
 
+/** Messages and metadata's log hold the names of racks, so longer names take more bytes. */
+const COUNTS_WITH_NAMES = /(Wire|^metadata\w+)BytesPerOp$/;
 const BYTE_FIGURES = ['bytesMoved', 'bytesMovedOverLeast', 'repairBytesRead'];
 const TIME_FIGURES = ['timeToBalanceMs', 'balanceLongestStepMs', 'timeToFullRedundancyMs'];
 const MOVE_FIGURES = [
@@ -94,7 +96,8 @@ export const LAWS_OF_TWINS: readonly Law[] = [
       const set = { 'cluster.data.overrides': cluster.data.overrides, faults: faults.toReversed() };
       // Reordering faults changes their random streams, and so which packets are lost.
       if (faults.some(({ kind }) => kind === 'packet-loss')) set.faults = faults;
-      return checkSameFigures(run, await run.twin(hasJoin ? set : Object(renamed(set))));
+      const figures = Object.keys(run.record.figures).filter((name) => !COUNTS_WITH_NAMES.test(name));
+      return checkSameFigures(run, await run.twin(hasJoin ? set : Object(renamed(set))), figures);
     },
   },
   {
