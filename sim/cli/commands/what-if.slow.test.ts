@@ -17,7 +17,7 @@ describe('evenkeel what-if', () => {
   it('answers on one screen', async () => {
     const { stdout } = await whatIf(SMALL, '--drain host:host03');
     expect(stdout.replace(/\s+/g, ' ')).toMatch(
-      /^After draining host03, the data does not fit: osd.1 reaches 93.2 %.* 90 %.*--balance.* 19.4 TB move /,
+      /^After draining host03, the data does not fit: osd.1 reaches 93.2 %.* 90 %.* 19.4 TB move .*--balance/,
     );
     expect(stdout.split('\n').length).toBeLessThan(25);
   });
