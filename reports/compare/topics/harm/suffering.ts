@@ -33,15 +33,19 @@ export interface LongOutage {
 /** Undefined if the variant harmed too few requests to speak of. */
 export function findSuffering(variant: string, { comparison, records, card }: Compared): Suffering | undefined {
   const { incident } = card.harm;
-  const span = incident?.spans.find((each) => each.variant === variant);
-  if (incident === null || span === undefined) return undefined;
+  const spells = incident?.spans.find((each) => each.variant === variant);
+  if (incident === null || spells === undefined) return undefined;
   const runs = arrangeTrials(comparison, records).ran(variant);
   const harms = runs.map((run) => measureHarm(run, incident));
   const lost = mean(harms.map((harm) => harm.lost));
   const slow = Math.round(mean(harms.map((harm) => harm.slow)));
   const isMany = lost + slow >= MIN_AMOUNT.harmed;
   if (lost === 0 && !isMany) return undefined;
-  const sent = addOutcomes(runs.map((run) => measureHarm(run, { ...incident, ...span }).sent));
+  const sentIn = (time: TimeSpan) => addOutcomes(runs.map((run) => measureHarm(run, { ...incident, ...time }).sent));
+  // The counts are of the whole incident, so its times apply if many slow requests lie outside the variant's spells.
+  const isScattered = (lost + slow) * runs.length > (1 + TIE_MARGIN) * (sentIn(spells).lost + sentIn(spells).slow);
+  const span = isScattered ? { variant, fromMs: incident.fromMs, toMs: incident.toMs } : spells;
+  const sent = sentIn(span);
   const slos = card.slos.filter((slo) => slo.variant === variant);
   return {
     ...span,

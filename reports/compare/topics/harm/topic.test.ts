@@ -29,3 +29,13 @@ it('leaves the amount to the price, if that gives it', () => {
   const variants = { gentle: {}, fast: { getP99Ms: 5, slow: 400 } };
   expect(answered(variants, { answeredBy: ['getP99Ms'] })[1]).toMatch(/^with fast, some requests are slow from 3 s/);
 });
+
+it('gives times that cover the requests that it counts', () => {
+  const { comparison, records } = incident({ only: { slow: 2 } });
+  const lateLosses = records.map((record) => ({
+    ...record,
+    sent: record.sent && { ...record.sent, unanswered: [0, 0, 0, 0, 0, 4] },
+  }));
+  const harm = answerComparison({ comparison, records: lateLosses }).lines.find(({ label }) => label === 'harm');
+  expect(harm?.text).toMatch(/^4 requests are lost and 2 are slow, from 3\ss to 6\ss/);
+});
