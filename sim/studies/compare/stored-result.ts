@@ -33,7 +33,9 @@ export async function openResult(folder: string): Promise<StoredResult> {
 
 function withoutForeignReplays(comparison: Comparison, records: readonly RunRecord[]): Comparison {
   const { causes, remedies, ...rest } = comparison;
-  const foreign = [causes, remedies].find((replays) => replays !== undefined && !belongTo(replays, comparison, records));
+  const foreign = [causes, remedies].find(
+    (replays) => replays !== undefined && !belongTo(replays, comparison, records),
+  );
   if (foreign === undefined) return comparison;
   const { variant, seed } = foreign;
   const path = foreign === causes ? 'causes' : 'remedies';
