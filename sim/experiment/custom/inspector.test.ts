@@ -1,5 +1,5 @@
 import inspector from 'node:inspector';
-import { afterEach, expect, it, vi } from 'vitest';
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { CallWatch, createPulse, publishPulseTo } from './call-watch.ts';
 import { watchForHang } from './hang-watch.ts';
 
@@ -14,7 +14,7 @@ it('lets a call rest at a breakpoint for as long as an inspector is open', () =>
   const pulse = createPulse();
   const onHang = vi.fn();
   publishPulseTo(pulse);
-  watchForHang(pulse, 10_000, onHang);
+  onTestFinished(watchForHang(pulse, 10_000, onHang));
   new CallWatch('rebalancer', 'mine').run('plan', () => {
     vi.advanceTimersByTime(600_000);
     expect(onHang).not.toHaveBeenCalled();
