@@ -16,7 +16,7 @@ export function withEntries(before: Entries, changes: ReadonlyMap<number, Partit
 
 /**
  * The numbers of the partitions that may differ between two maps, in order. A drain makes about as many maps as it
- * moves partitions, so whoever walks each map whole pays their square.
+ * moves partitions, so scanning every map in full would take quadratic time.
  */
 export function changedPartitions(before: Entries, after: Entries): readonly number[] {
   if (before === after) return [];
