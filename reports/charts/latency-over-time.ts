@@ -1,3 +1,4 @@
+import { figuresWhere } from '../../sim/record/schema.ts';
 import { type Chart, legendEntryIf, operationSwitch, type Row } from './chart.ts';
 import type { Choice, VariantData } from './data/model.ts';
 import {
@@ -92,7 +93,9 @@ export const latencyOverTime: Chart = {
 
 /** The names of the scorecard figures that summarise the p50 and p99 lines of an operation. */
 function latencyFigureNames(operation: string): string[] {
-  return [`${operation}P50Ms`, `${operation}P99Ms`, ...(operation === 'all' ? ['worstP99Ms'] : [])];
+  return figuresWhere(
+    ({ op, quantile, span }) => op === operation && (quantile === 0.5 || quantile === 0.99) && span !== 'calm',
+  ).map(([name]) => name);
 }
 
 function timeoutsOfVariant({ operations, timeouts }: VariantData, { operation }: Choice) {

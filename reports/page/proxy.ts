@@ -1,8 +1,16 @@
-import type { RunRecord } from '../../sim/record/schema.ts';
+import { definitionOf, type RunRecord } from '../../sim/record/schema.ts';
 import type { Scorecard } from '../compare/statistics/scorecard.ts';
 
 /** The figures that also make sense for a proxy and its backends. */
-const PROXY_FIGURES = /^(getP\d+Ms|worstP99Ms|availability|goodputPerS|failed|(busyP|p)eakToMean|attemptsPerRequest)$/;
+const PROXY_FIGURES = [
+  'worstP99Ms',
+  'availability',
+  'goodputPerS',
+  'failed',
+  'peakToMean',
+  'busyPeakToMean',
+  'attemptsPerRequest',
+];
 /** Display names for the faults that reproduce the backend problems found in a proxy's log. */
 const PROXY_FAULT_NAMES: Readonly<Record<string, string>> = {
   'slow-disk': 'slow',
@@ -43,7 +51,10 @@ export function asProxyRecord(record: RunRecord): RunRecord {
 export function asProxyCard(card: Scorecard): Scorecard {
   return {
     ...card,
-    rows: card.rows.filter(({ figure, headline }) => headline !== null || PROXY_FIGURES.test(figure)),
+    rows: card.rows.filter(
+      ({ figure, headline }) =>
+        headline !== null || definitionOf(figure).op === 'get' || PROXY_FIGURES.includes(figure),
+    ),
     checks: card.checks.filter(({ violatedSeeds }) => violatedSeeds.length > 0),
   };
 }

@@ -1,3 +1,4 @@
+import { FIGURES } from '../../sim/record/schema.ts';
 import { longRun } from '../../sim/experiment/long-run/testdata/runs.ts';
 import type { LongRecord } from '../compare/statistics/long-runs.ts';
 import { syntheticRecord } from './synthetic.ts';
@@ -7,7 +8,7 @@ export async function longRecord(scenario: string, variant: string, seed: number
   const run = await longRun(scenario, settings);
   const figures = Object.fromEntries(
     (['bytesMoved', 'timeToBalanceMs', 'balanceLongestStepMs', 'balanceCopyingMs', 'timeToFullRedundancyMs'] as const).map(
-      (name) => [name, { label: name, unit: 'count', better: 'lower', ...run[name] }] as const,
+      (name) => [name, { label: name, unit: FIGURES[name].unit, better: 'lower', ...run[name] }] as const,
     ),
   );
   return { ...syntheticRecord(variant, seed, { buckets: 2, calm: true }), figures, longRun: run };

@@ -53,7 +53,8 @@ export type ComparisonFacts = {
   'chance-favours': { low: ChanceLevel; high: ChanceLevel };
   'chance-is-high': { level: number; variant: string | null };
   'evenness-over-whole-run': Record<never, never>;
-  'objective-open': Variants & { label: string };
+  /** `seeds` is set if other seeds met the objective. */
+  'objective-open': Variants & { label: string; why: string; isOfAll: boolean; seeds: readonly number[] | null };
   'objective-missed': Variants & { objective: string };
   /** `reasons` says why the later variants ran as the first. With `onSeed`, only that seed's requests are equal. */
   identical: Variants & { reasons?: readonly WhyIdentical[]; onSeed?: number };

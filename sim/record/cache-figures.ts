@@ -1,10 +1,5 @@
-import { exactOrAbsent } from './reading.ts';
-import type { Figure } from './schema.ts';
-
-/** Only the runs of a scenario that sets `cacheBytes` for data nodes have these figures. */
-export const CACHE_FIGURES = {
-  cacheHitRatio: { label: 'Cache hit ratio', unit: 'fraction', better: 'higher' },
-} as const satisfies Record<string, Omit<Figure, 'value'>>;
+import { exactOrAbsent, storedFigure } from './reading.ts';
+import { FIGURES, type Figure } from './schema.ts';
 
 /** Counts of the blocks that were read on one node, or for one load: in all, and from its cache. */
 export interface CacheReads {
@@ -13,10 +8,11 @@ export interface CacheReads {
   cached: number;
 }
 
+/** Only the runs of a scenario that sets `cacheBytes` for data nodes have these figures. */
 export function cacheFigures(nodes: readonly CacheReads[]): Record<string, Figure> {
   if (!nodes.some(({ hasCache }) => hasCache)) return {};
   const all = nodes.reduce((sum, node) => sum + node.all, 0);
   const cached = nodes.reduce((sum, node) => sum + node.cached, 0);
   const ratio = exactOrAbsent(all === 0 ? null : cached / all, 'no block was read');
-  return { cacheHitRatio: { ...CACHE_FIGURES.cacheHitRatio, ...ratio } };
+  return { cacheHitRatio: storedFigure(FIGURES.cacheHitRatio, ratio) };
 }

@@ -1,14 +1,6 @@
 import type { Code } from '../algorithms/codes/code.ts';
-import { exactOrAbsent, type Reading } from './reading.ts';
-import { roundNullable } from './round.ts';
-import type { Figure } from './schema.ts';
-
-/** What a redundancy code costs. Only the runs of a scenario that names a code have these figures. */
-export const CODE_FIGURES = {
-  storageOverhead: { label: 'Storage overhead', unit: 'ratio', better: 'lower' },
-  repairBytesRead: { label: 'Data read by repair', unit: 'bytes', better: 'lower' },
-  degradedReads: { label: 'Degraded reads', unit: 'fraction', better: 'lower' },
-} as const satisfies Record<string, Omit<Figure, 'value'>>;
+import { exact, exactOrAbsent, type Reading, storedFigure } from './reading.ts';
+import { FIGURES } from './schema.ts';
 
 interface CodeCosts {
   readonly repairBytesRead: Reading;
@@ -16,13 +8,14 @@ interface CodeCosts {
   readonly stripeReads: { readonly all: number; readonly degraded: number };
 }
 
-export function codeFigures(code: Code, costs: CodeCosts): Record<keyof typeof CODE_FIGURES, Figure> {
-  const { storageOverhead, repairBytesRead, degradedReads } = CODE_FIGURES;
+/** What a redundancy code costs. Only the runs of a scenario that names a code have these figures. */
+export function codeFigures(code: Code, costs: CodeCosts) {
+  const { storageOverhead, repairBytesRead, degradedReads } = FIGURES;
   const { all, degraded } = costs.stripeReads;
   const degradedShare = all === 0 ? null : degraded / all;
   return {
-    storageOverhead: { ...storageOverhead, value: roundNullable(code.overhead) },
-    repairBytesRead: { ...repairBytesRead, ...costs.repairBytesRead },
-    degradedReads: { ...degradedReads, ...exactOrAbsent(code.striped ? degradedShare : 0, 'no block was read') },
+    storageOverhead: storedFigure(storageOverhead, exact(code.overhead)),
+    repairBytesRead: storedFigure(repairBytesRead, costs.repairBytesRead),
+    degradedReads: storedFigure(degradedReads, exactOrAbsent(code.striped ? degradedShare : 0, 'no block was read')),
   };
 }

@@ -1,40 +1,20 @@
 import type { Buckets } from './buckets.ts';
-import { CACHE_FIGURES, type CacheReads, cacheFigures } from './cache-figures.ts';
-import { CODE_FIGURES } from './code-figures.ts';
-import { CLIENT_FIGURES, computeFigures, FIGURES } from './figures.ts';
+import { type CacheReads, cacheFigures } from './cache-figures.ts';
+import { figuresOfLoad } from './figures.ts';
 import type { ClientHarm } from './harm/client-harm.ts';
-import { LONG_RUN_FIGURES } from './long-run-figures.ts';
 import { type EndedOperation, Operations } from './operations.ts';
-import { type Figure, WORK_FIGURES } from './schema.ts';
-
-/** Figures that are also computed for each load. */
-const PER_LOAD_FIGURES = CLIENT_FIGURES.filter(({ name }) =>
-  ['goodputPerS', 'availability', 'getP50Ms', 'getP99Ms', 'putP99Ms', 'harmedRequests', 'outageMs'].includes(name),
-);
+import { type Figure, figuresWhere } from './schema.ts';
 
 /** An operation of a named load that has ended. */
 export type LoadOperation = EndedOperation & { readonly key: string };
 
-/** Figures that only some runs have. */
-const OPTIONAL_FIGURES = Object.entries({
-  ...CODE_FIGURES,
-  ...CACHE_FIGURES,
-  ...LONG_RUN_FIGURES,
-  ...WORK_FIGURES,
-}).map(([name, figure]) => ({ name, ...figure }));
-
-/** A built-in figure. That of a single load has the load's name in front. */
-export function findFigure(figure: string): Pick<Figure, 'unit' | 'better'> | undefined {
-  return [...FIGURES, ...OPTIONAL_FIGURES].find(({ name }) => figure === name || figure.endsWith(`.${name}`));
-}
-
 /** Names and labels of all figures of a run with these loads, for objectives and policies. */
 export function figureLabels(loads: readonly string[]): ReadonlyMap<string, string> {
-  const perLoad = [...PER_LOAD_FIGURES, ...Object.entries(CACHE_FIGURES).map(([name, { label }]) => ({ name, label }))];
+  const perLoad = figuresWhere(({ isPerLoad }) => isPerLoad);
   const ofLoads = loads.flatMap((load) =>
-    perLoad.map(({ name, label }) => [`${load}.${name}`, `${label} (${load})`] as const),
+    perLoad.map(([name, { label }]) => [`${load}.${name}`, `${label} (${load})`] as const),
   );
-  return new Map([...[...FIGURES, ...OPTIONAL_FIGURES].map(({ name, label }) => [name, label] as const), ...ofLoads]);
+  return new Map([...figuresWhere(() => true).map(([name, { label }]) => [name, label] as const), ...ofLoads]);
 }
 
 /** Computes figures for each named load of a scenario, which show whether one load suffers from another. */
@@ -82,7 +62,7 @@ export class LoadFigures {
       const stillOpen = open.get(load) ?? 0;
       operations.addUnanswered({ clientEnded: 0, stillOpen, byOp: {} });
       const run = { operations: operations.finish(), warmupMs: this.#warmupMs, durationMs: this.#endMs };
-      const all = computeFigures(PER_LOAD_FIGURES, { ...run, harm: harm.readings(stillOpen, load) });
+      const all = figuresOfLoad({ ...run, harm: harm.readings(stillOpen, load) });
       const reads = this.#cacheReads.get(load);
       for (const [name, figure] of Object.entries({ ...all, ...cacheFigures(reads ? [reads] : []) }))
         figures[`${load}.${name}`] = { ...figure, label: `${figure.label} (${load})` };

@@ -1,5 +1,5 @@
 import { roundNullable } from './round.ts';
-import type { Figure } from './schema.ts';
+import type { Figure, FigureDefinition } from './schema.ts';
 
 /**
  * A run's measurement of a figure: an exact value, a lower bound, or no value. Bounds and missing values carry a
@@ -8,6 +8,11 @@ import type { Figure } from './schema.ts';
 export type Reading = Omit<Figure, 'label' | 'unit' | 'better'>;
 
 export const OUTLASTS_TRAFFIC = 'it went on when the traffic ended';
+
+/** A figure as a record stores it. */
+export function storedFigure({ label, unit, better }: FigureDefinition, reading: Reading): Figure {
+  return { label, unit, better, ...reading };
+}
 
 export function exact(value: number): Reading {
   return { value: roundNullable(value) };

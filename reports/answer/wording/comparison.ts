@@ -94,9 +94,9 @@ export const COMPARISON_WORDING: Wording<ComparisonFacts> = {
       : `${BY_CHANCE} ${formatChanceLevel({ level, variant })}`,
   'evenness-over-whole-run': () =>
     'The evenness of requests is measured over the whole run, since time buckets have too few requests per node',
-  'objective-open': ({ label, variants }) =>
-    `The run ended before the objective on ${inSentence(label)} was decided under ${formatNames(variants)}; ` +
-    'try a longer duration',
+  'objective-open': ({ label, variants, why, isOfAll, seeds }) =>
+    `your objective on ${inSentence(label)} is not judged${isOfAll ? '' : ` with ${formatNames(variants)}`}` +
+    `${seeds ? ` on ${formatSeeds(seeds)}` : ''}: ${why}`,
   'objective-missed': ({ objective, variants }) => `The objective ${objective} is missed by ${formatNames(variants)}`,
   'moves-refused': ({ variant, seed, total, count, rule, isLongRun }) => {
     const share = count === total ? '' : `, ${formatNumber(count)} of them by one rule`;

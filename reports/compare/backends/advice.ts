@@ -1,5 +1,11 @@
 import type { Cause, Mismatch } from '../../../sim/notices/backends.ts';
-import type { Forecast, LoggedBackends, LoggedStretch, Sign } from '../../../sim/record/schema.ts';
+import {
+  type Forecast,
+  isLatency,
+  type LoggedBackends,
+  type LoggedStretch,
+  type Sign,
+} from '../../../sim/record/schema.ts';
 import type { Decision } from '../decision/decide.ts';
 import { compareReplayWithLog, improvedFigures } from './forecasts.ts';
 import { isHashPolicy, makesForecastOptimistic, voidsAllForecasts } from './voiding.ts';
@@ -151,7 +157,7 @@ function findReplayMismatch(replay: Replay, log: LoggedBackends): Advice | undef
   // Several independent balancers cause more queueing than the single balancer of the replay, so expect a faster
   // replay.
   const isExpected = ({ figure, logged, replayed }: Mismatch) =>
-    log.signs.some(({ kind }) => kind === 'several-balancers') && figure.endsWith('Ms') && replayed < logged;
+    log.signs.some(({ kind }) => kind === 'several-balancers') && isLatency(figure) && replayed < logged;
   // HAProxy's random policy draws from a ring with 16 points per unit of weight, so its shares are somewhat uneven.
   const isOfRing = ({ figure, logged, replayed }: Mismatch) =>
     log.proxy === 'HAProxy' &&

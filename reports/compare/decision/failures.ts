@@ -10,7 +10,7 @@ import {
   shorten,
 } from '../../answer/format.ts';
 import { describeUnmetExpectation } from '../statistics/expectations.ts';
-import { isMetOnEverySeed, type SloOutcome, sloKey } from '../statistics/failures.ts';
+import { isMetOnEverySeed, isUnjudged, type SloOutcome, sloKey } from '../statistics/failures.ts';
 import type { Scorecard } from '../statistics/scorecard.ts';
 
 /** Something that went wrong in a comparison. `broken`: a variant's custom code failed. */
@@ -77,11 +77,9 @@ function describeMissedObjectives(card: Scorecard): string[] {
           `${formatName(slo.variant)} (${formatWorstMiss(slo)} at worst, on ${slo.failedSeeds.length} of ${slo.failedSeeds.length + slo.metSeeds} seeds${slo.unjudgedSeeds.length > 0 ? `, ${describeUnjudgedSeeds(slo)}` : ''})`,
       );
     const met = same.filter(isMetOnEverySeed).map((slo) => formatName(slo.variant));
-    const open = same
-      .filter((slo) => slo.failedSeeds.length === 0 && slo.unjudgedSeeds.length > 0)
-      .map((slo) => `${formatName(slo.variant)} (${describeUnjudgedSeeds(slo)})`);
+    const open = same.filter(isUnjudged).map((slo) => `${formatName(slo.variant)} (${describeUnjudgedSeeds(slo)})`);
     return [
-      `The objective ${inSentence(first.label)} ${formatLimits(first.max, first.min, first.unit)} is missed by ${formatSome(by)}${met.length > 0 ? `; met by ${formatSome(met)}` : ''}${open.length > 0 ? `; not judged throughout for ${formatSome(open)}` : ''}`,
+      `The objective ${inSentence(first.label)} ${formatLimits(first.max, first.min, first.unit)} is missed by ${formatSome(by)}${met.length > 0 ? `; met by ${formatSome(met)}` : ''}${open.length > 0 ? `; open for ${formatSome(open)}` : ''}`,
     ];
   });
 }
@@ -93,8 +91,8 @@ export function formatWorstMiss({ worst, max, min, unit, atLeast }: SloOutcome):
   return text === formatValue(min, unit) ? `just under ${text}` : text;
 }
 
-/** Counts the seeds on which an objective could not be judged: `no sample on 2 of 3 seeds`. */
+/** Counts the seeds on which an objective could not be judged: `not judged on 2 of 3 seeds`. */
 export function describeUnjudgedSeeds(slo: SloOutcome): string {
   const all = slo.metSeeds + slo.failedSeeds.length + slo.unjudgedSeeds.length;
-  return `no sample on ${slo.unjudgedSeeds.length} of ${all} seeds`;
+  return `not judged on ${slo.unjudgedSeeds.length} of ${all} seeds`;
 }

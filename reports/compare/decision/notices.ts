@@ -7,12 +7,7 @@ import { evennessNotices } from './random-imbalance.ts';
 
 /** Notices that limit what a comparison's figures mean, whichever variant wins. */
 export function comparisonNotices(card: Scorecard): Notice[] {
-  return [
-    ...unfinishedMoveNotices(card),
-    ...evennessNotices(card),
-    ...(card.variants.length === 1 ? [] : undecidedObjectiveNotices(card)),
-    ...earlyStopNotices(card),
-  ];
+  return [...unfinishedMoveNotices(card), ...evennessNotices(card), ...earlyStopNotices(card)];
 }
 
 export function expectedViolationNotices({ expectations }: Scorecard): Notice[] {
@@ -43,17 +38,6 @@ function unfinishedMoveNotices({ stillMigrating, stoppedShort, endsBeforeMoves }
       ? notice('ends-before-moves', 'decisive', {})
       : stillMigrating.length > 0 && notice('outlasts-traffic', 'decisive', { variants: stillMigrating }),
   ].filter((each) => each !== false);
-}
-
-/** Notices for objectives that are neither met nor missed, because the figure is only a lower bound. */
-function undecidedObjectiveNotices({ slos }: Scorecard): Notice[] {
-  const open = slos.filter(
-    ({ atLeast, unjudgedSeeds, failedSeeds }) => atLeast && unjudgedSeeds.length > 0 && failedSeeds.length === 0,
-  );
-  return Array.from(
-    groupBy(open, ({ label }) => label),
-    ([label, under]) => notice('objective-open', 'decisive', { label, variants: variantsOf(under) }),
-  );
 }
 
 function earlyStopNotices({ dropped, rows, seeds: all }: Scorecard): Notice[] {

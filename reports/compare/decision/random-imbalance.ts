@@ -1,11 +1,11 @@
 import { type Notice, notice } from '../../../sim/notices/notice.ts';
-import { EVENNESS_FIGURES } from '../statistics/evenness.ts';
+import { definitionOf } from '../../../sim/record/schema.ts';
 import type { Scorecard } from '../statistics/scorecard.ts';
 import { meanOfFigure } from '../statistics/scorecard.ts';
 
 /** Whether an evenness objective is easier to meet for some variants than for others, so that it can pick no winner. */
 export function hasUnequalObjective({ wholeRunEvenness, slos }: Scorecard): boolean {
-  return wholeRunEvenness.isLeftOut && slos.some(({ figure }) => EVENNESS_FIGURES.includes(figure));
+  return wholeRunEvenness.isLeftOut && slos.some(({ figure }) => definitionOf(figure).isWindowed);
 }
 
 /** Notices about how the evenness of requests was measured, and how much of the imbalance is random. */
@@ -49,7 +49,7 @@ function randomImbalanceNotices(card: Scorecard): Notice[] {
 
 /** The winner, if any, that may look more even than the loser only because it has more requests per node. */
 export function findWinnerFavouredByChance(figure: string, best: readonly string[], loser: string, card: Scorecard) {
-  const levels = EVENNESS_FIGURES.includes(figure) ? randomImbalances(card) : [];
+  const levels = definitionOf(figure).isWindowed ? randomImbalances(card) : [];
   const ours = levels.find(({ variant }) => best.includes(variant));
   const theirs = levels.find(({ variant }) => variant === loser);
   return ours && theirs && theirs.level > MAX_RANDOM_IMBALANCE_RATIO * ours.level ? { ours, theirs } : undefined;
@@ -59,6 +59,6 @@ function wholeRunNotices(card: Scorecard): Notice[] {
   const { variants, isLeftOut } = card.wholeRunEvenness;
   if (isLeftOut)
     return [notice('evenness-not-compared', 'decisive', { variants, hasObjective: hasUnequalObjective(card) })];
-  const isHeadline = card.rows.some(({ figure, headline }) => headline !== null && EVENNESS_FIGURES.includes(figure));
+  const isHeadline = card.rows.some(({ figure, headline }) => headline !== null && definitionOf(figure).isWindowed);
   return isHeadline && variants.length > 0 ? [notice('evenness-over-whole-run', 'detail', {})] : [];
 }

@@ -1,14 +1,11 @@
-import type { RunRecord } from '../../../sim/record/schema.ts';
+import { definitionOf, type RunRecord } from '../../../sim/record/schema.ts';
 import type { Trials } from './trials.ts';
 
 /**
- * The figures of request evenness, which are normally measured in time buckets. A run with too few requests per node
- * measures them over the whole run, or not at all. Random variation averages out over a whole run, so such a value
- * would beat a bucketed value without being better.
+ * The variants whose evenness of requests was measured over the whole run, since it had too few requests for time
+ * buckets. Random variation averages out over a whole run, so such a value would beat a bucketed one without being
+ * better.
  */
-export const EVENNESS_FIGURES: readonly string[] = ['peakToMean', 'worstPeakToMean', 'randomPeakToMean', 'cov'];
-
-/** The variants whose evenness of requests was measured over the whole run. */
 export interface WholeRunEvenness {
   readonly variants: readonly string[];
   /** True if other variants were measured in time buckets. */
@@ -23,7 +20,7 @@ export function wholeRunEvenness(trials: Trials): WholeRunEvenness {
 /** Whether these runs measured a figure in the same way: all in time buckets, or all over the whole run. */
 export function isMeasuredAlike(records: readonly RunRecord[], figure: string): boolean {
   return !(
-    EVENNESS_FIGURES.includes(figure) &&
+    definitionOf(figure).isWindowed &&
     records.some(isEvennessOverWholeRun) &&
     records.some(isEvennessOverBuckets)
   );
@@ -32,7 +29,7 @@ export function isMeasuredAlike(records: readonly RunRecord[], figure: string): 
 /** A figure's label for use outside the verdict. The label says so if evenness was measured over the whole run. */
 export function figureLabel(record: RunRecord, figure: string): string {
   const { label = figure, value } = record.figures[figure] ?? {};
-  return value != null && EVENNESS_FIGURES.includes(figure) && isEvennessOverWholeRun(record)
+  return value != null && definitionOf(figure).isWindowed && isEvennessOverWholeRun(record)
     ? `${label}, over the whole run`
     : label;
 }

@@ -1,4 +1,10 @@
-import { type CheckResult, isRefusedDeparture, isViolated, type RunRecord } from '../../../sim/record/schema.ts';
+import {
+  type CheckResult,
+  isRefusedDeparture,
+  isViolated,
+  judgeObjective,
+  type RunRecord,
+} from '../../../sim/record/schema.ts';
 import type { Trials } from './trials.ts';
 import { describeWitness } from './witness.ts';
 
@@ -16,6 +22,11 @@ export function sloKey({ figure, max, min }: SloOutcome): string {
 /** Whether an objective was met on every seed. A seed without a sample might have missed it, so it counts against. */
 export function isMetOnEverySeed(slo: SloOutcome): boolean {
   return slo.metSeeds > 0 && slo.failedSeeds.length === 0 && slo.unjudgedSeeds.length === 0;
+}
+
+/** Whether an objective is neither met on every seed, nor missed on any. */
+export function isUnjudged(slo: SloOutcome): boolean {
+  return slo.failedSeeds.length === 0 && slo.unjudgedSeeds.length > 0;
 }
 
 /** Whether metadata refused a drain of the scenario for good. */
@@ -77,13 +88,12 @@ export function sloOutcomes(trials: Trials) {
       const min = slo.min ?? null;
       const seeds = trials.dropped.includes(variant) ? records.map(({ seed }) => seed) : trials.seeds;
       const samples = seeds.map((seed) => {
-        const { value = null, atLeast } = trials.at(variant, seed)?.figures[slo.figure] ?? {};
-        // A lower bound below the objective's maximum proves nothing: the true value may still exceed the maximum.
-        const isOpen = atLeast && value !== null && max !== null && value <= max;
-        return { seed, value: isOpen ? null : value };
+        const found = trials.at(variant, seed)?.figures[slo.figure];
+        return { seed, value: found?.value ?? Number.NaN, why: found?.why, verdict: judgeObjective(found, slo) };
       });
-      const judged = samples.flatMap(({ seed, value }) => (value === null ? [] : [{ seed, value }]));
-      const failed = judged.filter(({ value }) => (max !== null && value > max) || (min !== null && value < min));
+      const judged = samples.filter(({ verdict }) => verdict !== 'not-judged');
+      const unjudged = samples.filter(({ verdict }) => verdict === 'not-judged');
+      const failed = samples.filter(({ verdict }) => verdict === 'missed');
       const values = judged.map(({ value }) => value);
       const isTooLow = min !== null && failed.length > 0 && failed.every(({ value }) => value < min);
       const isWorstHighest = max !== null && !isTooLow;
@@ -97,8 +107,10 @@ export function sloOutcomes(trials: Trials) {
         variant,
         metSeeds: judged.length - failed.length,
         failedSeeds: failed.map(({ seed }) => seed),
-        /** Seeds without a sample or without a record, on which the objective is neither met nor missed. */
-        unjudgedSeeds: samples.filter(({ value }) => value === null).map(({ seed }) => seed),
+        /** Seeds without a record, a sample or a telling bound, on which the objective is neither met nor missed. */
+        unjudgedSeeds: unjudged.map(({ seed }) => seed),
+        /** The reason on the first of those seeds. */
+        whyUnjudged: unjudged[0] ? (unjudged[0].why ?? 'the run did not measure this figure') : null,
         /** Whether the end of a run cut the figure short, so that the worst value is a lower bound. */
         atLeast: isWorstHighest && records.some((record) => record.figures[slo.figure]?.atLeast === true),
         worst: values.length === 0 ? null : isWorstHighest ? Math.max(...values) : Math.min(...values),

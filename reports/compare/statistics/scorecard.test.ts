@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Comparison, RunRecord } from '../../../sim/record/schema.ts';
 import { cutShort } from '../../testdata/comparing.ts';
 import { syntheticComparison } from '../../testdata/synthetic.ts';
+import { answerComparison } from '../answer.ts';
 import { formatDifference } from '../decision/cell-text.ts';
 import { decide } from '../decision/decide.ts';
 import { formatWorstMiss, listFailures } from '../decision/failures.ts';
@@ -250,7 +251,7 @@ describe('moves for a change of members', () => {
     for (const { figures, variant } of records)
       if (variant.name === 'a') Object.assign(figures['getP99Ms'] ?? {}, { atLeast: true });
     expect(scorecard(comparison, records).fitness.unfit).toMatchObject([{ variant: 'a', why: 'did not finish' }]);
-    expect(comparisonNotices(scorecard(comparison, records))).toMatchObject([{ kind: 'objective-open' }]);
+    expect(answerComparison({ comparison, records }).notices.map(({ kind }) => kind)).toContain('objective-open');
   });
 
   it('give a missed objective as a lower bound where it is one', () => {

@@ -1,14 +1,15 @@
-import { isLatency, type RunRecord } from '../../../sim/record/schema.ts';
+import { definitionOf, figureOfLoad, type RunRecord, splitFigure } from '../../../sim/record/schema.ts';
 import { isLarge } from './harm/gaps.ts';
 import type { Trials } from './trials.ts';
 
 /** The availability of the load that a figure is about. */
 export function lostFigureOf(figure: string): string {
-  return figure.replace(/[^.]+$/, 'availability');
+  return figureOfLoad(splitFigure(figure).load, 'availability');
 }
 
 export function isLossFigure(figure: string): boolean {
-  return /(^|\.)(availability|failed|unknown)$/.test(figure);
+  const { subject, span } = definitionOf(figure);
+  return subject === 'losses' && span === undefined;
 }
 
 /** Whether an objective says how many requests of this figure's load may be lost. */
@@ -26,8 +27,9 @@ export function meetsByLosing(record: RunRecord, trials: Trials): boolean {
   const rivals = trials.variants.flatMap((variant) => trials.at(variant, record.seed) ?? []);
   const read = ({ figures }: RunRecord, figure: string) => figures[figure]?.value ?? Number.NaN;
   return slo.some(({ figure, max = Infinity }) => {
-    if (!isLatency(figure) || hasLossObjective(figure, slo)) return false;
-    const leftOut = 1 - Number(`0.${/P(\d+)[a-z]+$/i.exec(figure)?.[1]}`);
+    const { quantile } = definitionOf(figure);
+    if (quantile === undefined || hasLossObjective(figure, slo)) return false;
+    const leftOut = 1 - quantile;
     const answered = (run: RunRecord) => read(run, lostFigureOf(figure));
     const answering = rivals.filter(
       (rival) => answered(rival) - answered(record) > leftOut || answersLate(rival, record, figure),

@@ -1,6 +1,6 @@
 import { groupBy } from '../../../sim/collections.ts';
 import type { Finding } from '../../../sim/notices/comparison.ts';
-import { isRefusedDeparture, type RunRecord } from '../../../sim/record/schema.ts';
+import { isAbout, isRefusedDeparture, type RunRecord } from '../../../sim/record/schema.ts';
 import { findDecidingRow } from '../decision/deciding-figure.ts';
 import { longestRunMs } from '../statistics/long-runs.ts';
 import { movesInSeveralSteps } from '../statistics/rebalancing.ts';
@@ -25,7 +25,6 @@ type FindingWithCause = Finding & { readonly cause?: string | undefined };
 
 /** Moves that no fault caused are reported only above this share of all moved bytes. */
 const MIN_SHARE = 0.1;
-const MOVE_FIGURES = /^(bytesMoved|timeToBalance|balance|timeToFullRedundancy|repairBytes|underReplicated)/;
 
 /** @param seed - The seed to take examples from, where it has any. */
 export function findProvisos(records: readonly RunRecord[], card: Scorecard, seed?: number): Proviso[] {
@@ -47,7 +46,7 @@ export function findProvisos(records: readonly RunRecord[], card: Scorecard, see
     ];
     return findings.flat().map((finding) => ({ ...finding, variant: record.variant.name, seed: record.seed }));
   });
-  const asksForMoves = card.fitness.asked.some((figure) => MOVE_FIGURES.test(figure));
+  const asksForMoves = card.fitness.asked.some((figure) => isAbout(figure, 'moves', 'redundancy'));
   const isAnyRefused = ran.some(({ faults }) => faults.some(isRefusedDeparture));
   return [...groupBy(found, ({ kind, cause }) => `${kind} ${cause}`).values()].flatMap((group): Proviso | [] => {
     const example = group.find((each) => each.seed === seed) ?? group[0];

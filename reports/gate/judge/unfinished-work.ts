@@ -1,3 +1,4 @@
+import { definitionOf } from '../../../sim/record/schema.ts';
 import { formatPercent, formatSeeds } from '../../answer/format.ts';
 import { movedTooLittle } from '../../compare/statistics/rebalancing.ts';
 import { oneSidedSignedRankTest } from '../../statistics/rank-tests.ts';
@@ -62,7 +63,10 @@ function raiseLowerBounds(head: MeasuredFigure, base: MeasuredFigure, seeds: rea
   return { ...base, values };
 }
 
-const COSTS_OF_MOVING = ['bytesMoved', 'bytesMovedOverLeast', 'timeToBalanceMs'];
+function isCostOfMoving(figure: string): boolean {
+  const { subject, better, needs, isPart } = definitionOf(figure);
+  return subject === 'moves' && better === 'lower' && !needs && !isPart;
+}
 
 /**
  * Marks a rebalancing cost as regressed, whatever its value, if this run moved clearly less data than necessary and
@@ -75,7 +79,7 @@ export function failIfMovesAreMissing(
   { movedShare: now }: MeasuredVariant,
 ): Comparison {
   // A run without a share cannot show that it did the work, so it is judged as if it had moved nothing.
-  if (!COSTS_OF_MOVING.includes(figure) || !movedTooLittle(now ?? 0, before) || compared.judgement === 'regressed')
+  if (!isCostOfMoving(figure) || !movedTooLittle(now ?? 0, before) || compared.judgement === 'regressed')
     return compared;
   const needed = 'the bytes that the change of members needs';
   const note =

@@ -106,7 +106,7 @@ describe('an objective', () => {
 
   it('is not shown as met where a seed has none', () => {
     expect(page({ p2c: [12, null, null] }, slo)).toContain(
-      '<td class="">met 12 ms<br><small>no sample on 2 of 3 seeds</small></td>',
+      '<td class="">met 12 ms<br><small>not judged on 2 of 3 seeds</small></td>',
     );
   });
 

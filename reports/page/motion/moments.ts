@@ -1,5 +1,6 @@
 import { sum } from 'simple-statistics';
 import { meanOf } from '../../../sim/collections.ts';
+import { likelySubject } from '../../../sim/record/schema.ts';
 import { runsOfEqualValues } from '../../charts/data/bins.ts';
 import { type Clip, clipOf, frameAt, longestDurationMs, type Shot, type Subject, showsIncident } from './clip.ts';
 import type { Film } from './film.ts';
@@ -31,9 +32,7 @@ const NEAR_PEAK_SHARE = 0.75;
 
 /** Whether a figure is about data or about load. */
 export function subjectOfFigure(figure: string): Subject {
-  return /moved|refusedMoves|balance|redundancy|repair|replicated|owned|stored|fullest|FullDisks/i.test(figure)
-    ? 'data'
-    : 'load';
+  return ['moves', 'fill', 'redundancy'].includes(likelySubject(figure)) ? 'data' : 'load';
 }
 
 /** The subject and the moment with which the picture opens. A long run is always about its data. */
@@ -80,8 +79,9 @@ function worstMomentMs(films: readonly Film[]): number | undefined {
 }
 
 function measureForFigure(figure: string): Measure {
-  if (/availab|goodput|fail|lost/i.test(figure)) return 'failures';
-  return /peakToMean|cov$|jain|gini|busy|hotspot/i.test(figure) ? 'load' : 'latency';
+  const subject = likelySubject(figure);
+  if (['losses', 'goodput', 'durability'].includes(subject)) return 'failures';
+  return subject === 'load' ? 'load' : 'latency';
 }
 
 /**

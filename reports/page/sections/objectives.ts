@@ -35,7 +35,8 @@ function objectiveOutcomesTable(shown: ScorecardRow, order: readonly ScorecardCe
   const outcome = (column: SloOutcome, variant: string): Html => {
     const found = card.slos.find((slo) => slo.variant === variant && sloKey(slo) === sloKey(column));
     const judged = (found?.metSeeds ?? 0) + (found?.failedSeeds.length ?? 0);
-    if (found === undefined || judged === 0) return html`<td class="muted">${NO_SAMPLE}</td>`;
+    if (found === undefined) return html`<td class="muted">${NO_SAMPLE}</td>`;
+    if (judged === 0) return html`<td class="muted" title="${found.whyUnjudged ?? ''}">not judged</td>`;
     const missed = found.failedSeeds.length;
     const isPartly = missed > 0 && judged > 1;
     const open = found.unjudgedSeeds.length > 0 ? describeUnjudgedSeeds(found) : '';

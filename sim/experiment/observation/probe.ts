@@ -1,7 +1,7 @@
 import type { NodeId, TraceEvent } from '../../host.ts';
 import { Buckets } from '../../record/buckets.ts';
 import { HarmedOperations } from '../../record/causes/harmed-operations.ts';
-import { CLIENT_FIGURES, computeFigures, WORST_P99 } from '../../record/figures.ts';
+import { figuresOfProbe } from '../../record/figures.ts';
 import { ClientHarm } from '../../record/harm/client-harm.ts';
 import { LoadFigures, type LoadOperation } from '../../record/loads.ts';
 import { type OperationEvent, Operations } from '../../record/operations.ts';
@@ -145,7 +145,7 @@ export class Probe implements KernelObserver {
       fingerprint,
       operations,
       figures: {
-        ...computeFigures([...CLIENT_FIGURES, WORST_P99], run),
+        ...figuresOfProbe(run),
         ...this.#loads.finish(traffic?.openByLoad ?? new Map(), this.#harm),
       },
       harmed: this.#harmed.finish().map(({ causes, ...counts }) => counts),

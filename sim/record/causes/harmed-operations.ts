@@ -5,7 +5,7 @@ import type { ExplainingEvent } from '../../store/interventions.ts';
 import type { Buckets } from '../buckets.ts';
 import type { WrittenLimits } from '../harm/slow-limit.ts';
 import type { OperationEvent } from '../operations.ts';
-import { type HarmCause, type Harmed, type HarmSpan, isLatency } from '../schema.ts';
+import { figureOfLoad, type HarmCause, type Harmed, type HarmSpan, isAbout, isLatency, scopeOf } from '../schema.ts';
 import { type BadAttempt, type Blame, blameOf } from './blame.ts';
 import { CountsByNode } from './counts-by-node.ts';
 
@@ -60,14 +60,15 @@ export class HarmedOperations {
 
   constructor({ slo, slowAboveMs }: WrittenLimits, buckets: Buckets) {
     this.#buckets = buckets;
-    const ofLoads = slo.flatMap(({ figure }) => /^(.+\.)(?:harmedRequests|outageMs)$/.exec(figure)?.[1] ?? []);
-    const counts = ['', ...new Set(ofLoads)].map((prefix) => ({ figure: `${prefix}harmedRequests`, max: slowAboveMs }));
+    const loads = slo.flatMap(({ figure }) => (isAbout(figure, 'harm') ? scopeOf(figure).load : []));
+    const counts = [...new Set(['', ...loads])].map((load) => ({
+      figure: figureOfLoad(load, 'harmedRequests'),
+      max: slowAboveMs,
+    }));
     const latencies = [...slo.filter(({ figure }) => isLatency(figure)), ...counts];
-    this.#limits = latencies.flatMap(({ figure, max }) => {
-      const dot = figure.lastIndexOf('.');
-      const op = /^(get|put)/.exec(figure.slice(dot + 1))?.[0] ?? 'all';
-      return max !== undefined ? { figure, load: figure.slice(0, Math.max(0, dot)), op, maxMs: max, answered: 0 } : [];
-    });
+    this.#limits = latencies.flatMap(({ figure, max }) =>
+      max === undefined ? [] : { figure, ...scopeOf(figure), maxMs: max, answered: 0 },
+    );
     this.#strictestMs = Math.min(...this.#limits.map(({ maxMs }) => maxMs));
     this.#longMs = Math.min(LONG_ATTEMPT_MS, LONG_SHARE_OF_LIMIT * this.#strictestMs);
   }

@@ -1,4 +1,4 @@
-import type { RunRecord } from '../schema.ts';
+import { figuresWhere, isTail, type RunRecord } from '../schema.ts';
 
 export type WrittenLimits = Pick<RunRecord['scenario'], 'slo' | 'slowAboveMs'>;
 
@@ -7,9 +7,15 @@ export type WrittenLimits = Pick<RunRecord['scenario'], 'slo' | 'slowAboveMs'>;
  * its operation. Undefined if the scenario writes neither.
  */
 export function slowLimitMs({ slo, slowAboveMs }: WrittenLimits, load: string, op: string): number | undefined {
-  const tails = [`${load}.${op}P99Ms`, `${op}P99Ms`, `${op}P999Ms`, 'allP99Ms', 'worstP99Ms'];
+  const tails = [...tailsOf(op).map((name) => `${load}.${name}`), ...tailsOf(op), ...tailsOf('all')];
   const [objectiveMs] = tails.flatMap((tail) => slo.find(({ figure }) => figure === tail)?.max ?? []);
   return slowAboveMs ?? objectiveMs;
+}
+
+function tailsOf(op: string): string[] {
+  return figuresWhere((each) => each.op === op && each.span !== 'calm')
+    .map(([name]) => name)
+    .filter(isTail);
 }
 
 /** Whether a limit is written for any request of these loads. */

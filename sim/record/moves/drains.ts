@@ -24,20 +24,24 @@ export class Drains {
     }
   }
 
-  /** The longest drain. After `untilMs` no clients competed with it, so later time does not count. */
+  /**
+   * The longest drain. After `untilMs` no clients competed with it, so later time does not count. A drain that was
+   * taken back unfinished would have taken at least as long as it ran.
+   */
   longest(untilMs: number, whyUnfinished = 'a drained node still owned data when the traffic ended'): Reading {
     const drains = this.#faults()
       .filter(({ kind }) => kind === 'drain' || kind === 'leave')
       .flatMap(({ targets, startMs, endMs: cancelledMs }) =>
-        targets.flatMap((id) => {
+        targets.map((id) => {
           const times = this.#emptiedMs.get(id) ?? [];
           const endMs = times.find((ms) => ms >= startMs) ?? (this.#lastOwned.get(id) === -1 ? startMs : Infinity);
-          return endMs > (cancelledMs ?? Infinity) ? [] : { startMs, endMs };
+          const cutMs = Math.min(untilMs, cancelledMs ?? Infinity);
+          const whyCut = cutMs < untilMs ? 'a drain was taken back while its node still owned data' : whyUnfinished;
+          return { ms: Math.min(endMs, cutMs) - startMs, why: endMs > cutMs ? whyCut : undefined };
         }),
       );
-    if (drains.length === 0) return absent('no node was drained, or its drain was cancelled');
-    const longestMs = Math.max(0, ...drains.map(({ startMs, endMs }) => Math.min(endMs, untilMs) - startMs));
-    return exactOrLowerBound(longestMs, drains.some(({ endMs }) => endMs > untilMs) ? whyUnfinished : undefined);
+    if (drains.length === 0) return absent('no node was drained');
+    return exactOrLowerBound(Math.max(0, ...drains.map(({ ms }) => ms)), drains.findLast(({ why }) => why)?.why);
   }
 
   #noteIfEmpty(id: NodeId, partitions: readonly PartitionEntry[], nowMs: number): void {

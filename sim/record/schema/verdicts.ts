@@ -19,40 +19,24 @@ export function builtInFigure({ figures }: { readonly figures: Readonly<Record<s
   return figure?.isCustom ? undefined : figure;
 }
 
-const LATENCIES = [
-  'getP50Ms',
-  'getP99Ms',
-  'getP999Ms',
-  'putP50Ms',
-  'putP99Ms',
-  'allP99Ms',
-  'worstP99Ms',
-  'getP99BeforeMs',
-  'getP99AfterMs',
-];
-
-/** Whether a figure, or one of a load (`batch.getP99Ms`), times successful operations and leaves out failed ones. */
-export function isLatency(name: string): boolean {
-  return LATENCIES.includes(name.slice(name.lastIndexOf('.') + 1));
-}
-
-/** These figures count only while the traffic runs. For that span they are exact, even if the outage went on. */
-const WITHIN_TRAFFIC = ['underReplicatedSeconds', 'unavailableSeconds'];
-
-/**
- * Whether a figure can prove that it stays below a maximum. A lower bound usually cannot, since the true value may be
- * higher.
- */
-export function canKeepMaximum(name: string, figure: Pick<Figure, 'atLeast' | 'isEndless'> | undefined): boolean {
-  return figure?.atLeast !== true || (WITHIN_TRAFFIC.includes(name) && figure.isEndless !== true);
-}
-
 /** Inclusive limits of a figure. */
 export const limitsSchema = z.strictObject({
   figure: z.string(),
   max: z.number().optional(),
   min: z.number().optional(),
 });
+
+/** Holds a figure against its limits. A lower bound can miss a maximum and meet a minimum, and decides nothing else. */
+export function judgeObjective(
+  figure: Pick<Figure, 'value' | 'atLeast'> | undefined,
+  { max = Infinity, min = -Infinity }: Omit<z.infer<typeof limitsSchema>, 'figure'>,
+): 'met' | 'missed' | 'not-judged' {
+  if (figure?.value == null) return 'not-judged';
+  const { value, atLeast } = figure;
+  if (value > max) return 'missed';
+  if (atLeast && (max < Infinity || value < min)) return 'not-judged';
+  return value < min ? 'missed' : 'met';
+}
 
 /** State of a run after its faults had ended, from best to worst (Bronson, HotOS'21; Huang, OSDI'22). */
 export const RUN_STATES = ['stable', 'vulnerable', 'metastable'] as const;

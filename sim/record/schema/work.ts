@@ -36,7 +36,7 @@ export const WORK_COUNTS = ROLES.flatMap(({ role, title, kinds }) =>
 );
 
 /** The counts as figures. Runs on real processes and older records lack them. */
-export const WORK_FIGURES: Readonly<Record<string, Omit<Figure, 'value'>>> = Object.fromEntries(
+const WORK_FIGURES: Readonly<Record<string, Omit<Figure, 'value'>>> = Object.fromEntries(
   WORK_COUNTS.map(({ name, about }) => [name, about]),
 );
 

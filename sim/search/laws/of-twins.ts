@@ -1,4 +1,5 @@
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
+import { figuresWhere, isAbout } from '../../record/schema.ts';
 import { DAY_MS, drawRebalancer } from './draw.ts';
 import {
   checkAtLeast,
@@ -15,15 +16,9 @@ import {
 
 /** Messages and metadata's log hold the names of racks, so longer names take more bytes. */
 const COUNTS_WITH_NAMES = /(Wire|^metadata\w+)BytesPerOp$/;
-const BYTE_FIGURES = ['bytesMoved', 'bytesMovedOverLeast', 'repairBytesRead'];
-const TIME_FIGURES = ['timeToBalanceMs', 'balanceLongestStepMs', 'timeToFullRedundancyMs'];
-const MOVE_FIGURES = [
-  ...BYTE_FIGURES,
-  ...TIME_FIGURES,
-  'underReplicatedSeconds',
-  'unavailableSeconds',
-  'lostPartitions',
-];
+const MOVE_FIGURES = figuresWhere(({ better }) => better !== 'neither')
+  .map(([name]) => name)
+  .filter((name) => isAbout(name, 'moves', 'redundancy', 'durability'));
 /**
  * These figures must be exact once the cluster has come to rest. Otherwise a recorder could pass any law with bounds.
  */

@@ -2,7 +2,8 @@ import type { ProbeRecord, ProbeStop } from '../../experiment/observation/probe.
 import type { Scenario } from '../../experiment/schema/scenario-schema.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { didYouMean } from '../../names.ts';
-import { CLIENT_FIGURES } from '../../record/figures.ts';
+import { isClientFigure } from '../../record/figures.ts';
+import { judgeObjective, scopeOf, splitFigure, wholeRunQuantile } from '../../record/schema.ts';
 import type { Objective } from '../compare/objectives.ts';
 import type { ObjectiveReading } from './estimate.ts';
 
@@ -36,7 +37,7 @@ export function objectivesWithAvailability(scenario: Scenario, given: readonly O
 export function needOnlyClientFigures(objectives: readonly Objective[], { figures = [] }: Scenario): boolean {
   const custom = figures.map(({ name }) => (typeof name === 'string' ? name : name.name));
   return objectives.every(
-    ({ figure }) => !custom.includes(figure) && CLIENT_FIGURES.some(({ name }) => name === figure),
+    ({ figure }) => !custom.includes(figure) && isClientFigure(figure) && scopeOf(figure).load === '',
   );
 }
 
@@ -48,9 +49,10 @@ export function earlyStopRules(objectives: readonly Objective[]): readonly Probe
   return objectives.flatMap(({ figure, limit, bound }): ProbeStop[] => {
     if (figure === DEFAULT_AVAILABILITY.figure && bound !== 'max')
       return [{ figure, share: EARLY_STOP_FACTOR * (1 - limit) }];
-    const [, op, digits] = /^(get|put|all)P(\d+)Ms$/.exec(figure) ?? [];
-    if (op === undefined || bound === 'min') return [];
-    return [{ figure, share: 1 - Number(`0.${digits}`), slow: { op, overMs: EARLY_STOP_FACTOR * limit } }];
+    const { load, op } = scopeOf(figure);
+    const quantile = wholeRunQuantile(figure);
+    if (quantile === undefined || load !== '' || bound === 'min') return [];
+    return [{ figure, share: 1 - quantile, slow: { op, overMs: EARLY_STOP_FACTOR * limit } }];
   });
 }
 
@@ -68,7 +70,7 @@ export function readingsOf(
     const found = figures[figure];
     if (found === undefined)
       throw new UserError(`--slo: found '${figure}'${didYouMean(figure, known)}; accepted: ${known.join(', ')}`);
-    const { label, unit, value, better, atLeast } = found;
+    const { label, unit, value, better } = found;
     const bound = given ?? (better === 'higher' ? 'min' : 'max');
     if (unit === 'fraction' && limit > 1)
       throw new UserError(`--slo: ${figure}: found ${limit}; accepted: a share such as 0.999 or 99.9%`);
@@ -76,7 +78,7 @@ export function readingsOf(
       throw new UserError(
         `--slo: ${figure} gets better with more load; accepted: figures that get worse, such as getP99Ms`,
       );
-    if (value === null && figure.endsWith('harmedRequests') && !found.isCustom)
+    if (value === null && splitFigure(figure).name === 'harmedRequests' && !found.isCustom)
       throw new UserError(
         `--slo: ${figure} is not counted, since ${found.why}; accepted: a short trial with --set slowAbove=100ms`,
       );
@@ -93,7 +95,7 @@ export function readingsOf(
       value,
       bound,
       limit,
-      isMet: value !== null && (bound === 'min' ? value >= limit : value <= limit && !atLeast),
+      isMet: judgeObjective(found, { [bound]: limit }) === 'met',
     };
   });
 }

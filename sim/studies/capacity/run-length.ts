@@ -1,4 +1,5 @@
 import type { TrialScenario } from '../../experiment/schema/scenario-schema.ts';
+import { likelyDefinition, likelySubject } from '../../record/schema.ts';
 import { type LoadSpec, loadsByPath } from '../../traffic/schema.ts';
 import type { Objective } from '../compare/objectives.ts';
 
@@ -10,8 +11,6 @@ import type { Objective } from '../compare/objectives.ts';
 /** Runs are lengthened until they can overlook at most this much overload. */
 const MAX_UNDETECTED_OVERLOAD = 0.002;
 const MAX_MEASURED_MS = 60_000;
-
-const LATENCY_FIGURE = /P\d+Ms$/;
 
 /** The measuring time that a run needs to detect a slight overload, rounded up to whole seconds. */
 export function neededRunLengthMs(objectives: readonly Objective[]): number {
@@ -28,11 +27,13 @@ export function undetectedOverload(objectives: readonly Objective[], measuredMs:
 /** A run may be lengthened only if its load is steady and no objective is a total that grows with time. */
 export function canLengthenRun({ traffic }: TrialScenario, objectives: readonly Objective[]): boolean {
   return (
-    loadsByPath(traffic).every(([, load]) => isSteadyLoad(load)) &&
-    objectives.every(
-      ({ figure }) => LATENCY_FIGURE.test(figure) || /(availability|PeakToMean|^peakToMean)$/.test(figure),
-    )
+    loadsByPath(traffic).every(([, load]) => isSteadyLoad(load)) && objectives.every(({ figure }) => isLevel(figure))
   );
+}
+
+function isLevel(figure: string): boolean {
+  const { subject, unit, isPeak = false } = likelyDefinition(figure);
+  return isPeak || subject === 'latency' || (subject === 'losses' && unit === 'fraction');
 }
 
 function isSteadyLoad(load: LoadSpec): boolean {
@@ -44,6 +45,6 @@ function isSteadyLoad(load: LoadSpec): boolean {
 
 function latencyLimitsMs(objectives: readonly Objective[]): readonly number[] {
   return objectives
-    .filter(({ figure, bound }) => LATENCY_FIGURE.test(figure) && bound !== 'min')
+    .filter(({ figure, bound }) => likelySubject(figure) === 'latency' && bound !== 'min')
     .map(({ limit }) => limit);
 }

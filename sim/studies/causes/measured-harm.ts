@@ -1,16 +1,15 @@
 import { harmedRequests } from '../../../reports/compare/answer.ts';
 import type { ProbeRecord } from '../../experiment/observation/probe.ts';
-import type { MeasuredHarm } from '../../record/schema.ts';
+import { type MeasuredHarm, wholeRunQuantile } from '../../record/schema.ts';
 
 /** A run's requests that count against a figure, and how many of them its percentile allows. */
 export function measureHarm(run: ProbeRecord, figure: string, limitMs: number | null): MeasuredHarm {
   const value = run.figures[figure]?.value ?? null;
   const harmed = harmedRequests(run, figure);
-  const percentile = /(?:get|put|all)P(\d+)Ms$/.exec(figure)?.[1];
+  const quantile = wholeRunQuantile(figure);
   const answered = run.harmed?.find((each) => each.figure === figure)?.answered;
-  if (limitMs === null || value === null || percentile === undefined || answered === undefined)
-    return { value, harmed };
-  const allowed = Math.floor(answered * (1 - Number(`0.${percentile}`)));
+  if (limitMs === null || value === null || quantile === undefined || answered === undefined) return { value, harmed };
+  const allowed = Math.floor(answered * (1 - quantile));
   // A histogram rounds the figure, and the count must agree with it on whether the objective is met.
   return { value, harmed, allowed: value > limitMs ? Math.min(allowed, harmed - 1) : Math.max(allowed, harmed) };
 }

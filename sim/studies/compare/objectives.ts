@@ -3,7 +3,8 @@ import { type Override, overrides } from '../../experiment/scenario/file/overrid
 import { withNumbers } from '../../experiment/scenario/file/quantities.ts';
 import type { Scenario } from '../../experiment/schema/scenario-schema.ts';
 import { UserError } from '../../experiment/user-error.ts';
-import { figureLabels, findFigure } from '../../record/loads.ts';
+import { figureLabels } from '../../record/loads.ts';
+import { definitionOf } from '../../record/schema.ts';
 
 /** One limit of `--slo`. */
 export interface Objective {
@@ -37,7 +38,7 @@ export function withObjectives({ slo, figures = [] }: Scenario, given: readonly 
   const custom = figures.flatMap(({ name }) => (typeof name === 'string' ? [] : name));
   const limits: Record<string, object> = {};
   for (const { figure, limit, bound } of given) {
-    const { unit, better } = custom.find(({ name }) => name === figure) ?? findFigure(figure) ?? {};
+    const { unit, better } = custom.find(({ name }) => name === figure) ?? definitionOf(figure);
     if (unit === 'fraction' && limit > 1)
       throw new UserError(`--slo: ${figure}: found ${limit}; accepted: a share such as 0.999 or 99.9%`);
     limits[figure] = { ...limits[figure], [bound ?? (better === 'higher' ? 'min' : 'max')]: limit };

@@ -9,8 +9,7 @@ import { UserError } from '../../experiment/user-error.ts';
 import { claimFolder, removeOwn, STUDY_FILES, writeOwn } from '../../files.ts';
 import { commandLine } from '../../installation.ts';
 import { didYouMean } from '../../names.ts';
-import { FIGURES } from '../../record/figures.ts';
-import { type CheckResult, isViolated, type RunRecord } from '../../record/schema.ts';
+import { type CheckResult, figuresWhere, isViolated, type RunRecord } from '../../record/schema.ts';
 import { SCRIPT_CHECK } from '../../search/judge.ts';
 import { BASES, type Case, DEFAULT_CASES, scenarioOf } from './cases.ts';
 import { type Contestant, contestantsOf, familyOf, slugOf, variantsOf } from './contestants.ts';
@@ -47,10 +46,12 @@ export const DEFAULT_FIGURES: Readonly<Record<Family, string>> = {
 
 function findFigure(name: string): DuelFigures['figure'] {
   // bytesMovedOverLeast is excluded, because an algorithm that leaves work undone would win on it.
-  const known = FIGURES.filter((each) => each.better !== 'neither' && each.name !== 'bytesMovedOverLeast');
-  const found = known.find((each) => each.name === name);
+  const known = figuresWhere(({ better, needs }) => better !== 'neither' && !needs).filter(
+    ([each]) => each !== 'bytesMovedOverLeast',
+  );
+  const found = new Map(known).get(name);
   if (found !== undefined) return { name, label: found.label, unit: found.unit, better: found.better };
-  const names = known.map((each) => each.name);
+  const names = known.map(([each]) => each);
   throw new UserError(`--figure: found '${name}'${didYouMean(name, names)}; accepted: ${names.join(', ')}`);
 }
 

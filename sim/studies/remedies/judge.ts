@@ -8,6 +8,7 @@ import {
   type FigureChange,
   isLatency,
   isViolated,
+  judgeObjective,
   type Rejection,
   type RunRecord,
 } from '../../record/schema.ts';
@@ -23,10 +24,10 @@ const IMPLIED_AVAILABILITY = 0.999;
 const MAX_LOSS_OF_OTHERS = 0.05;
 
 /** An objective without a sample, such as one on puts where all requests read, is missed only if it had one before. */
-export function isMissed(run: Run, { figure, max = Infinity, min = -Infinity }: Objective, untreated = run): boolean {
-  const { value = null, atLeast = false, isEndless = false } = run.figures[figure] ?? {};
-  if (value === null) return isEndless || untreated.figures[figure]?.value != null;
-  return value > max || value < min || (atLeast && max < Infinity);
+export function isMissed(run: Run, objective: Objective, untreated = run): boolean {
+  const found = run.figures[objective.figure];
+  if (found?.value == null) return found?.isEndless === true || untreated.figures[objective.figure]?.value != null;
+  return judgeObjective(found, objective) !== 'met';
 }
 
 /** Why a run with a change shows no remedy, given the run of the same seed without it. Null if it shows one. */

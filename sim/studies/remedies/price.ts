@@ -3,11 +3,16 @@ import { isLarge } from '../../../reports/compare/statistics/harm/gaps.ts';
 import { findIncident, measureHarm } from '../../../reports/compare/statistics/harm/incident.ts';
 import {
   countLatencies,
+  definitionOf,
   type FigureChange,
+  isAbout,
+  isDuration,
   isLatency,
   type Remedy,
   type RunRecord,
   STALLS,
+  scopeOf,
+  wholeRunQuantile,
 } from '../../record/schema.ts';
 import type { Settings } from '../changed-variant.ts';
 import { CACHE_SHARE } from './catalogue.ts';
@@ -21,12 +26,13 @@ export interface Pair {
 }
 
 /** The figures that can be a price, the gravest first, each with the share by which it must get worse. */
-const PRICED: readonly (readonly [figures: RegExp, margin: number])[] = [
-  [/^timeTo(FullRedundancy|Balance)Ms$/, 0.1],
-  [/(^|\.)(get|put)P(50|99)Ms$/, 0.1],
-  [/(^|\.)goodputPerS$/, 0.05],
-  [/^attemptsPerRequest$/, 0.03],
-  [/^bytesMoved$/, 0.1],
+const PRICED: readonly (readonly [isPriced: (figure: string) => boolean, margin: number])[] = [
+  [isTimeToFinish, 0.1],
+  // A higher percentile rests on too few requests.
+  [(figure) => scopeOf(figure).op !== 'all' && (wholeRunQuantile(figure) ?? 1) <= 0.99, 0.1],
+  [(figure) => isAbout(figure, 'goodput'), 0.05],
+  [(figure) => figure === 'attemptsPerRequest', 0.03],
+  [(figure) => figure === 'bytesMoved', 0.1],
 ];
 /** A figure that gets worse on a smaller share of the seeds does so by chance. */
 const MIN_WORSE_SHARE = 0.8;
@@ -36,9 +42,9 @@ export function priceOf(settings: Settings, shown: readonly Pair[], all: readonl
   const [first] = shown;
   const count = (role: string, record?: RunRecord) => record?.nodes.filter((node) => node.role === role).length ?? 0;
   const added = (role: string) => count(role, first?.after) - count(role, first?.before);
-  const figures = PRICED.flatMap(([pattern, margin]) =>
+  const figures = PRICED.flatMap(([isPriced, margin]) =>
     Object.entries(first?.before.figures ?? {})
-      .filter(([figure]) => pattern.test(figure))
+      .filter(([figure, { isCustom }]) => !isCustom && isPriced(figure))
       .flatMap(([figure, { better }]) => {
         const isWorse = (pairs: readonly Pair[], by: number) => {
           const { before, after, lowerBounds } = meanChange(figure, pairs);
@@ -58,11 +64,16 @@ export function priceOf(settings: Settings, shown: readonly Pair[], all: readonl
   };
 }
 
+function isTimeToFinish(figure: string): boolean {
+  const { isPart, isWithinTraffic } = definitionOf(figure);
+  return isAbout(figure, 'moves', 'redundancy') && isDuration(figure) && !isPart && !isWithinTraffic;
+}
+
 function lossesOfLoads(pairs: readonly Pair[]): FigureChange[] {
   const before = pairs.map((pair) => pair.before);
   const after = pairs.map((pair) => pair.after);
   return Object.keys(before[0]?.figures ?? {})
-    .filter((figure) => figure.endsWith('.availability') && losesMore(figure, before, after))
+    .filter((figure) => isAbout(figure, 'losses') && scopeOf(figure).load !== '' && losesMore(figure, before, after))
     .map((figure) => changeOf(figure, before, after));
 }
 

@@ -1,4 +1,4 @@
-import { type Rejection, type Remedy, STALLS, type TriedChange } from '../../record/schema.ts';
+import { isAbout, type Rejection, type Remedy, STALLS, type TriedChange } from '../../record/schema.ts';
 import { type Candidate, optionsText, pairsWith } from './candidates.ts';
 
 /** What a change did on the harmed seed. */
@@ -60,7 +60,7 @@ export async function searchRemedies(singles: readonly Candidate[], tester: Test
 
 /** The rank of a remedy's gravest drawback; 0 if it has none. */
 function drawbackOf({ isNarrow, price, overload }: Remedy): number {
-  const harmsOthers = price.figures.some(({ figure }) => figure.endsWith('availability'));
+  const harmsOthers = price.figures.some(({ figure }) => isAbout(figure, 'losses'));
   const stalls = price.figures.some(({ figure }) => STALLS.some((stall) => stall.figure === figure));
   return [stalls, harmsOthers, overload.isWorse, isNarrow].lastIndexOf(true) + 1;
 }

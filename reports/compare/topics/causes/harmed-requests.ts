@@ -1,4 +1,4 @@
-import { isLatency, type RunRecord } from '../../../../sim/record/schema.ts';
+import { isLatency, isMedian, type RunRecord, scopeOf, splitFigure } from '../../../../sim/record/schema.ts';
 import { lostFigureOf } from '../../statistics/survivors.ts';
 
 /** What a full trial and a probe both know of their clients. */
@@ -6,14 +6,8 @@ interface ClientResults extends Pick<RunRecord, 'operations' | 'figures'> {
   readonly harmed?: readonly { readonly figure: string; readonly requests: number }[] | undefined;
 }
 
-/** The load that a figure is about, or '' for all loads, and the operation: `get`, `put` or `all`. */
-export function scopeOf(figure: string): { readonly load: string; readonly op: string } {
-  const dot = figure.lastIndexOf('.');
-  return { load: figure.slice(0, Math.max(0, dot)), op: /^(get|put)/.exec(figure.slice(dot + 1))?.[0] ?? 'all' };
-}
-
 export function isHarmCount(figure: string): boolean {
-  return /(^|\.)harmedRequests$/.test(figure);
+  return splitFigure(figure).name === 'harmedRequests';
 }
 
 /**
@@ -35,8 +29,4 @@ export function harmCurve({ operations }: Pick<RunRecord, 'operations'>, figure:
   if (series === undefined) return [];
   if (isLatency(figure) || isHarmCount(figure)) return isMedian(figure) ? series.p50Ms : series.p99Ms;
   return series.failed.map((failed, i) => failed + (series.unknown[i] ?? 0));
-}
-
-export function isMedian(figure: string): boolean {
-  return figure.endsWith('P50Ms');
 }

@@ -1,8 +1,13 @@
 import { sum } from 'simple-statistics';
-import { countLatencies, type RunRecord } from '../../../../sim/record/schema.ts';
+import {
+  countLatencies,
+  type RunRecord,
+  scopeOf,
+  splitFigure,
+  wholeRunQuantile,
+} from '../../../../sim/record/schema.ts';
 import { isMetOnEverySeed, type SloOutcome } from '../../statistics/failures.ts';
 import { bucketsOf, quantileWithinMs, type TimeSpan, talliesWithin } from '../../statistics/harm/incident.ts';
-import { scopeOf } from '../causes/harmed-requests.ts';
 
 /** An objective is far missed if the latency, or the share of lost requests, is this many times what it allows. */
 const MIN_MISS_RATIO = 2;
@@ -44,7 +49,7 @@ export function findStrain(
 function judgeWithin(span: TimeSpan, slo: SloOutcome, runs: readonly RunRecord[]): Strain | undefined {
   const { figure, label, unit, max, min } = slo;
   const scope = scopeOf(figure);
-  if (/(^|\.)availability$/.test(figure) && min !== null) {
+  if (splitFigure(figure).name === 'availability' && min !== null) {
     const tallies = talliesWithin(runs, span, scope);
     const answered = sum(tallies.map(({ latencies }) => countLatencies(latencies)));
     const ofClients =
@@ -52,8 +57,8 @@ function judgeWithin(span: TimeSpan, slo: SloOutcome, runs: readonly RunRecord[]
     const value = answered / (answered + sum(tallies.map(({ lost }) => lost)) + sum(ofClients));
     return 1 - value > MIN_MISS_RATIO * (1 - min) ? { ...span, label, unit, limit: min, value } : undefined;
   }
-  const digits = /(?:^|\.)(?:get|put|all)P(\d+)Ms$/.exec(figure)?.[1];
-  if (digits === undefined || max === null) return undefined;
-  const value = quantileWithinMs(runs, span, scope, Number(`0.${digits}`));
+  const quantile = wholeRunQuantile(figure);
+  if (quantile === undefined || max === null) return undefined;
+  const value = quantileWithinMs(runs, span, scope, quantile);
   return value !== null && value > MIN_MISS_RATIO * max ? { ...span, label, unit, limit: max, value } : undefined;
 }

@@ -1,6 +1,6 @@
 import { sum } from 'simple-statistics';
-import { isLatency, type RunRecord } from '../../../../sim/record/schema.ts';
-import { harmCurve, isMedian, scopeOf } from '../causes/harmed-requests.ts';
+import { isAbout, isLatency, isMedian, type RunRecord, scopeOf, splitFigure } from '../../../../sim/record/schema.ts';
+import { harmCurve } from '../causes/harmed-requests.ts';
 
 export type Measure = 'latency' | 'lost' | 'under-replicated' | 'copied' | 'imbalance';
 
@@ -31,16 +31,15 @@ export function describeCurve(measure: Measure, figure: string): string {
 
 function seriesOf(record: RunRecord, figure: string): Curve {
   if (isLatency(figure)) return { measure: 'latency', values: harmCurve(record, figure) };
-  if (/(availability|failed|unknown|goodputPerS|outageMs)$/.test(figure))
+  if (isAbout(figure, 'losses', 'goodput') || splitFigure(figure).name === 'outageMs')
     return { measure: 'lost', values: harmCurve(record, figure) };
-  if (/^(timeToFullRedundancy|underReplicated|unavailable|lostPartitions)/.test(figure))
+  if (isAbout(figure, 'redundancy', 'durability'))
     return { measure: 'under-replicated', values: record.durability.underReplicated };
-  if (/^(timeToBalance|balance|bytesMoved)/.test(figure)) {
+  if (isAbout(figure, 'moves')) {
     const byCause = Object.values(record.ledger.movedBytes);
     const copiedIn = (bucket: number) => sum(byCause.map((bytes) => bytes[bucket] ?? 0));
     return { measure: 'copied', values: Array.from({ length: record.buckets.count }, (_, i) => copiedIn(i)) };
   }
-  if (/peakToMean$|^hotspotSeconds$/i.test(figure))
-    return { measure: 'imbalance', values: record.imbalance.peakToMean };
+  if (isAbout(figure, 'load', 'fill')) return { measure: 'imbalance', values: record.imbalance.peakToMean };
   return { measure: 'latency', values: harmCurve(record, 'allP99Ms') };
 }

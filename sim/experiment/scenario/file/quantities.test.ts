@@ -2,9 +2,7 @@ import { expect, it } from 'vitest';
 import { z } from 'zod';
 import { wordWarnings } from '../../../../reports/answer/warnings.ts';
 import { HOME } from '../../../installation.ts';
-import { CODE_FIGURES } from '../../../record/code-figures.ts';
-import { FIGURES } from '../../../record/figures.ts';
-import { LONG_RUN_FIGURES } from '../../../record/long-run-figures.ts';
+import { FIGURES } from '../../../record/schema.ts';
 import { faultRegistry } from '../../faults/operations.ts';
 import { defineScenario } from '../../schema/define-scenario.ts';
 import { at } from '../../time-line.ts';
@@ -48,12 +46,7 @@ it('knows the unit of every setting and figure that has one', () => {
   );
   expect(unknown).toEqual([]);
   const texts: Record<string, string> = { ms: '7ms', s: '7s', bytes: '7b' };
-  const figures = {
-    ...Object.fromEntries(FIGURES.map((each) => [each.name, each])),
-    ...CODE_FIGURES,
-    ...LONG_RUN_FIGURES,
-  };
-  for (const [name, { unit }] of Object.entries(figures))
+  for (const [name, { unit }] of Object.entries(FIGURES))
     expect(withNumbers(texts[unit] ?? '700%', `slo.${name}.max`), name).toBe(7);
 });
 

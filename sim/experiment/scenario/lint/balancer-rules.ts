@@ -1,12 +1,13 @@
+import { definitionOf } from '../../../record/schema.ts';
 import { warning } from '../../warning.ts';
-import { comparesBalancers, PUT_LATENCY } from './idle-settings.ts';
+import { comparesBalancers } from './idle-settings.ts';
 import type { Rule } from './rule.ts';
 
 /** Warns if balancers, which route only reads, are compared without reads or only by figures of puts. */
 export const balancersOfWrites: Rule = ({ answeredBy = [] }, variants) => {
   if (!comparesBalancers(variants)) return [];
   const hasReads = variants.some(({ sends }) => sends('get'));
-  const asksOnlyForPuts = answeredBy.length > 0 && answeredBy.every((figure) => PUT_LATENCY.test(figure));
+  const asksOnlyForPuts = answeredBy.length > 0 && answeredBy.every((figure) => definitionOf(figure).op === 'put');
   if (hasReads && !asksOnlyForPuts) return [];
   return [warning(hasReads ? 'answeredBy' : 'traffic', 'balancers-of-writes', { hasReads })];
 };

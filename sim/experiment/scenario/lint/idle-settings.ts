@@ -1,4 +1,5 @@
 import type { SettingNeed } from '../../../notices/settings.ts';
+import { definitionOf, likelySubject } from '../../../record/schema.ts';
 import { dataMachines, hasReadCache } from '../../cluster/machines.ts';
 import { clusterCode } from '../../schema/cluster-code.ts';
 import { type Warning, warning } from '../../warning.ts';
@@ -38,9 +39,6 @@ const TUNINGS: Needs = {
   'cluster.settings.gateway.slowStart': ['gets'],
 };
 
-export const PUT_LATENCY = /(^|\.)putP\d+Ms$/;
-const LATENCY = /P\d+\w*Ms$/;
-
 const IS_MET: Record<SettingNeed, (variant: LintedVariant) => boolean> = {
   gets: ({ sends }) => sends('get'),
   reads: ({ sends }) => sends('get') || sends('head'),
@@ -51,8 +49,10 @@ const IS_MET: Record<SettingNeed, (variant: LintedVariant) => boolean> = {
       sends('get', Math.min(cacheBytes, cacheMaxObjectBytes)),
     ),
   'figure-of-gets': ({ scenario: { answeredBy = [], slo } }) => {
-    const latencies = (answeredBy.length > 0 ? answeredBy : Object.keys(slo)).filter((figure) => LATENCY.test(figure));
-    return latencies.length === 0 || !latencies.every((figure) => PUT_LATENCY.test(figure));
+    const latencies = (answeredBy.length > 0 ? answeredBy : Object.keys(slo)).filter(
+      (figure) => likelySubject(figure) === 'latency',
+    );
+    return latencies.length === 0 || !latencies.every((figure) => definitionOf(figure).op === 'put');
   },
   'second-replica': ({ scenario }) => scenario.cluster.replication > 1,
   'read-cache': ({ scenario }) => hasReadCache(scenario.cluster),

@@ -1,27 +1,9 @@
 import type { ScenarioFacts } from '../../../notices/scenario.ts';
+import { definitionOf } from '../../../record/schema.ts';
 import { machineOf } from '../../cluster/machines.ts';
 import { type Warning, warning } from '../../warning.ts';
 import { hasClientCache } from '../../workload/fill.ts';
 import type { LintedVariant, Rule } from './rule.ts';
-
-/** Operation and quantile of each latency figure. */
-const LATENCIES: Readonly<Record<string, readonly [op: 'get' | 'put', quantile: number]>> = {
-  getP50Ms: ['get', 0.5],
-  getP99Ms: ['get', 0.99],
-  getP999Ms: ['get', 0.999],
-  putP50Ms: ['put', 0.5],
-  putP99Ms: ['put', 0.99],
-};
-
-/** Peak-to-mean ratios, which are at least 1. */
-const PEAKS = [
-  'peakToMean',
-  'worstPeakToMean',
-  'ownedPeakToMean',
-  'storedPeakToMean',
-  'busyPeakToMean',
-  'bytesPeakToMean',
-];
 
 /** Warns of objectives that even an idle cluster would miss. */
 export const unreachableObjectives: Rule = ({ slo }, variants) =>
@@ -29,31 +11,18 @@ export const unreachableObjectives: Rule = ({ slo }, variants) =>
     const warn = (end: 'min' | 'max', facts: ScenarioFacts['objective-unreachable']) => [
       warning(`slo.${figure}.${end}`, 'objective-unreachable', facts),
     ];
-    // A load's own figure has its name in front: `users.getP99Ms`.
-    const [op] = LATENCIES[figure.slice(figure.lastIndexOf('.') + 1)] ?? [];
-    const least = op === undefined ? 0 : Math.min(...variants.map((variant) => diskMs(variant, op)));
+    const { op = 'all', isPeak } = definitionOf(figure);
+    const least = op === 'all' ? 0 : Math.min(...variants.map((variant) => diskMs(variant, op)));
     if (min !== undefined && max !== undefined && min > max)
       return warn('min', { cause: 'above-max', limit: min, bound: max });
     if (max !== undefined && max < least) return warn('max', { cause: 'disk', limit: max, bound: least, op });
-    if (max !== undefined && max < 1 && PEAKS.includes(figure))
-      return warn('max', { cause: 'peak', limit: max, bound: 1 });
+    if (max !== undefined && max < 1 && isPeak) return warn('max', { cause: 'peak', limit: max, bound: 1 });
     if (min !== undefined && min > 1 && figure === 'availability')
       return warn('min', { cause: 'availability', limit: min, bound: 1 });
     const asked = Math.max(...variants.map(({ demand }) => demand.requestsPerS));
     if (min !== undefined && min > asked * 1.1 && figure === 'goodputPerS')
       return warn('min', { cause: 'demand', limit: min, bound: asked });
     return [];
-  });
-
-/** Warns of objectives on a quantile that will have too few samples to be judged. */
-export const tooFewSamples: Rule = ({ slo }, variants) =>
-  Object.keys(slo).flatMap((figure) => {
-    const [op, quantile] = LATENCIES[figure] ?? [];
-    if (op === undefined || quantile === undefined) return [];
-    const expected = Math.max(...variants.map(({ demand }) => demand.measured.get(op) ?? 0));
-    const needed = Math.round(1 / (1 - quantile));
-    if (expected >= needed) return [];
-    return [warning(`slo.${figure}`, 'objective-unsampled', { op, needed, expected })];
   });
 
 /** Service time of a variant's fastest disk; 0 if clients have a cache. */

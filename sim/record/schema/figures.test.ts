@@ -1,0 +1,48 @@
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { likelySubject } from './custom-figures.ts';
+import { definitionOf, figuresWhere, isAbout, isDuration, isTail, scopeOf, wholeRunQuantile } from './figures.ts';
+import { judgeObjective } from './verdicts.ts';
+
+it('has the figures of every run in the manual, in their order', () => {
+  const page = readFileSync(new URL('../../docs/reference/figures.md', import.meta.url), 'utf8');
+  const rows = page.split('\n').filter((line) => line.startsWith('| `') && line.split(' | ').length >= 5);
+  expect(rows.map((row) => row.split(' | ').slice(0, 4).join(' | '))).toEqual(
+    figuresWhere(({ needs }) => !needs).map(
+      ([name, { label, unit, better }]) => `| \`${name}\` | ${label} | ${unit} | ${better}`,
+    ),
+  );
+});
+
+it('gives every latency an operation and a quantile', () => {
+  expect(figuresWhere(({ op, quantile }) => op && quantile)).toEqual(
+    figuresWhere(({ subject }) => subject === 'latency'),
+  );
+});
+
+it('looks up the figure of a load by its last part', () => {
+  expect(scopeOf('get.v2.putP99Ms')).toEqual({ load: 'get.v2', op: 'put' });
+  expect(scopeOf('availability')).toEqual({ load: '', op: 'all' });
+  expect(['web.getP50Ms', 'getP999Ms', 'worstP99Ms'].map(wholeRunQuantile)).toEqual([0.5, 0.999, undefined]);
+  expect(['web.getP50Ms', 'getP999Ms', 'outageMs'].map(isTail)).toEqual([false, true, false]);
+  expect(['timeToDrainMs', 'unavailableSeconds', 'bytesMoved'].map(isDuration)).toEqual([true, true, false]);
+});
+
+it("takes a custom figure's name for a hint, and never for a definition", () => {
+  expect(['getterP99Ms', 'constructor'].map(definitionOf)).toEqual([{}, {}]);
+  expect(isAbout('getterP99Ms', 'latency')).toBe(false);
+  expect(['getterP99Ms', 'ownedPeakToMean', 'cost'].map(likelySubject)).toEqual(['latency', 'fill', 'other']);
+});
+
+it.each([
+  [{ value: 4 }, { max: 4 }, 'met'],
+  [{ value: 4 }, { min: 4 }, 'met'],
+  [{ value: 3 }, { min: 4 }, 'missed'],
+  [{ value: null }, { max: 4 }, 'not-judged'],
+  [{ value: 5, atLeast: true }, { max: 4 }, 'missed'],
+  [{ value: 3, atLeast: true }, { max: 4 }, 'not-judged'],
+  [{ value: 3, atLeast: true }, { min: 4 }, 'not-judged'],
+  [{ value: 5, atLeast: true }, { min: 4 }, 'met'],
+] as const)('judges %j against %j as %s', (figure, limits, verdict) => {
+  expect(judgeObjective(figure, limits)).toBe(verdict);
+});

@@ -1,0 +1,214 @@
+import type { Figure } from './verdicts.ts';
+import { WORK_COUNTS } from './work.ts';
+
+/**
+ * What a figure is about.
+ *
+ * - Of clients: `latency` of successful requests, `losses` of requests, `goodput`, and `harm`, which calm time does not
+ *   dilute.
+ * - Of nodes: how evenly `load` is spread, and how evenly disks `fill`.
+ * - Of data: its `moves`, the time with reduced `redundancy`, and the `durability` of what has too few copies left.
+ */
+export type FigureSubject =
+  | 'latency'
+  | 'losses'
+  | 'goodput'
+  | 'harm'
+  | 'load'
+  | 'fill'
+  | 'moves'
+  | 'redundancy'
+  | 'durability'
+  | 'work'
+  | 'other';
+
+export interface FigureDefinition extends Pick<Figure, 'label' | 'unit' | 'better'> {
+  readonly subject: FigureSubject;
+  /** Every latency has an operation and a quantile. */
+  readonly op?: 'get' | 'put' | 'all';
+  readonly quantile?: number;
+  /** The time that it covers, if not the whole run. `calm` is a window before or after the moves of a long run. */
+  readonly span?: 'worst' | 'calm';
+  /** The runs that have it, if not all do. */
+  readonly needs?: 'code' | 'cache' | 'long-run' | 'simulation';
+  /** Each named load has it too, as in `users.getP99Ms`. */
+  readonly isPerLoad?: true;
+  /** It is a peak over a mean, and so at least 1. */
+  readonly isPeak?: true;
+  /** It is measured in windows of time if the run has enough requests, and else over the whole run. */
+  readonly isWindowed?: true;
+  /** It is about gateways, where its subject is usually about data nodes. */
+  readonly isOfGateways?: true;
+  /** It is a part of another figure. */
+  readonly isPart?: true;
+  /** It follows from the settings, so no seed changes it. */
+  readonly isFixed?: true;
+  /** It counts only while the traffic runs. For that span it is exact, even if the state went on. */
+  readonly isWithinTraffic?: true;
+  /** The smallest value above 0, for a figure that is often 0 and varies by orders of magnitude. */
+  readonly step?: number;
+}
+
+type Details = Omit<FigureDefinition, 'label' | 'unit' | 'subject' | 'better'> & Partial<Pick<Figure, 'better'>>;
+
+function figure<const Own extends Details = Record<never, never>>(
+  label: string,
+  unit: Figure['unit'],
+  subject: FigureSubject,
+  details?: Own,
+): FigureDefinition & Own {
+  return Object.assign({ label, unit, subject, better: 'lower' as const }, details);
+}
+
+/**
+ * Every built-in figure, in the scorecard's order. Lower is better unless a figure says otherwise. Names are stable:
+ * baselines and objectives refer to them, and records of every release look their figures up here.
+ */
+export const FIGURES = {
+  goodputPerS: figure('Goodput', 'per-second', 'goodput', { better: 'higher', isPerLoad: true }),
+  availability: figure('Availability', 'fraction', 'losses', { better: 'higher', isPerLoad: true }),
+  failed: figure('Failed operations', 'count', 'losses'),
+  unknown: figure('Operations of unknown outcome', 'count', 'losses'),
+  getP50Ms: figure('Get, median', 'ms', 'latency', { op: 'get', quantile: 0.5, isPerLoad: true }),
+  getP99Ms: figure('Get, p99', 'ms', 'latency', { op: 'get', quantile: 0.99, isPerLoad: true }),
+  getP999Ms: figure('Get, p99.9', 'ms', 'latency', { op: 'get', quantile: 0.999 }),
+  putP50Ms: figure('Put, median', 'ms', 'latency', { op: 'put', quantile: 0.5 }),
+  putP99Ms: figure('Put, p99', 'ms', 'latency', { op: 'put', quantile: 0.99, isPerLoad: true }),
+  allP99Ms: figure('All operations, p99', 'ms', 'latency', { op: 'all', quantile: 0.99 }),
+  harmedRequests: figure('Harmed requests', 'count', 'harm', { step: 1, isPerLoad: true }),
+  outageMs: figure('Longest outage', 'ms', 'harm', { step: 100, isPerLoad: true }),
+  worstP99Ms: figure('Worst p99 of a time bucket', 'ms', 'latency', { op: 'all', quantile: 0.99, span: 'worst' }),
+
+  peakToMean: figure('Request imbalance', 'ratio', 'load', { isPeak: true, isWindowed: true }),
+  worstPeakToMean: figure('Worst request imbalance', 'ratio', 'load', {
+    isPeak: true,
+    isWindowed: true,
+    span: 'worst',
+  }),
+  randomPeakToMean: figure('Request imbalance by chance', 'ratio', 'load', {
+    better: 'neither',
+    isPeak: true,
+    isWindowed: true,
+  }),
+  cov: figure('Requests, coefficient of variation', 'ratio', 'load', { isWindowed: true }),
+  busyPeakToMean: figure('Busy time imbalance', 'ratio', 'load', { isPeak: true }),
+  bytesPeakToMean: figure('Network imbalance', 'ratio', 'load', { isPeak: true }),
+  gatewayPeakToMean: figure('Gateway imbalance', 'ratio', 'load', { isPeak: true, isOfGateways: true }),
+  ownedPeakToMean: figure('Data imbalance', 'ratio', 'fill', { isPeak: true }),
+  storedPeakToMean: figure('Disk usage imbalance', 'ratio', 'fill', { isPeak: true }),
+  hotspotSeconds: figure('Hot nodes × time', 's', 'load'),
+  attemptsPerRequest: figure('Attempts per operation', 'ratio', 'other'),
+  remembered: figure('Reads without a metadata lookup', 'fraction', 'other', { better: 'higher' }),
+
+  bytesMoved: figure('Data moved', 'bytes', 'moves'),
+  bytesMovedWithoutFault: figure('Data moved without a fault', 'bytes', 'moves', { better: 'neither', isPart: true }),
+  bytesMovedOverLeast: figure('Data moved over the minimum', 'ratio', 'moves'),
+  timeToBalanceMs: figure('Time to balance', 'ms', 'moves'),
+  balanceLongestStepMs: figure('Time to balance, longest step', 'ms', 'moves', { isPart: true }),
+  balanceCopyingMs: figure('Time to balance, copying', 'ms', 'moves', { better: 'neither', isPart: true }),
+  balanceWaitingMs: figure('Time to balance, waiting', 'ms', 'moves', { better: 'neither', isPart: true }),
+  timeToDrainMs: figure('Time to drain', 'ms', 'moves'),
+  refusedMoves: figure('Refused moves', 'count', 'moves', { better: 'neither' }),
+  timeToFullRedundancyMs: figure('Time to repair', 'ms', 'redundancy'),
+  underReplicatedSeconds: figure('Time under-replicated', 's', 'redundancy', { isWithinTraffic: true }),
+  unavailableSeconds: figure('Time with a partition unavailable', 's', 'durability', { isWithinTraffic: true }),
+  lostPartitions: figure('Partitions with lost data', 'count', 'durability'),
+  elections: figure('Metadata leader elections', 'count', 'other'),
+  timeToRecoverMs: figure('Time to recover', 'ms', 'other'),
+
+  storageOverhead: figure('Storage overhead', 'ratio', 'other', { needs: 'code', isFixed: true }),
+  repairBytesRead: figure('Data read by repair', 'bytes', 'moves', { needs: 'code' }),
+  degradedReads: figure('Degraded reads', 'fraction', 'other', { needs: 'code' }),
+  cacheHitRatio: figure('Cache hit ratio', 'fraction', 'other', { better: 'higher', needs: 'cache', isPerLoad: true }),
+
+  fullestDisk: figure('Fullest disk', 'fraction', 'fill', { needs: 'long-run' }),
+  nearlyFullDisks: figure('Disks over 90 %', 'count', 'fill', { needs: 'long-run' }),
+  getP99BeforeMs: figure('Get, p99 before', 'ms', 'latency', {
+    op: 'get',
+    quantile: 0.99,
+    span: 'calm',
+    needs: 'long-run',
+  }),
+  getP99AfterMs: figure('Get, p99 after', 'ms', 'latency', {
+    op: 'get',
+    quantile: 0.99,
+    span: 'calm',
+    needs: 'long-run',
+  }),
+  peakToMeanAfter: figure('Request imbalance after', 'ratio', 'load', {
+    isPeak: true,
+    span: 'calm',
+    needs: 'long-run',
+  }),
+  worstAvailability: figure('Availability at its worst', 'fraction', 'losses', {
+    better: 'higher',
+    span: 'worst',
+    needs: 'long-run',
+  }),
+};
+
+const DEFINITIONS = new Map<string, FigureDefinition>([
+  ...Object.entries(FIGURES),
+  ...WORK_COUNTS.map(({ name, about }) => [name, { ...about, subject: 'work', needs: 'simulation' }] as const),
+]);
+
+/** The built-in figures that pass a test, by name. */
+export function figuresWhere(passes: (definition: FigureDefinition) => unknown): [name: string, FigureDefinition][] {
+  return [...DEFINITIONS].filter(([, definition]) => passes(definition));
+}
+
+/** Splits `users.getP99Ms` into its load and its name in the table. The load is '' for a figure of all requests. */
+export function splitFigure(figure: string): { readonly load: string; readonly name: string } {
+  const dot = figure.lastIndexOf('.');
+  return { load: figure.slice(0, Math.max(0, dot)), name: figure.slice(dot + 1) };
+}
+
+export function figureOfLoad(load: string, name: string): string {
+  return load === '' ? name : `${load}.${name}`;
+}
+
+/** The definition of a built-in figure, also that of one load. Empty for any other name. */
+export function definitionOf(figure: string): Partial<FigureDefinition> {
+  return DEFINITIONS.get(splitFigure(figure).name) ?? {};
+}
+
+export function isAbout(figure: string, ...subjects: readonly FigureSubject[]): boolean {
+  const { subject } = definitionOf(figure);
+  return subject !== undefined && subjects.includes(subject);
+}
+
+export function isLatency(figure: string): boolean {
+  return isAbout(figure, 'latency');
+}
+
+export function isMedian(figure: string): boolean {
+  return definitionOf(figure).quantile === 0.5;
+}
+
+export function isTail(figure: string): boolean {
+  return isLatency(figure) && !isMedian(figure);
+}
+
+export function isDuration(figure: string): boolean {
+  const { unit } = definitionOf(figure);
+  return unit === 'ms' || unit === 's';
+}
+
+/** The requests that a figure is about: their load, or '' for all loads, and their operation, or `all`. */
+export function scopeOf(figure: string): { readonly load: string; readonly op: string } {
+  return { load: splitFigure(figure).load, op: definitionOf(figure).op ?? 'all' };
+}
+
+/** The quantile of a latency that covers the whole run; undefined for any other figure. */
+export function wholeRunQuantile(figure: string): number | undefined {
+  const { quantile, span } = definitionOf(figure);
+  return span === undefined ? quantile : undefined;
+}
+
+/**
+ * Whether a figure can prove that it stays below a maximum. A lower bound usually cannot, since the true value may be
+ * higher.
+ */
+export function canKeepMaximum(name: string, found: Pick<Figure, 'atLeast' | 'isEndless'> | undefined): boolean {
+  return found?.atLeast !== true || (definitionOf(name).isWithinTraffic === true && found.isEndless !== true);
+}
