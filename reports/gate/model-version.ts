@@ -2,7 +2,7 @@
  * The version of the simulation's model. Raise it in a release that changes the figures of an unchanged scenario:
  * users' baselines then read "not comparable" instead of failing their gates.
  */
-export const MODEL_VERSION = 7;
+export const MODEL_VERSION = 8;
 
 /** The model version that measured a baseline. Baselines of the first model do not store a version. */
 export function modelVersionOf({ model = 1 }: { readonly model?: number | undefined }): number {

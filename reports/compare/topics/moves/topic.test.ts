@@ -60,3 +60,14 @@ it.each([
   expect(all).not.toContain('stopped-short');
   expect(all.includes('longer')).toBe(mayHelp);
 });
+
+it.each([
+  ['timeToDrainMs', true],
+  ['bytesMoved', false],
+  ['getP99Ms', false],
+])('gives catching up a line only if a time of moves is asked for: %s, %s', (figure, hasLine) => {
+  const values = { a: [5_000, 7_000] };
+  const { comparison, records: bare } = comparing({ bytesMoved: values, [figure]: values }, { answeredBy: [figure] });
+  const records = bare.map((record) => ({ ...record, ...timed('disk')(record.seed) }));
+  expect(answerComparison({ comparison, records }).lines.some(({ label }) => label === 'moves')).toBe(hasLine);
+});

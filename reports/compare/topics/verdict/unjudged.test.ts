@@ -48,3 +48,8 @@ it('rules out a variant that alone has no sample, without calling that a miss', 
   expect(answer.card.fitness.unfit).toMatchObject([{ variant: 'b', why: 'gave no sample for an objective' }]);
   expect(answer.open).toMatchObject([{ variants: ['b'], isOfAll: false, seeds: null }]);
 });
+
+it('takes a goal without a sample for unfinished, if a rival has one', () => {
+  const input = comparing({ timeToBalanceMs: { a: SLOW, b: NONE } }, { answeredBy: ['timeToBalanceMs'] });
+  expect(answerComparison(input).card.fitness.unfit).toMatchObject([{ variant: 'b', why: 'did not finish' }]);
+});
