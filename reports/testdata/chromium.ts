@@ -30,7 +30,11 @@ export interface Reader {
 }
 
 /** Opens a report with the network off; `complaints` gathers console errors, exceptions and breaches of the policy. */
-export async function open(browser: Browser, file: string, reader: Reader = {}): Promise<{ page: Page; complaints: string[] }> {
+export async function open(
+  browser: Browser,
+  file: string,
+  reader: Reader = {},
+): Promise<{ page: Page; complaints: string[] }> {
   const { script = true, dark = false, width = 1200, fragment } = reader;
   const context = await browser.newContext({
     offline: true,

@@ -2,7 +2,9 @@ import type { Comparison, Figure, RunRecord } from '../../sim/record/schema.ts';
 import { syntheticComparison } from './synthetic.ts';
 
 const figure = (label: string, better: Figure['better'] = 'lower'): Omit<Figure, 'value'> => ({
-  label, unit: 'ms', better,
+  label,
+  unit: 'ms',
+  better,
 });
 const FIGURES: Readonly<Record<string, Omit<Figure, 'value'>>> = {
   getP99Ms: figure('Get, p99'),
@@ -49,7 +51,6 @@ export function comparing(
     })),
   };
 }
-
 
 /** The same trials, in which every figure of these variants is a lower bound. */
 export function cutShort(records: readonly RunRecord[], ...variants: string[]): RunRecord[] {

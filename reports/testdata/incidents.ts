@@ -26,7 +26,10 @@ export function incident(
   { seeds = 5, seconds = 6, ...scenario }: Options = {},
 ) {
   const blank = Object.fromEntries(Object.keys(variants).map((name) => [name, new Array<number>(seeds).fill(0)]));
-  const { comparison, records } = comparing({ getP99Ms: blank }, { ...scenario, warmupMs: 0, durationMs: 1_000 * seconds });
+  const { comparison, records } = comparing(
+    { getP99Ms: blank },
+    { ...scenario, warmupMs: 0, durationMs: 1_000 * seconds },
+  );
   return {
     comparison,
     records: records.map((record) => {
@@ -52,7 +55,14 @@ function suffer(record: RunRecord, suffering: Suffering, seconds: number): RunRe
     slow: buckets.map((bucket) => bucket.slow),
     latencies: buckets.map((bucket) => bucket.latencies),
   };
-  const group = { load: '', op: 'get', slowAboveMs, before: tally(FAULT_S, false), after: tally(seconds - FAULT_S, true), series };
+  const group = {
+    load: '',
+    op: 'get',
+    slowAboveMs,
+    before: tally(FAULT_S, false),
+    after: tally(seconds - FAULT_S, true),
+    series,
+  };
   const others = Object.entries(suffering.figures ?? {}).map(([label, value]) => {
     const isShare = label.endsWith('availability');
     return [label, { label, unit: isShare ? 'fraction' : 'count', better: isShare ? 'higher' : 'lower', value }];

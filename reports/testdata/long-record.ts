@@ -6,10 +6,9 @@ import { syntheticRecord } from './synthetic.ts';
 export async function longRecord(scenario: string, variant: string, seed: number, settings = {}): Promise<LongRecord> {
   const run = await longRun(scenario, settings);
   const figures = Object.fromEntries(
-    (['bytesMoved', 'timeToBalanceMs', 'balanceLongestStepMs', 'balanceCopyingMs', 'timeToFullRedundancyMs'] as const).map(
-      (name) => [name, { label: name, unit: 'count', better: 'lower', ...run[name] }] as const,
-    ),
+    (
+      ['bytesMoved', 'timeToBalanceMs', 'balanceLongestStepMs', 'balanceCopyingMs', 'timeToFullRedundancyMs'] as const
+    ).map((name) => [name, { label: name, unit: 'count', better: 'lower', ...run[name] }] as const),
   );
   return { ...syntheticRecord(variant, seed, { buckets: 2, calm: true }), figures, longRun: run };
 }
-

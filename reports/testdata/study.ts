@@ -1,5 +1,5 @@
-import { line } from '../answer/lines.ts';
 import { textNotices } from '../../sim/notices/notice.ts';
+import { line } from '../answer/lines.ts';
 import type { Study } from '../answer/study.ts';
 
 /** A made-up study with every part that a page can show. `name` stands wherever a user's text may. */

@@ -20,7 +20,16 @@ export function syntheticFlows({ nodes, crashed, drained, hot, totals, draw }: M
   const pairs: Readonly<Partial<Record<MoveCause, readonly (readonly [string, string])[]>>> = {
     repair: alive.flatMap((from, i) => [2, 5].map((step) => [from, alive[(i + step) % alive.length] ?? from] as const)),
     drain: all.filter((id) => id !== drained).map((to) => [drained, to] as const),
-    load: all.filter((id) => id !== hot).slice(0, 3).flatMap((to) => [[hot, to], [to, hot]] as const),
+    load: all
+      .filter((id) => id !== hot)
+      .slice(0, 3)
+      .flatMap(
+        (to) =>
+          [
+            [hot, to],
+            [to, hot],
+          ] as const,
+      ),
   };
   return (Object.keys(totals) as MoveCause[])
     .flatMap((cause) => {

@@ -11,9 +11,21 @@ export function syntheticRequests(durationMs: number, slow: string, draw: () => 
     const isSlow = i % 3 === 1;
     const diskMs = isSlow ? 180 + Math.round(90 * draw()) : 6 + Math.round(5 * draw());
     const node = isSlow ? slow : 'data-1';
-    const step = (parent: number, on: string, what: string, edgeMs: number) => ({ parent, node: on, what, fromMs: edgeMs, toMs: diskMs + 6 - edgeMs, outcome: '' });
+    const step = (parent: number, on: string, what: string, edgeMs: number) => ({
+      parent,
+      node: on,
+      what,
+      fromMs: edgeMs,
+      toMs: diskMs + 6 - edgeMs,
+      outcome: '',
+    });
     return {
-      op: 'get', key: `img/${i}.webp`, status: 'ok', chosen: isSlow ? 'slowest' : 'any', atMs: Math.round(((i + 0.5) / 12) * durationMs), latencyMs: diskMs + 6,
+      op: 'get',
+      key: `img/${i}.webp`,
+      status: 'ok',
+      chosen: isSlow ? 'slowest' : 'any',
+      atMs: Math.round(((i + 0.5) / 12) * durationMs),
+      latencyMs: diskMs + 6,
       spans: [
         { ...step(-1, 'client-1', 'gateway.get to gateway-1', 0), message: 'gateway.get', to: 'gateway-1' },
         { ...step(0, 'gateway-1', 'serves gateway.get', 1), message: 'gateway.get' },

@@ -1,10 +1,10 @@
-import type { Command, CommanderError } from 'commander';
-import { needsPosix } from './posix.ts';
 import { spawn } from 'node:child_process';
 import { stripVTControlCharacters } from 'node:util';
+import type { Command, CommanderError } from 'commander';
 import { vi } from 'vitest';
 import { reportFailure } from '../cli/failure.ts';
 import { program } from '../cli/program.ts';
+import { needsPosix } from './posix.ts';
 
 export interface Ended {
   readonly code: number;
@@ -74,7 +74,7 @@ export async function parserErrors(words: readonly string[]): Promise<readonly s
 
 /** Runs a line as a shell would. */
 export function shell(line: string): Promise<Ended> {
-needsPosix();
+  needsPosix();
   return ended('sh', ['-c', line]);
 }
 

@@ -21,7 +21,14 @@ export const VIOLATED = [
     convergeWithin: '1s',
     cluster: {
       ...smallScenario().cluster,
-      settings: { metadata: { downAfterMs: 4_000, replaceAfterMs: 8_000, safeMode: { limitMs: 1_000 }, transfers: { repairs: 0 } } },
+      settings: {
+        metadata: {
+          downAfterMs: 4_000,
+          replaceAfterMs: 8_000,
+          safeMode: { limitMs: 1_000 },
+          transfers: { repairs: 0 },
+        },
+      },
     },
     seeds: 1,
     faults: [{ kind: 'crash', target: 'data-1', at: '100ms', mode: 'machine' }],
@@ -40,6 +47,7 @@ export const VIOLATED = [
 /** Writes a folder for `--suite`, and returns its path. */
 export async function writeSuite(folder: string, ...scenarios: readonly ScenarioInput[]): Promise<string> {
   await mkdir(folder);
-  for (const each of scenarios) await writeFile(join(folder, `${each.name}.ts`), `export default ${JSON.stringify(each)};\n`);
+  for (const each of scenarios)
+    await writeFile(join(folder, `${each.name}.ts`), `export default ${JSON.stringify(each)};\n`);
   return folder;
 }

@@ -1,6 +1,6 @@
+import type { TrialStage, TrialState, TrialWatcher } from '../experiment/observation/watcher.ts';
 import type { NodeId, TraceEvent } from '../host.ts';
 import type { StoreEvent } from '../store/events.ts';
-import type { TrialState, TrialStage, TrialWatcher } from '../experiment/observation/watcher.ts';
 
 interface KeyAccount {
   /** Checksum by generation, of every version that was acknowledged. */
@@ -63,7 +63,11 @@ export class Ledger implements TrialWatcher {
     if (found === undefined) complain('cannot be read');
     else if (found.generation === 0 && !deleted && !doubtfulDelete) complain('is missing');
     else if (found.generation !== 0 && found.generation < newest) complain(`is back at generation ${found.generation}`);
-    else if (found.generation !== 0 && found.checksum !== versions.get(found.generation) && !written.has(found.checksum))
+    else if (
+      found.generation !== 0 &&
+      found.checksum !== versions.get(found.generation) &&
+      !written.has(found.checksum)
+    )
       complain(`generation ${found.generation} has bytes that nobody wrote`);
   }
 
@@ -76,7 +80,13 @@ export class Ledger implements TrialWatcher {
   #account(key: string): KeyAccount {
     const known = this.#accounts.get(key);
     if (known !== undefined) return known;
-    const account = { versions: new Map(), written: new Set<number>(), newest: 0, deleted: false, doubtfulDelete: false };
+    const account = {
+      versions: new Map(),
+      written: new Set<number>(),
+      newest: 0,
+      deleted: false,
+      doubtfulDelete: false,
+    };
     this.#accounts.set(key, account);
     return account;
   }

@@ -1,5 +1,5 @@
-import { murmur3Bytes } from '../hashes/hash.ts';
 import { crc32 } from '../hashes/crc32.ts';
+import { murmur3Bytes } from '../hashes/hash.ts';
 import { md5 } from '../hashes/md5.ts';
 
 /** The hash functions of SUPSI's java-consistent-hashing-algorithms, unsigned numbers of 32 bits. */

@@ -1,5 +1,5 @@
-import { hashKey } from '../hashes/hash.ts';
 import type { Backend, PickRequest } from '../balancers/balancer.ts';
+import { hashKey } from '../hashes/hash.ts';
 
 /** A table of idle backends, for tests; loads may be set. */
 export interface TestBackend extends Backend {

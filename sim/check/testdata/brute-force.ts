@@ -1,5 +1,5 @@
-import type { RecordedOperation } from './history-judge.ts';
 import type { SequentialModel } from '../consistency/model.ts';
+import type { RecordedOperation } from './history-judge.ts';
 
 /**
  * Tries all orders, with no cache and no trick: the definition of linearizability, for histories of a few operations.

@@ -1,6 +1,6 @@
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
-import type { Check } from '../check.ts';
 import type { OperationEvent } from '../../record/operations.ts';
+import type { Check } from '../check.ts';
 
 /** A verdict in one line. */
 export function verdictLine(check: Pick<Check, 'result'>): string {
@@ -11,8 +11,19 @@ export function verdictLine(check: Pick<Check, 'result'>): string {
 /** A get of a missing key that took 10 ms, with these changes. */
 export function operation(change: Partial<OperationEvent>): OperationEvent {
   return {
-    kind: 'operation', op: 'get', key: 'k', status: 'ok', missing: false, startedMs: 0, latencyMs: 10,
-    sizeBytes: 1, generation: 0, checksum: 0, attempts: 1, metadataAttempts: 1, error: '',
+    kind: 'operation',
+    op: 'get',
+    key: 'k',
+    status: 'ok',
+    missing: false,
+    startedMs: 0,
+    latencyMs: 10,
+    sizeBytes: 1,
+    generation: 0,
+    checksum: 0,
+    attempts: 1,
+    metadataAttempts: 1,
+    error: '',
     ...change,
   };
 }
@@ -24,8 +35,15 @@ export function mapOf(epoch: number, partitions: readonly (readonly string[])[],
     epoch,
     replication,
     nodes: ids.map((id) => ({
-      id, zone: `zone-${id}`, rack: 'r', host: id, weight: 1, gray: false,
-      liveness: 'up', membership: 'active', fullness: 'ok',
+      id,
+      zone: `zone-${id}`,
+      rack: 'r',
+      host: id,
+      weight: 1,
+      gray: false,
+      liveness: 'up',
+      membership: 'active',
+      fullness: 'ok',
     })),
     partitions: partitions.map((replicas) => ({ replicas, joining: [] })),
   };

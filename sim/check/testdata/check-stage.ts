@@ -55,7 +55,11 @@ export function stage(change: Partial<CheckerInput> = {}) {
           epoch,
           replication: 3,
           nodes: ['a', 'b', 'c', 'd'].map((id) => ({
-            id, zone: 'z', rack: 'r', host: id, weight: 1,
+            id,
+            zone: 'z',
+            rack: 'r',
+            host: id,
+            weight: 1,
             liveness: 'up',
             membership: 'active',
             gray: false,

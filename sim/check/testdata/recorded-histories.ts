@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { RecordedOperation } from './history-judge.ts';
 import type { SequentialModel } from '../consistency/model.ts';
+import type { RecordedOperation } from './history-judge.ts';
 
 /**
  * Histories with published verdicts, from the test data of Porcupine (A. Athalye, MIT licence). Not in the repository.

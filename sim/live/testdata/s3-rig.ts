@@ -24,7 +24,12 @@ export async function startRig(blockBytes = 1_000, options: Partial<S3Options> =
   const { client, kernel } = cluster;
   const pump = setInterval(() => client.open > 0 && kernel.runUntil(() => client.open === 0, kernel.nowMs + 60_000), 1);
   const errors: unknown[] = [];
-  const endpoint = await startS3Endpoint(client, { host: '127.0.0.1', port: 0, onError: (error) => errors.push(error), ...options });
+  const endpoint = await startS3Endpoint(client, {
+    host: '127.0.0.1',
+    port: 0,
+    onError: (error) => errors.push(error),
+    ...options,
+  });
   onTestFinished(async () => {
     await endpoint.close();
     clearInterval(pump);
@@ -39,7 +44,8 @@ export async function startRig(blockBytes = 1_000, options: Partial<S3Options> =
       outgoing.on('error', reject).on('response', (response) =>
         buffer(response).then((body) => {
           const text = body.toString();
-          const all = (name: string) => [...text.matchAll(new RegExp(`<${name}>([^<]*)<`, 'g'))].map(([, content = '']) => content);
+          const all = (name: string) =>
+            [...text.matchAll(new RegExp(`<${name}>([^<]*)<`, 'g'))].map(([, content = '']) => content);
           resolve({ status: response.statusCode, headers: response.headers, text, code: all('Code')[0], all });
         }, reject),
       );
@@ -62,5 +68,7 @@ export async function startRig(blockBytes = 1_000, options: Partial<S3Options> =
 
 /** Text in which no stretch repeats. */
 export function numbered(length: number): string {
-  return Array.from({ length: Math.ceil(length / 2) + 1 }, (_, i) => i).join(' ').slice(0, length);
+  return Array.from({ length: Math.ceil(length / 2) + 1 }, (_, i) => i)
+    .join(' ')
+    .slice(0, length);
 }

@@ -13,7 +13,7 @@ await handle.close();
  */
 export function limitFileSystem(folder: string, sizeBytes: number): () => void {
   const { write } = handles;
-const { statfsSync, writeFileSync } = fs;
+  const { statfsSync, writeFileSync } = fs;
   const freeBytes = () =>
     fs.readdirSync(folder, { recursive: true, encoding: 'utf8' }).reduce((free, name) => {
       const found = fs.statSync(join(folder, name), { throwIfNoEntry: false });

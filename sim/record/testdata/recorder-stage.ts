@@ -1,7 +1,7 @@
-import type { StoreEvent } from '../../store/events.ts';
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
-import { checkRecord } from '../read.ts';
+import type { StoreEvent } from '../../store/events.ts';
 import type { GaugeSource, NodeGauges } from '../cluster/gauges.ts';
+import { checkRecord } from '../read.ts';
 import { Recorder, type RecorderEnd, type RecorderInput } from '../recorder.ts';
 import type { RunRecord } from '../schema.ts';
 
@@ -102,7 +102,11 @@ export const operation = (change: Partial<Extract<StoreEvent, { kind: 'operation
   ...change,
 });
 
-export const map = (epoch: number, replicas: readonly (readonly string[])[], readers: readonly string[] = []): StoreEvent => {
+export const map = (
+  epoch: number,
+  replicas: readonly (readonly string[])[],
+  readers: readonly string[] = [],
+): StoreEvent => {
   const clusterMap: ClusterMap = {
     epoch,
     replication: 2,

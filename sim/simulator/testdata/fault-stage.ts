@@ -1,10 +1,10 @@
 import type { DiskResult, Host, Message, TraceEvent } from '../../host.ts';
-import { Kernel } from '../kernel/kernel.ts';
-import { instantNetwork, smallNode } from './simulator.ts';
-import { World } from '../world.ts';
 import type { FaultSpec } from '../faults/fault.ts';
 import { FaultInjector } from '../faults/injector.ts';
 import { FaultRegistry, WORLD_FAULTS } from '../faults/registry.ts';
+import { Kernel } from '../kernel/kernel.ts';
+import { World } from '../world.ts';
+import { instantNetwork, smallNode } from './simulator.ts';
 
 const registry = new FaultRegistry(WORLD_FAULTS);
 

@@ -1,10 +1,10 @@
 import { expect } from 'vitest';
 import type { CallFailure, Exchange, Host, Message } from '../../host.ts';
-import { Kernel } from '../kernel/kernel.ts';
 import type { LinkOverlay, MessageCounts } from '../fabric.ts';
+import { Kernel } from '../kernel/kernel.ts';
 import type { NetworkSpec, NodeSpec } from '../spec.ts';
-import { smallNetwork, smallNode } from './simulator.ts';
 import { World } from '../world.ts';
+import { smallNetwork, smallNode } from './simulator.ts';
 
 export function expectConserved({ sent, delivered, inFlight, dropped }: MessageCounts): void {
   const lost = Object.values(dropped).reduce((sum, count) => sum + count, 0);

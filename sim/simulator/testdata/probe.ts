@@ -1,4 +1,16 @@
-import type { AbortHandler, CallFailure, CallHandler, DiskHandler, DiskResult, Exchange, Host, Message, NodeId, Service, TimerHandler } from '../../host.ts';
+import type {
+  AbortHandler,
+  CallFailure,
+  CallHandler,
+  DiskHandler,
+  DiskResult,
+  Exchange,
+  Host,
+  Message,
+  NodeId,
+  Service,
+  TimerHandler,
+} from '../../host.ts';
 
 export interface ProbeOptions {
   readonly serves: boolean;

@@ -1,10 +1,10 @@
 import type { CallFailure, Exchange, Host, Message } from '../../host.ts';
-import { Kernel } from '../kernel/kernel.ts';
-import { smallNetwork, smallNode } from './simulator.ts';
-import { World } from '../world.ts';
 import type { FaultSpec } from '../faults/fault.ts';
 import { FaultInjector, type FaultInjectorOptions } from '../faults/injector.ts';
 import { FaultRegistry, WORLD_FAULTS } from '../faults/registry.ts';
+import { Kernel } from '../kernel/kernel.ts';
+import { World } from '../world.ts';
+import { smallNetwork, smallNode } from './simulator.ts';
 
 export const registry = new FaultRegistry(WORLD_FAULTS);
 

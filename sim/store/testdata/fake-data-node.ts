@@ -1,7 +1,7 @@
-import type { NodeId } from '../../host.ts';
-import { sliceOf } from '../messages/byte-range.ts';
 import { crc32c } from '../../algorithms/hashes/hash.ts';
+import type { NodeId } from '../../host.ts';
 import { type DataReply, type DataRequest, isProbeRequest, type ProbeReply } from '../messages/block.ts';
+import { sliceOf } from '../messages/byte-range.ts';
 import { ScriptedServer } from './scripted-server.ts';
 import type { TestBlock } from './test-blocks.ts';
 

@@ -1,6 +1,6 @@
+import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { Message, NodeId } from '../../host.ts';
 import type { MetadataReply, MetadataRequest } from '../messages/metadata.ts';
-import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { ObjectVersion } from '../model.ts';
 import { ScriptedServer } from './scripted-server.ts';
 

@@ -1,9 +1,9 @@
-import { GatewayMetrics } from '../gateway/metrics.ts';
-import type { TimerHandler, TimerId } from '../../host.ts';
 import type { MapNode } from '../../algorithms/cluster-map.ts';
+import type { TimerHandler, TimerId } from '../../host.ts';
 import { PooledBackend } from '../gateway/health/backend-pool.ts';
-import type { Verdict } from '../gateway/traffic-window.ts';
 import type { BackendPolicy, PolicyContext } from '../gateway/health/policy.ts';
+import { GatewayMetrics } from '../gateway/metrics.ts';
+import type { Verdict } from '../gateway/traffic-window.ts';
 
 interface PendingTimer {
   readonly id: TimerId;

@@ -1,3 +1,4 @@
+import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { Host, NodeId } from '../../host.ts';
 import { Kernel } from '../../simulator/kernel/kernel.ts';
 import type { NetworkSpec, NodeSpec } from '../../simulator/spec.ts';
@@ -9,7 +10,6 @@ import type { StoreEvent } from '../events.ts';
 import { gatewayConfigSchema } from '../gateway/config.ts';
 import { gateway } from '../gateway/gateway.ts';
 import type { GatewayReply, GatewayRequest } from '../messages/gateway.ts';
-import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import { FakeDataNode } from './fake-data-node.ts';
 import { FakeGateway } from './fake-gateway.ts';
 import { FakeMetadata } from './fake-metadata.ts';

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../host.ts';
-import { Rig, type RigOptions } from './rig.ts';
 import { gatewayConfigSchema } from '../gateway/config.ts';
 import { type GatewayView, gateway } from '../gateway/gateway.ts';
+import { Rig, type RigOptions } from './rig.ts';
 
 /** A rig with one more gateway, `watched`, whose figures can be read. */
 export function watched(settings: Readonly<Record<string, unknown>>, options: RigOptions = {}) {

@@ -1,6 +1,6 @@
-import type { RandomStream } from '../../host.ts';
-import type { TrafficRequest, Streams, TrafficSource } from '../request.ts';
 import seedrandom from 'seedrandom';
+import type { RandomStream } from '../../host.ts';
+import type { Streams, TrafficRequest, TrafficSource } from '../request.ts';
 
 /** Streams for tests: each purpose has its own generator, seeded by name. */
 export function testStreams(seed: string): Streams {

@@ -1,6 +1,6 @@
-import { overrides } from '../../scenario/file/override.ts';
 import { join } from 'node:path';
 import { longRunSchema } from '../../../record/schema.ts';
+import { overrides } from '../../scenario/file/override.ts';
 import { loadScenario, resolveVariant } from '../../scenario/load.ts';
 import { trafficOf } from '../../trial.ts';
 import type { Trial } from '../../trial-input.ts';
@@ -20,7 +20,8 @@ export async function trialOf(name: string, settings: object = {}, variant?: str
   const sets = overrides('--set', settings);
   const loaded = await loadScenario(root, name.endsWith('.yaml') ? join(root, name) : name, sets);
   const { baseline, variants } = loaded.scenario;
-  return { root, variant: resolveVariant(loaded, variant ?? baseline ?? Object.keys(variants)[0]!), seed, command: '' };
+  const [first = ''] = Object.keys(variants);
+  return { root, variant: resolveVariant(loaded, variant ?? baseline ?? first), seed, command: '' };
 }
 
 /** Plays a long run without its windows, and returns its summary and figures. */

@@ -70,7 +70,10 @@ export class CrashDisk implements Disk {
 
   /** Ends the file's oldest operation. */
   finish(name: string): void {
-    const [operation] = this.#open.splice(this.#open.findIndex((each) => each.name === name), 1);
+    const [operation] = this.#open.splice(
+      this.#open.findIndex((each) => each.name === name),
+      1,
+    );
     const file = operation?.change(this.#files.get(name));
     if (file === undefined) this.#files.delete(name);
     else this.#files.set(name, file);

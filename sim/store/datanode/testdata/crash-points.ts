@@ -104,7 +104,7 @@ function describe(image: DiskImage): string {
 function hostOn({ id, random }: Host, disk: CrashDisk, incarnation: number) {
   const timers = new Map<number, { dueMs: number; handler: TimerHandler; tag: number }>();
   let nowMs = 0;
-let lastTimer = 0;
+  let lastTimer = 0;
   const host: CrashHost = {
     id,
     incarnation,

@@ -125,7 +125,9 @@ export class Rig {
   }
 
   segments(id: NodeId = 'data-1'): FileInfo[] {
-    return this.node(id).disk.files().filter((file) => file.name.startsWith('segment-'));
+    return this.node(id)
+      .disk.files()
+      .filter((file) => file.name.startsWith('segment-'));
   }
 
   /** Puts a new disk into the node, which must be down. */

@@ -111,8 +111,7 @@ export class FakeDataNode implements CallHandler, TimerHandler {
     if (reply.kind === 'node.registered') {
       this.#registered = true;
       this.cluster = reply.cluster;
-    }
-    else if (reply.kind === 'node.unknown') this.#registered = false;
+    } else if (reply.kind === 'node.unknown') this.#registered = false;
     else if (reply.kind === 'inventory.noted') this.#done.add(this.#inventory?.commandId ?? 0);
     else if (reply.kind === 'metadata.bad-request') this.refusals.push(reply.detail);
     else if (reply.kind === 'node.beat') this.#onBeat(reply.commands);
@@ -161,7 +160,15 @@ export class FakeDataNode implements CallHandler, TimerHandler {
       return [{ id, sizeBytes: block.sizeBytes, checksum: block.checksum, ageMs }];
     });
     const { incarnation } = host;
-    this.#inventory = { kind: 'node.inventory', id: this.id, incarnation, commandId, partition, blocks, controlBytes: 0 };
+    this.#inventory = {
+      kind: 'node.inventory',
+      id: this.id,
+      incarnation,
+      commandId,
+      partition,
+      blocks,
+      controlBytes: 0,
+    };
     host.network.call('metadata-1', this.#inventory, 900, this, tagInventory);
   }
 

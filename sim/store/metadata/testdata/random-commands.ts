@@ -36,7 +36,7 @@ const command: fc.Arbitrary<Command> = (() => {
   const description = fc.record({ id: node, diskId: fc.constantFrom('d1', 'd2'), incarnation: fc.nat(3) });
   const block = fc.record({ id, partition, sizeBytes: fc.nat(9), checksum: fc.constant(1) });
   const some = <T>(items: fc.Arbitrary<T>) => fc.array(items, { maxLength: 4 });
-const attributes = fc.constantFrom(undefined, { type: 'text' });
+  const attributes = fc.constantFrom(undefined, { type: 'text' });
   const commit = fc
     .record({
       kind: fc.constant('object.commit' as const),
@@ -46,7 +46,7 @@ const attributes = fc.constantFrom(undefined, { type: 'text' });
       condition,
       token,
       attributes,
-replaces: fc.constantFrom(undefined, undefined, undefined, { first: 0, count: 1 }, { first: 1, count: 0 }),
+      replaces: fc.constantFrom(undefined, undefined, undefined, { first: 0, count: 1 }, { first: 1, count: 0 }),
       ack: fc.subarray([...nodes], { minLength: 1 }),
     })
     .map(({ blocks, ack, ...rest }) => {

@@ -1,7 +1,7 @@
 import { blockDigest } from '../../messages/block-digest.ts';
-import { nodes, options } from './random-commands.ts';
 import type { Partition } from '../state/partition.ts';
 import type { MetadataState } from '../state/state.ts';
+import { nodes, options } from './random-commands.ts';
 
 /** For tests: compares what the state maintains with each change with the same computed from scratch. */
 

@@ -1,13 +1,13 @@
 import { expect } from 'vitest';
 import type { DiskHandler, DiskResult, Host, NodeId, TimerHandler, TraceEvent } from '../../../host.ts';
+import type { Delivery, LinkOverlay } from '../../../simulator/fabric.ts';
 import { Kernel } from '../../../simulator/kernel/kernel.ts';
-import type { LinkOverlay, Delivery } from '../../../simulator/fabric.ts';
 import { smallNetwork, smallNode } from '../../../simulator/testdata/simulator.ts';
 import { World } from '../../../simulator/world.ts';
 import { raftFiles } from '../log-files.ts';
-import type { LogFailure, LogObserver, ProposalHandler, ReadHandler, StateMachine } from '../replicated-log.ts';
 import { RaftLog } from '../raft-log.ts';
 import { defaultRaftLogConfig, type RaftLogConfig } from '../raft-log-config.ts';
+import type { LogFailure, LogObserver, ProposalHandler, ReadHandler, StateMachine } from '../replicated-log.ts';
 
 /** Staleness that some reads allow for. */
 const STALE_MS = 60;
@@ -99,7 +99,8 @@ export class Process implements LogObserver<string, number>, ProposalHandler<num
     bench.oldReads += 1;
     const until = bench.acknowledgedMs.findLastIndex((ms) => ms < bench.kernel.nowMs - STALE_MS);
     const last = bench.acknowledged[until];
-    if (last !== undefined && !this.journal.entries.has(last)) throw new Error(`${this.#host.id} is older than it says`);
+    if (last !== undefined && !this.journal.entries.has(last))
+      throw new Error(`${this.#host.id} is older than it says`);
   }
 
   onApplied(tag: number, revision: number): void {

@@ -1,8 +1,8 @@
 import type { Leadership, Ready } from '../core/core.ts';
 import type { Entry, HardState, SnapshotPoint } from '../core/entry.ts';
+import type { RoleName } from '../core/member.ts';
 import type { RaftMessage } from '../core/messages.ts';
 import type { Progress } from '../core/progress.ts';
-import type { RoleName } from '../core/member.ts';
 
 /** Formats state as etcd's transcripts do, where `0` means no node. */
 

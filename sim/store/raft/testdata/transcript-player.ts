@@ -2,8 +2,8 @@ import { RaftCore, type Ready } from '../core/core.ts';
 import type { Entry, MembershipChange } from '../core/entry.ts';
 import type { RaftMessage } from '../core/messages.ts';
 import { defaultRaftSettings } from '../core/settings.ts';
-import { describeEntry, describeMessage, describeProgress, describeReady, describeRole } from './transcript-output.ts';
 import { type Block, option } from './transcript.ts';
+import { describeEntry, describeMessage, describeProgress, describeReady, describeRole } from './transcript-output.ts';
 
 /** A member and its disk. */
 interface Actor {

@@ -50,7 +50,9 @@ export function mockLog(mock: Mock = {}): string {
   const lines: [endMs: number, text: string][] = [];
   for (let atMs = 0; atMs < seconds * 1_000; atMs += random.exponential(1_000 / perS)) {
     const plain = {
-      atMs, backend: round[lines.length % round.length] ?? 0, client: 1,
+      atMs,
+      backend: round[lines.length % round.length] ?? 0,
+      client: 1,
       serviceMs: floorMs + random.exponential(100 - floorMs),
       path: `/item/${random.below(200)}`,
     };
@@ -71,7 +73,10 @@ export function mockLog(mock: Mock = {}): string {
     open.push(ends[0]);
     lines.push([Math.round(ends[0]), lineOf(fails ? { ...request, status: 500 } : request, Math.round(ends[0]))]);
   }
-  return lines.sort(([a], [b]) => a - b).map(([, text]) => text).join('');
+  return lines
+    .sort(([a], [b]) => a - b)
+    .map(([, text]) => text)
+    .join('');
 }
 
 function lineOf({ atMs, backend, path, client, status = 200, bytes = 512 }: MockRequest, doneMs: number): string {

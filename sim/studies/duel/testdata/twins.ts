@@ -4,6 +4,17 @@ import type { DuelFigures } from '../verdict.ts';
 /** A short duel of `STEM.faulty.mjs` with `STEM.healthy.mjs`. Gives the worst case of each, the faulty one first. */
 export async function duelOfTwins(stem: string, out: string, ...more: string[]): Promise<DuelFigures['worst']> {
   const pair = [`${stem}.faulty.mjs`, `${stem}.healthy.mjs`];
-  const { stdout } = await evenkeel('duel', ...pair, '--cases', '20', '--confirm', '5', '--json', '--out', out, ...more);
+  const { stdout } = await evenkeel(
+    'duel',
+    ...pair,
+    '--cases',
+    '20',
+    '--confirm',
+    '5',
+    '--json',
+    '--out',
+    out,
+    ...more,
+  );
   return JSON.parse(stdout).worst;
 }

@@ -1,4 +1,4 @@
-import { at, type PlacementDefinition, defineScenario, hashFraction, ln, placementByScore, z } from '../../../index.ts';
+import { at, defineScenario, hashFraction, ln, type PlacementDefinition, placementByScore, z } from '../../../index.ts';
 
 /** A placement that names a node, which changes how a seed lays out the cluster. */
 const favouring = (factor: number): PlacementDefinition<unknown> => ({

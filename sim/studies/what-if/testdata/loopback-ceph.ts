@@ -42,7 +42,7 @@ export class LoopbackCeph {
   async start(): Promise<void> {
     requireCeph();
     const fsid = randomUUID();
-const monitor = `v2:127.0.0.1:${await freePort()}`;
+    const monitor = `v2:127.0.0.1:${await freePort()}`;
     for (const name of ['mon', 'mgr', ...OSDS.map((osd) => `osd${osd}`)]) mkdirSync(join(this.#folder, name));
     // The manager gets no other module, so none listens or calls home.
     for (const name of ['balancer', 'mgr_module.py', 'mgr_util.py'])

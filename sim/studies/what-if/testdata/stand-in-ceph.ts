@@ -1,7 +1,7 @@
-import { needsPosix } from '../../../testdata/posix.ts';
 import { spawnSync } from 'node:child_process';
 import { chmodSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { needsPosix } from '../../../testdata/posix.ts';
 import { folderWith } from './clusters.ts';
 
 const CEPH = `#!/bin/sh
@@ -21,7 +21,7 @@ export type Answers = Partial<Record<'map' | 'later' | 'crush' | 'balancer' | 'f
 
 /** Runs a script against a fake `ceph`, which prints prepared dumps and records all other commands. */
 export function runScript(script: string | undefined, answers: Answers) {
-needsPosix();
+  needsPosix();
   const cwd = folderWith({ script, ceph: CEPH, changes: '', balancer: { active: false }, ...answers });
   chmodSync(join(cwd, 'ceph'), 0o755);
   const { status, stderr } = spawnSync('sh', ['script'], {
