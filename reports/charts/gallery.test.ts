@@ -15,7 +15,7 @@ import { standaloneSvg } from './standalone.ts';
 const { comparison, records } = syntheticComparison({ variants: ['ring-hash', 'p2c'], seeds: 3, buckets: 50 });
 const page = pageData(arrangeTrials(comparison, records), scorecard(comparison, records));
 
-/** `npm run gallery` rewrites the pictures and the last section of reports/README.md; review the changes. */
+/** `npm run generate -- gallery` rewrites the pictures and the last section of reports/README.md; review the changes. */
 describe('gallery', async () => {
   const surroundings = { style: await pageStyle(), patterns: PATTERNS.text };
 
@@ -36,7 +36,7 @@ describe('gallery', async () => {
         `### ${chart.title(page, choice)}\n\n${chart.look(page, choice)}\n\n![${chart.id}](testdata/chart-${chart.id}.svg)\n`,
     );
     const [manual] = readFileSync(new URL('../README.md', import.meta.url), 'utf8').split('## Gallery');
-    const text = `${manual}## Gallery\n\nEvery chart, drawn from made-up records. A report also shows a legend above each. Written by \`npm run gallery\`; the tests compare it.\n\n${entries.join('\n')}`;
+    const text = `${manual}## Gallery\n\nEvery chart, drawn from made-up records. A report also shows a legend above each. Written by \`npm run generate -- gallery\`; the tests compare it.\n\n${entries.join('\n')}`;
     await expect(text).toMatchFileSnapshot('../README.md');
   });
 });

@@ -72,7 +72,7 @@ describe('the result', () => {
     expect(result(figures, violated).verdict).toBe(verdict);
   });
 
-  it('fits its JSON Schema, which is committed (vitest -u where it was meant to change)', async () => {
+  it('fits its JSON Schema, which is committed (npm run generate -- answers)', async () => {
     const full = result([figure('regressed')], [violation('correctness')]);
     expect(resultSchema.parse(JSON.parse(JSON.stringify(full)))).toEqual(full);
     const schema = { title: 'evenkeel gate result', ...z.toJSONSchema(resultSchema) };

@@ -1,4 +1,4 @@
-// Written from the schemas by: npm test -- reference --update
+// Written from the schemas by: npm run generate -- reference
 // Editors complete and explain settings by these types. They refuse nothing: the loader checks the values.
 
 export type SettingHints = {

@@ -4,7 +4,7 @@ import type { Mutant } from '../../mutants/mutant.ts';
 import type { Hunt, HuntLimits } from './hunt.ts';
 import { formatTrialSize } from './hunt.ts';
 
-const BEGIN = '<!-- written by npm run mutants -- --write -->';
+const BEGIN = '<!-- written by npm run generate -- mutants -->';
 const END = '<!-- end -->';
 
 export interface Row {

@@ -12,9 +12,9 @@ const committed = [
 const textOf = (name: string) => readFileSync(`scenarios/profiles/${name}.json`, 'utf8');
 
 describe.each(committed)('the profile $name', ({ name, trace }) => {
-  it('is the fit of its trace, byte for byte', async (context) => {
+  it('is the fit of its trace, byte for byte (npm run generate -- profiles)', async (context) => {
     const { source, licence } = parseProfile(textOf(name), name).provenance;
     const { profile: fitted } = await profileFile(sharedData(context, trace), { name, source, licence });
-    expect(serializeProfile(fitted)).toBe(textOf(name));
+    await expect(serializeProfile(fitted)).toMatchFileSnapshot(`../../../scenarios/profiles/${name}.json`);
   });
 });

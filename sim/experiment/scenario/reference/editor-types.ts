@@ -1,7 +1,7 @@
 import { scenarioJsonSchema } from './json-schema.ts';
 import { alternativesOf, definitionOf, definitionsOf, isSchema, type Schema } from './schema-parts.ts';
 
-const HEAD = `// Written from the schemas by: npm test -- reference --update
+const HEAD = `// Written from the schemas by: npm run generate -- reference
 // Editors complete and explain settings by these types. They refuse nothing: the loader checks the values.
 `;
 

@@ -2,7 +2,7 @@ import { allSettings, type Setting } from './settings.ts';
 
 const INTRODUCTION = `# Settings
 
-<!-- Written from the schemas by: npm test -- reference --update -->
+<!-- Written from the schemas by: npm run generate -- reference -->
 
 Every field of a [scenario](scenarios.md), except [faults](faults.md). Set one in the file, in a variant's \`set\`, or
 with \`--set cluster.settings.gateway.attemptTimeoutMs=2s\`. \`npx --no-install evenkeel list settings timeout\` searches

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { z } from 'zod';
 import { ANSWERS, CALLS, PROTOCOL } from '../../custom/program/protocol.ts';
 
-it('commits the JSON Schema of programs as it is generated; run this file with --update to rewrite it', async () => {
+it('commits the JSON Schema of programs as it is generated (npm run generate -- reference)', async () => {
   const calls = Object.entries(CALLS).map(([name, fields]) => {
     const head = z.object({ call: z.literal(name), ...(name in ANSWERS && { id: z.int() }) });
     const whole = (each: z.ZodObject) => head.extend(each.shape).meta(each.meta() ?? {});

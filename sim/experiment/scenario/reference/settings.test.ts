@@ -9,7 +9,7 @@ import { allSettings, findSettings } from './settings.ts';
 const settings = allSettings();
 
 describe('the reference of settings', () => {
-  it('is committed as it is generated; run this file with --update to rewrite it', async () => {
+  it('is committed as it is generated (npm run generate -- reference)', async () => {
     await expect(settingsPage()).toMatchFileSnapshot('../../../docs/reference/settings.md');
     await expect(editorTypes()).toMatchFileSnapshot('../../schema/setting-hints.ts');
   });

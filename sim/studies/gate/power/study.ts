@@ -11,7 +11,7 @@ const SHARES = [0.5, 0.75, 1];
 /** The page that shows the result, and the line after which the result stands. */
 export const RESULT_PLACE = {
   page: 'sim/studies/gate/README.md',
-  begin: '<!-- written by npm run gate:power -- --write -->',
+  begin: '<!-- written by npm run generate -- power -->',
 };
 
 /** Plants harmless changes and regressions in copies of the project, and counts which of them fail the gate. */
