@@ -51,7 +51,6 @@ export function drawFaults(
     for (const fault of [drawn].flat())
       faults.push({ ...withEndOnDataNodes(fault, durationMs - at), at: at + Number(fault['at'] ?? 0) });
   }
-  // Drawn last, so that seeds which once failed keep their other faults.
   if (only === undefined && draws.flipCoin(OLDER_DISK_SHARE)) {
     const at = draws.integer(0, Math.floor(MAX_START_SHARE * durationMs));
     for (const fault of [OLDER_DISK.draw({ ...context, leftMs: durationMs - at }) ?? []].flat())

@@ -1,43 +1,36 @@
-import type { TrialKey } from './fuzz-trial.ts';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parse } from 'yaml';
+import type { ScenarioInput } from '../experiment/schema/scenario-schema.ts';
+import { UserError } from '../experiment/user-error.ts';
+import { HOME } from '../installation.ts';
+import type { FuzzTrial, TrialKey } from './fuzz-trial.ts';
 
-/** Trials that once failed, with the bug that was fixed. CI runs them all. Add a line with each such fix. */
-export const FAILED_TRIALS: readonly (TrialKey & { readonly cause: string })[] = [
-  { seed: 31_000_612, cause: 'the read-back overloaded a store with time-outs of 50 ms' },
-  { seed: 31_002_012, cause: 'leases ran out where metadata took longer than a heartbeat’s interval to answer' },
-  { seed: 31_002_182, cause: 'a copy about to be dropped was taken for a leftover' },
-  { seed: 31_002_317, cause: 'a reported loss of a large object’s second block was held against the store' },
-  { seed: 52_000_682, cause: 'a disk stall outlasted its fault by ten seconds' },
-  { seed: 77, cause: 'half of an exchange began while the hysteresis held the other half back' },
-  { seed: 62_000_005, focus: 'hung-leaders', cause: 'a slowed sync outlasted its fault by five seconds' },
-  { seed: 62_000_023, focus: 'hung-leaders', cause: 'the same' },
-  { seed: 64_000_027, focus: 'lost-disks', cause: 'a leader that had crashed counted as deposed at the next election' },
-  { seed: 63_000_836, cause: 'the time allowed for a scrub left out its seeks' },
-  { seed: 64_000_021, focus: 'slow-metadata', cause: 'a map that was committed during an election was never reported' },
-  { seed: 63_002_798, cause: 'the same' },
-  {
-    seed: 64_000_028,
-    focus: 'slow-metadata',
-    cause: 'moves were judged by weights that changed after they were planned',
-  },
-  { seed: 64_000_045, focus: 'small-disks', cause: 'a full cluster was expected to repair' },
-  { seed: 64_000_060, focus: 'small-disks', cause: 'the same' },
-  { seed: 64_000_094, focus: 'short-timeouts', cause: 'the read-back gave up on keys that it had crowded out itself' },
-  { seed: 63_005_686, cause: 'moves were blamed for writes that came after their plan' },
-  { seed: 63_005_894, cause: 'a rebalancer that never moves data was expected to separate zones again' },
-  { seed: 65_000_025, focus: 'slow-metadata', cause: 'the search drew a time-out shorter than the round trip' },
-  { seed: 65_000_068, focus: 'slow-metadata', cause: 'the same' },
-  { seed: 63_008_465, cause: 'the read-back began before a block that a restart had dropped was repaired' },
-  { seed: 71_000_063, focus: 'weights', cause: 'half of an exchange began while metadata refused the other half' },
-  { seed: 71_000_086, focus: 'weights', cause: 'the same' },
-  { seed: 72_000_002, focus: 'weights', cause: 'a small change of weight was allowed to move less than one replica' },
-  { seed: 70_001_306, cause: 'a draining node that was cut off left with the only copy of some blocks' },
-  { seed: 70_003_635, cause: 'an extra copy for reads counted as a move back' },
-  { seed: 80_003_244, cause: 'orphans were due on a node that metadata still held suspect for flapping' },
-  { seed: 372_652_527, cause: 'a partly written Raft log file cut off the entries of the file before it' },
-  { seed: 91_000_439, cause: 'the fill gave up too early on a large object over a lossy network' },
-  { seed: 92_002_840, cause: 'the log of a single member ignored a failed sync while its disk was full' },
-  { seed: 98_201_319, cause: 'a block that only a returned former owner held was answered as absent' },
-  { seed: 23, focus: 'codes', cause: 'the shards on a foreign disk blocked those of the right position' },
-  { seed: 231, focus: 'codes', cause: 'rebuilds took busy sources from each other, and all failed' },
-  { seed: 526_299_832, cause: 'a half-open circuit never closed, because the client cancelled each of its probes' },
-];
+const FOLDER = join(HOME, 'sim/search/failed-trials');
+
+/**
+ * The trials that once failed. They are stored as scenarios, because a seed draws another trial as soon as there is one
+ * more algorithm, setting or fault to draw from.
+ */
+export function readFailedTrials(): readonly TrialKey[] {
+  const names = readdirSync(FOLDER).filter((name) => name.endsWith('.yaml'));
+  return names.sort().map((name) => {
+    const file = join(FOLDER, name);
+    const trial = readTrial(file);
+    return { seed: trial.seed, stored: { file, trial } };
+  });
+}
+
+/**
+ * Reads a scenario file as the search writes it: its name ends with the seed, and a variant `all` marks that mode.
+ * The rest is validated when the trial is played.
+ *
+ * @throws UserError if the name has no seed.
+ */
+export function readTrial(file: string): FuzzTrial {
+  const input: ScenarioInput = parse(readFileSync(file, 'utf8')) ?? {};
+  const seed = /-(\d+)$/.exec(input.name)?.[1];
+  if (seed === undefined)
+    throw new UserError(`${file}: name: found '${input.name}'; accepted: one that ends with the seed, such as fuzz-77`);
+  return { seed: Number(seed), mode: 'all' in (input.variants ?? {}) ? 'all' : 'safety', input };
+}

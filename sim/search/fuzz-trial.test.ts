@@ -2,9 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { checkTrial } from '../experiment/trial.ts';
 import { drawSettings, SETTINGS_GROUPS } from './draw-settings.ts';
-import { drawBlockWrites } from './draw-traffic.ts';
 import { Draws } from './draws.ts';
-import { FAILED_TRIALS } from './failed-trials.ts';
 import { FAULT_SOURCES } from './fault-sources.ts';
 import { FOCI, isFocus } from './focus.ts';
 import { drawTrial, resolveTrial } from './fuzz-trial.ts';
@@ -28,10 +26,9 @@ describe('drawn trials', () => {
     for (const trial of trials.slice(0, 20)) expect(drawTrial(trial.seed)).toEqual(trial);
   });
 
-  it('write ranges and upload in parts, but for those that failed before either was drawn', () => {
+  it('write ranges and upload in parts', () => {
     for (const op of ['putRange', 'putMultipart'])
       expect(trials.filter(({ input }) => JSON.stringify(input).includes(op)).length).toBeGreaterThan(20);
-    for (const { seed } of FAILED_TRIALS.slice(0, 6)) expect(drawBlockWrites(seed)).toBeUndefined();
   });
 
   it('stay within what the store promises to survive, unless only safety is judged', () => {

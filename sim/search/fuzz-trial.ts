@@ -18,6 +18,8 @@ export interface TrialKey {
   readonly seed: number;
   /** The bias of the trial; none by default. */
   readonly focus?: FocusName | undefined;
+  /** A trial from a file, which is played in place of the one that the seed draws. */
+  readonly stored?: { readonly file: string; readonly trial: FuzzTrial };
 }
 
 /** A trial of the search: only a scenario and a seed, so it can be saved and replayed. */

@@ -1,5 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import { WorkerPool } from '../experiment/runner/worker-pool.ts';
+import { UserError } from '../experiment/user-error.ts';
 import { formatOverrun, timeLimit } from '../experiment/watchdog/time-budget.ts';
 import { watchThread } from '../experiment/watchdog/watchdog.ts';
 import { byName } from '../names.ts';
@@ -132,9 +133,12 @@ async function runTrials(plan: SearchPlan, run: RunTrial, progress: SearchProgre
       const key = plan.trials[next];
       if (key === undefined) return;
       next += 1;
-      const trial = (plan.subject ?? STORE).draw(key.seed, key.focus);
+      const trial = key.stored?.trial ?? (plan.subject ?? STORE).draw(key.seed, key.focus);
       const verdict = await run(trial);
-      if ('mistake' in verdict) throw new Error(`trial ${trial.seed} was drawn wrong: ${verdict.mistake}`);
+      if ('mistake' in verdict) {
+        if (key.stored !== undefined) throw new UserError(`${key.stored.file}: ${verdict.mistake}`);
+        throw new Error(`trial ${trial.seed} was drawn wrong: ${verdict.mistake}`);
+      }
       tallies.add(verdict);
       if (verdict.failures.length > 0) failed.push({ key, trial, failures: verdict.failures });
       progress.onTrial(trial.seed, verdict, tallies.trials);

@@ -8,7 +8,7 @@ import { UserError } from '../../experiment/user-error.ts';
 import { commandLine } from '../../installation.ts';
 import type { FocusName } from '../../mutants/mutant.ts';
 import { didYouMean } from '../../names.ts';
-import { FAILED_TRIALS } from '../../search/failed-trials.ts';
+import { readFailedTrials } from '../../search/failed-trials.ts';
 import { FOCI, isFocus } from '../../search/focus.ts';
 import type { TrialKey } from '../../search/fuzz-trial.ts';
 import { drawAudit } from '../../search/laws/draw.ts';
@@ -93,7 +93,7 @@ function planTrials({ trials, seed, focus, failedBefore }: FuzzOptions): readonl
   const drawn = (typeof focus === 'object' ? focus : [undefined]).flatMap((each) =>
     Array.from({ length: trials }, (_, i) => ({ seed: seed + i, focus: each })),
   );
-  return failedBefore ? [...FAILED_TRIALS, ...drawn] : drawn;
+  return failedBefore ? [...readFailedTrials(), ...drawn] : drawn;
 }
 
 function printTallies({ tallies, complete }: SearchResult, seconds: number, isAudit: boolean): void {
@@ -121,7 +121,8 @@ function printFinding(
   { key, alike, failures, trial, runs, minimal, file }: Finding,
   isAudit: boolean,
 ): void {
-  const again = ({ seed, focus }: TrialKey) => searchCommand(seed, isAudit ? FIGURES : focus);
+  const again = ({ seed, focus, stored }: TrialKey) =>
+    stored ? replayCommand(root, stored.file, stored.trial) : searchCommand(seed, isAudit ? FIGURES : focus);
   for (const { check, detail } of failures) process.stdout.write(`${pc.red('violated')} ${check}: ${detail}\n`);
   const { faults = [] } = trial.input;
   const how = minimal ? 'nothing more can be left out' : 'no more runs were allowed';

@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
 import * as lead from '../../../reports/compare/answer.ts';
 import { Cluster } from '../../experiment/cluster/cluster.ts';
@@ -7,8 +8,8 @@ import { Outages } from '../../experiment/long-run/observers/outages.ts';
 import { WipedDisks } from '../../experiment/observation/wiped-disks.ts';
 import * as workLeft from '../../experiment/observation/work-left.ts';
 import { MoveTimeline } from '../../record/moves/timeline.ts';
+import { readTrial } from '../../search/failed-trials.ts';
 import { audit } from '../../search/laws/audit.ts';
-import { drawAudit } from '../../search/laws/draw.ts';
 import { playWithTruth, type Run } from '../../search/laws/law.ts';
 import { Repairs } from '../../store/metadata/moves/repairs.ts';
 import { ROOT, smallScenario } from '../../testdata/trials.ts';
@@ -163,6 +164,7 @@ it.each([
   ['a late return beside an unfinished join', 1_209_117, 'longer-run'],
 ])('keeps the figures of %s lawful', async (_, seed, law) => {
   const laws = LAWS.map((each) => (each.name === law ? { ...each, share: 1 } : each));
-  const verdict = await audit(drawAudit(seed), laws, (input, variant) => playWithTruth(ROOT, input, variant, seed));
+  const trial = readTrial(join(import.meta.dirname, `testdata/fuzz-figures-${seed}.yaml`));
+  const verdict = await audit(trial, laws, (input, variant) => playWithTruth(ROOT, input, variant, seed));
   expect(verdict).toMatchObject({ failures: [], checks: { [law]: 'held' } });
 });

@@ -1,0 +1,56 @@
+name: fuzz-figures-910381
+question: Do the figures obey their laws?
+hypothesis: They do.
+duration: 2000
+warmup: 0
+fill: clients
+cluster:
+  zones: [ all ]
+  racksPerZone: 1
+  data:
+    count: 3
+    standby: 2
+    disk: { capacity: 4000000000000 }
+    weight: 7.27596
+    overrides:
+      data-1:
+        name: d1
+        weight: 7.27596
+        zone: all
+        rack: r1
+        host: h1
+        disk: { capacity: 8000000000000, used: 2000000000000 }
+      data-2:
+        name: d2
+        weight: 7.27596
+        zone: all
+        rack: r2
+        host: h2
+        disk: { capacity: 8000000000000, used: 2000000000000 }
+      data-3:
+        name: d3
+        weight: 7.27596
+        zone: all
+        rack: r3
+        host: h3
+        disk: { capacity: 8000000000000, used: 2000000000000 }
+  metadata: { count: 1 }
+  clients: { count: 1 }
+  partitions: 16
+  code: "2"
+  stored: imported
+  placement: weighted-rendezvous
+  rebalancer: placement-target
+  settings:
+    metadata:
+      heartbeatMs: 500
+      leaseMs: 1500
+      suspectAfterMs: 1200
+      downAfterMs: 1500
+      replaceAfterMs: 3000
+traffic: { rate: 30, keys: { count: 80 }, sizes: { kind: fixed, bytes: 65536 }, mix: { get: 1 } }
+faults:
+  - { kind: crash, target: rack:all/r1, mode: machine, at: 1000 }
+  - { kind: crash, target: hottest, mode: machine, duration: 259200000, at: 600001 }
+variants: { drawn: {} }
+seeds: 1
