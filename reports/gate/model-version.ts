@@ -1,6 +1,6 @@
 /**
- * The version of the simulation's model. Raise it in a release that changes the figures of an unchanged scenario:
- * users' baselines then read "not comparable" instead of failing their gates.
+ * The version of the simulation's model. Raise it if the figures of an unchanged scenario change, unless it has been
+ * raised since the last release. Users' baselines then read "not comparable" instead of failing their gates.
  */
 export const MODEL_VERSION = 7;
 
