@@ -15,7 +15,7 @@ import { standaloneSvg } from './standalone.ts';
 const { comparison, records } = syntheticComparison({ variants: ['ring-hash', 'p2c'], seeds: 3, buckets: 50 });
 const page = pageData(arrangeTrials(comparison, records), scorecard(comparison, records));
 
-/** `npm run generate -- gallery` rewrites the pictures and the last section of reports/README.md; review the changes. */
+/** `npm run generate -- gallery` rewrites the pictures and the last section of reports/README.md. */
 describe('gallery', async () => {
   const surroundings = { style: await pageStyle(), patterns: PATTERNS.text };
 
