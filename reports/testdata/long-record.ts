@@ -1,5 +1,5 @@
-import { FIGURES } from '../../sim/record/schema.ts';
 import { longRun } from '../../sim/experiment/long-run/testdata/runs.ts';
+import { FIGURES } from '../../sim/record/schema.ts';
 import type { LongRecord } from '../compare/statistics/long-runs.ts';
 import { syntheticRecord } from './synthetic.ts';
 
@@ -7,10 +7,9 @@ import { syntheticRecord } from './synthetic.ts';
 export async function longRecord(scenario: string, variant: string, seed: number, settings = {}): Promise<LongRecord> {
   const run = await longRun(scenario, settings);
   const figures = Object.fromEntries(
-    (['bytesMoved', 'timeToBalanceMs', 'balanceLongestStepMs', 'balanceCopyingMs', 'timeToFullRedundancyMs'] as const).map(
-      (name) => [name, { label: name, unit: FIGURES[name].unit, better: 'lower', ...run[name] }] as const,
-    ),
+    (
+      ['bytesMoved', 'timeToBalanceMs', 'balanceLongestStepMs', 'balanceCopyingMs', 'timeToFullRedundancyMs'] as const
+    ).map((name) => [name, { label: name, unit: FIGURES[name].unit, better: 'lower', ...run[name] }] as const),
   );
   return { ...syntheticRecord(variant, seed, { buckets: 2, calm: true }), figures, longRun: run };
 }
-
