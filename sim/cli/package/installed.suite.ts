@@ -21,7 +21,7 @@ const EVENKEEL = 'npx --no-install evenkeel';
 const COMMIT = 'git add -A && git -c user.name=test -c user.email=test@example.com commit -qm test';
 const WORSE = BALANCER.replace('Math.min(', 'Math.max(');
 
-/** Installs evenkeel and runs what `init` writes. */
+/** Installs evenkeel in a new project, and runs `init`. */
 async function newProject(type: 'commonjs' | 'module', address: string) {
   const root = join(scratch, `${type} project`);
   mkdirSync(root);
@@ -38,17 +38,27 @@ async function newProject(type: 'commonjs' | 'module', address: string) {
   );
   expect(await run(`${EVENKEEL} --version`)).toBe(`${version()}\n`);
   await run(`${EVENKEEL} init`);
+  expect(existsSync(join(root, 'node_modules/evenkeel/.built/page-scripts.json.gz'))).toBe(true);
+  return { root, run, write };
+}
+
+type Project = Awaited<ReturnType<typeof newProject>>;
+
+/** A user's first commands. They depend neither on where the package came from, nor on the project's type. */
+async function expectFirstStepsToWork({ root, run }: Project): Promise<void> {
   await run(`${EVENKEEL} trace describe scenarios/examples/nginx.log.gz`);
   await run('npx --no-install vitest run scenarios');
   expect(await run(`${EVENKEEL} compare my-cluster --junit junit.xml`)).toMatch(
     /^mine is 1st of 3.*round-robin\s+worse/s,
   );
-  expect(existsSync(join(root, 'node_modules/evenkeel/.built/page-scripts.json.gz'))).toBe(true);
   expect(readFileSync(join(root, 'junit.xml'), 'utf8')).toContain('classname="my-cluster.mine"');
   expect(await run(`${EVENKEEL} gate`, 2)).toContain(`${EVENKEEL} gate accept`);
   // The pull request that brings the workflow must pass it.
   expect(await run(`${EVENKEEL} gate --against main`)).toContain('new since that revision');
+}
 
+/** Node and TypeScript resolve the package's exports by the project's type. */
+async function expectImportsToWork({ run, write }: Project): Promise<void> {
   const scenario = `defineScenario({ name: 'two', question: 'q', hypothesis: 'h', duration: '2s', cluster: { data: { count: 3 } },
     traffic: { rate: 50, keys: { count: 20 } }, faults: [at('1s').crash('data-1').for('1s')], variants: { a: {} }, seeds: z.number().parse(2) })`;
   for (const file of ['two.ts', 'three.mjs'])
@@ -71,7 +81,6 @@ async function newProject(type: 'commonjs' | 'module', address: string) {
   expect(await run('npx --no-install tsx program.ts')).toMatch(/^Get p99 is /);
   expect(await run('node study.js')).toMatch(/^true/);
   await run('rm scenarios/two.* scenarios/three.* scenarios/four.*');
-  return { root, run, write };
 }
 
 async function pack(): Promise<string> {
@@ -113,7 +122,10 @@ it.concurrent('works from a packed file, in a CommonJS project', async () => {
   expect(paths).toContain('package/.built/sim-cli-main.mjs');
   expect(paths.filter((path) => /\.test\.|testdata|\.(png|svg)$/.test(path))).toEqual([]);
   expect(['.built', 'sim/index.js', 'sim/cli/api/compare.js'].filter((path) => existsSync(path))).toEqual([]);
-  const { run, write } = await newProject('commonjs', file);
+  const project = await newProject('commonjs', file);
+  const { run, write } = project;
+  await expectFirstStepsToWork(project);
+  await expectImportsToWork(project);
 
   // Stack traces show the names in the sources, and editors their comments.
   const built = 'node_modules/evenkeel/.built';
@@ -135,7 +147,9 @@ it.concurrent('works from a packed file, in a CommonJS project', async () => {
 });
 
 it.concurrent('works from a git address, in a module project', async () => {
-  const { root, run, write } = await newProject('module', `git+file://${HOME}`);
+  const project = await newProject('module', `git+file://${HOME}`);
+  const { root, run, write } = project;
+  await expectImportsToWork(project);
   // One shipped scenario needs a shipped profile, the other a defect planted in the store's sources.
   await run(`${EVENKEEL} run web-day --variants power-of-two && ${EVENKEEL} run lost-registrations --jobs 1`);
 
