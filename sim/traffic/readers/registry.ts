@@ -110,6 +110,8 @@ function bestMatchingFormat(formats: readonly TraceFormat[], lines: readonly str
       best = format;
       most = count;
     }
+    // No later format can fit better, and many refuse a line by throwing, which is slow.
+    if (most === lines.length) break;
   }
   return best;
 }

@@ -20,9 +20,10 @@ export function visitsByBackend(requests: readonly ProxiedRequest[]): readonly [
   for (const request of requests) {
     const { attempts, waitMs = 0 } = request;
     let atMs = request.atMs + waitMs;
-    for (const [i, attempt] of attempts.entries()) {
-      visits.push({ ...attempt, atMs, request, isRetried: i < attempts.length - 1 });
-      atMs += attempt.tookMs;
+    for (const [i, { backend, tookMs, status, outcome }] of attempts.entries()) {
+      // A spread that more fields follow is many times slower on Node 20, and so is each read of its result.
+      visits.push({ backend, tookMs, status, outcome, atMs, request, isRetried: i < attempts.length - 1 });
+      atMs += tookMs;
     }
   }
   visits.sort((a, b) => a.atMs - b.atMs);

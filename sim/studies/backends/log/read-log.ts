@@ -75,7 +75,7 @@ export async function readProxyLog(
     for (const { period, lines } of kept) {
       const entry = members.has(request.member) && belongsToPeriod(period, request) ? read() : undefined;
       // The strings are cloned, because a substring would keep its whole chunk of the file in memory.
-      if (entry !== undefined) lines.push(structuredClone({ ...entry, target, client, sentBytes }));
+      if (entry !== undefined) lines.push(structuredClone({ target, client, sentBytes, ...entry }));
     }
   });
   survey.free();
@@ -155,7 +155,7 @@ function belongsToPeriod(period: Period, { atMs, tookMs, ending }: Omit<Surveyed
 function withArrivalTimes(lines: readonly Line[], zoneMs: number) {
   const hasWholeSeconds = lines.every(({ stampMs }) => stampMs % 1_000 === 0);
   const all = (hasWholeSeconds ? spreadOverSeconds(lines) : lines)
-    .map(({ stampMs, ageMs, proxy, ...line }) => ({ ...line, atMs: stampMs - ageMs }))
+    .map(({ stampMs, ageMs, proxy, ...line }) => ({ atMs: stampMs - ageMs, ...line }))
     .sort((a, b) => a.atMs - b.atMs);
   const requests = all.filter((request) => !isWebSocket(request));
   const startMs = requests[0]?.atMs ?? 0;
