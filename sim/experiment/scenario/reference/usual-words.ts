@@ -177,10 +177,7 @@ export function usualWordsIn(name: string, entries: readonly UsualWord[]): WordM
   const words = wordsOf(name);
   return entries
     .flatMap((entry) =>
-      entry.words
-        .split(', ')
-        .flatMap(phrasesOf)
-        .map(wordsOf)
+      wordsOfPhrases(entry)
         .filter((phrase) => hasAll(words, phrase))
         .map((phrase) => ({ ...entry, rest: words.filter((word) => !phrase.includes(word)) })),
     )
@@ -195,6 +192,15 @@ export function usualWordsFor(name: string, entries: readonly UsualWord[]): Word
 /** Whether a path ends in these steps. */
 export function endsIn(path: string, end: string): boolean {
   return `.${path}`.endsWith(`.${end}`);
+}
+
+const splitPhrases = new WeakMap<UsualWord, readonly string[][]>();
+
+/** Splits an entry only once, since a search goes through all entries for each setting. */
+function wordsOfPhrases(entry: UsualWord): readonly string[][] {
+  const phrases = splitPhrases.get(entry) ?? entry.words.split(', ').flatMap(phrasesOf).map(wordsOf);
+  splitPhrases.set(entry, phrases);
+  return phrases;
 }
 
 function phrasesOf(pattern: string): string[] {

@@ -36,10 +36,17 @@ export function topOf(scenario: unknown): Place {
   return { path: [], schema: root, value: scenario };
 }
 
+/** A search for a name asks for the forms of the same schemas thousands of times. */
+const knownForms = new WeakMap<Schema, readonly Schema[]>();
+
 /** A schema, with the definitions that it refers to and all their alternatives. */
-export function formsOf(schema: Schema): Schema[] {
-  const definition = definitionsOf(root ?? {})[definitionOf(schema)];
-  return [schema, ...[definition, ...alternativesOf(schema)].filter(isSchema).flatMap(formsOf)];
+export function formsOf(schema: Schema): readonly Schema[] {
+  const known = knownForms.get(schema);
+  if (known !== undefined) return known;
+  const definition = definitionsOf(topOf({}).schema)[definitionOf(schema)];
+  const forms = [schema, ...[definition, ...alternativesOf(schema)].filter(isSchema).flatMap(formsOf)];
+  knownForms.set(schema, forms);
+  return forms;
 }
 
 export function takes(schema: Schema, type: string): boolean {
