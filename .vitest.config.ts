@@ -1,11 +1,12 @@
 import { defineConfig } from 'vitest/config';
 import type { Reporter } from 'vitest/node';
+import { V8_FLAGS } from './sim/experiment/runner/v8-flags.ts';
 
 const files = (ending: string) => [`{sim,reports,scenarios}/**/*.${ending}.ts`];
 const INSTALLED = ['sim/cli/package/*.suite.ts'];
 
 /** Test files share their workers, which saves loading the store again for each. */
-const SHARED = { isolate: false, testTimeout: 60_000 };
+const SHARED = { isolate: false, execArgv: [...V8_FLAGS], testTimeout: 60_000 };
 /** Real processes keep their time-outs only with the cores to themselves. */
 const ALONE = { fileParallelism: false, maxConcurrency: 2, testTimeout: 600_000, hookTimeout: 600_000 };
 
@@ -38,7 +39,8 @@ export default defineConfig({
     maxWorkers: '100%',
     reporters: ['default', skipped],
     projects: Object.entries(SUITES).map(([name, suite], groupOrder) => ({
-      test: { name, ...suite, sequence: { groupOrder } },
+      // Compiled modules are kept by their content, for later runs and for the other suites.
+      test: { name, ...suite, experimental: { fsModuleCache: true }, sequence: { groupOrder } },
     })),
   },
 });

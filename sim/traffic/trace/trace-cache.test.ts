@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { readTraceOnce } from './trace-cache.ts';
 
 it('reads a trace once, until its file or the options change', async () => {
@@ -26,8 +26,10 @@ it('sends a trace that was read to threads that start later', async () => {
     utimesSync(file, 1_000, 1_000);
     const first = await readTraceOnce('t.txt', { root });
     // A thread has modules of its own. What it would read is another key now, in a file that seems unchanged.
-    vi.resetModules();
-    const thread = await import('./trace-cache.ts');
+    // `vi.resetModules` would make the test files after this one load all their modules again.
+    const copy = './trace-cache.ts?thread';
+    const thread: typeof import('./trace-cache.ts') = await import(copy);
+    expect(thread.readTraceOnce).not.toBe(readTraceOnce);
     writeFileSync(file, '0 REST.GET.OBJECT b 5\n');
     utimesSync(file, 1_000, 1_000);
     const received = await thread.readTraceOnce('t.txt', { root });

@@ -14,9 +14,7 @@ it('the scenario in the manual loads, and is the same in YAML', async () => {
       ?.split('```')[0] ?? '';
   const folder = await mkdtemp(join(tmpdir(), 'evenkeel-manual-'));
   try {
-    // Only files inside the project, or beside an installed evenkeel, find it by its name.
-    const typescript = example('ts', 'import { at, defineScenario }').replace("'evenkeel'", `'${ROOT}/sim/index.ts'`);
-    await writeFile(join(folder, 'slow-node.ts'), typescript);
+    await writeFile(join(folder, 'slow-node.ts'), example('ts', 'import { at, defineScenario }'));
     await writeFile(join(folder, 'slow-node.yaml'), example('yaml', 'name: slow-node'));
     const [first, second] = await Promise.all(
       ['slow-node.ts', 'slow-node.yaml'].map((file) => loadScenario(ROOT, join(folder, file), [])),
