@@ -3,12 +3,13 @@ import { expect, it } from 'vitest';
 import { mapValues } from '../../sim/collections.ts';
 import { comparisonJunit } from '../export/junit.ts';
 import { comparing, cutShort, type Values } from '../testdata/comparing.ts';
+import { raceOf } from '../testdata/racing.ts';
 import { answerComparison } from './answer.ts';
 import { decide } from './decision/decide.ts';
 import { findDecidingRow } from './decision/deciding-figure.ts';
 import { comparisonNotices } from './decision/notices.ts';
 import { groupRivals, placeOf } from './decision/standings.ts';
-import { describeUndecided, nextRound, type Round, seedsOfFirstRound } from './race.ts';
+import { describeUndecided, nextRound } from './race.ts';
 import { scorecard } from './statistics/scorecard.ts';
 
 /** Races variants whose p99 on each seed is given. */
@@ -18,21 +19,6 @@ function race(getP99Ms: Values, more: Parameters<typeof comparing>[1] = {}) {
 
 function raceIn(...measured: Parameters<typeof comparing>) {
   return raceOf(comparing(...measured));
-}
-
-function raceOf({ comparison, records }: ReturnType<typeof comparing>) {
-  const ran: Record<string, number> = {};
-  for (let round: Round = { variants: comparison.variants, seeds: seedsOfFirstRound(comparison.variants.length) }; ; ) {
-    for (const variant of round.variants) ran[variant] = round.seeds;
-    const input = {
-      comparison: { ...comparison, sequential: true as const, seeds: comparison.seeds.slice(0, round.seeds) },
-      records: records.filter(({ variant, seed }) => seed <= (ran[variant.name] ?? 0)),
-    };
-    const card = scorecard(input.comparison, input.records);
-    const next = nextRound(card);
-    if (next === undefined) return { ran, card, input, ...decide(card) };
-    round = next;
-  }
 }
 
 function around(mean: number, stream = `${mean}`, spread = 0.05): number[] {

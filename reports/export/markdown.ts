@@ -1,4 +1,4 @@
-import { type Answer, describeAlikeFigures, formatCell, remarkOnVariant } from '../compare/answer.ts';
+import { type Answer, describeTableFigures, formatCell, remarkOnVariant } from '../compare/answer.ts';
 
 /** A comparison as Markdown, for a pull request or a job's summary. */
 export function comparisonMarkdown(answer: Answer, report: string): string {
@@ -21,7 +21,7 @@ export function comparisonMarkdown(answer: Answer, report: string): string {
     card.load === null ? '' : escapeMarkdown(`This holds ${card.load.holds} (${card.load.replayed}).`),
     markdownTable(table.head, table.rows),
     markdownList([
-      ...describeAlikeFigures(answer.figures),
+      ...describeTableFigures(answer.figures),
       ...failures.flatMap(({ kind, sentence }) => (kind === 'missed' ? sentence : [])),
       ...notes.map(({ text }) => text),
       reportLine(report),

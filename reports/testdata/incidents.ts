@@ -47,7 +47,7 @@ function suffer(record: RunRecord, suffering: Suffering, seconds: number): RunRe
     const bins = emptyBins()
       .with(binOf(10), length * perS - harmed.slow - harmed.lost)
       .with(binOf(suffering.slowMs ?? 1_000), harmed.slow);
-    return { ...harmed, latencies: packBins(bins) };
+    return { lost: harmed.lost, slow: slowAboveMs === undefined ? 0 : harmed.slow, latencies: packBins(bins) };
   };
   const buckets = Array.from({ length: seconds }, (_, second) => tally(1, second === FAULT_S));
   const series = {

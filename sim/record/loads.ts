@@ -14,7 +14,10 @@ export function figureLabels(loads: readonly string[]): ReadonlyMap<string, stri
   const ofLoads = loads.flatMap((load) =>
     perLoad.map(([name, { label }]) => [`${load}.${name}`, `${label} (${load})`] as const),
   );
-  return new Map([...figuresWhere(() => true).map(([name, { label }]) => [name, label] as const), ...ofLoads]);
+  return new Map([
+    ...figuresWhere(({ needs }) => needs !== 'comparison').map(([name, { label }]) => [name, label] as const),
+    ...ofLoads,
+  ]);
 }
 
 /** Computes figures for each named load of a scenario, which show whether one load suffers from another. */

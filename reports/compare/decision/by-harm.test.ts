@@ -24,17 +24,19 @@ describe('the order of judgement', () => {
     ],
     ['an outage before lost requests', { lost: 300 }, { outageMs: 3_000, lost: 50 }, 'outageMs'],
     ['lost requests before slow ones', { slow: 900 }, { lost: 100 }, 'lostRequests'],
-    ['thousands of slow requests before a handful of lost ones', { lost: 8 }, { slow: 3_000 }, 'harmedRequests'],
-    ['slow requests before the p99', { slow: 3 }, { ...FAST, slow: 123 }, 'harmedRequests'],
-    [
-      'the p99 of the incident before that of the run',
-      { slow: 500, slowMs: 200 },
-      { ...FAST, slow: 500 },
-      'incidentP99Ms',
-    ],
+    ['thousands of slow requests before a handful of lost ones', { lost: 8 }, { slow: 3_000 }, 'timeLostMs'],
+    ['slow requests before the p99', { slow: 3 }, { ...FAST, slow: 123 }, 'timeLostMs'],
+    ['the length of the waits before the p99', { slow: 500, slowMs: 200 }, { ...FAST, slow: 500 }, 'timeLostMs'],
     ['the p99 before a small ratio', { ...FAST, slow: 1_200 }, { slow: 1_000 }, 'getP99Ms'],
-    ['the p99 before a small count', { ...FAST, slow: 8 }, { slow: 1 }, 'getP99Ms'],
-    ['the incident before a tail that was always there', { alwaysSlow: 20 }, { slow: 100 }, 'harmedRequests'],
+    ['a few long waits before the p99', { slow: 1 }, { ...FAST, slow: 8 }, 'timeLostMs'],
+    [
+      'a few long waits before many short ones',
+      { slow: 60, slowMs: 60 },
+      { ...FAST, slow: 20, slowMs: 800 },
+      'timeLostMs',
+    ],
+    ['the p99 before a few short waits', { ...FAST, slow: 8, slowMs: 50 }, { slow: 1, slowMs: 50 }, 'getP99Ms'],
+    ['the incident before a tail that was always there', { alwaysSlow: 20 }, { slow: 100 }, 'timeLostMs'],
     [
       'shares before counts under unequal traffic',
       { lost: 200 },
@@ -58,7 +60,7 @@ describe('the order of judgement', () => {
 
   it('lets no later figure choose a variant that may be far behind, and asks for more seeds', () => {
     const card = scored({ unlucky, steady: {} }, { seeds: 4 });
-    expect(decide(card)).toMatchObject({ kind: 'undecided', best: [], leaders: ['steady'], figure: 'harmedRequests' });
+    expect(decide(card)).toMatchObject({ kind: 'undecided', best: [], leaders: ['steady'], figure: 'timeLostMs' });
     expect(nextRound(card)).toEqual({ variants: ['unlucky', 'steady'], seeds: 6 });
     expect(nextRound(scored({ hurt: { slow: 400 }, steady: {}, twin: {} }, { seeds: 4 }))).toBeUndefined();
   });
@@ -82,7 +84,9 @@ describe('what the scenario asks for', () => {
   it('comes first, and harm is its price', () => {
     const { best, caveats } = decided({ gentle: {}, fast: { ...FAST, slow: 400 } }, { answeredBy });
     expect(best).toEqual(['fast']);
-    expect(caveats).toMatchObject([{ kind: 'price', costs: [{ figure: 'harmedRequests', from: 0, to: 400 }] }]);
+    expect(caveats).toMatchObject([
+      { kind: 'price', costs: [{ figure: 'timeLostMs' }, { figure: 'harmedRequests', from: 0, to: 400 }] },
+    ]);
   });
 
   it('leaves its ties to harm', () => {
@@ -102,7 +106,10 @@ describe('what the scenario asks for', () => {
       idle: moving('none', 0),
       busy: { ...moving('goals', 1e9), ...FAST, slow: 400 },
     });
-    expect([best, caveats[0]]).toMatchObject([['busy'], { costs: [{ figure: 'harmedRequests' }] }]);
+    expect([best, caveats[0]]).toMatchObject([
+      ['busy'],
+      { costs: [{ figure: 'timeLostMs' }, { figure: 'harmedRequests' }] },
+    ]);
   });
 
   it('is not won by the latency of survivors, of the same load', () => {

@@ -148,7 +148,7 @@ describe('the answer', () => {
     });
     expect(best).toEqual(['fast']);
     expect(claims).toEqual([{ figure: 'getP99Ms', better: 'fast', worse: 'slow' }]);
-    expect(caveats).toEqual([{ kind: 'not-significant', variants: ['erratic'] }]);
+    expect(caveats).toEqual([]);
   });
 
   it('recommends the only variant within the objective if it beats the other', () => {

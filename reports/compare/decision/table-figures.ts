@@ -1,4 +1,7 @@
-import { formatList, formatValue, inSentence } from '../../answer/format.ts';
+import { isLatency } from '../../../sim/record/schema.ts';
+import { capitalised, formatList, formatValue, inSentence } from '../../answer/format.ts';
+import { defineTimeLost } from '../statistics/harm/limit-words.ts';
+import type { Waiting } from '../statistics/harm/time-lost.ts';
 import { tieMargin } from '../statistics/margins.ts';
 import type { Scorecard, ScorecardRow } from '../statistics/scorecard.ts';
 import type { Decision } from './decide.ts';
@@ -8,14 +11,27 @@ import type { Standings } from './standings.ts';
 export interface TableFigures {
   readonly shown: readonly ScorecardRow[];
   readonly alike: readonly ScorecardRow[];
+  /** Set if the table has time lost, and the `result` line does not say what that is. */
+  readonly waiting: Waiting | null;
 }
 
-/** The deciding figure and a missed objective always get a column. */
+/** The deciding figure and a missed objective always get a column, and so does a latency beside time lost. */
 export function chooseTableFigures(card: Scorecard, decision: Decision, standings: Standings | null): TableFigures {
   const rows = standings?.figures ?? card.rows.filter(({ headline }) => headline !== null);
-  const needed = [decision.figure, ...card.slos.flatMap((slo) => (slo.failedSeeds.length > 0 ? slo.figure : []))];
+  const { names, waiting } = card.harm;
+  const hasTimeLost = rows.some(({ figure }) => figure === names.time);
+  const familiar = hasTimeLost ? rows.find(({ figure }) => isLatency(figure))?.figure : undefined;
+  const needed = [
+    decision.figure,
+    familiar,
+    ...card.slos.flatMap((slo) => (slo.failedSeeds.length > 0 ? slo.figure : [])),
+  ];
   const alike = rows.filter((row) => card.variants.length > 1 && !needed.includes(row.figure) && isAlike(row));
-  return { shown: rows.filter((row) => !alike.includes(row)), alike };
+  return {
+    shown: rows.filter((row) => !alike.includes(row)),
+    alike,
+    waiting: hasTimeLost && decision.figure !== names.time ? waiting : null,
+  };
 }
 
 /** Whether all variants have exact means that tie, and no two differ significantly. */
@@ -30,12 +46,15 @@ export function areMeansTied({ cells, unit }: ScorecardRow): boolean {
   return Math.max(...means) - least <= tieMargin(unit, least);
 }
 
-/** Words the figures that the table leaves out: `Alike under all: availability 100 %`. */
-export function describeAlikeFigures({ alike }: TableFigures): string[] {
+/** The notes below the table: the figures that it leaves out, and what time lost is. */
+export function describeTableFigures({ alike, waiting }: TableFigures): string[] {
   const figures = alike.map(({ label, unit, cells }) => {
     const means = cells.flatMap(({ mean }) => mean ?? []);
     const ends = new Set([Math.min(...means), Math.max(...means)].map((mean) => formatValue(mean, unit)));
     return `${inSentence(label)} ${[...ends].join(' to ')}`;
   });
-  return figures.length === 0 ? [] : [`Alike under all: ${formatList(figures)}`];
+  return [
+    ...(figures.length === 0 ? [] : [`Alike under all: ${formatList(figures)}`]),
+    ...(waiting ? [capitalised(defineTimeLost(waiting))] : []),
+  ];
 }

@@ -1,6 +1,5 @@
 import { definitionOf, figureOfLoad, type RunRecord, splitFigure } from '../../../sim/record/schema.ts';
 import { isLarge } from './harm/gaps.ts';
-import type { Trials } from './trials.ts';
 
 /** The availability of the load that a figure is about. */
 export function lostFigureOf(figure: string): string {
@@ -22,9 +21,8 @@ export function hasLossObjective(figure: string, objectives: readonly { readonly
  * Whether a trial meets an objective on latency only with its survivors: rivals answer more requests than the
  * percentile may leave out, or answer late what it loses, and all of those miss it.
  */
-export function meetsByLosing(record: RunRecord, trials: Trials): boolean {
+export function meetsByLosing(record: RunRecord, rivals: readonly RunRecord[]): boolean {
   const { slo } = record.scenario;
-  const rivals = trials.variants.flatMap((variant) => trials.at(variant, record.seed) ?? []);
   const read = ({ figures }: RunRecord, figure: string) => figures[figure]?.value ?? Number.NaN;
   return slo.some(({ figure, max = Infinity }) => {
     const { quantile } = definitionOf(figure);

@@ -128,7 +128,7 @@ describe('an incident', () => {
       { slow: 0, failed: 0, p99Ms: 10 },
     ]);
     expect(page.match(/sent-\w+/g)).toEqual(['sent-good', 'sent-slow', 'sent-lost', 'sent-good']);
-    expect(page).toMatch(/slow: get over 30\sms/);
+    expect(page).toMatch(/slow: get over 40\sms/);
   });
 
   it('leaves an older record its curve', () => {

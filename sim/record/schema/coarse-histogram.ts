@@ -55,6 +55,11 @@ export function countLatencies(histogram: CoarseHistogram, overMs = 0): number {
   return histogram.reduce((sum, values, i) => (i > 0 && binEndMs(first + i - 1) > overMs ? sum + values : sum), 0);
 }
 
+/** The sum of a cost over all latencies, each taken at the middle of its bin. */
+export function sumOverLatencies([first = 0, ...counts]: CoarseHistogram, cost: (latencyMs: number) => number): number {
+  return counts.reduce((sum, values, i) => sum + values * cost((binEndMs(first + i - 1) + binEndMs(first + i)) / 2), 0);
+}
+
 /** A quantile of several histograms together, interpolated within its bin; null if they are empty. */
 export function coarseQuantileMs(histograms: readonly CoarseHistogram[], quantile: number): number | null {
   const bins = emptyBins();

@@ -29,8 +29,8 @@ export interface FigureDefinition extends Pick<Figure, 'label' | 'unit' | 'bette
   readonly quantile?: number;
   /** The time that it covers, if not the whole run. `calm` is a window before or after the moves of a long run. */
   readonly span?: 'worst' | 'calm';
-  /** The runs that have it, if not all do. */
-  readonly needs?: 'code' | 'cache' | 'long-run' | 'simulation';
+  /** The runs that have it, if not all do. That of a `comparison` depends on all variants, so no record has it. */
+  readonly needs?: 'code' | 'cache' | 'long-run' | 'simulation' | 'comparison';
   /** Each named load has it too, as in `users.getP99Ms`. */
   readonly isPerLoad?: true;
   /** It is a peak over a mean, and so at least 1. */
@@ -145,6 +145,16 @@ export const FIGURES = {
     span: 'worst',
     needs: 'long-run',
   }),
+
+  timeLostMs: figure('Time lost', 'ms', 'harm', { step: 100, needs: 'comparison' }),
+  lostRequests: figure('Lost requests', 'count', 'harm', { needs: 'comparison' }),
+  lostShare: figure('Lost share of the incident', 'fraction', 'harm', { needs: 'comparison' }),
+  harmedShare: figure('Harmed share of the incident', 'fraction', 'harm', { needs: 'comparison' }),
+  harmedRequestsInIncident: figure('Harmed requests in the incident', 'count', 'harm', {
+    step: 1,
+    needs: 'comparison',
+  }),
+  incidentP99Ms: figure('p99 in the incident', 'ms', 'harm', { needs: 'comparison' }),
 };
 
 const DEFINITIONS = new Map<string, FigureDefinition>([

@@ -25,6 +25,7 @@ const rejectionSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.enum(['misses', 'loses-requests']), seed, ...figureChangeSchema.shape }),
   z.strictObject({ kind: z.literal('postpones'), seed }),
   z.strictObject({ kind: z.literal('violates'), seed, check: z.string() }),
+  z.strictObject({ kind: z.literal('unfit'), seed, why: z.string().describe('the requirement, as in a comparison') }),
   z.strictObject({ kind: z.literal('fails'), failure: z.string() }),
 ]);
 

@@ -1,4 +1,5 @@
 import { beforeAll, expect, it } from 'vitest';
+import { cutShort } from '../../../reports/testdata/comparing.ts';
 import { syntheticComparison } from '../../../reports/testdata/synthetic.ts';
 import { mapValues } from '../../collections.ts';
 import type { RunRecord } from '../../record/schema.ts';
@@ -78,4 +79,19 @@ it('ignores an objective that never has a sample, but not one that loses its sam
   const objectives = [FAST, { figure: 'putP99Ms', max: 100 }];
   expect(findRejection(run({}), run({}), objectives)).toBeNull();
   expect(findRejection(run({}), run({ putP99Ms: 500 }), objectives)?.kind).toBe('misses');
+});
+
+it.each([
+  [0, 1, 'unfit'],
+  [2, 3, 'unfit'],
+  [2, 2, undefined],
+])('judges a change from %i to %i partitions with lost data', (before, after, kind) => {
+  expect(findRejection(run({ lostPartitions: after }), run({ lostPartitions: before }), [FAST])?.kind).toBe(kind);
+});
+
+it('rejects a change that leaves the question unfinished, unless the untreated run did too', () => {
+  const done = { ...run({ timeToDrainMs: 5 }), scenario: { ...record.scenario, answeredBy: ['timeToDrainMs'] } };
+  const [cut = done] = cutShort([done], 'only');
+  expect(findRejection(cut, done, [])).toMatchObject({ kind: 'unfit', why: 'did not finish' });
+  expect(findRejection(cut, cut, [])).toBeNull();
 });

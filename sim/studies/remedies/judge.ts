@@ -1,5 +1,6 @@
 import { mean, sampleStandardDeviation, sum } from 'simple-statistics';
 import { harmedRequests, hasLossObjective, isLossFigure, lostFigureOf } from '../../../reports/compare/answer.ts';
+import { type FailedRequirement, failedRequirements } from '../../../reports/compare/statistics/requirements.ts';
 import { meanOf } from '../../collections.ts';
 import type { ProbeRecord } from '../../experiment/observation/probe.ts';
 import { ln } from '../../math.ts';
@@ -7,7 +8,6 @@ import {
   excessHarm,
   type FigureChange,
   isLatency,
-  isViolated,
   judgeObjective,
   type Rejection,
   type RunRecord,
@@ -50,11 +50,29 @@ export function findDamage(run: Run, untreated: RunRecord, objectives: readonly 
     .filter((figure) => figure === lostFigureOf(figure))
     .findLast((figure) => losesTooMany(figure, run, untreated, objectives));
   if (shed !== undefined) return { kind: 'loses-requests', seed, ...changeOf(shed, [untreated], [run]) };
-  const violated = run.checks.find((check) => isViolated(check) && check.id !== 'faults-fired');
-  if (violated !== undefined) return { kind: 'violates', seed, check: violated.id };
+  // A probe knows only its clients. The trials that confirm a change are judged in full.
+  if (!('ledger' in run)) return null;
+  const failed = findNewFailure(run, untreated);
+  if (failed?.check !== undefined) return { kind: 'violates', seed, check: failed.check };
+  if (failed !== undefined) return { kind: 'unfit', seed, why: failed.why };
   const hasMoved = (untreated.figures['bytesMoved']?.value ?? 0) > 0;
-  const postpones = 'ledger' in run && hasMoved && shareMovedInTraffic(run) < shareMovedInTraffic(untreated) / 2;
+  const postpones = hasMoved && shareMovedInTraffic(run) < shareMovedInTraffic(untreated) / 2;
   return postpones ? { kind: 'postpones', seed } : null;
+}
+
+/**
+ * A requirement of a comparison that a change fails, and that the untreated run met or failed by less. A violated check
+ * always counts, since the pasted command would fail. A cure may avoid a fault altogether.
+ */
+function findNewFailure(run: RunRecord, untreated: RunRecord): FailedRequirement | undefined {
+  const failedBy = (record: RunRecord) =>
+    failedRequirements(record, [untreated, run], untreated.scenario.answeredBy ?? [], []);
+  const before = failedBy(untreated);
+  const isKnown = ({ why, figure, amount = 0 }: FailedRequirement) =>
+    before.some((old) => (old.figure ?? old.why) === (figure ?? why) && amount <= (old.amount ?? 0));
+  return failedBy(run).find((failed) =>
+    failed.check === undefined ? !isKnown(failed) : failed.check !== 'faults-fired',
+  );
 }
 
 /** Whether a change loses more requests of one load, or of all, than it may. */

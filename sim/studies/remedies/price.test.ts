@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { comparing, cutShort } from '../../../reports/testdata/comparing.ts';
 import { incident } from '../../../reports/testdata/incidents.ts';
 import { priceOf } from './price.ts';
 
@@ -28,4 +29,16 @@ it.each([6, 300])('prices longer stalls and the losses of another load in a run 
     { figure: 'batch.availability' },
     { figure: 'requestsOver4s', before: 0, after: 200 },
   ]);
+});
+
+it.each([
+  [['after'], 4_000, 1],
+  [['before', 'after'], 9_000, 1],
+  [['before', 'after'], 5_000, 0],
+  [['before'], 9_000, 0],
+])('prices a repair of 5 s with lower bounds %j that then takes %i ms', (bounds, ms, prices) => {
+  const { records } = comparing({ timeToFullRedundancyMs: { before: [5_000], after: [ms] } });
+  const [before, after] = cutShort(records, ...bounds);
+  const pairs = before && after ? [{ before, after }] : [];
+  expect(priceOf({}, pairs, pairs).figures).toHaveLength(prices);
 });

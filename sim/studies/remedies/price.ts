@@ -47,8 +47,11 @@ export function priceOf(settings: Settings, shown: readonly Pair[], all: readonl
       .filter(([figure, { isCustom }]) => !isCustom && isPriced(figure))
       .flatMap(([figure, { better }]) => {
         const isWorse = (pairs: readonly Pair[], by: number) => {
-          const { before, after, lowerBounds } = meanChange(figure, pairs);
-          if (before === null || after === null || lowerBounds?.includes('before')) return false;
+          const { before, after, lowerBounds = [] } = meanChange(figure, pairs);
+          if (before === null || after === null) return false;
+          // Work that is left unfinished is a price, however soon the run cut its time short.
+          const isUnfinished = isTimeToFinish(figure) && lowerBounds.includes('after');
+          if (isUnfinished !== lowerBounds.includes('before')) return isUnfinished;
           return better === 'higher' ? after < (1 - by) * before : after > (1 + by) * before;
         };
         const isSteady = all.filter((pair) => isWorse([pair], 0)).length >= MIN_WORSE_SHARE * all.length;

@@ -5,7 +5,7 @@ import { type Candidate, optionsText, pairsWith } from './candidates.ts';
 export interface Attempt extends Pick<TriedChange, 'figures' | 'rejection'> {
   /** How much closer to the objectives it came, as a logarithm. */
   readonly gain: number;
-  /** Whether it lost requests, put off copies or violated a check. */
+  /** Whether it lost requests, put off copies or failed a requirement. */
   readonly isDamaging: boolean;
 }
 

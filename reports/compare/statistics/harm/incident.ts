@@ -8,11 +8,13 @@ import {
 import { addOutcomes, countRequests, type Outcomes, outcomesByBucket, outcomesOf, tallyAt } from './outcomes.ts';
 import {
   findSlowLimits,
+  groupsOf,
   isDisturbed,
   limitOf,
   MIN_CALM_REQUESTS,
   MIN_REQUESTS,
   type Run,
+  type Scope,
   type SlowLimit,
   splitByVariant,
 } from './slow-limits.ts';
@@ -126,8 +128,8 @@ function splitAtDisturbance(run: Run, group: RequestGroup, limits: readonly Slow
 
 export function measureHarm(run: Run, incident: Incident): TrialHarm {
   const { groups = [], unanswered = [] } = run.sent ?? {};
-  const { limits, toMs } = incident;
-  const later = bucketsOf(run, { fromMs: Math.ceil(toMs / run.buckets.widthMs) * run.buckets.widthMs, toMs: Infinity });
+  const { limits } = incident;
+  const later = bucketsAfter(run, incident);
   const slow = groups.map((group) => {
     const { calm, judged } = splitAtDisturbance(run, group, limits);
     if (countRequests(judged) === 0) return 0;
@@ -149,35 +151,30 @@ function outcomesIn(group: RequestGroup, buckets: readonly number[], limits: rea
   return addOutcomes(buckets.map((bucket) => outcomesOf(tallyAt(group, bucket), limit)));
 }
 
-/** A load, or '' for all loads, and an operation, or `all`. */
-type Scope = Pick<RequestGroup, 'load' | 'op'>;
-
-export function talliesWithin(runs: readonly Run[], span: TimeSpan, { load, op }: Scope): RequestTally[] {
-  return runs.flatMap((run) =>
-    (run.sent?.groups ?? [])
-      .filter((group) => (load === '' || group.load === load) && (op === 'all' || group.op === op))
-      .flatMap((group) => bucketsOf(run, span).map((bucket) => tallyAt(group, bucket))),
-  );
+export function talliesIn(run: Run, buckets: readonly number[], scope: Scope): RequestTally[] {
+  return groupsOf([run], scope).flatMap((group) => buckets.map((bucket) => tallyAt(group, bucket)));
 }
 
-/** A quantile of the requests that were sent in a span, to the two digits that bins allow; null with too few. */
-export function quantileWithinMs(
-  runs: readonly Run[],
-  span: TimeSpan,
+/** A quantile of the requests that were sent in some buckets, to the two digits that bins allow; null with too few. */
+export function quantileInMs(
+  run: Run,
+  buckets: readonly number[],
   scope: Scope,
   quantile: number,
   minRequests = MIN_REQUESTS,
 ): number | null {
-  const histograms = talliesWithin(runs, span, scope).map(({ latencies }) => latencies);
+  const histograms = talliesIn(run, buckets, scope).map(({ latencies }) => latencies);
   const valueMs = coarseQuantileMs(histograms, quantile);
   if (valueMs === null || sum(histograms.map((histogram) => countLatencies(histogram))) < minRequests) return null;
   // Latencies cluster just above a round timeout, and interpolation would spread them over the whole bin.
-  const longest = runs.map(({ operations, scenario }) =>
-    span.fromMs < scenario.warmupMs
-      ? Infinity
-      : (operations.find(({ op }) => op === scope.op)?.latency.maxMs ?? Infinity),
-  );
-  return Number(Math.min(valueMs, Math.max(...longest)).toPrecision(2));
+  const hasWarmUp = buckets.some((bucket) => bucket * run.buckets.widthMs < run.scenario.warmupMs);
+  const longestMs = hasWarmUp ? null : run.operations.find(({ op }) => op === scope.op)?.latency.maxMs;
+  return Math.min(Number(valueMs.toPrecision(2)), longestMs ?? Infinity);
+}
+
+/** The indexes of the time buckets that begin after a span. */
+export function bucketsAfter(run: Run, { toMs }: TimeSpan): number[] {
+  return bucketsOf(run, { fromMs: Math.ceil(toMs / run.buckets.widthMs) * run.buckets.widthMs, toMs: Infinity });
 }
 
 /** The indexes of the time buckets that a span touches. */

@@ -1,5 +1,8 @@
 import { formatMs, formatSome, shorten } from '../../../answer/format.ts';
 import type { SlowLimit } from './slow-limits.ts';
+import { LOST_REQUEST_MS, type Waiting } from './time-lost.ts';
+
+export const UNDER_STRESS = 'during the incident or the copying';
 
 /** `get over 40 ms and put over 90 ms`, or `over 40 ms` if several kinds of requests share their limit. */
 export function describeSlowLimits(limits: readonly SlowLimit[]): string {
@@ -7,4 +10,13 @@ export function describeSlowLimits(limits: readonly SlowLimit[]): string {
   if (first !== undefined && limits.length > 1 && limits.every(({ ms }) => ms === first.ms))
     return `over ${formatMs(first.ms)}`;
   return formatSome(limits.map(({ load, op, ms }) => `${shorten(load, 20)} ${op} over ${formatMs(ms)}`.trim()));
+}
+
+export function defineTimeLost({ limits }: Waiting): string {
+  const [first] = limits;
+  const beyond =
+    first && limits.every(({ ms }) => ms === first.ms)
+      ? formatMs(first.ms)
+      : formatSome(limits.map(({ load, op, ms }) => `${formatMs(ms)} for ${`${shorten(load, 20)} ${op}s`.trim()}`));
+  return `time lost is ${first ? `all waiting beyond ${beyond}, plus ` : ''}${formatMs(LOST_REQUEST_MS)} for each lost request`;
 }

@@ -11,14 +11,16 @@ export function siftByHarm(variants: readonly string[], gaps: readonly Gap[]): r
   }, variants);
 }
 
-/**
- * The gap by which one variant beats another: its first clear one, or else its first. Gaps after a step in which it is
- * behind do not count.
- */
-export function leadOver(one: string, other: string, gaps: readonly Gap[]): Gap | undefined {
+/** The gaps by which one variant beats another. Those after a step in which it is behind do not count. */
+export function leadsOver(one: string, other: string, gaps: readonly Gap[]): Gap[] {
   const between = gaps.filter(({ better, worse }) => [better, worse].every((each) => each === one || each === other));
   const behind = between.findIndex(({ better }) => better === other);
-  const leads = behind < 0 ? between : between.slice(0, behind);
+  return behind < 0 ? between : between.slice(0, behind);
+}
+
+/** The first clear gap by which one variant beats another, or else the first. */
+export function leadOver(one: string, other: string, gaps: readonly Gap[]): Gap | undefined {
+  const leads = leadsOver(one, other, gaps);
   return leads.find(({ isClear }) => isClear) ?? leads[0];
 }
 

@@ -31,7 +31,10 @@ export interface LongOutage {
 }
 
 /** Undefined if the variant harmed too few requests to speak of. */
-export function findSuffering(variant: string, { comparison, records, card }: Compared): Suffering | undefined {
+export function findSuffering(
+  variant: string,
+  { comparison, records, card, decision }: Compared,
+): Suffering | undefined {
   const { incident } = card.harm;
   const spells = incident?.spans.find((each) => each.variant === variant);
   if (incident === null || spells === undefined) return undefined;
@@ -40,13 +43,14 @@ export function findSuffering(variant: string, { comparison, records, card }: Co
   const lost = mean(harms.map((harm) => harm.lost));
   const slow = Math.round(mean(harms.map((harm) => harm.slow)));
   const isMany = lost + slow >= MIN_AMOUNT.harmed;
-  if (lost === 0 && !isMany) return undefined;
+  // A few long waits can decide a comparison.
+  const isDeciding = slow > 0 && decision.figure === card.harm.names.time && variant === decision.front?.against;
+  if (lost === 0 && !isMany && !isDeciding) return undefined;
   const sentIn = (time: TimeSpan) => addOutcomes(runs.map((run) => measureHarm(run, { ...incident, ...time }).sent));
   // The counts are of the whole incident, so its times apply if many slow requests lie outside the variant's spells.
   const isScattered = (lost + slow) * runs.length > (1 + TIE_MARGIN) * (sentIn(spells).lost + sentIn(spells).slow);
   const span = isScattered ? { variant, fromMs: incident.fromMs, toMs: incident.toMs } : spells;
   const sent = sentIn(span);
-  const slos = card.slos.filter((slo) => slo.variant === variant);
   return {
     ...span,
     // A request that is lost on only one of the seeds must not be rounded away.
@@ -56,7 +60,7 @@ export function findSuffering(variant: string, { comparison, records, card }: Co
     lostShare: sent.lost / countRequests(sent),
     slowShare: sent.slow / countRequests(sent),
     limits: incident.limits,
-    strain: isMany ? findStrain(runs, slos, { fromMs: span.fromMs, toMs: span.toMs }) : undefined,
+    strain: isMany ? findStrain(runs, card, { fromMs: span.fromMs, toMs: span.toMs }) : undefined,
   };
 }
 

@@ -10,12 +10,12 @@ function answered(...made: Parameters<typeof incident>) {
 it('makes an outage the headline of a single variant, and prints the limit that it chose', () => {
   expect(answered({ only: { outageMs: 1_000, lost: 300, slow: 40 } })).toEqual([
     'No request succeeds for 1 s',
-    '300 requests are lost and 40 are slow, from 3 s to 4 s (slow: get over 30 ms, about 3 × the p99 before)',
+    '300 requests are lost and 40 are slow, from 3 s to 4 s (slow: get over 40 ms, about 4 × the best median)',
   ]);
 });
 
 it.each([
-  [{ figure: 'getP99Ms', max: 100 }, { slow: 5_000 }, 'of 100 ms over the run, but is about 1 s during that time'],
+  [{ figure: 'getP99Ms', max: 100 }, { slow: 5_000 }, 'of 100 ms over the run, but is about 1 s during the incident'],
   [{ figure: 'availability', min: 0.99 }, { lost: 5_000 }, 'of 99 % over the run, but is 50 % during that time'],
 ])('says that %o holds only over the whole run', (objective, suffering, words) => {
   expect(answered({ only: suffering }, { seconds: 60, slo: [objective] })[1]).toContain(words);

@@ -88,6 +88,8 @@ export function describeRejection(rejection: Rejection, terms: Terms): string {
       return `${labelOf(rejection, terms)} is only ${formatSide(rejection, 'after', terms)} ${onSeed}`;
     case 'postpones':
       return `copying is put off until the traffic has ended ${onSeed}`;
+    case 'unfit':
+      return `the run ${rejection.why} ${onSeed}`;
     case 'violates':
       return `check ${rejection.check} is violated ${onSeed}`;
   }
@@ -101,6 +103,8 @@ function describeFigure(change: FigureChange, terms: Terms): string {
   const label = labelOf(change, terms);
   const after = formatSide(change, 'after', terms);
   if (change.before === null || change.after === null) return `${label} is ${after}`;
+  if (change.after <= change.before && change.lowerBounds?.includes('after'))
+    return `${label} is unfinished at ${after}, against ${formatSide(change, 'before', terms)}`;
   const verb = change.after > change.before ? 'rises' : 'falls';
   return `${label} ${verb} from ${formatSide(change, 'before', terms)} to ${after}`;
 }

@@ -1,0 +1,71 @@
+import { sum } from 'simple-statistics';
+import {
+  countLatencies,
+  isQuestion,
+  type RequestTally,
+  type RunRecord,
+  sumOverLatencies,
+} from '../../../../sim/record/schema.ts';
+import { bucketsAfter, bucketsOf, findIncident, type TimeSpan, talliesIn } from './incident.ts';
+import { findWaitLimits, limitOf, type SlowLimit } from './slow-limits.ts';
+
+/** What a lost request costs. No answer costs more, however late. */
+export const LOST_REQUEST_MS = 10_000;
+
+/** The limits and the time within which waiting is counted. They are the same for all variants. */
+export interface Waiting extends TimeSpan {
+  readonly limits: readonly SlowLimit[];
+}
+
+/**
+ * Waiting counts from the first disturbance until the script is over and no variant harms requests any more. The tail
+ * of later, calm time would dilute it. A run without a disturbance counts whole.
+ */
+export function findWaiting(records: readonly RunRecord[]): Waiting {
+  const limits = findWaitLimits(records);
+  const incident = findIncident(records, limits);
+  const harmedUntilMs = incident?.toMs ?? 0;
+  const spans = records.map(({ scenario: { warmupMs, durationMs, trafficPhases = [] }, faults, sent }) => {
+    if (sent?.disturbedAtMs == null) return { fromMs: warmupMs, toMs: durationMs };
+    const fromMs = Math.max(warmupMs, Math.min(sent.disturbedAtMs, incident?.fromMs ?? Infinity));
+    // A fault without an end is over when its harm is. If it shows none, nothing says when.
+    const ends = [...faults.filter((fault) => !isQuestion(fault)), ...trafficPhases].map(
+      ({ startMs, endMs }) => endMs ?? (startMs < harmedUntilMs ? harmedUntilMs : durationMs),
+    );
+    const toMs = ends.reduce((a, b) => Math.max(a, b), harmedUntilMs);
+    return { fromMs, toMs: toMs > fromMs ? Math.min(toMs, durationMs) : durationMs };
+  });
+  return {
+    limits,
+    fromMs: Math.min(...spans.map(({ fromMs }) => fromMs)),
+    toMs: Math.max(...spans.map(({ toMs }) => toMs)),
+  };
+}
+
+/** The time that a trial's clients lost, and the number of requests that this covers. */
+export function measureTimeLost(record: RunRecord, waiting: Waiting): { readonly ms: number; readonly sent: number } {
+  const { groups = [], unanswered = [], disturbedAtMs } = record.sent ?? {};
+  const later = bucketsAfter(record, waiting);
+  const beginsEarlier = waiting.fromMs < (disturbedAtMs ?? Infinity);
+  // Buckets go by the time of sending, and would miss the requests that were under way at the disturbance.
+  const total = (measure: (tally: RequestTally, limitMs: number) => number) =>
+    sum(
+      groups.map((group) => {
+        const over = (tallies: readonly RequestTally[]) =>
+          sum(tallies.map((tally) => measure(tally, limitOf(group, waiting.limits)?.ms ?? Infinity)));
+        return (
+          over(beginsEarlier ? [group.before, group.after] : [group.after]) - over(talliesIn(record, later, group))
+        );
+      }),
+    );
+  const ofClients = sum(bucketsOf(record, waiting).map((bucket) => unanswered[bucket] ?? 0));
+  return {
+    ms: Math.max(0, Math.round(ofClients * LOST_REQUEST_MS + total(timeLostIn))),
+    sent: ofClients + total(({ lost, latencies }) => lost + countLatencies(latencies)),
+  };
+}
+
+function timeLostIn({ lost, latencies }: RequestTally, limitMs: number): number {
+  const waitedMs = sumOverLatencies(latencies, (ms) => Math.min(LOST_REQUEST_MS, Math.max(0, ms - limitMs)));
+  return lost * LOST_REQUEST_MS + waitedMs;
+}

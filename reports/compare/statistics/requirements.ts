@@ -1,0 +1,88 @@
+import { isViolated, judgeObjective, type RunRecord } from '../../../sim/record/schema.ts';
+import { checksOf, hasRefusedDrain } from './failures.ts';
+import { highestDiskFill, isOverfull } from './long-runs.ts';
+import { hasStoppedShort } from './rebalancing.ts';
+import { meetsByLosing } from './survivors.ts';
+
+export const OVERFILLED = 'left a disk too full';
+export const FAST_BY_LOSING = 'met the latency only by losing requests';
+
+export interface FailedRequirement {
+  readonly why: string;
+  /** The check or the figure, for a requirement that a trial can fail in several. */
+  readonly check?: string;
+  readonly figure?: string;
+  /** The partitions with lost data. */
+  readonly amount?: number;
+}
+
+/**
+ * The requirements that a trial fails, with the one to name first. Variants and remedies are both held to them.
+ *
+ * @param rivals - The trials of all variants on its seed.
+ * @param goals - The figures in which it must finish.
+ * @param judged - The figures whose objectives count.
+ */
+export function failedRequirements(
+  record: RunRecord,
+  rivals: readonly RunRecord[],
+  goals: readonly string[],
+  judged: readonly { readonly figure: string }[],
+): FailedRequirement[] {
+  const { figures, scenario } = record;
+  const objectivesThatAre = (verdict: ReturnType<typeof judgeObjective>) =>
+    scenario.slo
+      .filter(
+        (slo) =>
+          judged.some(({ figure }) => figure === slo.figure) && judgeObjective(figures[slo.figure], slo) === verdict,
+      )
+      .map(({ figure }) => figure);
+  const unjudged = objectivesThatAre('not-judged');
+  const lacksSample = (figure: string) =>
+    figures[figure]?.value == null && rivals.some((rival) => rival.figures[figure]?.value != null);
+  const unfinished = [...unjudged, ...goals]
+    .filter((figure) => figures[figure]?.atLeast)
+    .concat(goals.filter(lacksSample));
+  const checks = checksOf(record);
+  const lost = figures['lostPartitions']?.value ?? 0;
+  return [
+    ...objectivesThatAre('missed').map((figure) => ({ why: 'missed an objective', figure })),
+    ...checks.filter(isViolated).map(({ id }) => ({ why: 'violated a check', check: id })),
+    checks.some((check) => check.verdict === 'violated' && !isViolated(check)) && {
+      why: 'violated a check as expected',
+    },
+    lost > 0 && { why: 'lost data', amount: lost },
+    hasRefusedDrain(record) && { why: 'could not drain' },
+    movedNothing(record, rivals) && { why: 'moved nothing' },
+    ...unfinished.map((figure) => ({ why: hasStoppedShort(record) ? 'stopped short' : 'did not finish', figure })),
+    ...unjudged.filter(lacksSample).map((figure) => ({ why: 'gave no sample for an objective', figure })),
+    meetsByLosing(record, rivals) && { why: FAST_BY_LOSING },
+    leftDiskTooFull(record, rivals) && { why: OVERFILLED },
+  ].filter((failed) => failed !== false);
+}
+
+/** A variant that moved this share of the minimum bytes proves that the membership change could be carried out. */
+const MIN_MOVED_SHARE = 0.1;
+
+/**
+ * Whether a trial ignored a membership change that a rival carried out. Such a variant is unfit unless the scenario
+ * names its own goal figures, because doing nothing would otherwise win on latency and cost.
+ */
+export function movedNothing(record: RunRecord, rivals: readonly RunRecord[]): boolean {
+  if (record.ledger.leastBytes === null || record.scenario.answeredBy !== undefined) return false;
+  // `bytesMoved` may be a lower bound of 0 that omits moves after the traffic ended, so check the ledger too.
+  const hasMoved = record.figures['bytesMoved']?.value !== 0 || record.ledger.flows.length > 0;
+  return !hasMoved && rivals.some(({ figures }) => (figures['bytesMovedOverLeast']?.value ?? 0) >= MIN_MOVED_SHARE);
+}
+
+/**
+ * Whether a trial left a disk over the limit, on a seed on which some variant's moves overfill a disk. Otherwise a
+ * variant that moves nothing would win, although its disks are just as full.
+ */
+function leftDiskTooFull({ longRun }: RunRecord, rivals: readonly RunRecord[]): boolean {
+  return (
+    longRun !== undefined &&
+    highestDiskFill(longRun) > longRun.assumed.capacity.noBackfill &&
+    rivals.some((rival) => rival.longRun && isOverfull(rival.longRun))
+  );
+}

@@ -1,0 +1,20 @@
+import { decide } from '../compare/decision/decide.ts';
+import { nextRound, type Round, seedsOfFirstRound } from '../compare/race.ts';
+import { scorecard } from '../compare/statistics/scorecard.ts';
+import type { comparing } from './comparing.ts';
+
+/** Plays `seeds: auto` on trials that exist already. */
+export function raceOf({ comparison, records }: ReturnType<typeof comparing>) {
+  const ran: Record<string, number> = {};
+  for (let round: Round = { variants: comparison.variants, seeds: seedsOfFirstRound(comparison.variants.length) }; ; ) {
+    for (const variant of round.variants) ran[variant] = round.seeds;
+    const input = {
+      comparison: { ...comparison, sequential: true as const, seeds: comparison.seeds.slice(0, round.seeds) },
+      records: records.filter(({ variant, seed }) => seed <= (ran[variant.name] ?? 0)),
+    };
+    const card = scorecard(input.comparison, input.records);
+    const next = nextRound(card);
+    if (next === undefined) return { ran, card, input, ...decide(card) };
+    round = next;
+  }
+}
