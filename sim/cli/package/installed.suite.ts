@@ -38,7 +38,6 @@ async function newProject(type: 'commonjs' | 'module', address: string) {
   );
   expect(await run(`${EVENKEEL} --version`)).toBe(`${version()}\n`);
   await run(`${EVENKEEL} init`);
-  expect(existsSync(join(root, 'node_modules/evenkeel/.built/page-scripts.json.gz'))).toBe(true);
   return { root, run, write };
 }
 
@@ -51,6 +50,7 @@ async function expectFirstStepsToWork({ root, run }: Project): Promise<void> {
   expect(await run(`${EVENKEEL} compare my-cluster --junit junit.xml`)).toMatch(
     /^mine is 1st of 3.*round-robin\s+worse/s,
   );
+  expect(existsSync(join(root, 'node_modules/evenkeel/.built/page-scripts.json.gz'))).toBe(true);
   expect(readFileSync(join(root, 'junit.xml'), 'utf8')).toContain('classname="my-cluster.mine"');
   expect(await run(`${EVENKEEL} gate`, 2)).toContain(`${EVENKEEL} gate accept`);
   // The pull request that brings the workflow must pass it.
