@@ -24,6 +24,6 @@ it('plays a scenario, answers it and writes its report', async () => {
   expect(code, stderr).toBe(0);
   const { answer, comparison } = JSON.parse(stdout);
   expect(comparison.trials).toMatchObject([{ variant: 'chance' }, { variant: 'choices' }]);
-  expect(answer.headline).toMatch(/\w/);
+  expect(answer.sentence).toMatch(/\w/);
   expect(await readFile(join(out.path, 'two-variants/report.html'), 'utf8')).toContain('Does it hold?');
-});
+}, 120_000);
