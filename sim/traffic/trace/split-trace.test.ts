@@ -20,7 +20,8 @@ it.each<[string, (second: number) => number]>([
   ).flat();
   writeFileSync(join(root, trace), ['time,key,size', ...times.map((at) => `${at.toFixed(3)},a,9`)].join('\n'));
   for (const rate of [30, 100, 200, 400, 1_000]) {
-    const plan = await openTraffic(trafficSchema.parse({ trace, rate }), {
+    // Each rate reads the log again, and detecting its format would take most of that time.
+    const plan = await openTraffic(trafficSchema.parse({ trace, format: 'table', rate }), {
       root,
       durationMs: 10_000,
       warmsCaches: true,
