@@ -1,6 +1,7 @@
 import { beatsSignificantly, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
-import { barredVariants, bestInLaterFigures, clearLeads, isStepOfHarm, leastHarmful } from './by-harm.ts';
+import { clearLeads } from './by-harm.ts';
 import { findDecidingRow, rankableHeadlineRows, separatesVariants, variesByVariant } from './deciding-figure.ts';
+import type { Ruling } from './rule-out.ts';
 
 /** Which value of a swept setting to use. */
 interface SweepDecision {
@@ -21,13 +22,9 @@ export function decidingRowOfSweep(card: Scorecard): ScorecardRow | undefined {
   return (isTie ? undefined : asked.find(variesByVariant)) ?? findDecidingRow(card);
 }
 
-export function decideSweep(row: ScorecardRow, card: Scorecard): SweepDecision {
+export function decideSweep({ candidates, leaders }: Ruling, row: ScorecardRow, card: Scorecard): SweepDecision {
   const { fit, unfit, isBeyondChance } = card.fitness;
-  const barred = barredVariants(row, card);
   const order = rankVariants(row, fit);
-  const candidates = order.filter((variant) => !barred.includes(variant));
-  const tied = candidates.filter((variant) => !beatsSignificantly(row, candidates[0] ?? '', variant));
-  const leaders = isStepOfHarm(row, card) ? bestInLaterFigures(candidates, card) : leastHarmful(tied, card);
   const [first] = leaders;
   if (first === undefined) return { kind: order.length === 0 ? 'none-fits' : 'unsure', figure: row.figure, leaders };
   const beatsFit = order.some((variant) => !leaders.includes(variant) && beatsSignificantly(row, first, variant));

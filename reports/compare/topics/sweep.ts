@@ -3,6 +3,7 @@ import { defineFindings } from '../../answer/findings.ts';
 import { formatList, formatValue, shorten } from '../../answer/format.ts';
 import { named } from '../../answer/lines.ts';
 import { rankableHeadlineRows, variesByVariant } from '../decision/deciding-figure.ts';
+import { ruleOut } from '../decision/rule-out.ts';
 import { decideSweep, decidingRowOfSweep } from '../decision/sweep.ts';
 import { cellOf, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
 import { changingWinners, type Winner } from './sweep-winners.ts';
@@ -59,7 +60,7 @@ export function summariseSweep(compared: Compared): Topic | undefined {
     table: sweepTable(card, sweep),
     best,
     decision,
-    facts: { ...decideSweep(row, card), winners },
+    facts: { ...decideSweep(ruleOut(row, card), row, card), winners },
   };
 }
 

@@ -113,7 +113,7 @@ describe('calm time, a loser less, and an objective that all meet by far', () =>
       traffic: {
         rate: 100,
         keys: { count: 300, popularity: { kind: 'uniform' as const } },
-        sizes: { kind: 'fixed' as const, sizeBytes: 2e6 },
+        sizes: { kind: 'fixed' as const, bytes: 2e6 },
         mix: { get: 1 },
       },
       faults: [{ kind: 'drain', target: 'data-3', at: 1_000 }],

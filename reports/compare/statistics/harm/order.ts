@@ -1,14 +1,25 @@
 import type { Gap } from './gaps.ts';
 import { STEPS } from './steps.ts';
 
-/** Goes through the steps, each of which rules out the variants that are far behind one that is still in. */
-export function siftByHarm(variants: readonly string[], gaps: readonly Gap[]): readonly string[] {
-  return STEPS.reduce((left, step) => {
-    const own = gaps.filter((gap) => gap.step === step && left.includes(gap.better));
-    const ahead = left.filter((variant) => !own.some(({ worse }) => worse === variant));
+/**
+ * Goes through the steps, each of which rules out the variants that are far behind one that is still in. Returns the
+ * variants that are left, and a gap for each of the others.
+ */
+export function siftByHarm(variants: readonly string[], gaps: readonly Gap[]) {
+  let ahead = variants;
+  const behind: Gap[] = [];
+  for (const step of STEPS) {
+    const own = gaps.filter((gap) => gap.step === step && ahead.includes(gap.better));
+    const left = ahead.filter((variant) => !own.some(({ worse }) => worse === variant));
     // Variants that stopped early are compared on fewer seeds, so gaps can form a circle.
-    return ahead.length === 0 ? left : ahead;
-  }, variants);
+    if (left.length === 0) continue;
+    const telling = [...own.filter(({ better }) => left.includes(better)), ...own].sort(
+      (a, b) => Number(b.isClear) - Number(a.isClear),
+    );
+    behind.push(...ahead.flatMap((variant) => telling.find(({ worse }) => worse === variant) ?? []));
+    ahead = left;
+  }
+  return { ahead, behind: variants.flatMap((variant) => behind.filter(({ worse }) => worse === variant)) };
 }
 
 /** The gaps by which one variant beats another. Those after a step in which it is behind do not count. */

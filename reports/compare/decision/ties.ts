@@ -1,0 +1,58 @@
+import { beatsSignificantly, cellOf, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
+import { asksForBaselineRank } from './standings.ts';
+
+type Variants = readonly string[];
+
+/** A sentence names up to this many variants one by one. */
+export const MAX_NAMED_VARIANTS = 3;
+
+/**
+ * The candidates that share the lead in the deciding figure. A sweep keeps all that its best does not beat, and a
+ * ranking has tested only the differences to its baseline.
+ *
+ * @param candidates - The best first.
+ * @param failing - The variants that are fast by failing requests.
+ */
+export function leadersInFigure(candidates: Variants, failing: Variants, row: ScorecardRow, card: Scorecard) {
+  const isBeaten = (variant: string) => beatsSignificantly(row, candidates[0] ?? '', variant);
+  if (card.isSweep) return { tied: candidates.filter((variant) => !isBeaten(variant)), mayBreakTie: true };
+  if (!asksForBaselineRank(card))
+    return { tied: nearLeader(row, candidates, candidates.find(isBeaten)), mayBreakTie: true };
+  const better = candidates.filter((variant) => beatsSignificantly(row, variant, card.baseline));
+  if (better.length > 0) return { tied: better, mayBreakTie: true };
+  if (candidates.includes(card.baseline))
+    return { tied: baselineWithCloseRivals(candidates, row, card), mayBreakTie: false };
+  return { tied: isBaselineClearlyOut(failing, row, card) ? candidates.slice(0, 1) : [], mayBreakTie: false };
+}
+
+/**
+ * Keeps the variants whose mean is nearer to the leader's than to the best beaten variant's. The others are unbeaten
+ * only because their seeds vary more.
+ */
+function nearLeader(row: ScorecardRow, order: Variants, beaten: string | undefined): Variants {
+  const gap = (one?: string, other?: string) =>
+    Math.abs((cellOf(row, one)?.rankedBy ?? Number.NaN) - (cellOf(row, other)?.rankedBy ?? Number.NaN));
+  return beaten === undefined ? order : order.filter((variant) => gap(variant, order[0]) <= gap(variant, beaten));
+}
+
+/** A baseline that beats some variant leads, with the rivals whose exact means are better, but not significantly. */
+function baselineWithCloseRivals(candidates: Variants, row: ScorecardRow, { baseline, seeds }: Scorecard): Variants {
+  if (!row.apart.some(({ better }) => better === baseline)) return [];
+  const own = cellOf(row, baseline);
+  const close = candidates.slice(0, candidates.indexOf(baseline)).filter((variant) => {
+    const cell = cellOf(row, variant);
+    const isComparable = cell?.samples === seeds.length && !cell.atLeast && !row.tooLittle.includes(variant);
+    return isComparable && cell.judgement === 'unsure' && cell.rankedBy !== own?.rankedBy;
+  });
+  return [...close.slice(0, MAX_NAMED_VARIANTS - 1), baseline];
+}
+
+/** A large difference bars the baseline even if it may be chance, but only a clear one speaks for a rival. */
+function isBaselineClearlyOut(failing: Variants, row: ScorecardRow, { baseline, harm, fitness }: Scorecard): boolean {
+  const gaps = harm.gaps.filter(({ worse }) => worse === baseline);
+  const failsMore = failing.includes(baseline) && !gaps.some(({ step, isClear }) => step === 'lost' && !isClear);
+  const isBeaten = fitness.fit.some(
+    (variant) => !failing.includes(variant) && beatsSignificantly(row, variant, baseline),
+  );
+  return failsMore || isBeaten || gaps.some(({ isClear }) => isClear);
+}
