@@ -11,7 +11,7 @@ import type { Standings } from './standings.ts';
 export interface TableFigures {
   readonly shown: readonly ScorecardRow[];
   readonly alike: readonly ScorecardRow[];
-  /** Set if the table has time lost, and the `result` line does not say what that is. */
+  /** Set if the table or a price has time lost, and the `result` line does not say what that is. */
   readonly waiting: Waiting | null;
 }
 
@@ -20,6 +20,7 @@ export function chooseTableFigures(card: Scorecard, decision: Decision, standing
   const rows = standings?.figures ?? card.rows.filter(({ headline }) => headline !== null);
   const { names, waiting } = card.harm;
   const hasTimeLost = rows.some(({ figure }) => figure === names.time);
+  const isPriced = decision.caveats.some((each) => 'costs' in each && each.costs[0]?.figure === names.time);
   const familiar = hasTimeLost ? rows.find(({ figure }) => isLatency(figure))?.figure : undefined;
   const needed = [
     decision.figure,
@@ -30,7 +31,7 @@ export function chooseTableFigures(card: Scorecard, decision: Decision, standing
   return {
     shown: rows.filter((row) => !alike.includes(row)),
     alike,
-    waiting: hasTimeLost && decision.figure !== names.time ? waiting : null,
+    waiting: (hasTimeLost || isPriced) && decision.figure !== names.time ? waiting : null,
   };
 }
 

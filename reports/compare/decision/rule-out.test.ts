@@ -1,0 +1,89 @@
+import { describe, expect, it } from 'vitest';
+import { ruledOutSection } from '../../page/sections/ruled-out.ts';
+import { incident, type Suffering } from '../../testdata/incidents.ts';
+import { answerComparison } from '../answer.ts';
+import { nextRound } from '../race.ts';
+
+function answered(...made: Parameters<typeof incident>) {
+  const answer = answerComparison(incident(...made));
+  return { ...answer, result: answer.why[0]?.replaceAll('\u202f', ' ') };
+}
+
+const slo = [{ figure: 'getP99Ms', max: 80 }];
+
+it('gives each variant that is out its step and reason', () => {
+  const answer = answered(
+    {
+      plain: {},
+      rough: { slow: 50 },
+      strained: { slow: 500, slowMs: 200 },
+      late: { getP99Ms: 99 },
+      best: { getP99Ms: 5 },
+    },
+    { slo },
+  );
+  expect(answer.decision.ruledOut).toMatchObject([
+    { variant: 'plain', step: 'other-figures', figure: 'getP99Ms', rival: 'best', isClear: true },
+    { variant: 'rough', step: 'harm', figure: 'timeLostMs' },
+    { variant: 'strained', step: 'stress', reason: 'calm-time' },
+    { variant: 'late', step: 'requirements', reason: 'unfit' },
+  ]);
+  expect(ruledOutSection(answer)?.text).toMatch(/late.*limit on get p99.*strained.*rough.*time lost is.*plain/s);
+});
+
+describe('an objective that only calm time meets', () => {
+  const options = { slo, answeredBy: ['timeToDrainMs'], seconds: 60 };
+  const draining =
+    (ms: number, suffering: Suffering = {}) =>
+    (seed: number) => ({ ...suffering, figures: { timeToDrainMs: ms + seed } });
+  const hasty = draining(100, { slow: 500, slowMs: 200 });
+
+  it('wins no question, is still met, and has both latencies in the result', () => {
+    for (const third of [{}, { slow: draining(900) }]) {
+      const { decision, card, result } = answered({ hasty, fair: draining(300), ...third }, options);
+      expect(decision.best).toEqual(['fair']);
+      expect(card.slos.flatMap(({ failedSeeds }) => failedSeeds)).toEqual([]);
+      expect(result).toContain('200 ms');
+      expect(result).toContain('with hasty, get p99 is 10 ms over the whole run');
+    }
+  });
+
+  it('does not give way to a rival that loses its slow requests, or is unfit', () => {
+    for (const suffering of [{ lost: 500 }, { getP99Ms: 99 }])
+      expect(answered({ hasty, rival: draining(300, suffering) }, options).decision.best).toEqual(['hasty']);
+  });
+
+  it('gets more seeds while it may be chance', () => {
+    const sometimes = (seed: number) => (seed === 1 ? hasty : draining(100))(seed);
+    const { card } = answered({ sometimes, fair: draining(300), slow: draining(900) }, { ...options, seeds: 4 });
+    expect(nextRound(card)).toMatchObject({ seeds: 6, variants: expect.arrayContaining(['sometimes', 'fair']) });
+  });
+});
+
+it('says what time lost is, and keeps a latency beside it', () => {
+  const { result, figures } = answered({ rough: { slow: 100, lost: 2 }, gentle: {} });
+  expect(result).toContain('all waiting beyond 40 ms, plus 10 s for each lost request');
+  expect(figures.shown.map(({ figure }) => figure)).toEqual(expect.arrayContaining(['getP99Ms', 'timeLostMs']));
+});
+
+it('says why a variant with a better value does not win', () => {
+  const variants = { late: { getP99Ms: 99 }, rough: { getP99Ms: 5, slow: 50 }, gentle: {} };
+  expect(answered(variants, { slo, seeds: 8 }).result).toMatch(/^get p99 .*with rough, time lost is/);
+});
+
+it('lets an imbalance choose only if it is asked for, or nobody is harmed', () => {
+  const variants = (slow: number) => ({
+    even: (seed: number) => ({ slow, figures: { peakToMean: 1 + seed / 100 } }),
+    uneven: (seed: number) => ({ slow, figures: { peakToMean: 2 + seed / 100 } }),
+  });
+  expect(answered(variants(100)).decision.best).toEqual([]);
+  expect(answered(variants(0)).decision.best).toEqual(['even']);
+  expect(answered(variants(100), { answeredBy: ['peakToMean'] }).decision.best).toEqual(['even']);
+});
+
+it('says that only one meets the objective only if no other does', () => {
+  const two = { good: {}, late: { getP99Ms: 99 } };
+  const lossy = { figures: { lostPartitions: 1 } };
+  expect(answered(two, { slo, seeds: 1 }).headline).toBe('Only good meets your objective');
+  expect(answered({ ...two, lossy }, { slo, seeds: 1 }).headline).toBe('Only good did all that was asked');
+});

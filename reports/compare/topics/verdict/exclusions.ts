@@ -1,0 +1,77 @@
+import { asSubject, formatList, formatValue, inSentence } from '../../../answer/format.ts';
+import { named } from '../../../answer/lines.ts';
+import { formatMean } from '../../decision/cell-text.ts';
+import type { Decision } from '../../decision/decide.ts';
+import type { Exclusion } from '../../decision/rule-out.ts';
+import { areMeansTied } from '../../decision/table-figures.ts';
+import { UNDER_STRESS } from '../../statistics/harm/limit-words.ts';
+import { underStress } from '../../statistics/harm/stress.ts';
+import {
+  beatsSignificantly,
+  cellOf,
+  rankVariants,
+  rowOf,
+  type Scorecard,
+  type ScorecardRow,
+} from '../../statistics/scorecard.ts';
+
+/** Explains the first variant that only calm time keeps within an objective, and the first that beats a leader here. */
+export function explainPassedOver(row: ScorecardRow, { front, ruledOut = [] }: Decision, card: Scorecard): string[] {
+  const order = rankVariants(row, card.variants);
+  const last = rankVariants(row, front?.leaders ?? []).at(-1) ?? '';
+  const isAhead = ({ variant }: Exclusion) =>
+    order.indexOf(variant) < order.indexOf(last) &&
+    (beatsSignificantly(row, variant, last) ||
+      !areMeansTied({ ...row, cells: row.cells.filter((cell) => [variant, last].includes(cell.variant)) }));
+  const others = [front?.against, ...order].flatMap((variant) =>
+    ruledOut.filter((each) => each.variant === variant && each.step !== 'requirements' && each.reason !== 'no-sample'),
+  );
+  const asked = new Set([others.find(({ reason }) => reason === 'calm-time'), others.find(isAhead)]);
+  return [...asked]
+    .filter((each) => each !== undefined)
+    .map((each) =>
+      each.reason === 'calm-time' && each.figure === row.figure && each.variant === front?.against
+        ? `that is ${UNDER_STRESS}; with ${named(each.variant)}, ${describeWholeRun(each.variant, row.figure, card)}`
+        : `with ${named(each.variant)}, ${describeExclusion(each, card)}`,
+    );
+}
+
+/** Why a variant is out, as a clause that follows its name. */
+export function describeExclusion({ variant, reason, figure, rival, isClear }: Exclusion, card: Scorecard): string {
+  const row = rowOf(card, figure);
+  if (reason === 'yardstick') return 'it runs under another load, for reference';
+  if (reason === 'unfit' || row === undefined) return describeRequirement(variant, card);
+  const subject = asSubject(row.label, row.unit);
+  const ours = formatMean(cellOf(row, variant), row.unit);
+  const theirs = `against ${formatMean(cellOf(row, rival), row.unit)} with ${named(rival ?? '')}`;
+  const against = `${theirs}${isClear ? '' : ', which may be chance'}`;
+  switch (reason) {
+    case 'calm-time':
+      return `${describeWholeRun(variant, row.figure, card)}, but ${ours} ${UNDER_STRESS}, ${against}`;
+    case 'fast-by-failing':
+      return `more requests fail, and ${subject} leaves those out`;
+    case 'sent-more':
+      return 'more requests are sent, and no larger share is answered';
+    case 'no-sample':
+      return `${subject} has no sample`;
+    case 'harm':
+    case 'behind':
+      return `${subject} is ${ours}, ${against}`;
+  }
+}
+
+/** A variant's latency over the whole run, given the figure of that latency under stress. */
+function describeWholeRun(variant: string, stressed: string, card: Scorecard): string {
+  const slo = card.slos.find((each) => each.variant === variant && underStress(each.figure) === stressed);
+  const row = rowOf(card, slo?.figure);
+  if (slo === undefined || row === undefined) return '';
+  const mean = formatMean(cellOf(row, variant), row.unit);
+  return `${inSentence(row.label)} is ${mean} over the whole run and within your ${formatValue(slo.max, row.unit)}`;
+}
+
+function describeRequirement(variant: string, card: Scorecard): string {
+  const { why = '', missed = [], failedShare = 1 } = card.fitness.unfit.find((each) => each.variant === variant) ?? {};
+  const labels = missed.map((figure) => inSentence(rowOf(card, figure)?.label ?? figure));
+  const failure = labels.length > 0 ? `missed your limit on ${formatList(labels)}` : why;
+  return `it ${failure}${failedShare < 1 ? ', on some seeds' : ''}`;
+}

@@ -1,0 +1,35 @@
+import { capitalised, shorten } from '../../answer/format.ts';
+import { line } from '../../answer/lines.ts';
+import { type Answer, describeExclusion, VERDICT_STEPS } from '../../compare/answer.ts';
+import { defineTimeLost } from '../../compare/statistics/harm/limit-words.ts';
+import { type Html, html } from '../html.ts';
+import { rowHeading, scrollingTable, tableCell, tableRow, textHeadings } from './table.ts';
+
+const STEP_NAMES = {
+  requirements: 'Requirements',
+  stress: 'Under stress',
+  question: 'Your question',
+  harm: 'Harm',
+  'other-figures': 'Other figures',
+};
+
+/** The variants that are out, in the order of the steps that ruled them out. */
+export function ruledOutSection({ card, decision: { ruledOut = [] } }: Answer): Html | null {
+  if (ruledOut.length === 0) return null;
+  const rows = VERDICT_STEPS.flatMap((step, i) =>
+    ruledOut
+      .filter((each) => each.step === step)
+      .map((each) =>
+        tableRow(
+          rowHeading(shorten(each.variant)),
+          tableCell(`${i + 1}.\u00a0${STEP_NAMES[step]}`, 'text'),
+          tableCell(line('result', describeExclusion(each, card)).text, 'text'),
+        ),
+      ),
+  );
+  const { waiting, names } = card.harm;
+  const meaning = waiting && ruledOut.some(({ figure }) => figure === names.time) && defineTimeLost(waiting);
+  return html`<h2>Why not the others?</h2>
+${scrollingTable('Variants that are ruled out', textHeadings('Variant', 'Step', 'Reason'), rows)}
+${meaning && html`<p class="key">${capitalised(meaning)}.</p>`}`;
+}
