@@ -87,3 +87,29 @@ it('says that only one meets the objective only if no other does', () => {
   expect(answered(two, { slo, seeds: 1 }).headline).toBe('Only good meets your objective');
   expect(answered({ ...two, lossy }, { slo, seeds: 1 }).headline).toBe('Only good did all that was asked');
 });
+
+it('puts no variant in front that owes its objective to calm time, on one seed either', () => {
+  const variants = { late: { getP99Ms: 99 }, hasty: { getP99Ms: 5, slow: 500, slowMs: 200 }, fair: {} };
+  expect(answered(variants, { slo, seeds: 1 }).decision.front?.leaders).toEqual(['fair']);
+});
+
+it('tests the harm of a variant that stopped early on the seeds that it has', () => {
+  const { comparison, records } = incident({ gentle: {}, rough: { slow: 100 } }, { seeds: 6 });
+  const played = records.filter(({ variant, seed }) => variant.name === 'gentle' || seed <= 4);
+  const { decision } = answerComparison({ comparison: { ...comparison, sequential: true }, records: played });
+  expect(decision.best).toEqual(['gentle']);
+});
+
+it('judges placements by harm under a fault that moves no data', () => {
+  const placed = (name: string, imbalance: number, slow: number) => (seed: number) => ({
+    slow,
+    settings: { 'cluster.placement': name },
+    figures: { ownedPeakToMean: imbalance + seed / 100, bytesMoved: 0 },
+  });
+  const { comparison, records } = incident({ even: placed('directory', 1, 100), gentle: placed('ring', 2, 0) });
+  const bestWith = (leastBytes: number | null) => {
+    const changed = records.map((record) => ({ ...record, ledger: { ...record.ledger, leastBytes } }));
+    return answerComparison({ comparison, records: changed }).decision.best;
+  };
+  expect([bestWith(null), bestWith(1e6)]).toEqual([['gentle'], ['even']]);
+});

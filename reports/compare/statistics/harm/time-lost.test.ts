@@ -24,3 +24,18 @@ it.each([
   const { records } = incident({ only: { slow: 100 } }, { seconds: 20 });
   expect(findWaiting(records.map((record) => ({ ...record, faults })))).toMatchObject({ fromMs: 3_000, toMs });
 });
+
+it('gives each load and operation a limit of its own', () => {
+  const { records } = incident({ quick: {}, heavy: { alwaysSlow: 10_000 } }, { seeds: 1 });
+  const [quick, heavy] = records.flatMap(({ sent }) => sent?.groups ?? []);
+  const groups =
+    quick && heavy
+      ? [
+          { ...quick, load: 'a' },
+          { ...heavy, load: 'a', op: 'put' },
+          { ...heavy, load: 'b' },
+        ]
+      : [];
+  const mixed = records.map((record) => ({ ...record, sent: record.sent && { ...record.sent, groups } }));
+  expect(findWaiting(mixed).limits.map(({ ms }) => ms)).toEqual([40, 4_000, 4_000]);
+});
