@@ -53,8 +53,13 @@ describe('an objective that only calm time meets', () => {
       expect(answered({ hasty, rival: draining(300, suffering) }, options).decision.best).toEqual(['hasty']);
   });
 
+  it('is not inferred from one seed, if the mean is within the limit', () => {
+    const once = (seed: number) => (seed === 1 ? hasty : draining(100))(seed);
+    expect(answered({ once, fair: draining(300) }, options).decision.best).toEqual(['once']);
+  });
+
   it('gets more seeds while it may be chance', () => {
-    const sometimes = (seed: number) => (seed === 1 ? hasty : draining(100))(seed);
+    const sometimes = (seed: number) => (seed <= 2 ? hasty : draining(100))(seed);
     const { card } = answered({ sometimes, fair: draining(300), slow: draining(900) }, { ...options, seeds: 4 });
     expect(nextRound(card)).toMatchObject({ seeds: 6, variants: expect.arrayContaining(['sometimes', 'fair']) });
   });
@@ -112,4 +117,24 @@ it('judges placements by harm under a fault that moves no data', () => {
     return answerComparison({ comparison, records: changed }).decision.best;
   };
   expect([bestWith(null), bestWith(1e6)]).toEqual([['gentle'], ['even']]);
+});
+
+it('lets no later goal choose the variant that is probably behind in the first', () => {
+  const drains = [99, 97, 98, 95, 96];
+  const variants = {
+    quick: (seed: number) => ({ getP99Ms: 20, figures: { timeToDrainMs: drains[seed - 1] ?? 0 } }),
+    calm: { figures: { timeToDrainMs: 99.1 } },
+  };
+  const { decision } = answered(variants, { answeredBy: ['timeToDrainMs', 'getP99Ms'], slo });
+  expect(decision).toMatchObject({ kind: 'undecided', figure: 'timeToDrainMs' });
+});
+
+it('lets no objectives that all meet crowd the p99 out', () => {
+  const names = ['cov', 'elections', 'bytesMoved', 'attemptsPerRequest'];
+  const having = (getP99Ms: number, value: number) => (seed: number) => ({
+    getP99Ms,
+    figures: Object.fromEntries(names.map((name) => [name, value + seed])),
+  });
+  const loose = names.map((figure) => ({ figure, max: 1e6 }));
+  expect(answered({ fast: having(5, 200), even: having(10, 100) }, { slo: loose }).decision.best).toEqual(['fast']);
 });

@@ -14,8 +14,9 @@ const STEP_NAMES = {
 };
 
 /** The variants that are out, in the order of the steps that ruled them out. */
-export function ruledOutSection({ card, decision: { ruledOut = [] } }: Answer): Html | null {
-  if (ruledOut.length === 0) return null;
+export function ruledOutSection({ card, comparison: { sweep }, decision: { ruledOut = [] } }: Answer): Html | null {
+  // Variants that are crossed with a sweep have a winner at each value.
+  if (ruledOut.length === 0 || (sweep?.lines.length ?? 1) > 1) return null;
   const rows = VERDICT_STEPS.flatMap((step, i) =>
     ruledOut
       .filter((each) => each.step === step)

@@ -17,8 +17,10 @@ export interface Strain extends TimeSpan, Pick<SloOutcome, 'label' | 'unit'> {
 export function findStrain(runs: readonly RunRecord[], card: Scorecard, harmed: TimeSpan): Strain | undefined {
   const met = card.slos.filter((slo) => slo.variant === runs[0]?.variant.name && isMetOnEverySeed(slo));
   const [ofLatency] = met.flatMap(({ figure, variant, label, unit, max }) => {
-    const value = meanOfFigure(card, underStress(figure), variant);
-    return value !== null && max !== null && value > MIN_MISS_RATIO * max
+    const stressedMs = (name: string) => meanOfFigure(card, underStress(figure), name);
+    const value = stressedMs(variant);
+    const isAvoidable = card.fitness.fit.some((rival) => (stressedMs(rival) ?? Infinity) <= (max ?? 0));
+    return value !== null && max !== null && value > (isAvoidable ? 1 : MIN_MISS_RATIO) * max
       ? { ...harmed, label, unit, limit: max, value }
       : [];
   });
