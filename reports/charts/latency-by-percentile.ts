@@ -28,6 +28,7 @@ const FINE_LOG_TICKS = [
 export const latencyByPercentile: Chart = {
   id: 'percentiles',
   timed: false,
+  isOfAllSeeds: true,
   marginPx: AXIS_PX + LABELS_PX,
   absent: 'No request was answered, so there are no percentiles to show.',
   title: (_page, choice) => `How long is the tail? (${choice.operation})`,

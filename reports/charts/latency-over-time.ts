@@ -1,6 +1,7 @@
 import { figuresWhere } from '../../sim/record/schema.ts';
 import { type Chart, legendEntryIf, operationSwitch, type Row } from './chart.ts';
 import type { Choice, VariantData } from './data/model.ts';
+import { nameClock } from './data/names.ts';
 import {
   binMidpoint,
   filterByKind,
@@ -28,7 +29,7 @@ export const latencyOverTime: Chart = {
   look: () =>
     'Look for p99 rising far above p50: some requests queue at one node while most don’t. The axis is logarithmic.',
   legend: (page, choice) => [
-    ['line', 'state', 'p99'],
+    ['line', 'state', `p99, ${nameClock(page.isBySending)}`],
     ['shade', 'state', 'p50 to p99'],
     ...legendEntryIf(page.variants.length > 1, 'line', 'base', 'baseline’s p99'),
     ...objectiveLines(page, latencyFigureNames(choice.operation)).legend,

@@ -1,4 +1,5 @@
 import { type Chart, legendEntryIf } from './chart.ts';
+import { nameClock } from './data/names.ts';
 import {
   bandLabelLayer,
   bandLabels,
@@ -25,18 +26,18 @@ export const overview: Chart = {
   look: (page) =>
     `Look for dips and failures where faults begin and end. Drag across any time chart to zoom all of them.${page.seeds > 1 ? ` They show seed ${page.seed}, the ${page.isWorstSeed ? 'worst' : 'median'} of ${page.sharedSeeds < page.seeds ? `the ${page.sharedSeeds} that all these variants ran` : page.seeds}.` : ''}`,
   legend: (page) => [
-    ['area', 'quiet', 'answered'],
-    ['area', 'bad', 'failed or unknown'],
+    ['area', 'quiet', `answered, ${nameClock(false)}`],
+    ['area', 'bad', `lost, ${nameClock(page.isBySending)}`],
     ...legendEntryIf(page.time.warmup > 0, 'area', 'warmup', 'warm-up, not counted'),
     ...objectiveLines(page, ['goodputPerS']).legend,
     ...page.objectives.flatMap(({ figure, says }) =>
       legendEntryIf(figure === 'availability', 'line', 'bad', `along the top: short of ${says}`),
     ),
   ],
-  ofOneVariant: true,
+  variants: (_page, { variant }) => [variant],
   switches: () => [],
   drawable: (page) => page.variants.some((variant) => variant.operations['all'] !== undefined),
-  table: { from: 'rate', columns: { t: 'time', answered: 'answered/s', failed: 'failed or unknown/s' } },
+  table: { from: 'rate', columns: { t: 'time', answered: 'answered/s', failed: 'lost/s' } },
   spec: (page) => ({
     config: CHART_CONFIG,
     width: 600,
@@ -88,14 +89,12 @@ export const overview: Chart = {
   }),
   data: (page, choice) => {
     const variant = page.variants[choice.variant];
-    const series = variant?.operations['all'];
     const bands = variant?.bands ?? [];
     return {
       // The last step is repeated at the end, so that its bin has a width too.
       rate: [...page.time.starts, page.time.end].map((start, at, all) => {
         const i = Math.min(at, all.length - 2);
-        const failed = series?.failed[i] ?? 0;
-        return { t: start, answered: Math.max(0, (series?.requests[i] ?? 0) - failed), failed };
+        return { t: start, answered: variant?.rates.answered[i] ?? 0, failed: variant?.rates.lost[i] ?? 0 };
       }),
       references: objectiveLines(page, ['goodputPerS']).rows,
       short: (variant?.shortOfAvailability ?? []).map((span) => ({ ...span })),

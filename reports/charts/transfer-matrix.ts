@@ -1,7 +1,7 @@
 import type { Field, PositionDef } from 'vega-lite/types_unstable/channeldef.js';
 import { formatBytes, shorten } from '../answer/format.ts';
 import type { Chart, Row } from './chart.ts';
-import type { Choice, PageData } from './data/model.ts';
+import { type Choice, type PageData, pairOf } from './data/model.ts';
 import type { Transfer } from './data/transfers.ts';
 import { causeColour, causeLegend, moveCausesOf } from './parts/causes.ts';
 import { AXIS_PX, CHART_CONFIG, nominalField } from './parts/layers.ts';
@@ -24,9 +24,10 @@ export const transferMatrix: Chart = {
   absent: 'No node sent data to another.',
   title: () => 'Where did the bytes go?',
   look: () =>
-    'Rows send, columns receive, and a bar’s length is bytes. Look for a node that is filled by few senders, and for nodes that both send and receive.',
+    'Rows send, columns receive, and a bar’s length is bytes. Any replica may send, not only the former owner. ' +
+    'Look for a node that is filled by few senders, and for nodes that both send and receive.',
   legend: causeLegend,
-  ofOneVariant: true,
+  variants: (page, choice) => [movingVariant(page, choice)],
   switches: () => [],
   drawable: (page) => page.senders.length > 0,
   table: { from: 'bars', columns: { sender: 'from', receiver: 'to', cause: 'cause', bytes: 'bytes' } },
@@ -70,7 +71,7 @@ export const transferMatrix: Chart = {
     };
   },
   data: (page, choice) => {
-    const transfers = page.variants[choice.variant]?.transfers ?? [];
+    const transfers = page.variants[movingVariant(page, choice)]?.transfers ?? [];
     const rows = page.senders.length;
     const columns = page.receivers.length;
     return {
@@ -83,6 +84,12 @@ export const transferMatrix: Chart = {
     };
   },
 };
+
+/** The chosen variant or, if that moved nothing, the other of the pair, or any that moved data. */
+export function movingVariant(page: PageData, { variant }: Choice): number {
+  const preferred = [variant, ...pairOf(page, variant), ...page.variants.keys()];
+  return preferred.find((index) => page.variants[index]?.transfers.length) ?? variant;
+}
 
 /** One bar for each pair of nodes, stacked by cause from the left. All variants share one scale. */
 function barRows(page: PageData, transfers: readonly Transfer[]): Row[] {

@@ -36,7 +36,7 @@ export const waterfall: Chart = {
       ...legendEntryIf(isLate, 'shade', 'state', 'goes on after the request has ended'),
     ];
   },
-  ofOneVariant: true,
+  variants: (_page, { variant }) => [variant],
   switches: () => [],
   drawable: (page) => page.variants.some(({ followed }) => followed.length > 0),
   table: {

@@ -1,17 +1,16 @@
 import { counted, formatMs, formatPercent, shorten } from '../../answer/format.ts';
 import type { HeatGrid } from './heat-grid.ts';
 
-/** Describes a heatmap cell in up to three lines: the node's load, its busiest partitions and its busiest keys. */
+/** Describes a heatmap cell in up to three lines: the node's requests, its busiest partitions and its busiest keys. */
 export function describeHeatCell({ variant, rows, windows }: HeatGrid, row: number, column: number): string {
   const node = rows[row];
   const window = windows[column];
   const cell = node?.cells[column];
   if (node === undefined || window === undefined || cell === undefined) return '';
   const place = `${node.name} under ${shorten(variant)}, ${formatMs(window.startMs)} to ${formatMs(window.endMs)}`;
-  const load = cell.busy === null ? 'not running' : `${formatPercent(cell.busy)} busy`;
   const share = (requests: number) => formatPercent(requests / cell.requests);
   const partitions = cell.partitions.map(({ partition, requests }) => `${partition} (${share(requests)})`);
   const keys = cell.keys.map(({ key, partition, requests }) => `${key} (${share(requests)}, partition ${partition})`);
   const busiest = cell.requests === 0 ? '' : `\nPartitions: ${partitions.join(', ')}\nKeys: ${keys.join(', ')}`;
-  return `${place}: ${load}, ${counted(cell.requests, 'request')}${busiest}`;
+  return `${place}: ${counted(cell.requests, 'request')}${busiest}`;
 }

@@ -1,6 +1,6 @@
 import type { RunRecord } from '../../../sim/record/schema.ts';
 import { shorten } from '../../answer/format.ts';
-import { meanUtilisation, nodesByUtilisation } from '../../compare/answer.ts';
+import { nodesByUtilisation } from '../../compare/answer.ts';
 import { naturalOrder } from './names.ts';
 
 const MAX_ROWS = 24;
@@ -21,14 +21,12 @@ export function heatGrids(records: readonly RunRecord[]) {
     Math.floor(Math.min(MAX_ROWS, MAX_ROWS_IN_ALL / records.length, MAX_CELLS / columns)),
   );
   return records.map((record) => {
-    const { heat = [], variant, nodes } = record;
+    const { heat = [], variant } = record;
     const rows = shown.map(([id, name]) => {
-      const node = nodes.find((each) => each.id === id);
       const cells = heat.map((window) => {
         const { requests = 0, partitions = [], keys = [] } = window.nodes.find((each) => each.id === id) ?? {};
-        const busy = node === undefined ? null : meanUtilisation(node, record, window);
         const named = keys.map((count) => ({ ...count, key: shorten(count.key, 64) }));
-        return { busy: busy && Number(busy.toPrecision(2)), requests, partitions, keys: named };
+        return { requests, partitions, keys: named };
       });
       return { id, name, cells };
     });

@@ -1,4 +1,5 @@
 import { byName } from '../../../sim/names.ts';
+import { nameKindOfPhase } from '../../answer/wording/script.ts';
 
 /** Compares names by the value of their numbers, so that `data-2` sorts before `data-10`. */
 export function naturalOrder(a: string, b: string): number {
@@ -14,7 +15,7 @@ export function zoneName(zone: string): string {
   return /^zone/i.test(zone) || zone.length > 3 ? zone : `zone ${zone}`;
 }
 
-/** A short label for a phase of the traffic, such as `traffic: flash crowd` or `sale: step`. */
+/** A short label for a phase of the traffic, such as `traffic: flash crowd` or `sale: rate step`. */
 export function trafficPhaseLabel({
   kind,
   load,
@@ -22,5 +23,10 @@ export function trafficPhaseLabel({
   readonly kind: string;
   readonly load?: string | undefined;
 }): string {
-  return `${load === undefined ? 'traffic' : load}: ${kind.replaceAll('-', ' ')}`;
+  return `${load === undefined ? 'traffic' : load}: ${nameKindOfPhase(kind)}`;
+}
+
+/** Older records know only when a request was answered. */
+export function nameClock(isBySending: boolean): string {
+  return isBySending ? 'by the time of sending' : 'by the time of the answer';
 }

@@ -1,5 +1,6 @@
 import type { RunRecord } from '../../../sim/record/schema.ts';
 import { formatLimits, inSentence } from '../../answer/format.ts';
+import { outcomesByBucket } from '../../compare/statistics/harm/outcomes.ts';
 import type { Scorecard } from '../../compare/statistics/scorecard.ts';
 import { type Bins, binSpan, reduceBins, runsOfEqualValues } from './bins.ts';
 import type { TimeAxis } from './time-axis.ts';
@@ -17,16 +18,12 @@ export function objectivesOf({ slos }: Scorecard) {
 
 /** The time spans after warm-up in which at least one bucket missed the availability objective. */
 export function availabilityShortfalls(record: RunRecord, bins: Bins, time: TimeAxis) {
-  const { scenario, operations, buckets } = record;
+  const { scenario, buckets } = record;
   const least = scenario.slo.find(({ figure }) => figure === 'availability')?.min ?? null;
   if (least === null) return [];
-  const series = operations.find(({ op }) => op === 'all')?.series;
-  const isShort = (i: number): boolean => {
-    const requests = series?.requests[i] ?? 0;
-    const answered = requests - (series?.failed[i] ?? 0) - (series?.unknown[i] ?? 0);
-    return i * buckets.widthMs >= scenario.warmupMs && requests > 0 && answered / requests < least;
-  };
-  const short = Array.from({ length: buckets.count }, (_, i) => isShort(i));
+  const short = outcomesByBucket(record).map(
+    ({ good, lost }, i) => i * buckets.widthMs >= scenario.warmupMs && good / (good + lost) < least,
+  );
   return runsOfEqualValues(reduceBins(short, bins, (group) => group.includes(true)))
     .filter(({ value }) => value)
     .map(({ from, to }) => binSpan(time, from, to))

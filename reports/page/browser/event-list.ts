@@ -2,6 +2,7 @@ import { formatMs, formatNumber } from '../../answer/format.ts';
 import { parseEventFilter } from '../../charts/data/events.ts';
 import type { PageControls } from './page-controls.ts';
 
+/** Without a filter the list is only a sample. With one, it has every match. */
 const MAX_ROWS = 200;
 
 /** The list of events, filtered by the chosen variant, the time window and the reader's search text. */
@@ -41,16 +42,17 @@ export class EventList {
     const picked = events
       .filter(({ atMs }) => atMs === null || (atMs >= fromMs && atMs <= toMs))
       .filter(parseEventFilter(filter));
+    const listed = filter === '' ? picked.slice(0, MAX_ROWS) : picked;
     const body = this.#section.querySelector('tbody');
     const output = this.#section.querySelector('output');
     if (output)
       output.textContent = [
         `${formatNumber(picked.length, 9)} of ${formatNumber(events.length, 9)} events`,
-        ...(picked.length > MAX_ROWS ? [`the first ${MAX_ROWS} are listed`] : []),
+        ...(picked.length > listed.length ? [`the first ${MAX_ROWS} are listed`] : []),
         ...(omitted > 0 ? [`${formatNumber(omitted, 9)} more are not on this page`] : []),
       ].join('; ');
     body?.replaceChildren(
-      ...picked.slice(0, MAX_ROWS).map(({ atMs, kind, text }) => {
+      ...listed.map(({ atMs, kind, text }) => {
         const row = document.createElement('tr');
         row.insertCell().append(atMs === null ? '–' : timeButton(atMs, Math.min(atMs / msPerUnit, end)));
         Object.assign(row.insertCell(), { className: 'text', textContent: kind });

@@ -21,6 +21,7 @@ export interface PlayerHooks {
   onSelect?(selection: Selection | null): void;
   /** Reports a time on the axis of the record's series, so never one of a long run's data. */
   onTime?(atMs: number): void;
+  onDraw?(): void;
   onSubject?(subject: Subject): void;
   /** Returns extra controls for the card of the selected node. */
   actions?(selection: Selection): Node;
@@ -197,6 +198,7 @@ export class Player {
   }
 
   #draw(): void {
+    this.#hooks.onDraw?.();
     // A hidden element has no width but may still be printed, so the last known width is kept.
     this.#widthPx = this.#element.clientWidth || this.#widthPx;
     if (this.#reels.length === 0 || this.#widthPx === 0) return;

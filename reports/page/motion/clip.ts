@@ -24,7 +24,7 @@ export interface Clip {
     readonly p99Ms: readonly (number | null)[];
     /** The requests of all operations that failed or had an unknown outcome. */
     readonly failed: readonly number[];
-    /** The other requests; present in an incident, where all three series go by the time of sending. */
+    /** The other requests; present in an incident. */
     readonly answered?: {
       readonly good: readonly number[];
       readonly slow: readonly number[];
@@ -34,7 +34,7 @@ export interface Clip {
     };
     readonly objectiveMs: number | null;
   };
-  /** `label` is short, such as `crash data-3`; `line` has the details. */
+  /** `label` is short, such as `crash of data-3`; `line` has the details. */
   readonly faults: readonly (Span & {
     readonly kind: string;
     readonly label: string;
@@ -47,8 +47,10 @@ export interface Clip {
   /** The time after which moves were left out; null if the clip has all moves. */
   readonly movesUntilMs: number | null;
   readonly movedBytesPerS: readonly number[];
-  /** The number of under-replicated partitions. */
+  /** The numbers of partitions that are under-replicated, are unavailable, and have lost data. */
   readonly degraded: readonly number[];
+  readonly unavailable: readonly number[];
+  readonly lost: readonly number[];
 }
 
 /** The time axis on which a film shows this subject. Only the data of a long run has an axis of its own. */

@@ -35,11 +35,13 @@ export function longClipOf({ figures = {}, scenario }: Footage, run: LongRunReco
     ...firstMoves(run.moves ?? { entries: [], omitted: 0 }, maxMoves, durationMs),
     movedBytesPerS: roundSeries(course.map(({ movedBytes }) => (SECOND_MS * movedBytes) / axis.frameMs)),
     degraded: course.map(({ degraded }) => degraded),
+    unavailable: course.map(({ unavailable }) => unavailable),
+    lost: course.map(({ lost }) => lost),
   };
   return { clip, leftBytes: course.map(({ leftBytes }) => leftBytes) };
 }
 
-/** The bytes left at the end of each frame, the bytes moved in it, and its peak of degraded partitions. */
+/** The bytes left at the end of each frame, the bytes moved in it, and its peaks of damaged partitions. */
 function courseByFrame(course: LongRunRecord['course'], { frames, frameMs }: Pick<Clip, 'frames' | 'frameMs'>) {
   const pointAt = (atMs: number) => {
     const i = course.findLastIndex((point) => point.atMs <= atMs);
@@ -59,6 +61,8 @@ function courseByFrame(course: LongRunRecord['course'], { frames, frameMs }: Pic
       leftBytes: last.leftBytes,
       movedBytes: falls.reduce((sum, bytes) => sum + bytes, 0),
       degraded: Math.max(...points.map(({ underReplicated }) => underReplicated)),
+      unavailable: Math.max(...points.map(({ unavailable = 0 }) => unavailable)),
+      lost: Math.max(...points.map(({ lost = 0 }) => lost)),
     };
   });
 }

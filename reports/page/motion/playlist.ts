@@ -1,3 +1,4 @@
+import { pairOf } from '../../charts/data/model.ts';
 import type { Subject } from './clip.ts';
 import type { Reel } from './scene.ts';
 
@@ -12,5 +13,5 @@ export interface Playlist {
 }
 
 export function shownPair({ reels, baseline, rival }: Omit<Playlist, 'subject'>, chosen = baseline): Reel[] {
-  return [baseline, chosen === baseline ? rival : chosen].flatMap((variant) => reels[variant] ?? []);
+  return pairOf({ baseline, rival }, chosen).flatMap((variant) => reels[variant] ?? []);
 }

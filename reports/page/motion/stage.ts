@@ -79,8 +79,8 @@ function formatDataMovement(clip: Clip, atMs: number): Html | null {
   const degraded = clip.degraded[frameAt(clip, atMs)] ?? 0;
   const bytesPerS = clip.movedBytesPerS[frameAt(clip, atMs)] ?? 0;
   if (degraded === 0 && bytesPerS === 0) return null;
-  const lacking = html`<span class="degraded" title="Partitions that lack a replica">
-${formatNumber(degraded, 9)} degraded${bytesPerS > 0 && ','}</span>`;
+  const lacking = html`<span class="degraded" title="Under-replicated partitions">
+${formatNumber(degraded, 9)} under-replicated${bytesPerS > 0 && ','}</span>`;
   const moving = `${formatBytes(bytesPerS)}/s moving`;
   return html`<span class="moving">${degraded > 0 && lacking} ${bytesPerS > 0 && moving}</span>`;
 }

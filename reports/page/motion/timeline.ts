@@ -13,6 +13,7 @@ const TOP_PX = 18;
 const LANES_PX = { load: 112, data: 216 };
 /** In an incident, the stacks of requests take this height, and the other lanes give up some of theirs. */
 const INCIDENT_PX = { stacks: 96, given: 36 };
+const MIN_LANE_PX = 38;
 const MAX_LANE_PX = 112;
 const TITLE_PX = 18;
 /** Curves are drawn in a view box of this width, which the browser stretches to the page. */
@@ -51,7 +52,7 @@ export function timelineSvg(reels: readonly Reel[], subject: Subject, atMs: numb
   const stackPx = INCIDENT_PX.stacks / reels.length;
   const lanesTop = TOP_PX + (isIncident ? INCIDENT_PX.stacks : 0);
   const lanesPx = LANES_PX[subject] - (isIncident ? INCIDENT_PX.given : 0);
-  const lanePx = Math.min(MAX_LANE_PX, Math.floor(lanesPx / Math.max(1, lanes.length)));
+  const lanePx = Math.max(MIN_LANE_PX, Math.min(MAX_LANE_PX, Math.floor(lanesPx / Math.max(1, lanes.length))));
   const bottom = lanesTop + lanes.length * lanePx;
   const bands = labelledBands(films, subject, widthPx).map(({ kind, startMs, endMs: untilMs, label, labelMs }) => {
     const area = html`<rect class="band" x="${x(startMs)}" width="${x(Math.min(untilMs, endMs) - startMs)}"

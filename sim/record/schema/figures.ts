@@ -160,7 +160,17 @@ export const FIGURES = {
 const DEFINITIONS = new Map<string, FigureDefinition>([
   ...Object.entries(FIGURES),
   ...WORK_COUNTS.map(({ name, about }) => [name, { ...about, subject: 'work', needs: 'simulation' }] as const),
+  ...Object.entries<FigureDefinition>(FIGURES).flatMap(([name, { label, op, span }]) =>
+    op && !span
+      ? [[underStress(name), figure(`${label} under stress`, 'ms', 'harm', { op, needs: 'comparison' })] as const]
+      : [],
+  ),
 ]);
+
+/** The scorecard's name for a latency under stress. */
+export function underStress(figure: string): string {
+  return `${figure}UnderStress`;
+}
 
 /** The built-in figures that pass a test, by name. */
 export function figuresWhere(passes: (definition: FigureDefinition) => unknown): [name: string, FigureDefinition][] {

@@ -25,7 +25,7 @@ export const crash = defineFault({
   describe: ({ target, params: { mode, lost, cause } }) => {
     const forGood = lost > 0 ? `, ${percent(lost)} for good` : '';
     const why = cause === undefined ? '' : ` (${cause})`;
-    return `${mode === 'machine' ? 'power loss of' : 'crash'} ${target}${forGood}${why}`;
+    return `crash ${mode === 'machine' ? 'the machine of ' : ''}${target}${forGood}${why}`;
   },
   start: ({ world, targets, params: { mode, lost }, endMs, random }) => {
     const ended: { readonly id: string; readonly life: number }[] = [];

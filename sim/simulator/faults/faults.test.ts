@@ -28,7 +28,11 @@ describe('faults take effect, say so, and end', () => {
   it('crash of the machine: silence instead of refusals', () => {
     const { kernel, injector, beats } = cluster([{ kind: 'crash', target: 'data-1', atMs: 100, mode: 'machine' }]);
     kernel.run(200);
-    expect(injector.windows()[0]).toMatchObject({ line: 'power loss of data-1 at 100 ms', endMs: null, effects: 1 });
+    expect(injector.windows()[0]).toMatchObject({
+      line: 'crash the machine of data-1 at 100 ms',
+      endMs: null,
+      effects: 1,
+    });
     expect(beats('data-1').failures).toContain('timeout');
     expect(beats('data-1').failures).not.toContain('refused');
   });

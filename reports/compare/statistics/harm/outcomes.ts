@@ -31,9 +31,15 @@ export function tallyAt({ series }: RequestGroup, bucket: number): RequestTally 
   return { lost: series.lost[bucket] ?? 0, slow: series.slow[bucket] ?? 0, latencies: series.latencies[bucket] ?? [] };
 }
 
-/** The outcomes of the requests that were sent in each time bucket; none for an older record. */
-export function outcomesByBucket({ sent }: Run, limits: readonly SlowLimit[]): Outcomes[] {
-  if (sent === undefined) return [];
+/** The outcomes of the requests that were sent in each time bucket. An older record goes by their answers. */
+export function outcomesByBucket({ sent, operations }: Run, limits: readonly SlowLimit[] = []): Outcomes[] {
+  if (sent === undefined) {
+    const { requests = [], failed = [], unknown = [] } = operations.find(({ op }) => op === 'all')?.series ?? {};
+    return requests.map((all, i) => {
+      const lost = (failed[i] ?? 0) + (unknown[i] ?? 0);
+      return { good: all - lost, slow: 0, lost };
+    });
+  }
   const groups = sent.groups.map((group) => ({ group, limit: limitOf(group, limits) }));
   return sent.unanswered.map((lost, bucket) =>
     addOutcomes([

@@ -5,11 +5,6 @@ import { MIN_CALM_REQUESTS } from './slow-limits.ts';
 /** A few requests make any figure look bad if its time is cut short enough. */
 export const MIN_SPAN_MS = 1_000;
 
-/** The scorecard's name for a latency under stress. */
-export function underStress(figure: string): string {
-  return `${figure}UnderStress`;
-}
-
 /**
  * A percentile without the calm time that dilutes it: the highest of those in the incident, during faults, and while
  * data is copied. Null for any other figure, and if too few requests were sent then.

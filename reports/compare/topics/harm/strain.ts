@@ -1,8 +1,8 @@
 import { sum } from 'simple-statistics';
-import { countLatencies, type RunRecord, scopeOf, splitFigure } from '../../../../sim/record/schema.ts';
+import { countLatencies, type RunRecord, scopeOf, splitFigure, underStress } from '../../../../sim/record/schema.ts';
 import { isMetOnEverySeed, type SloOutcome } from '../../statistics/failures.ts';
 import { bucketsOf, type TimeSpan, talliesIn } from '../../statistics/harm/incident.ts';
-import { MIN_SPAN_MS, underStress } from '../../statistics/harm/stress.ts';
+import { MIN_SPAN_MS } from '../../statistics/harm/stress.ts';
 import { meanOfFigure, type Scorecard } from '../../statistics/scorecard.ts';
 
 /** An objective is far missed if the latency, or the share of lost requests, is this many times what it allows. */

@@ -1,3 +1,4 @@
+import { underStress } from '../../../../sim/record/schema.ts';
 import { asSubject, formatList, formatValue, inSentence } from '../../../answer/format.ts';
 import { named } from '../../../answer/lines.ts';
 import { formatMean } from '../../decision/cell-text.ts';
@@ -5,7 +6,6 @@ import type { Decision } from '../../decision/decide.ts';
 import type { Exclusion } from '../../decision/rule-out.ts';
 import { areMeansTied } from '../../decision/table-figures.ts';
 import { UNDER_STRESS } from '../../statistics/harm/limit-words.ts';
-import { underStress } from '../../statistics/harm/stress.ts';
 import {
   beatsSignificantly,
   cellOf,
