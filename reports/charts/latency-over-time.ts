@@ -1,4 +1,5 @@
 import { figuresWhere } from '../../sim/record/schema.ts';
+import { formatMs } from '../answer/format.ts';
 import { type Chart, legendEntryIf, operationSwitch, type Row } from './chart.ts';
 import type { Choice, VariantData } from './data/model.ts';
 import { nameClock } from './data/names.ts';
@@ -60,9 +61,7 @@ export const latencyOverTime: Chart = {
       { transform: filterByKind('point'), mark: lineMark('base', 1.2), encoding: { x, y: y('base') } },
       { transform: filterByKind('point'), mark: lineMark(VARIANT_COLOUR, 1.6), encoding: { x, y: y('p99') } },
     ];
-    const both = "'p50 ' + format(datum.p50, '.3~r') + ' ms, p99 ' + format(datum.p99, '.3~r') + ' ms'";
-    const readout = `isValid(datum.p99) ? ${both} : 'no sample'`;
-    return stripsSpec(page, layers, { readout, extra: { references: [] } });
+    return stripsSpec(page, layers, { readout: 'datum.readout', extra: { references: [] } });
   },
   data: (page, choice) => {
     const base = page.variants[page.baseline]?.operations[choice.operation];
@@ -78,6 +77,7 @@ export const latencyOverTime: Chart = {
           t: binMidpoint(page.time, i),
           p50: floor(series?.p50[i]),
           p99: floor(series?.p99[i]),
+          readout: describeQuantiles(series?.p50[i], series?.p99[i]),
           base: v === page.baseline ? null : floor(base?.p99[i]),
         }),
       );
@@ -91,6 +91,10 @@ export const latencyOverTime: Chart = {
     };
   },
 };
+
+function describeQuantiles(p50Ms: number | null | undefined, p99Ms: number | null | undefined): string {
+  return p50Ms == null || p99Ms == null ? 'no sample' : `p50 ${formatMs(p50Ms)}, p99 ${formatMs(p99Ms)}`;
+}
 
 /** The names of the scorecard figures that summarise the p50 and p99 lines of an operation. */
 function latencyFigureNames(operation: string): string[] {

@@ -14,12 +14,12 @@ describe('events', () => {
     expect(omitted).toBe(record.ledger.omitted + record.decisions.omitted);
   });
 
-  it('leave out moves first where there are too many, and count them', () => {
+  it('keep every move, leave out others where there are too many, and count them', () => {
     const all = listRunEvents(record, 1_000);
-    const few = listRunEvents(record, 12);
-    expect(few.events).toHaveLength(12);
+    const few = listRunEvents(record, 8);
+    expect(few.events).toHaveLength(8 + record.ledger.entries.length);
     expect(few.events.filter(({ kind }) => kind === 'fault')).toHaveLength(record.faults.length);
-    expect(few.omitted - all.omitted).toBe(all.events.length - 12);
+    expect(few.omitted - all.omitted).toBe(all.events.length - few.events.length);
   });
 
   it.each([null, -2_000])('give a violation no time if its witness has %s', (timeMs) => {

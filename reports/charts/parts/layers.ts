@@ -152,7 +152,9 @@ export const hoverLayer: Layer = {
 
 /** A Vega expression that is true if a row's bin contains the hovered time. Exactly one bin matches at a boundary. */
 export function isHoveredExpression({ time }: PageData): string {
-  return `floor(datum.t / ${time.width}) === floor(hover / ${time.width})`;
+  // The step is found in milliseconds, as in the picture: 0.3 / 0.1 is just under 3.
+  const stepMs = Number((time.width * time.msPerUnit).toPrecision(12));
+  return `floor(datum.t / ${time.width}) === floor(hover * ${time.msPerUnit} / ${stepMs})`;
 }
 
 /** The data rows for {@link bandLayer}: the warm-up and each fault. */

@@ -11,16 +11,23 @@ import type { Standings } from './standings.ts';
 export interface TableFigures {
   readonly shown: readonly ScorecardRow[];
   readonly alike: readonly ScorecardRow[];
-  /** Set if the table or a price has time lost, and the `result` line does not say what that is. */
+  /** Set if time lost rules a variant out or is a price, and the `result` line does not say what that is. */
   readonly waiting: Waiting | null;
 }
 
-/** The deciding figure and a missed objective always get a column, and so does a latency beside time lost. */
+/**
+ * The deciding figure and a missed objective always get a column. Time lost gets one only where it counts, and then has
+ * a latency beside it.
+ */
 export function chooseTableFigures(card: Scorecard, decision: Decision, standings: Standings | null): TableFigures {
-  const rows = standings?.figures ?? card.rows.filter(({ headline }) => headline !== null);
   const { names, waiting } = card.harm;
-  const hasTimeLost = rows.some(({ figure }) => figure === names.time);
-  const isPriced = decision.caveats.some((each) => 'costs' in each && each.costs[0]?.figure === names.time);
+  const prices = decision.caveats.flatMap((each) => (each.kind === 'price' ? each.costs : []));
+  const hasTimeLost =
+    waiting !== null && [decision, ...prices, ...(decision.ruledOut ?? [])].some(({ figure }) => figure === names.time);
+  const rows = (standings?.figures ?? card.rows).filter(
+    ({ figure, headline }) =>
+      headline !== null && (hasTimeLost || figure !== names.time || figure === standings?.figures[0]?.figure),
+  );
   const familiar = hasTimeLost ? rows.find(({ figure }) => isLatency(figure))?.figure : undefined;
   const needed = [
     decision.figure,
@@ -31,7 +38,7 @@ export function chooseTableFigures(card: Scorecard, decision: Decision, standing
   return {
     shown: rows.filter((row) => !alike.includes(row)),
     alike,
-    waiting: (hasTimeLost || isPriced) && decision.figure !== names.time ? waiting : null,
+    waiting: hasTimeLost && decision.figure !== names.time ? waiting : null,
   };
 }
 

@@ -23,7 +23,7 @@ it('leads back to the same view', () => {
     theme: 'dark',
   };
   expect(fromFragment(page, `#${toFragment(page, view)}`, 600)).toEqual(view);
-  const other = { ...view, choice: { ...usual, imbalance: 'gini' as const }, theme: '' };
+  const other = { ...view, choice: { ...usual, heat: 'queue' as const }, theme: '' };
   expect(fromFragment(page, `#${toFragment(page, other)}`, 600)).toEqual(other);
 });
 

@@ -18,7 +18,12 @@ it('draws the course and the fill, lists the disks by name, and tells how each v
   const parts = choosePageParts({ comparison, records: [healed, stuck] });
   const page = `${clusterPlayerHtml(parts.programme.reels, parts.opening).text}${longRunSection(parts)?.text}`;
   const text = page.replace(/(<[^>]*>|\s)+/g, ' ');
-  for (const title of ['left to move', 'lack a replica', '&lt;x&gt;: holds 10 %, gave up 20 %', 'does not finish'])
+  for (const title of [
+    'left to move',
+    'under-replicated partitions',
+    '&lt;x&gt;: holds 10 %, gave up 20 %',
+    'does not finish',
+  ])
     expect(text).toContain(title);
   expect(text).toContain('&lt;x&gt; store1 data-1 30 % 30 %');
   expect(text).toContain('p2c. With host store4 (2 disks) drained, it does not fit');

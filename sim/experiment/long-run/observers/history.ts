@@ -2,6 +2,7 @@ import { lastOf } from '../../../collections.ts';
 import type { Span } from '../../../record/moves/spans.ts';
 import { roundTime } from '../../../record/round.ts';
 import type { LongRunRecord } from '../../../record/schema.ts';
+import type { Redundancy } from './redundancy.ts';
 
 const MAX_POINTS = 200;
 
@@ -9,9 +10,11 @@ interface Point {
   readonly atMs: number;
   readonly writtenBytes: number;
   readonly underReplicated: number;
+  readonly unavailable: number;
+  readonly lost: number;
 }
 
-/** Records bytes copied and under-replicated partitions over the time of a long run. */
+/** Records bytes copied and damaged partitions over the time of a long run. */
 export class History {
   readonly #points: Point[] = [];
   lastFaultMs = 0;
@@ -27,10 +30,17 @@ export class History {
     this.lastChangeMs = nowMs;
   }
 
-  note(atMs: number, writtenBytes: number, underReplicated: number): void {
+  note(
+    atMs: number,
+    writtenBytes: number,
+    redundancy: Pick<Redundancy, 'underReplicated' | 'unavailable' | 'lost'>,
+  ): void {
+    const underReplicated = redundancy.underReplicated.partitions.size;
+    const unavailable = redundancy.unavailable.partitions.size;
+    const lost = redundancy.lost.partitions.size;
     const last = lastOf(this.#points);
     if (last?.writtenBytes !== writtenBytes || last.underReplicated !== underReplicated) this.lastChangeMs = atMs;
-    this.#points.push({ atMs, writtenBytes, underReplicated });
+    this.#points.push({ atMs, writtenBytes, underReplicated, unavailable, lost });
   }
 
   /**
@@ -46,7 +56,12 @@ export class History {
     const starts = steps.map(({ startMs }) => startMs);
     if (undone.bytes > 0 && undone.sinceMs > (lastOf(steps)?.endMs ?? -1)) starts.push(undone.sinceMs);
     const isJump = (a?: (typeof points)[number], b?: (typeof points)[number]) =>
-      a === undefined || b === undefined || a.step !== b.step || a.underReplicated < b.underReplicated;
+      a === undefined ||
+      b === undefined ||
+      a.step !== b.step ||
+      a.underReplicated < b.underReplicated ||
+      a.unavailable < b.unavailable ||
+      a.lost < b.lost;
     let step = 0;
     for (const point of this.#points.filter(({ atMs }) => atMs <= endMs)) {
       while ((starts[step] ?? Infinity) <= point.atMs) step++;
@@ -64,10 +79,10 @@ export class History {
         const next = points[i + 1];
         return slotOf(point) !== slotOf(next) || isJump(last, point) || isJump(point, next);
       })
-      .map(({ atMs, writtenBytes, underReplicated, step }) => {
+      .map(({ atMs, writtenBytes, step, ...partitions }) => {
         const neverBytes = step === starts.length ? undone.bytes : 0;
         const leftBytes = Math.round((totals.get(step) ?? 0) - writtenBytes + neverBytes);
-        return { atMs: roundTime(atMs), leftBytes, underReplicated };
+        return { atMs: roundTime(atMs), leftBytes, ...partitions };
       });
   }
 }

@@ -1,0 +1,78 @@
+import { expect, it } from 'vitest';
+import type { RunRecord } from '../../sim/record/schema.ts';
+import { chartTitle } from '../charts/chart.ts';
+import { defaultChoice } from '../charts/data/model.ts';
+import { latencyOverTime } from '../charts/latency-over-time.ts';
+import { transferMatrix } from '../charts/transfer-matrix.ts';
+import { incident } from '../testdata/incidents.ts';
+import { type SyntheticOptions, syntheticComparison } from '../testdata/synthetic.ts';
+import { shownPair } from './motion/playlist.ts';
+import { choosePageParts } from './parts.ts';
+import { phaseMatrix } from './sections/run-tables.ts';
+
+function partsWith(change: (record: RunRecord) => Partial<RunRecord>, options: SyntheticOptions = {}) {
+  const { comparison, records } = syntheticComparison({
+    variants: ['ring-hash', 'p2c'],
+    seeds: 2,
+    buckets: 20,
+    ...options,
+  });
+  const parts = choosePageParts({ comparison, records: records.map((record) => ({ ...record, ...change(record) })) });
+  return { ...parts, film: parts.programme.reels[0]?.film, choice: defaultChoice(parts.page, 600) };
+}
+
+it('gives picture and charts the same steps among many nodes, and names the clock of older records', () => {
+  const { film, page, choice } = partsWith(() => ({}), { dataNodes: 120, seeds: 1, buckets: 100 });
+  expect(film?.frameMs).toBe(page.time.width * page.time.msPerUnit);
+  expect(film?.clients.p99Ms).toEqual(page.variants[0]?.operations[choice.operation]?.p99);
+  expect(latencyOverTime.legend?.(page, choice)[0]).toContain('p99, by the time of the answer');
+});
+
+it.each([
+  [0.49, false],
+  [0.5, true],
+])('marks a node that is %f busy as hot: %s', (share, isMarked) => {
+  const busy = { share, peersShare: 0, isSaturated: false };
+  const { film, page } = partsWith(({ hotspots }) => ({ hotspots: hotspots.map((spot) => ({ ...spot, busy })) }));
+  expect([film?.hotspots, page.variants[0]?.hotNodes].map((marks) => marks?.length !== 0)).toEqual([
+    isMarked,
+    isMarked,
+  ]);
+});
+
+it('opens the matrix on the other of the pair if the baseline moved nothing', () => {
+  const { page, choice } = partsWith(({ variant, ledger }) =>
+    variant.name === 'p2c' ? {} : { ledger: { ...ledger, flows: [] } },
+  );
+  expect(chartTitle(transferMatrix, page, choice)).toBe(`Where did the bytes go? · p2c · seed ${page.seed}`);
+  expect(transferMatrix.data(page, choice)['bars']).not.toEqual([]);
+});
+
+it('has one name for a fault, and a row for each phase', () => {
+  const faults = [
+    {
+      kind: 'crash',
+      line: 'power loss of data-3 at 1 s',
+      targets: ['data-3'],
+      startMs: 1_000,
+      endMs: null,
+      effects: 1,
+    },
+  ];
+  const { film, page, shown } = partsWith(({ phases }) => ({
+    faults,
+    phases: phases.slice(0, 2).map((phase) => ({ ...phase, name: 'during power loss of data-3' })),
+  }));
+  expect([film?.faults[0]?.label, page.variants[0]?.bands[0]?.label]).toEqual(['crash of data-3', 'crash of data-3']);
+  expect(phaseMatrix(shown, page).text.match(/during[^<]*/g)).toEqual([
+    'during crash of data-3',
+    'during crash of data-3 (2nd time)',
+  ]);
+});
+
+it('pictures the variant that the lines explain', () => {
+  const { answer, programme } = choosePageParts(incident({ plain: {}, fast: { getP99Ms: 5 }, hurt: { slow: 400 } }));
+  expect(answer.decision.best).toEqual(['fast']);
+  expect(answer.lines.find(({ label }) => label === 'harm')?.text).toContain('with hurt');
+  expect(shownPair(programme).map(({ film }) => film.variant)).toEqual(['plain', 'hurt']);
+});
