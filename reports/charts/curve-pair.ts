@@ -1,21 +1,19 @@
 import type { TopLevelSpec } from 'vega-lite';
-import type { Measure } from '../compare/answer.ts';
-import { binsFor, fillGapsWithZero, maxPerBin, type SeriesWithGaps, sumPerBin } from './data/bins.ts';
+import { binsFor, fillGapsWithZero, MAX_STEPS, maxPerBin, type SeriesWithGaps, sumPerBin } from './data/bins.ts';
+import type { CurveSubject, Measure } from './data/curves.ts';
 import type { TimeAxis } from './data/time-axis.ts';
 import { legendColumns, MS_AXIS, quantitativeField, Y_AXIS } from './parts/layers.ts';
 
 /** A run's series by time bucket, as it was and as it is without a cause, or with a remedy. */
-export interface CurvePair {
+export interface CurvePair extends CurveSubject {
   readonly real: { readonly name: string; readonly colour: string; readonly values: SeriesWithGaps };
   readonly changed: { readonly name: string; readonly values: SeriesWithGaps };
-  readonly measure: Measure;
   readonly bucketMs: number;
   readonly time: Pick<TimeAxis, 'unit' | 'msPerUnit' | 'end'>;
   /** The latency objective. */
   readonly limitMs: number | null;
 }
 
-const MAX_POINTS = 100;
 /** The lowest latency on the logarithmic axis. */
 const FLOOR_MS = 0.01;
 
@@ -25,11 +23,22 @@ const RATE_LABELS: Partial<Record<Measure, string>> = {
   copied: "format(datum.value, '~s') + 'B/s'",
 };
 
+/** Whether both lines would be absent, or zero throughout. */
+export function isEmptyPair({ real, changed }: CurvePair): boolean {
+  return !real.values.some(Boolean) && !changed.values.some(Boolean);
+}
+
+/** Only a request has two times. */
+function clockTitle({ measure, isBySending }: CurveSubject): string | null {
+  if (measure !== 'latency' && measure !== 'lost') return null;
+  return isBySending ? 'by the time of sending' : 'by the time of the answer';
+}
+
 export function curvePairSpec(pair: CurvePair, widthPx: number): TopLevelSpec {
   const { real, changed, measure, bucketMs, time, limitMs } = pair;
   const labelExpr = RATE_LABELS[measure];
   const floor = measure === 'latency' ? FLOOR_MS : 0;
-  const bins = binsFor(real.values.length, MAX_POINTS);
+  const bins = binsFor(real.values.length, MAX_STEPS);
   const binMs = bins.merged * bucketMs;
   const pointsOf = (values: SeriesWithGaps) =>
     labelExpr !== undefined
@@ -42,7 +51,7 @@ export function curvePairSpec(pair: CurvePair, widthPx: number): TopLevelSpec {
   const x = {
     ...quantitativeField('at'),
     scale: { domain: [0, time.end], nice: false },
-    axis: { title: null, tickCount: 6, labelExpr: `datum.value + ' ${time.unit}'` },
+    axis: { title: clockTitle(pair), tickCount: 6, labelExpr: `datum.value + ' ${time.unit}'` },
   };
   const y = {
     ...quantitativeField('value'),

@@ -1,5 +1,5 @@
 import type { HotspotCause, KeyPattern, Overload } from '../../../sim/record/schema.ts';
-import { formatPercent, shorten } from '../format.ts';
+import { formatMs, formatPercent, shorten } from '../format.ts';
 
 /**
  * Formats a key from a user's log, replacing control characters so that a terminal does not obey them. A long key loses
@@ -54,4 +54,29 @@ export const MIN_OVERLOAD_SHARE = 0.9;
 
 export function describeOverload({ busyShare, hasColdCaches }: Overload): string {
   return `${busyShare >= MIN_OVERLOAD_SHARE ? 'overloaded' : 'near its limit'}${hasColdCaches ? ' from cold caches' : ''}`;
+}
+
+export interface HotSpan {
+  readonly startMs: number;
+  readonly endMs: number;
+  readonly hasPause?: true;
+}
+
+/** The nodes of a hotspot, and their mean utilisation while they were hot. */
+export interface HotLoad {
+  readonly names: readonly string[];
+  readonly busyShare: number;
+  readonly span: HotSpan;
+}
+
+export const MAX_HOT_NAMES = 6;
+
+export function formatSpan({ startMs, endMs, hasPause }: HotSpan): string {
+  const from = formatMs(startMs);
+  const to = formatMs(endMs);
+  return hasPause ? `on and off between ${from} and ${to}` : `from ${from} to ${to}`;
+}
+
+export function describeBusy({ busyShare, span }: Omit<HotLoad, 'names'>): string {
+  return `${formatPercent(busyShare)} busy ${formatSpan(span)}`;
 }

@@ -2,14 +2,13 @@ import type { CauseFinding, EntryEffect, MeasuredHarm, Replays } from '../../../
 import { capitalised, formatNumber, inSentence, shorten } from '../../answer/format.ts';
 import type { StudyPicture } from '../../answer/study.ts';
 import { nameSafeguards } from '../../answer/wording/store.ts';
-import { curvePairSpec } from '../../charts/curve-pair.ts';
+import { curvePairSpec, isEmptyPair } from '../../charts/curve-pair.ts';
+import { causeSubject, curveOf, describeCurve } from '../../charts/data/curves.ts';
 import { variantColour } from '../../charts/parts/layers.ts';
 import {
   areHarmless,
-  describeCurve,
   describeHarmedRequests,
   figureTerms,
-  harmCurve,
   isPlayedAlone,
   nameEntries,
   nameMuted,
@@ -53,19 +52,20 @@ function causePicture(finding: CauseFinding, replays: Replays, parts: PageParts)
   const [first] = effects;
   const muted = withoutAll === undefined && first !== undefined ? shorten(nameMuted(first, replays), 32) : 'any entry';
   const under = parts.card.variants.length > 1 ? ` under ${shorten(variant)}` : '';
-  const measure = limitMs === null ? 'lost' : 'latency';
+  const subject = causeSubject(figure, limitMs, finding.isBySending === true);
   const pair = {
-    real: { name: 'as it ran', colour: variantColour(parts.colourOf(variant)), values: harmCurve(record, figure) },
-    measure,
+    ...subject,
+    real: { name: 'as it ran', colour: variantColour(parts.colourOf(variant)), values: curveOf(record, subject) },
     changed: { name: `without ${finding.curveWithout ? 'the causes' : muted}`, values: curve },
     bucketMs: record.buckets.widthMs,
     time: parts.page.time,
     limitMs,
-  } as const;
+  };
+  if (isEmptyPair(pair)) return undefined;
   return {
     title: `What caused the ${describeHarmedRequests(finding)}?`,
     caption:
-      `${capitalised(describeCurve(measure, figure))}${under}, on seed ${seed}. The same run was played again without ` +
+      `${capitalised(describeCurve(subject))}${under}, on seed ${seed}. The same run was played again without ` +
       `each entry of the script.${limitMs === null ? '' : ' The dashed line is your limit.'}`,
     spec: (widthPx) => curvePairSpec(pair, widthPx),
   };

@@ -1,9 +1,10 @@
-import type { RemedySearch, RunRecord, TriedChange } from '../../../sim/record/schema.ts';
+import { isLatency, type RemedySearch, type RunRecord, type TriedChange } from '../../../sim/record/schema.ts';
 import { capitalised, counted, formatList, inSentence, shorten } from '../../answer/format.ts';
 import type { StudyPicture } from '../../answer/study.ts';
-import { curvePairSpec } from '../../charts/curve-pair.ts';
+import { curvePairSpec, isEmptyPair } from '../../charts/curve-pair.ts';
+import { curveOf, describeCurve, remedySubject } from '../../charts/data/curves.ts';
 import { variantColour } from '../../charts/parts/layers.ts';
-import { curveOf, describeCurve, describePrice, describeRejection, formatSide } from '../../compare/answer.ts';
+import { describePrice, describeRejection, formatSide } from '../../compare/answer.ts';
 import { type Html, html } from '../html.ts';
 import type { PageParts } from '../parts.ts';
 import { studyFigure } from '../study.ts';
@@ -24,7 +25,7 @@ export async function remediesSection(parts: PageParts): Promise<Html | null> {
   if (search === undefined || record === undefined) return null;
   const under = parts.card.variants.length > 1 ? ` under ${shorten(search.variant)}` : '';
   const trial = `${under} on seed ${search.seed}`;
-  const pictures = search.curves.map((curve) => studyFigure(remedyPicture(curve, record, trial, parts)));
+  const pictures = search.curves.flatMap((curve) => remedyPicture(curve, record, trial, parts) ?? []).map(studyFigure);
   return html`${await Promise.all(pictures)}<h3>Which changes were tried?</h3>
 <p>The search played ${counted(search.tried.length, 'change')}${trial}, within a budget of ${search.budget}.
 A change that met the objectives there was played again on fresh seeds, with all checks.</p>
@@ -32,24 +33,27 @@ ${triedTable(search, record)}`;
 }
 
 function remedyPicture(
-  { figure, values }: RemedySearch['curves'][number],
+  { figure, values, isBySending }: RemedySearch['curves'][number],
   record: RunRecord,
   trial: string,
   parts: PageParts,
-): StudyPicture {
-  const { measure, values: real, limitMs } = curveOf(record, figure);
+): StudyPicture | undefined {
+  const subject = remedySubject(record, figure, isBySending === true);
+  const real = curveOf(record, subject);
+  const limitMs = record.scenario.slo.find((each) => each.figure === figure && isLatency(figure))?.max ?? null;
   const pair = {
+    ...subject,
     real: { name: 'as it ran', colour: variantColour(parts.colourOf(record.variant.name)), values: real },
     changed: { name: 'with the remedy', values },
-    measure,
     bucketMs: record.buckets.widthMs,
     time: parts.page.time,
     limitMs,
   };
+  if (isEmptyPair(pair)) return undefined;
   const limit = limitMs === null ? '' : ' The dashed line is the objective.';
   return {
     title: `What does the remedy do for ${inSentence(record.figures[figure]?.label ?? figure)}?`,
-    caption: `${capitalised(describeCurve(measure, figure))}${trial}.${limit}`,
+    caption: `${capitalised(describeCurve(subject))}${trial}.${limit}`,
     spec: (widthPx) => curvePairSpec(pair, widthPx),
   };
 }

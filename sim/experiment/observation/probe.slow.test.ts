@@ -44,6 +44,8 @@ it('gives the series, the figures of each load and the harmed requests of the fu
   expect(Object.keys(probe.figures)).toEqual(expect.arrayContaining(['batch.putP99Ms', 'worstP99Ms']));
   expect(record.figures).toMatchObject(probe.figures);
   expect(probe.operations.map(({ series }) => series)).toEqual(record.operations.map(({ series }) => series));
+  expect(probe.sent?.groups.map(({ series }) => series)).toEqual(record.sent?.groups.map(({ series }) => series));
+  expect(probe.sent?.unanswered).toEqual(record.sent?.unanswered);
   expect(slow(probe)).toHaveLength(2);
   expect(slow(probe)).toEqual(slow(record));
 });

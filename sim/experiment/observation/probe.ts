@@ -23,6 +23,8 @@ export interface ProbeRecord extends Pick<RunRecord, 'seed' | 'fingerprint' | 'o
   readonly variant: { readonly name: string };
   /** The number of requests that count against each figure, as in a full record. */
   readonly harmed?: readonly Omit<Harmed, 'causes'>[] | undefined;
+  /** Its series are those of a full record. A probe knows of no disturbance at which to split its tallies. */
+  readonly sent?: RunRecord['sent'];
   /** Absent where a full record serves as a probe's. */
   readonly struck?: readonly StruckNodes[];
   /** The figure whose limit ended the probe early. All figures then cover only the time until then. */
@@ -144,6 +146,7 @@ export class Probe implements KernelObserver {
       seed,
       fingerprint,
       operations,
+      sent: this.#harm.finish().sent,
       figures: {
         ...figuresOfProbe(run),
         ...this.#loads.finish(traffic?.openByLoad ?? new Map(), this.#harm),

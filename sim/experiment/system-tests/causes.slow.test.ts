@@ -55,7 +55,9 @@ describe('a missed objective', () => {
     });
     expect(cause).toMatchObject({ role: 'data', how: 'slow', nodes: ['data-2'] });
     expect(cause?.span).toEqual({ fromMs: expect.closeTo(2_200, -3), toMs: expect.closeTo(4_800, -3) });
-    expect(lead?.why?.[0]).toMatch(/^the slow reads waited for data-2(, when it was \d+ % busy)?$/);
+    expect(lead?.why?.[0]).toMatch(
+      /^the slow reads waited for data-2, which was \d+ % busy from [\d.]+ s to [\d.]+ s$/,
+    );
   });
 
   it('gives the time of the node that it names, not that of another slow node', async () => {

@@ -15,3 +15,9 @@ export const seriesWithGaps = z
 const anyNotice = z.strictObject({ kind: z.string(), severity: z.enum(SEVERITIES), facts: z.looseObject({}) });
 export const notice = anyNotice as z.ZodType as z.ZodType<Notice>;
 export const notices = z.array(notice).describe('doubts, as data');
+
+/** Marks the stored curve of a cause or a remedy. */
+export const isBySending = z
+  .literal(true)
+  .optional()
+  .describe('requests go by the time of sending, and a bucket has the latency of its step; absent in older curves');

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { count, seriesWithGaps } from './fields.ts';
+import { count, isBySending, seriesWithGaps } from './fields.ts';
 
 const changeSchema = z.strictObject({
   changes: z.array(z.string()).describe('one or two changes of the catalogue, in words'),
@@ -62,7 +62,7 @@ export const remedySearchSchema = z.strictObject({
   closest: triedChangeSchema.nullable().describe('null if a remedy was found, or no change came any closer'),
   found: z.array(remedySchema).describe('the best first'),
   curves: z
-    .array(z.strictObject({ figure: z.string(), values: seriesWithGaps }))
+    .array(z.strictObject({ figure: z.string(), values: seriesWithGaps, isBySending }))
     .describe('by bucket, with the best remedy on the seed of the search'),
 });
 

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { count, ms, seriesWithGaps } from './fields.ts';
+import { count, isBySending, ms, seriesWithGaps } from './fields.ts';
 
 /** An entry of a scenario's script: a fault, an operation, a failure log or a phase of traffic. */
 const scriptEntrySchema = z.strictObject({
@@ -48,6 +48,7 @@ const findingSchema = z.strictObject({
   curve: seriesWithGaps
     .optional()
     .describe('p99 in ms or lost requests, by bucket: without all entries if that was played, or else the first cause'),
+  isBySending,
   curveWithout: z.array(z.string()).optional().describe('the entries that the curve leaves out, if causes hid others'),
 });
 

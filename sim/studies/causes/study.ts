@@ -1,10 +1,5 @@
-import {
-  chooseHarmedTrial,
-  type HarmedTrial,
-  harmCurve,
-  harmedRequests,
-  lostFigureOf,
-} from '../../../reports/compare/answer.ts';
+import { causeSubject, curveOf } from '../../../reports/charts/data/curves.ts';
+import { chooseHarmedTrial, type HarmedTrial, harmedRequests, lostFigureOf } from '../../../reports/compare/answer.ts';
 import { scorecard } from '../../../reports/compare/statistics/scorecard.ts';
 import type { ProbeRecord } from '../../experiment/observation/probe.ts';
 import type { BatchPlan, BatchSubject } from '../../experiment/runner/batch-plan.ts';
@@ -132,10 +127,14 @@ async function explainFigure(
   if ('failure' in shown) return finding;
   const { durationMs, warmupMs } = record.scenario;
   const requestsPerS = roundValue((1_000 * (shown.operations[0]?.requests ?? 0)) / (durationMs - warmupMs));
+  const replayed = { ...record, operations: shown.operations, sent: shown.sent };
+  // Merged shards may hold older records, and both lines need one clock.
+  const isBySending = record.sent !== undefined;
   return {
     ...finding,
     ...(!hasCause && { withoutAll: { ...harmOf(shown), requestsPerS } }),
-    curve: harmCurve(shown, figure),
+    curve: curveOf(replayed, causeSubject(figure, limitMs, isBySending)),
+    ...(isBySending && { isBySending }),
     ...(isMasked && { curveWithout: muted }),
   };
 }

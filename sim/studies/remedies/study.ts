@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os';
-import { curveOf } from '../../../reports/compare/answer.ts';
+import { curveOf, remedySubject } from '../../../reports/charts/data/curves.ts';
 import { withTrialRunner } from '../../experiment/runner/trial-runner.ts';
 import { isUserError } from '../../experiment/user-error.ts';
 import type { Comparison, Rejection, RemedySearch } from '../../record/schema.ts';
@@ -50,8 +50,12 @@ export async function findRemedies(
     });
     const [best] = results.found;
     const cured = best === undefined ? [] : await trials.inPairs(best.set, [seed]);
-    const curves = cured.flatMap(({ after }) =>
-      problem.missed.map((figure) => ({ figure, values: curveOf(after, figure).values })),
+    const curves = cured.flatMap(({ before, after }) =>
+      problem.missed.map((figure) => ({
+        figure,
+        values: curveOf(after, remedySubject(before, figure, true)),
+        isBySending: true as const,
+      })),
     );
     return { ...comparison, remedies: { ...search, ...results, curves } };
   });

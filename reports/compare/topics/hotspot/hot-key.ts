@@ -1,6 +1,8 @@
 import { sum } from 'simple-statistics';
 import { groupBy, meanOf } from '../../../../sim/collections.ts';
 import { type HeatWindow, NODE_STATES, type NodeRecord, type RunRecord } from '../../../../sim/record/schema.ts';
+import type { HotLoad } from '../../../answer/wording/hotspot.ts';
+import { groupHotspots, loadOfGroup } from './groups.ts';
 
 export interface Span {
   readonly startMs: number;
@@ -18,6 +20,8 @@ export interface HotKey extends Span {
   readonly nodes: readonly { readonly name: string; readonly busyShare: number }[];
   /** The mean utilisation of the data nodes that do not serve the key; null if there are none. */
   readonly othersBusyShare: number | null;
+  /** The nodes that are hotspots from this key, in their own span, and the load of the others then. */
+  readonly hotspot: (HotLoad & Pick<HotKey, 'othersBusyShare'>) | null;
 }
 
 /** A key with fewer requests than this may stand out by chance. */
@@ -37,10 +41,16 @@ export function findHotKey(record: RunRecord): HotKey | undefined {
   const [key] = sumRequestsBy(keyCountsIn(measured), (count) => count.key)[0] ?? [];
   if (key === undefined) return undefined;
   const windows = windowsAroundPeak(measured, key);
-  const span = {
+  const counted = {
     startMs: Math.min(...windows.map(({ startMs }) => startMs)),
     endMs: Math.max(...windows.map(({ endMs }) => endMs)),
   };
+  const group = groupHotspots(record).find(
+    ({ cause, endsInWarmUp }) => cause?.kind === 'key' && cause.firstKey === key && !endsInWarmUp,
+  );
+  const load = group === undefined ? null : loadOfGroup(group);
+  // The windows are coarse, so a key that comes or goes takes the times of its hotspot.
+  const span = group !== undefined && load === null && windows.length < measured.length ? group.span : counted;
   const counts = keyCountsIn(windows, key);
   const requests = sumRequests(counts);
   const cells = windows.flatMap(({ nodes }) => nodes);
@@ -58,14 +68,21 @@ export function findHotKey(record: RunRecord): HotKey | undefined {
   const [partition] = sumRequestsBy(counts, (count) => count.partition)[0] ?? [];
   if (partition === undefined || requests < MIN_REQUESTS || nodes.length === 0 || !(heatsNode || isHotspot))
     return undefined;
+  const othersIn = (time: Span, hot: readonly string[] = []) =>
+    meanOf(
+      nodesByUtilisation(record, time)
+        .filter(({ id, name }) => !serving.has(id) && !hot.includes(name))
+        .map(({ busyShare }) => busyShare),
+    );
   return {
     key,
     partition,
     ...span,
-    requestsPerS: (1_000 * requests) / (span.endMs - span.startMs),
+    requestsPerS: (1_000 * requests) / (counted.endMs - counted.startMs),
     share: requests / sumRequests(cells),
     nodes,
-    othersBusyShare: meanOf(running.filter(({ id }) => !serving.has(id)).map(({ busyShare }) => busyShare)),
+    othersBusyShare: othersIn(span),
+    hotspot: load && { ...load, othersBusyShare: othersIn(load.span, load.names) },
   };
 }
 

@@ -102,3 +102,18 @@ it('gives no all-clear for a range that may be hotter than in the log', () => {
   expect(kindsOf(made)).not.toContain('may-be-hotter');
   expect(kindsOf({ ...made, comparison: { ...made.comparison, replay } })).toContain('may-be-hotter');
 });
+
+it('names the nodes and the variant of sequential writes, and advises no salt that was not tried', () => {
+  const tail = { kind: 'tail', prefix: 'a', firstKey: 'a1', lastKey: 'a9', share: 0.9, keyShare: 0.1 } as const;
+  const hotspots = [
+    { ...hot('n1', 0.5, 'a1', 'a8'), startMs: 100, endMs: 300 },
+    { ...hot('n2', 0.5, 'a2', 'a9'), startMs: 200, endMs: 400, busy: { share: 0.8, isSaturated: false } },
+  ];
+  const keyMap = { durationMs: 1, columnMs: 1, sampledShare: 1, rows: [], patterns: [tail] };
+  const { comparison, records: all } = compared({ hotspots, keyMap });
+  const records = all.map((run) => ({ ...run, variant: { ...run.variant, settings: {} } }));
+  const { sentence, more, leads } = answerComparison({ comparison, records });
+  expect(sentence).toContain('90 % of the requests: n1 and n2 are 90 % busy from 100 ms to 400 ms (with plain');
+  expect([sentence, ...more].join()).not.toContain('traffic.salt');
+  expect(leads.find(({ kind }) => kind === 'hot-nodes')?.facts).toMatchObject({ isSaltUntried: true });
+});

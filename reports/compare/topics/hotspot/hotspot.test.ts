@@ -161,3 +161,19 @@ it('opens with the harm to clients, and with lost requests before slow ones', ()
   expect(harmWith(1, slo)).toMatchObject({ clientHarm: { kind: 'missed', met: ['cache'] } });
   expect(harmWith(1, [])).toMatchObject({ clientHarm: undefined });
 });
+
+it('quotes the time and load of the key’s hotspot, and not those of the windows', () => {
+  const { comparison, records } = compared({ none: HOT });
+  const spot = {
+    subject: 'node',
+    startMs: 20,
+    endMs: 70,
+    peakFactor: 3,
+    meanFactor: 3,
+    ended: '',
+    cause: { kind: 'key', firstKey: 'logo.png' },
+    busy: { share: 0.96, isSaturated: true },
+  } as const;
+  const runs = records.map((run) => ({ ...run, hotspots: [{ ...spot, id: run.nodes[0]?.id ?? '', keys: [] }] }));
+  expect(answerComparison({ comparison, records: runs }).sentence).toContain('osd.0 is 96 % busy from 20 ms to 70 ms');
+});

@@ -1,0 +1,105 @@
+import { sum } from 'simple-statistics';
+import { meanOf } from '../../../../sim/collections.ts';
+import type { HarmSpan, Hotspot, HotspotCause, RunRecord } from '../../../../sim/record/schema.ts';
+import type { HotLoad, HotSpan } from '../../../answer/wording/hotspot.ts';
+
+/** The hotspots of one cause in a run. The answer's lines and the page's table both quote these values. */
+export interface HotspotGroup {
+  /** Undefined in older records. */
+  readonly cause: HotspotCause | undefined;
+  /** The episodes of its nodes, the worst first. Empty if only a key or a partition was hot. */
+  readonly episodes: readonly Hotspot[];
+  /** Its nodes, by the user's names. */
+  readonly names: readonly string[];
+  /** From the first start to the last end of those episodes, or else of the key's and the partition's. */
+  readonly span: HotSpan;
+  /** The mean utilisation over those episodes. */
+  readonly busyShare: number | null;
+  readonly ended: string;
+  readonly endsInWarmUp: boolean;
+}
+
+/**
+ * Groups a run's hotspots by cause, so that a key, its partition and its nodes are one. Causes with a hot node come
+ * first, the worst first. Episodes that ended during warm-up count only for a cause that has no other.
+ */
+export function groupHotspots({ hotspots, nodes, scenario }: RunRecord): HotspotGroup[] {
+  const isMeasured = ({ endMs }: Hotspot) => (endMs ?? Infinity) > scenario.warmupMs;
+  const isNode = ({ subject }: Hotspot) => subject === 'node';
+  const hotKeys = new Set(hotspots.flatMap(({ subject, id }) => (subject === 'key' ? id : [])));
+  const ordered = hotspots.toSorted(
+    (a, b) => Number(isMeasured(b)) - Number(isMeasured(a)) || Number(isNode(b)) - Number(isNode(a)),
+  );
+  const groups: { cause: HotspotCause | undefined; endsInWarmUp: boolean; spots: Hotspot[] }[] = [];
+  for (const spot of ordered) {
+    const cause = causeOf(spot, hotKeys);
+    const group = groups.find((each) => isSameCause(each.cause, cause));
+    if (group === undefined) groups.push({ cause, endsInWarmUp: !isMeasured(spot), spots: [spot] });
+    else if (isMeasured(spot) || group.endsInWarmUp) group.spots.push(spot);
+  }
+  return groups.map(({ cause, endsInWarmUp, spots }) => {
+    const episodes = spots.filter(isNode);
+    const timed = episodes.length > 0 ? episodes : spots;
+    const span = spanOfEpisodes(timed, scenario.durationMs);
+    return {
+      cause,
+      episodes,
+      names: [...new Set(episodes.map(({ id }) => nodes.find((node) => node.id === id)?.name ?? id))],
+      span,
+      busyShare: meanOf(episodes.map(({ busy }) => busy?.share ?? null)),
+      ended: timed.find(({ endMs }) => (endMs ?? Infinity) >= span.endMs)?.ended ?? '',
+      endsInWarmUp,
+    };
+  });
+}
+
+/** Null if no node was hot, or the record is too old to have their load. */
+export function loadOfGroup({ names, busyShare, span }: HotspotGroup): HotLoad | null {
+  return busyShare === null ? null : { names, busyShare, span };
+}
+
+/** An episode without an id is that of all data nodes. */
+type Episode = Pick<Hotspot, 'startMs' | 'endMs'> & { readonly id?: string };
+
+/** Harm or heat that pauses for this share of its span came in separate spells. */
+export const MIN_PAUSE_SHARE = 0.25;
+
+export function spanOfEpisodes(episodes: readonly Episode[], durationMs: number): HotSpan {
+  const ordered = episodes.toSorted((a, b) => a.startMs - b.startMs);
+  const startMs = ordered[0]?.startMs ?? 0;
+  let endMs = startMs;
+  let pausedMs = 0;
+  for (const episode of ordered) {
+    pausedMs += Math.max(0, episode.startMs - endMs);
+    endMs = Math.min(durationMs, Math.max(endMs, episode.endMs ?? durationMs));
+  }
+  return { startMs, endMs, ...(pausedMs > MIN_PAUSE_SHARE * (endMs - startMs) && { hasPause: true }) };
+}
+
+/** For how long a node was hot within a span of harm. */
+export function hotTimeMs(episodes: readonly Episode[], node: string | null, { fromMs, toMs }: HarmSpan): number {
+  const own = episodes.filter(({ id }) => id === undefined || id === node);
+  return sum(own.map(({ startMs, endMs }) => Math.max(0, Math.min(toMs, endMs ?? toMs) - Math.max(fromMs, startMs))));
+}
+
+/** A partition without a cause of its own belongs to its busiest key, if that is hot. So does an older hotspot. */
+function causeOf({ subject, id, cause, keys }: Hotspot, hotKeys: ReadonlySet<string>): HotspotCause | undefined {
+  const firstKey = subject === 'key' ? id : keys[0]?.key;
+  const isUnexplained = cause === undefined || (subject === 'partition' && cause.kind === 'requests');
+  return isUnexplained && firstKey !== undefined && hotKeys.has(firstKey) ? { kind: 'key', firstKey } : cause;
+}
+
+function isSameCause(a: HotspotCause | undefined, b: HotspotCause | undefined): boolean {
+  if (a === undefined || b === undefined) return a === b;
+  // Each node samples its own requests, so the tenant of the same keys may be named on only some.
+  return a.kind === b.kind && (a.firstKey === undefined ? a.tenant === b.tenant : keyRangesOverlap(a, b));
+}
+
+type Keys = Pick<HotspotCause, 'firstKey' | 'lastKey'>;
+
+export function keyRangesOverlap(
+  { firstKey = '', lastKey = firstKey }: Keys,
+  { firstKey: from = '', lastKey: to = from }: Keys,
+): boolean {
+  return firstKey <= to && from <= lastKey;
+}

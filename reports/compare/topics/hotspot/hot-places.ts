@@ -1,0 +1,78 @@
+import { sum } from 'simple-statistics';
+import {
+  type Harmed,
+  type HarmSpan,
+  isAbout,
+  isTail,
+  type Overload,
+  type RunRecord,
+  scopeOf,
+} from '../../../../sim/record/schema.ts';
+import type { Scope } from '../../statistics/harm/slow-limits.ts';
+import { groupHotspots, type HotspotGroup, hotTimeMs, spanOfEpisodes } from './groups.ts';
+
+/** The hotspots of one cause, or an overload of all data nodes. */
+export interface HotPlace extends Omit<HotspotGroup, 'episodes'> {
+  readonly overload?: Overload;
+  /** The clients' requests that were lost there, or took longer than a written limit. */
+  readonly harmed: number;
+}
+
+/**
+ * What was hot in a run, the most harmful first. The requests that one symptom has at one node count for the place
+ * that was hot there for longest while they were sent, and for no other.
+ */
+export function findHotPlaces(record: RunRecord): HotPlace[] {
+  const { overloads = [], scenario } = record;
+  const places = [
+    ...overloads.map((overload) => ({
+      overload,
+      cause: undefined,
+      episodes: [overload],
+      names: [],
+      span: spanOfEpisodes([overload], scenario.durationMs),
+      busyShare: overload.busyShare,
+      ended: '',
+      endsInWarmUp: overload.endMs <= scenario.warmupMs,
+    })),
+    ...groupHotspots(record),
+  ].map((place) => ({ ...place, harmed: 0 }));
+  const measured = places.filter(({ endsInWarmUp }) => !endsInWarmUp);
+  const charge = (node: string | null, count: number, span: HarmSpan) => {
+    const times = measured.map(({ episodes }) => hotTimeMs(episodes, node, span));
+    const longestMs = Math.max(...times);
+    const place = measured[times.indexOf(longestMs)];
+    if (place !== undefined && longestMs > 0) place.harmed += count;
+  };
+  for (const symptom of distinctHarm(record).flatMap(({ causes }) => causes)) {
+    if (symptom.role !== 'data') continue;
+    for (const [i, { id, count }] of symptom.nodes.entries()) charge(id, count, symptom.nodeSpans?.[i] ?? symptom);
+    // Only an overload is known to cover the nodes that the symptom does not list.
+    charge(null, symptom.requests - sum(symptom.nodes.map(({ count }) => count)), symptom);
+  }
+  return places.sort((a, b) => b.harmed - a.harmed || Number(a.endsInWarmUp) - Number(b.endsInWarmUp));
+}
+
+/** Without a written limit, a record does not say where requests were slow. */
+export function hasWrittenLimit({ scenario: { slo, slowAboveMs } }: RunRecord): boolean {
+  return slowAboveMs !== undefined || slo.some(({ figure, max }) => isTail(figure) && max !== undefined);
+}
+
+/** A request counts against every figure that covers it. These figures share no request. */
+function distinctHarm({ harmed = [], scenario, sent }: RunRecord): Harmed[] {
+  const ofAllLoads = harmed.filter(({ figure }) => scopeOf(figure).load === '');
+  if (scenario.slowAboveMs !== undefined) return ofAllLoads.filter(({ figure }) => isAbout(figure, 'losses', 'harm'));
+  const slow: Harmed[] = [];
+  for (const harm of harmed.filter(({ figure }) => isTail(figure)).sort((a, b) => b.requests - a.requests)) {
+    const scope = scopeOf(harm.figure);
+    const maxMs = scenario.slo.find(({ figure }) => figure === harm.figure)?.max ?? 0;
+    // A more specific objective may allow some of these requests more time.
+    const isTooStrict = sent?.groups.some((group) => shareRequests(group, scope) && (group.slowAboveMs ?? 0) > maxMs);
+    if (!isTooStrict && !slow.some(({ figure }) => shareRequests(scopeOf(figure), scope))) slow.push(harm);
+  }
+  return [...ofAllLoads.filter(({ figure }) => isAbout(figure, 'losses')), ...slow];
+}
+
+function shareRequests(a: Scope, b: Scope): boolean {
+  return (a.load === b.load || a.load === '' || b.load === '') && (a.op === b.op || a.op === 'all' || b.op === 'all');
+}
