@@ -1,6 +1,7 @@
 import type { TopLevelSpec } from 'vega-lite';
 import { binsFor, fillGapsWithZero, MAX_STEPS, maxPerBin, type SeriesWithGaps, sumPerBin } from './data/bins.ts';
 import type { CurveSubject, Measure } from './data/curves.ts';
+import { nameClock } from './data/names.ts';
 import type { TimeAxis } from './data/time-axis.ts';
 import { legendColumns, MS_AXIS, quantitativeField, Y_AXIS } from './parts/layers.ts';
 
@@ -31,7 +32,7 @@ export function isEmptyPair({ real, changed }: CurvePair): boolean {
 /** Only a request has two times. */
 function clockTitle({ measure, isBySending }: CurveSubject): string | null {
   if (measure !== 'latency' && measure !== 'lost') return null;
-  return isBySending ? 'by the time of sending' : 'by the time of the answer';
+  return nameClock(isBySending);
 }
 
 export function curvePairSpec(pair: CurvePair, widthPx: number): TopLevelSpec {

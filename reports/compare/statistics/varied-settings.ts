@@ -1,0 +1,29 @@
+import type { RunRecord } from '../../../sim/record/schema.ts';
+
+/** Whether the variants differ in this kind of algorithm, or in its options. */
+export function comparesFamily(records: readonly RunRecord[], family: 'placement' | 'rebalancer'): boolean {
+  return differInSettings(records, `cluster.${family}`);
+}
+
+function differInSettings(records: readonly RunRecord[], prefix: string): boolean {
+  const choices = records.map(({ variant }) =>
+    String(Object.entries(variant.settings).filter(([path]) => path.startsWith(prefix))),
+  );
+  return new Set(choices).size > 1;
+}
+
+/** Whether the variants are sent different traffic, so that their counts of requests cannot be compared. */
+export function hasUnequalTraffic(records: readonly RunRecord[]): boolean {
+  return differInSettings(records, 'traffic');
+}
+
+/** Whether the variants differ in placement, rebalancer or throttle. */
+export function comparesDataMovement(records: readonly RunRecord[]): boolean {
+  return comparesFamily(records, 'placement') || comparesMoves(records);
+}
+
+/** Whether the variants differ in what is moved, when, or how fast. */
+export function comparesMoves(records: readonly RunRecord[]): boolean {
+  const paths = records.flatMap(({ variant }) => Object.keys(variant.settings));
+  return paths.some((path) => /rebalancer|metadata\.(transfers|settleMs)/.test(path));
+}
