@@ -1,6 +1,7 @@
-import { sum } from 'simple-statistics';
+import { mean, sum } from 'simple-statistics';
 import { groupBy } from '../../../sim/collections.ts';
-import { type CopyLimit, type RunRecord, WAITS, type Wait } from '../../../sim/record/schema.ts';
+import { type CopyLimit, type RunRecord, type TimeParts, WAITS, type Wait } from '../../../sim/record/schema.ts';
+import { bytesMovedInTraffic } from './rebalancing.ts';
 
 export const MOVE_PHASES = ['detecting', 'waiting', 'copying'] as const;
 
@@ -20,17 +21,47 @@ export interface MeanMoveTime {
 /** The latency limit is worth naming from this share of the time of copying. */
 const MIN_THROTTLED_SHARE = 0.1;
 
-/** Undefined if no data moved, and for the records of older releases. */
+/** Figures and the parts of a time are rounded separately. */
+const MAX_ROUNDING_SHARE = 0.001;
+
+/** Undefined if no data moved, or if the records do not divide the time to balance. */
 export function meanMoveTime(runs: readonly RunRecord[]): MeanMoveTime | undefined {
+  if (runs.some(exceedsTimeToBalance)) return undefined;
   const times = runs.flatMap(({ moveTime }) => moveTime ?? []);
   // A seed on which nothing moved counts as it does in the mean time to balance.
   const seeds = runs.filter(({ moveTime, figures }) => moveTime || figures['timeToBalanceMs']?.value === 0).length;
+  const [longest, ...others] = meanParts(times, seeds);
+  return longest && { parts: [longest, ...others], boundMs: sum(times.map(({ boundMs }) => boundMs)) / seeds };
+}
+
+/** The longest first. */
+export function meanParts(times: readonly TimeParts[], seeds = times.length): TimePart[] {
   const all = times.flatMap(({ waiting, copying }) => [...waiting, ...copying]);
-  const [longest, ...others] = Array.from(
+  return Array.from(
     groupBy(all, ({ by }) => by),
     ([by, alike]) => ({ phase: phaseOf(by), by, ms: totalMs(alike) / seeds }),
   ).sort((a, b) => b.ms - a.ms);
-  return longest && { parts: [longest, ...others], boundMs: sum(times.map(({ boundMs }) => boundMs)) / seeds };
+}
+
+/** Older records also divide the time after the traffic, and do not say which parts lie there. */
+function exceedsTimeToBalance({ moveTime, figures }: RunRecord): boolean {
+  const { value, atLeast } = figures['timeToBalanceMs'] ?? {};
+  if (moveTime === undefined || value == null || !atLeast) return false;
+  return totalMs(meanParts([moveTime])) > (1 + MAX_ROUNDING_SHARE) * value;
+}
+
+/**
+ * The mean bytes that had moved when the end of the traffic cut the time to balance short. Null if "Data moved" counts
+ * no later bytes, and so fits that time.
+ */
+export function meanBytesAtCut(runs: readonly RunRecord[]): number | null {
+  const isCut = runs.some(
+    ({ figures, ledger, longRun }) =>
+      longRun === undefined &&
+      figures['timeToBalanceMs']?.atLeast &&
+      bytesMovedInTraffic(ledger) < (1 - MAX_ROUNDING_SHARE) * (figures['bytesMoved']?.value ?? 0),
+  );
+  return isCut ? mean(runs.map(({ ledger }) => bytesMovedInTraffic(ledger))) : null;
 }
 
 export function isThrottled(time: MeanMoveTime | undefined): boolean {

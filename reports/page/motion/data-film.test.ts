@@ -49,7 +49,7 @@ describe('the film of the data', () => {
       { holdings: { ...holdings, lastByteMs: 2_001 } },
       { holdings, workLeft: { kind: 'stuck', why: '' } } as const,
     ].map((change) => dataOf({ ...older, ...change }).ending.kind);
-    expect(endings).toEqual(['none', 'unfinished', 'unfinished']);
+    expect(endings).toEqual(['none', 'cut-short', 'unfinished']);
   });
 
   it('falls back to disk usage in an older record, and says so', () => {
@@ -57,6 +57,14 @@ describe('the film of the data', () => {
     expect((first && held(first)) ?? 0).toBeCloseTo(older.nodes[0]?.series.storedBytes[1] ?? 0, -8);
     const reels = [{ film: filmOf(older), role: '' }];
     expect(clusterPlayerHtml(reels, { subject: 'data', atMs: 0 }).text).toContain('disk usage imbalance');
+  });
+
+  it('leaves no bytes to move before their fault in an older record', () => {
+    const record = syntheticRecord('p2c', 1, { buckets: 6, dataNodes: 3, durationMs: 6_000 });
+    const crash = { kind: 'crash', line: '', targets: ['data-1'], endMs: null, effects: 1 };
+    const faults = [1_500, 4_500].map((startMs) => ({ ...crash, startMs }));
+    const ledger = { ...record.ledger, flows: [], movedBytes: { repair: [0, 0, 10, 0, 0, 30] } };
+    expect(dataOf({ ...record, faults, ledger }).leftBytes).toEqual([0, 10, 0, 0, 30, 0]);
   });
 
   it('is not offered for the backends of a proxy', () => {

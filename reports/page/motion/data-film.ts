@@ -10,8 +10,12 @@ import { holdingsAtTheEnd, holdingsByDiskUsage } from './older-holdings.ts';
 export type DataFilm = NonNullable<ReturnType<typeof dataFilmOf>>;
 export type DataNode = DataFilm['nodes'][number];
 
-/** How the moves of a run ended. `unfinished`: data still moved after the traffic, or work was left undone. */
-export type Ending = { readonly kind: 'done'; readonly atMs: number } | { readonly kind: 'none' | 'unfinished' };
+/**
+ * How the moves of a run ended. `cut-short`: they were not done when the traffic ended, where the figures of time stop
+ * too. `unfinished`: they cannot finish.
+ */
+export type Ending =
+  { readonly kind: 'done' | 'cut-short'; readonly atMs: number } | { readonly kind: 'none' | 'unfinished' };
 
 /**
  * Reduces a record to the film of its data; null if its nodes store nothing, or if the run is still playing.
@@ -77,8 +81,9 @@ function untilLastChange<T>(values: readonly T[]): T[] {
 
 function endingOf({ lastByteMs }: Holdings, { workLeft, longRun }: Footage, { durationMs }: Clip): Ending {
   if (lastByteMs === null) return { kind: 'none' };
-  const isUnfinished = lastByteMs > durationMs || (workLeft ?? longRun?.obstacle);
-  return isUnfinished ? { kind: 'unfinished' } : { kind: 'done', atMs: lastByteMs };
+  if (lastByteMs <= durationMs && !workLeft && !longRun?.obstacle) return { kind: 'done', atMs: lastByteMs };
+  const isFinal = longRun !== undefined || workLeft?.kind === 'stuck' || workLeft?.kind === 'impossible';
+  return isFinal ? { kind: 'unfinished' } : { kind: 'cut-short', atMs: durationMs };
 }
 
 /** Names and sorts the nodes, and groups them by the largest kind of failure domain of which there are several. */

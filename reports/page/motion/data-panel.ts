@@ -91,6 +91,8 @@ function describeEnding(ending: Ending, nowMs: number): string {
   switch (ending.kind) {
     case 'done':
       return `${ending.atMs <= nowMs ? 'done' : 'ends'} at ${formatMs(ending.atMs)}`;
+    case 'cut-short':
+      return `not done by ${formatMs(ending.atMs)}`;
     case 'none':
       return 'nothing moves';
     case 'unfinished':

@@ -1,5 +1,12 @@
 import { sumSimple } from 'simple-statistics';
-import { type Footage, type Holdings, type LongRunRecord, NODE_STATES } from '../../../sim/record/schema.ts';
+import {
+  type Footage,
+  GRAY_FAULTS,
+  type Holdings,
+  isQuestion,
+  type LongRunRecord,
+  NODE_STATES,
+} from '../../../sim/record/schema.ts';
 
 /** Stand-ins for the holdings that older records, and those of real processes, lack. */
 
@@ -18,8 +25,13 @@ export function holdingsByDiskUsage({ nodes, buckets, imbalance, ledger, faults 
   const byCause = Object.values<readonly number[]>(ledger?.movedBytes ?? {});
   const moved = atMs.map((_, i) => sumSimple(byCause.map((bytes) => bytes[i] ?? 0)));
   const lateBytes = Math.max(0, sumSimple((ledger?.flows ?? []).map(({ bytes }) => bytes)) - sumSimple(moved));
-  const firstMoveMs = atMs[moved.findIndex((bytes) => bytes > 0)] ?? Infinity;
-  const causeMs = faults.findLast(({ startMs }) => startMs < firstMoveMs)?.startMs ?? 0;
+  const causesMs = faults.flatMap((fault) => (isQuestion(fault) || GRAY_FAULTS.has(fault.kind) ? [] : fault.startMs));
+  // These records do not say which fault moved a byte, so it counts from the latest one before it arrived.
+  const leftAt = (nowMs: number) => {
+    const nextCauseMs = Math.min(...causesMs.filter((ms) => ms >= nowMs));
+    const bytes = sumSimple(atMs.map((ms, i) => (nowMs < ms && ms <= nextCauseMs ? (moved[i] ?? 0) : 0)));
+    return nextCauseMs === Infinity ? bytes + lateBytes : bytes;
+  };
   const lastBucketMs = atMs[moved.findLastIndex((bytes) => bytes > 0)] ?? null;
   return {
     atMs,
@@ -30,7 +42,7 @@ export function holdingsByDiskUsage({ nodes, buckets, imbalance, ledger, faults 
       state,
     })),
     peakToMean: imbalance?.storedPeakToMean ?? [],
-    leftBytes: atMs.map((ms, i) => (ms > causeMs ? lateBytes + sumSimple(moved.slice(i + 1)) : 0)),
+    leftBytes: atMs.map(leftAt),
     lastByteMs: lateBytes > 0 ? Infinity : lastBucketMs,
   };
 }

@@ -133,7 +133,7 @@ describe("an operator's query", { timeout: TIMEOUT_MS }, () => {
       cluster: { ...cluster, data, rebalancer: 'threshold' },
     });
     expect(record.decisions.entries.find(({ subject }) => subject === 'plan')?.why).toMatch(
-      /× its share by the map; the fullest disk is 60 % full, other data included$/,
+      /; the fullest disk is 60 % full, other data included$/,
     );
   });
 });

@@ -1,7 +1,8 @@
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
 import type { Copying } from '../../record/moves/move-time.ts';
-import type { MoveTimeline } from '../../record/moves/timeline.ts';
+import type { Loss } from '../../record/moves/timeline.ts';
+import type { Recorder } from '../../record/recorder.ts';
 import type { CopyLimit } from '../../record/schema.ts';
 import type { World } from '../../simulator/world.ts';
 import type { StoreEvent } from '../../store/events.ts';
@@ -25,11 +26,13 @@ interface Progress {
   readonly allowedBytes: number;
   /** The time, divided by the number of transfers that were open in it. */
   readonly sharedMs: number;
+  readonly sharedInTrafficMs: number;
 }
 
 interface OpenCopy {
   readonly pool: 'repairs' | 'moves';
   readonly to: NodeId;
+  readonly loss: Loss | undefined;
   readonly start: Progress;
   /** By possible source: the devices on the way, and their busy times at the start. */
   readonly paths: ReadonlyMap<NodeId, readonly { readonly device: CopyDevice; readonly busyMs: number }[]>;
@@ -43,19 +46,20 @@ export class CopyWatch {
   readonly #world: World;
   readonly #limits: MetadataSettings['transfers'];
   readonly #isAtBackfillRate: boolean;
-  readonly #timeline: MoveTimeline;
+  readonly #recorder: Recorder;
   readonly #open = new Map<number, OpenCopy>();
   readonly #limitedMs = new Map<CopyLimit, number>();
+  readonly #byLoss = new Map<Loss, Map<CopyLimit, number>>();
   /** By device: the least time that its copies take. */
   readonly #leastMs = new Map<unknown, number>();
-  #now: Progress = { atMs: 0, allowedBytes: 0, sharedMs: 0 };
+  #now: Progress = { atMs: 0, allowedBytes: 0, sharedMs: 0, sharedInTrafficMs: 0 };
   #bytesPerSecond: number;
 
-  constructor(world: World, { settings, backfillRate }: ClusterSpec, timeline: MoveTimeline) {
+  constructor(world: World, { settings, backfillRate }: ClusterSpec, recorder: Recorder) {
     this.#world = world;
     this.#limits = metadataConfigSchema.shape.transfers.parse(settings.metadata['transfers']);
     this.#isAtBackfillRate = this.#limits.bytesPerSecond === backfillRate;
-    this.#timeline = timeline;
+    this.#recorder = recorder;
     this.#bytesPerSecond = this.#limits.bytesPerSecond;
   }
 
@@ -64,7 +68,7 @@ export class CopyWatch {
     this.#bytesPerSecond = bytesPerSecond;
   }
 
-  /** The timeline must have had the event already. */
+  /** The recorder must have had the event already. */
   onEvent(event: StoreEvent, map: ClusterMap | undefined, nowMs: number): void {
     if (event.kind === 'move-started') this.#begin(event, map, nowMs);
     else if (event.kind === 'copied') this.#onCopied(event, nowMs);
@@ -73,15 +77,23 @@ export class CopyWatch {
 
   finish(nowMs: number): Copying {
     for (const transferId of this.#open.keys()) this.#end(transferId, nowMs);
-    return { limitedMs: this.#limitedMs, boundMs: Math.max(0, ...this.#leastMs.values()) };
+    return {
+      limitedMs: this.#limitedMs,
+      boundMs: Math.max(0, ...this.#leastMs.values()),
+      untilMs: this.#recorder.trafficEndMs,
+      byLoss: this.#byLoss,
+    };
   }
 
   #advance(nowMs: number): Progress {
-    const { atMs, allowedBytes, sharedMs } = this.#now;
+    const { atMs, allowedBytes, sharedMs, sharedInTrafficMs } = this.#now;
+    const sharers = Math.max(1, this.#open.size);
+    const inTrafficMs = Math.max(0, Math.min(nowMs, this.#recorder.trafficEndMs) - atMs);
     this.#now = {
       atMs: nowMs,
       allowedBytes: allowedBytes + (this.#bytesPerSecond * (nowMs - atMs)) / 1_000,
-      sharedMs: sharedMs + (nowMs - atMs) / Math.max(1, this.#open.size),
+      sharedMs: sharedMs + (nowMs - atMs) / sharers,
+      sharedInTrafficMs: sharedInTrafficMs + inTrafficMs / sharers,
     };
     return this.#now;
   }
@@ -94,17 +106,19 @@ export class CopyWatch {
       devicesBetween(this.#world, from, to).map((device) => ({ device, busyMs: device.busyMs() }));
     const paths = new Map(holders.map((from) => [from, pathFrom(from)]));
     const pool = cause === 'repair' ? 'repairs' : 'moves';
-    this.#open.set(transferId, { pool, to, start, paths, sources: new Set(), lastByte: start, bytes: 0 });
+    const loss = this.#recorder.openTransfer(transferId)?.loss;
+    this.#open.set(transferId, { pool, to, loss, start, paths, sources: new Set(), lastByte: start, bytes: 0 });
   }
 
   #onCopied({ transferId, from, sizeBytes, readBytes }: EventOf<'copied'>, nowMs: number): void {
     const copy = this.#open.get(transferId);
     // Bytes that no fault has moved extend no period, and their time is not divided.
-    if (copy === undefined || this.#timeline.periods.at(-1)?.endMs !== nowMs) return;
+    if (copy === undefined || this.#recorder.timeline.periods.at(-1)?.endMs !== nowMs) return;
     copy.lastByte = this.#advance(nowMs);
     copy.bytes += sizeBytes;
     // A rebuilt shard names only one of its sources.
     for (const source of readBytes === undefined ? [from] : copy.paths.keys()) copy.sources.add(source);
+    if (nowMs > this.#recorder.trafficEndMs) return;
     for (const { device } of copy.paths.get(from) ?? []) addTo(this.#leastMs, device.key, device.leastMs(sizeBytes));
   }
 
@@ -117,15 +131,22 @@ export class CopyWatch {
 
   #charge(copy: OpenCopy): void {
     const { start, lastByte, bytes } = copy;
-    const ms = this.#now.sharedMs - start.sharedMs;
     const usedShareAt = ({ allowedBytes }: Progress) => Math.min(1, bytes / (allowedBytes - start.allowedBytes));
     if (usedShareAt(lastByte) < MIN_PACED_SHARE) {
-      addTo(this.#limitedMs, this.#saturatedDevice(copy) ?? 'round-trips', ms);
+      this.#addShare(copy, this.#saturatedDevice(copy) ?? 'round-trips', 1);
       return;
     }
-    const pacedMs = ms * usedShareAt(this.#now);
-    addTo(this.#limitedMs, this.#bindingSetting(copy), pacedMs);
-    addTo(this.#limitedMs, 'round-trips', ms - pacedMs);
+    const pacedShare = usedShareAt(this.#now);
+    this.#addShare(copy, this.#bindingSetting(copy), pacedShare);
+    this.#addShare(copy, 'round-trips', 1 - pacedShare);
+  }
+
+  #addShare({ start, loss }: OpenCopy, by: CopyLimit, share: number): void {
+    addTo(this.#limitedMs, by, share * (this.#now.sharedInTrafficMs - start.sharedInTrafficMs));
+    if (loss === undefined) return;
+    const limitedMs = this.#byLoss.get(loss) ?? new Map<CopyLimit, number>();
+    addTo(limitedMs, by, share * (this.#now.sharedMs - start.sharedMs));
+    this.#byLoss.set(loss, limitedMs);
   }
 
   #saturatedDevice({ start, paths, sources }: OpenCopy): CopyLimit | undefined {

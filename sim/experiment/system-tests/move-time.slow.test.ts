@@ -17,7 +17,7 @@ const DISK_BYTES_PER_S = 150e6;
 const SMALL = { duration: '5s', 'cluster.partitions': 32, 'traffic.keys.count': 100, 'traffic.sizes.bytes': 4_000 };
 
 /** Six nodes with 1 GB each, under light load. */
-function play(fault: Fault, set: Record<string, unknown> = {}): Promise<RunRecord> {
+function play(faults: Fault | Fault[], set: Record<string, unknown> = {}): Promise<RunRecord> {
   const scenario = smallScenario({
     fill: 'bulk',
     cluster: {
@@ -26,7 +26,7 @@ function play(fault: Fault, set: Record<string, unknown> = {}): Promise<RunRecor
       settings: { metadata: { replaceAfterMs: 10_000 }, dataNode: { scrub: 'off' } },
     },
     traffic: { rate: 1, keys: { count: 500 }, sizes: { kind: 'fixed', bytes: 4e6 }, mix: { get: 1 } },
-    faults: [fault],
+    faults: [faults].flat(),
     variants: { only: { set } },
   });
   return runTrial(trialOf(variantOf(scenario, 'only'), 1));
@@ -69,6 +69,32 @@ describe('the time of moves', () => {
     ['round-trips', SMALL],
   ])('names %s as the limit of copying', async (limit, set) => {
     expect((await play(JOIN, { duration: '10s', ...set })).moveTime?.copying[0]?.by).toBe(limit);
+  });
+
+  it('stops with the traffic, as the time to balance does', async () => {
+    const record = await play(DRAIN, { duration: '6s', [TRANSFERS]: { bytesPerSecond: 16e6 } });
+    expect(record.figures['timeToBalanceMs']).toMatchObject({ value: 5_000, atLeast: true });
+    expect(totalMs(record.moveTime?.waiting) + totalMs(record.moveTime?.copying)).toBeCloseTo(5_000, 0);
+  });
+
+  it.each<Fault>([
+    { kind: 'wipe-disk', target: 'data-1', at: '3s', duration: '500ms' },
+    { kind: 'crash', target: 'data-1', at: '3s' },
+    { ...JOIN, at: '3s' },
+  ])('keeps the bytes and time of a loss apart from an overlapping $kind', async (second) => {
+    const { moveTime, ledger, holdings } = await play([LOSS, second], { ...SMALL, duration: '25s' });
+    const own = ledger.entries.filter(({ from }) => from === 'data-5');
+    const bytes = sum(own.map((entry) => entry.bytes));
+    const endMs = Math.max(...own.map((entry) => Number(entry.endMs)));
+    const loss = moveTime?.losses?.[0];
+    expect(bytes).toBeLessThan(sum(ledger.flows.map((flow) => flow.bytes)));
+    expect(loss).toMatchObject({ nodes: ['data-5'], startMs: 1_000, endMs, bytes });
+    expect(totalMs(loss?.waiting) + totalMs(loss?.copying)).toBeCloseTo(endMs - 1_000, 0);
+    const before = holdings?.leftBytes?.slice(
+      0,
+      holdings.atMs.findIndex((atMs) => atMs > 3_000),
+    );
+    expect([...new Set(before)]).toEqual([0, bytes]);
   });
 
   it('names a written hold, also if the run ends in it', async () => {

@@ -205,6 +205,10 @@ export class ClusterHistory {
     this.#ledger.setMap(event.map, nowMs);
   }
 
+  openTransfer(transferId: number): Transfer | undefined {
+    return this.#transfers.get(transferId);
+  }
+
   #onCopied(id: NodeId, event: EventOf<'copied'>, nowMs: number): void {
     // Blocks that were on their way still arrive after a transfer is cancelled.
     const transfer = this.#transfers.get(event.transferId) ?? this.#timeline.begin({ ...event, to: id }, nowMs);

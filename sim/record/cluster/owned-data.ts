@@ -9,7 +9,7 @@ import type { GaugeSource } from './gauges.ts';
 import { ownedPeakToMean } from './imbalance.ts';
 import type { TrackedNode } from './node-table.ts';
 
-interface Sample extends HoldingsSample, Pick<MoveTimeline, 'chargedBytes' | 'unchargedBytes'> {}
+interface Sample extends HoldingsSample, Pick<MoveTimeline, 'bytesByDueMs'> {}
 
 /**
  * Samples the data that the cluster map assigns to each node. Disk usage would not show moves: it also grows with
@@ -44,9 +44,9 @@ export class OwnedData {
     const isDue = (index + 1) % Math.ceil(count / MAX_HOLDINGS_SAMPLES) === 0 || index + 1 === count;
     if (!isDue || this.#gauges.partitionBytes === undefined) return;
     const { partitions } = this.#history;
-    const { chargedBytes, unchargedBytes } = this.#timeline;
+    const bytesByDueMs = new Map(this.#timeline.bytesByDueMs);
     const peakToMean = ownedPeakToMean(this.#nodes, this.#gauges, partitions);
-    this.#samples.push({ atMs: nowMs, nodes: this.#holdings(partitions), peakToMean, chargedBytes, unchargedBytes });
+    this.#samples.push({ atMs: nowMs, nodes: this.#holdings(partitions), peakToMean, bytesByDueMs });
   }
 
   /** There are no samples on real processes, where the sizes of partitions are unknown. */
@@ -82,12 +82,10 @@ export class OwnedData {
     return [...byId.values()];
   }
 
-  /** The bytes that were copied later, either for a fault that had struck by this time, or for no fault. */
-  #bytesLeftAt({ atMs, chargedBytes, unchargedBytes }: Sample): number {
-    const timeline = this.#timeline;
-    const step = timeline.steps.all.find(({ startMs, endMs }) => startMs < atMs && atMs <= endMs);
-    const atStepEnd = step && (this.#samples.find((sample) => sample.atMs > step.endMs) ?? timeline);
-    return (atStepEnd?.chargedBytes ?? chargedBytes) - chargedBytes + timeline.unchargedBytes - unchargedBytes;
+  /** The bytes that were due by this time, and were copied later. */
+  #bytesLeftAt({ atMs, bytesByDueMs: arrived }: Sample): number {
+    const due = [...this.#timeline.bytesByDueMs].filter(([dueMs]) => dueMs < atMs);
+    return due.reduce((left, [dueMs, bytes]) => left + bytes - (arrived.get(dueMs) ?? 0), 0);
   }
 }
 

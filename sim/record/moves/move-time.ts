@@ -1,28 +1,51 @@
 import { sum } from 'simple-statistics';
 import { roundTime } from '../round.ts';
 import type { CopyLimit, RunRecord } from '../schema.ts';
-import type { MoveTimeline } from './timeline.ts';
+import type { Span, Spans } from './spans.ts';
+import type { Loss, MoveTimeline } from './timeline.ts';
 
 /** What an observer of the transfers and their devices has found. */
 export interface Copying {
   /** The time of the transfers by what limited them. Transfers that run together share their time. */
   readonly limitedMs: ReadonlyMap<CopyLimit, number>;
   readonly boundMs: number;
+  /** The end of the traffic in an ordinary run. `limitedMs` and `boundMs` stop there, as the time to balance does. */
+  readonly untilMs?: number;
+  /** `limitedMs` for the repair of each loss, also after the traffic, as the time to repair counts it. */
+  readonly byLoss?: ReadonlyMap<Loss, Copying['limitedMs']>;
 }
 
 /** Divides the time of repair and rebalancing, in ordinary and long runs alike. */
-export function moveTimeOf(timeline: MoveTimeline, { limitedMs, boundMs }: Copying): Pick<RunRecord, 'moveTime'> {
-  const { periods, copying, waits } = timeline;
-  if (periods.length === 0) return {};
-  const copyingMs = sum(periods.map(({ startMs, endMs }) => copying.totalMs(startMs, endMs)));
+export function moveTimeOf(timeline: MoveTimeline, found: Copying): Pick<RunRecord, 'moveTime'> {
+  if (timeline.periods.length === 0) return {};
+  const { untilMs = Infinity } = found;
+  const divide = (periods: readonly Span[], copying: Spans, limitedMs: Copying['limitedMs'], lossMs?: number) => {
+    const idle = periods.flatMap((period) => copying.gapsIn(period));
+    return {
+      waiting: longestFirst(timeline.waits.divide(idle, lossMs)),
+      // A period ends with its last byte, a little before its last transfer does.
+      copying: longestFirst(limitedMs, coveredMs(periods, copying) / sum([...limitedMs.values()])),
+    };
+  };
+  const periods = timeline.periods
+    .filter(({ startMs }) => startMs < untilMs)
+    .map(({ startMs, endMs }) => ({ startMs, endMs: Math.min(endMs, untilMs) }));
+  const losses = Array.from(found.byLoss ?? [], ([{ startMs, nodes, bytes, copying }, limitedMs]) => {
+    const endMs = copying.all.at(-1)?.endMs ?? startMs;
+    const parts = divide([{ startMs, endMs }], copying, limitedMs, startMs);
+    return { nodes: [...nodes], startMs: roundTime(startMs), endMs: roundTime(endMs), bytes, ...parts };
+  });
   return {
     moveTime: {
-      waiting: longestFirst(waits.divide(periods.flatMap((period) => copying.gapsIn(period)))),
-      // A period ends with its last byte, a little before its last transfer does.
-      copying: longestFirst(limitedMs, copyingMs / sum([...limitedMs.values()])),
-      boundMs: roundTime(Math.min(boundMs, copyingMs)),
+      ...divide(periods, timeline.copying, found.limitedMs),
+      boundMs: roundTime(Math.min(found.boundMs, coveredMs(periods, timeline.copying))),
+      ...(losses.length > 0 && { losses }),
     },
   };
+}
+
+function coveredMs(periods: readonly Span[], spans: Spans): number {
+  return sum(periods.map(({ startMs, endMs }) => spans.totalMs(startMs, endMs)));
 }
 
 function longestFirst<By>(parts: ReadonlyMap<By, number>, scale = 1) {

@@ -59,14 +59,19 @@ export class Waits {
     this.#open.delete(node);
   }
 
-  /** Divides idle periods among their reasons. Where several hold at once, the one that overrides the others counts. */
-  divide(idle: readonly Span[]): ReadonlyMap<Wait, number> {
+  /**
+   * Divides idle periods among their reasons. Where several hold at once, the one that overrides the others counts.
+   *
+   * @param lossMs - Set for the repair of one loss, which does not wait for the timers of other losses.
+   */
+  divide(idle: readonly Span[], lossMs?: number): ReadonlyMap<Wait, number> {
+    const outages = this.#outages.filter(({ startMs }) => lossMs === undefined || startMs === lossMs);
     const parts = new Map<Wait, number>();
     const reasons: readonly WaitSpan[] = [
       ...this.#leaderless,
       ...this.#ofPlanner.filter(({ by }) => holdsRepairs(by)),
       // A repair does not wait for what holds the rebalancer back.
-      ...this.#outages.filter(({ endedBy }) => endedBy === 'repair').flatMap(timersOf),
+      ...outages.filter(({ endedBy }) => endedBy === 'repair').flatMap(timersOf),
       ...this.#ofPlanner,
       ...this.#outages.filter(({ endedBy }) => endedBy === 'other').map((span) => ({ ...span, by: 'outage' as const })),
     ];

@@ -19,7 +19,9 @@ export const holdingsSchema = z.strictObject({
     }),
   ),
   peakToMean: z.array(z.number().nullable()).describe('the data imbalance'),
-  leftBytes: bytes.optional().describe('in hindsight, bytes still to be copied; a long run has them in `course`'),
+  leftBytes: bytes
+    .optional()
+    .describe('in hindsight, bytes still to be copied, each from its own fault on; a long run has them in `course`'),
   lastByteMs: ms.nullable().describe('when the last moved byte arrived, maybe after the traffic; null if none moved'),
 });
 

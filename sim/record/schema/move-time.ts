@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { count, ms } from './fields.ts';
 
 /** Why no data was being copied. Those in camel case are settings. */
 export const WAITS = [
@@ -32,17 +33,28 @@ export const COPY_LIMITS = [
   'backfillRate',
 ] as const;
 
-/** What the time of repair and rebalancing went on, from each fault to the last byte that it moved. */
-export const moveTimeSchema = z.strictObject({
+const timePartsSchema = z.strictObject({
   waiting: z
     .array(z.strictObject({ by: z.enum(WAITS), ms: z.number() }))
     .describe('the time without a transfer, the longest part first; `downAfterMs` is that of detecting a loss'),
   copying: z
     .array(z.strictObject({ by: z.enum([...COPY_LIMITS, 'cpu', 'round-trips']), ms: z.number() }))
     .describe('the time with open transfers, by what limited them, the longest part first'),
-  boundMs: z.number().describe('the time that the busiest disk or link needs for its part of the copies alone'),
 });
 
+/**
+ * What the time of repair and rebalancing went on, from each fault to the last byte that it moved. Like the time to
+ * balance it stops when the traffic ends; in older records it goes on.
+ */
+export const moveTimeSchema = timePartsSchema.extend({
+  boundMs: z.number().describe('the time that the busiest disk or link needs for its part of the copies alone'),
+  losses: z
+    .array(timePartsSchema.extend({ nodes: z.array(z.string()), startMs: ms, endMs: ms, bytes: count }))
+    .optional()
+    .describe('the repair of each loss of nodes by itself, also after the traffic; not in long runs and older records'),
+});
+
+export type TimeParts = z.infer<typeof timePartsSchema>;
 export type MoveTime = z.infer<typeof moveTimeSchema>;
 export type Wait = (typeof WAITS)[number];
 export type CopyLimit = MoveTime['copying'][number]['by'];

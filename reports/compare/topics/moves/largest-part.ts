@@ -1,10 +1,15 @@
-import { isThrottled, meanMoveTime } from '../../statistics/move-time.ts';
+import { isThrottled, meanMoveTime, type TimePart } from '../../statistics/move-time.ts';
 import type { Compared } from '../topic.ts';
 import type { LargestPart } from './time-words.ts';
 
-export function findLargestPart(variant: string, { records, card }: Compared): LargestPart | undefined {
+/** @param parts - Those of one repair, in place of the parts of all the variant's moves. */
+export function findLargestPart(
+  variant: string,
+  { records, card }: Compared,
+  parts?: readonly TimePart[],
+): LargestPart | undefined {
   const timeOf = (name: string) => meanMoveTime(records.filter((record) => record.variant.name === name));
-  const part = timeOf(variant)?.parts[0];
+  const part = (parts ?? timeOf(variant)?.parts)?.[0];
   const throttled = card.variants.filter((name) => isThrottled(timeOf(name)));
   return part && { part, throttled: card.variants.length === 1 && throttled.length === 1 ? null : throttled };
 }

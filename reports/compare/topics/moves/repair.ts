@@ -1,0 +1,77 @@
+import { mean, sum } from 'simple-statistics';
+import { type FaultRecord, isQuestion, type RunRecord, type TimeParts } from '../../../../sim/record/schema.ts';
+import { meanParts, type TimePart } from '../../statistics/move-time.ts';
+
+/** A spell of reduced redundancy belongs to a crash if it begins this close to it. */
+const MAX_LAG_MS = 1_000;
+
+/** The repair after a loss of data nodes, under one variant. Time and bytes are means over the seeds. */
+export interface Repair {
+  readonly variant: string;
+  /** The lost nodes; empty if they differ by seed. */
+  readonly nodes: readonly string[];
+  readonly ms: number;
+  readonly bytes: number;
+}
+
+interface RepairOfRun extends Omit<Repair, 'variant'> {
+  readonly time: TimeParts | undefined;
+}
+
+export function hasOnlyRepairs({ ledger }: RunRecord): boolean {
+  return ledger.flows.every(({ cause }) => cause === 'repair');
+}
+
+/** The repair of the only lasting crash, without the bytes and time of other faults. */
+export function findRepair(
+  variant: string,
+  runs: readonly RunRecord[],
+): { facts: Repair; parts: TimePart[] } | undefined {
+  const repairs = runs.flatMap((run) => repairOf(run) ?? []);
+  const [first] = repairs;
+  if (first === undefined || repairs.length < runs.length) return undefined;
+  const nodes = repairs.every((repair) => String(repair.nodes) === String(first.nodes)) ? first.nodes : [];
+  const ms = mean(repairs.map((repair) => repair.ms));
+  const bytes = mean(repairs.map((repair) => repair.bytes));
+  const parts = meanParts(repairs.flatMap(({ time }) => time ?? []));
+  return bytes === 0 ? undefined : { facts: { variant, nodes, ms, bytes }, parts };
+}
+
+function repairOf(run: RunRecord): RepairOfRun | undefined {
+  const { figures, moveTime } = run;
+  const { value: ms, atLeast } = figures['timeToFullRedundancyMs'] ?? {};
+  const crash = findMainCrash(run);
+  // Beside other moves, one repair is not the whole answer.
+  if (!ms || atLeast || crash === undefined || !hasOnlyRepairs(run)) return undefined;
+  const loss = moveTime?.losses?.findLast(({ nodes }) => nodes.some((id) => crash.targets.includes(id)));
+  const lost = [...crash.targets, ...(loss?.nodes ?? [])];
+  const nodes = run.nodes.flatMap(({ id, name = id, role }) => (role === 'data' && lost.includes(id) ? name : []));
+  if (nodes.length === 0) return undefined;
+  if (isOnlyCause(crash, run)) return { nodes, ms, bytes: figures['bytesMoved']?.value ?? 0, time: loss ?? moveTime };
+  const own = loss ? { ms: loss.endMs - loss.startMs, bytes: loss.bytes, time: loss } : listedRepairOf(crash, run);
+  return own && { nodes, ...own };
+}
+
+/** A run's only lasting crash, if the longest spell of reduced redundancy begins with it. */
+function findMainCrash({ faults, durability }: RunRecord): FaultRecord | undefined {
+  const [crash, ...others] = faults.filter(({ kind, endMs }) => kind === 'crash' && endMs === null);
+  if (crash === undefined || others.length > 0) return undefined;
+  const lengthOf = ({ startMs, endMs }: (typeof durability.spans)[number]) => (endMs ?? Number.MAX_VALUE) - startMs;
+  const [longest] = durability.spans.toSorted((a, b) => lengthOf(b) - lengthOf(a));
+  return longest && Math.abs(longest.startMs - crash.startMs) <= MAX_LAG_MS ? crash : undefined;
+}
+
+/** Whether the figures of the whole run are those of this crash. */
+function isOnlyCause(crash: FaultRecord, { faults }: RunRecord): boolean {
+  return faults.every((fault) => fault === crash || isQuestion(fault));
+}
+
+/** Older records and those of real processes list the transfers of a loss. At most they divide the time of all. */
+function listedRepairOf(crash: FaultRecord, { ledger, moveTime }: RunRecord): Omit<RepairOfRun, 'nodes'> | undefined {
+  const own = ledger.entries.filter(({ from, startMs }) => crash.targets.includes(from) && startMs >= crash.startMs);
+  const ms = Math.max(...own.map(({ endMs }) => endMs ?? Infinity)) - crash.startMs;
+  if (ledger.omitted > 0 || !Number.isFinite(ms)) return undefined;
+  const bytes = sum(own.map((entry) => entry.bytes));
+  const isAll = bytes === sum(ledger.entries.map((entry) => entry.bytes));
+  return { ms, bytes, time: isAll ? moveTime : undefined };
+}
