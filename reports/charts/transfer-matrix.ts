@@ -24,8 +24,8 @@ export const transferMatrix: Chart = {
   absent: 'No node sent data to another.',
   title: () => 'Where did the bytes go?',
   look: () =>
-    'Rows send, columns receive, and a bar’s length is bytes. Any replica may send, not only the former owner. ' +
-    'Look for a node that is filled by few senders, and for nodes that both send and receive.',
+    'Rows send, columns receive, and a bar’s length is bytes, also those after the traffic. Any replica may send, ' +
+    'not only the former owner. Look for a node that few senders fill, and for nodes that both send and receive.',
   legend: causeLegend,
   variants: (page, choice) => [movingVariant(page, choice)],
   switches: () => [],

@@ -1,13 +1,8 @@
-import { readFileSync } from 'node:fs';
-import { describe, expect, it } from 'vitest';
-import { recordJsonSchema } from './json-schema.ts';
+import { expect, it } from 'vitest';
+import { z } from 'zod';
+import { recordSchema } from './schema.ts';
 
-describe('record.schema.json', () => {
-  it('is up to date', () => {
-    const committed: unknown = JSON.parse(readFileSync(new URL('record.schema.json', import.meta.url), 'utf8'));
-    expect(
-      committed,
-      'record.schema.json is stale; rewrite it: npx tsx sim/record/json-schema.ts > sim/record/record.schema.json',
-    ).toEqual(JSON.parse(JSON.stringify(recordJsonSchema())));
-  });
+it('keeps record.schema.json up to date, for readers in other languages (npm run generate -- reference)', async () => {
+  const schema = { title: 'evenkeel RunRecord', ...z.toJSONSchema(recordSchema) };
+  await expect(`${JSON.stringify(schema, null, 2)}\n`).toMatchFileSnapshot('record.schema.json');
 });

@@ -19,6 +19,7 @@ export const PARTS: Readonly<Record<string, Part>> = {
       'sim/experiment/scenario/reference/protocol-schema',
       'sim/experiment/scenario/reference/settings',
       'sim/experiment/faults/fault-reference',
+      'sim/record/json-schema',
     ],
   },
   answers: { tests: ['reports/compare/wording', 'reports/gate/result'] },

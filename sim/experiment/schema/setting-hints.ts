@@ -813,7 +813,7 @@ export type SettingHints = {
     factor?: number;
     /** how long it must be hot to count as a hotspot @default 1000 */
     for?: Duration;
-    /** a request to a data node that takes longer counts as harmed; 50 ms by default */
+    /** attempts at a data node that take longer rank its hotspots; 50 ms by default */
     slow?: Duration;
   };
   /** time limit for full redundancy after the last fault and the end of traffic; the wait for a lost
