@@ -104,7 +104,8 @@ export function formatBytes(bytes: number, kilo: 1000 | 1024 = 1000): string {
 export function formatMs(ms: number): string {
   if (!Number.isFinite(ms)) return NO_SAMPLE;
   const size = Math.abs(ms);
-  if (size < SECOND_MS) return `${formatNumber(ms)} ms`;
+  // What rounds to a second is one.
+  if (Math.round(size) < SECOND_MS) return `${formatNumber(ms)} ms`;
   if (size < 5 * MINUTE_MS) return `${formatNumber(ms / SECOND_MS)} s`;
   if (size < 2 * HOUR_MS) return `${formatNumber(ms / MINUTE_MS)} min`;
   if (size < 2 * DAY_MS) return `${formatNumber(ms / HOUR_MS)} h`;

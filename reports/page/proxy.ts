@@ -11,12 +11,6 @@ const PROXY_FIGURES = [
   'busyPeakToMean',
   'attemptsPerRequest',
 ];
-/** Display names for the faults that reproduce the backend problems found in a proxy's log. */
-const PROXY_FAULT_NAMES: Readonly<Record<string, string>> = {
-  'slow-disk': 'slow',
-  'fast-errors': 'failing',
-  disable: 'left out',
-};
 
 /**
  * Removes the store's internals, such as moves and replicas, from a record in which data nodes only stand in for a
@@ -33,11 +27,11 @@ export function asProxyRecord(record: RunRecord): RunRecord {
     nodes: record.nodes
       .filter(({ role }) => role === 'data')
       .map((node) => ({ ...node, series: { ...node.series, storedBytes: [] } })),
-    faults: record.faults.map((fault) => ({ ...fault, kind: PROXY_FAULT_NAMES[fault.kind] ?? fault.kind })),
+    faults: record.faults.map((fault) => ({ ...fault, kind: fault.kind === 'slow-disk' ? 'slowdown' : fault.kind })),
     // Rare URLs share keys in a replay, so the counts of keys are not the log's.
     heat: undefined,
     hotspots: record.hotspots.filter(({ subject }) => subject === 'node'),
-    durability: { ...durability, underReplicated: [], unavailable: [], spans: [] },
+    durability: { ...durability, underReplicated: [], unavailable: [], lost: [], spans: [] },
     ledger: { ...ledger, entries: [], omitted: 0, movedBytes: {}, flows: [] },
     holdings: undefined,
     requests: undefined,

@@ -85,7 +85,7 @@ export const COMPARISON_WORDING: Wording<ComparisonFacts> = {
     (hasObjective
       ? '. Its objective is judged over the whole run there, which is easier to meet, so it chooses no winner'
       : '') +
-    '. Peak to mean of busy time is measured alike for all',
+    '. Busy time imbalance is measured alike for all',
   'chance-favours': ({ low, high }) =>
     `${BY_CHANCE} ${formatChanceLevel(low)} but ${formatChanceLevel(high)}, so this figure may favour ${formatName(low.variant)}`,
   'chance-is-high': ({ level, variant }) =>

@@ -9,6 +9,7 @@ const FAULT_NOUNS: Readonly<Record<string, string>> = {
   'clock-drift': 'clock drift on',
   'clock-jump': 'clock jump on',
   clog: 'clogging of',
+  'corrupt-messages': 'corruption of messages on',
   crash: 'crash of',
   delay: 'delay on',
   disable: 'disabling of',
@@ -16,11 +17,13 @@ const FAULT_NOUNS: Readonly<Record<string, string>> = {
   'disk-stalls': 'stalling disk on',
   drain: 'drain of',
   'failure-log': 'failure log',
+  'fast-errors': 'failure of requests on',
   flap: 'flapping of',
   'full-disk': 'full disk on',
   'iops-limit': 'IOPS limit on',
   isolate: 'isolation of',
   leave: 'departure of',
+  'majority-ring': 'ring of majorities of',
   'one-way-partition': 'one-way partition of',
   'packet-loss': 'packet loss on',
   partition: 'partition of',
@@ -34,6 +37,8 @@ const FAULT_NOUNS: Readonly<Record<string, string>> = {
   'set-weight': 'new weight of',
   'slow-cpu': 'slow CPU on',
   'slow-disk': 'slow disk on',
+  // A proxy's report calls a slow disk so, since the disk only stands in for a backend.
+  slowdown: 'slowdown of',
   'transfer-leader': 'transfer of leadership to',
   'wipe-disk': 'wiped disk on',
 };
@@ -48,12 +53,9 @@ const PHASE_NOUNS: Readonly<Record<string, string>> = {
 };
 
 /** The one name of a fault in lines, pictures, charts and tables: `slow disk on data-8`. */
-export function nameFault(
-  { kind, targets }: { readonly kind: string; readonly targets: readonly string[] },
-  maxTargets = 2,
-): string {
+export function nameFault({ kind, targets }: { readonly kind: string; readonly targets: readonly string[] }): string {
   if (targets.length === 0) return nameKindOfFault(kind);
-  return `${FAULT_NOUNS[kind] ?? `${kind} fault on`} ${formatNames(targets, maxTargets)}`;
+  return `${FAULT_NOUNS[kind] ?? `${kind} fault on`} ${formatNames(targets, 4)}`;
 }
 
 export function nameKindOfFault(kind: string): string {

@@ -18,6 +18,5 @@ export function timeAxis(record: RunRecord, bins: Bins) {
     end: durationMs / msPerUnit,
     warmup: warmupMs / msPerUnit,
     ...binStarts(bins, record.buckets.widthMs, msPerUnit),
-    merged: bins.merged,
   };
 }

@@ -55,6 +55,7 @@ it('counts a request in one row, and only if its node was hot then', () => {
       .map(({ cause, harmed }) => [cause?.kind ?? 'overload', harmed]);
   expect(blamed(2_000, 4_000)).toEqual([['repair', 6]]);
   expect(blamed(5_000, 7_000)).toEqual([['overload', 6]]);
+  expect(blamed(6_500, 9_000)).toEqual([]);
   expect(blamed(8_000, 9_000)).toEqual([]);
 });
 
@@ -92,4 +93,10 @@ it('has the time and load that the answer gives for the symptom', () => {
   const { leads } = answerComparison({ comparison, records: shown });
   expect(leads.flatMap(({ why }) => why)).toContain('the slow reads waited for a, which was 96 % busy from 1 s to 5 s');
   expect(hotspotsSection({ shown })?.text).toMatch(/1\ss to 5\ss.*96\s%/);
+});
+
+it('shows a busy hotspot beside an overload, also if neither lost requests', () => {
+  const overloads = [{ startMs: 1_000, endMs: 3_000, busyShare: 0.8, harm: { requests: 0, share: 0 } }];
+  const shown = [run({ hotspots: [hot('a', 4_000, 6_000)], overloads })];
+  expect(hotspotsSection({ shown })?.text).toMatch(/the key logo.*near its limit/s);
 });

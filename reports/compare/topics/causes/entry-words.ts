@@ -32,5 +32,5 @@ function plainName(entry: ScriptEntry): string {
     return `the ${nameKindOfPhase(kind)} in ${of[0] === undefined ? 'traffic' : `the ${shorten(of[0])} traffic`}`;
   if (of.length === 0) return `the ${kind} entry`;
   const targets = of.map((target) => GROUPS[target] ?? target.replace(/^(zone|rack|host):/, '$1 '));
-  return `the ${nameFault({ kind, targets }, 4)}`;
+  return `the ${nameFault({ kind, targets })}`;
 }

@@ -76,10 +76,13 @@ export function spanOfEpisodes(episodes: readonly Episode[], durationMs: number)
   return { startMs, endMs, ...(pausedMs > MIN_PAUSE_SHARE * (endMs - startMs) && { hasPause: true }) };
 }
 
-/** For how long a node was hot within a span of harm. */
-export function hotTimeMs(episodes: readonly Episode[], node: string | null, { fromMs, toMs }: HarmSpan): number {
+/** Whether a node was hot for at least half of a span of harm. Only then is the harm put down to the heat. */
+export function isHotDuring(episodes: readonly Episode[], node: string | null, { fromMs, toMs }: HarmSpan): boolean {
   const own = episodes.filter(({ id }) => id === undefined || id === node);
-  return sum(own.map(({ startMs, endMs }) => Math.max(0, Math.min(toMs, endMs ?? toMs) - Math.max(fromMs, startMs))));
+  const hotMs = sum(
+    own.map(({ startMs, endMs }) => Math.max(0, Math.min(toMs, endMs ?? toMs) - Math.max(fromMs, startMs))),
+  );
+  return 2 * hotMs >= Math.max(1, toMs - fromMs);
 }
 
 /** A partition without a cause of its own belongs to its busiest key, if that is hot. So does an older hotspot. */

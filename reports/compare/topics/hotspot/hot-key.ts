@@ -99,11 +99,7 @@ export function nodesByUtilisation(record: RunRecord, span: Span) {
 const RUNNING_STATES = [NODE_STATES.indexOf('up'), NODE_STATES.indexOf('draining')];
 
 /** A node's mean utilisation while it was running within the span; null if the node did not run then. */
-export function meanUtilisation(
-  { series }: NodeRecord,
-  { buckets }: RunRecord,
-  { startMs, endMs }: Span,
-): number | null {
+function meanUtilisation({ series }: NodeRecord, { buckets }: RunRecord, { startMs, endMs }: Span): number | null {
   const isWithin = (i: number) => i * buckets.widthMs >= startMs && i * buckets.widthMs < endMs;
   return meanOf(series.utilisation.filter((_, i) => isWithin(i) && RUNNING_STATES.includes(series.state[i] ?? -1)));
 }

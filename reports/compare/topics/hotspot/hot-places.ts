@@ -9,7 +9,8 @@ import {
   scopeOf,
 } from '../../../../sim/record/schema.ts';
 import type { Scope } from '../../statistics/harm/slow-limits.ts';
-import { groupHotspots, type HotspotGroup, hotTimeMs, spanOfEpisodes } from './groups.ts';
+import { groupHotspots, type HotspotGroup, isHotDuring, spanOfEpisodes } from './groups.ts';
+import { patternExplainsCause } from './hot-nodes.ts';
 
 /** The hotspots of one cause, or an overload of all data nodes. */
 export interface HotPlace extends Omit<HotspotGroup, 'episodes'> {
@@ -19,12 +20,13 @@ export interface HotPlace extends Omit<HotspotGroup, 'episodes'> {
 }
 
 /**
- * What was hot in a run, the most harmful first. The requests that one symptom has at one node count for the place
- * that was hot there for longest while they were sent, and for no other.
+ * What was hot in a run, the most harmful first. The requests that one symptom has at one node count for the first
+ * place that was hot there while they were sent, and for no other.
  */
 export function findHotPlaces(record: RunRecord): HotPlace[] {
   const { overloads = [], scenario } = record;
   const places = [
+    ...groupHotspots(record).map((group) => ({ ...group, cause: withKnownKeys(group.cause, record) })),
     ...overloads.map((overload) => ({
       overload,
       cause: undefined,
@@ -35,22 +37,26 @@ export function findHotPlaces(record: RunRecord): HotPlace[] {
       ended: '',
       endsInWarmUp: overload.endMs <= scenario.warmupMs,
     })),
-    ...groupHotspots(record),
   ].map((place) => ({ ...place, harmed: 0 }));
   const measured = places.filter(({ endsInWarmUp }) => !endsInWarmUp);
   const charge = (node: string | null, count: number, span: HarmSpan) => {
-    const times = measured.map(({ episodes }) => hotTimeMs(episodes, node, span));
-    const longestMs = Math.max(...times);
-    const place = measured[times.indexOf(longestMs)];
-    if (place !== undefined && longestMs > 0) place.harmed += count;
+    const place = measured.find(({ episodes }) => isHotDuring(episodes, node, span));
+    if (place !== undefined) place.harmed += count;
   };
   for (const symptom of distinctHarm(record).flatMap(({ causes }) => causes)) {
-    if (symptom.role !== 'data') continue;
+    if (symptom.role !== 'data' || symptom.how === 'no-space') continue;
     for (const [i, { id, count }] of symptom.nodes.entries()) charge(id, count, symptom.nodeSpans?.[i] ?? symptom);
     // Only an overload is known to cover the nodes that the symptom does not list.
     charge(null, symptom.requests - sum(symptom.nodes.map(({ count }) => count)), symptom);
   }
   return places.sort((a, b) => b.harmed - a.harmed || Number(a.endsInWarmUp) - Number(b.endsInWarmUp));
+}
+
+/** A node only samples the ends of a hot range. The key map has those that the answer gives. */
+function withKnownKeys(cause: HotPlace['cause'], { keyMap }: RunRecord): HotPlace['cause'] {
+  if (cause?.kind !== 'range') return cause;
+  const { firstKey, lastKey } = keyMap?.patterns.find((each) => patternExplainsCause(each, cause)) ?? cause;
+  return { ...cause, firstKey, lastKey };
 }
 
 /** Without a written limit, a record does not say where requests were slow. */
