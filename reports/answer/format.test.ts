@@ -3,6 +3,7 @@ import {
   formatBytes,
   formatMs,
   formatNumber,
+  formatSome,
   formatValue,
   inSentence,
   shorten,
@@ -57,4 +58,8 @@ describe('format', () => {
     expect(inSentence('Get, p99')).toBe('get p99');
     expect(inSentence('SLO')).toBe('SLO');
   });
+});
+
+it.each([2, 3, 4])('counts the rest of a list of at most %i', (most) => {
+  expect(formatSome([...'abcde'], most)).toBe('a and 4 more');
 });

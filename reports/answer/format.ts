@@ -66,9 +66,8 @@ export function formatList(items: readonly string[], word = 'and'): string {
 
 /** Formats a list as prose, and cuts a long list short: `a, b, c and 12 more`. */
 export function formatSome(items: readonly string[], most = 8): string {
-  return items.length <= most
-    ? formatList(items)
-    : formatList([...items.slice(0, most - 3), `${items.length - most + 3} more`]);
+  const named = Math.max(1, most - 3);
+  return formatList(items.length <= most ? items : [...items.slice(0, named), `${items.length - named} more`]);
 }
 
 /** Names that plain text would take for a part of the sentence: "use none", "with one it is 5 ms". */

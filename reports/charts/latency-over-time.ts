@@ -93,7 +93,7 @@ export const latencyOverTime: Chart = {
 };
 
 function describeQuantiles(p50Ms: number | null | undefined, p99Ms: number | null | undefined): string {
-  return p50Ms == null || p99Ms == null ? 'no sample' : `p50 ${formatMs(p50Ms)}, p99 ${formatMs(p99Ms)}`;
+  return p50Ms == null || p99Ms == null ? 'no sample' : `now: p50 ${formatMs(p50Ms)}, p99 ${formatMs(p99Ms)}`;
 }
 
 /** The names of the scorecard figures that summarise the p50 and p99 lines of an operation. */

@@ -136,8 +136,8 @@ function timeTicks(endMs: number, widthPx: number): number[] {
 }
 
 /**
- * The faults and phases of all films, with labels. One that not all films share names its variant. Labels that would
- * overlap are left out.
+ * The faults and phases of all films, with labels. One that not all films share names its variant. A label that would
+ * overlap moves right by up to its own length, or else is left out.
  */
 function labelledBands(films: readonly Film[], subject: Subject, widthPx: number) {
   const clips = films.map((film) => clipOf(film, subject));
@@ -158,8 +158,9 @@ function labelledBands(films: readonly Film[], subject: Subject, widthPx: number
     .sort((a, b) => a.startMs - b.startMs)
     .map((band) => {
       const lengthMs = ((band.label.length + 1) * CHARACTER_PX * endMs) / widthPx;
-      const labelMs = Math.max(0, Math.min(band.startMs, endMs - lengthMs));
-      if (labelMs < freeMs) return { ...band, labelMs, label: '' };
+      const labelMs = Math.max(freeMs, Math.min(band.startMs, endMs - lengthMs));
+      if (freeMs > Math.max(0, Math.min(band.startMs + lengthMs, endMs - lengthMs)))
+        return { ...band, labelMs, label: '' };
       freeMs = labelMs + lengthMs;
       return { ...band, labelMs };
     });

@@ -3,7 +3,7 @@ import { line } from '../../answer/lines.ts';
 import { type Answer, describeExclusion, VERDICT_STEPS } from '../../compare/answer.ts';
 import { defineTimeLost } from '../../compare/statistics/harm/limit-words.ts';
 import { type Html, html } from '../html.ts';
-import { rowHeading, scrollingTable, tableCell, tableRow, textHeadings } from './table.ts';
+import { labelledCell, rowHeading, scrollingTable, tableRow, textHeadings } from './table.ts';
 
 const STEP_NAMES = {
   requirements: 'Requirements',
@@ -23,14 +23,14 @@ export function ruledOutSection({ card, comparison: { sweep }, decision: { ruled
       .map((each) =>
         tableRow(
           rowHeading(shorten(each.variant)),
-          tableCell(`${i + 1}.\u00a0${STEP_NAMES[step]}`, 'text'),
-          tableCell(line('result', describeExclusion(each, card)).text, 'text'),
+          labelledCell('Step', `${i + 1}.\u00a0${STEP_NAMES[step]}`, 'text'),
+          labelledCell('Reason', line('result', describeExclusion(each, card)).text, 'long'),
         ),
       ),
   );
   const { waiting, names } = card.harm;
   const meaning = waiting && ruledOut.some(({ figure }) => figure === names.time) && defineTimeLost(waiting);
   return html`<h2>Why not the others?</h2>
-${scrollingTable('Variants that are ruled out', textHeadings('Variant', 'Step', 'Reason'), rows)}
+${scrollingTable('Variants that are ruled out', textHeadings('Variant', 'Step', 'Reason'), rows, 'tiles')}
 ${meaning && html`<p class="key">${capitalised(meaning)}.</p>`}`;
 }
