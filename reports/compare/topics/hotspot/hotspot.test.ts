@@ -126,7 +126,7 @@ it('finds nothing in a popular key that makes no node hot, or in an older record
 
 it('says what is in a cell of the heatmap', () => {
   const [text] = heatGrids(compared({ none: HOT }).records).map((grid) => describeHeatCell(grid, 0, 1));
-  expect(text).toMatch(/^osd.0 under none, .*: 80 % busy, 800 requests\nPartitions: 7 \(75 %\)\nKeys: logo.png \(75 %/);
+  expect(text).toMatch(/^osd.0 under none, .*: 800 requests\nPartitions: 7 \(75 %\)\nKeys: logo.png \(75 %/);
 });
 
 it('opens with the key if no variant wins', () => {

@@ -2,7 +2,6 @@ import { lastOf } from '../../../collections.ts';
 import type { Span } from '../../../record/moves/spans.ts';
 import { roundTime } from '../../../record/round.ts';
 import type { LongRunRecord } from '../../../record/schema.ts';
-import type { Redundancy } from './redundancy.ts';
 
 const MAX_POINTS = 200;
 
@@ -33,7 +32,7 @@ export class History {
   note(
     atMs: number,
     writtenBytes: number,
-    redundancy: Pick<Redundancy, 'underReplicated' | 'unavailable' | 'lost'>,
+    redundancy: Record<'underReplicated' | 'unavailable' | 'lost', { readonly partitions: ReadonlySet<number> }>,
   ): void {
     const underReplicated = redundancy.underReplicated.partitions.size;
     const unavailable = redundancy.unavailable.partitions.size;
