@@ -24,6 +24,9 @@ function partsWith(change: (record: RunRecord) => Partial<RunRecord>, options: S
 it('gives picture and charts the same steps among many nodes, and names the clock of older records', () => {
   const { film, page, choice } = partsWith(() => ({}), { dataNodes: 120, seeds: 1, buckets: 100 });
   expect(film?.frameMs).toBe(page.time.width * page.time.msPerUnit);
+  const busy = film?.nodes[0]?.busyPercent ?? [];
+  expect(busy.filter((_, frame) => frame % 2 === 1)).toEqual(busy.filter((_, frame) => frame % 2 === 0));
+  expect(busy.at(-1)).toBeGreaterThan(0);
   expect(film?.clients.p99Ms).toEqual(page.variants[0]?.operations[choice.operation]?.p99);
   expect(latencyOverTime.legend?.(page, choice)[0]).toContain('p99, by the time of the answer');
 });

@@ -157,7 +157,7 @@ function labelledBands(films: readonly Film[], subject: Subject, widthPx: number
   return all
     .sort((a, b) => a.startMs - b.startMs)
     .map((band) => {
-      const lengthMs = ((band.label.length + 1) * CHARACTER_PX * endMs) / widthPx;
+      const lengthMs = ((band.label.length + 3) * CHARACTER_PX * endMs) / widthPx;
       const labelMs = Math.max(freeMs, Math.min(band.startMs, endMs - lengthMs));
       if (freeMs > Math.max(0, Math.min(band.startMs + lengthMs, endMs - lengthMs)))
         return { ...band, labelMs, label: '' };

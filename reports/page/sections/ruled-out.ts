@@ -1,7 +1,6 @@
-import { capitalised, shorten } from '../../answer/format.ts';
+import { shorten } from '../../answer/format.ts';
 import { line } from '../../answer/lines.ts';
 import { type Answer, describeExclusion, VERDICT_STEPS } from '../../compare/answer.ts';
-import { defineTimeLost } from '../../compare/statistics/harm/limit-words.ts';
 import { type Html, html } from '../html.ts';
 import { labelledCell, rowHeading, scrollingTable, tableRow, textHeadings } from './table.ts';
 
@@ -28,9 +27,6 @@ export function ruledOutSection({ card, comparison: { sweep }, decision: { ruled
         ),
       ),
   );
-  const { waiting, names } = card.harm;
-  const meaning = waiting && ruledOut.some(({ figure }) => figure === names.time) && defineTimeLost(waiting);
   return html`<h2>Why not the others?</h2>
-${scrollingTable('Variants that are ruled out', textHeadings('Variant', 'Step', 'Reason'), rows, 'tiles')}
-${meaning && html`<p class="key">${capitalised(meaning)}.</p>`}`;
+${scrollingTable('Variants that are ruled out', textHeadings('Variant', 'Step', 'Reason'), rows, 'tiles')}`;
 }
