@@ -37,7 +37,7 @@ export function describeCause({ kind, firstKey = '', lastKey = '', tenant }: Hot
     tenant: whose,
     data: 'too much data for the disk’s speed',
     'new-data': 'new data',
-    'slow-device': 'a slow disk or CPU',
+    'slow-device': 'serving slowly',
     'cold-cache': 'a cold cache',
     repair: 'copies for repair or rebalancing',
     compaction: 'compaction, which frees the space of moved or deleted data',

@@ -43,7 +43,7 @@ describe('a long run on an imported cluster', () => {
     expect(ratio(run.timeToFullRedundancyMs.value, run.bytesMoved.value, 4 * RATE)).toBeCloseTo(1, 2);
     expect(run.bounds[0]).toMatchObject({ by: 'perNode', where: 'osd.0', places: 1 });
     expect(Math.max(...run.course.map(({ leftBytes }) => leftBytes))).toBe(run.bytesMoved.value);
-    expect(run.course.at(-1)).toEqual({ atMs: run.endMs, leftBytes: 0, underReplicated: 0 });
+    expect(run.course.at(-1)).toEqual({ atMs: run.endMs, leftBytes: 0, underReplicated: 0, unavailable: 0, lost: 0 });
   });
 
   it('moves nothing for an empty disk that is lost, and all of a full one', async () => {

@@ -18,5 +18,6 @@ export function defineTimeLost({ limits }: Waiting): string {
     first && limits.every(({ ms }) => ms === first.ms)
       ? formatMs(first.ms)
       : formatSome(limits.map(({ load, op, ms }) => `${formatMs(ms)} for ${`${shorten(load, 20)} ${op}s`.trim()}`));
-  return `time lost is ${first ? `all waiting beyond ${beyond}, plus ` : ''}${formatMs(LOST_REQUEST_MS)} for each lost request`;
+  const waits = first ? `all waiting beyond ${beyond}, plus ` : '';
+  return `time lost is ${waits}${formatMs(LOST_REQUEST_MS)} for each lost request`;
 }
