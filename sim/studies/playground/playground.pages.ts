@@ -121,7 +121,7 @@ describe.skipIf(!HAS_CHROMIUM)('the playground', () => {
     const guessed = Number(await page.inputValue('[name="duration"]'));
     await fingerprintsOn(page);
     expect(Number(await page.inputValue('[name="duration"]'))).toBeGreaterThan(guessed);
-    expect(await page.innerText('.moving')).toMatch(/\d+ degraded, .*moving/);
+    expect(await page.innerText('.moving')).toMatch(/\d+ under-replicated, .*moving/);
     expect(await page.locator('.arc').count()).toBeGreaterThan(0);
     expect(await page.innerText('#figures')).toContain('Time to repair');
     await page.getByLabel('Moment').press('End');
