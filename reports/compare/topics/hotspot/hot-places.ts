@@ -55,7 +55,8 @@ export function findHotPlaces(record: RunRecord): HotPlace[] {
 /** A node only samples the ends of a hot range. The key map has those that the answer gives. */
 function withKnownKeys(cause: HotPlace['cause'], { keyMap }: RunRecord): HotPlace['cause'] {
   if (cause?.kind !== 'range') return cause;
-  const { firstKey, lastKey } = keyMap?.patterns.find((each) => patternExplainsCause(each, cause)) ?? cause;
+  const range = keyMap?.patterns.find((each) => each.kind === 'range' && patternExplainsCause(each, cause));
+  const { firstKey, lastKey } = range ?? cause;
   return { ...cause, firstKey, lastKey };
 }
 
