@@ -20,7 +20,9 @@ enter_copy_of_checkout() {
   mkdir "$copy/source" && cd "$checkout" || exit 1
   git ls-files -zco --exclude-standard | while read -rd '' file; do [ ! -e "$file" ] || printf '%s\0' "$file"; done |
     tar cf - --null -T - | tar xf - -C "$copy/source"
-  cd "$copy/source" && cp -RP "$checkout/node_modules/." node_modules || stop 'copying the checkout'
+  # The other hidden folders are caches, which tests may be writing meanwhile.
+  cd "$copy/source" && mkdir node_modules &&
+    cp -RP "$checkout"/node_modules/{*,.bin,.package-lock.json} node_modules || stop 'copying the checkout'
 }
 
 # Copies the release's project and these other folders, puts the package into the project, and enters it.
