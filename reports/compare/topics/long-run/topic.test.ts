@@ -152,6 +152,22 @@ describe('the answer of a long run', () => {
     expect(describeOutcome(mixed)).toContain('1.2 TB move (900 GB for repair) and');
   });
 
+  it('gives the lasting availability as a mean over the seeds, like the worst beside it', () => {
+    const { comparison } = comparing({ getP99Ms: { a: [1, 1] } });
+    const records = [0.7, 0.9].map((value, i) => ({
+      ...healed,
+      seed: i + 1,
+      figures: {
+        ...healed.figures,
+        availability: { label: 'Whole', value: 0.95, unit: 'fraction', better: 'higher' } as const,
+        worstAvailability: { label: 'Worst', value, unit: 'fraction', better: 'higher' } as const,
+      },
+      longRun: { ...healed.longRun, servedMs: 1_000, availabilityAfter: { availability: value } },
+    }));
+    const [said] = JSON.stringify(answerComparison({ comparison, records })).match(/\d+ % at its worst[^"]*/) ?? [];
+    expect(said).toContain('80 % at its worst; it stays at 80 % for good');
+  });
+
   it('names the limit where it does not fit', () => {
     const { obstacle } = stuck.longRun;
     expect(describeOutcome(stuck)).toBe('With host store4 (2 disks) drained, it does not fit: 2.4 TB moved, 4 TB left');
