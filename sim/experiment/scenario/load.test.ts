@@ -86,7 +86,7 @@ describe('loadScenario', () => {
 
   it.each([
     ['traffic.rate=-5', 'traffic.rate: found -5; accepted: a number above 0'],
-    ['traffic.rat=5', '--set: traffic: unknown field rat; write `--set traffic.rate=5`'],
+    ['traffic.ratte=5', '--set: traffic: unknown field ratte; write `--set traffic.rate=5`'],
     ['cluster.dta.count=5', '--set: cluster: unknown field dta; write `--set cluster.data.count=5`'],
     ['duration=never', "duration: found \"never\"; accepted: ms from 0, or a text such as '250ms', '60s', '5m', '2h'"],
     ['cluster.metadata.count=2', 'cluster.metadata.count: found 2; accepted: 1, 3 or 5'],

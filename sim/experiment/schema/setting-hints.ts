@@ -2015,6 +2015,7 @@ type Popularity = {
   /** skew: the key of rank r is read in proportion to 1 / r^exponent */
   exponent?: number;
 } | {
+  /** all keys are equally popular */
   kind?: "uniform";
 } | {
   kind?: "hot-set";
@@ -2027,6 +2028,7 @@ type Popularity = {
   /** skew: the key of rank r is read in proportion to 1 / r^exponent @default 0.99 */
   exponent?: number;
 } | {
+  /** every key in turn, as a backup reads them, so that no key is hot */
   kind?: "scan";
 } | {
   kind?: "scrambled-zipf";
@@ -2140,6 +2142,7 @@ type Mix = {
 };
 
 type Phases = Array<{
+  /** the rate changes at once, for all keys */
   kind?: "step";
   /** start of the phase */
   at?: Duration;
@@ -2160,6 +2163,7 @@ type Phases = Array<{
   /** the new rate in requests per second, in place of rateFactor */
   rate?: number;
 } | {
+  /** the rate rises and falls again, and one key may get a share of the requests */
   kind?: "flash-crowd";
   /** start of the phase */
   at?: Duration;
@@ -2182,6 +2186,7 @@ type Phases = Array<{
   /** the new rate in requests per second, in place of rateFactor */
   rate?: number;
 } | {
+  /** one key gets a share of the requests, and the rate stays */
   kind?: "hot-key";
   /** start of the phase */
   at?: Duration;

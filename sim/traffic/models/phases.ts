@@ -61,9 +61,8 @@ const hotKey = strict({
   moveEvery: positiveDuration.optional().describe('after this time another key becomes the hot one'),
 });
 
-/** The rate changes at once, temporarily or permanently. */
 const stepSchema = strict({
-  kind: z.literal('step'),
+  kind: z.literal('step').describe('the rate changes at once, for all keys'),
   at: duration.describe('start of the phase'),
   duration: duration.optional().describe('length of the phase; by default to the end'),
   ...level,
@@ -77,12 +76,10 @@ const rampSchema = strict({
   ...level,
 }).refine(hasOneLevel, oneLevel);
 
-/**
- * Many clients want one object: the rate rises, and a share of all requests is for one key. `rise` and
- * `fall` are the slopes at both ends of `duration`.
- */
 const flashCrowdSchema = strict({
-  kind: z.literal('flash-crowd'),
+  kind: z
+    .literal('flash-crowd')
+    .describe('the rate rises and falls again, and one key may get a share of the requests'),
   at: duration.describe('start of the phase'),
   duration: duration.describe('length of the phase, with rise and fall'),
   rise: duration.optional().describe('time in which the rate rises; at once by default'),
@@ -96,9 +93,8 @@ const flashCrowdSchema = strict({
     message: 'rise and fall take longer than duration; accepted: at most duration together',
   });
 
-/** One key gets a share of the requests, temporarily or permanently; the rate stays. */
 const hotKeySchema = strict({
-  kind: z.literal('hot-key'),
+  kind: z.literal('hot-key').describe('one key gets a share of the requests, and the rate stays'),
   at: duration.describe('start of the phase'),
   duration: duration.optional().describe('length of the phase; by default to the end'),
   ...hotKey.shape,

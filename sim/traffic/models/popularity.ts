@@ -25,8 +25,7 @@ const zipfSchema = strict({
   exponent: notNegative.describe('skew: the key of rank r is read in proportion to 1 / r^exponent'),
 });
 
-/** All keys are equally popular. */
-const uniformSchema = strict({ kind: z.literal('uniform') });
+const uniformSchema = strict({ kind: z.literal('uniform').describe('all keys are equally popular') });
 
 /**
  * A few keys get most requests, evenly; the others get the rest, evenly. The defaults are those of YCSB's `hotspot`.
@@ -48,8 +47,10 @@ const latestSchema = strict({
   exponent: notNegative.default(0.99).describe('skew: the key of rank r is read in proportion to 1 / r^exponent'),
 });
 
-/** Every key in turn, over and over, as a backup or an index run reads them: the worst case for a cache. */
-const scanSchema = strict({ kind: z.literal('scan') });
+/** The worst case for a cache. */
+const scanSchema = strict({
+  kind: z.literal('scan').describe('every key in turn, as a backup reads them, so that no key is hot'),
+});
 
 /**
  * YCSB's `zipfian`: Zipf over ten thousand million items, which are hashed onto the keys. So the hottest key gets

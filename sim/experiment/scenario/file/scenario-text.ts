@@ -1,4 +1,5 @@
 import {
+  type Alias,
   type Document,
   isAlias,
   isMap,
@@ -13,13 +14,15 @@ import {
 } from 'yaml';
 import { InputError } from '../../../input/input-error.ts';
 import { readText } from '../../../input/text.ts';
-import { UserError } from '../../user-error.ts';
+import { messageOf, UserError } from '../../user-error.ts';
+import { resolveAliases } from './aliases.ts';
 import { checkNesting, MAX_NESTING, nestedTooDeeply } from './limits.ts';
 
 /** A YAML or JSON scenario, with the source position of each value. */
 export class ScenarioText {
   readonly raw: unknown;
   readonly #document: Document;
+  readonly #aliases: ReadonlyMap<Alias, Node>;
   readonly #lines = new LineCounter();
 
   /** Reads a file in any encoding. @throws UserError if it is unreadable, no text, or malformed. */
@@ -40,12 +43,13 @@ export class ScenarioText {
       throw new UserError(errors.map(({ message, pos: [at] }) => `${file}${this.placeAt(at)}: ${message}`).join('\n'));
     // `$schema` is only for editors.
     if (isMap(this.#document.contents)) this.#document.delete('$schema');
+    this.#aliases = resolveAliases(this.#document.contents, ({ range }, problem) => {
+      throw new UserError(`${file}${this.placeAt(range?.[0] ?? 0)}: ${problem}`);
+    });
     try {
-      this.raw = this.#document.toJS();
+      this.raw = this.#document.toJS({ maxAliasCount: -1 });
     } catch (error) {
-      // The YAML library throws a ReferenceError for an alias without an anchor.
-      if (error instanceof ReferenceError) throw new UserError(`${file}: ${error.message}`);
-      throw error;
+      throw new UserError(`${file}: ${messageOf(error)}`);
     }
     // The depth is checked again, because YAML aliases can nest deeper than the text does.
     checkNesting(file, this.raw);
@@ -107,7 +111,7 @@ export class ScenarioText {
   }
 
   #resolved(node: unknown): unknown {
-    return isAlias(node) ? node.resolve(this.#document) : node;
+    return isAlias(node) ? this.#aliases.get(node) : node;
   }
 }
 

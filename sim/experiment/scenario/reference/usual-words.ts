@@ -8,8 +8,11 @@ export interface UsualWord {
   /** evenkeel's names. For a setting, the end of its path. */
   readonly means: readonly string[];
   readonly remark?: string;
-  /** Set if the settings are only related, so that a value does not carry over. */
-  readonly isLoose?: true;
+  /**
+   * Absent only if the meaning is the same. What is `similar` is offered as a candidate, since it may change the
+   * question. To settings that are only `related`, the value does not carry over.
+   */
+  readonly relation?: 'similar' | 'related';
   /** What a fault needs in order to mean this. */
   readonly fields?: object;
 }
@@ -18,38 +21,42 @@ export interface UsualWord {
 export const FIELD_WORDS: readonly UsualWord[] = [
   { words: 'start, begin, from, time, when, after', means: ['at'] },
   { words: 'for, length, runtime, time', means: ['duration'] },
-  { words: 'node, host, server, zone, on, who', means: ['target'] },
+  { words: 'node, host, server, on, who', means: ['target'] },
+  { words: 'zone', means: ['target'], relation: 'similar' },
   { words: 'downtime, down for, restart time', means: ['downMs'] },
-  { words: 'slowdown, multiplier, times, by', means: ['factor', 'rateFactor'] },
+  { words: 'slowdown, multiplier, by', means: ['factor', 'rateFactor'] },
+  { words: 'times', means: ['factor', 'rateFactor'], relation: 'similar' },
   { words: 'factor', means: ['rateFactor'] },
   { words: 'delay, latency', means: ['byMs'] },
-  { words: 'probability, percent, percentage, fraction, share, ratio, loss', means: ['share', 'rate'] },
+  { words: 'probability, fraction, share, ratio, loss', means: ['share', 'faults.rate'] },
+  { words: 'percent, percentage', means: ['share', 'faults.rate'], relation: 'similar' },
   { words: 'bandwidth, throughput, speed', means: ['bytesPerS', 'bandwidthPerS'] },
   { words: 'interval, period', means: ['everyMs'] },
   { words: 'read', means: ['get'] },
   { words: 'write', means: ['put'] },
   { words: 'alpha, skew, theta', means: ['exponent'] },
-  { words: 'size', means: ['capacity', 'bytes', 'count'] },
+  { words: 'size', means: ['capacity', 'bytes'] },
+  { words: 'size', means: ['count'], relation: 'similar' },
   { words: 'replica, member, instance, node', means: ['metadata.count', 'gateways.count'] },
-  { words: 'latency', means: ['seek'] },
+  { words: 'latency', means: ['seek'], relation: 'similar' },
   { words: 'median', means: ['medianBytes'] },
   { words: 'percentile', means: ['quantile'] },
   { words: 'description, title', means: ['question'] },
   { words: 'override', means: ['set'] },
   { words: 'vnodes, tokens', means: ['virtualNodes'] },
-  { words: 'until, end, stop, recover', means: ['at'], remark: 'an end is given as a duration', isLoose: true },
+  { words: 'until, end, stop, recover', means: ['at'], remark: 'an end is given as a duration', relation: 'related' },
   {
     words: 'read, write, get, put',
     means: ['mix'],
     remark: 'the shares of operations are a mix, such as `mix: { get: 90%, put: 10% }`',
-    isLoose: true,
+    relation: 'related',
   },
-  { words: 'count', means: ['target'], remark: 'the target names the nodes', isLoose: true },
+  { words: 'count', means: ['target'], remark: 'the target names the nodes', relation: 'related' },
   {
     words: 'batch, parallel, concurrency, max unavailable',
     means: ['target'],
     remark: 'one entry cannot express that: split the targets over several entries with the same times',
-    isLoose: true,
+    relation: 'related',
   },
 ];
 
@@ -59,18 +66,22 @@ export const SETTING_WORDS: readonly UsualWord[] = [
   { words: 'failure, event, chaos, timeline', means: ['faults'] },
   { words: 'workload, load', means: ['traffic'] },
   { words: 'tenant', means: ['traffic.loads'] },
-  { words: 'run, repeat, repetition, trial, iteration', means: ['seeds'] },
-  { words: 'metric', means: ['answeredBy'] },
+  { words: 'run, repeat, repetition, trial', means: ['seeds'] },
+  { words: 'iteration', means: ['seeds'], relation: 'similar' },
+  { words: 'metric', means: ['answeredBy'], relation: 'similar' },
   { words: 'node, server, osd, machine', means: ['cluster.data.count'] },
-  { words: 'spare', means: ['cluster.data.standby'] },
-  { words: 'az, availability zone, datacenter', means: ['cluster.zones'] },
+  { words: 'spare', means: ['cluster.data.standby'], relation: 'similar' },
+  { words: 'az, availability zone', means: ['cluster.zones'] },
+  { words: 'datacenter', means: ['cluster.zones'], relation: 'similar' },
   { words: 'monitor, mon', means: ['cluster.metadata.count'] },
   { words: 'replica, copy, replication factor, rf', means: ['cluster.replication'] },
-  { words: 'quorum, min size', means: ['cluster.writeQuorum'] },
+  { words: 'quorum, min size', means: ['cluster.writeQuorum'], relation: 'similar' },
   { words: 'erasure, erasure coding, ec', means: ['cluster.code'] },
-  { words: 'pg, placement group, shard', means: ['cluster.partitions'] },
+  { words: 'pg, placement group', means: ['cluster.partitions'] },
+  { words: 'shard', means: ['cluster.partitions'], relation: 'similar' },
   { words: 'lb, load balancer|balancing', means: ['cluster.balancer'] },
-  { words: 'rps, qps, tps, request, ops', means: ['rate'] },
+  { words: 'rps, qps, tps', means: ['rate'] },
+  { words: 'request, ops', means: ['rate'], relation: 'similar' },
   { words: 'object', means: ['keys.count'] },
   { words: 'object|value|payload size', means: ['sizes'] },
   { words: 'distribution, access pattern', means: ['keys.popularity'] },
@@ -78,24 +89,34 @@ export const SETTING_WORDS: readonly UsualWord[] = [
     words: 'cache, cache size, read cache',
     means: ['cluster.data.cacheBytes', 'cluster.client.cacheBytes'],
     remark: 'gateways have no cache',
+    relation: 'similar',
   },
-  { words: 'timeout', means: ['gateway.attemptTimeoutMs', 'client.deadlineMs'] },
-  { words: 'retry', means: ['gateway.maxAttempts', 'client.maxAttempts'], remark: 'the first attempt counts too' },
+  { words: 'timeout', means: ['gateway.attemptTimeoutMs', 'client.deadlineMs'], relation: 'similar' },
+  {
+    words: 'retry',
+    means: ['gateway.maxAttempts', 'client.maxAttempts'],
+    remark: 'the first attempt counts too',
+    relation: 'similar',
+  },
   { words: 'speculative retry, backup request', means: ['cluster.client.hedge'] },
   { words: 'outlier detection', means: ['gateway.outlierEjection'] },
-  { words: 'maxconn', means: ['backendLimits.maxRequests'] },
+  { words: 'maxconn', means: ['backendLimits.maxRequests'], relation: 'similar' },
   {
     words:
       'throttle, repair|recovery|rebuild|backfill|rebalance|rebalancer|migration throttle|bandwidth|rate|speed|limit',
     means: ['transfers.bytesPerSecond'],
+    relation: 'similar',
   },
   {
     words: 'max backfills, repair|recovery|rebuild|backfill|rebalance|rebalancer|migration concurrency|parallelism',
     means: ['transfers.perNode'],
+    relation: 'similar',
   },
+  { words: 'down out interval', means: ['metadata.replaceAfterMs'] },
   {
-    words: 'down out interval, repair|recovery|rebuild|backfill|rebalance|rebalancer|migration delay|after',
+    words: 'repair|recovery|rebuild|backfill|rebalance|rebalancer|migration delay|after',
     means: ['metadata.replaceAfterMs'],
+    relation: 'similar',
   },
   { words: 'heartbeat interval', means: ['metadata.heartbeatMs'] },
   { words: 'heartbeat grace|timeout, failure detection', means: ['metadata.downAfterMs'] },
@@ -103,66 +124,83 @@ export const SETTING_WORDS: readonly UsualWord[] = [
     words: 'noout, norecover, nobackfill, norebalance',
     means: ['metadata.replaceAfterMs'],
     remark: 'to hold repairs and moves, add the fault { kind: pause-moves, at: 0, duration: 20s }',
-    isLoose: true,
+    relation: 'related',
   },
   {
     words: 'rate limit|limiter|limiting, quota, qos',
     means: ['rate', 'gateway.maxInFlightPerClient'],
     remark: 'evenkeel cannot express a rate limiter: lower the rate of the load, or limit its open requests',
-    isLoose: true,
+    relation: 'related',
   },
   {
     words: 'read quorum, consistency',
     means: ['cluster.writeQuorum', 'cluster.client.staleWithin'],
     remark: 'evenkeel cannot express a read quorum: a read asks metadata, then one replica',
-    isLoose: true,
+    relation: 'related',
   },
-  { words: 'election timeout', means: ['raft.electionTicks', 'raft.tickMs'], isLoose: true },
-  { words: 'read|write ratio|share|percent', means: ['mix'], isLoose: true },
+  { words: 'election timeout', means: ['raft.electionTicks', 'raft.tickMs'], relation: 'related' },
+  { words: 'read|write ratio|share|percent', means: ['mix'], relation: 'related' },
   {
     words: 'ssd, nvme, hdd, disk type, iops',
     means: ['data.disk.kind', 'data.disk.seek', 'data.disk.bandwidthPerS', 'data.disk.queueDepth'],
-    isLoose: true,
+    relation: 'related',
   },
 ];
 
 /** Words for algorithms, and for kinds of faults, phases and distributions. */
 export const CHOICE_WORDS: readonly UsualWord[] = [
-  { words: 'least connections|conn|requests|loaded|busy, leastconn', means: ['least-outstanding'] },
+  { words: 'least connections|conn|requests, leastconn', means: ['least-outstanding'] },
+  { words: 'least loaded|busy', means: ['least-outstanding'], relation: 'similar' },
   { words: 'consistent hash, hash ring, chash', means: ['ring-hash', 'ring'] },
   { words: 'p2c, two choices', means: ['power-of-two'] },
   { words: 'rr', means: ['round-robin'] },
   { words: 'wrr, weighted round robin', means: ['smooth-weighted-round-robin'] },
-  { words: 'least latency, least response time, fastest', means: ['least-time', 'peak-ewma'] },
+  { words: 'least latency, least response time, fastest', means: ['least-time', 'peak-ewma'], relation: 'similar' },
   { words: 'hrw, highest random weight', means: ['rendezvous'] },
-  { words: 'locality, local, nearest', means: ['zone-aware'] },
+  { words: 'locality, local, nearest', means: ['zone-aware'], relation: 'similar' },
   { words: 'straw2', means: ['crush'] },
   { words: 'upmap', means: ['greedy-exceptions'] },
   { words: 'off, disabled', means: ['none'] },
   {
-    words: 'outage, power loss|failure, blackout, failure, fail, loss, down, dead',
+    words: 'outage, power loss|failure, blackout, failure, fail, down, dead',
     means: ['crash'],
     fields: { mode: 'machine' },
   },
-  { words: 'kill, stop, restart, reboot', means: ['crash'], remark: 'without a duration the node stays down' },
-  { words: 'disk failure|loss', means: ['wipe-disk'] },
-  { words: 'network partition|outage|failure, split brain, netsplit', means: ['isolate', 'partition'] },
-  { words: 'latency, slow network, lag, jitter', means: ['delay'] },
+  { words: 'loss', means: ['crash'], fields: { mode: 'machine' }, relation: 'similar' },
+  { words: 'kill', means: ['crash'], remark: 'without a duration the node stays down' },
+  {
+    words: 'stop, restart, reboot',
+    means: ['crash'],
+    remark: 'without a duration the node stays down',
+    relation: 'similar',
+  },
+  { words: 'disk failure|loss', means: ['wipe-disk'], relation: 'similar' },
+  {
+    words: 'network partition|outage|failure, split brain, netsplit',
+    means: ['isolate', 'partition'],
+    relation: 'similar',
+  },
+  { words: 'latency, lag', means: ['delay'] },
+  { words: 'slow network, jitter', means: ['delay'], relation: 'similar' },
   {
     words: 'gray, gray failure, slow, degrade, degraded, straggler, brownout',
-    means: ['slow-disk', 'packet-loss', 'fast-errors'],
+    means: ['slow-disk', 'slow-cpu', 'packet-loss', 'fast-errors'],
+    relation: 'similar',
   },
   { words: 'freeze, hang, gc pause', means: ['pause'] },
-  { words: 'upgrade, rolling upgrade|update, deploy', means: ['rolling-restart'] },
+  { words: 'rolling upgrade|update', means: ['rolling-restart'] },
+  { words: 'upgrade, deploy', means: ['rolling-restart'], relation: 'similar' },
   { words: 'expand, expansion, join, scale out|up, grow', means: ['add-nodes'] },
-  { words: 'decommission, remove, scale in|down', means: ['drain'] },
-  { words: 'noout, norecover', means: ['pause-moves'], fields: { what: 'repair' } },
+  { words: 'decommission, scale in|down', means: ['drain'] },
+  { words: 'remove', means: ['drain'], relation: 'similar' },
+  { words: 'noout, norecover', means: ['pause-moves'], fields: { what: 'repair' }, relation: 'similar' },
   { words: 'norebalance', means: ['pause-moves'], fields: { what: 'rebalance' } },
-  { words: 'clock skew', means: ['clock-jump'] },
-  { words: 'corruption', means: ['bit-rot'] },
-  { words: 'viral, hotspot, hot object', means: ['hot-key'] },
-  { words: 'spike, surge, burst', means: ['step'] },
-  { words: 'sequential', means: ['scan'] },
+  { words: 'clock skew', means: ['clock-jump', 'clock-drift'], relation: 'similar' },
+  { words: 'corruption', means: ['bit-rot', 'corrupt-messages'], relation: 'similar' },
+  { words: 'hot object', means: ['hot-key'] },
+  { words: 'viral, hotspot', means: ['hot-key'], relation: 'similar' },
+  { words: 'spike, surge, burst', means: ['step', 'flash-crowd'], relation: 'similar' },
+  { words: 'sequential', means: ['scan'], relation: 'similar' },
   { words: 'zipfian', means: ['zipf'] },
   { words: 'random', means: ['uniform'] },
 ];
@@ -189,9 +227,9 @@ export function usualWordsFor(name: string, entries: readonly UsualWord[]): Word
   return usualWordsIn(name, entries).filter(({ rest }) => rest.length === 0);
 }
 
-/** Whether a path ends in these steps. */
+/** Whether a path ends in these steps. Positions in lists do not count. */
 export function endsIn(path: string, end: string): boolean {
-  return `.${path}`.endsWith(`.${end}`);
+  return `.${path}`.replace(/\.\d+(?=\.)/g, '').endsWith(`.${end}`);
 }
 
 const splitPhrases = new WeakMap<UsualWord, readonly string[][]>();

@@ -18,6 +18,9 @@ const SPELLINGS = new Map([
 /** Words that begin with so many equal letters are related, as replica and replication are. */
 const STEM_LETTERS = 6;
 
+const USUAL_OFFERS = 3;
+const MAX_OFFERS = 6;
+
 export function wordsOf(name: string): string[] {
   const spaced = name.replace(/([a-z\d])([A-Z])/g, '$1 $2').toLowerCase();
   return (spaced.match(/[a-z\d]+/g) ?? [])
@@ -30,12 +33,18 @@ export function hasAll(words: readonly string[], wanted: readonly string[]): boo
   return wanted.length > 0 && wanted.every((word) => words.includes(word));
 }
 
+/** Whether two names differ only in case and separators. */
+export function isSameSpelling(a: string, b: string): boolean {
+  const letters = (name: string) => name.toLowerCase().replace(/[-_ ]/g, '');
+  return letters(a) === letters(b);
+}
+
 export function isSameName(a: string, b: string): boolean {
   const spellings = (name: string) => [wordsOf(name).join(''), wordsOf(name).sort().join('')];
   return a === b || spellings(a).some((spelling) => spelling !== '' && spellings(b).includes(spelling));
 }
 
-/** The item whose name `found` misspells: by swapped letters, or by one wrong letter in five. */
+/** The items whose names `found` misspells: by swapped letters, or by one wrong letter in five. */
 export function misspelt<T>(found: string, items: readonly T[], nameOf: (item: T) => string): T[] {
   const letters = (name: string) => [...name].sort().join('');
   const slips = (item: T) => {
@@ -43,27 +52,28 @@ export function misspelt<T>(found: string, items: readonly T[], nameOf: (item: T
     return edits === 2 && letters(found) === letters(nameOf(item)) ? 1 : edits;
   };
   const maxSlips = found.length < 3 ? 0 : Math.max(1, found.length / 5);
-  return items
-    .filter((item) => slips(item) <= maxSlips)
-    .sort((a, b) => slips(a) - slips(b))
-    .slice(0, 1);
+  const fewest = Math.min(maxSlips, ...items.map(slips));
+  return items.filter((item) => slips(item) <= fewest);
 }
 
 /**
- * The items that share most with a name, the best first. An item must have half of the name's words.
+ * The few items that share most with a name, the best first. An item must have half of the name's words. Items that
+ * share equally much are all offered, or none of them.
  *
  * @param textsOf - An item's texts. A word counts the more, the earlier its text comes.
  */
 export function rankedByWords<T>(name: string, items: readonly T[], textsOf: (item: T) => readonly string[]): T[] {
   const stemsOf = (text: string) => wordsOf(text).map((word) => word.slice(0, STEM_LETTERS));
   const wanted = stemsOf(name);
-  return items
+  const ranked = items
     .map((item) => {
       const texts = textsOf(item).map(stemsOf);
       const places = wanted.map((stem) => texts.findIndex((stems) => stems.includes(stem))).filter((at) => at >= 0);
       return { item, shared: places.length, score: places.reduce((sum, at) => sum + 1 + 1 / (1 + at), 0) };
     })
     .filter(({ shared }) => shared > 0 && 2 * shared >= wanted.length)
-    .sort((a, b) => b.score - a.score)
-    .map(({ item }) => item);
+    .sort((a, b) => b.score - a.score);
+  const lowest = ranked[USUAL_OFFERS - 1]?.score ?? 0;
+  const tooCommon = ranked[MAX_OFFERS]?.score ?? 0;
+  return ranked.filter(({ score }) => score >= lowest && score > tooCommon).map(({ item }) => item);
 }

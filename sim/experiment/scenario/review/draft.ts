@@ -77,10 +77,11 @@ export class Draft {
     this.#put(path, standIn);
   }
 
-  /** Removes a group whose fields have all gone elsewhere. */
+  /** Removes a group whose fields have all gone elsewhere, unless the scenario needs it. */
   prune(path: Path): void {
     const value = this.at(path);
-    if (path.length === 0 || isVariant(path) || !isObject(value) || Object.keys(value).length > 0) return;
+    const isNeeded = path[0] === 'variants' ? isVariant(path) : standInFor(path, value) !== undefined;
+    if (path.length === 0 || isNeeded || !isObject(value) || Object.keys(value).length > 0) return;
     this.#put(path, undefined);
     this.prune(path.slice(0, -1));
   }

@@ -6,14 +6,23 @@ import {
   usualWordsIn,
   type WordMatch,
 } from '../reference/usual-words.ts';
-import { hasAll, isSameName, misspelt, rankedByWords, wordsOf } from '../reference/words.ts';
+import { hasAll, isSameName, isSameSpelling, misspelt, rankedByWords, wordsOf } from '../reference/words.ts';
 import { isVariant } from './draft.ts';
 import { fits } from './forms.ts';
-import { choicesOf, dotted, isWithin, meaningOf, nameOf, type Path, type Place, sharedSteps } from './outline.ts';
+import type { Match } from './mistake.ts';
+import {
+  choicesOf,
+  dotted,
+  isWithin,
+  meaningOf,
+  nameOf,
+  type Path,
+  type Place,
+  sharedSteps,
+  valuesNamed,
+} from './outline.ts';
 
 /** Finds the setting that an unknown name stands for. */
-
-export const MAX_OFFERS = 3;
 
 /** Words that add nothing to a usual word, as in `maxRetries` or `nodeCount`. */
 const FILLERS = ['max', 'count', 'total'];
@@ -35,43 +44,65 @@ interface Found {
   readonly isNamed?: true;
 }
 
-/** The settings that the name surely means and that take the value, if any. There are several if it is ambiguous. */
-export function meantSettings(search: Search): Found | undefined {
-  const takesValue = (place: Place) => fits({ ...place, value: search.value });
-  return readingsOf(search)
-    .map((found) => ({ ...found, places: found.places.filter(takesValue).slice(0, MAX_OFFERS) }))
-    .find(({ places }) => places.length > 0);
+/** A setting that a name may stand for. */
+export interface Reading extends Place {
+  readonly match: Match;
+  readonly remark?: string | undefined;
 }
 
-/** The ways to read a name, the likeliest first. */
-function readingsOf(search: Search): Found[] {
-  const { name, group, siblings, settings } = search;
-  const free = siblings.filter((place) => place.value === undefined);
-  const isPlain = (match: WordMatch, place: Place) =>
-    match.rest.every((word) => [...FILLERS, ...wordsOf(dotted(place.path))].includes(word));
+/** The settings that the name may mean and that take the value, if any. */
+export function meantSettings(search: Search): Reading[] {
+  return likeliestReadings(search, (place) => fits({ ...place, value: search.value }));
+}
+
+function likeliestReadings(search: Search, isPossible: (place: Place) => boolean): Reading[] {
+  const { name, value, group, siblings, settings } = search;
+  // A word such as `share` means something else in each group.
+  const isCommon = usualWordsFor(name, FIELD_WORDS).length > 0;
+  const isForeign = ({ path }: Place) => isCommon && !isWithin(group, path.slice(0, -1));
+  const named = (places: readonly Place[], match: Match = 'name') =>
+    places.filter(isPossible).map((place): Reading => ({ ...place, match: isForeign(place) ? 'similar' : match }));
   const usual = (matches: readonly WordMatch[], places: readonly Place[]) =>
-    matches
-      .filter(({ isLoose }) => !isLoose)
-      .map((match) => ({
-        places: placesOf(match, places, search).filter((place) => isPlain(match, place)),
-        remark: match.remark,
-      }));
+    usualReadings(matches, (match) => placesOf(match, places, search).filter(isPossible));
   const related = settings.filter((place) => isRelated(place, group));
-  return [
-    { places: siblings.filter((place) => isSameName(name, nameOf(place))) },
-    ...usual(usualWordsIn(name, FIELD_WORDS), free),
-    ...usual(usualWordsIn(name, SETTING_WORDS), settings),
-    ...usual(isPart(group) ? usualWordsFor(`${group.at(-1)} ${name}`, SETTING_WORDS) : [], settings),
-    {
-      places: closest(
-        related.filter(({ path }) => endsIn(dotted(path), name)),
-        search,
-      ),
-    },
-    { places: namesakes({ ...search, settings: related }) },
-    { places: misspelt(name, siblings, nameOf) },
-    { places: misspeltPath(search) },
-  ].filter(({ places }) => places.length > 0);
+  const isSpelt = (place: Place) => endsIn(dotted(place.path), name) || isSameSpelling(name, nameOf(place));
+  const spelt = named(closest(related.filter(isSpelt), search));
+  const alike = named(namesakes({ ...search, settings: related }));
+  const free = siblings.filter((place) => place.value === undefined);
+  const local = usual(usualWordsIn(name, FIELD_WORDS), free);
+  const likeliestFirst = [
+    named(siblings.filter((place) => isSameName(name, nameOf(place)))),
+    local.filter(({ match }) => match === 'meaning'),
+    // A word that the schema has elsewhere comes before what other systems mean by it.
+    local.length > 0 ? [...alike, ...local] : [],
+    [...spelt, ...usual(usualWordsIn(name, SETTING_WORDS), settings)],
+    usual(isPart(group) ? usualWordsFor(`${group.at(-1)} ${name}`, SETTING_WORDS) : [], settings),
+    alike,
+    named(misspelt(name, siblings, nameOf)),
+    named(misspeltPath(search)),
+    named(
+      free.filter((place) => typeof value === 'string' && valuesNamed(place, value).length > 0),
+      'similar',
+    ),
+  ];
+  const readings = likeliestFirst.find((each) => each.length > 0) ?? [];
+  return readings.filter((each) => each === readings.find(({ path }) => dotted(path) === dotted(each.path)));
+}
+
+/** The settings of all entries that explain most of the name. */
+function usualReadings(matches: readonly WordMatch[], placesFor: (match: WordMatch) => Place[]): Reading[] {
+  const isPlain = ({ rest }: WordMatch, place: Place) =>
+    rest.every((word) => [...FILLERS, ...wordsOf(dotted(place.path))].includes(word));
+  const found = matches
+    .filter(({ relation }) => relation !== 'related')
+    .flatMap((entry) => placesFor(entry).flatMap((place) => (isPlain(entry, place) ? { entry, place } : [])));
+  return found
+    .filter(({ entry }) => entry.rest.length === found[0]?.entry.rest.length)
+    .map(({ entry, place }) => ({ ...place, match: matchOf(entry), remark: entry.remark }));
+}
+
+export function matchOf({ relation }: WordMatch): Match {
+  return relation === undefined ? 'meaning' : 'similar';
 }
 
 /** Whether a group describes one part, such as the gateways or an algorithm. */
@@ -89,15 +120,14 @@ function isRelated({ path }: Place, group: Path): boolean {
 /** The settings that have most to do with the name, by usual words, paths and descriptions. */
 export function nearestSettings(search: Search): Found {
   const local = usualWordsIn(search.name, FIELD_WORDS).find(
-    (match) => match.isLoose && placesOf(match, search.siblings, search).length > 0,
+    (match) => match.relation === 'related' && placesOf(match, search.siblings, search).length > 0,
   );
   if (local !== undefined) return { places: [], remark: local.remark };
-  const [named] = readingsOf(search);
-  if (named !== undefined) return { places: named.places.slice(0, MAX_OFFERS), remark: named.remark, isNamed: true };
+  const named = likeliestReadings(search, () => true);
+  if (named.length > 0) return { places: named, remark: named[0]?.remark, isNamed: true };
   const [usual] = usualWordsIn(search.name, SETTING_WORDS);
   const related = usual === undefined ? [] : placesOf(usual, search.settings, search);
-  if (usual?.rest.length === 0 && related.length > 0)
-    return { places: related.slice(0, MAX_OFFERS), remark: usual.remark, isNamed: true };
+  if (usual?.rest.length === 0 && related.length > 0) return { places: related, remark: usual.remark, isNamed: true };
   const textsOf = (place: Place) => [
     nameOf(place),
     dotted(place.path),
@@ -108,7 +138,7 @@ export function nearestSettings(search: Search): Found {
   ];
   const ranked = rankedByWords(search.name, byDistance(search.settings, search), textsOf);
   const places = usual?.remark === undefined ? [...ranked, ...related] : [...related, ...ranked];
-  return { places: [...new Set(places)].slice(0, MAX_OFFERS), remark: related.length > 0 ? usual?.remark : undefined };
+  return { places: [...new Set(places)], remark: related.length > 0 ? usual?.remark : undefined };
 }
 
 function placesOf({ means }: WordMatch, places: readonly Place[], search: Search): Place[] {

@@ -4,10 +4,22 @@ import { figureLabels } from '../../../record/loads.ts';
 import { isPath, isPlain } from '../../custom/load-parts.ts';
 import { valueAt } from '../file/set-path.ts';
 import { isSameName } from '../reference/words.ts';
+import { Budget } from './budget.ts';
 import { withValue } from './draft.ts';
 import { inRightForm } from './forms.ts';
 import type { Misnomer } from './mistake.ts';
-import { childOf, choiceAt, choicesOf, dotted, fieldsOf, groupAt, nameOf, type Place, topOf } from './outline.ts';
+import {
+  childOf,
+  choiceAt,
+  choicesOf,
+  dotted,
+  fieldsOf,
+  groupAt,
+  nameOf,
+  type Place,
+  type Top,
+  topOf,
+} from './outline.ts';
 import { meantChoices, unknownChoice } from './unknown-choices.ts';
 import { unknownField } from './unknown-fields.ts';
 
@@ -21,20 +33,26 @@ const TAGS = ['kind', 'name', 'type', 'action'];
  * The first unknown name or wrong form in a scenario; several for an unknown group. Its correction may change what the
  * rest means, so the search ends there.
  */
-export function firstMisnomers(scenario: unknown): readonly Misnomer[] {
-  const top = topOf(scenario);
+export function firstMisnomers(
+  scenario: unknown,
+  budget = new Budget(),
+  cleared = new Set<unknown>(),
+): readonly Misnomer[] {
+  const top = { ...topOf(scenario), budget, cleared };
   const [first = []] = isObject(scenario) ? misnomersAt(top, top) : [];
   return first;
 }
 
-function* misnomersAt(top: Place, place: Place, parent = top): Generator<Misnomer[]> {
+function* misnomersAt(top: Top, place: Place, parent: Place = top): Generator<Misnomer[]> {
   const { path, value } = place;
   if (value === undefined || isDefinition(value)) return;
+  top.budget.spend('visit a value');
   const reformed = inRightForm(place);
   if (!Object.is(reformed, value))
     yield [{ kind: 'wrong-form', path, found: value, corrections: [{ path, value: reformed }] }];
   if (choicesOf(place.schema).length > 0 && choiceAt(place) === undefined) yield* choiceMisnomers(top, place, parent);
   if (!isPlain(value)) return;
+  if (Array.isArray(value)) return yield* entryMisnomers(top, place, value);
   const isByPath = dotted(path) === 'sweep' || (path[0] === 'variants' && path[2] === 'set' && path.length === 3);
   if (isByPath && isObject(value)) return yield* pathMisnomers(top, place, value);
   if (dotted(path) === 'slo') yield* misspeltFigures(top, value);
@@ -47,7 +65,18 @@ function* misnomersAt(top: Place, place: Place, parent = top): Generator<Misnome
   for (const child of children) yield* misnomersAt(top, child, place);
 }
 
-function* choiceMisnomers(top: Place, place: Place, parent: Place): Generator<Misnomer[]> {
+/** The search ends at its first find, so an entry that it leaves behind has no mistake. */
+function* entryMisnomers(top: Top, list: Place, entries: readonly unknown[]): Generator<Misnomer[]> {
+  top.budget.spend('pass an entry', entries.length);
+  for (const [position, entry] of entries.entries()) {
+    const place = top.cleared.has(entry) ? undefined : childOf(list, String(position));
+    if (place === undefined) continue;
+    yield* misnomersAt(top, place, list);
+    if (isObject(entry)) top.cleared.add(entry);
+  }
+}
+
+function* choiceMisnomers(top: Top, place: Place, parent: Place): Generator<Misnomer[]> {
   const { path, value } = place;
   const choices = choicesOf(place.schema);
   const tag = choices[0]?.tag ?? '';
@@ -81,13 +110,14 @@ function* choiceMisnomers(top: Place, place: Place, parent: Place): Generator<Mi
 }
 
 /** The loader suggests figures for other unknown names, since it also knows the custom ones. */
-function* misspeltFigures({ value: scenario }: Place, slo: object): Generator<Misnomer[]> {
+function* misspeltFigures({ value: scenario, budget }: Top, slo: object): Generator<Misnomer[]> {
   if (valueAt(scenario, 'figures') !== undefined) return;
   const figures = [...figureLabels(Object.keys(Object(valueAt(scenario, 'traffic.loads')))).keys()];
   for (const [name, limit] of Object.entries(slo).filter(([name]) => !figures.includes(name))) {
     // The figures of a load or an operation may be written as a group.
     const inner = isObject(limit) ? Object.entries(limit).map(([key, value]) => ({ steps: [name, key], value })) : [];
     for (const { steps, value } of [{ steps: [name], value: limit }, ...inner]) {
+      budget.spend('compare with a name', figures.length);
       const corrections = figures
         .filter((figure) => isSameName(dotted(steps), figure))
         .map((figure) => ({ path: ['slo', figure], value }));
@@ -98,7 +128,7 @@ function* misspeltFigures({ value: scenario }: Place, slo: object): Generator<Mi
 }
 
 /** The keys of `set` and `sweep` are paths from the top of the scenario. */
-function* pathMisnomers(top: Place, group: Place, values: Readonly<Record<string, unknown>>): Generator<Misnomer[]> {
+function* pathMisnomers(top: Top, group: Place, values: Readonly<Record<string, unknown>>): Generator<Misnomer[]> {
   const isSweep = nameOf(group) === 'sweep';
   // One value may choose the form to which another belongs.
   const applied = Object.entries(isSweep ? {} : values).reduce(

@@ -1,13 +1,20 @@
 import type { Path } from './outline.ts';
 
+/**
+ * How a written word relates to evenkeel's: it is the same `name`, perhaps misspelt or misplaced, another word with the
+ * same `meaning`, or only `similar`, so that the correction may change the question.
+ */
+export type Match = 'name' | 'meaning' | 'similar';
+
 /** What to write in the place of a mistake. */
 export interface Correction {
   readonly path: Path;
   readonly value: unknown;
   /** The fields that differ, if the rest of a group stays as it is written. */
   readonly changes?: object | undefined;
-  /** What the setting or choice does, where the user knew it by another name. */
+  /** What the setting or choice does. */
   readonly meaning?: string | undefined;
+  readonly match?: Match;
 }
 
 /** A setting or a choice that may be what the user looks for. */

@@ -8,6 +8,8 @@ import {
   isSchema,
   type Schema,
 } from '../reference/schema-parts.ts';
+import { isSameName } from '../reference/words.ts';
+import type { Budget } from './budget.ts';
 
 /** Says what the JSON Schema allows at each place of an unchecked scenario. */
 
@@ -19,6 +21,13 @@ export interface Place {
   readonly schema: Schema;
   /** What the scenario has there, if anything. */
   readonly value: unknown;
+}
+
+/** The whole scenario under review. */
+export interface Top extends Place {
+  readonly budget: Budget;
+  /** The entries of lists in which earlier searches found nothing. */
+  readonly cleared: Set<unknown>;
 }
 
 /** An algorithm or a kind, by the field that names it. */
@@ -57,8 +66,22 @@ export function meaningOf({ schema }: Place): string {
   return formsOf(schema).find(({ description }) => description)?.description ?? '';
 }
 
-export function choicesOf(schema: Schema): Choice[] {
-  const forms = formsOf(schema);
+/** The value that a word spells, if the place has a fixed list of values. */
+export function valuesNamed({ schema }: Place, word: string): unknown[] {
+  return formsOf(schema)
+    .flatMap((form) => form.enum ?? [])
+    .filter((value) => isSameName(word, String(value)));
+}
+
+const knownChoices = new WeakMap<Schema, readonly Choice[]>();
+
+export function choicesOf(schema: Schema): readonly Choice[] {
+  const choices = knownChoices.get(schema) ?? choicesAmong(formsOf(schema));
+  knownChoices.set(schema, choices);
+  return choices;
+}
+
+function choicesAmong(forms: readonly Schema[]): Choice[] {
   return forms.flatMap((form) => {
     const [tag, name] = discriminatorOf(form.properties);
     if (tag === undefined || name === undefined) return [];

@@ -18,6 +18,11 @@ const DEPENDENCIES: readonly (readonly [dependent: RegExp, basis: RegExp])[] = [
   [/^(baseline|predictions)/, /^variants$/],
 ];
 
+/** The messages in the loader's error, without the file's name. A message may go on over several lines. */
+export function messagesOf(error: Error, file: string): string[] {
+  return `\n${error.message}`.split(`\n${file}: `).flatMap((message) => message.trim() || []);
+}
+
 /** Finds the place in the draft that a line of the loader's error is about. */
 export function refusalOf(message: string, draft: Draft): Refusal {
   const names = Object.keys(Object(draft.at(['variants'])));

@@ -77,14 +77,80 @@ describe('an unknown name', () => {
     expect(misnomerIn(line)).toMatchObject({ kind: 'unknown-field', corrections: [] });
   });
 
-  it('gets at most three near settings, also by their descriptions', () => {
+  it('gets near settings, also by their descriptions', () => {
     expect(misnomerIn('stampede: 1')?.nearest).toMatchObject([{ name: 'cluster.data.cacheCoalescesMisses' }]);
-    expect(misnomerIn('cacheTtl: 1')?.nearest).toHaveLength(3);
+    expect(misnomerIn('cacheTtl: 1')?.nearest?.[0]?.name).toBe('cluster.data.cacheBytes');
+    expect(misnomerIn('diskType: 1')?.nearest).toHaveLength(4);
   });
 
   it.each(['scenarios', 'scenarios/incidents', 'scenarios/gate'])('is found nowhere in %s', async (shipped) => {
     for (const file of await scenarioFiles(join(ROOT, shipped)))
       expect.soft(firstMisnomers((await import(join(ROOT, shipped, file))).default), file).toEqual([]);
+  });
+});
+
+describe('a correction', () => {
+  const fault = (fields: string) => `faults: [{ at: 1s, target: data-1, ${fields} }]`;
+  const keys = (field: string) => `traffic: { rate: 5, keys: { count: 5, ${field} } }`;
+  const variant = (field: string) => `variants: { a: { ${field} } }`;
+  const adviceOn = async (line: string) =>
+    (await errorsOf(CLUSTER, line, line.startsWith('traffic') ? '' : TRAFFIC))[0];
+
+  it.each([
+    [keys('popularity: sequential'), ['names: sequential', 'popularity: { kind: scan }']],
+    [keys('order: sequential'), ['names: sequential']],
+    [variant('set: { traffic.keys.popularity: sequential }'), ['traffic.keys.names: sequential', 'kind: scan']],
+    [variant('backfill_rate: 5mb'), ['cluster.backfillRate', 'bytesPerSecond']],
+    [variant('disk: ssd'), ['data.disk', 'gateways.disk', 'metadata.disk', 'clients.disk']],
+    [variant('balancer: ring'), ['placement: ring', 'balancer: ring-hash', 'envoy-ring-hash', 'bounded-load-ring']],
+    [variant('placement: ring-hash'), ['balancer: ring-hash', 'placement: ring']],
+    [variant('factor: 5'), ['hotspot.factor']],
+    [fault('kind: restart'), ['kind: crash']],
+    [fault('kind: packet-loss, percent: 0.5'), ['rate: 0.5']],
+  ])('of `%s` may change the question, so all candidates come with their meanings', async (line, candidates) => {
+    const advice = await adviceOn(line);
+    expect(advice).toContain('; you may mean `');
+    expect(advice?.match(/`[^`]+` \(/g)).toEqual(candidates.map((each) => expect.stringContaining(each)));
+  });
+
+  it.each([
+    [fault('kind: packet-loss, probability: 0.5'), /; write `rate: 0.5` \(share/],
+    [fault('kind: network-delay, byMs: 5'), /; write `kind: delay`$/],
+    [fault('kind: network-loss'), /; nearest: packet-loss/],
+    ['faults: [{ kind: crash, target: data-1, time: 1s }]', /you may mean `at: 1s`.*, or `duration: 1s`/],
+    ['traffic: { rate: 5, keys: { size: 1kb } }', /traffic.keys.count: missing/],
+  ])('of `%s` says "write" only for the same meaning', async (line, advice) => {
+    expect(await adviceOn(line)).toMatch(advice);
+  });
+});
+
+describe('a repeated mistake', () => {
+  const lines = (count: number, line: (i: number) => string) => Array.from({ length: count }, (_, i) => line(i));
+
+  it('is told once, and hides no other', async () => {
+    const faults = lines(300, (i) => `- { kind: crash, at: ${i}ms, node: data-${1 + (i % 6)} }`);
+    expect(await errorsOf(CLUSTER, TRAFFIC, 'faults:', ...faults, 'warmup: never')).toEqual([
+      'a.yaml:4:27: faults.0: unknown field node; write `target: data-1`; the same mistake is at faults.1, faults.2, faults.3 and 296 more',
+      expect.stringContaining(':304:1: warmup'),
+    ]);
+  });
+
+  it('is told again where it needs another correction', async () => {
+    const faults = [
+      '- { kind: crash, at: 1s, time: 1s, target: all }',
+      '- { kind: crash, duration: 1s, time: 1s, target: all }',
+    ];
+    expect(linesOf(await errorsOf(CLUSTER, TRAFFIC, 'faults:', ...faults))).toEqual([4, 5]);
+  });
+
+  it("gets the loader's own error once the budget is spent", async () => {
+    const variants = lines(1_100, (i) => `  v${i}: { expect: no${i} }`);
+    const faults = 'faults: [{ kind: crash, at: 1s, node: all }]';
+    const errors = await errorsOf(CLUSTER, TRAFFIC, faults, 'variants:', ...variants);
+    expect(errors.join()).not.toContain('write');
+    expect(errors.filter((error) => error.includes('variants'))).toEqual([
+      expect.stringMatching(/^a.yaml:5:9: .* and 1096 more$/),
+    ]);
   });
 });
 

@@ -1,19 +1,19 @@
+import { isDefinition } from '../../../algorithms/algorithm.ts';
 import { mapValues } from '../../../collections.ts';
 import { isObject } from '../../../input/fields.ts';
+import { isPlain } from '../../custom/load-parts.ts';
 import { isUserError } from '../../user-error.ts';
+import { Budget } from './budget.ts';
 import { Draft, withValue } from './draft.ts';
 import { firstMisnomers } from './misnomers.ts';
 import type { Misnomer, Mistake, Refusal } from './mistake.ts';
 import { dotted, isWithin, type Path } from './outline.ts';
-import { isConsequence, refusalOf } from './refusals.ts';
+import { isConsequence, messagesOf, refusalOf } from './refusals.ts';
 
 /**
  * Finds all independent mistakes of a scenario that the loader has refused. It corrects the names in a draft, then
  * loads the draft again and again, each time without the values that were refused. A valid scenario never gets here.
  */
-
-/** Bounds the work on a generated file that repeats one mistake thousands of times. */
-const MAX_ROUNDS = 60;
 
 export interface Refused {
   readonly file: string;
@@ -25,33 +25,36 @@ export interface Refused {
 /** A mistake, with the place at which the user wrote it. Its own path is that after the corrections before it. */
 export type Finding = Mistake & { readonly written: Path };
 
+/** @throws Error if the scenario needs more work than the budget allows */
 export async function review(refused: Refused): Promise<Finding[]> {
   const draft = new Draft(refused.scenario);
-  const findings: Finding[] = correctNames(draft);
-  if (firstMisnomers(draft.value).length > 0) return findings;
-  for (let round = 0; round < MAX_ROUNDS; round++) {
+  const budget = new Budget();
+  const findings: Finding[] = correctNames(draft, budget);
+  for (;;) {
     const before = draft.value;
-    const refusals = await refusalsOf(draft, refused);
+    const refusals = await refusalsOf(draft, refused, budget);
+    budget.spend('pass an entry', refusals.length * (refusals.length + draft.gaps.length));
     const own = refusals.filter((each) => !isConsequence(each, draft));
     findings.push(...own.map((each) => ({ ...each, written: draft.originOf(each.path) })));
     const earlier = draft.gaps.length;
     for (const { path } of refusals)
       if (!draft.gaps.slice(earlier).some((gap) => isWithin(path, gap))) draft.setAside(path);
-    if (draft.value === before) break;
+    if (draft.value === before) return findings;
   }
-  return findings;
 }
 
-function correctNames(draft: Draft): Finding[] {
+function correctNames(draft: Draft, budget: Budget): Finding[] {
   const findings: (Finding & Misnomer)[] = [];
-  for (let round = 0; round < MAX_ROUNDS; round++) {
-    const misnomers = firstMisnomers(draft.value);
+  const cleared = new Set<unknown>();
+  for (;;) {
+    const misnomers = firstMisnomers(draft.value, budget, cleared);
     if (misnomers.length === 0) break;
     for (const misnomer of misnomers) {
       const {
         path,
         corrections: [correction],
       } = misnomer;
+      budget.spend('pass an entry', findings.length);
       const finding = { ...misnomer, written: draft.originOf(path) };
       if (!findings.some((earlier) => isSameAdvice(earlier, finding))) findings.push(finding);
       if (correction === undefined) draft.setAside(path);
@@ -76,9 +79,8 @@ function isSuperseded({ corrections: [first] }: Misnomer, later: readonly Misnom
 
 /** A value that is corrected twice needs one line, since that shows the final result. */
 function isSameAdvice(a: Finding & Misnomer, b: Finding & Misnomer): boolean {
-  const placesOf = ({ written, corrections }: typeof a) =>
-    JSON.stringify([written, corrections.map(({ path }) => path)]);
-  return placesOf(a) === placesOf(b);
+  const placesOf = ({ corrections }: Misnomer) => JSON.stringify(corrections.map(({ path }) => path));
+  return isWithin(a.written, b.written) && isWithin(b.written, a.written) && placesOf(a) === placesOf(b);
 }
 
 /**
@@ -95,27 +97,39 @@ function withLaterCorrections(finding: Finding & Misnomer, later: readonly Misno
   return { ...finding, corrections: [{ ...first, value }, ...others] };
 }
 
-async function refusalsOf(draft: Draft, refused: Refused): Promise<Refusal[]> {
+async function refusalsOf(draft: Draft, refused: Refused, budget: Budget): Promise<Refusal[]> {
   const isSwept = draft.at(['sweep']) !== undefined;
-  const lines = await errorsOf(isSwept ? withValue(draft.value, ['sweep'], undefined) : draft.value, refused);
+  const lines = await errorsOf(isSwept ? withValue(draft.value, ['sweep'], undefined) : draft.value, refused, budget);
   if (lines.length === 0 && isSwept)
-    return (await errorsOf(draft.value, refused)).map((line) => ({ ...refusalOf(line, draft), path: ['sweep'] }));
+    return (await errorsOf(draft.value, refused, budget)).map((line) => ({
+      ...refusalOf(line, draft),
+      path: ['sweep'],
+    }));
   const refusals = lines.map((line) => refusalOf(line, draft));
   // A failure log becomes many faults, so the checks miscount those after it.
   const log = [draft.at(['faults'])].flat().findIndex((fault) => Object(fault).kind === 'failure-log');
   if (log < 0 || !refusals.some(({ path: [list, position] }) => list === 'faults' && Number(position) > log))
     return refusals;
   draft.setAside(['faults', String(log)]);
-  return refusalsOf(draft, refused);
+  return refusalsOf(draft, refused, budget);
 }
 
-/** The loader's messages, without the file's name. A message may go on over several lines. */
-async function errorsOf(scenario: unknown, { file, check }: Refused): Promise<string[]> {
+async function errorsOf(scenario: unknown, { file, check }: Refused, budget: Budget): Promise<string[]> {
+  const { variants, sweep, ...shared } = Object(scenario);
+  const loads = (1 + Object.keys(Object(variants)).length) * countValues(sweep);
+  budget.spend('load the scenario');
+  budget.spend('load a variant', loads);
+  budget.spend('load a value', loads * countValues(shared));
   try {
     await check(scenario);
     return [];
   } catch (error) {
     if (!isUserError(error)) throw error;
-    return `\n${error.message}`.split(`\n${file}: `).flatMap((message) => message.trim() || []);
+    return messagesOf(error, file);
   }
+}
+
+function countValues(value: unknown): number {
+  if (!isPlain(value) || isDefinition(value)) return 1;
+  return Object.values(value).reduce<number>((sum, inner) => sum + countValues(inner), 0);
 }

@@ -1,57 +1,81 @@
 import { isObject } from '../../../input/fields.ts';
 import { families } from '../../schema/scenario-schema.ts';
 import { CHOICE_WORDS, usualWordsIn } from '../reference/usual-words.ts';
-import { isSameName, misspelt, rankedByWords, wordsOf } from '../reference/words.ts';
-import { MAX_OFFERS, type Search } from './field-search.ts';
+import { hasAll, isSameName, misspelt, rankedByWords, wordsOf } from '../reference/words.ts';
+import { settingAt } from './draft.ts';
+import { matchOf, type Reading, type Search } from './field-search.ts';
 import { fits } from './forms.ts';
-import type { Correction, Misnomer } from './mistake.ts';
+import type { Correction, Match, Misnomer } from './mistake.ts';
 import {
   type Choice,
   childOf,
   choicesOf,
+  dotted,
   fieldsOf,
   isWithin,
+  meaningOf,
   nameOf,
   type Place,
   settingsBelow,
+  type Top,
   topOf,
+  valuesNamed,
 } from './outline.ts';
 
 /** Words that only say what a fault strikes, as in `zone-outage`. Its target says that. */
 const SUBJECTS = wordsOf(
-  'node server machine host rack zone az osd data gateway metadata leader cluster network traffic load key',
+  'node server machine host rack zone az osd data gateway metadata leader cluster traffic load key',
 );
+/** `network-delay` is a delay, but this word changes what a usual word means: `network-down` is no crash. */
+const NETWORK = 'network';
 
 /** A choice, with the fields that make it mean what the user wrote. */
 type Meant = Choice & {
   readonly fields?: object | undefined;
   readonly remark?: string | undefined;
-  readonly isOtherWord?: true;
+  readonly match: Match;
 };
 
 /** Explains the name of an algorithm or a kind that its place does not have. */
-export function unknownChoice(top: Place, place: Place, found: string): Misnomer {
+export function unknownChoice(top: Top, place: Place, found: string): Misnomer {
   const { path, value } = place;
   const choices = choicesOf(place.schema);
-  const correctionsAt = (to: Place, meant: readonly Meant[]) =>
-    meant.map(({ tag, name, summary, fields, isOtherWord }): Correction => {
-      const meaning = isOtherWord && summary;
-      if (!isObject(value)) return { path: to.path, value: name, meaning };
+  const settings = settingsBelow(top);
+  top.budget.spend('visit a value', settings.length);
+  const correctionsAt = (to: Place, meant = meantChoices(found, choicesOf(to.schema))) =>
+    meant.map(({ tag, name, summary, fields, match, remark }) => {
+      const about = { path: to.path, meaning: summary, match, remark };
+      if (!isObject(value)) return { ...about, value: name };
       const changes = { [tag]: name, ...unwritten(fields, value) };
-      return { path: to.path, value: { ...value, ...changes }, changes: to === place ? changes : undefined, meaning };
+      return { ...about, value: { ...value, ...changes }, changes: to === place ? changes : undefined };
     });
   const about = { kind: 'unknown-choice', path, found, accepted: choices.map(({ name }) => name) } as const;
-  const meant = meantChoices(found, choices);
-  if (meant.length > 0) return { ...about, corrections: correctionsAt(place, meant), remark: meant[0]?.remark };
-  for (const [home, other] of otherHomes(top, place)) {
-    const there = correctionsAt(other, meantChoices(found, choicesOf(other.schema)));
-    if (there.length > 0) return { kind: 'misplaced-choice', path, found, home, corrections: there };
+  const here = correctionsAt(place);
+  const homes = otherHomes(settings, place).map(([home, other]) => ({ home, corrections: correctionsAt(other) }));
+  const elsewhere = homes.find(({ corrections }) => corrections.length > 0);
+  if (here.length === 0 && elsewhere !== undefined) {
+    // `ring` is a placement, but as a balancer it may well mean `ring-hash`.
+    const longer = choices
+      .filter(({ name }) => hasAll(wordsOf(name), wordsOf(found)))
+      .map((choice): Meant => ({ ...choice, match: 'similar' }));
+    const corrections = [...elsewhere.corrections, ...correctionsAt(place, longer)];
+    return { kind: 'misplaced-choice', path, found, home: elsewhere.home, corrections };
   }
+  // A word that the schema has elsewhere comes before what other systems mean by it.
+  const namesakes = [
+    ...valuesBeside(settings, place, found),
+    ...homes.flatMap(({ corrections }) => corrections).filter(({ match }) => match === 'name'),
+  ];
+  const corrections =
+    here[0]?.match === 'name' || namesakes.length === 0
+      ? here
+      : [...namesakes, ...here.map((each) => ({ ...each, changes: undefined }))];
+  if (corrections.length > 0) return { ...about, corrections, remark: here[0]?.remark };
   const usual = usualWordsIn(found, CHOICE_WORDS).flatMap(({ means }) =>
     choices.filter(({ name }) => means.includes(name)),
   );
   const ranked = new Set([...rankedByWords(found, choices, ({ name, summary }) => [name, summary]), ...usual]);
-  const nearest = [...ranked].slice(0, MAX_OFFERS).map(({ name, summary }) => ({ name, meaning: summary }));
+  const nearest = [...ranked].map(({ name, summary }) => ({ name, meaning: summary }));
   return { ...about, corrections: [], nearest };
 }
 
@@ -59,39 +83,59 @@ function unwritten(fields: object = {}, written: object = {}): object {
   return Object.fromEntries(Object.entries(fields).filter(([name]) => !(name in written)));
 }
 
-/** The choices that a name surely means. */
+/** The settings of the same group that take this word as their value. */
+function valuesBeside(settings: readonly Place[], { path }: Place, found: string): Correction[] {
+  const groupOf = (setting: string) => setting.replace(/[^.]*$/, '');
+  return settings
+    .filter((setting) => groupOf(dotted(setting.path)) === groupOf(settingAt(path)))
+    .flatMap((setting) =>
+      valuesNamed(setting, found).map(
+        (value): Correction => ({
+          path: path[0] === 'variants' ? [...path.slice(0, 2), 'set', dotted(setting.path)] : setting.path,
+          value,
+          meaning: meaningOf(setting),
+          match: 'similar',
+        }),
+      ),
+    );
+}
+
+/** The choices that a name may mean. */
 export function meantChoices(found: string, choices: readonly Choice[]): Meant[] {
   const bare = wordsOf(found)
-    .filter((word) => !SUBJECTS.includes(word))
+    .filter((word) => ![...SUBJECTS, NETWORK].includes(word))
     .join(' ');
+  const named = (some: readonly Choice[]) => some.map((choice): Meant => ({ ...choice, match: 'name' }));
   const usual = usualWordsIn(found, CHOICE_WORDS)
     .filter(({ rest }) => rest.every((word) => SUBJECTS.includes(word)))
-    .map(({ means, fields, remark }) =>
-      means
+    .map((entry) =>
+      entry.means
         .flatMap((name) => choices.filter((choice) => choice.name === name))
-        .map((choice): Meant => ({ ...choice, fields, remark, isOtherWord: true })),
+        .map((choice): Meant => ({ ...choice, fields: entry.fields, remark: entry.remark, match: matchOf(entry) })),
     );
   const likeliestFirst = [
-    choices.filter(({ name }) => isSameName(found, name)),
+    named(choices.filter(({ name }) => isSameName(found, name))),
     ...usual,
-    choices.filter(({ name }) => isSameName(bare, name)),
-    misspelt(found, choices, ({ name }) => name),
+    named(choices.filter(({ name }) => isSameName(bare, name))),
+    named(misspelt(found, choices, ({ name }) => name)),
   ];
   return likeliestFirst.find((meant) => meant.length > 0) ?? [];
 }
 
 /** Reads a field as a kind or an algorithm, as in `zipf: 1.2`. Returns the free settings that have it, filled in. */
-export function choicesNamedBy({ name, value, group, settings }: Search): Place[] {
+export function choicesNamedBy({ name, value, group, settings }: Search): Reading[] {
   const free = settings.filter((place) => place.value === undefined && isWithin(place.path, group));
   return free.flatMap((place) =>
-    meantChoices(name, choicesOf(place.schema)).flatMap((choice) => {
-      const bare = { [choice.tag]: choice.name };
-      const fields = fieldsOf({ ...place, value: bare }).filter((field) => nameOf(field) !== choice.tag);
-      const chosen = { ...bare, ...asFields(value, fields) };
-      const isComplete = (choice.form.required ?? []).every((field) => field in chosen);
-      const isUsed = value === true || Object.keys(chosen).length > 1;
-      return isComplete && isUsed ? { ...place, value: chosen } : [];
-    }),
+    meantChoices(name, choicesOf(place.schema))
+      .filter(({ match }) => match !== 'similar')
+      .flatMap((choice) => {
+        const bare = { [choice.tag]: choice.name };
+        const fields = fieldsOf({ ...place, value: bare }).filter((field) => nameOf(field) !== choice.tag);
+        const chosen = { ...bare, ...asFields(value, fields) };
+        const isComplete = (choice.form.required ?? []).every((field) => field in chosen);
+        const isUsed = value === true || Object.keys(chosen).length > 1;
+        return isComplete && isUsed ? { ...place, value: chosen, match: choice.match } : [];
+      }),
   );
 }
 
@@ -102,9 +146,9 @@ function asFields(value: unknown, [only, ...others]: readonly Place[]): object {
 }
 
 /** Where else such a name may belong: an entry among the faults or the phases, an algorithm in another family. */
-function otherHomes(top: Place, { path }: Place): (readonly [home: string, place: Place])[] {
+function otherHomes(settings: readonly Place[], { path }: Place): (readonly [home: string, place: Place])[] {
   const isFamily = (name: string) => families.some((family) => family === name);
-  return settingsBelow(top).flatMap((setting) => {
+  return settings.flatMap((setting) => {
     const home = nameOf(setting);
     if (isFamily(nameOf({ path })))
       return isFamily(home) ? [[home, { ...setting, path: [...path.slice(0, -1), home] }] as const] : [];

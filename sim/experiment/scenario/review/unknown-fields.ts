@@ -1,7 +1,6 @@
 import { isObject } from '../../../input/fields.ts';
 import { families } from '../../schema/scenario-schema.ts';
-import { isSameName, misspelt } from '../reference/words.ts';
-import { meantSettings, nearestSettings, type Search } from './field-search.ts';
+import { meantSettings, nearestSettings, type Reading, type Search } from './field-search.ts';
 import { inRightForm } from './forms.ts';
 import type { Correction, Misnomer } from './mistake.ts';
 import {
@@ -15,6 +14,7 @@ import {
   type Path,
   type Place,
   settingsBelow,
+  type Top,
 } from './outline.ts';
 import { choicesNamedBy } from './unknown-choices.ts';
 
@@ -22,7 +22,7 @@ import { choicesNamedBy } from './unknown-choices.ts';
 const OF_VARIANT = [...families, 'code'].map((name) => `cluster.${name}`);
 
 /** Explains a field that its group does not have. An unknown group is explained field by field, if any is known. */
-export function unknownField(top: Place, group: Place, name: string, value: unknown): Misnomer[] {
+export function unknownField(top: Top, group: Place, name: string, value: unknown): Misnomer[] {
   const siblings = fieldsOf(group).filter((field) => nameOf(field) !== '$schema');
   const settings = searchedSettings(top, group);
   const choice = choiceAt(group);
@@ -37,11 +37,13 @@ export function unknownField(top: Place, group: Place, name: string, value: unkn
     const path = [...group.path, ...steps];
     const sample = group.path[0] === 'sweep' && Array.isArray(value) ? value[0] : value;
     const search: Search = { name: dotted(steps), value: sample, group: group.path, siblings, settings };
-    const { places = [], remark } = meantSettings(search) ?? {};
+    top.budget.spend('compare with a name', settings.length);
+    const places = meantSettings(search);
     const corrections = places
       .filter((place) => canTake(place, group, value))
       .map((place) => correctionTo(place, path, value));
-    if (corrections.length > 0) return [{ ...about, path, corrections, remark }];
+    if (corrections.length > 0)
+      return [{ ...about, path, corrections, remark: places.find(({ remark }) => remark)?.remark }];
     const chosen = group.path[0] === 'sweep' ? [] : choicesNamedBy(search);
     if (chosen.length > 0)
       return [{ ...about, path, corrections: chosen.map((place) => correctionTo(place, path, place.value)) }];
@@ -61,7 +63,7 @@ export function unknownField(top: Place, group: Place, name: string, value: unkn
 }
 
 /** The field of a fault, a phase or a limit is about that entry alone. */
-function searchedSettings(top: Place, group: Place): Place[] {
+function searchedSettings(top: Top, group: Place): Place[] {
   const [first = ''] = group.path;
   const isEntry = group.path.some((step) => /^\d+$/.test(step)) || ['slo', 'gate'].includes(first);
   if (isEntry || (first === 'variants' && group.path.length > 3) || group.path.includes('overrides'))
@@ -78,16 +80,15 @@ function canTake(place: Place, group: Place, value: unknown): boolean {
   return place.value === undefined || isGroup || dotted(place.path.slice(0, -1)) === dotted(group.path);
 }
 
-function correctionTo(place: Place, from: Path, written: unknown): Correction {
-  const found = dotted(from).split('.').at(-1) ?? '';
-  const isSameWord = isSameName(found, nameOf(place)) || misspelt(found, [place], nameOf).length > 0;
-  const meaning = isSameWord ? undefined : meaningOf(place);
-  if (from[0] === 'sweep') return { path: ['sweep', dotted(place.path)], value: written, meaning };
+function correctionTo(place: Reading, from: Path, written: unknown): Correction {
+  const about = { meaning: meaningOf(place), match: place.match };
+  if (from[0] === 'sweep') return { ...about, path: ['sweep', dotted(place.path)], value: written };
   const value = inRightForm({ ...place, value: written });
-  if (from[0] !== 'variants' || place.path[0] === 'variants') return { path: place.path, value, meaning };
+  if (from[0] !== 'variants' || place.path[0] === 'variants') return { ...about, path: place.path, value };
   const variant = from.slice(0, 2);
   const setting = dotted(place.path);
   if (typeof written === 'number' && isObject(value))
-    return { path: [...variant, 'set', `${setting}.count`], value: written };
-  return { path: [...variant, ...(OF_VARIANT.includes(setting) ? [nameOf(place)] : ['set', setting])], value, meaning };
+    return { ...about, path: [...variant, 'set', `${setting}.count`], value: written };
+  const field = OF_VARIANT.includes(setting) ? [nameOf(place)] : ['set', setting];
+  return { ...about, path: [...variant, ...field], value };
 }

@@ -8,6 +8,8 @@ import { settingText } from '../file/set-path.ts';
 import { isVariant, settingAt } from './draft.ts';
 import type { Correction, Misnomer, Neighbour } from './mistake.ts';
 import { dotted, type Path, sharedSteps } from './outline.ts';
+import { messagesOf } from './refusals.ts';
+import { withoutRepeats } from './repeats.ts';
 import type { Finding } from './review.ts';
 
 /** A longer list of names is left to the reference. */
@@ -30,20 +32,39 @@ export function wordFindings(
     const offset = override ? undefined : text?.offsetOf(finding.written);
     const place = offset === undefined ? '' : text?.placeAt(offset);
     const message = finding.kind === 'refused' ? finding.message : wordMisnomer(finding, override);
-    return { offset: offset ?? Number.MAX_SAFE_INTEGER, line: `${file}${place}: ${message}` };
+    const problem = finding.kind === 'refused' ? undefined : problemAndPlaces(finding);
+    return { offset: offset ?? Number.MAX_SAFE_INTEGER, place, message, problem };
   });
-  return [...new Set(lines.sort((a, b) => a.offset - b.offset).map(({ line }) => line))].join('\n');
+  return withoutRepeats(lines.sort((a, b) => a.offset - b.offset))
+    .map(({ place, message }) => `${file}${place}: ${message}`)
+    .join('\n');
+}
+
+/** The loader's own error, for a scenario that the review cannot explain. */
+export function wordRefusal(error: Error, file: string): string {
+  if (!error.message.startsWith(`${file}: `)) return error.message;
+  return withoutRepeats(messagesOf(error, file).map((message) => ({ message })))
+    .map(({ message }) => `${file}: ${message}`)
+    .join('\n');
+}
+
+/** One wrong name is two mistakes if it needs different corrections, as in two kinds of fault. */
+function problemAndPlaces(misnomer: Misnomer): string {
+  const owner = 'owner' in misnomer && misnomer.corrections.length === 0 ? misnomer.owner?.name : '';
+  return [wordProblem(misnomer), ...misnomer.corrections.map(({ path }) => dotted(path)), owner].join(': ');
 }
 
 function wordMisnomer(misnomer: Misnomer, override: Override | undefined): string {
   const { corrections, remark } = misnomer;
+  const isSure = corrections.length === 1 && corrections[0]?.match !== 'similar';
   const offers = corrections.map((each) =>
     withMeaning({
       name: (override?.origin === '--set' && asOption(each)) || asYaml(each, groupOf(misnomer)),
-      meaning: each.meaning ?? '',
+      meaning: isSure && each.match === 'name' ? '' : (each.meaning ?? ''),
     }),
   );
-  const advice = offers.length > 0 ? [`write ${offers.join(', or ')}`, remark] : wordAlternatives(misnomer);
+  const offer = `${isSure ? 'write' : 'you may mean'} ${offers.join(', or ')}`;
+  const advice = offers.length > 0 ? [offer, remark] : wordAlternatives(misnomer);
   const source = override === undefined || override.origin === 'study' ? '' : `${override.origin}: `;
   return source + [wordProblem(misnomer), ...advice].filter(Boolean).join('; ');
 }

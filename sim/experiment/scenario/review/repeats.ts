@@ -1,0 +1,24 @@
+import { groupBy } from '../../../collections.ts';
+
+/** The name of a variant or a load, or a position in a list, within a path. */
+const ENTRY = /(?<=\b(?:variants|loads)\.)[^.:]+|(?<=[a-z]\.)\d+(?=[.:])/g;
+const FOUND = /(?<=: found ).*(?=; accepted)/;
+const MAX_NAMED = 3;
+
+interface Told {
+  readonly message: string;
+  /** What tells this mistake from others, if not the whole message. It begins with the path too. */
+  readonly problem?: string | undefined;
+}
+
+/** Tells a mistake that several faults, phases, loads or variants share only once, and says where else it is. */
+export function withoutRepeats<T extends Told>(mistakes: readonly T[]): T[] {
+  const kindOf = ({ message, problem }: T) => (problem ?? message.replace(FOUND, '')).replace(ENTRY, '*');
+  const placeOf = ({ message }: T) => message.split(': ').find((part) => !part.startsWith('--'));
+  return [...groupBy(mistakes, kindOf).values()].flatMap((same) => {
+    const others = [...new Set(same.map(placeOf))].slice(1);
+    const more = others.length > MAX_NAMED ? ` and ${others.length - MAX_NAMED} more` : '';
+    const also = others.length === 0 ? '' : `; the same mistake is at ${others.slice(0, MAX_NAMED).join(', ')}${more}`;
+    return same.slice(0, 1).map((first) => ({ ...first, message: first.message + also }));
+  });
+}
