@@ -23,6 +23,7 @@ describe('the reference of settings', () => {
     ['cluster.settings.metadata.transfers.bytesPerSecond', 'size/s', '32mb'],
     ['cluster.network.lossRate', 'share', '0'],
     ['cluster.data.disk.capacity', 'size', '64gb'],
+    ['cluster.data.cpu.costs', '', expect.stringContaining('block.read 0.15ms + 0.0005ms/KiB')],
     ['cluster.balancer', 'file, name', 'power-of-two'],
     ['hotspot.for', 'time', '1s'],
     ['traffic.rate', '1/s', 'required'],

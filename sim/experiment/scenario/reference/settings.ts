@@ -1,5 +1,6 @@
+import { meanOf } from '../../../simulator/queueing/sampler.ts';
 import { settingWord } from '../../../units.ts';
-import { machineOf } from '../../cluster/machines.ts';
+import { type Machine, machineOf } from '../../cluster/machines.ts';
 import { plainUnit, shareUnit } from '../file/quantities.ts';
 import { scenarioJsonSchema } from './json-schema.ts';
 import { alternativesOf, definitionOf, definitionsOf, discriminatorOf, isSchema, type Schema } from './schema-parts.ts';
@@ -124,7 +125,7 @@ function hardwareDefaults(): Readonly<Record<string, unknown>> {
       const { capacityBytes, seekMs: seek, bandwidthBytesPerS: bandwidthPerS, syncMs: sync, queueDepth } = disk;
       const capacity = formatDefault(capacityBytes, 'size');
       const parts = {
-        cpu: { cores: cpu.cores, speed: cpu.speed },
+        cpu: { cores: cpu.cores, speed: cpu.speed, costs: formatCosts(cpu.costs) },
         disk: { capacity, seek, bandwidthPerS, sync, queueDepth },
       };
       return Object.entries(parts).flatMap(([part, values]): [string, unknown][] =>
@@ -134,6 +135,14 @@ function hardwareDefaults(): Readonly<Record<string, unknown>> {
       );
     }),
   );
+}
+
+/** The mean processor time of each kind of message, with the fallback last. */
+function formatCosts(costs: Machine['cpu']['costs']): string {
+  return Object.entries(costs)
+    .sort(([a], [b]) => Number(a === 'default') - Number(b === 'default'))
+    .map(([kind, cost]) => `${kind} ${meanOf(cost)}ms${cost.perKiBMs ? ` + ${cost.perKiBMs}ms/KiB` : ''}`)
+    .join('; ');
 }
 
 function* fieldsOf(
