@@ -24,7 +24,9 @@ export interface Evidence {
 
 /** A cause must explain at least this share of the work that a node does beyond its peers. */
 const MIN_EXPLAINED_SHARE = 0.5;
+/** A device counts as slow if it takes this many times as long as its peers. */
 const MIN_SLOWNESS = 1.5;
+/** Data is a cause only if the node holds this share more than its peers, relative to its speed. */
 const MIN_DATA_SURPLUS = 0.2;
 /** The minimum share of the work that a key or range, a tenant, or a cold cache needs to be named as the cause. */
 const MIN_SHARE = { keys: 1 / 3, tenant: 2 / 3, cold: 1 / 5 };

@@ -14,12 +14,12 @@ it('the scenario in the manual loads, and is the same in YAML', async () => {
       ?.split('```')[0] ?? '';
   const folder = await mkdtemp(join(tmpdir(), 'evenkeel-manual-'));
   try {
-    await writeFile(join(folder, 'slow-node.ts'), example('ts', 'import { at, defineScenario }'));
-    await writeFile(join(folder, 'slow-node.yaml'), example('yaml', 'name: slow-node'));
+    await writeFile(join(folder, 'restart.ts'), example('ts', 'import { at, defineScenario }'));
+    await writeFile(join(folder, 'restart.yaml'), example('yaml', 'name: restart'));
     const [first, second] = await Promise.all(
-      ['slow-node.ts', 'slow-node.yaml'].map((file) => loadScenario(ROOT, join(folder, file), [])),
+      ['restart.ts', 'restart.yaml'].map((file) => loadScenario(ROOT, join(folder, file), [])),
     );
-    expect(first?.scenario.name).toBe('slow-node');
+    expect(first?.scenario.name).toBe('restart');
     expect(second?.scenario).toEqual(first?.scenario);
   } finally {
     await rm(folder, { recursive: true });
