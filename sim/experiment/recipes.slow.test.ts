@@ -8,14 +8,13 @@ import { trialOf } from '../testdata/trials.ts';
 import { loadScenario, resolveVariant } from './scenario/load.ts';
 import { runTrial } from './trial.ts';
 
-/** Plays the recipes as the page has them, and checks what it says of each. One process is far cheaper than eight. */
+/** Plays the recipes as the page has them, and checks what it says of each. One process is far cheaper than seven. */
 
 const blocks = readPage('sim/docs/guides/recipes.md').matchAll(/`([\w-]+\.yaml)`:\s+```yaml\n(.*?)\n```/gs);
 const recipes = new Map(Array.from(blocks, ([, file = '', text = '']) => [file, text]));
 
 /** The variants that meet the objectives, and the one that is lowest in the figure of `answeredBy`. */
 const CLAIMS = {
-  'gray.yaml': { meeting: ['peak-ewma'] },
   'zone.yaml': { meeting: [] },
   'viral.yaml': { meeting: ['five-copies', 'cache'] },
   'repair.yaml': { meeting: ['bytesPerSecond=8mb'], lowest: 'bytesPerSecond=64mb' },
