@@ -45,7 +45,9 @@ const READ_METRICS = /http_req_duration|data_(?:sent|received)|iteration_duratio
 /** A request with the tag `name` has that name as its URL. */
 const WHOLE_URL = /^https?:\/\//i;
 /** What stands for a variable in a name that looks like a URL: `:id`, `{id}`, `<id>`, `[id]`, `*`, or `${}`. */
-const PLACEHOLDER = /[/=](?:[:$][a-z_]\w*|\[[a-z_]+\])(?=[/?&.]|$)|\/\*|\{(?:[a-z_][\w.]*)?\}|<[a-z_][\w:]*>/i;
+const PLACEHOLDER = /[/=](?::[a-z_]\w*|\[[a-z_]+\])(?=[/?&.]|$)|\/\*|\{(?:[a-z_][\w.]*)?\}|<[a-z_][\w:]*>/i;
+/** Real paths have dollars too (Azure's `$web`, OData's `$value`), so only names like `$userId` are variables. */
+const DOLLAR_PLACEHOLDER = /[/=]\$(?:(?:\w+_)?(?:id|ID|key|KEY)|\w*[a-z](?:Id|ID|Key))(?=[/?&.]|$)/;
 const FIRST_REDIRECT = 300;
 
 /**
@@ -125,8 +127,9 @@ class K6Reader implements LineReader {
     this.#earlierEndMs = Math.max(this.#earlierEndMs, this.#endMs);
     this.#endMs = endMs;
     this.#countUnsized(next, 1);
-    if (WHOLE_URL.test(row('url')) && !PLACEHOLDER.test(row('url'))) this.#held = next;
-    else if (this.#grouped.count++ === 0) this.#grouped.example = row('url');
+    const url = row('url');
+    if (WHOLE_URL.test(url) && !PLACEHOLDER.test(url) && !DOLLAR_PLACEHOLDER.test(url)) this.#held = next;
+    else if (this.#grouped.count++ === 0) this.#grouped.example = url;
     return isComplete;
   }
 
