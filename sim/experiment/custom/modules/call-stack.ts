@@ -12,8 +12,11 @@ const OWN_FOLDERS = [
 /** Packages that load and run custom code. What they do is not the custom code's doing. */
 const LOADERS = /[\\/]node_modules[\\/](tsx|esbuild|get-tsconfig|piscina)[\\/]|\.pnp\.(cjs|loader\.mjs)$/;
 
-/** Matches the frames of Node's module loader. */
-const NODE_LOADER = /^node:internal\/(modules|bootstrap)\/(?!helpers)/;
+/**
+ * Matches the frames of Node's module loader. Its cache of source maps reads the environment for each `new Function`,
+ * which zod calls for a schema of options.
+ */
+const NODE_LOADER = /^node:internal\/((modules|bootstrap)\/(?!helpers)|source_map\/source_map_cache)/;
 
 export function isLoader(file: string): boolean {
   return NODE_LOADER.test(file) || LOADERS.test(file);

@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { withScratchFolder, writeWhole } from '../../../files.ts';
+import type { ObservedRead } from './observed-reads.ts';
 
 /** The observer cannot be removed, so it gets a process of its own. */
 const OBSERVE = `
@@ -10,16 +11,29 @@ const OBSERVE = `
   observeReads();
   setImmediate(read);
   await new Promise((done) => setImmediate(done));
-  process.stdout.write(JSON.stringify(observedReads().some(({ callers }) => callers.length === 0)));`;
+  process.stdout.write(JSON.stringify(observedReads()));`;
+
+function readsOf(name: string, code: string): Promise<ObservedRead[]> {
+  return withScratchFolder('reads', async (folder) => {
+    const file = join(folder, name);
+    await writeWhole(file, `module.exports = () => { ${code} };`);
+    const words = ['--import=tsx', '--input-type=module', '-e', OBSERVE, file];
+    return JSON.parse(execFileSync(process.execPath, words, { encoding: 'utf8' }));
+  });
+}
 
 it.each([
   ['node_modules/yaml/index.cjs', false],
   ['mine.cjs', true],
-])('is overwhelmed by the many reads of %s: %s', (name, expected) =>
-  withScratchFolder('reads', async (folder) => {
-    const file = join(folder, name);
-    await writeWhole(file, 'module.exports = () => { for (let i = 0; i < 2000; i++) process.env.LOG; };');
-    const words = ['--import=tsx', '--input-type=module', '-e', OBSERVE, file];
-    expect(JSON.parse(execFileSync(process.execPath, words, { encoding: 'utf8' }))).toBe(expected);
-  }),
-);
+])('is overwhelmed by the many reads of %s: %s', async (name, expected) => {
+  const reads = await readsOf(name, 'for (let i = 0; i < 2000; i++) process.env.LOG;');
+  expect(reads.some(({ callers }) => callers.length === 0)).toBe(expected);
+});
+
+it.each([
+  ["globalThis.made = new Function('');", []],
+  ["new Function('return process.env.LOG')();", ['process.env.LOG']],
+  ['process.env.NODE_V8_COVERAGE;', ['process.env.NODE_V8_COVERAGE']],
+])("tells the code's reads from those of Node's compiler: %s", async (code, expected) => {
+  expect((await readsOf('mine.cjs', code)).map(({ what }) => what)).toEqual(expected);
+});
