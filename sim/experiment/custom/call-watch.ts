@@ -2,6 +2,7 @@ import { isObject } from '../../input/fields.ts';
 import { messageOf } from '../user-error.ts';
 import { type Ambient, swapAmbient } from './ambient.ts';
 import { PartFailure, type PartKind } from './part-failure.ts';
+import { withSmallestFile } from './smallest-file.ts';
 
 /** The methods of custom parts. */
 export const calls = [
@@ -132,6 +133,8 @@ export class CallWatch {
   readonly #kind: PartKind;
   readonly #name: string;
   readonly #ambient: Ambient;
+  /** The methods that have returned at least once. */
+  readonly #returned = new Set<Call>();
 
   constructor(kind: PartKind, name: string, ambient = NO_AMBIENT) {
     this.#kind = kind;
@@ -158,6 +161,7 @@ export class CallWatch {
 
   /** Checks a call that returned normally. @throws PartFailure if the call used a forbidden global. */
   settle(call: Call): void {
+    this.#returned.add(call);
     if (lastViolation !== undefined)
       throw this.failure(call, `${lastViolation}; accepted: ${allowedAlternatives(this.#kind)}`);
   }
@@ -168,11 +172,18 @@ export class CallWatch {
       violation === undefined
         ? `threw: ${messageOf(error)}`
         : `${violation}; accepted: ${allowedAlternatives(this.#kind)}`;
-    return this.failure(call, what, error);
+    // A TypeError in a method's first call suggests that its author expected other arguments.
+    const isMisread = error instanceof TypeError && !this.#returned.has(call);
+    return isMisread ? this.wrongForm(call, what, error) : this.failure(call, what, error);
   }
 
   failure(call: Call, what: string, cause?: unknown): PartFailure {
     return new PartFailure(this.#kind, this.#name, `${call} ${what}`, cause);
+  }
+
+  /** A failure that comes from not knowing the interface. */
+  wrongForm(call: Call, what: string, cause?: unknown): PartFailure {
+    return this.failure(call, withSmallestFile(this.#kind, what), cause);
   }
 
   /** Builds the custom part. @throws PartFailure if the part lacks any of `methods`. */
@@ -182,8 +193,8 @@ export class CallWatch {
     const lacking = methods.filter((name) => !has(name));
     if (lacking.length === 0) return built;
     const found =
-      typeof built === 'object' && built !== null ? `an object without ${lacking.join(', ')}` : String(built);
-    throw this.failure('create', `returned ${found}; accepted: an object with ${methods.join(', ')}`);
+      typeof built === 'object' && built !== null ? `an object without ${lacking.join(', ')}` : formatValue(built);
+    throw this.wrongForm('create', `returned ${found}; accepted: an object with ${methods.join(', ')}`);
   }
 
   /** Builds a part whose methods are all optional. @throws PartFailure if it has none of them. */
@@ -207,7 +218,7 @@ export class CallWatch {
     if (result instanceof Promise) {
       // An unhandled rejection of the promise would end the thread and hide the error below.
       result.catch(() => {});
-      throw this.failure(call, 'returned a promise; accepted: a function that is not async');
+      throw this.wrongForm(call, 'returned a promise; accepted: a function that is not async');
     }
     this.settle(call);
     return result;

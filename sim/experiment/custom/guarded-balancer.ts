@@ -8,7 +8,7 @@ import type {
   LoadFeedback,
   PickRequest,
 } from '../../algorithms/balancers/balancer.ts';
-import { CallWatch } from './call-watch.ts';
+import { CallWatch, formatValue } from './call-watch.ts';
 
 /** Wraps a balancer so that every call is checked against its contract. A violation throws a PartFailure. */
 export function guardedBalancer(
@@ -63,7 +63,10 @@ class GuardedBalancer implements Balancer {
     this.#checkUnchanged(eligible);
     if (!this.#offered.includes(picked)) {
       const names = this.#offered.map(({ id }) => id).join(', ');
-      throw this.#watch.failure('pick', `chose ${nameOf(picked)}, which is not eligible; accepted: one of ${names}`);
+      if (picked !== undefined && picked?.id === undefined)
+        throw this.#watch.wrongForm('pick', `returned ${formatValue(picked)}; accepted: an item of its first argument`);
+      const what = `chose ${picked?.id}, which is not eligible; accepted: one of ${names}`;
+      throw picked === undefined ? this.#watch.wrongForm('pick', what) : this.#watch.failure('pick', what);
     }
     return picked;
   }
@@ -103,9 +106,4 @@ class GuardedBalancer implements Balancer {
       i++;
     }
   }
-}
-
-function nameOf(picked: unknown): string {
-  if (typeof picked === 'object' && picked !== null && 'id' in picked) return String(picked.id);
-  return String(picked);
 }

@@ -6,7 +6,7 @@ import type {
   ReplicaSet,
 } from '../../algorithms/placements/placement.ts';
 import { placementAmbient } from './ambient.ts';
-import { CallWatch } from './call-watch.ts';
+import { CallWatch, formatValue } from './call-watch.ts';
 
 /** Wraps a placement so that every call is checked against its contract. A violation throws a PartFailure. */
 export function guardedPlacement(
@@ -49,8 +49,10 @@ class GuardedPlacement implements Placement {
     const set = this.#watch.run('replicas', () => this.#inner.replicas(partition, count), ambient);
     const nodes = nodeListIn(set);
     if (nodes === undefined)
-      throw this.#watch.failure('replicas', 'returned no list of nodes; accepted: { nodes: [id, …] }');
+      throw this.#watch.wrongForm('replicas', 'returned no list of nodes; accepted: { nodes: [id, …] }');
     const unknown = nodes.filter((id) => !this.#ids.has(id));
+    if (unknown.some((id) => typeof id !== 'string'))
+      throw this.#watch.wrongForm('replicas', `named ${formatValue(nodes)}; accepted: the ids of nodes`);
     if (unknown.length > 0)
       throw this.#watch.failure('replicas', `named ${unknown.join(', ')}, which it was not given`);
     if (nodes.length !== count || new Set(nodes).size !== count) {
@@ -81,7 +83,7 @@ class GuardedPlacement implements Placement {
  */
 function readOnly<Value extends object>(copy: Value): Value {
   const refuse = () => {
-    throw new TypeError('the nodes were changed; accepted: reading them');
+    throw new Error('the nodes were changed; accepted: reading them');
   };
   return new Proxy(copy, { set: refuse, defineProperty: refuse, deleteProperty: refuse });
 }

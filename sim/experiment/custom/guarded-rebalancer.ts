@@ -93,7 +93,7 @@ class GuardedRebalancer implements Rebalancer {
     const items: unknown = this.#watch.run(call, work, rebalancerAmbient(view));
     if (!isListOf<Item>(items)) {
       const found = Array.isArray(items) ? 'a list with something else in it' : String(items);
-      throw this.#watch.failure(call, `returned ${found}; accepted: a list of ${what}`);
+      throw this.#watch.wrongForm(call, `returned ${found}; accepted: a list of ${what}`);
     }
     if (JSON.stringify(view) !== before) throw this.#watch.failure(call, 'changed the view; accepted: reading it');
     return items;

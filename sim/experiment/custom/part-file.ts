@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { basename, isAbsolute } from 'node:path';
 import { z } from 'zod';
@@ -12,6 +13,7 @@ import type { PartKind } from './part-failure.ts';
 import { definitionOf } from './program/definitions.ts';
 import { Program } from './program/program.ts';
 import { isProgram, readProgram } from './program/program-file.ts';
+import { withSmallestFile } from './smallest-file.ts';
 
 /** Imports the file of a custom part, and checks the fields of the definition that it exports. */
 
@@ -58,7 +60,8 @@ const FIELDS: Readonly<Record<PartKind, z.ZodObject>> = {
  */
 export function checkDefinition(kind: PartKind, definition: object, where: string): void {
   const issues = FIELDS[kind].safeParse(definition).error?.issues;
-  if (issues) throw new UserError(issues.map(({ path, message }) => [where, ...path, message].join(': ')).join('\n'));
+  const lines = issues?.map(({ path, message }) => [where, ...path, message].join(': '));
+  if (lines) throw new UserError(withSmallestFile(kind, lines.join('\n')));
 }
 
 /**
@@ -85,13 +88,13 @@ function programPart(family: Family, file: string, where: string) {
 }
 
 async function modulePart(kind: PartKind, file: string, where: string) {
-  const { source, module } = await importWithSource(file, where);
+  const { source, module } = await importWithSource(kind, file, where);
   const definition = definitionIn(module, kind, where);
   checkDefinition(kind, definition, where);
   return { definition, source, program: undefined };
 }
 
-async function importWithSource(file: string, where: string) {
+async function importWithSource(kind: PartKind, file: string, where: string) {
   try {
     const source = await readFile(file, 'utf8');
     return { source, module: await importSimulated(file) };
@@ -100,7 +103,8 @@ async function importWithSource(file: string, where: string) {
     // The compiler's message has a separate line with the mistake and its place.
     const message = [first, ...more.filter((line) => line.includes('ERROR'))].join(' ');
     const hint = /module 'zod'|package 'zod'/.test(message) ? '; import { z } from evenkeel' : '';
-    throw new UserError(`${where}: can't be loaded: ${message}${hint}`);
+    const problem = `${where}: can't be loaded: ${message}${hint}`;
+    throw new UserError(existsSync(file) ? withSmallestFile(kind, problem) : problem);
   }
 }
 
@@ -117,6 +121,18 @@ export function definitionIn(
   const definitions = [...exported].filter((value) => isDefinition(value));
   const [only] = definitions;
   if (only !== undefined && definitions.length === 1) return only;
-  const fields = Object.keys(FIELDS[kind].shape).join(', ');
-  throw new UserError(`${where}: exports ${definitions.length} definitions; accepted: one, an object of ${fields}`);
+  const required = Object.entries(FIELDS[kind].shape).filter(([, field]) => !z.safeParse(field, undefined).success);
+  const object = `an object with ${required.map(([field]) => field).join(', ')}`;
+  const found = only === undefined ? describeExport(main ?? Object.values(module)[0]) : undefined;
+  const problem = found
+    ? `${found}; accepted: ${object}`
+    : `${definitions.length} definitions; accepted: one, ${object}`;
+  throw new UserError(withSmallestFile(kind, `${where}: exports ${problem}`));
+}
+
+/** Describes an export that was probably meant as a definition. */
+function describeExport(value: unknown): string | undefined {
+  if (typeof value === 'function') return /^class\b/.test(String(value)) ? 'a class' : 'a function';
+  if (!isObject(value) || Object.keys(value).length === 0) return undefined;
+  return `an object without ${typeof value['create'] === 'function' ? 'a name' : 'the function create'}`;
 }
