@@ -4,6 +4,7 @@ import { earlyWarnings } from '../../reports/answer/warnings.ts';
 import { describeReplay } from '../../reports/compare/statistics/load.ts';
 import { bullet } from '../../reports/export/terminal.ts';
 import { PLAYGROUND } from '../../reports/page/playground-link.ts';
+import { wasPlayed } from '../record/schema.ts';
 import { measureCauses, type ReplayPlan } from '../studies/causes/study.ts';
 import type { PlannedSession } from '../studies/compare/plan.ts';
 import {
@@ -69,8 +70,11 @@ async function withRemedies(plan: ReplayPlan, trials: SessionTrials, options: Ru
     findRemedies(plan, trials, interrupt, {
       onSkip: () => say('no search for a remedy, since a variant misses no objective'),
       onStart: ({ variant, seed, budget }) => say(`trying up to ${budget} changes on ${variant}, seed ${seed}`),
-      onTried: ({ changes, rejection }, count) =>
-        say(`${count}. ${changes.join(' and ')}: ${rejection === null ? 'confirmed' : 'no remedy'}`),
+      onTried: (change, count) => {
+        const words = change.changes.join(' and ');
+        const verdict = change.rejection === null ? 'confirmed' : 'no remedy';
+        say(wasPlayed(change) ? `${count}. ${words}: ${verdict}` : `${words}: could not be played`);
+      },
     }),
   );
 }

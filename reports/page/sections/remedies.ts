@@ -1,4 +1,10 @@
-import { isLatency, type RemedySearch, type RunRecord, type TriedChange } from '../../../sim/record/schema.ts';
+import {
+  isLatency,
+  type RemedySearch,
+  type RunRecord,
+  type TriedChange,
+  wasPlayed,
+} from '../../../sim/record/schema.ts';
 import { capitalised, counted, formatList, inSentence, shorten } from '../../answer/format.ts';
 import type { StudyPicture } from '../../answer/study.ts';
 import { curvePairSpec, isEmptyPair } from '../../charts/curve-pair.ts';
@@ -26,8 +32,9 @@ export async function remediesSection(parts: PageParts): Promise<Html | null> {
   const under = parts.card.variants.length > 1 ? ` under ${shorten(search.variant)}` : '';
   const trial = `${under} on seed ${search.seed}`;
   const pictures = search.curves.flatMap((curve) => remedyPicture(curve, record, trial, parts) ?? []).map(studyFigure);
+  const played = search.tried.filter(wasPlayed).length;
   return html`${await Promise.all(pictures)}<h3>Which changes were tried?</h3>
-<p>The search played ${counted(search.tried.length, 'change')}${trial}, within a budget of ${search.budget}.
+<p>The search played ${counted(played, 'change')}${trial}, within a budget of ${search.budget}.
 A change that met the objectives there was played again on fresh seeds, with all checks.</p>
 ${triedTable(search, record)}`;
 }

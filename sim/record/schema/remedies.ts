@@ -66,6 +66,11 @@ export const remedySearchSchema = z.strictObject({
     .describe('by bucket, with the best remedy on the seed of the search'),
 });
 
+/** Whether a change's trial ran. One that did not says nothing about the change, and does not count as tried. */
+export function wasPlayed({ figures, rejection }: Pick<TriedChange, 'figures' | 'rejection'>): boolean {
+  return rejection?.kind !== 'fails' || figures.length > 0;
+}
+
 export type FigureChange = z.infer<typeof figureChangeSchema>;
 export type Rejection = z.infer<typeof rejectionSchema>;
 export type TriedChange = z.infer<typeof triedChangeSchema>;

@@ -60,3 +60,11 @@ it('gives up at its budget, with the closest', async () => {
   const { tried, found, closest } = await search(names, { c7: { gain: 1 }, c7c2: { gain: 2 } });
   expect([tried.length, found, closest]).toEqual([CHANGE_BUDGET, [], 'c7c2']);
 });
+
+it.each([1, 3])('spends no budget on changes that cannot be played, on %i threads', async (jobs) => {
+  const names = Array.from({ length: CHANGE_BUDGET }, (_, i) => `c${i}`);
+  const unplayable: Effects = Object.fromEntries(
+    names.map((name) => [name, { rejection: { kind: 'fails', failure: '' } }]),
+  );
+  expect((await search([...names, 'cure'], { ...unplayable, cure: { confirmed: {} } }, jobs)).found).toEqual(['cure']);
+});

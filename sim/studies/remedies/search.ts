@@ -1,4 +1,4 @@
-import { isAbout, type Rejection, type Remedy, STALLS, type TriedChange } from '../../record/schema.ts';
+import { isAbout, type Rejection, type Remedy, STALLS, type TriedChange, wasPlayed } from '../../record/schema.ts';
 import { type Candidate, optionsText, pairsWith } from './candidates.ts';
 
 /** What a change did on the harmed seed. */
@@ -27,9 +27,13 @@ const MIN_GAIN = 0.1;
 export async function searchRemedies(singles: readonly Candidate[], tester: Tester) {
   const log: (Attempt & { readonly candidate: Candidate; readonly tried: TriedChange })[] = [];
   const found: Remedy[] = [];
-  const isDone = () => found.length >= MAX_REMEDIES || found.some((remedy) => drawbackOf(remedy) === 0);
+  const played = () => log.filter(wasPlayed);
+  const isDone = () =>
+    played().length >= CHANGE_BUDGET ||
+    found.length >= MAX_REMEDIES ||
+    found.some((remedy) => drawbackOf(remedy) === 0);
   const tryInOrder = async (candidates: readonly Candidate[]) => {
-    const waiting = candidates.slice(0, CHANGE_BUDGET - log.length);
+    const waiting = [...candidates];
     while (waiting.length > 0 && !isDone()) {
       const wave = waiting.splice(0, tester.jobs).map(async (each) => [each, await tester.attempt(each)] as const);
       for (const [candidate, attempt] of await Promise.all(wave)) {
@@ -40,7 +44,7 @@ export async function searchRemedies(singles: readonly Candidate[], tester: Test
         const tried = { changes, set, options: optionsText(set), figures: attempt.figures, rejection };
         if (!('kind' in outcome)) found.push(outcome);
         log.push({ ...attempt, candidate, tried });
-        tester.onTried(tried, log.length);
+        tester.onTried(tried, played().length);
       }
     }
   };
@@ -48,7 +52,7 @@ export async function searchRemedies(singles: readonly Candidate[], tester: Test
 
   await tryInOrder(singles);
   const base = byGain().find(({ isDamaging }) => !isDamaging);
-  const playable = log.filter(({ rejection }) => rejection?.kind !== 'fails').map(({ candidate }) => candidate);
+  const playable = played().map(({ candidate }) => candidate);
   if (found.length === 0 && base !== undefined) await tryInOrder(pairsWith(base.candidate, playable));
   const closest = found.length === 0 ? byGain().find(({ gain }) => gain >= MIN_GAIN) : undefined;
   return {

@@ -52,16 +52,30 @@ export const finding = defineFindings({
     word: ({ seeds }: Remedy) =>
       `the remedy held on all ${seeds.length} seeds, but so narrowly that another seed may miss the objective`,
   },
+  unplayed: {
+    label: 'remedy',
+    section: 'remedies',
+    word: ({ failure }: { failure: string }) => `unknown, since no change could be played: ${failure.split('\n')[0]}`,
+  },
   none: {
     label: 'remedy',
     section: 'remedies',
-    word: (facts: { tried: number; closest: TriedChange | null; trial: Trial; terms: Terms; objectives: number }) => {
-      const { tried, closest, trial, terms, objectives } = facts;
+    word: (facts: {
+      tried: number;
+      unplayed: number;
+      closest: TriedChange | null;
+      trial: Trial;
+      terms: Terms;
+      objectives: number;
+    }) => {
+      const { tried, unplayed, closest, trial, terms, objectives } = facts;
+      const others = unplayed > 0 ? `; ${unplayed} more could not be played` : '';
       const none = `none of ${counted(tried, 'change')} met ${objectives > 1 ? 'them all' : 'it'}`;
-      if (!closest?.rejection) return [`${none}, or came close`, nameTrial(trial)];
+      if (!closest?.rejection) return [`${none}, or came close${others}`, nameTrial(trial)];
       const why = describeRejection(closest.rejection, terms);
       const fairly = closest.rejection.kind === 'misses' ? '' : ' without other harm';
-      return [`${none}${fairly}; the closest is ${formatList(closest.changes)}, with which ${why}`, nameTrial(trial)];
+      const nearest = `the closest is ${formatList(closest.changes)}, with which ${why}`;
+      return [`${none}${fairly}${others}; ${nearest}`, nameTrial(trial)];
     },
   },
 });
