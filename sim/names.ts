@@ -21,3 +21,38 @@ export function didYouMean(found: string, known: readonly string[]): string {
 export function suggestion(name: string | undefined, separator = ',', quote = "'"): string {
   return name === undefined ? '' : `${separator} did you mean ${quote}${name}${quote}?`;
 }
+
+/**
+ * The first piece of a text: the longest of `names` that stands there whole, or else all up to a separator. Names are
+ * the user's own and may hold any separator, so they are matched before anything is split.
+ *
+ * @param separators - Each of these characters ends a piece.
+ */
+export function firstPiece(text: string, separators: string, names: readonly string[]): string {
+  const isEnd = (at: number) => at === text.length || separators.includes(text.charAt(at));
+  let end = 0;
+  for (const name of names) if (name.length > end && text.startsWith(name) && isEnd(name.length)) end = name.length;
+  while (!isEnd(end)) end++;
+  return text.slice(0, end);
+}
+
+/** The distinct names in a comma-separated list. A `known` name may have commas, and spaces at its ends. */
+export function splitNames(list: string, known: readonly string[] = []): string[] {
+  const names = new Set<string>();
+  for (let rest = list; rest !== ''; ) {
+    if (!known.includes(firstPiece(rest, ',', known))) rest = rest.trimStart();
+    const piece = firstPiece(rest, ',', known);
+    names.add(known.includes(piece) ? piece : piece.trim());
+    rest = rest.slice(piece.length + 1);
+  }
+  return [...names].filter((name) => name !== '');
+}
+
+/**
+ * The list that {@link splitNames} reads as these names. A doubled comma tells `a` and `b` from a name `a,b`, and is
+ * also used if the other names are not known.
+ */
+export function joinNames(names: readonly string[], known?: readonly string[]): string {
+  const read = known && splitNames(names.join(), known);
+  return names.join(names.every((name, i) => name === read?.[i]) ? ',' : ',,');
+}

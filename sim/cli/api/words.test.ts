@@ -8,6 +8,7 @@ it.each([
   [{ pgNum: ['a=8', 'b=16'], balance: true, out: '--json' }, ['--pg-num=a=8,b=16', '--balance', '--out=--json']],
   [{ set: { name: '7', seeds: 7 } }, ['--set=name="7"', '--set=seeds=7']],
   [{ slo: { a: '5ms', b: { min: 1, max: 2 } } }, ['--slo=a=5ms', '--slo=b>=1', '--slo=b<=2']],
+  [{ variants: ['a', 'b'] }, ['--variants=a,,b']],
   [{ balancers: ['c3', { name: 'ewma' }] }, ['--balancers=["c3",{"name":"ewma"}]']],
 ])('writes %j as the command line does', (options, words) => {
   expect(optionsToArguments(options)).toEqual(words);

@@ -1,5 +1,6 @@
 import { overrides } from '../../experiment/scenario/file/override.ts';
 import { settingText } from '../../experiment/scenario/file/set-path.ts';
+import { joinNames } from '../../names.ts';
 
 /** The options that are on by default, and are turned off by `--no-…`. */
 const NEGATABLE = ['cache', 'wallClock'];
@@ -21,6 +22,7 @@ function optionValues(name: string, value: unknown): readonly string[] {
   if (name === 'slo') return Object.entries(value).flatMap(([figure, limit]) => objectiveArguments(figure, limit));
   const items: readonly unknown[] = [value].flat();
   if (name === 'merge') return items.map(String);
+  if (name === 'variants') return [joinNames(items.map(String))];
   // The trailing comma marks a list; without it, a single seed would be read as a count of seeds.
   if (name === 'seeds') return [`${items},`];
   return [items.some((item) => typeof item === 'object') ? JSON.stringify(items) : items.join()];

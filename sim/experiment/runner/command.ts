@@ -1,4 +1,5 @@
 import { commandLine } from '../../installation.ts';
+import { joinNames } from '../../names.ts';
 import { narrowedTo } from '../scenario/file/algorithm-list.ts';
 import { isAt } from '../scenario/file/override.ts';
 import { type Setting, settingText } from '../scenario/file/set-path.ts';
@@ -7,6 +8,7 @@ import { type Setting, settingText } from '../scenario/file/set-path.ts';
  * The command line that runs the same trials again.
  *
  * @param scout - A variant on which these variants depend, and which must therefore stay in a list of algorithms.
+ * @param known - All names that `--variants` takes.
  */
 export function reproductionCommand(
   command: 'run' | 'compare',
@@ -15,6 +17,7 @@ export function reproductionCommand(
   variants: readonly string[],
   seeds: readonly number[] | 'auto',
   scout?: string,
+  known: readonly string[] = variants,
 ): string {
   const listed = scout === undefined || variants.includes(scout) ? variants : [scout, ...variants];
   // A list of algorithms already names the variants, unless another override also changes `variants`.
@@ -26,7 +29,7 @@ export function reproductionCommand(
     const list = narrowedTo(listed, set);
     return list === undefined ? `--set ${quoted(settingText(set))}` : quoted(`--${settingText(list)}`);
   });
-  const chosen = isListed ? [] : ['--variants', quoted(variants.join(','))];
+  const chosen = isListed ? [] : ['--variants', quoted(joinNames(variants, known))];
   const words = [...chosen, '--seeds', seeds === 'auto' ? seeds : seedList(seeds), ...settings];
   return [commandLine(command), quoted(reference), ...words].join(' ');
 }

@@ -5,6 +5,7 @@ import { version } from '../../installation.ts';
 import { type Comparison, RECORD_VERSION } from '../../record/schema.ts';
 import { hasCustomAlgorithms } from '../custom/parts.ts';
 import { resolveVariant } from '../scenario/load.ts';
+import { selectableNames } from '../scenario/loaded-scenario.ts';
 import { UserError } from '../user-error.ts';
 import type { BatchPlan } from './batch-plan.ts';
 import { reproductionCommand } from './command.ts';
@@ -26,6 +27,7 @@ export async function comparisonOf(
       plan.variants,
       plan.nextRound ? 'auto' : plan.seeds,
       plan.variants.map((name) => resolveVariant(plan.loaded, name).scout?.name).find(Boolean),
+      selectableNames(plan.loaded),
     ),
     variants: [...plan.variants],
     baseline: baselineOf(plan),

@@ -5,6 +5,7 @@ import { scorecard } from '../../../reports/compare/statistics/scorecard.ts';
 import { scenarioNames } from '../../experiment/scenario/file/find.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import type { SessionOptions } from '../compare/options.ts';
+import { namedVariants } from '../compare/options.ts';
 import { type PlannedSession, planSession } from '../compare/plan.ts';
 import { refuseRemedies } from '../compare/remediable.ts';
 import type { SessionTrials } from '../compare/run.ts';
@@ -106,9 +107,10 @@ async function planStretch(
   findings: Findings,
   options: BackendsOptions & { readonly current: string },
 ) {
-  const { set, slo, cache, out, seeds, shard, variants: named, save, current } = options;
+  const { set, slo, cache, out, seeds, shard, save, current } = options;
+  const named = namedVariants(options);
   const fit = fitBackends(log, current, turns);
-  const all = variantsOf(root, log.proxy, fit, options);
+  const all = variantsOf(root, log.proxy, fit, { ...options, variants: named ?? [] });
   // An unknown variant name is kept, so that planSession reports it.
   const isPlayed = (name: string) => name === current || !(name in all && isForecastVoid(name, findings));
   const variants = Object.fromEntries(Object.entries(all).filter(([name]) => isPlayed(name)));

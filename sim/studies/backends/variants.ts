@@ -42,7 +42,7 @@ export function variantsOf(
     balancers: list = '',
     variants: named = [],
     current,
-  }: Pick<SessionOptions, 'balancers' | 'variants'> & { readonly current: string },
+  }: Pick<SessionOptions, 'balancers'> & { readonly variants?: readonly string[]; readonly current: string },
 ): Readonly<Record<string, unknown>> {
   const servers = Object.fromEntries(backends.map(({ name }, i) => [backendNodeId(i), name]));
   // nginx's balancers lower the weight of a backend only for failures that the proxy counts.

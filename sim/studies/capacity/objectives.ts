@@ -4,7 +4,7 @@ import { UserError } from '../../experiment/user-error.ts';
 import { didYouMean } from '../../names.ts';
 import { isClientFigure } from '../../record/figures.ts';
 import { judgeObjective, scopeOf, splitFigure, wholeRunQuantile } from '../../record/schema.ts';
-import type { Objective } from '../compare/objectives.ts';
+import { type AskedObjectives, type Objective, readObjectives } from '../compare/objectives.ts';
 import type { ObjectiveReading } from './estimate.ts';
 
 /**
@@ -14,8 +14,9 @@ import type { ObjectiveReading } from './estimate.ts';
 const DEFAULT_AVAILABILITY: Objective = { figure: 'availability', limit: 0.999 };
 
 /** The objectives from the command line, followed by the scenario's objectives for other figures. */
-export function statedObjectives({ slo }: Scenario, given: readonly Objective[]): readonly Objective[] {
-  const own = Object.entries(slo)
+export function statedObjectives(scenario: Scenario, asked: AskedObjectives): readonly Objective[] {
+  const given = readObjectives(scenario, asked);
+  const own = Object.entries(scenario.slo)
     .filter(([figure]) => !given.some((each) => each.figure === figure))
     .flatMap(([figure, limits]) =>
       (['max', 'min'] as const).flatMap((bound) =>
@@ -26,7 +27,7 @@ export function statedObjectives({ slo }: Scenario, given: readonly Objective[])
 }
 
 /** The stated objectives, ending with availability, which is added if the user stated none. */
-export function objectivesWithAvailability(scenario: Scenario, given: readonly Objective[]): readonly Objective[] {
+export function objectivesWithAvailability(scenario: Scenario, given: AskedObjectives): readonly Objective[] {
   const all = statedObjectives(scenario, given);
   if (all.length === 0)
     throw new UserError(`--slo: ${scenario.name} has no objective; accepted: one such as --slo getP99Ms=50`);

@@ -5,10 +5,10 @@ import { findScenario, isShipped } from '../../experiment/scenario/file/find.ts'
 import { isAt, type Override, overrides } from '../../experiment/scenario/file/override.ts';
 import { valueAt } from '../../experiment/scenario/file/set-path.ts';
 import { loadScenario, resolveVariant } from '../../experiment/scenario/load.ts';
-import type { LoadedScenario } from '../../experiment/scenario/loaded-scenario.ts';
+import { type LoadedScenario, selectableNames } from '../../experiment/scenario/loaded-scenario.ts';
 import type { Warning } from '../../experiment/warning.ts';
 import { warning } from '../../experiment/warning.ts';
-import type { SessionOptions } from './options.ts';
+import { namedVariants, type SessionOptions } from './options.ts';
 
 interface ScenarioAdaptation {
   readonly sets: readonly Override[];
@@ -58,7 +58,7 @@ function dropVariantsNeedingCopies(loaded: LoadedScenario, options: SessionOptio
   const { variants, baseline, predictions = [] } = loaded.scenario;
   const areReplaced = options.code?.length !== 1 || listNames.some((list) => options[list] !== undefined);
   if (areReplaced || options.set.some((set) => isAt(set, 'variants', 'cluster.rebalancer'))) return UNCHANGED;
-  const named = [baseline, ...(options.variants ?? [])];
+  const named = [baseline, ...(namedVariants(options, selectableNames(loaded)) ?? [])];
   const unfit = Object.keys(variants).filter(
     (name) => !named.includes(name) && needsCopies(resolveVariant(loaded, name).scenario.cluster.rebalancer),
   );

@@ -3,6 +3,7 @@ import { type Override, overrides } from '../../experiment/scenario/file/overrid
 import { withNumbers } from '../../experiment/scenario/file/quantities.ts';
 import type { Scenario } from '../../experiment/schema/scenario-schema.ts';
 import { UserError } from '../../experiment/user-error.ts';
+import { firstPiece } from '../../names.ts';
 import { figureLabels } from '../../record/loads.ts';
 import { definitionOf } from '../../record/schema.ts';
 
@@ -17,27 +18,46 @@ export interface Objective {
 /**
  * Parses `--slo`: comma-separated limits such as `getP99Ms=50`, `getP99Ms<=50ms`, `availability>=99.9%`,
  * `bytesMoved=2gb`.
+ *
+ * @param loads - The names of the scenario's loads, with which a figure may begin: `users.getP99Ms=50`.
  */
-export function parseObjectives(text: string, earlier: readonly Objective[] = []): readonly Objective[] {
-  const objectives = text.split(',').map((each): Objective => {
-    const [, figure, sign = '', written = ''] = /^\s*([\w.-]+)\s*([<>]=?|=)\s*([\d.].*?)\s*$/.exec(each) ?? [];
-    const limit = Number(withNumbers(written, `slo.${figure}.max`));
-    // The figure's name determines the limit's unit, so an unreadable limit may really be a misspelt name.
-    const isMisnamed = figure !== undefined && !figure.includes('.') && !Number.isFinite(limit);
-    const [mistake] = isMisnamed ? unknownFigures('--slo', [figure], figureLabels([])) : [];
-    if (mistake !== undefined) throw new UserError(mistake);
-    if (figure === undefined || !Number.isFinite(limit))
-      throw new UserError(`--slo: found '${each}'; accepted: figure=limit, such as getP99Ms=50 or availability=99.9%`);
-    return { figure, limit, ...(sign === '=' ? {} : { bound: sign.startsWith('<') ? 'max' : 'min' }) };
-  });
-  return [...earlier, ...objectives];
+export function parseObjectives(text: string, loads: readonly string[] = []): readonly Objective[] {
+  const rest = text.trimStart();
+  const first = firstPiece(rest, '.', loads);
+  const load = loads.includes(first) && first !== rest ? `${first}.` : '';
+  const [own = '', ...others] = rest.slice(load.length).split(',');
+  return [parseObjective(load, own), ...(others.length > 0 ? parseObjectives(others.join(), loads) : [])];
+}
+
+function parseObjective(prefix: string, text: string): Objective {
+  const [, name, sign = '', written = ''] = /^([\w.-]+)\s*([<>]=?|=)\s*([\d.].*?)\s*$/.exec(text) ?? [];
+  const figure = name && prefix + name;
+  const limit = Number(withNumbers(written, `slo.${figure}.max`));
+  // The figure's name determines the limit's unit, so an unreadable limit may really be a misspelt name.
+  const isMisnamed = figure !== undefined && !figure.includes('.') && !Number.isFinite(limit);
+  const [mistake] = isMisnamed ? unknownFigures('--slo', [figure], figureLabels([])) : [];
+  if (mistake !== undefined) throw new UserError(mistake);
+  if (figure === undefined || !Number.isFinite(limit))
+    throw new UserError(
+      `--slo: found '${prefix}${text}'; accepted: figure=limit, such as getP99Ms=50 or availability=99.9%`,
+    );
+  return { figure, limit, ...(sign === '=' ? {} : { bound: sign.startsWith('<') ? 'max' : 'min' }) };
+}
+
+/** Objectives, or texts of `--slo`, which cannot be split until the names of the loads are known. */
+export type AskedObjectives = readonly (Objective | string)[];
+
+export function readObjectives({ traffic }: Scenario, asked: AskedObjectives): readonly Objective[] {
+  const loads = 'loads' in traffic ? Object.keys(traffic.loads) : [];
+  return asked.flatMap((each) => (typeof each === 'string' ? parseObjectives(each, loads) : each));
 }
 
 /** Merges the objectives of `--slo` into the scenario's, replacing the scenario's limits for the same figures. */
-export function withObjectives({ slo, figures = [] }: Scenario, given: readonly Objective[]): readonly Override[] {
+export function withObjectives(scenario: Scenario, asked: AskedObjectives): readonly Override[] {
+  const { slo, figures = [] } = scenario;
   const custom = figures.flatMap(({ name }) => (typeof name === 'string' ? [] : name));
   const limits: Record<string, object> = {};
-  for (const { figure, limit, bound } of given) {
+  for (const { figure, limit, bound } of readObjectives(scenario, asked)) {
     const { unit, better } = custom.find(({ name }) => name === figure) ?? definitionOf(figure);
     if (unit === 'fraction' && limit > 1)
       throw new UserError(`--slo: ${figure}: found ${limit}; accepted: a share such as 0.999 or 99.9%`);

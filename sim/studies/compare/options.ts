@@ -1,9 +1,10 @@
 import { listNames } from '../../experiment/scenario/file/algorithm-list.ts';
 import { type Override, overrides } from '../../experiment/scenario/file/override.ts';
 import { parseValue, type Sweep } from '../../experiment/scenario/file/set-path.ts';
+import { splitNames } from '../../names.ts';
 import type { Shard } from '../../record/shard.ts';
 import type { TraceOptions } from '../trace-options.ts';
-import type { Objective } from './objectives.ts';
+import type { AskedObjectives } from './objectives.ts';
 
 /** What to compare and how to run it. Each field is the option of `evenkeel compare` with that name. */
 export interface SessionOptions
@@ -16,10 +17,11 @@ export interface SessionOptions
    * seeds.
    */
   readonly isFixed?: boolean;
-  readonly variants?: readonly string[];
+  /** Names, or the text of `--variants`, which cannot be split until the scenario's names are known. */
+  readonly variants?: readonly string[] | string;
   readonly set: readonly Override[];
   readonly sweep?: Sweep;
-  readonly slo?: readonly Objective[] | undefined;
+  readonly slo?: AskedObjectives | undefined;
   readonly trace?: string;
   /** The variant that the traced cluster is assumed to run. */
   readonly current?: string;
@@ -89,4 +91,12 @@ function settingsToReplayOutages(file: string) {
     hypothesis: 'None: the outages are not those of the scenario, but of a log.',
     faults: [{ kind: 'failure-log', file, timeScale: 'fit' }],
   };
+}
+
+/** The variants that the options name; undefined if they leave the choice to the scenario. */
+export function namedVariants(
+  { variants }: Pick<SessionOptions, 'variants'>,
+  known: readonly string[] = [],
+): readonly string[] | undefined {
+  return typeof variants === 'string' ? splitNames(variants, known) : variants;
 }

@@ -41,7 +41,10 @@ it('gives valid arguments, which change the variant in spite of its own settings
   expect(candidates.length).toBeGreaterThan(30);
   const [own, other] = ['v1.5', 'other'].map((name) => variantOf(raw, name).digest);
   for (const { set } of candidates) {
-    const changed = applySettings(raw, set.map(parseSetting)) as ScenarioInput;
+    const changed = applySettings(
+      raw,
+      set.map((text) => parseSetting(text)),
+    ) as ScenarioInput;
     const { digest, scenario } = variantOf(changed, 'v1.5');
     expect(() => setupOf(scenario, harmed), set.join()).not.toThrow();
     expect([digest === own, variantOf(changed, 'other').digest], set.join()).toEqual([false, other]);

@@ -1,10 +1,10 @@
-import { parseSetting, type Setting } from './set-path.ts';
+import { keptIfNamed, namesIn, parseSetting, type Setting, type Unmatched } from './set-path.ts';
 
 /** The command-line option that set a value, or `study` if evenkeel chose the value to answer a question. */
 export type Origin = `--${string}` | 'study';
 
 /** A value that replaces the scenario's own. Later overrides take precedence. */
-export interface Override extends Setting {
+export interface Override extends Setting, Unmatched {
   readonly origin: Origin;
 }
 
@@ -15,7 +15,22 @@ export function overrides(origin: Origin, values: object): Override[] {
 
 /** Reads the argument of `--set`. */
 export function parseOverride(text: string): Override {
-  return { ...parseSetting(text), origin: '--set' };
+  return { ...parseSetting(text), ...keptIfNamed(text), origin: '--set' };
+}
+
+/**
+ * Reads the arguments of `--set` again, now that the names of variants and loads are known.
+ *
+ * @param settings - What the command line sets, which may add names to the scenario's.
+ */
+export function withNamesMatched(
+  given: readonly Override[],
+  scenario: unknown,
+  settings: readonly Setting[],
+): readonly Override[] {
+  if (given.every(({ text }) => text === undefined)) return given;
+  const names = [...namesIn(scenario), ...settings.flatMap(({ path, value }) => namesIn(value, path))];
+  return given.map(({ text, ...override }) => ({ ...override, ...(text !== undefined && parseSetting(text, names)) }));
 }
 
 /** Whether a setting is one of these paths, or lies below one. */

@@ -1,4 +1,5 @@
 import { isObject } from '../../../input/fields.ts';
+import { firstPiece } from '../../../names.ts';
 import { UserError } from '../../user-error.ts';
 
 /** One `--set path=value`, or an entry of a variant's `set`. */
@@ -11,14 +12,62 @@ export interface Setting {
 /**
  * Reads `traffic.rate=2000`. The value is JSON where it parses as JSON, else text.
  *
+ * @param names - From {@link namesIn}. A dot or an equals sign within one of them is part of the name.
  * @throws UserError without a path or an equals sign.
  */
-export function parseSetting(text: string): Setting {
-  const equals = text.indexOf('=');
-  const path = text.slice(0, Math.max(0, equals)).trim();
-  if (path === '' || path.split('.').includes(''))
+export function parseSetting(text: string, names?: readonly string[]): Setting {
+  const [path, value] = splitAtEquals(text, names) ?? [];
+  if (path === undefined || value === undefined)
     throw new UserError(`--set: found '${text}'; accepted: path=value, such as traffic.rate=2000`);
-  return { path, value: parseValue(text.slice(equals + 1)) };
+  return { path, value: parseValue(value) };
+}
+
+/** Matches the beginning of an argument whose path may go through the name of a variant or a load. */
+const NAMED_PATH = /^\s*((?:variants|traffic\.loads|slo|gate)\.[^=]*)/;
+
+/** An argument that was read before the scenario's names were known. Only the beginning of its path is certain. */
+export interface Unmatched {
+  /** The argument as typed, if it must be read again with those names. */
+  readonly text?: string;
+}
+
+export function keptIfNamed(text: string): Unmatched {
+  return NAMED_PATH.test(text) ? { text } : {};
+}
+
+/** Undefined without an equals sign, or with an empty step. While names are unknown, any name is accepted. */
+function splitAtEquals(
+  text: string,
+  names: readonly string[] = NAMED_PATH.exec(text)?.slice(1) ?? [],
+): readonly [path: string, value: string] | undefined {
+  const steps: string[] = [];
+  for (let rest = text.trimStart(); rest !== ''; ) {
+    const piece = firstPiece(rest, '.=', names);
+    const isLast = rest[piece.length] === '=';
+    steps.push(isLast && !names.includes(piece) ? piece.trimEnd() : piece);
+    rest = rest.slice(piece.length + 1);
+    if (isLast) return steps.includes('') ? undefined : [steps.join('.'), rest];
+  }
+  return undefined;
+}
+
+/** Matches the path of a group whose keys hold names: of variants, of loads, or of the figures of loads. */
+const NAMING_GROUP = /(?:^|\.)(variants|loads|set|slo|gate|figures)$/;
+/** The deepest names are at `variants.NAME.set.traffic.loads`. An unchecked scenario may contain itself. */
+const MAX_NAME_DEPTH = 5;
+
+/**
+ * The names in a scenario or in a part of it, each behind its group, as in `variants.rate=5`. The group keeps that name
+ * from matching `traffic.rate=5`.
+ */
+export function namesIn(value: unknown, path = '', depth = 0): string[] {
+  if (!isObject(value) || depth > MAX_NAME_DEPTH) return [];
+  const group = NAMING_GROUP.exec(path)?.[1];
+  return Object.entries(value).flatMap(([key, inner]) => [
+    // A plain key of `set`, such as `traffic.loads`, would hide the group of the name that follows it.
+    ...(group === undefined || (group === 'set' && !key.includes('=')) ? [] : [`${group}.${key}`]),
+    ...namesIn(inner, key, depth + 1),
+  ]);
 }
 
 /** The text that {@link parseSetting} reads as this setting. */
@@ -26,7 +75,7 @@ export function settingText({ path, value }: Setting): string {
   return `${path}=${typeof value === 'string' && parseValue(value) === value ? value : JSON.stringify(value)}`;
 }
 
-export interface Sweep {
+export interface Sweep extends Unmatched {
   readonly path: string;
   readonly values: readonly unknown[];
 }
@@ -36,18 +85,32 @@ export interface Sweep {
  *
  * @throws UserError without a path, or with an empty value.
  */
-export function parseSweep(text: string): Sweep {
-  const [, path, list = ''] = /^\s*([^=]*[^=\s])\s*=(.*)$/s.exec(text) ?? [];
+export function parseSweep(text: string, names?: readonly string[]): Sweep {
+  const [path, list = ''] = splitAtEquals(text, names) ?? [];
   const json = parseValue(`[${list}]`);
   const items: unknown[] = Array.isArray(json) ? json : list.split(',').map((item) => parseValue(item.trim()));
   const values = items.length === 1 ? items.flat() : items;
   if (path === undefined || values.length < 2 || values.includes(''))
     throw new UserError(`--sweep: found '${text}'; accepted: two or more values, such as cluster.partitions=16,64`);
-  return { path, values };
+  return { path, values, ...keptIfNamed(text) };
 }
 
 export function valueAt(root: unknown, path: string): unknown {
-  return path.split('.').reduce<unknown>((node, step) => Reflect.get(Object(node), step), root);
+  const parents: string[] = [];
+  let node = root;
+  for (let at = 0; at <= path.length; ) {
+    const field = firstField(node, parents, path.slice(at));
+    node = Reflect.get(Object(node), field);
+    parents.push(field);
+    at += field.length + 1;
+  }
+  return node;
+}
+
+/** The field of `node` with which a path begins. Names may have dots, and so may any key within a variant. */
+function firstField(node: unknown, parents: readonly string[], path: string): string {
+  const hasNames = parents[0] === 'variants' || NAMING_GROUP.test(parents.at(-1) ?? '');
+  return firstPiece(path, '.', hasNames && isObject(node) ? Object.keys(node) : []);
 }
 
 /** JSON where the text parses as JSON, else the text. */
@@ -81,12 +144,14 @@ function withValueAt(node: unknown, parents: readonly string[], steps: readonly 
     return items;
   }
   const object = isObject(node) ? node : {};
-  if (parents[0] !== 'variants') return { ...object, [step]: changed(step, object[step]) };
-  // A variant's name may have dots, and the fields of its `set` are whole paths.
   const path = steps.join('.');
-  const isSet = parents.length === 3 && parents[2] === 'set';
-  const matches = Object.keys(object).filter((field) => `${path}.`.startsWith(`${field}.`));
-  const field = isSet ? (matches.at(-1) ?? path) : (matches.sort().at(-1) ?? step);
-  const kept = Object.entries(object).filter(([other]) => !(isSet && other.startsWith(`${path}.`)));
+  // The fields of a variant's `set` are whole paths, and the last one that applies wins.
+  const isSet = parents.length === 3 && parents[0] === 'variants' && parents[2] === 'set';
+  if (!isSet) {
+    const field = firstField(object, parents, path);
+    return { ...object, [field]: changed(field, object[field]) };
+  }
+  const field = Object.keys(object).findLast((each) => `${path}.`.startsWith(`${each}.`)) ?? path;
+  const kept = Object.entries(object).filter(([other]) => !other.startsWith(`${path}.`));
   return { ...Object.fromEntries(kept), [field]: changed(field, object[field]) };
 }
