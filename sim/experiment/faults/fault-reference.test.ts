@@ -19,9 +19,9 @@ faults: [
 ],
 \`\`\`
 
-Each kind in the tables is a verb in camel case. A second group comes after the target, and the fault's own fields come
-last. YAML and JSON have the same as plain data: \`{ at: 10s, kind: crash, target: data-3, duration: 6s }\`. Without a
-\`duration\`, a fault lasts to the end of the run.
+In TypeScript, a kind such as \`slow-disk\` is the method \`slowDisk\`. Its arguments are the target, the other side of a
+network fault, and the fault's own fields. YAML and JSON have the same as plain data:
+\`{ at: 10s, kind: crash, target: data-3, duration: 6s }\`. Without a \`duration\`, a fault lasts to the end of the run.
 
 | target | strikes |
 | --- | --- |
@@ -35,8 +35,8 @@ last. YAML and JSON have the same as plain data: \`{ at: 10s, kind: crash, targe
 | \`{ random: 2, of: 'role:data' }\` | two of these, drawn by the seed |
 | a list | all of these |
 
-The run counts what each entry affected. An entry that affected nothing fails the run, because the scenario then
-tested something else.
+The run counts what each entry affected. An entry that affected nothing fails the run, unless \`checks.idleFaults\` is
+set.
 `;
 
 const LOG = `## A recorded failure log
@@ -47,7 +47,8 @@ const LOG = `## A recorded failure log
 { kind: 'failure-log', file: 'outages.csv', timeScale: 'fit', repairTime: '4h' }
 \`\`\`
 
-\`fit\` plays the whole log within the scenario's duration. A month of system 20 of Los Alamos, after its first 1,000 days:
+\`fit\` plays the whole log within the scenario's duration. This entry plays a month of cluster 20 from the public failure
+log of Los Alamos National Laboratory (\`lanl\`):
 
 \`\`\`ts
 { kind: 'failure-log', file: 'failures.csv.gz', only: '20/', from: '1000d', until: '1030d', timeScale: 'fit' }
@@ -58,14 +59,14 @@ const LOG = `## A recorded failure log
 const PACE = `
 ### Weeks in a minute
 
-A short run plays a log faster, and speeds up heartbeats, waits and copies as much as the outages. So redundancy is
-restored before the next outage, or not, as in your cluster. \`repairTime\` says how long your cluster takes to copy what
-a lost machine held; with \`--failures\` it is 6 hours, unless you add \`--set faults.0.repairTime=3h\`. An entry with
-neither \`fit\` nor \`repairTime\` repairs at real speed while days of the log pass, and gets a warning.
+A short run plays a log faster, and speeds up heartbeats, waits and copies as much as the outages. So a repair overlaps
+the next outage only if it would in your cluster. \`repairTime\` says how long your cluster takes to copy what a lost
+machine held; with \`fit\` or \`--failures\`, a short run assumes 6 hours unless you add \`--set faults.0.repairTime=3h\`. An
+entry with neither \`fit\` nor \`repairTime\` repairs at real speed while days of the log pass, and gets a warning.
 
-\`fit\` leaves out the time in which nothing changes. Requests are never sped up, so latencies and availability are those
-around outages, not those of the whole log. A [long run](../guides/long-runs.md) plays the log at its real pace, unless
-you set \`repairTime\`.
+\`fit\` cuts out the gaps in which nothing changes, and speeds up the rest evenly. Requests are never sped up, so
+latencies and availability are those around outages, not those of the whole log. A [long run](../guides/long-runs.md)
+plays the log at its real pace, unless you set \`repairTime\`.
 `;
 
 it('the manual lists exactly the registered faults', async () => {

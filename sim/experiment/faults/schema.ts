@@ -15,20 +15,20 @@ export const failureLogSchema = strict({
     .describe('`csv` (a table of your own), `lanl` or `google-machine-events`; recognised by default'),
   at: duration
     .optional()
-    .describe('when the first failure strikes; 0 by default, or with `fit` after a tenth of the measured time'),
-  from: duration.default(0).describe('time to skip at the start, on the clock of the log'),
-  until: duration.optional().describe('where to stop, on the clock of the log from its first failure'),
+    .describe('when the first failure strikes; 0 by default, or with `fit` a tenth into the time after the warm-up'),
+  from: duration.default(0).describe('where to start, as logged time since the first failure'),
+  until: duration.optional().describe('where to stop, as logged time since the first failure'),
   timeScale: z
     .union([positive, z.literal('fit')], accepted('a number above 0, or fit'))
     .default(1)
     .describe(
-      'speed-up over the recorded time; `fit`: fast enough to play the whole log, which in a long run is its real pace',
+      'speed-up over the recorded time; `fit`: fast enough to play the whole log, but no speed-up in a long run',
     ),
   repairTime: duration
     .refine((value) => value > 0, 'accepted: more than 0')
     .optional()
     .describe(
-      'time that your cluster takes to copy the data of a lost machine; repairs are then sped up with the log. By default they run at their real speed',
+      'time that your cluster takes to copy the data of a lost machine; repairs are then sped up with the log. Without this or `fit`, they run at their real speed',
     ),
   only: text.optional().describe('only nodes with this prefix: `20/` is system 20 of lanl'),
   nodes: z
@@ -38,7 +38,7 @@ export const failureLogSchema = strict({
     )
     .optional()
     .describe(
-      'targets for the logged machines: a list, assigned in order of first failure, or an object by logged name, which drops all others. By default the data nodes or hosts of the same name; if none match, all data nodes in turn',
+      'targets for the logged machines: a list, assigned in order of first failure, or a map from logged name to target, which skips unmapped machines. By default the data nodes or hosts of the same name; if none match, all data nodes in turn',
     ),
   downFor: duration
     .optional()
