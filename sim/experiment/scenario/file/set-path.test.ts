@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { parseSetting, settingText, withSetting } from './set-path.ts';
+import { parseSetting, settingText, valueAt, withSetting } from './set-path.ts';
 
 describe('parseSetting', () => {
   it.each([
@@ -82,4 +82,15 @@ it.each([
   expect(withSetting({ variants }, { path: `variants.v1.5.set.${path}`, value: 9 })).toEqual({
     variants: { 'v1.5': { set }, v1: {} },
   });
+});
+
+it('finds nothing behind a final dot', () => {
+  expect(valueAt({ a: { b: 1 } }, 'a.')).toBeUndefined();
+});
+
+it.each([
+  ['slo.users.getP99Ms', { 'users.getP99Ms': 5 }],
+  ['slo.users.getP99Ms.max', { 'users.getP99Ms': { max: 5 } }],
+])('sets %s as an objective on a figure of that load', (path, slo) => {
+  expect(withSetting({}, { path, value: 5 })).toEqual({ slo });
 });

@@ -110,7 +110,10 @@ export function valueAt(root: unknown, path: string): unknown {
 /** The field of `node` with which a path begins. Names may have dots, and so may any key within a variant. */
 function firstField(node: unknown, parents: readonly string[], path: string): string {
   const hasNames = parents[0] === 'variants' || NAMING_GROUP.test(parents.at(-1) ?? '');
-  return firstPiece(path, '.', hasNames && isObject(node) ? Object.keys(node) : []);
+  const names = hasNames && isObject(node) ? Object.keys(node) : [];
+  const field = firstPiece(path, '.', names);
+  // A new objective may be on a load's figure, such as `users.getP99Ms`.
+  return parents.join() === 'slo' && !names.includes(field) ? path.replace(/\.(max|min)$/, '') : field;
 }
 
 /** JSON where the text parses as JSON, else the text. */

@@ -17,6 +17,7 @@ import {
   groupAt,
   nameOf,
   type Place,
+  stepsOf,
   type Top,
   topOf,
 } from './outline.ts';
@@ -132,11 +133,11 @@ function* pathMisnomers(top: Top, group: Place, values: Readonly<Record<string, 
   const isSweep = nameOf(group) === 'sweep';
   // One value may choose the form to which another belongs.
   const applied = Object.entries(isSweep ? {} : values).reduce(
-    (all, [key, value]) => withValue(all, key.split('.'), value),
+    (all, [key, value]) => withValue(all, stepsOf(all, key), value),
     top.value,
   );
   for (const [key, value] of Object.entries(values)) {
-    const place = follow(topOf(applied), key.split('.'));
+    const place = follow(topOf(applied), stepsOf(applied, key));
     if (place === undefined) yield unknownField(top, group, key, value);
     else if (!isSweep) yield* misnomersAt(top, { ...place, path: [...group.path, key], value }, group);
   }

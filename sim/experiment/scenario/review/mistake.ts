@@ -15,6 +15,8 @@ export interface Correction {
   /** What the setting or choice does. */
   readonly meaning?: string | undefined;
   readonly match?: Match;
+  /** Set if the value had mistakes of its own, which are corrected too. */
+  readonly isRevised?: boolean;
 }
 
 /** A setting or a choice that may be what the user looks for. */
@@ -60,3 +62,8 @@ export interface Refusal {
 }
 
 export type Mistake = Misnomer | Refusal;
+
+/** Whether the corrections are only candidates, among which the user must choose. */
+export function isGuess({ corrections }: Advice): boolean {
+  return corrections.length > 1 || corrections[0]?.match === 'similar';
+}

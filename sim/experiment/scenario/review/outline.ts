@@ -1,4 +1,5 @@
 import { isObject } from '../../../input/fields.ts';
+import { firstPiece } from '../../../names.ts';
 import { scenarioJsonSchema } from '../reference/json-schema.ts';
 import {
   alternativesOf,
@@ -151,4 +152,11 @@ export function sharedSteps(a: Path, b: Path): number {
 
 export function isWithin(path: Path, outer: Path): boolean {
   return sharedSteps(outer, path) === outer.length;
+}
+
+/** Splits a dotted path by the keys that a value has, since those may hold dots themselves. */
+export function stepsOf(value: unknown, path: string): Path {
+  if (path === '') return [];
+  const step = firstPiece(path, '.', typeof value === 'object' ? Object.keys(value ?? {}) : []);
+  return [step, ...stepsOf(Object(value)[step], path.slice(step.length + 1))];
 }

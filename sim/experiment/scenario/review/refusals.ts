@@ -2,7 +2,7 @@ import { isObject } from '../../../input/fields.ts';
 import { isAt } from '../file/override.ts';
 import { type Draft, settingAt } from './draft.ts';
 import type { Refusal } from './mistake.ts';
-import { isWithin, type Path } from './outline.ts';
+import { isWithin, type Path, stepsOf } from './outline.ts';
 
 /** Each check begins its message with a path, after the option that set the value. An unknown key comes next. */
 const PLACE = /^(?:(?:set \S+|--[\w-]+): )?([^\s:]+): (?:(?:unknown field |found ['"])([^'";,]+))?/;
@@ -55,15 +55,4 @@ function placeInVariant(draft: Draft, name: string, setting: string): Path {
   const field = fields.findLast((each) => isAt({ path: setting }, settingAt(each)));
   if (field === undefined) return fields.findLast((each) => isAt({ path: settingAt(each) }, setting)) ?? variant;
   return [...field, ...stepsOf(draft.at(field), setting.slice(settingAt(field).length + 1))];
-}
-
-/** Splits a dotted path by the keys that a value has, since those may hold dots themselves. */
-function stepsOf(value: unknown, path: string): Path {
-  if (path === '') return [];
-  const keys = typeof value === 'object' && value !== null ? Object.keys(value) : [];
-  const key = keys
-    .filter((each) => isAt({ path }, each))
-    .sort()
-    .at(-1);
-  return key === undefined ? path.split('.') : [key, ...stepsOf(Object(value)[key], path.slice(key.length + 1))];
 }

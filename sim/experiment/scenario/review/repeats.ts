@@ -16,9 +16,12 @@ export function withoutRepeats<T extends Told>(mistakes: readonly T[]): T[] {
   const kindOf = ({ message, problem }: T) => (problem ?? message.replace(FOUND, '')).replace(ENTRY, '*');
   const placeOf = ({ message }: T) => message.split(': ').find((part) => !part.startsWith('--'));
   return [...groupBy(mistakes, kindOf).values()].flatMap((same) => {
-    const others = [...new Set(same.map(placeOf))].slice(1);
+    const [here = [], ...elsewhere] = groupBy(same, placeOf).values();
+    const others = elsewhere.flatMap((each) => each.slice(0, 1).map(placeOf));
     const more = others.length > MAX_NAMED ? ` and ${others.length - MAX_NAMED} more` : '';
-    const also = others.length === 0 ? '' : `; the same mistake is at ${others.slice(0, MAX_NAMED).join(', ')}${more}`;
-    return same.slice(0, 1).map((first) => ({ ...first, message: first.message + also }));
+    const also = others.length === 0 ? '' : `; likewise at ${others.slice(0, MAX_NAMED).join(', ')}${more}`;
+    // A list may have several wrong items at one place.
+    const distinct = new Map(here.map((each) => [each.message, each])).values();
+    return [...distinct].map((each, i) => (i === 0 ? { ...each, message: each.message + also } : each));
   });
 }

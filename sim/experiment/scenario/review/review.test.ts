@@ -10,6 +10,7 @@ import { checkSetup, loadScenario } from '../load.ts';
 import { allSettings, findSettings } from '../reference/settings.ts';
 import { CHOICE_WORDS, endsIn, SETTING_WORDS } from '../reference/usual-words.ts';
 import { firstMisnomers } from './misnomers.ts';
+import { review } from './review.ts';
 import { findChoices } from './unknown-choices.ts';
 
 const CLUSTER = 'cluster: { data: { count: 6 } }';
@@ -115,7 +116,11 @@ describe('a correction', () => {
 
   it.each([
     [fault('kind: packet-loss, probability: 0.5'), /; write `rate: 0.5` \(share/],
-    [fault('kind: network-delay, byMs: 5'), /; write `kind: delay`$/],
+    [fault('kind: node-crash'), /; write `kind: crash`$/],
+    [fault('kind: network-crash'), /; you may mean `kind: crash` \(ends the process/],
+    [fault('kind: crash, type: machine'), /`mode: machine` \(machine: silence/],
+    [variant('client: { timeout: 1s }'), /you may mean .*client.deadlineMs/],
+    [variant('partitions: many'), /unknown field partitions; nearest, as paths under set: cluster.partitions [^,]*/],
     [fault('kind: network-loss'), /; nearest: packet-loss/],
     ['faults: [{ kind: crash, target: data-1, time: 1s }]', /you may mean `at: 1s`.*, or `duration: 1s`/],
     ['traffic: { rate: 5, keys: { size: 1kb } }', /traffic.keys.count: missing/],
@@ -130,7 +135,7 @@ describe('a repeated mistake', () => {
   it('is told once, and hides no other', async () => {
     const faults = lines(300, (i) => `- { kind: crash, at: ${i}ms, node: data-${1 + (i % 6)} }`);
     expect(await errorsOf(CLUSTER, TRAFFIC, 'faults:', ...faults, 'warmup: never')).toEqual([
-      'a.yaml:4:27: faults.0: unknown field node; write `target: data-1`; the same mistake is at faults.1, faults.2, faults.3 and 296 more',
+      'a.yaml:4:27: faults.0: unknown field node; write `target: data-1`; likewise at faults.1, faults.2, faults.3 and 296 more',
       expect.stringContaining(':304:1: warmup'),
     ]);
   });
@@ -216,9 +221,28 @@ describe('one run', () => {
   it.each([
     ['variants: { a: { cluster: { rebalancer: { bandwidth: 1MB/s } } } }', ['transfers.bytesPerSecond: 1MB/s']],
     ['variants: [{ name: a, lb: random }, { name: b }]', ['`variants: { a: …, b: {} }`', '`balancer: random`']],
+    ['faults: [{ type: gray, at: 1s, target: all }]', ['you may mean `kind: slow-disk`', 'write `kind: gray`']],
+    ['variants: { a: { lb: local } }', ['write `balancer: local`', 'you may mean `balancer: zone-aware`']],
+    ['variants: { a: { lb: random }, b: { lb: p2c } }', ['`balancer: random`', '`balancer: power-of-two`']],
+    ['variants: { a: { expect: { violates: [foo, bar] } } }', ['foo', 'bar']],
     ['faults: [{ type: hot-key, at: 1s, share: 0.5 }]', ['kind: hot-key']],
   ])('gives only the final correction of `%s`, and gives it once', async (line, advice) => {
     expect(await errorsOf(CLUSTER, TRAFFIC, line)).toEqual(advice.map((words) => expect.stringContaining(words)));
+  });
+
+  it('follows a path through a load whose name has a dot', async () => {
+    const errors = await errorsOf(
+      CLUSTER,
+      'traffic: { loads: { v1.2: { rate: 5, keys: { count: 5 } } } }',
+      'variants: { a: { set: { traffic.loads.v1.2.rate: 9 } } }',
+      'runtime: 5s',
+    );
+    expect(errors).toEqual([expect.stringContaining('write `duration: 5s`')]);
+  });
+
+  it('does not start to load more swept variants than its budget allows', async () => {
+    const sweep = { 'traffic.rate': Array.from({ length: 2_000 }, (_, i) => i) };
+    await expect(review({ file: 'a.yaml', scenario: { sweep }, check: async () => {} })).rejects.toThrow('budget');
   });
 
   it('counts a failure log as one entry', async () => {

@@ -6,7 +6,7 @@ import { isUserError } from '../../user-error.ts';
 import { Budget } from './budget.ts';
 import { Draft, withValue } from './draft.ts';
 import { firstMisnomers } from './misnomers.ts';
-import type { Misnomer, Mistake, Refusal } from './mistake.ts';
+import { isGuess, type Misnomer, type Mistake, type Refusal } from './mistake.ts';
 import { dotted, isWithin, type Path } from './outline.ts';
 import { isConsequence, messagesOf, refusalOf } from './refusals.ts';
 
@@ -29,12 +29,17 @@ export type Finding = Mistake & { readonly written: Path };
 export async function review(refused: Refused): Promise<Finding[]> {
   const draft = new Draft(refused.scenario);
   const budget = new Budget();
-  const findings: Finding[] = correctNames(draft, budget);
+  const misnomers = correctNames(draft, budget);
+  const findings: Finding[] = [...misnomers];
+  // The draft goes on with the first of several candidates, and the others may need other fields.
+  const guessed = misnomers.flatMap(({ corrections: [first, second] }) => (first && second ? [first.path] : []));
+  const isMissedByGuess = ({ path }: Refusal) =>
+    draft.at(path) === undefined && guessed.some((each) => isWithin(path, each));
   for (;;) {
     const before = draft.value;
     const refusals = await refusalsOf(draft, refused, budget);
     budget.spend('pass an entry', refusals.length * (refusals.length + draft.gaps.length));
-    const own = refusals.filter((each) => !isConsequence(each, draft));
+    const own = refusals.filter((each) => !isConsequence(each, draft) && !isMissedByGuess(each));
     findings.push(...own.map((each) => ({ ...each, written: draft.originOf(each.path) })));
     const earlier = draft.gaps.length;
     for (const { path } of refusals)
@@ -43,7 +48,7 @@ export async function review(refused: Refused): Promise<Finding[]> {
   }
 }
 
-function correctNames(draft: Draft, budget: Budget): Finding[] {
+function correctNames(draft: Draft, budget: Budget): (Finding & Misnomer)[] {
   const findings: (Finding & Misnomer)[] = [];
   const cleared = new Set<unknown>();
   for (;;) {
@@ -56,7 +61,7 @@ function correctNames(draft: Draft, budget: Budget): Finding[] {
       } = misnomer;
       budget.spend('pass an entry', findings.length);
       const finding = { ...misnomer, written: draft.originOf(path) };
-      if (!findings.some((earlier) => isSameAdvice(earlier, finding))) findings.push(finding);
+      if (isGuess(finding) || !findings.some((earlier) => isSameAdvice(earlier, finding))) findings.push(finding);
       if (correction === undefined) draft.setAside(path);
       else draft.correct(path, correction.path, correction.value);
       draft.prune(path.slice(0, -1));
@@ -84,17 +89,24 @@ function isSameAdvice(a: Finding & Misnomer, b: Finding & Misnomer): boolean {
 }
 
 /**
- * A correction is shown with the corrections within it, so that it can be pasted. Of a list of variants, those
- * that have lines of their own are left out.
+ * A correction is shown with the corrections within it, unless one is a guess, so that it can be pasted. Of a list of
+ * variants, those that have lines of their own are left out.
  */
-function withLaterCorrections(finding: Finding & Misnomer, later: readonly Misnomer[], draft: Draft): Finding {
+function withLaterCorrections(
+  finding: Finding & Misnomer,
+  later: readonly Misnomer[],
+  draft: Draft,
+): Finding & Misnomer {
   const [first, ...others] = finding.corrections;
   if (first === undefined || draft.gaps.some((gap) => isWithin(first.path, gap))) return finding;
-  const whole = draft.at(first.path) ?? first.value;
+  const hasGuess = later.some(
+    (each) => isGuess(each) && (isWithin(each.path, first.path) || isWithin(first.path, each.path)),
+  );
+  const whole = hasGuess ? first.value : (draft.at(first.path) ?? first.value);
   const hasLine = (name: string) => later.some(({ path }) => isWithin(path, [...first.path, name]));
   const isRegrouped = finding.kind === 'wrong-form' && isObject(whole) && dotted(first.path) === 'variants';
   const value = isRegrouped ? mapValues(whole, (item, name) => (hasLine(name) ? '…' : item)) : whole;
-  return { ...finding, corrections: [{ ...first, value }, ...others] };
+  return { ...finding, corrections: [{ ...first, value, isRevised: value !== first.value }, ...others] };
 }
 
 async function refusalsOf(draft: Draft, refused: Refused, budget: Budget): Promise<Refusal[]> {

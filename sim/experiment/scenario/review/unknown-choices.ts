@@ -26,7 +26,7 @@ import {
 const SUBJECTS = wordsOf(
   'node server machine host rack zone az osd data gateway metadata leader cluster traffic load key',
 );
-/** `network-delay` is a delay, but this word changes what a usual word means: `network-down` is no crash. */
+/** This subject may change what a word means: `network-down` is no crash. */
 const NETWORK = 'network';
 
 /** A choice, with the fields that make it mean what the user wrote. */
@@ -105,7 +105,7 @@ export function meantChoices(found: string, choices: readonly Choice[]): Meant[]
   const bare = wordsOf(found)
     .filter((word) => ![...SUBJECTS, NETWORK].includes(word))
     .join(' ');
-  const named = (some: readonly Choice[]) => some.map((choice): Meant => ({ ...choice, match: 'name' }));
+  const named = (some: readonly Choice[], match: Match = 'name') => some.map((choice): Meant => ({ ...choice, match }));
   const usual = usualWordsIn(found, CHOICE_WORDS)
     .filter(({ rest }) => rest.every((word) => SUBJECTS.includes(word)))
     .map((entry) =>
@@ -116,7 +116,10 @@ export function meantChoices(found: string, choices: readonly Choice[]): Meant[]
   const likeliestFirst = [
     named(choices.filter(({ name }) => isSameName(found, name))),
     ...usual,
-    named(choices.filter(({ name }) => isSameName(bare, name))),
+    named(
+      choices.filter(({ name }) => isSameName(bare, name)),
+      wordsOf(found).includes(NETWORK) ? 'similar' : 'name',
+    ),
     named(misspelt(found, choices, ({ name }) => name)),
   ];
   return likeliestFirst.find((meant) => meant.length > 0) ?? [];

@@ -66,10 +66,14 @@ export function unknownField(top: Top, group: Place, name: string, value: unknow
 function searchedSettings(top: Top, group: Place): Place[] {
   const [first = ''] = group.path;
   const isEntry = group.path.some((step) => /^\d+$/.test(step)) || ['slo', 'gate'].includes(first);
-  if (isEntry || (first === 'variants' && group.path.length > 3) || group.path.includes('overrides'))
+  if (
+    isEntry ||
+    (first === 'variants' && group.path.length > 3 && group.path[2] !== 'set') ||
+    group.path.includes('overrides')
+  )
     return settingsBelow(group);
-  const isAlgorithmOfVariant = first === 'variants' && group.path.length === 3;
-  return [...(isAlgorithmOfVariant ? settingsBelow(group) : []), ...settingsBelow(top)];
+  const isPartOfVariant = first === 'variants' && group.path.length >= 3;
+  return [...(isPartOfVariant ? settingsBelow(group) : []), ...settingsBelow(top)];
 }
 
 /** A correction must overwrite nothing else that the user wrote. Under `set`, a group would replace the scenario's. */

@@ -6,7 +6,7 @@ import { isAt, type Override } from '../file/override.ts';
 import type { WrittenScenario } from '../file/read.ts';
 import { settingText } from '../file/set-path.ts';
 import { isVariant, settingAt } from './draft.ts';
-import type { Correction, Misnomer, Neighbour } from './mistake.ts';
+import { type Correction, isGuess, type Misnomer, type Neighbour } from './mistake.ts';
 import { dotted, type Path, sharedSteps } from './outline.ts';
 import { messagesOf } from './refusals.ts';
 import { withoutRepeats } from './repeats.ts';
@@ -51,22 +51,31 @@ export function wordRefusal(error: Error, file: string): string {
 /** One wrong name is two mistakes if it needs different corrections, as in two kinds of fault. */
 function problemAndPlaces(misnomer: Misnomer): string {
   const owner = 'owner' in misnomer && misnomer.corrections.length === 0 ? misnomer.owner?.name : '';
-  return [wordProblem(misnomer), ...misnomer.corrections.map(({ path }) => dotted(path)), owner].join(': ');
+  const places = misnomer.corrections.map(({ path, value, changes, isRevised }) => [
+    dotted(path),
+    isRevised && flowOf(changes ?? shortened(value)),
+  ]);
+  return [wordProblem(misnomer), ...places.flat(), owner].join(': ');
 }
 
 function wordMisnomer(misnomer: Misnomer, override: Override | undefined): string {
   const { corrections, remark } = misnomer;
-  const isSure = corrections.length === 1 && corrections[0]?.match !== 'similar';
+  const isSure = !isGuess(misnomer);
   const offers = corrections.map((each) =>
     withMeaning({
       name: (override?.origin === '--set' && asOption(each)) || asYaml(each, groupOf(misnomer)),
-      meaning: isSure && each.match === 'name' ? '' : (each.meaning ?? ''),
+      meaning: isSure && each.match === 'name' ? '' : meaningOfValue(each),
     }),
   );
   const offer = `${isSure ? 'write' : 'you may mean'} ${offers.join(', or ')}`;
   const advice = offers.length > 0 ? [offer, remark] : wordAlternatives(misnomer);
   const source = override === undefined || override.origin === 'study' ? '' : `${override.origin}: `;
   return source + [wordProblem(misnomer), ...advice].filter(Boolean).join('; ');
+}
+
+/** A setting with a few fixed values may explain each in a clause of its own. */
+function meaningOfValue({ meaning = '', value }: Correction): string {
+  return meaning.split('; ').find((clause) => typeof value === 'string' && clause.startsWith(`${value}: `)) ?? meaning;
 }
 
 function groupOf(misnomer: Misnomer): Path {
