@@ -68,7 +68,7 @@ export const SCENARIO_WORDING: Wording<ScenarioFacts> = {
   'balancers-of-shards': () =>
     'balancers will hardly differ: a get reads its data shards, and a balancer picks only substitutes',
   'keys-hashed': () =>
-    'keys are hashed, so sequential names make no hotspot and a salt mends none; ' +
+    'keys are hashed, so sequential names make no hotspot and a key salt has no effect; ' +
     'for a store of ranges use --set cluster.keyLayout=ordered --set cluster.placement=ranges',
   'load-sweeps-ranges': ({ variant }) =>
     `the load of ${variant} sweeps through one range after the other, so its hotspot moves and averages out in the ` +

@@ -30,7 +30,7 @@ async function warningsOf(changes: Case[1]): Promise<string[]> {
 
 it.each<Case>([
   ['keys are hashed', { cluster: hashed, traffic: load }],
-  ['a salt mends none', { cluster: hashed, traffic: { rate: 9, keys: { count: 9 }, salt: 4 } }],
+  ['a key salt has no effect', { cluster: hashed, traffic: { rate: 9, keys: { count: 9 }, salt: 4 } }],
   ['sweeps', { cluster: ordered, traffic: { ...load, keys: { ...keys, popularity: { kind: 'scan' } } } }],
   ['that the log touches', { cluster: ordered, traffic: { trace: 'scenarios/examples/nginx.log.gz', largest: '1mb' } }],
   ['blocks of a large object', { cluster: ordered, traffic: { ...load, sizes: { kind: 'fixed', bytes: '20mb' } } }],

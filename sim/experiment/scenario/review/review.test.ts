@@ -116,6 +116,7 @@ describe('a correction', () => {
 
   it.each([
     [fault('kind: packet-loss, probability: 0.5'), /; write `rate: 0.5` \(share/],
+    [keys('order: by-time'), /accepted: count, popularity, prefix, names, drift; nearest: /],
     [fault('kind: node-crash'), /; write `kind: crash`$/],
     [fault('kind: network-crash'), /; you may mean `kind: crash` \(ends the process/],
     [fault('kind: crash, type: machine'), /`mode: machine` \(machine: silence/],

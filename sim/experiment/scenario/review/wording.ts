@@ -104,10 +104,11 @@ function wordAlternatives(misnomer: Misnomer): (string | undefined)[] {
   const list = isListed ? accepted.join(', ') : referenceFor(misnomer);
   const offers = nearest.map(withMeaning).join(', ');
   if (kind === 'unknown-choice') return [isListed || offers === '' ? `accepted: ${list}` : `nearest: ${offers}`];
-  const verdict = remark ?? (misnomer.isNamed ? undefined : 'evenkeel has no such setting');
+  const verdict = remark ?? (misnomer.isNamed ? undefined : 'evenkeel has no setting of that name');
   if (misnomer.owner !== undefined) return [verdict, `accepted by ${withMeaning(misnomer.owner)}: ${list}`];
   if (offers === '') return [verdict, `accepted: ${list}`];
-  return [verdict, `nearest${isVariant(groupOf(misnomer)) ? ', as paths under set' : ''}: ${offers}`];
+  if (isVariant(groupOf(misnomer))) return [verdict, `nearest, as paths under set: ${offers}`];
+  return [verdict, isListed && !misnomer.isNamed ? `accepted: ${list}` : undefined, `nearest: ${offers}`];
 }
 
 function referenceFor({ kind, path }: Misnomer): string {
