@@ -20,6 +20,8 @@ export default defineScenario({
   seeds: 2,
   gate: {
     ...workWithin(5),
+    // Polls are only a twentieth of what clients send.
+    clientMessagesPerOp: band(2),
     dataSyncsPerOp: band(30),
     elections: { kind: 'budget', max: 0 },
     bytesMoved: { kind: 'budget', max: 0 },

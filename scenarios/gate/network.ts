@@ -3,6 +3,13 @@ import { band, FIXED_LEADER, NO_FAILURES, SMALL, TRICKLE, workWithin } from './s
 
 const LOSS = { kind: 'packet-loss', at: '1s' };
 
+/** With one follower gone, every commit needs the lossy link. */
+const RAFT_LOSS = [
+  FIXED_LEADER,
+  { kind: 'crash', target: 'metadata-2', at: '1s' },
+  { ...LOSS, rate: 0.1, target: 'metadata-3', other: 'metadata-1' },
+];
+
 export default defineScenario({
   name: 'gate-network',
   question: 'Do lost messages cost more than before?',
@@ -14,15 +21,10 @@ export default defineScenario({
   cluster: { ...SMALL, metadata: { count: 3 } },
   traffic: TRICKLE,
   variants: {
-    // With one follower gone, every commit needs the lossy link.
-    'raft-loss': {
-      set: {
-        faults: [
-          FIXED_LEADER,
-          { kind: 'crash', target: 'metadata-2', at: '1s' },
-          { ...LOSS, rate: 0.1, target: 'metadata-3', other: 'metadata-1' },
-        ],
-      },
+    'raft-loss': { set: { faults: RAFT_LOSS } },
+    // No next write reveals a lost entry in time, so a heartbeat must.
+    'rare-writes': {
+      set: { faults: RAFT_LOSS, duration: '90s', 'traffic.rate': 4, 'traffic.mix': { get: 0, put: 1 } },
     },
     'data-loss': {
       set: {

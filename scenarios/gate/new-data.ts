@@ -1,6 +1,8 @@
 import { defineScenario } from 'evenkeel';
 import { band, SMALL, workWithin } from './shared/suite.ts';
 
+const LARGE = { weight: 3, disk: { capacity: '3gb' } };
+
 export default defineScenario({
   name: 'gate-new-data',
   question: 'Does it cost more than before to let clients choose the nodes of new blocks?',
@@ -15,10 +17,20 @@ export default defineScenario({
     sizes: { kind: 'fixed', bytes: '16kb' },
     mix: { get: 0.3, insert: 0.7 },
   },
-  variants: { 'two-choices': {} },
+  variants: {
+    'two-choices': {},
+    // Only polls tell clients which node of each zone has more room.
+    'unequal-disks': {
+      set: {
+        'cluster.data.disk.capacity': '1gb',
+        'cluster.data.overrides': { 'data-1': LARGE, 'data-2': LARGE, 'data-3': LARGE },
+      },
+    },
+  },
   seeds: 2,
   gate: {
     ...workWithin(8),
     putP50Ms: band(10),
+    storedPeakToMean: band(12),
   },
 });
