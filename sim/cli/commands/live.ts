@@ -4,7 +4,6 @@ import { Command, Option } from 'commander';
 import pc from 'picocolors';
 import { type LiveSummary, liveSummary } from '../../../reports/compare/answer.ts';
 import { bullet, wrapped } from '../../../reports/export/terminal.ts';
-import { firstSeeds } from '../../experiment/runner/batch-plan.ts';
 import { quoted } from '../../experiment/runner/command.ts';
 import { placeOf } from '../../experiment/scenario/file/find.ts';
 import { readMachineFile } from '../../experiment/scenario/file/machine-file.ts';
@@ -91,9 +90,12 @@ async function prepareLiveOptions(reference: string, requested: LiveOptions, set
   await claimFile(resolve(calibrated), `--out: '${requested.out}'`);
   if (requested.machine === undefined)
     await writeCalibration(setup, calibrated, calibrationFor(loaded.scenario.cluster));
+  const [firstSeed = 1] = requested.seeds ?? [];
   return {
     ...requested,
-    ...(requested.rounds === undefined ? {} : { seeds: firstSeeds(requested.rounds) }),
+    ...(requested.rounds === undefined
+      ? {}
+      : { seeds: Array.from({ length: requested.rounds }, (_, i) => firstSeed + i) }),
     machine: requested.machine ?? calibrated,
     // Real processes are always filled by puts.
     set: [...set, ...overrides('study', { fill: 'clients', 'cluster.hosts.single': true })],
