@@ -1,5 +1,6 @@
 import { Command, InvalidArgumentError } from 'commander';
 import { describe, expect, it } from 'vitest';
+import { namedVariants } from '../studies/compare/options.ts';
 import { parseCount, parseSeeds, type RunOptions, withRunOptions } from './options.ts';
 
 describe('parseSeeds', () => {
@@ -53,7 +54,7 @@ describe('the options of a run', () => {
       { path: 'a', value: 1, origin: '--set' },
       { path: 'b', value: 2, origin: '--set' },
     ]);
-    expect(parse('--variants', 'x, y,x,').variants).toEqual(['x', 'y']);
+    expect(namedVariants(parse('--variants', 'x, y,x,'))).toEqual(['x', 'y']);
     expect(() => parse('--variants', ' , ')).toThrow(/found ' , '; accepted: names, by commas/);
   });
 });
