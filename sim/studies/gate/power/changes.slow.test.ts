@@ -2,9 +2,9 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { transform } from 'esbuild';
 import { describe, expect, it } from 'vitest';
+import { scenarioFiles } from '../../../experiment/scenario/file/find.ts';
 import { mutated } from '../../../mutants/mutate.ts';
 import { COUNTED_VARIANTS } from '../steps/study.ts';
-import { planSuite } from '../suite.ts';
 import { HARMLESS, REGRESSIONS } from './changes.ts';
 import { RESULT_PLACE } from './study.ts';
 
@@ -25,15 +25,14 @@ describe('the changes that the gate is measured by', () => {
   });
 
   it('are looked for in figures that the suite judges, and its steps in variants that it has', async () => {
-    const { sessions } = await planSuite(root, { suite: 'scenarios/gate', baselines: '', out: '', cache: false });
+    const folder = join(root, 'scenarios/gate');
+    const modules = await Promise.all((await scenarioFiles(folder)).map((file) => import(join(folder, file))));
+    const named = (name: string) => modules.find((each) => each.default?.name === name).default;
     for (const { scenario, variant, figure } of REGRESSIONS) {
-      const found = sessions.find(({ loaded }) => loaded.scenario.name === scenario);
-      expect(found?.variants).toContain(variant);
-      expect(found?.loaded.scenario.gate[figure]).toBeDefined();
+      expect(named(scenario).variants).toHaveProperty([variant]);
+      expect(named(scenario).gate).toHaveProperty([figure]);
     }
     for (const [scenario, variants] of COUNTED_VARIANTS)
-      expect(sessions.find(({ loaded }) => loaded.scenario.name === scenario)?.variants).toEqual(
-        expect.arrayContaining([...variants]),
-      );
+      expect(Object.keys(named(scenario).variants)).toEqual(expect.arrayContaining([...variants]));
   });
 });
