@@ -5,14 +5,14 @@ const ENTRY = /(?<=\b(?:variants|loads)\.)[^.:]+|(?<=[a-z]\.)\d+(?=[.:])/g;
 const FOUND = /(?<=: found ).*(?=; accepted)/;
 const MAX_NAMED = 3;
 
-interface Told {
+interface Reported {
   readonly message: string;
   /** What tells this mistake from others, if not the whole message. It begins with the path too. */
   readonly problem?: string | undefined;
 }
 
-/** Tells a mistake that several faults, phases, loads or variants share only once, and says where else it is. */
-export function withoutRepeats<T extends Told>(mistakes: readonly T[]): T[] {
+/** Reports a mistake that several faults, phases, loads or variants share only once, and says where else it is. */
+export function withoutRepeats<T extends Reported>(mistakes: readonly T[]): T[] {
   const kindOf = ({ message, problem }: T) => (problem ?? message.replace(FOUND, '')).replace(ENTRY, '*');
   const placeOf = ({ message }: T) => message.split(': ').find((part) => !part.startsWith('--'));
   return [...groupBy(mistakes, kindOf).values()].flatMap((same) => {

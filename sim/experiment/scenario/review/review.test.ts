@@ -133,7 +133,7 @@ describe('a correction', () => {
 describe('a repeated mistake', () => {
   const lines = (count: number, line: (i: number) => string) => Array.from({ length: count }, (_, i) => line(i));
 
-  it('is told once, and hides no other', async () => {
+  it('is reported once, and hides no other', async () => {
     const faults = lines(300, (i) => `- { kind: crash, at: ${i}ms, node: data-${1 + (i % 6)} }`);
     expect(await errorsOf(CLUSTER, TRAFFIC, 'faults:', ...faults, 'warmup: never')).toEqual([
       'a.yaml:4:27: faults.0: unknown field node; write `target: data-1`; likewise at faults.1, faults.2, faults.3 and 296 more',
@@ -141,7 +141,7 @@ describe('a repeated mistake', () => {
     ]);
   });
 
-  it('is told again where it needs another correction', async () => {
+  it('is reported again where it needs another correction', async () => {
     const faults = [
       '- { kind: crash, at: 1s, time: 1s, target: all }',
       '- { kind: crash, duration: 1s, time: 1s, target: all }',
