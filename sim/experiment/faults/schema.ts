@@ -28,7 +28,8 @@ export const failureLogSchema = strict({
     .refine((value) => value > 0, 'accepted: more than 0')
     .optional()
     .describe(
-      'time that your cluster takes to copy the data of a lost machine; repairs are then sped up with the log. Without this or `fit`, they run at their real speed',
+      'time that your cluster takes to copy the data of a lost machine; repairs are then sped up with the log. ' +
+        'Without this or `fit`, they run at their real speed',
     ),
   only: text.optional().describe('only nodes with this prefix: `20/` is system 20 of lanl'),
   nodes: z
@@ -38,7 +39,9 @@ export const failureLogSchema = strict({
     )
     .optional()
     .describe(
-      'targets for the logged machines: a list, assigned in order of first failure, or a map from logged name to target, which skips unmapped machines. By default the data nodes or hosts of the same name; if none match, all data nodes in turn',
+      'targets for the logged machines: a list, assigned in order of first failure, or a map from logged name to ' +
+        'target, which skips unmapped machines. By default the data nodes or hosts of the same name; if none ' +
+        'match, all data nodes in turn',
     ),
   downFor: duration
     .optional()

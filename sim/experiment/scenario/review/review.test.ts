@@ -136,7 +136,8 @@ describe('a repeated mistake', () => {
   it('is reported once, and hides no other', async () => {
     const faults = lines(300, (i) => `- { kind: crash, at: ${i}ms, node: data-${1 + (i % 6)} }`);
     expect(await errorsOf(CLUSTER, TRAFFIC, 'faults:', ...faults, 'warmup: never')).toEqual([
-      'a.yaml:4:27: faults.0: unknown field node; write `target: data-1`; likewise at faults.1, faults.2, faults.3 and 296 more',
+      'a.yaml:4:27: faults.0: unknown field node; write `target: data-1`; likewise at faults.1, faults.2, ' +
+        'faults.3 and 296 more',
       expect.stringContaining(':304:1: warmup'),
     ]);
   });
