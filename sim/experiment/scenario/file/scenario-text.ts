@@ -14,6 +14,7 @@ import {
 } from 'yaml';
 import { InputError } from '../../../input/input-error.ts';
 import { readText } from '../../../input/text.ts';
+import { firstPiece } from '../../../names.ts';
 import { messageOf, UserError } from '../../user-error.ts';
 import { resolveAliases } from './aliases.ts';
 import { checkNesting, MAX_NESTING, nestedTooDeeply } from './limits.ts';
@@ -127,16 +128,14 @@ function refuseDeepNesting(text: string, file: string): void {
 
 /** Follows the first step of a path. Keys may contain dots. */
 function stepInto(node: unknown, path: string): { name: string; value: unknown; at: number | undefined } | undefined {
-  const leadsTo = (name: string) => path === name || path.startsWith(`${name}.`);
   if (isSeq<Node>(node)) {
-    const position = node.items.findIndex((_, i) => leadsTo(String(i)));
-    const value = node.items[position];
-    return value && { name: String(position), value, at: value.range?.[0] };
+    const name = firstPiece(path, '.', []);
+    const value = /^\d+$/.test(name) ? node.items[Number(name)] : undefined;
+    return value && { name, value, at: value.range?.[0] };
   }
-  if (!isMap(node)) return undefined;
-  for (const { key, value } of node.items) {
-    const name = isScalar(key) ? String(key.value) : '';
-    if (name !== '' && leadsTo(name)) return { name, value, at: isScalar(key) ? key.range?.[0] : undefined };
-  }
-  return undefined;
+  if (!isMap(node) || path === '') return undefined;
+  const names = node.items.map(({ key }) => (isScalar(key) ? String(key.value) : ''));
+  const name = firstPiece(path, '.', names);
+  const { key, value } = node.items[names.indexOf(name)] ?? {};
+  return isScalar(key) ? { name, value, at: key.range?.[0] } : undefined;
 }

@@ -17,6 +17,9 @@ import type { Budget } from './budget.ts';
 /** The keys that lead to a value. A key of `set` or `sweep` has dots, and is one step. */
 export type Path = readonly string[];
 
+/** The groups whose entries the user names. */
+export const NAMED_GROUPS = ['variants', 'traffic.loads'];
+
 export interface Place {
   readonly path: Path;
   readonly schema: Schema;

@@ -1,11 +1,12 @@
 import { isObject } from '../../../input/fields.ts';
+import { firstPiece } from '../../../names.ts';
 import { isAt } from '../file/override.ts';
 import { type Draft, settingAt } from './draft.ts';
 import type { Refusal } from './mistake.ts';
-import { isWithin, type Path, stepsOf } from './outline.ts';
+import { isWithin, NAMED_GROUPS, type Path, stepsOf } from './outline.ts';
 
 /** Each check begins its message with a path, after the option that set the value. An unknown key comes next. */
-const PLACE = /^(?:(?:set \S+|--[\w-]+): )?([^\s:]+): (?:(?:unknown field |found ['"])([^'";,]+))?/;
+const PLACE = /^(?:(?:set \S+|--[\w-]+): )?([^\s:]*): (?:(?:unknown field |found ['"])([^'";,]+))?/;
 
 /** The settings that are checked against others: if those are set aside, a refusal says nothing about the user's. */
 const DEPENDENCIES: readonly (readonly [dependent: RegExp, basis: RegExp])[] = [
@@ -27,13 +28,23 @@ export function messagesOf(error: Error, file: string): string[] {
 export function refusalOf(message: string, draft: Draft): Refusal {
   const names = Object.keys(Object(draft.at(['variants'])));
   const variant = names.find((name) => message.startsWith(`variants.${name}: `));
-  const inner = variant === undefined ? null : PLACE.exec(message.slice(`variants.${variant}: `.length));
-  const [, setting = '', key] = inner ?? PLACE.exec(message) ?? [];
+  const inner = variant === undefined ? undefined : readPlace(message.slice(`variants.${variant}: `.length), draft);
+  const { setting = '', key } = inner ?? readPlace(message, draft) ?? {};
   const group =
     variant !== undefined && inner ? placeInVariant(draft, variant, setting) : stepsOf(draft.value, setting);
   const holder = draft.at(group);
   const path = key !== undefined && isObject(holder) && Object.hasOwn(holder, key) ? [...group, key] : group;
   return { kind: 'refused', path, setting, message };
+}
+
+/** The name of a variant or a load is matched first, since it may have spaces and colons. */
+function readPlace(message: string, draft: Draft): { setting: string; key: string | undefined } | undefined {
+  const entries = NAMED_GROUPS.filter((group) => message.startsWith(group)).flatMap((group) =>
+    Object.keys(Object(draft.at(group.split('.')))).map((name) => `${group}.${name}`),
+  );
+  const entry = entries.length > 0 ? firstPiece(message, '.: ', entries) : '';
+  const [, rest, key] = PLACE.exec(message.slice(entry.length)) ?? [];
+  return rest === undefined ? undefined : { setting: entry + rest, key };
 }
 
 /** Whether a refusal may only be due to a value that was set aside. */

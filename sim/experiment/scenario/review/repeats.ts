@@ -1,7 +1,10 @@
 import { groupBy } from '../../../collections.ts';
+import { firstPiece } from '../../../names.ts';
+import { valueAt } from '../file/set-path.ts';
+import { NAMED_GROUPS } from './outline.ts';
 
-/** The name of a variant or a load, or a position in a list, within a path. */
-const ENTRY = /(?<=\b(?:variants|loads)\.)[^.:]+|(?<=[a-z]\.)\d+(?=[.:])/g;
+const BEFORE_NAME = /(?<=\b(?:variants|loads)\.)/;
+const POSITION = /(?<=[a-z]\.)\d+(?=[.:])/g;
 const FOUND = /(?<=: found ).*(?=; accepted)/;
 const MAX_NAMED = 3;
 
@@ -12,8 +15,9 @@ interface Reported {
 }
 
 /** Reports a mistake that several faults, phases, loads or variants share only once, and says where else it is. */
-export function withoutRepeats<T extends Reported>(mistakes: readonly T[]): T[] {
-  const kindOf = ({ message, problem }: T) => (problem ?? message.replace(FOUND, '')).replace(ENTRY, '*');
+export function withoutRepeats<T extends Reported>(mistakes: readonly T[], scenario: unknown): T[] {
+  const names = namesWithSeparators(scenario);
+  const kindOf = ({ message, problem }: T) => withEntriesMasked(problem ?? message.replace(FOUND, ''), names);
   const placeOf = ({ message }: T) => message.split(': ').find((part) => !part.startsWith('--'));
   return [...groupBy(mistakes, kindOf).values()].flatMap((same) => {
     const [here = [], ...elsewhere] = groupBy(same, placeOf).values();
@@ -24,4 +28,17 @@ export function withoutRepeats<T extends Reported>(mistakes: readonly T[]): T[] 
     const distinct = new Map(here.map((each) => [each.message, each])).values();
     return [...distinct].map((each, i) => (i === 0 ? { ...each, message: each.message + also } : each));
   });
+}
+
+/** The names of variants and loads, such as `v1.2`, whose end cannot be seen in a path. */
+function namesWithSeparators(scenario: unknown): string[] {
+  const names = NAMED_GROUPS.flatMap((path) => Object.keys(Object(valueAt(scenario, path))));
+  return names.filter((name) => /[.:]\S/.test(name));
+}
+
+/** Puts a star for each name of a variant or a load, and for each position in a list. */
+function withEntriesMasked(text: string, names: readonly string[]): string {
+  const [head, ...named] = text.split(BEFORE_NAME);
+  const tails = named.map((part) => part.slice(firstPiece(part, '.:', names).length));
+  return [head, ...tails].join('*').replace(POSITION, '*');
 }

@@ -142,6 +142,13 @@ describe('a repeated mistake', () => {
     ]);
   });
 
+  it('is reported once whatever the variants are called', async () => {
+    const variants = ['v1', 'v1.2', 'mix-3:1'].map((name) => `  "${name}": { balancr: random }`);
+    expect(await errorsOf(CLUSTER, TRAFFIC, 'variants:', ...variants)).toEqual([
+      expect.stringMatching(/^a.yaml:4:11: variants.v1: .*; likewise at variants.v1.2, variants.mix-3:1$/),
+    ]);
+  });
+
   it('is reported again where it needs another correction', async () => {
     const faults = [
       '- { kind: crash, at: 1s, time: 1s, target: all }',
@@ -245,6 +252,13 @@ describe('one run', () => {
   it('does not start to load more swept variants than its budget allows', async () => {
     const sweep = { 'traffic.rate': Array.from({ length: 2_000 }, (_, i) => i) };
     await expect(review({ file: 'a.yaml', scenario: { sweep }, check: async () => {} })).rejects.toThrow('budget');
+  });
+
+  it.each(['b', 'v1.2', '3:1', 'two words'])('finds the line of a load or a variant called %s', async (name) => {
+    const load = (rate: number) => `{ rate: ${rate}, keys: { count: 5 } }`;
+    const loads = ['traffic:', '  loads:', `    v1: ${load(1)}`, `    "${name}": ${load(-1)}`];
+    const variants = ['variants:', '  v1: {}', `  "${name}": { expect: 3 }`];
+    expect(linesOf(await errorsOf(CLUSTER, ...loads, ...variants))).toEqual([5, 8]);
   });
 
   it('counts a failure log as one entry', async () => {

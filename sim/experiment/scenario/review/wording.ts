@@ -22,7 +22,7 @@ const HOMES: Readonly<Record<string, string>> = { phases: 'phase of traffic', fa
 /** One line for each mistake, in the order of the file. */
 export function wordFindings(
   findings: readonly Finding[],
-  { file, text }: WrittenScenario,
+  { file, raw, text }: WrittenScenario,
   overrides: readonly Override[],
 ): string {
   const lines = findings.map((finding) => {
@@ -35,15 +35,17 @@ export function wordFindings(
     const problem = finding.kind === 'refused' ? undefined : problemAndPlaces(finding);
     return { offset: offset ?? Number.MAX_SAFE_INTEGER, place, message, problem };
   });
-  return withoutRepeats(lines.sort((a, b) => a.offset - b.offset))
+  lines.sort((a, b) => a.offset - b.offset);
+  return withoutRepeats(lines, raw)
     .map(({ place, message }) => `${file}${place}: ${message}`)
     .join('\n');
 }
 
 /** The loader's own error, for a scenario that the review cannot explain. */
-export function wordRefusal(error: Error, file: string): string {
+export function wordRefusal(error: Error, { file, raw }: WrittenScenario): string {
   if (!error.message.startsWith(`${file}: `)) return error.message;
-  return withoutRepeats(messagesOf(error, file).map((message) => ({ message })))
+  const lines = messagesOf(error, file).map((message) => ({ message }));
+  return withoutRepeats(lines, raw)
     .map(({ message }) => `${file}: ${message}`)
     .join('\n');
 }
