@@ -120,7 +120,7 @@ export interface BalancerContext {
    * Asks a backend for its load. The answer, if one comes, arrives at `onFeedback`. Absent if probes are not possible.
    */
   readonly probe?: (backend: Backend) => void;
-  /** Absent if the gateway is the only one, or knows of no other. */
+  /** Always set in a scenario and under `serve`. It can be absent in traits and conformance tests. */
   readonly seat?: GatewaySeat;
 }
 

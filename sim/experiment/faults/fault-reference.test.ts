@@ -7,7 +7,7 @@ import { failureLogSchema } from './schema.ts';
 
 const HEAD = `# Faults and operations
 
-Everything that can happen to a cluster during a run. A scenario lists it under \`faults\`:
+This page lists everything that can happen to a cluster during a run. A scenario schedules it under \`faults\`:
 
 \`\`\`ts
 import { at, dataNodes, gateways, some } from 'evenkeel';
@@ -41,7 +41,8 @@ set.
 
 const LOG = `## A recorded failure log
 
-\`--failures outages.csv\` plays [your own outages](../guides/outages.md#the-list) in any scenario, in place of its faults: machines lose power when they did, and come back when they did. In a scenario it is one entry:
+\`--failures outages.csv\` plays [your own outages](../guides/outages.md#the-list) in any scenario, in place of its
+faults. Machines lose power and return at the listed times. In a scenario, the list is one entry under \`faults\`:
 
 \`\`\`ts
 { kind: 'failure-log', file: 'outages.csv', timeScale: 'fit', repairTime: '4h' }
@@ -72,7 +73,8 @@ plays the log at its real pace, unless you set \`repairTime\`.
 it('the manual lists exactly the registered faults', async () => {
   const kinds = faultRegistry(() => undefined).kinds();
   const operations = kinds.filter((kind) => !WORLD_FAULTS.includes(kind));
-  const text = `${HEAD}\n## Faults\n\n${table(WORLD_FAULTS)}\n## Operations\n\n${table(operations)}\n${LOG}${fieldLines(failureLogSchema)}${PACE}`;
+  const tables = `## Faults\n\n${table(WORLD_FAULTS)}\n## Operations\n\n${table(operations)}`;
+  const text = `${HEAD}\n${tables}\n${LOG}${fieldLines(failureLogSchema)}${PACE}`;
   expect(text).not.toContain('undefined');
   await expect(text).toMatchFileSnapshot('../../docs/reference/faults.md');
 });

@@ -30,7 +30,7 @@ describe('growth', () => {
   it.each([
     [1, /^whichever of the 6 hosts is lost, the data does not fit even today$/],
     [0.92, /^for [1-5] of the 6 hosts \(.*host04\), a loss does not fit even today$/],
-    [0.7, /^the loss of a host stops fitting in .*, first that of host04$/],
+    [0.7, /^in .*, the data would no longer fit after the loss of host04$/],
   ])('counts the hosts whose loss does not fit, with %d times the data', async (factor, sentence) => {
     const cluster = grown(factor);
     const { result, hostLoss } = await growthOf({ cluster });

@@ -3,8 +3,8 @@ import type { KnownBackend, PickCall } from '../../../experiment/replay/findings
 import type { ClusterSpec } from '../../../experiment/schema/scenario-schema.ts';
 import { fitToLine, nodeName, nodeTable } from './screen.ts';
 
-export function summarizePick({ picked, gateway, eligible }: PickCall): string {
-  return `picked ${picked} of ${eligible.length} on ${gateway}`;
+export function summarizePick({ picked, gateway }: PickCall): string {
+  return `picked ${picked} on ${gateway}`;
 }
 
 export function describePickInFull(

@@ -32,8 +32,8 @@ export function describePlanInFull(call: PlanCall, cluster: ClusterSpec): string
       node: ({ id }) => nodeName(id, cluster),
       state: ({ membership, accepts }) => (accepts ? membership : `${membership}, takes none`),
       usedBytes: ({ usedBytes }) => formatBytes(usedBytes),
-      'by the map': ({ ownedBytes }) => formatBytes(ownedBytes),
-      '× share → by the plan': ({ share, shareAfter }) => `${share.toFixed(2)} → ${shareAfter.toFixed(2)}`,
+      assigned: ({ ownedBytes }) => formatBytes(ownedBytes),
+      '× fair share, now → planned': ({ share, shareAfter }) => `${share.toFixed(2)} → ${shareAfter.toFixed(2)}`,
       ...(call.serving.length > 0 || call.moves.some(({ cause }) => cause === 'heat')
         ? { 'requests/s': ({ requestsPerS }) => formatNumber(requestsPerS) }
         : {}),

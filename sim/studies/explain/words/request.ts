@@ -95,5 +95,5 @@ function formatWaitAndService(steps: readonly Step[]): string[] {
 
 function describePick({ atMs, gateway, picked, eligible }: PickCall): string {
   const open = eligible.map(({ id, inFlight }) => `${id} (${inFlight})`);
-  return `${formatMoment(atMs)}, ${gateway} picked ${picked} of ${open.join(', ')}`;
+  return `${formatMoment(atMs)}, ${gateway} picked ${picked} from ${open.join(', ')}`;
 }

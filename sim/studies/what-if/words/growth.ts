@@ -45,7 +45,7 @@ function describeHostLoss({ hostLoss }: Growth): readonly string[] {
   if (hostLoss === null) return [];
   const { days, isUnplaced, share } = hostLoss;
   const host = shorten(hostLoss.host);
-  if (days > 0) return [`the loss of a host stops fitting ${formatDaysAhead(days)}, first that of ${host}`];
+  if (days > 0) return [`${formatDaysAhead(days)}, the data would no longer fit after the loss of ${host}`];
   const fails = isUnplaced ? 'cannot be repaired at any fill, since too few hosts are left' : 'does not fit even today';
   if (!share?.failing) return [`the loss of the worst host (${host}) ${fails}`];
   const { failing, hosts } = share;
