@@ -33,7 +33,7 @@ export function withoutRepeats<T extends Reported>(mistakes: readonly T[], scena
 /** The names of variants and loads, such as `v1.2`, whose end cannot be seen in a path. */
 function namesWithSeparators(scenario: unknown): string[] {
   const names = NAMED_GROUPS.flatMap((path) => Object.keys(Object(valueAt(scenario, path))));
-  return names.filter((name) => /[.:]\S/.test(name));
+  return names.filter((name) => /\.|:\S/.test(name));
 }
 
 /** Puts a star for each name of a variant or a load, and for each position in a list. */

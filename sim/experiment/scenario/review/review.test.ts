@@ -143,9 +143,11 @@ describe('a repeated mistake', () => {
   });
 
   it('is reported once whatever the variants are called', async () => {
-    const variants = ['v1', 'v1.2', 'mix-3:1'].map((name) => `  "${name}": { balancr: random }`);
+    const variants = ['v1', 'v1.2', 'mix-3:1', 'ca. 3'].map((name) => `  "${name}": { balancr: random }`);
     expect(await errorsOf(CLUSTER, TRAFFIC, 'variants:', ...variants)).toEqual([
-      expect.stringMatching(/^a.yaml:4:11: variants.v1: .*; likewise at variants.v1.2, variants.mix-3:1$/),
+      expect.stringMatching(
+        /^a.yaml:4:11: variants.v1: .*; likewise at variants.v1.2, variants.mix-3:1, variants.ca. 3$/,
+      ),
     ]);
   });
 
