@@ -85,7 +85,7 @@ describe('run as a debugger', { timeout: 120_000 }, () => {
     const { stdout } = await evenkeel(...SHORT, '--request', 'slowest');
     const [took, wait, service] = /took (\S+) ms.*in all +│ (\S+) ms +│ (\S+) ms/s.exec(stdout)?.slice(1) ?? [];
     expect(Number(wait) + Number(service)).toBeCloseTo(Number(took), 0);
-    const picked = /picked (data-\d+) of/.exec(stdout)?.[1];
+    const picked = /picked (data-\d+) from/.exec(stdout)?.[1];
     expect(stdout).toMatch(new RegExp(`${picked} +│ read: queue of the disk +│ \\S+ ms +│ +│`));
   });
 
