@@ -1,28 +1,33 @@
 import { defineConfig } from 'vitest/config';
 import type { Reporter } from 'vitest/node';
 import { V8_FLAGS } from './sim/experiment/runner/v8-flags.ts';
+import { TIME_LIMIT_MS, WAIT_LIMIT_MS } from './sim/testdata/time-limit.ts';
 
 const files = (ending: string) => [`{sim,reports,scenarios}/**/*.${ending}.ts`];
 const INSTALLED = ['sim/cli/package/*.suite.ts'];
 
+const LIMITS = { testTimeout: TIME_LIMIT_MS, hookTimeout: TIME_LIMIT_MS, expect: { poll: { timeout: WAIT_LIMIT_MS } } };
+
 /** Test files share their workers, which saves loading the store again for each. */
-const SHARED = { isolate: false, execArgv: [...V8_FLAGS], testTimeout: 60_000 };
+const SHARED = { isolate: false, execArgv: [...V8_FLAGS] };
 /** Real processes keep their time-outs only with the cores to themselves. */
-const ALONE = { fileParallelism: false, maxConcurrency: 2, testTimeout: 600_000, hookTimeout: 600_000 };
+const ALONE = { fileParallelism: false, maxConcurrency: 2 };
 
 /** `npm test` runs `quick`, and `npm run test:NAME` each of the others. */
 const SUITES = {
   quick: { ...SHARED, include: files('test'), exclude: files('{slow,data,programs}.test') },
   slow: { ...SHARED, include: files('slow.test') },
   data: { ...SHARED, include: files('data.test') },
-  programs: { ...SHARED, include: files('programs.test'), testTimeout: 180_000 },
+  programs: { ...SHARED, include: files('programs.test') },
   theory: { include: files('theory') },
-  pages: { include: files('pages'), testTimeout: 180_000, hookTimeout: 180_000 },
+  pages: { include: files('pages') },
   live: { ...ALONE, include: files('suite'), exclude: [...INSTALLED, ...files('{ceph,docs}.suite')] },
   ceph: { ...ALONE, include: files('ceph.suite') },
   docs: { ...ALONE, include: files('docs.suite') },
   installed: { ...ALONE, include: INSTALLED },
 };
+
+const tags = [{ name: 'full', description: 'A costly test, which the short run of CI leaves out.' }];
 
 /** A green run says which tests it could not run. */
 const skipped: Reporter = {
@@ -40,7 +45,7 @@ export default defineConfig({
     reporters: ['default', skipped],
     projects: Object.entries(SUITES).map(([name, suite], groupOrder) => ({
       // Compiled modules are kept by their content, for later runs and for the other suites.
-      test: { name, ...suite, experimental: { fsModuleCache: true }, sequence: { groupOrder } },
+      test: { name, ...suite, ...LIMITS, tags, experimental: { fsModuleCache: true }, sequence: { groupOrder } },
     })),
   },
 });

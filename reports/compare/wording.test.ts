@@ -21,6 +21,5 @@ function wordingOf(question: string): string {
   return `${comparisonMarkdown(answer, 'report.html')}\nOn the page:\n\n${markdownList(folded)}\n`;
 }
 
-it('words the manual’s questions as in the golden file (npm run generate -- answers)', { timeout: 60_000 }, () =>
-  expect(QUESTIONS.map(wordingOf).join('\n')).toMatchFileSnapshot('testdata/answers.md'),
-);
+it('words the manual’s questions as in the golden file (npm run generate -- answers)', () =>
+  expect(QUESTIONS.map(wordingOf).join('\n')).toMatchFileSnapshot('testdata/answers.md'));

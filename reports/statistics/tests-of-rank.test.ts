@@ -17,6 +17,7 @@ describe("Wilcoxon's signed-rank test", () => {
       fc.property(few, (differences) => {
         expect(oneSidedSignedRankTest(differences)).toBeCloseTo(enumerated(differences), 9);
       }),
+      { seed: 1 },
     );
   });
 

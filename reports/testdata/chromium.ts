@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { type Browser, chromium, type Page } from 'playwright-core';
+import { WAIT_LIMIT_MS } from '../../sim/testdata/time-limit.ts';
 
 /** Where the browser of the tests is. */
 export const CHROMIUM = process.env['CHROMIUM_PATH'] ?? '/usr/bin/chromium';
@@ -42,6 +43,7 @@ export async function open(
     colorScheme: dark ? 'dark' : 'light',
     viewport: { width, height: 900 },
   });
+  context.setDefaultTimeout(WAIT_LIMIT_MS);
   const page = await context.newPage();
   const complaints: string[] = [];
   page.on('console', (message) => {
@@ -52,6 +54,6 @@ export async function open(
     if (!/^(?:file|data|blob):/.test(request.url())) complaints.push(`request ${request.url()}`);
   });
   await page.goto(`${pathToFileURL(file).href}${fragment === undefined ? '' : `#${fragment}`}`);
-  if (script) await page.waitForSelector('html[data-ready]', { timeout: 60_000 });
+  if (script) await page.waitForSelector('html[data-ready]');
   return { page, complaints };
 }

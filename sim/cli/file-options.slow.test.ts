@@ -29,7 +29,7 @@ beforeAll(async () => {
 });
 afterAll(() => rm(folder, { recursive: true, force: true }));
 
-describe('--failures and --cluster', { timeout: 120_000 }, () => {
+describe('--failures and --cluster', () => {
   it('replace those of the scenario, and the mapping is printed', async () => {
     const outages = join(folder, 'outages.csv');
     const cluster = join(folder, 'cluster.csv');

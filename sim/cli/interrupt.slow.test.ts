@@ -22,24 +22,20 @@ function signalled(signal: string, program: string): Promise<[code: unknown, std
 it.each([
   ['SIGINT', 130],
   ['SIGTERM', 143],
-])(
-  '%s stops work gracefully, or at once if nothing handles it or it is repeated, with %i',
-  async (signal, code) => {
-    const orderly = `await interruptible((interrupt) => new Promise((resolve) => {
+])('%s stops work gracefully, or at once if nothing handles it or it is repeated, with %i', async (signal, code) => {
+  const orderly = `await interruptible((interrupt) => new Promise((resolve) => {
       interrupt.addEventListener('abort', resolve);
       send();
     }));
     console.log('ended');
     process.exit(interruptedCode());`;
-    const stubborn = `await interruptible((interrupt) => new Promise(() => {
+  const stubborn = `await interruptible((interrupt) => new Promise(() => {
       interrupt.addEventListener('abort', send);
       send();
     }));`;
-    expect(await Promise.all([orderly, 'send();', stubborn].map((program) => signalled(signal, program)))).toEqual([
-      [code, 'ended\ntidied\n'],
-      [code, 'tidied\n'],
-      [code, 'tidied\n'],
-    ]);
-  },
-  60_000,
-);
+  expect(await Promise.all([orderly, 'send();', stubborn].map((program) => signalled(signal, program)))).toEqual([
+    [code, 'ended\ntidied\n'],
+    [code, 'tidied\n'],
+    [code, 'tidied\n'],
+  ]);
+});

@@ -27,7 +27,7 @@ it.skipIf(!HAS_CHROMIUM)('shows one p99 for one instant in every view', async ()
   const browser = await launch();
   onTestFinished(() => browser.close());
   const { page, complaints } = await open(browser, join(out.path, 'clock/report.html'));
-  const soon = (selector: string) => expect.poll(() => page.locator(selector).allTextContents(), { timeout: 20_000 });
+  const soon = (selector: string) => expect.poll(() => page.locator(selector).allTextContents());
 
   // 2.4 s is the border of two steps.
   for (const [at, unit] of [

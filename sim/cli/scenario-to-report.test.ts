@@ -26,4 +26,4 @@ it('plays a scenario, answers it and writes its report', async () => {
   expect(comparison.trials).toMatchObject([{ variant: 'chance' }, { variant: 'choices' }]);
   expect(answer.sentence).toMatch(/\w/);
   expect(await readFile(join(out.path, 'two-variants/report.html'), 'utf8')).toContain('Does it hold?');
-}, 120_000);
+});

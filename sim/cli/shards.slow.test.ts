@@ -5,8 +5,6 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { evenkeel } from '../testdata/command-line.ts';
 import { TINY, VIOLATED, writeSuite } from '../testdata/gate-suites.ts';
 
-const TIMEOUT_MS = 240_000;
-
 let folder = '';
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'evenkeel-ci-'));
@@ -16,7 +14,7 @@ afterAll(() => rm(folder, { recursive: true, force: true }));
 
 const out = (name: string) => ['--out', join(folder, name), '--cache', join(folder, 'cache')];
 
-describe('several machines', { timeout: TIMEOUT_MS }, () => {
+describe('several machines', () => {
   it('give the same gate result with the workflow in the manual', async () => {
     const manual = await readFile('sim/docs/guides/gate.md', 'utf8');
     const steps = [...manual.matchAll(/^ {6}- run: npx --no-install evenkeel gate (.*)$/gm)].map(

@@ -5,7 +5,6 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { shell } from '../testdata/command-line.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
-const TIMEOUT_MS = 240_000;
 
 let copy = '';
 beforeAll(async () => {
@@ -16,27 +15,23 @@ beforeAll(async () => {
       filter: (path) => path !== join(ROOT, 'reports/out'),
     });
   await symlink(join(ROOT, 'node_modules'), join(copy, 'node_modules'));
-}, TIMEOUT_MS);
+});
 afterAll(() => rm(copy, { recursive: true, force: true }));
 
-it(
-  'builds the program once, also for commands that start at the same time, and anew after a change',
-  async () => {
-    const version = `cd ${copy} && node sim/cli/start.mjs list --help`;
-    const both = await Promise.all([shell(version), shell(version)]);
-    for (const { code, stdout, stderr } of both)
-      expect([code, stderr, stdout]).toEqual([0, '', expect.stringContaining('Usage: evenkeel list')]);
-    const programs = () => readdir(join(copy, '.evenkeel/program'));
-    const [first, ...others] = await programs();
-    expect(others).toEqual([]);
+it('builds the program once, also for commands that start at the same time, and anew after a change', async () => {
+  const version = `cd ${copy} && node sim/cli/start.mjs list --help`;
+  const both = await Promise.all([shell(version), shell(version)]);
+  for (const { code, stdout, stderr } of both)
+    expect([code, stderr, stdout]).toEqual([0, '', expect.stringContaining('Usage: evenkeel list')]);
+  const programs = () => readdir(join(copy, '.evenkeel/program'));
+  const [first, ...others] = await programs();
+  expect(others).toEqual([]);
 
-    const file = join(copy, 'sim/cli/commands/list.ts');
-    await writeFile(file, 'export { nothing } from "./no-such-file.ts";');
-    expect((await shell(version)).code).not.toBe(0);
-    await cp(join(ROOT, 'sim/cli/commands/list.ts'), file);
-    await utimes(file, new Date(0), new Date(0));
-    expect((await shell(version)).code).toBe(0);
-    expect((await programs()).filter((name) => name !== first && !name.includes('.'))).toHaveLength(1);
-  },
-  TIMEOUT_MS,
-);
+  const file = join(copy, 'sim/cli/commands/list.ts');
+  await writeFile(file, 'export { nothing } from "./no-such-file.ts";');
+  expect((await shell(version)).code).not.toBe(0);
+  await cp(join(ROOT, 'sim/cli/commands/list.ts'), file);
+  await utimes(file, new Date(0), new Date(0));
+  expect((await shell(version)).code).toBe(0);
+  expect((await programs()).filter((name) => name !== first && !name.includes('.'))).toHaveLength(1);
+});

@@ -25,7 +25,7 @@ describe('a trial of the search', () => {
     expect(first.faults).toEqual({ crash: 1 });
     expect(second).toEqual(first);
     expect(first.requests).toBeGreaterThan(100);
-  }, 30_000);
+  });
 
   it('that can not be run is a mistake, not a failure of the store', async () => {
     const trial = drawTrial(3);

@@ -2,10 +2,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { backends, capacity, duel, durability, gate, whatIf } from 'evenkeel/studies';
-import { afterAll, expect, it, vi } from 'vitest';
+import { afterAll, expect, it } from 'vitest';
 import { evenkeel } from '../../testdata/command-line.ts';
-
-vi.setConfig({ testTimeout: 240_000 });
 
 const out = mkdtempSync(join(tmpdir(), 'evenkeel-studies-'));
 afterAll(() => rmSync(out, { recursive: true, force: true }));

@@ -30,7 +30,7 @@ it.each([
   ['duel', 'DuelOptions'],
   ['traits', 'TraitsOptions'],
   ['gate', 'GateOptions'],
-])('has a field for each option of %s in %s, and no other', { timeout: 60_000 }, async (name, type) => {
+])('has a field for each option of %s in %s, and no other', async (name, type) => {
   const flags = (await COMMANDS[name]?.load())?.options.map((option) => option.attributeName());
   const matched = (names: readonly string[] = []) => new Set(names.filter((each) => !UNMATCHED.includes(each)));
   expect(matched(fieldsOf(type))).toEqual(matched(flags));

@@ -45,7 +45,7 @@ async function capacity(...words: string[]) {
 it.each([
   [3, []],
   [2, ['--lose', 'zone:a']],
-])('finds the capacity of %i M/M/1 queues %j', { timeout: 600_000 }, async (queues, words) => {
+])('finds the capacity of %i M/M/1 queues %j', async (queues, words) => {
   const {
     capacity: [{ rate, low, high, fullInMonths }],
     saturation,
@@ -58,7 +58,7 @@ it.each([
   expect(fullInMonths).toBeCloseTo(Math.log(rate / 30) / Math.log(1.05), 6);
 });
 
-it('finds the nodes that a rate takes', { timeout: 600_000 }, async () => {
+it('finds the nodes that a rate takes', async () => {
   const rate = Math.round(4.3 * PER_NODE);
   const found = await capacity('--rate', `${rate}`, '--set', 'cluster.zones=["a"]', '--seeds', '2');
   expect(found.capacity).toMatchObject([{ rate, nodes: 5 }]);

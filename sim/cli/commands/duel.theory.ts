@@ -20,7 +20,7 @@ function balancer(name: string, pick: string): string {
 const duel = (a: string, b: string, jobs = '1') =>
   evenkeel('duel', a, b, '--cases', '2', '--confirm', '3', '--jobs', jobs, '--json', '--out', out);
 
-describe('evenkeel duel', { timeout: 900_000 }, () => {
+describe('evenkeel duel', () => {
   it('writes the same bytes with any number of workers, and scenarios that compare reproduces', async () => {
     const busiest = balancer('busiest', 'eligible.reduce((a, b) => (b.inFlight > a.inFlight ? b : a))');
     const first = await duel(busiest, 'least-outstanding');

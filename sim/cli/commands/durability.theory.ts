@@ -18,7 +18,7 @@ it('the loss that the model finds is a loss in the real store, and none with one
   expect(await evenkeel(...replay, '--set', 'cluster.replication=4', '--set', 'cluster.writeQuorum=3')).toMatchObject({
     code: 5,
   });
-}, 600_000);
+});
 
 it('random replication loses data in 99.99 % of the outages of 50 among 5,000 nodes, as Cidon et al. published', () => {
   // 8,000 chunks a node do not fit into memory. They are layers of one layout on renamed nodes: in each, the outage
@@ -60,4 +60,4 @@ it('random replication loses data in 99.99 % of the outages of 50 among 5,000 no
   const expected = outages * Math.exp((-20 * chunksALayer * 50 * 49 * 48) / (5_000 * 4_999 * 4_998));
   expect(survived(20).low).toBeLessThan(expected);
   expect(survived(20).high).toBeGreaterThan(expected);
-}, 600_000);
+});

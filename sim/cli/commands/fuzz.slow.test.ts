@@ -28,7 +28,7 @@ describe('evenkeel fuzz', () => {
     expect(stderr).toContain('fuzz: 2/2');
     expect(code).toBe(0);
     expect(await readdir(await folder)).toEqual([]);
-  }, 60_000);
+  });
 
   it.each([
     [['--trails', '5'], /unknown option '--trails'\n\(Did you mean --trials\?\)/],

@@ -28,7 +28,7 @@ const install = async (side: string) =>
   write('mine.mjs', await readFile(join(BUGS, `balancer-cancelled.${side}.mjs`), 'utf8'));
 const evenkeel = (words: string) => shell(`cd '${root}' && node '${join(HOME, 'sim/cli/start.mjs')}' ${words} --quiet`);
 
-it('fails a change that loses a trait, until it is accepted', { timeout: 600_000 }, async () => {
+it('fails a change that loses a trait, until it is accepted', async () => {
   await write('scenarios/gate/small.yaml', SCENARIO);
   await install('healthy');
   expect((await evenkeel('gate accept --reason first')).code).toBe(0);
@@ -66,7 +66,7 @@ it('fails a change that loses a trait, until it is accepted', { timeout: 600_000
   ]);
 });
 
-it('says what an algorithm does badly, beside another', { timeout: 600_000 }, async () => {
+it('says what an algorithm does badly, beside another', async () => {
   await install('faulty');
   const { code, stdout } = await evenkeel('traits ./mine.mjs --balancers power-of-two --json');
   expect(code).toBe(0);

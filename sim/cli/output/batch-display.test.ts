@@ -30,7 +30,7 @@ it('shows the table as provisional, and leaves nothing behind', async () => {
   progress.onStart(4);
   progress.onTrial(report, 2, false);
   progress.onResults?.(async () => results);
-  await vi.waitFor(() => expect(screen()).toMatch(/Provisional.*least +│ 20 ms/s));
+  await expect.poll(screen).toMatch(/Provisional.*least +│ 20 ms/s);
   progress.onResults?.(async () => results);
   progress.onEnd?.();
   await new Promise(setImmediate);

@@ -7,6 +7,7 @@ import { gunzipSync } from 'node:zlib';
 import { afterAll, expect, it, vi } from 'vitest';
 import { HOME, version } from '../../installation.ts';
 import { shell } from '../../testdata/command-line.ts';
+import { WAIT_LIMIT_MS } from '../../testdata/time-limit.ts';
 import { BALANCER } from '../commands/init/init-files.ts';
 
 /**
@@ -163,7 +164,7 @@ it.concurrent('works from a git address, in a module project', async () => {
   });
   const nextRun = async () => {
     printed = '';
-    await vi.waitUntil(() => printed.includes('Waiting for changes'), { timeout: 200_000 });
+    await vi.waitUntil(() => printed.includes('Waiting for changes'), { timeout: WAIT_LIMIT_MS });
     return printed;
   };
   try {

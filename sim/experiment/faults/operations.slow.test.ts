@@ -6,8 +6,6 @@ import type { TrialState } from '../observation/watcher.ts';
 import { type FaultInput, type ScenarioInput, scenarioSchema } from '../schema/scenario-schema.ts';
 import { runTrial } from '../trial.ts';
 
-const TIMEOUT_MS = 60_000;
-
 const cluster = { data: { count: 6 }, gateways: { count: 2 }, clients: { count: 2 }, partitions: 32 };
 
 /** Reads only, so moved replicas can be dropped right after the grace period. */
@@ -43,7 +41,7 @@ async function play(faults: FaultInput[], changes: Partial<ScenarioInput> = {}, 
 
 const effects = ({ record }: Played) => record.faults.map((fault) => fault.effects);
 
-describe('operations', { timeout: TIMEOUT_MS }, () => {
+describe('operations', () => {
   it('leave: the node serves until it is empty, then is notified that it may stop', async () => {
     let shown: unknown;
     const played = await play(
@@ -101,7 +99,7 @@ describe('operations', { timeout: TIMEOUT_MS }, () => {
   });
 });
 
-describe("an operator's query", { timeout: TIMEOUT_MS }, () => {
+describe("an operator's query", () => {
   it('is answered in the record: status, plan and the location of a key', async () => {
     const { record } = await play(
       [
@@ -158,7 +156,7 @@ describe('a standby', () => {
   });
 });
 
-describe('a reload', { timeout: TIMEOUT_MS }, () => {
+describe('a reload', () => {
   it("resets each gateway's balancer repeatedly, without failing a request", async () => {
     const spread = async (faults: FaultInput[]) => {
       const { record } = await play(faults, {
@@ -176,7 +174,7 @@ describe('a reload', { timeout: TIMEOUT_MS }, () => {
   });
 });
 
-describe('the views of a running cluster', { timeout: TIMEOUT_MS }, () => {
+describe('the views of a running cluster', () => {
   it('agree: nodes hold what metadata expects, and gateways have answered every request once', async () => {
     let judged = 0;
     await play([], {}, ({ cluster: { dataNodes, metadataViews, gatewayViews } }) => {
@@ -201,7 +199,7 @@ describe('the views of a running cluster', { timeout: TIMEOUT_MS }, () => {
   });
 });
 
-describe('a lost rack', { timeout: TIMEOUT_MS }, () => {
+describe('a lost rack', () => {
   it('takes down its servers, but no clients', async () => {
     const { record } = await play([{ kind: 'crash', target: 'rack:b/1', at: '1s' }], {
       traffic,

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { sharedData } from '../../testdata/shared-data.ts';
 import { longRun, RATE, TB } from './testdata/runs.ts';
 
-describe('ready questions on real listings', { timeout: 300_000 }, () => {
+describe('ready questions on real listings', () => {
   it.for([
     ['rack-loss', 'small-24', /^host0\d \(4 disks\) lost/, 15, 23],
     ['rack-loss', 'racks-104', /^rack\d \(\d+ disks\) lost/, 165, 210],

@@ -27,4 +27,4 @@ it('a record says which policy did nothing, and why', async () => {
     'only: zone-aware switched itself off: all gateways are in one zone',
   ]);
   expect((await record(3)).switchedOff).toBeUndefined();
-}, 60_000);
+});

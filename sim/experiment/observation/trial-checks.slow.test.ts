@@ -3,9 +3,7 @@ import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import { playTrial, runTrial, trafficOf } from '../trial.ts';
 import { withDeterminism } from './determinism-check.ts';
 
-const TIMEOUT_MS = 60_000;
-
-describe('the checks of a trial', { timeout: TIMEOUT_MS }, () => {
+describe('the checks of a trial', () => {
   it('are all on, except determinism, and linearizability if switched off', async () => {
     const idsOf = async (checks: object) => {
       const record = await runTrial(trialOf(variantOf(smallScenario({ duration: '500ms', checks }), 'only'), 1));
@@ -34,7 +32,7 @@ describe('the checks of a trial', { timeout: TIMEOUT_MS }, () => {
   });
 });
 
-describe('I17 determinism', { timeout: TIMEOUT_MS }, () => {
+describe('I17 determinism', () => {
   it('holds for a trial, and catches one that diverges', async () => {
     const trial = trialOf(variantOf(smallScenario({ duration: '500ms' }), 'only'), 1);
     const plan = await trafficOf(trial.root, trial.variant, trial.seed);

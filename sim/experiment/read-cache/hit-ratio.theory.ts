@@ -35,7 +35,7 @@ describe('the hit ratio of data nodes', () => {
     { room: 100, cluster: { balancer: 'rendezvous' }, predicted: 100 / 200 },
     // Reads use only the data shards: a node serves two thirds of 600 shards, each half an object in size.
     { room: 100, cluster: { code: '2+1' }, predicted: 200 / 400 },
-  ])('is room over keys, for even keys: %j', ({ predicted, ...run }) => expectHitRatio(run, predicted), 60_000);
+  ])('is room over keys, for even keys: %j', ({ predicted, ...run }) => expectHitRatio(run, predicted));
 
   it.each([
     { exponent: 0.6, room: 200, balancer: 'random', caches: 1 },
@@ -43,13 +43,7 @@ describe('the hit ratio of data nodes', () => {
     { exponent: 0.8, room: 1_500, balancer: 'power-of-two', caches: 1 },
     // A hashing balancer makes the three caches act as one large cache.
     { exponent: 0.8, room: 200, balancer: 'rendezvous', caches: 3 },
-  ])(
-    'is that of Che’s approximation, for Zipf: %j',
-    ({ exponent, room, balancer, caches }) =>
-      expectHitRatio(
-        { keys: 2_000, exponent, room, cluster: { balancer } },
-        cheHitRatio(2_000, exponent, caches * room),
-      ),
-    60_000,
+  ])('is that of Che’s approximation, for Zipf: %j', ({ exponent, room, balancer, caches }) =>
+    expectHitRatio({ keys: 2_000, exponent, room, cluster: { balancer } }, cheHitRatio(2_000, exponent, caches * room)),
   );
 });

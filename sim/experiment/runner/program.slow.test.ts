@@ -25,4 +25,4 @@ it('the digest of a program changes with any code that it holds, and not with a 
   } finally {
     await rm(folder, { recursive: true, force: true });
   }
-}, 120_000);
+});

@@ -11,8 +11,6 @@ import { runTrial } from '../trial.ts';
 import type { BatchPlan } from './batch-plan.ts';
 import { type BatchProgress, type BatchResult, runBatch } from './run-batch.ts';
 
-const TIMEOUT_MS = 120_000;
-
 const REFERENCE = 'sim/testdata/two-variants.ts';
 const SILENT: BatchProgress = { onStart: () => {}, onTrial: () => {} };
 
@@ -66,7 +64,7 @@ async function filesIn(path: string): Promise<Record<string, string>> {
   );
 }
 
-describe('a batch', { timeout: TIMEOUT_MS }, () => {
+describe('a batch', () => {
   it('offers the first seed trial by trial, and later seeds only when all variants have them', async () => {
     const offered: Promise<number>[] = [];
     const onResults: BatchProgress['onResults'] = (read) =>
@@ -168,7 +166,7 @@ describe('a batch', { timeout: TIMEOUT_MS }, () => {
   });
 });
 
-describe('a batch with a cache', { timeout: TIMEOUT_MS }, () => {
+describe('a batch with a cache', () => {
   it('runs only trials without a valid cached record, and gives the same bytes', async () => {
     const notes: string[] = [];
     const progress = { onNote: (text: string) => notes.push(text.replaceAll(folder, '')) };
@@ -188,7 +186,7 @@ describe('a batch with a cache', { timeout: TIMEOUT_MS }, () => {
   });
 });
 
-describe('the variants of a comparison', { timeout: TIMEOUT_MS }, () => {
+describe('the variants of a comparison', () => {
   /** The requests and faults of a trial, without their outcomes. */
   async function inputsOf(name: string): Promise<{ asked: readonly string[]; struck: readonly string[] }> {
     const loaded = await loadScenario(ROOT, REFERENCE, []);

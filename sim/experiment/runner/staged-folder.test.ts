@@ -117,7 +117,7 @@ it('waits while another command publishes into the folder', async () => {
   const lock = new files.ScratchFolder('lock', join(out, 'tiny'));
   const stepsBack = vi.spyOn(Math, 'random');
   const second = publish('second', ['b']);
-  await vi.waitFor(() => expect(stepsBack).toHaveBeenCalled(), 30_000);
+  await expect.poll(() => stepsBack).toHaveBeenCalled();
   expect(listed()).toContain('a-seed-1.json');
   lock.remove();
   await second;

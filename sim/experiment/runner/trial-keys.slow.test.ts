@@ -6,8 +6,6 @@ import { ROOT, smallScenario } from '../../testdata/trials.ts';
 import { loadScenario } from '../scenario/load.ts';
 import { keyTrials } from './trial-keys.ts';
 
-const TIMEOUT_MS = 120_000;
-
 const ALGORITHM = `import { choice } from './choice.ts';
 export const first = { name: 'first', summary: 'The first.', source: 'a test', complexity: 'O(1)', weakness: 'All.',
   create: () => ({ update() {}, pick: choice, onDone() {} }) };
@@ -43,11 +41,11 @@ async function keysOf({ scenario = {}, code = '' } = {}) {
   return { ...keyed, mine, classic };
 }
 
-describe('the key of a trial', { timeout: TIMEOUT_MS }, () => {
+describe('the key of a trial', () => {
   let before: Awaited<ReturnType<typeof keysOf>>;
   beforeAll(async () => {
     before = await keysOf();
-  }, TIMEOUT_MS);
+  });
 
   it('is the same for the same trial, whatever else is compared, asked or written in comments', async () => {
     await writeFile(join(folder, 'choice.ts'), `// The first one.\n${CHOICE}`);

@@ -3,9 +3,7 @@ import type { StoreEvent } from '../../store/events.ts';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import { runTrial } from '../trial.ts';
 
-it('a node that no gateway reaches is suspect meanwhile, even with heartbeats and without reads', {
-  timeout: 60_000,
-}, async () => {
+it('a node that no gateway reaches is suspect meanwhile, even with heartbeats and without reads', async () => {
   const scenario = smallScenario({
     duration: '16s',
     traffic: {

@@ -3,7 +3,7 @@ import type { StoreEvent } from '../../store/events.ts';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import { runTrial } from '../trial.ts';
 
-it('a node whose disk becomes slow turns gray, is spared reads, and recovers', { timeout: 60_000 }, async () => {
+it('a node whose disk becomes slow turns gray, is spared reads, and recovers', async () => {
   const scenario = smallScenario({
     duration: '26s',
     faults: [{ kind: 'slow-disk', target: 'data-2', factor: 20, at: '1s', duration: '9s' }],

@@ -25,7 +25,7 @@ function run(cluster: Cluster): Promise<RunRecord> {
 const peakToMean = ({ figures }: RunRecord) => figures['peakToMean']?.value ?? Number.NaN;
 const violated = ({ checks }: RunRecord) => checks.filter(({ verdict }) => verdict === 'violated');
 
-describe('a hot spot', { timeout: 60_000 }, () => {
+describe('a hot spot', () => {
   it('is relieved by rebalancers that move or copy hot data', async () => {
     const still = peakToMean(await run({}));
     expect(still).toBeGreaterThan(1.5);
@@ -44,7 +44,7 @@ describe('a hot spot', { timeout: 60_000 }, () => {
   });
 });
 
-it('counts the requests that a node refuses at once', { timeout: 60_000 }, async () => {
+it('counts the requests that a node refuses at once', async () => {
   const scenario = smallScenario({
     duration: '4s',
     warmup: '1s',

@@ -2,13 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { supermarketPrediction } from '../../testdata/supermarket.ts';
 import { expectTheory } from '../../testdata/theory.ts';
 
-const TIMEOUT_MS = 120_000;
-
 /**
  * One case for each number of choices. Cases that need more customers, up to millions near load 1, are in
  * `supermarket.theory.ts`.
  */
-describe('the supermarket model, 1,000 servers behind the shipped power-of-two', { timeout: TIMEOUT_MS }, () => {
+describe('the supermarket model, 1,000 servers behind the shipped power-of-two', () => {
   it.each([
     { choices: 1, load: 0.5, warmupMs: 30, customers: 300_000 },
     { choices: 2, load: 0.9, warmupMs: 100, customers: 200_000 },

@@ -14,9 +14,5 @@ describe('the supermarket model over the loads that the paper tabulates', () => 
     { choices: 2, load: 0.95, warmupMs: 250, customers: 300_000 },
     { choices: 3, load: 0.9, warmupMs: 100, customers: 200_000 },
     { choices: 3, load: 0.95, warmupMs: 250, customers: 300_000 },
-  ])(
-    'd = $choices at load $load is within 2 % of theory, which lies within the interval over seeds',
-    expectTheory,
-    600_000,
-  );
+  ])('d = $choices at load $load is within 2 % of theory, which lies within the interval over seeds', expectTheory);
 });

@@ -112,8 +112,6 @@ class Results implements DiskHandler {
   }
 
   async count(wanted: number): Promise<void> {
-    for (let i = 0; i < 3000 && this.#results.size < wanted; i++)
-      await new Promise((resolve) => setTimeout(resolve, 1));
-    expect(this.#results.size).toBe(wanted);
+    await expect.poll(() => this.#results.size, { interval: 1 }).toBe(wanted);
   }
 }

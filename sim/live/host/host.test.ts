@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { Boot, NodeId, TraceEvent } from '../../host.ts';
 import { hostConformance } from '../../simulator/host.conformance.ts';
 import { CONFORMANCE_CAPACITY_BYTES, type HostHarness } from '../../simulator/testdata/host-bench.ts';
+import { WAIT_LIMIT_MS } from '../../testdata/time-limit.ts';
 import { limitFileSystem } from '../testdata/small-file-system.ts';
 import type { Address } from './connection.ts';
 import { type LiveHost, startLive } from './host.ts';
@@ -32,7 +33,7 @@ async function liveHarness(): Promise<HostHarness> {
       onTrace: (event: TraceEvent) => traced.push(event),
     };
     nodes.set(id, { boot, serves, host: startLive(options, boot), traced });
-    if (serves) await until(() => listening, 2000);
+    if (serves) await until(() => listening, WAIT_LIMIT_MS);
   }
 
   return {

@@ -202,6 +202,5 @@ class Caller {
 }
 
 async function until(done: () => boolean): Promise<void> {
-  for (let i = 0; i < 3000 && !done(); i++) await new Promise((resolve) => setTimeout(resolve, 1));
-  expect(done(), 'it did not happen').toBe(true);
+  await expect.poll(done, { interval: 1 }).toBe(true);
 }

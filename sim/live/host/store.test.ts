@@ -140,7 +140,7 @@ describe('the store on real sockets and files', () => {
     cluster.start('data-b');
     for (const key of keys) expect(bytesOf(await cluster.get(key))).toEqual(content(key, lengths.get(key) ?? 0));
     expect(bytesOf(await cluster.get('never stored'))).toBe('missing');
-  }, 20_000);
+  });
 
   it('keeps what was acknowledged when every process is stopped and started again', async () => {
     expect(await cluster.put('kept', content('kept', 2_500))).toMatchObject({ status: 'ok' });
@@ -148,10 +148,9 @@ describe('the store on real sockets and files', () => {
     cluster.startAll();
     await until(() => cluster.ready);
     expect(bytesOf(await cluster.get('kept'))).toEqual(content('kept', 2_500));
-  }, 20_000);
+  });
 });
 
 async function until(done: () => boolean): Promise<void> {
-  for (let tries = 0; tries < 10_000 && !done(); tries++) await new Promise((resolve) => setTimeout(resolve, 1));
-  expect(done()).toBe(true);
+  await expect.poll(done, { interval: 1 }).toBe(true);
 }

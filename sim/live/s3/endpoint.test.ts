@@ -11,7 +11,6 @@ import { sweepStaged } from './staging.ts';
 const md5 = (data: string | Buffer) => createHash('md5').update(data).digest();
 const etag = (text: string) => `"${md5(text).toString('hex')}"`;
 const TEXT = numbered(3_500);
-const PATIENT = { timeout: 30_000, interval: 5 };
 
 describe('objects', () => {
   it('keeps bodies around the block size with their ETag and metadata', async () => {
@@ -61,7 +60,7 @@ describe('objects', () => {
     };
     const winner = await race({ 'if-none-match': '*' }, ['a', 'b', 'c']);
     await race({ 'if-match': etag(winner) }, [`a${TEXT}`, `b${TEXT}`, `c${TEXT}`]);
-    await expect.poll(() => keys(STAGED), PATIENT).toEqual([]);
+    await expect.poll(() => keys(STAGED)).toEqual([]);
   });
 
   it('leaves the object as it was when a request is refused', async () => {
@@ -142,7 +141,7 @@ describe('streams', () => {
     await send('DELETE /box/source');
     const { outgoing, answer } = open('PUT /box/slow');
     outgoing.write(TEXT);
-    await expect.poll(() => keys(STAGED), PATIENT).toHaveLength(3);
+    await expect.poll(() => keys(STAGED)).toHaveLength(3);
     expect((await send('GET /box/slow')).code).toBe('NoSuchKey');
     cluster.run(240_000);
     outgoing.end('end');
@@ -155,10 +154,10 @@ describe('streams', () => {
     const { open, keys } = await startRig();
     const { outgoing, answer } = open('PUT /box/k');
     outgoing.write(TEXT);
-    await expect.poll(() => keys(STAGED), PATIENT).toHaveLength(3);
+    await expect.poll(() => keys(STAGED)).toHaveLength(3);
     outgoing.destroy();
     await expect(answer).rejects.toThrow();
-    await expect.poll(() => keys(''), PATIENT).toEqual(['.s3/buckets/box']);
+    await expect.poll(() => keys('')).toEqual(['.s3/buckets/box']);
   });
 
   it('stops reading for a client that has left, and records the download as cut off', async () => {
@@ -168,7 +167,7 @@ describe('streams', () => {
     const { outgoing, answer } = open('GET /box/k');
     outgoing.on('response', () => outgoing.destroy()).end();
     await expect(answer).rejects.toThrow();
-    await expect.poll(() => ended.at(-1), PATIENT).toMatchObject({ operation: 'GetObject', error: 'CutOff' });
+    await expect.poll(() => ended.at(-1)).toMatchObject({ operation: 'GetObject', error: 'CutOff' });
     expect(ended.at(-1)?.sentBytes).toBeLessThan(200_000);
   });
 

@@ -18,13 +18,14 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { buildSync } from 'esbuild';
 import { beforeAll, describe, expect, it, type TestContext, vi } from 'vitest';
 import { HOME } from '../../installation.ts';
+import { WAIT_LIMIT_MS } from '../../testdata/time-limit.ts';
 import { freePorts } from './free-ports.ts';
 
 const EVENKEEL = [process.execPath, join(HOME, 'sim/cli/start.mjs')] as const;
 const SERVE: readonly [string, ...string[]] = [...EVENKEEL, 'serve'];
 const ports = await freePorts(100);
 const nodes = (count: number) => ports.splice(0, count).map((port) => ({ port }));
-const eventually = <T>(check: () => T | Promise<T>) => vi.waitFor(check, { timeout: 120_000, interval: 50 });
+const eventually = <T>(check: () => T | Promise<T>) => vi.waitFor(check, { timeout: WAIT_LIMIT_MS, interval: 50 });
 
 // Builds the program once for all.
 beforeAll(() => new Serving(tmpdir(), ['--help']).ended);

@@ -22,4 +22,4 @@ it('a hunt finds a mutant, and shrinks the finding', async () => {
     healthy.close();
     await program.remove();
   }
-}, 120_000);
+});

@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
 import type { Boot, NodeId, TraceEvent } from '../../host.ts';
+import { WAIT_LIMIT_MS } from '../../testdata/time-limit.ts';
 import { Probe, type ProbeOptions } from './probe.ts';
 
 /** The interface through which the conformance suite starts nodes. */
@@ -51,7 +52,7 @@ export class HostBench {
   }
 
   async soon(done: () => boolean): Promise<void> {
-    expect(await this.harness.until(done, 5000), 'it did not happen').toBe(true);
+    expect(await this.harness.until(done, WAIT_LIMIT_MS), 'it did not happen').toBe(true);
   }
 
   async pass(probed: Probe, ms: number): Promise<void> {

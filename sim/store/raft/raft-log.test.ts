@@ -3,12 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { raftFiles } from './log-files.ts';
 import { Bench } from './testdata/bench.ts';
 
-const TIMEOUT_MS = 60_000;
-
 describe('the replicated log', () => {
-  it('loses no acknowledged entry and serves no stale read under crashes and partitions', {
-    timeout: TIMEOUT_MS,
-  }, () => {
+  it('loses no acknowledged entry and serves no stale read under crashes and partitions', () => {
     const mishap = fc.record({
       kind: fc.constantFrom('crash', 'crash-leader', 'cut', 'cut-leader', 'heal', 'transfer'),
       node: fc.nat(4),

@@ -4,8 +4,6 @@ import type { RaftMessage } from './core/messages.ts';
 import { addressOf } from './identity.ts';
 import { Bench } from './testdata/bench.ts';
 
-const TIMEOUT_MS = 60_000;
-
 const others = (bench: Bench, id: string) => bench.nodes.filter((node) => node !== id);
 const voters = (bench: Bench) => bench.process(bench.leader).log.membership.voters;
 const selfOf = (bench: Bench, id: string) => voters(bench).find((voter) => addressOf(voter) === id) ?? '';
@@ -171,7 +169,7 @@ describe('a member that has lost its disk', () => {
     expect([first, second].map((id) => bench.process(id).log.revision)).toEqual([0, 0]);
   });
 
-  it('rejoins safely amid crashes, partitions and packet loss', { timeout: TIMEOUT_MS }, () => {
+  it('rejoins safely amid crashes, partitions and packet loss', () => {
     const mishap = fc.record({
       kind: fc.constantFrom('wipe', 'damage', 'crash', 'crash-leader', 'cut', 'heal', 'transfer'),
       node: fc.nat(4),

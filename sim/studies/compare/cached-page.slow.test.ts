@@ -22,4 +22,4 @@ it('draws a page again only if its input or the program has changed', async () =
   expect(await cachedPage({ ...input, playground: 'p.html' }, cache, program)).toContain('href="p.html"');
   await writeFile(join(program, 'main.mjs.sha256'), 'another');
   expect(await cachedPage(input, cache, program)).toBe(drawn);
-}, 60_000);
+});

@@ -76,4 +76,4 @@ it('finds the disks of the cluster that a log comes from, though it is played fa
   ]);
   const [seek] = found?.remedies ?? [];
   expect(seek?.option).toMatch(/^--set cluster\.data\.disk\.seek=1[45]ms$/);
-}, 120_000);
+});

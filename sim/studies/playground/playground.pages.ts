@@ -35,7 +35,6 @@ describe.skipIf(!HAS_CHROMIUM)('the playground', () => {
     expect(stderr).toBe('');
     const { playground, report } = JSON.parse(stdout);
     const { page, complaints } = await open(browser, resolve(playground), reader);
-    page.setDefaultTimeout(150_000);
     return { page, complaints, playground, report, inNode: fingerprintsIn(stdout) };
   }
 

@@ -76,7 +76,7 @@ describe('known results on the full data', () => {
   const caches = (key: Uint32Array, sizes: readonly number[]) =>
     sizes.map((size) => Math.round(lruHitRatio(key, size) * key.length));
 
-  it('NASA, 1 August 1995', { timeout: 60_000 }, async (context) => {
+  it('NASA, 1 August 1995', async (context) => {
     const trace = await readTrace(sharedData(context, 'nasa-http-1995-08-01/nasa_19950801_pseudonymised.clf.log.gz'));
     expect(trace).toMatchObject({ count: 30_969, clientCount: 2365, durationMs: 46_322_000 });
     expect(trace.keys).toHaveLength(2088);
@@ -87,7 +87,7 @@ describe('known results on the full data', () => {
     expect(caches(trace.key, [50, 200])).toEqual([16_814, 23_123]);
   });
 
-  it('CloudPhysics', { timeout: 60_000 }, async (context) => {
+  it('CloudPhysics', async (context) => {
     const trace = await readTrace(sharedData(context, 'cloudphysics/cloudPhysicsIO.csv.gz'));
     expect(trace.count).toBe(113_872);
     expect(trace.keys).toHaveLength(48_974);
@@ -96,14 +96,14 @@ describe('known results on the full data', () => {
     expect(caches(trace.key, [500, 2000, 8000])).toEqual([18_474, 19_683, 26_132]);
   });
 
-  it('CloudPhysics in binary form: the same keys at the same times', { timeout: 60_000 }, async (context) => {
+  it('CloudPhysics in binary form: the same keys at the same times', async (context) => {
     const trace = await readTrace(sharedData(context, 'cloudphysics/cloudPhysicsIO.oracleGeneral.bin.gz'));
     expect(trace.count).toBe(113_872);
     expect(trace.keys).toHaveLength(48_974);
     expect(caches(trace.key, [500, 8000])).toEqual([18_474, 26_132]);
   });
 
-  it('Mooncake', { timeout: 60_000 }, async (context) => {
+  it('Mooncake', async (context) => {
     const trace = await readTrace(sharedData(context, 'mooncake-conversation/conversation_trace.jsonl.gz'));
     expect(trace).toMatchObject({ count: 288_500, clientCount: 12_031 });
     expect(trace.keys).toHaveLength(182_790);

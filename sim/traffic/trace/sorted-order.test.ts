@@ -8,6 +8,7 @@ it('sorts as a stable sort does, whatever the runs', () => {
       const expected = values.map((_, i) => i).sort((a, b) => (values[a] ?? 0) - (values[b] ?? 0) || a - b);
       expect(Array.from(sortedOrder(Float64Array.from(values)))).toEqual(expected);
     }),
+    { seed: 1 },
   );
 });
 

@@ -24,7 +24,7 @@ function serve(balancer: Balancer, round: string): void {
   }
 }
 
-it("a balancer's memory depends on its backends, not on the requests served", { timeout: 60_000 }, () => {
+it("a balancer's memory depends on its backends, not on the requests served", () => {
   setFlagsFromString('--expose-gc');
   const collect: () => void = runInNewContext('gc');
   const heapBytes = () => {

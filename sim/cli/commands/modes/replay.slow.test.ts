@@ -33,7 +33,7 @@ writeFileSync(
   };`,
 );
 
-describe('run as a debugger', { timeout: 120_000 }, () => {
+describe('run as a debugger', () => {
   it('prints each line of an author once, also with a cache, and leads to the first refused plan', async () => {
     const run = () => evenkeel(...SHORT, '--quiet', '--cache', join(folder, 'cache'));
     const { stdout, stderr } = await run();

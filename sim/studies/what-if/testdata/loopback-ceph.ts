@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { vi } from 'vitest';
+import { WAIT_LIMIT_MS } from '../../../testdata/time-limit.ts';
 import { folderWith } from './clusters.ts';
 
 export const OSDS = Array.from({ length: 12 }, (_, osd) => osd);
@@ -26,7 +27,7 @@ export function requireCeph(): void {
 }
 
 export function eventually<T>(holds: () => Promise<T>): Promise<T> {
-  return vi.waitFor(holds, { timeout: 180_000, interval: 2000 });
+  return vi.waitFor(holds, { timeout: WAIT_LIMIT_MS, interval: 2000 });
 }
 
 /** A throw-away cluster on 127.0.0.1: hosts h0 to h5 of two OSDs in memory, a pool of 3 copies and one of 2+2. */
@@ -98,7 +99,11 @@ export class LoopbackCeph {
 
   /** Runs lines of shell until one fails. */
   run(...lines: readonly string[]) {
-    return promisify(execFile)('sh', ['-ec', lines.join('\n')], { ...this.#options, maxBuffer: 1e8, timeout: 300_000 });
+    return promisify(execFile)('sh', ['-ec', lines.join('\n')], {
+      ...this.#options,
+      maxBuffer: 1e8,
+      timeout: WAIT_LIMIT_MS,
+    });
   }
 
   async json(words: string) {
