@@ -25,7 +25,7 @@ jobs:
     name: ${{ matrix.step }}
     needs: list
     runs-on: ubuntu-latest
-    timeout-minutes: 20
+    timeout-minutes: 45
     strategy:
       fail-fast: false
       matrix:
@@ -36,7 +36,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: ${{ (matrix.step == 'installed' || matrix.step == 'node24') && 24 || 20 }}
           cache: npm
       # Trials are cached by the code that played them, so an older cache is safe.
       - uses: actions/cache@v6
