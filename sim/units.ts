@@ -25,6 +25,8 @@ const UNIT = /^(?:b|bytes?|([kmgtp])(i?b?))$/i;
 // What settings accept. Without flags, which JSON Schema lacks.
 export const durationText = /^\d+(\.\d+)? ?([uµ]s|ms|s|sec|m|min|h|hr|d|days?)$/;
 export const byteSizeText = /^\d+(\.\d+)? ?([bB]ytes|BYTES|[bB]|[kmgtpKMGTP]([iI]?[bB])?)$/;
+const bitRateText = /^(\d+(?:\.\d+)?) ?([kmgtKMGT]?)(?:bps|[bB]its?(?:\/s|\/sec)?)$/;
+export const bandwidthText = new RegExp(`${byteSizeText.source.slice(0, -1)}(/s)?$|${bitRateText.source}`);
 
 /** Milliseconds in a unit; NaN for an unknown one. */
 export function msPer(unit: string): number {
@@ -60,6 +62,30 @@ export function parseDuration(text: string): number | undefined {
 export function parseByteSize(text: string, kilo: 1000 | 1024 = 1024): number | undefined {
   const [count, unit] = splitSize(text);
   return byteSizeText.test(text) ? Math.floor(Number(count) * bytesPer(unit, kilo)) : undefined;
+}
+
+/** Bytes a second of `25Gbps` or `10 Gbit/s`, which count bits in 1,000s; undefined for any other text. */
+export function parseBitRate(text: string): number | undefined {
+  const [, count, prefix] = bitRateText.exec(text) ?? [];
+  return count === undefined ? undefined : Math.round((Number(count) * bytesPer(`${prefix}b`, 1000)) / 8);
+}
+
+/** Bytes a second of a bit rate, or of a size with or without `/s`. Even `10Gb` is a size, in bytes. */
+export function parseBandwidth(text: string): number | undefined {
+  return parseBitRate(text) ?? parseByteSize(text.replace(/\/s$/, ''));
+}
+
+/** The speed of a link as it is sold: `10 Gbit/s`. */
+export function formatBitRate(bytesPerS: number): string {
+  return formatBytes(8 * bytesPerS).replace(/B$/, 'bit/s');
+}
+
+/** Says how a setting reads a bandwidth that looks like bits, such as `10Gb/s`; undefined for others. */
+export function bytesReading(text: string): string | undefined {
+  const [, bits] = /^([\d.]+ ?[MG]b)(\/s)?$/.exec(text) ?? [];
+  const bytesPerS = parseBandwidth(text);
+  if (bits === undefined || !bytesPerS) return undefined;
+  return `${text} is read as bytes, which is ${formatBitRate(bytesPerS)}; write ${bits}ps for bits`;
 }
 
 /** Says how a setting reads a size that is written as on a disk's label; undefined for others, such as `16mb`. */

@@ -30,7 +30,11 @@ export function asProxyRecord(record: RunRecord): RunRecord {
     faults: record.faults.map((fault) => ({ ...fault, kind: fault.kind === 'slow-disk' ? 'slowdown' : fault.kind })),
     // Rare URLs share keys in a replay, so the counts of keys are not the log's.
     heat: undefined,
-    hotspots: record.hotspots.filter(({ subject }) => subject === 'node'),
+    resources: undefined,
+    hotspots: record.hotspots
+      .filter(({ subject }) => subject === 'node')
+      .map((spot) => ({ ...spot, busy: spot.busy && { ...spot.busy, resource: undefined } })),
+    overloads: record.overloads?.map((overload) => ({ ...overload, resource: undefined })),
     durability: { ...durability, underReplicated: [], unavailable: [], lost: [], spans: [] },
     ledger: { ...ledger, entries: [], omitted: 0, movedBytes: {}, flows: [] },
     holdings: undefined,

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { bandwidthText, bytesReading, parseBandwidth } from '../units.ts';
 import { byteSize, duration } from './units.ts';
 
 describe('units', () => {
@@ -38,4 +39,24 @@ describe('units', () => {
       }
     },
   );
+});
+
+it.each([
+  ['25Gbps', 3.125e9],
+  ['10 Gbit/s', 1.25e9],
+  ['2.5 gbps', 312.5e6],
+  ['100Mbit', 12.5e6],
+  ['800 bit/s', 100],
+  ['16 MiB/s', 16 * 1024 * 1024],
+  ['10Gb/s', 10 * 1024 * 1024 * 1024],
+  ['25GBps', undefined],
+  ['Gbps', undefined],
+])('reads the bandwidth %s as %s bytes a second', (text, bytesPerS) => {
+  expect(parseBandwidth(text)).toBe(bytesPerS);
+  expect(bandwidthText.test(text)).toBe(bytesPerS !== undefined);
+});
+
+it('says that 10Gb/s is read as bytes', () => {
+  expect(bytesReading('10Gb/s')).toBe('10Gb/s is read as bytes, which is 85.9 Gbit/s; write 10Gbps for bits');
+  expect(['10Gbps', '10gb', '10GB/s'].map(bytesReading)).toEqual([undefined, undefined, undefined]);
 });

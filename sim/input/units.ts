@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { parseByteSize, parseDuration } from '../units.ts';
+import { parseBandwidth, parseByteSize, parseDuration } from '../units.ts';
 import { accepted } from './fields.ts';
 import type { TimeUnit } from './moments.ts';
 
@@ -22,6 +22,11 @@ export const positiveDuration = duration.refine((value) => value > 0, 'accepted:
 
 /** A size: a number of bytes, or a text with a unit. Gives bytes, 0 or more. */
 export const byteSize = quantity("bytes from 0, or a text such as '512b', '64kb', '64 KiB', '1gb'", parseByteSize);
+
+export const BANDWIDTHS = "bytes a second, or a size such as '16mb', '16 MiB/s', or bits such as '25Gbps', '10 Gbit/s'";
+
+/** A bandwidth: a number of bytes a second, or a text with a unit. Gives bytes a second, 0 or more. */
+export const bandwidth = quantity(BANDWIDTHS, parseBandwidth);
 
 /** The accepted units of a trace's times. `us` is the ASCII spelling of µs. */
 export const TIME_UNITS = ['s', 'ms', 'us', 'µs', 'ns'] as const;

@@ -1,3 +1,5 @@
+import type { Resource } from './resources.ts';
+
 type Variants = { variants: readonly string[] };
 
 /** The peak to mean that pure chance gives under a variant. */
@@ -41,6 +43,7 @@ export type ComparisonFacts = {
   'outlasts-traffic': Variants;
   'stopped-short': Variants;
   overloaded: Variants & {
+    resource?: Resource;
     hasColdCaches?: boolean;
     busyShare: number;
     isSaturated: boolean;

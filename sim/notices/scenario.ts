@@ -1,9 +1,16 @@
 import type { RuleFacts } from './cluster.ts';
+import type { DefaultHardware, Pool } from './resources.ts';
 
 type None = Record<never, never>;
 
 /** The request rate and the number of data nodes that would suit; null where no single setting gives them. */
-export type Resizing = { busyShare: number; rate: number | null; nodes: number | null };
+export type Resizing = {
+  busyShare: number;
+  rate: number | null;
+  nodes: number | null;
+  /** What is that busy, unless it is the data nodes' own hardware. */
+  pool?: Pool;
+};
 
 export type Exposure = { code: string; width: number; parityShards: number; level: string };
 
@@ -31,6 +38,13 @@ export type ScenarioFacts = {
   'sub-second-duration': { durationMs: number };
   'no-blocks': None;
   idle: Resizing;
+  /** `set` has the arguments of `--set` that lift them all. `rate` is given if it is not the scenario's own. */
+  'limiting-defaults': {
+    pools: readonly (Pool & { mean: number; peak: number })[];
+    defaults: DefaultHardware;
+    set: readonly string[];
+    rate?: number;
+  };
   overload: Resizing;
   'no-reserve': Resizing;
   'slowed-down': Resizing & { recordedPerS: number };

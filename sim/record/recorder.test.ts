@@ -74,7 +74,7 @@ describe('Recorder', () => {
       }
     }
     const hot = finish().hotspots.find(({ id }) => id === 'data-0');
-    expect(hot?.busy).toEqual({ share: expect.closeTo(0.5), isSaturated: false });
+    expect(hot?.busy).toEqual({ share: expect.closeTo(0.5), isSaturated: false, resource: 'disk' });
   });
 
   it('counts the leaders that were elected after warm-up, not the one who led at the start', () => {

@@ -1,3 +1,4 @@
+import type { Resource } from '../../../sim/notices/resources.ts';
 import type { HotspotCause, KeyPattern, Overload } from '../../../sim/record/schema.ts';
 import { formatMs, formatPercent, shorten } from '../format.ts';
 
@@ -67,9 +68,9 @@ export interface HotLoad {
   readonly names: readonly string[];
   readonly busyShare: number;
   readonly span: HotSpan;
+  /** What was that busy; undefined on idle nodes, and in older records. */
+  readonly resource?: Resource | undefined;
 }
-
-export const MAX_HOT_NAMES = 6;
 
 export function formatSpan({ startMs, endMs, hasPause }: HotSpan): string {
   const from = formatMs(startMs);

@@ -1,6 +1,12 @@
+import { settingOf } from '../../../sim/notices/resources.ts';
 import type { Exposure, Resizing, ScenarioFacts } from '../../../sim/notices/scenario.ts';
 import { percent } from '../../../sim/units.ts';
+import { formatList, formatNumber } from '../format.ts';
+import { describeDefaultsOf, namePool } from './resources.ts';
 import type { Wording } from './wording.ts';
+
+/** A lower peak is only the chance of steady traffic. */
+const MIN_PEAK_TO_MEAN = 1.25;
 
 export const SCENARIO_WORDING: Wording<ScenarioFacts> = {
   'binary-size': ({ reading, others }) =>
@@ -12,15 +18,27 @@ export const SCENARIO_WORDING: Wording<ScenarioFacts> = {
   idle: ({ busyShare, rate }) =>
     `data nodes are busy for ${formatRoughPercent(busyShare)} of the busiest second: no request queues, so all balancers ` +
     `perform alike; 50 % takes about ${Math.round(0.5 / busyShare)} times as many requests${rateOption(rate)}`,
+  'limiting-defaults': ({ pools, defaults, set, rate }) => {
+    const isPeak = pools.some(({ mean, peak }) => peak > MIN_PEAK_TO_MEAN * mean);
+    const traffic =
+      rate === undefined ? 'the traffic needs' : `${formatNumber(Number(rate.toPrecision(3)))} requests/s need`;
+    const needs = pools.map((pool) => `${formatRoughPercent(isPeak ? pool.peak : pool.mean)} of ${namePool(pool)}`);
+    return (
+      `defaults limit this run (${formatList(describeDefaultsOf(pools, defaults))}): ` +
+      `${traffic} ${formatList(needs)}${isPeak ? ' in its busiest second' : ''}; ` +
+      `use ${set.map((each) => `--set ${each}`).join(' ')}`
+    );
+  },
   overload: (facts) =>
-    `data nodes would have to be busy for ${formatRoughPercent(facts.busyShare)} of the time, however evenly it is spread: ` +
-    `under every variant queues grow until requests time out; ${suggestLessLoad(facts)}`,
+    `${nameBusy(facts)} would have to be busy for ${formatRoughPercent(facts.busyShare)} of the time, ` +
+    `however evenly it is spread: under every variant queues grow until requests time out; ${suggestLessLoad(facts)}`,
   'no-reserve': (facts) =>
     `data nodes are busy for ${formatRoughPercent(facts.busyShare)} of the time, however evenly it is spread: ` +
     `when one fails, the others can't take over its share; ${suggestLessLoad(facts)}`,
-  'slowed-down': ({ recordedPerS, busyShare, nodes }) =>
-    `at its recorded pace, ${Math.round(recordedPerS)} requests/s, the trace would keep data nodes busy for ` +
-    `${formatRoughPercent(busyShare)} of the time; it takes more nodes${nodesOption(nodes)}`,
+  'slowed-down': (facts) =>
+    `at its recorded pace, ${Math.round(facts.recordedPerS)} requests/s, the trace would keep ${nameBusy(facts)} ` +
+    `busy for ${formatRoughPercent(facts.busyShare)} of the time; ` +
+    `it takes ${facts.pool ? `a higher ${settingOf(facts.pool)}` : `more nodes${nodesOption(facts.nodes)}`}`,
   overfull: ({ storedShare, nodes }) =>
     `the objects of the trace take ${formatRoughPercent(storedShare)} of the disks, with their redundancy; ` +
     `it takes larger ones (cluster.data.disk.capacity), or more nodes${nodesOption(nodes)}`,
@@ -110,8 +128,12 @@ function formatRoughPercent(share: number): string {
   return percent(share, { digits: 2 });
 }
 
-function suggestLessLoad({ rate, nodes }: Resizing): string {
-  return `ask for less${rateOption(rate)}, or add nodes${nodesOption(nodes)}`;
+function nameBusy({ pool }: Resizing): string {
+  return pool === undefined ? 'data nodes' : namePool(pool);
+}
+
+function suggestLessLoad({ rate, nodes, pool }: Resizing): string {
+  return `ask for less${rateOption(rate)}, or ${pool ? `raise ${settingOf(pool)}` : `add nodes${nodesOption(nodes)}`}`;
 }
 
 function rateOption(rate: number | null): string {

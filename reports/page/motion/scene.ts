@@ -31,10 +31,11 @@ export function sceneAt(film: Film, atMs: number) {
     p99Ms: film.clients.p99Ms[frame] ?? null,
     failed: film.clients.failed[frame] ?? 0,
     slow: film.clients.answered?.slow[frame] ?? 0,
-    nodes: film.nodes.map(({ id, name, busyPercent, queue }, index) => ({
+    nodes: film.nodes.map(({ id, name, role, busyPercent, queue }, index) => ({
       index,
       id,
       name,
+      role,
       state: states.find(({ row }) => row === index)?.state ?? 'up',
       isLeader: id === leader,
       busyPercent: busyPercent[frame] ?? 0,
@@ -68,6 +69,7 @@ export function busiestNode(nodes: readonly SceneNode[]): SceneNode | undefined 
 }
 
 export function describeState(node: SceneNode): string {
+  if (node.role === 'link' || node.role === 'uplink') return `${node.role} ${node.busyPercent} % busy`;
   if (!isRunning(node)) return node.state === 'absent' ? 'not joined' : node.state;
   return `${node.state === 'up' ? '' : `${node.state}, `}${node.busyPercent} % busy, queue ${node.queue}`;
 }

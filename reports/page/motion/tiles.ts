@@ -13,7 +13,7 @@ export interface Tile {
   readonly nodes: readonly number[];
 }
 
-/** A labelled group of tiles: a failure domain, the gateways, or the metadata nodes. */
+/** A labelled group of tiles: a failure domain, the nodes of another role, or the full links. */
 export interface Block {
   readonly name: string;
   readonly tiles: readonly Tile[];
@@ -29,7 +29,10 @@ interface Member {
  * Arranges nodes into tiles and blocks. Tiles use the finest topology level that fits, and blocks use the highest level
  * that splits the tiles into groups.
  */
-export function arrangeTiles(nodes: readonly NodeRecord[]): { tileOf: (typeof LEVELS)[number]; blocks: Block[] } {
+export function arrangeTiles(
+  nodes: readonly NodeRecord[],
+  links: readonly { readonly name: string; readonly role: string }[] = [],
+): { tileOf: (typeof LEVELS)[number]; blocks: Block[] } {
   const ofRole = (wanted: NodeRecord['role']): Member[] =>
     nodes.flatMap(({ role, id, name = id, zone, rack, host = name }, index) =>
       role === wanted ? { index, path: ['all', zoneName(zone), rack, host, name] } : [],
@@ -42,10 +45,14 @@ export function arrangeTiles(nodes: readonly NodeRecord[]): { tileOf: (typeof LE
   const tiles = (members: readonly Member[], level: number) =>
     groupByLevel(members, level).map((part) => ({ name: part.name, nodes: part.members.map(({ index }) => index) }));
   const domains = groupByLevel(data, hasZones ? 1 : Math.max(0, blockLevel));
-  const others = (['gateway', 'metadata'] as const).map((name) => {
-    const members = ofRole(name);
-    return { name, tiles: tiles(members, members.length > MAX_BLOCKS ? 0 : LEVELS.length - 1) };
-  });
+  const ofLinks = (wanted: string): Member[] =>
+    links.flatMap(({ name, role }, i) =>
+      role === wanted ? { index: nodes.length + i, path: ['all', '', '', '', name] } : [],
+    );
+  const others = [
+    ...(['gateway', 'metadata', 'client'] as const).map((role) => ({ name: role, members: ofRole(role) })),
+    ...['link', 'uplink'].map((role) => ({ name: `busiest ${role}s`, members: ofLinks(role) })),
+  ].map(({ name, members }) => ({ name, tiles: tiles(members, members.length > MAX_BLOCKS ? 0 : LEVELS.length - 1) }));
   const blocks = domains.map(({ name, members }) => ({
     name: domains.length > 1 ? name : '',
     tiles: tiles(members, tileLevel),

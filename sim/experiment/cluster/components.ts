@@ -1,5 +1,6 @@
 import type { KeyLayout } from '../../algorithms/key-layout.ts';
 import type { Boot, NodeId } from '../../host.ts';
+import { GROUPS, type Role } from '../../notices/resources.ts';
 import { StoreClient } from '../../store/client/client.ts';
 import { type ClientConfig, clientConfigSchema } from '../../store/client/config.ts';
 import { type DataNodeConfig, dataNodeConfigSchema } from '../../store/datanode/config.ts';
@@ -12,7 +13,7 @@ import type { MetadataView } from '../../store/metadata/view.ts';
 import { clusterCode } from '../schema/cluster-code.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
 import { UserError } from '../user-error.ts';
-import { type Machine, machineOf, type Role } from './machines.ts';
+import { type Machine, machineOf } from './machines.ts';
 import { parseSettings } from './settings.ts';
 
 /** Builds the nodes of a cluster and their configurations, for simulated and real processes alike. */
@@ -168,5 +169,5 @@ export function layOut(cluster: ClusterSpec): readonly ClusterNode[] {
 
 export function machineFor({ id, role }: ClusterNode, cluster: ClusterSpec): Machine {
   if (role === 'data') return machineOf(role, cluster.data, cluster.data.overrides[id] ?? {});
-  return machineOf(role, { gateway: cluster.gateways, metadata: cluster.metadata, client: cluster.clients }[role]);
+  return machineOf(role, cluster[GROUPS[role]]);
 }

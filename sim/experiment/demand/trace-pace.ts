@@ -3,7 +3,7 @@ import type { TraceSpec } from '../../traffic/schema.ts';
 import { type Pace, TracePacing } from '../../traffic/trace/pace.ts';
 import { studiesReadCaches } from '../cluster/machines.ts';
 import type { TrialScenario } from '../schema/scenario-schema.ts';
-import { BUSY, demandOf, maxGetsPerS } from './demand.ts';
+import { BUSY, busiestOf, demandOf, maxGetsPerS } from './demand.ts';
 import { busiestRangeShare } from './range-demand.ts';
 
 /** Accepted relative error of the estimated cost per request. */
@@ -16,7 +16,7 @@ const MAX_ROUNDS = 3;
 const HOT_RANGE_AIM = 0.8;
 
 /**
- * Chooses the replay speed of a trace: the recorded speed if it loads the data nodes moderately, otherwise a faster or
+ * Chooses the replay speed of a trace: the recorded speed if it loads the cluster moderately, otherwise a faster or
  * slower speed. The replay lasts as long as the scenario's traffic.
  *
  * @throws TrafficError if the trace can't be read
@@ -48,9 +48,8 @@ async function paceForEvenLoad(
     // The estimate is refined on the actual requests, since only they show how many are writes or read no bytes.
     const plan = await openAsPlayed(root, scenario, { ...trace, ...pace });
     // Cache hits are ignored, so that all variants play at the same speed.
-    const { uncached, requestsPerS } = demandOf(scenario, plan);
-    const { mean } = uncached;
-    const found = requestsPerS / mean / trace.sample;
+    const { mean, uncached, requestsPerS } = demandOf(scenario, plan);
+    const found = requestsPerS / busiestOf(uncached).mean / trace.sample;
     if (mean === 0 || Math.abs(found / capacityPerS - 1) < TOLERANCE) return pace;
     capacityPerS = found;
   }

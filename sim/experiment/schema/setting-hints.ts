@@ -182,9 +182,9 @@ export type SettingHints = {
         "cross-zone"?: Distribution;
       };
       /** of each host's link, in each direction; 10 Gbit/s by default @default 1250000000 */
-      bandwidthPerS?: ByteSize;
+      bandwidthPerS?: Bandwidth;
       /** of each rack's uplink, in each direction; unlimited by default */
-      rackUplinkPerS?: ByteSize;
+      rackUplinkPerS?: Bandwidth;
       /** share of messages that vanish, on every link but local ones @default 0 */
       lossRate?: number | string;
     };
@@ -204,7 +204,7 @@ export type SettingHints = {
     stored?: number | string;
     /** bytes a second that a disk repairs or moves, one transfer at a time; metadata’s transfers override
      * it */
-    backfillRate?: ByteSize;
+    backfillRate?: Bandwidth;
     /** @default "power-of-two" */
     balancer?: Balancer;
     /** @default "weighted-rendezvous" */
@@ -920,7 +920,7 @@ type Disk = "hdd" | "ssd" | "nvme" | {
   /** access time of an append, beside its transfer; none by default */
   append?: Duration | Distribution;
   /** transfer rate, shared by all operations in progress */
-  bandwidthPerS?: ByteSize;
+  bandwidthPerS?: Bandwidth;
   /** time of a sync, once the appends before it have reached the disk */
   sync?: Duration | Distribution;
   /** operations in progress at once */
@@ -948,6 +948,8 @@ type Distribution = {
   /** by percentile, such as p50 and p99.9; linear between them, constant beyond the first and the last */
   ms?: Record<string, number>;
 };
+
+type Bandwidth = number | string;
 
 type Balancer = "random"
 | "weighted-random"

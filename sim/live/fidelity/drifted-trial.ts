@@ -1,8 +1,9 @@
-import { machineOf, type Role } from '../../experiment/cluster/machines.ts';
+import { machineOf } from '../../experiment/cluster/machines.ts';
 import type { TrialWatcher } from '../../experiment/observation/watcher.ts';
 import type { ClusterSpec, FaultInput, TrialScenario } from '../../experiment/schema/scenario-schema.ts';
 import { runTrial } from '../../experiment/trial.ts';
 import type { Trial } from '../../experiment/trial-input.ts';
+import type { Role } from '../../notices/resources.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import { meanOf, scaled } from '../../simulator/queueing/sampler.ts';
 import type { Distribution, HostSpec } from '../../simulator/spec.ts';

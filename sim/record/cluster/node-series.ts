@@ -4,7 +4,7 @@ import type { CacheReads } from '../cache-figures.ts';
 import { roundValue } from '../round.ts';
 import { type NodeRecord, nodeSchema } from '../schema.ts';
 import type { GaugeSource, NodeGauges } from './gauges.ts';
-import type { TrackedNode } from './node-table.ts';
+import type { NodeInfo, TrackedNode } from './node-table.ts';
 import type { NodeTotal } from './whole-run.ts';
 
 const COMMON_SERIES = nodeSchema.shape.series.omit({ cacheHitRatio: true }).keyof().options;
@@ -26,6 +26,8 @@ type Counters = Pick<NodeGauges, keyof typeof ZERO_COUNTERS>;
 export class NodeSeries {
   /** Totals over the buckets that begin after warm-up. */
   readonly cacheReads: CacheReads;
+  /** The two parts of the node's utilisation. */
+  readonly busy: Record<'cpu' | 'disk', number[]>;
   readonly #gauges: GaugeSource;
   readonly #node: TrackedNode;
   readonly #series: NodeRecord['series'];
@@ -43,6 +45,7 @@ export class NodeSeries {
     this.#node = node;
     this.#gauges = gauges;
     this.cacheReads = { hasCache: node.info.cacheBytes !== undefined, all: 0, cached: 0 };
+    this.busy = { cpu: buckets.zeros(), disk: buckets.zeros() };
     this.#series = recordOf(COMMON_SERIES, () => buckets.zeros());
     if (node.info.cacheBytes !== undefined) this.#series.cacheHitRatio = buckets.gaps();
     if (node.process === 'absent') return;
@@ -51,6 +54,10 @@ export class NodeSeries {
     this.#last = first;
     node.setProcess(first.state, 0);
     node.takeWorstState();
+  }
+
+  get info(): NodeInfo {
+    return this.#node.info;
   }
 
   /** @param isMeasured - Whether the bucket begins after warm-up. */
@@ -64,10 +71,13 @@ export class NodeSeries {
     const cpuQueueMs = gauges.cpuQueueMs - last.cpuQueueMs;
     const diskQueueMs = gauges.diskQueueMs - last.diskQueueMs;
     const bytes = gauges.bytesIn + gauges.bytesOut - (last.bytesIn + last.bytesOut);
-    const utilisation = utilisationBetween(last, gauges, elapsedMs);
+    const { cpu, disk } = utilisationBetween(last, gauges, elapsedMs);
+    const utilisation = Math.max(cpu, disk);
     const requests = this.#reportsRequests()
       ? this.#node.requests - this.#lastRequests
       : gauges.workDone - last.workDone;
+    this.busy.cpu[index] = cpu;
+    this.busy.disk[index] = disk;
     this.#series.utilisation[index] = roundValue(utilisation);
     this.#series.bytes[index] = roundValue(bytes);
     this.#series.queueMean[index] = roundValue(Math.max(cpuQueueMs, diskQueueMs) / elapsedMs);
@@ -130,10 +140,10 @@ export class NodeSeries {
   }
 }
 
-/** The busy share of a node's busiest resource: its cores, its disk's slots, or its disk's channel. */
-function utilisationBetween(last: Counters, now: NodeGauges, elapsedMs: number): number {
+/** A disk is as busy as its slots or its channel, whichever is busier. */
+function utilisationBetween(last: Counters, now: NodeGauges, elapsedMs: number): Record<'cpu' | 'disk', number> {
   const cpu = (now.cpuBusyMs - last.cpuBusyMs) / (elapsedMs * Math.max(1, now.cores));
   const slots = (now.diskBusyMs - last.diskBusyMs) / (elapsedMs * Math.max(1, now.diskParallelism));
   const channel = (now.diskChannelMs - last.diskChannelMs) / elapsedMs;
-  return Math.min(1, Math.max(cpu, slots, channel));
+  return { cpu: Math.min(1, cpu), disk: Math.min(1, Math.max(slots, channel)) };
 }

@@ -1,8 +1,7 @@
 import type { StoreEvent } from '../../store/events.ts';
 import type { Buckets } from '../buckets.ts';
 import { roundValue } from '../round.ts';
-import { DEFAULT_SLOW_MS, type Harm, type RunRecord } from '../schema.ts';
-import type { BucketSpan } from './peers.ts';
+import { type BucketSpan, DEFAULT_SLOW_MS, type Harm, type RunRecord } from '../schema.ts';
 
 /** A node's id, a partition's number, or null for the whole cluster. */
 type HarmScope = string | number | null;

@@ -6,7 +6,15 @@ import type { StoreEvent } from '../../store/events.ts';
 import type { Buckets } from '../buckets.ts';
 import type { TrackedNode } from '../cluster/node-table.ts';
 import { roundValue } from '../round.ts';
-import type { Hotspot, NodeRecord, Overload, RunRecord } from '../schema.ts';
+import {
+  type BucketSpan,
+  type Hotspot,
+  type NodeRecord,
+  NodeResources,
+  type Overload,
+  type ResourceRecord,
+  type RunRecord,
+} from '../schema.ts';
 import { dominantTenant } from './cause.ts';
 import { Diagnosis } from './diagnosis.ts';
 import { HarmedRequests } from './harm.ts';
@@ -14,8 +22,8 @@ import { type HotEpisode, type RunContext, toHotspot } from './hot-subject.ts';
 import { mergeOverlapping, type NodeEpisode, saturatedEpisode } from './node-episodes.ts';
 import { type KeyFacts, NodeWork, type Served } from './node-work.ts';
 import { OverShare } from './over-share.ts';
-import { type BucketSpan, runningBuckets } from './peers.ts';
-import { findSaturation } from './saturation.ts';
+import { runningBuckets } from './peers.ts';
+import { findLinkSaturation, findSaturation } from './saturation.ts';
 
 const MAX_HOTSPOTS = 1_000;
 /** How many requests are sampled to find causes: in the whole cluster, and at least for each node. */
@@ -62,12 +70,14 @@ export class Hotspots {
    * Ranks the hotspots by harm. `hotNodeMs` sums the time after warm-up for which nodes were hot, including episodes
    * that the record omits.
    */
-  finish(all: readonly NodeRecord[], context: RunContext) {
+  finish(all: readonly NodeRecord[], context: RunContext, recorded: readonly ResourceRecord[] = []) {
+    const resources = new NodeResources(recorded);
     const nodes = all.filter(({ role }) => role === 'data');
     const buckets = this.#buckets;
     const { durationMs } = this.#scenario;
     const diagnosis = new Diagnosis({
       nodes,
+      resources,
       buckets,
       work: this.#work,
       faults: context.faults,
@@ -76,8 +86,10 @@ export class Hotspots {
     const episodes = this.overShare.finish();
     const overShare = episodes.filter(({ subject }) => subject === 'node');
     const { hot, overloaded } = findSaturation(nodes, buckets);
+    const fullLinks = findLinkSaturation(nodes, resources, buckets);
     const ofNodes = hot.flatMap(({ node, spans }) => {
-      const saturated = spans.map((span) => saturatedEpisode(node, span, nodes, buckets));
+      const ofLink = fullLinks.flatMap(({ id, span }) => (id === node.id ? span : []));
+      const saturated = [...spans, ...ofLink].map((span) => saturatedEpisode(node, span, nodes, buckets));
       const merged = mergeOverlapping([...overShare.filter(({ id }) => id === node.id), ...saturated], durationMs);
       return merged.map((episode) => this.#nodeHotspot(node, episode, diagnosis, context));
     });
@@ -114,6 +126,7 @@ export class Hotspots {
       startMs: this.#buckets.startMs(span.from),
       endMs: Math.min(this.#scenario.durationMs, this.#buckets.startMs(span.to)),
       busyShare: roundValue(meanOf(shares) ?? 1),
+      ...diagnosis.overloadedResource(span),
       harm: this.harmed.at(null, span),
       ...dominantTenant(diagnosis.sampledRequests(nodes, span)),
       ...(diagnosis.hasColdCaches(span) && { hasColdCaches: true as const }),

@@ -1,8 +1,8 @@
 import { sumSimple } from 'simple-statistics';
 import type { Buckets } from '../buckets.ts';
-import type { NodeRecord } from '../schema.ts';
+import type { BucketSpan, NodeRecord } from '../schema.ts';
 import type { HotEpisode } from './hot-subject.ts';
-import { type BucketSpan, runningBuckets, sumOver } from './peers.ts';
+import { runningBuckets, sumOver } from './peers.ts';
 
 export interface NodeEpisode extends HotEpisode {
   readonly isSaturated?: boolean;

@@ -4,7 +4,7 @@ import type { Compacted } from '../../store/background-work.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { Buckets } from '../buckets.ts';
 import type { NodeInfo } from '../cluster/node-table.ts';
-import type { BucketSpan } from './peers.ts';
+import type { BucketSpan } from '../schema.ts';
 
 export type Served = Extract<StoreEvent, { kind: 'served' }>;
 

@@ -1,11 +1,5 @@
 import { sumSimple } from 'simple-statistics';
-import { NODE_STATES, type NodeRecord } from '../schema.ts';
-
-/** A range of time buckets. `from` is included, and `to` is not. */
-export interface BucketSpan {
-  readonly from: number;
-  readonly to: number;
-}
+import { type BucketSpan, NODE_STATES, type NodeRecord } from '../schema.ts';
 
 /** Returns a node's mean over a span, and the mean of the other data nodes, which is null if none of them ran. */
 export type Comparer = (node: NodeRecord, span: BucketSpan) => { readonly own: number; readonly peers: number | null };

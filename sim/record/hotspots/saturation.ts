@@ -1,8 +1,8 @@
+import { sumSimple } from 'simple-statistics';
 import type { Buckets } from '../buckets.ts';
-import type { NodeRecord } from '../schema.ts';
-import { type BucketSpan, peerComparer } from './peers.ts';
+import { type BucketSpan, markedSpans, type NodeRecord, type NodeResources, SATURATED_BUSY } from '../schema.ts';
+import { peerComparer, sumOver } from './peers.ts';
 
-const SATURATED = 0.95;
 /** Saturation must last this long. Chance can keep even a moderately loaded node busy for a shorter time. */
 const MIN_SATURATED_MS = 2_000;
 /**
@@ -30,14 +30,14 @@ export function findSaturation(nodes: readonly NodeRecord[], buckets: Buckets) {
     const waiting = queue(node, span);
     if (peersBusy === null || peersRequests === null || waiting.peers === null) return false;
     const hasLongQueue = waiting.own > LONG_QUEUE_RATIO * waiting.peers;
-    return peersBusy < (hasLongQueue ? SATURATED : headroomLimit(length * peersRequests));
+    return peersBusy < (hasLongQueue ? SATURATED_BUSY : headroomLimit(length * peersRequests));
   };
   const overloaded = buckets.zeros();
   const hot = nodes.map((node) => {
     const marks = buckets.zeros();
     for (let from = 0; from + length <= buckets.count; from++) {
       const span = { from, to: from + length };
-      if (busy(node, span).own <= SATURATED) continue;
+      if (busy(node, span).own <= SATURATED_BUSY) continue;
       (havePeersHeadroom(node, span) ? marks : overloaded).fill(1, span.from, span.to);
     }
     return { node, spans: markedSpans(marks) };
@@ -45,11 +45,29 @@ export function findSaturation(nodes: readonly NodeRecord[], buckets: Buckets) {
   return { hot, overloaded: markedSpans(overloaded) };
 }
 
-/** The utilisation above which chance alone, three standard deviations of the request count, would saturate a node. */
-function headroomLimit(requests: number): number {
-  return Math.min(HEADROOM_LIMIT.max, Math.max(HEADROOM_LIMIT.min, SATURATED / (1 + 3 / Math.sqrt(requests))));
+/**
+ * Finds the periods in which a data node saturates its host's link, while the links of its peers have headroom. A link
+ * that several nodes fill together makes none of them hot.
+ */
+export function findLinkSaturation(nodes: readonly NodeRecord[], resources: NodeResources, buckets: Buckets) {
+  const idle = buckets.zeros();
+  return (['out', 'in'] as const).flatMap((direction) => {
+    const linkOf = (id: string) => resources.of(id, 'link').find((link) => link.direction === direction);
+    if (!nodes.some(({ id }) => linkOf(id)?.utilisation.some((share) => share > SATURATED_BUSY))) return [];
+    const asLinks = nodes.map((node) => ({
+      ...node,
+      series: { ...node.series, utilisation: linkOf(node.id)?.utilisation ?? idle, queueMean: idle },
+    }));
+    return findSaturation(asLinks, buckets).hot.flatMap(({ node: { id, series }, spans }) => {
+      const neighbours = nodes.filter((other) => other.id !== id && linkOf(id)?.nodes.includes(other.id));
+      const neighboursBytes = (span: BucketSpan) =>
+        sumSimple(neighbours.map((each) => sumOver(each.series.bytes, span)));
+      return spans.flatMap((span) => (sumOver(series.bytes, span) > neighboursBytes(span) ? { id, span } : []));
+    });
+  });
 }
 
-function markedSpans(marks: readonly number[]): BucketSpan[] {
-  return marks.flatMap((mark, from) => (mark && !marks[from - 1] ? { from, to: [...marks, 0].indexOf(0, from) } : []));
+/** The utilisation above which chance alone, three standard deviations of the request count, would saturate a node. */
+function headroomLimit(requests: number): number {
+  return Math.min(HEADROOM_LIMIT.max, Math.max(HEADROOM_LIMIT.min, SATURATED_BUSY / (1 + 3 / Math.sqrt(requests))));
 }

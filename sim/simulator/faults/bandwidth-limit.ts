@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { groupBy } from '../../collections.ts';
 import type { SimulatedNode } from '../node.ts';
 import { defineFault } from './fault.ts';
 import { OVERRUN_MS } from './shared/slowdown.ts';
@@ -18,19 +19,24 @@ export const bandwidthLimit = defineFault({
   describe: ({ target, params }) => `line of ${target} at ${Number((params.bytesPerS / 1e6).toPrecision(4))} MB/s`,
   start: (context) => {
     const { world, targets, params, endMs } = context;
-    const outgoing = new Map(targets.map((node) => [node, 0]));
-    const incoming = new Map(outgoing);
-    const pass = (line: Map<SimulatedNode, number>, node: SimulatedNode, atMs: number, sizeBytes: number): number => {
-      const freeMs = line.get(node);
-      if (freeMs === undefined) return atMs;
-      const doneMs = Math.min(Math.max(freeMs, atMs) + (1_000 * sizeBytes) / params.bytesPerS, endMs + OVERRUN_MS);
-      line.set(node, doneMs);
+    const hosts = groupBy(targets, ({ place }) => place.machine);
+    const freeAtMs = new Map(targets.map((node) => [node, { out: 0, in: 0 }]));
+    const pass = (direction: 'out' | 'in', node: SimulatedNode, atMs: number, sizeBytes: number): number => {
+      const line = freeAtMs.get(node);
+      if (line === undefined) return atMs;
+      const startMs = Math.max(line[direction], atMs);
+      const doneMs = Math.min(startMs + (1_000 * sizeBytes) / params.bytesPerS, endMs + OVERRUN_MS);
+      line[direction] = doneMs;
+      // Each target has a line of its own, so the link of a host is as busy as the mean of its lines.
+      const { gauge, msPerByte } = world.fabric.links.at(node.place).link[direction];
+      const lines = hosts.get(node.place.machine)?.length ?? 1;
+      gauge.add(Math.max(0, (doneMs - startMs) / lines - sizeBytes * msPerByte));
       return doneMs;
     };
     return touchMessages(context, (delivery) => {
       const { nowMs } = world.kernel;
-      const leftMs = pass(outgoing, delivery.from, nowMs, delivery.sizeBytes);
-      delivery.delayMs += pass(incoming, delivery.to, leftMs, delivery.sizeBytes) - nowMs;
+      const leftMs = pass('out', delivery.from, nowMs, delivery.sizeBytes);
+      delivery.delayMs += pass('in', delivery.to, leftMs, delivery.sizeBytes) - nowMs;
       return true;
     });
   },

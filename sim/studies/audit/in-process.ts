@@ -13,9 +13,9 @@ export const runTrialsInProcess: RunTrials = async ({ root, loaded, variants, se
   return records;
 };
 
-/** The answer that `compare` would give for these records. */
-export function statementForRecords(records: readonly RunRecord[], baseline: string, sweep?: SweepAxis) {
-  const comparison = comparisonSchema.parse({
+/** The comparison that `compare` would store with these records. */
+export function comparisonOf(records: readonly RunRecord[], baseline: string, sweep?: SweepAxis) {
+  return comparisonSchema.parse({
     version: RECORD_VERSION,
     scenario: records[0]?.scenario.name,
     digest: '',
@@ -32,6 +32,11 @@ export function statementForRecords(records: readonly RunRecord[], baseline: str
       file: 'a.json',
     })),
   });
+}
+
+/** The answer that `compare` would give for these records. */
+export function statementForRecords(records: readonly RunRecord[], baseline: string, sweep?: SweepAxis) {
+  const comparison = comparisonOf(records, baseline, sweep);
   const { decision, sentence, leads } = answerComparison({ comparison, records });
   return {
     answer: { ...decision, sentence },

@@ -22,6 +22,7 @@ const result: CapacityResult = {
   easiest: 10,
   current: 'random',
   capacities: [leader, other],
+  saturated: { resource: 'disk', role: 'data' },
   saturation: { mean: 900, peak: 600 },
   curves: [],
   growth: undefined,

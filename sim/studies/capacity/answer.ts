@@ -13,6 +13,7 @@ import { firstThatFits } from '../../../reports/answer/headline.ts';
 import { type Line, line, named, namedList } from '../../../reports/answer/lines.ts';
 import { setupLine } from '../../../reports/answer/setup.ts';
 import type { Study, StudyRanking } from '../../../reports/answer/study.ts';
+import { namePool, resourcesAre } from '../../../reports/answer/wording/resources.ts';
 import { legendColumns, quantitativeField, variantColour } from '../../../reports/charts/parts/layers.ts';
 import { notice } from '../../notices/notice.ts';
 import { type Growth, isCloseToLeader, monthsUntilFull, type ObjectiveReading } from './estimate.ts';
@@ -41,7 +42,11 @@ export function capacityStudy(result: CapacityResult, command: string): Study {
         : `How many data nodes does ${scenario} need for ${formatNumber(fixedQuantity(leader?.variant ?? ''))} requests/s?`,
     subject: `Capacity of ${scenario} · ${counted(capacities.length, 'variant')}, ${result.condition}`,
     headline: headlineOf(result),
-    lines: [...explainHeadline(result), setupLine(result.setups, sought)],
+    lines: [
+      ...explainHeadline(result),
+      ...describeBusiest(result),
+      setupLine(result.setups, sought, result.busiest && [result.busiest]),
+    ],
     ranking: rankingOf(result),
     table: {
       head: [
@@ -134,6 +139,13 @@ function explainHeadline(result: CapacityResult): readonly Line[] {
   );
 }
 
+function describeBusiest({ busiest }: CapacityResult): Line[] {
+  if (busiest === undefined) return [];
+  return [
+    line('where', `${resourcesAre(busiest)} the busiest resource: ${formatPercent(busiest.busyShare)} busy on average`),
+  ];
+}
+
 /** Names the variants that are about as good as the best, and gives the capacity of the variant in use today. */
 function describeOtherVariants({
   sought,
@@ -162,7 +174,8 @@ function describeMethod(result: CapacityResult, hasPeak: boolean): readonly stri
       ? ['Variants that could no longer lead got fewer seeds; more may lower their figures']
       : []),
     'Rates are means over the run, and the peak is its busiest second. The objectives hold over the whole run',
-    `By the utilization law, evenly loaded data nodes without caches saturate at ${level(saturation.mean)}`,
+    `By the utilization law, ${namePool(result.saturated)} saturate at ${level(saturation.mean)}, ` +
+      'if evenly loaded and without caches',
     ...(hasPeak
       ? [`The peak saturates them at ${sought === 'rate' ? 'a mean of ' : ''}${level(saturation.peak)}`]
       : []),

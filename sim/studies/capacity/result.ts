@@ -1,4 +1,6 @@
+import type { BusyResources } from '../../../reports/compare/answer.ts';
 import type { Notice } from '../../notices/notice.ts';
+import type { Pool } from '../../notices/resources.ts';
 import type { Setup } from '../../record/schema.ts';
 import { type Capacity, type Growth, monthsUntilFull, type Probe, type Sought } from './estimate.ts';
 
@@ -19,8 +21,11 @@ export interface CapacityResult {
   readonly capacities: readonly Row[];
   /** The lowest rate, or the largest node count, in the search range. */
   readonly easiest: number;
-  /** The rate or node count at which evenly loaded data nodes are 100 % busy, at the mean load and at the peak load. */
+  /** The rate or node count at which `saturated` is 100 % busy if evenly loaded, at the mean and at the peak load. */
   readonly saturation: { readonly mean: number; readonly peak: number };
+  readonly saturated: Pool;
+  /** The busiest resources under the best variant, measured at its capacity or else at the easiest level. */
+  readonly busiest?: BusyResources | undefined;
   /** The most by which read caches multiply the best variant's capacity. Absent if that variant has no read cache. */
   readonly cacheGain?: number;
   /** All probe runs on the first seed, for the chart. */
@@ -36,7 +41,7 @@ export interface CapacityResult {
 }
 
 /** The figures that `capacity --json` prints. `low` and `high` are the 95 % interval of `meanLimit`. */
-export function capacityFigures({ sought, fixedQuantity, capacities, saturation, growth }: CapacityResult) {
+export function capacityFigures({ sought, fixedQuantity, capacities, saturation, growth, busiest }: CapacityResult) {
   const capacity = capacities.map(({ variant, held, estimate, ...more }) => ({
     variant,
     rate: sought === 'rate' ? held : fixedQuantity(variant),
@@ -47,5 +52,5 @@ export function capacityFigures({ sought, fixedQuantity, capacities, saturation,
     ...(growth ? { fullInMonths: monthsUntilFull(held ?? 0, growth) } : {}),
     ...more,
   }));
-  return { capacity, saturation };
+  return { capacity, saturation, busiest: busiest ?? null };
 }

@@ -22,15 +22,15 @@ export function listCandidates({ plan, variant, harmed, missed }: Problem): Cand
     Math.min(symptoms.length, ...helps.map((symptom) => symptoms.indexOf(symptom)).filter((place) => place >= 0));
   const swept = loaded.sweep === undefined ? [] : [loaded.sweep.axis.path];
   const setup = setupOf(resolveVariant(loaded, variant).scenario, harmed);
-  const argumentsOf = (settings: Settings) => {
+  const argumentsOf = ({ settings, isHardware }: Change) => {
     // The pasted command would fit a log's pace to the larger cluster, and so load it as much as before.
-    const pinsPace = fittedTimeScale !== undefined && 'cluster.data.count' in settings;
+    const pinsPace = fittedTimeScale !== undefined && isHardware && !('cluster.data.cacheBytes' in settings);
     return [...setArguments(loaded, variant, settings), ...(pinsPace ? [`traffic.timeScale=${fittedTimeScale}`] : [])];
   };
   return [...undoings(writtenVariant(loaded, variant)), ...catalogueFor(setup)]
     .filter(({ settings }) => !touches(settings, swept))
     .sort((a, b) => Number(a.isHardware ?? false) - Number(b.isHardware ?? false) || rank(a) - rank(b))
-    .map(({ words, settings }) => ({ changes: [words], settings, set: argumentsOf(settings) }))
+    .map((change) => ({ changes: [change.words], settings: change.settings, set: argumentsOf(change) }))
     .filter(({ set }, i, all) => set.length > 0 && all.findIndex((other) => other.set.join() === set.join()) === i);
 }
 

@@ -15,6 +15,8 @@ export interface HotspotGroup {
   readonly span: HotSpan;
   /** The mean utilisation over those episodes. */
   readonly busyShare: number | null;
+  /** The busiest resource in the worst episode. */
+  readonly resource: HotLoad['resource'];
   readonly ended: string;
   readonly endsInWarmUp: boolean;
 }
@@ -47,6 +49,7 @@ export function groupHotspots({ hotspots, nodes, scenario }: RunRecord): Hotspot
       names: [...new Set(episodes.map(({ id }) => nodes.find((node) => node.id === id)?.name ?? id))],
       span,
       busyShare: meanOf(episodes.map(({ busy }) => busy?.share ?? null)),
+      resource: episodes[0]?.busy?.resource,
       ended: timed.find(({ endMs }) => (endMs ?? Infinity) >= span.endMs)?.ended ?? '',
       endsInWarmUp,
     };
@@ -54,8 +57,13 @@ export function groupHotspots({ hotspots, nodes, scenario }: RunRecord): Hotspot
 }
 
 /** Null if no node was hot, or the record is too old to have their load. */
-export function loadOfGroup({ names, busyShare, span }: HotspotGroup): HotLoad | null {
-  return busyShare === null ? null : { names, busyShare, span };
+export function loadOfGroup({ names, busyShare, span, resource }: HotspotGroup): HotLoad | null {
+  return busyShare === null ? null : { names, busyShare, span, resource };
+}
+
+/** Whether a cause is what the sampled requests of a hot node show, and not what is inferred about its device. */
+export function isOfRequests({ kind }: HotspotCause): boolean {
+  return ['key', 'range', 'tenant'].includes(kind);
 }
 
 /** An episode without an id is that of all data nodes. */

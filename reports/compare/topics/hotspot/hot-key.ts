@@ -1,7 +1,14 @@
 import { sum } from 'simple-statistics';
 import { groupBy, meanOf } from '../../../../sim/collections.ts';
-import { type HeatWindow, NODE_STATES, type NodeRecord, type RunRecord } from '../../../../sim/record/schema.ts';
+import {
+  type HeatWindow,
+  NODE_STATES,
+  type NodeRecord,
+  NodeResources,
+  type RunRecord,
+} from '../../../../sim/record/schema.ts';
 import type { HotLoad } from '../../../answer/wording/hotspot.ts';
+import { bucketsOf } from './bottlenecks.ts';
 import { groupHotspots, loadOfGroup } from './groups.ts';
 
 export interface Span {
@@ -18,6 +25,8 @@ export interface HotKey extends Span {
   readonly share: number;
   /** The nodes that serve the key, the busiest first. */
   readonly nodes: readonly { readonly name: string; readonly busyShare: number }[];
+  /** The resource whose utilisation those are. */
+  readonly resource: HotLoad['resource'];
   /** The mean utilisation of the data nodes that do not serve the key; null if there are none. */
   readonly othersBusyShare: number | null;
   /** The nodes that are hotspots from this key, in their own span, and the load of the others then. */
@@ -56,7 +65,9 @@ export function findHotKey(record: RunRecord): HotKey | undefined {
   const cells = windows.flatMap(({ nodes }) => nodes);
   const byNode = sumRequestsBy(counts, ({ id }) => id);
   const serving = new Map(byNode.filter(([, own]) => own >= MIN_SERVING_SHARE * (byNode[0]?.[1] ?? 0)));
-  const running = nodesByUtilisation(record, span);
+  const resource =
+    load?.resource ?? new NodeResources(record.resources).busiest([...serving.keys()], bucketsIn(record, span));
+  const running = nodesByUtilisation(record, span, resource);
   const heatsNode = sumRequestsBy(cells, ({ id }) => id).some(
     ([id, all]) =>
       all * running.length >= MIN_NODE_LOAD * sumRequests(cells) && (serving.get(id) ?? 0) >= MIN_SHARE_OF_NODE * all,
@@ -70,7 +81,7 @@ export function findHotKey(record: RunRecord): HotKey | undefined {
     return undefined;
   const othersIn = (time: Span, hot: readonly string[] = []) =>
     meanOf(
-      nodesByUtilisation(record, time)
+      nodesByUtilisation(record, time, resource)
         .filter(({ id, name }) => !serving.has(id) && !hot.includes(name))
         .map(({ busyShare }) => busyShare),
     );
@@ -81,19 +92,27 @@ export function findHotKey(record: RunRecord): HotKey | undefined {
     requestsPerS: (1_000 * requests) / (counted.endMs - counted.startMs),
     share: requests / sumRequests(cells),
     nodes,
+    resource,
     othersBusyShare: othersIn(span),
     hotspot: load && { ...load, othersBusyShare: othersIn(load.span, load.names) },
   };
 }
 
-/** The data nodes that ran in this span, the busiest first. */
-export function nodesByUtilisation(record: RunRecord, span: Span) {
+/** The data nodes that ran in this span, the busiest first: by their own hardware, unless their links are asked for. */
+export function nodesByUtilisation(record: RunRecord, span: Span, resource?: HotLoad['resource']) {
+  const links = resource === 'link' ? new NodeResources(record.resources) : undefined;
   return record.nodes
     .flatMap((node) => {
-      const busyShare = node.role === 'data' ? meanUtilisation(node, record, span) : null;
-      return busyShare === null ? [] : { id: node.id, name: node.name ?? node.id, busyShare };
+      const own = node.role === 'data' ? meanUtilisation(node, record, span) : null;
+      if (own === null) return [];
+      const busyShare = links?.busyShare([node.id], 'link', bucketsIn(record, span)) ?? own;
+      return { id: node.id, name: node.name ?? node.id, busyShare };
     })
     .sort((a, b) => b.busyShare - a.busyShare);
+}
+
+function bucketsIn(record: RunRecord, { startMs, endMs }: Span) {
+  return bucketsOf(record, { fromMs: startMs, toMs: endMs });
 }
 
 const RUNNING_STATES = [NODE_STATES.indexOf('up'), NODE_STATES.indexOf('draining')];

@@ -19,13 +19,13 @@ export interface HotNodes {
 export function findHotNodes(record: RunRecord): HotNodes | null {
   const [group] = groupHotspots(record);
   if (group === undefined || group.endsInWarmUp) return null;
-  const { cause, episodes, names, span, busyShare } = group;
+  const { cause, episodes, names, span, busyShare, resource } = group;
   if (cause === undefined || busyShare === null) return null;
   const peersShare = meanOf(episodes.map(({ busy }) => busy?.peersShare ?? null));
   const isSaturated = episodes[0]?.busy?.isSaturated === true;
   return {
     cause,
-    busy: { share: busyShare, ...(peersShare !== null && { peersShare }), isSaturated },
+    busy: { share: busyShare, ...(peersShare !== null && { peersShare }), isSaturated, resource },
     span,
     names,
     harmShare: Math.min(1, sum(episodes.map(({ harm }) => harm?.share ?? 0))),

@@ -1,20 +1,24 @@
 import { sum } from 'simple-statistics';
+import { isDataHardware } from '../../../../sim/notices/resources.ts';
 import {
   type Harmed,
   type HarmSpan,
   isAbout,
   isTail,
+  MIN_FULL_BUSY,
   type Overload,
   type RunRecord,
   scopeOf,
 } from '../../../../sim/record/schema.ts';
 import type { Scope } from '../../statistics/harm/slow-limits.ts';
+import { type Bottleneck, explainsSymptom, findNotableBottlenecks } from './bottlenecks.ts';
 import { groupHotspots, type HotspotGroup, isHotDuring, spanOfEpisodes } from './groups.ts';
 import { patternExplainsCause } from './hot-nodes.ts';
 
-/** The hotspots of one cause, or an overload of all data nodes. */
+/** The hotspots of one cause, an overload of all data nodes, or other full resources. */
 export interface HotPlace extends Omit<HotspotGroup, 'episodes'> {
   readonly overload?: Overload;
+  readonly bottleneck?: Bottleneck;
   /** The clients' requests that were lost there, or took longer than a written limit. */
   readonly harmed: number;
 }
@@ -34,22 +38,36 @@ export function findHotPlaces(record: RunRecord): HotPlace[] {
       names: [],
       span: spanOfEpisodes([overload], scenario.durationMs),
       busyShare: overload.busyShare,
+      resource: overload.resource,
       ended: '',
       endsInWarmUp: overload.endMs <= scenario.warmupMs,
     })),
   ].map((place) => ({ ...place, harmed: 0 }));
   const measured = places.filter(({ endsInWarmUp }) => !endsInWarmUp);
-  const charge = (node: string | null, count: number, span: HarmSpan) => {
-    const place = measured.find(({ episodes }) => isHotDuring(episodes, node, span));
-    if (place !== undefined) place.harmed += count;
-  };
+  const full = findNotableBottlenecks(record)
+    .filter((bottleneck) => !measured.some((place) => covers(place, bottleneck)))
+    .map((bottleneck) => ({ ...bottleneck, bottleneck, cause: undefined, ended: '', endsInWarmUp: false, harmed: 0 }));
   for (const symptom of distinctHarm(record).flatMap(({ causes }) => causes)) {
-    if (symptom.role !== 'data' || symptom.how === 'no-space') continue;
+    if (symptom.how === 'no-space') continue;
+    const onTheWay = full.find(({ bottleneck }) => explainsSymptom(bottleneck, symptom, record));
+    const rivals = measured.filter(
+      ({ busyShare }) => symptom.role === 'data' && (!onTheWay || (busyShare ?? 0) >= MIN_FULL_BUSY),
+    );
+    const charge = (node: string | null, count: number, span: HarmSpan) => {
+      const place = rivals.find(({ episodes }) => isHotDuring(episodes, node, span)) ?? onTheWay;
+      if (place !== undefined) place.harmed += count;
+    };
     for (const [i, { id, count }] of symptom.nodes.entries()) charge(id, count, symptom.nodeSpans?.[i] ?? symptom);
     // Only an overload is known to cover the nodes that the symptom does not list.
     charge(null, symptom.requests - sum(symptom.nodes.map(({ count }) => count)), symptom);
   }
-  return places.sort((a, b) => b.harmed - a.harmed || Number(a.endsInWarmUp) - Number(b.endsInWarmUp));
+  return [...full, ...places].sort((a, b) => b.harmed - a.harmed || Number(a.endsInWarmUp) - Number(b.endsInWarmUp));
+}
+
+/** Whether a hotspot or an overload already stands for these resources. */
+function covers({ overload, resource, names }: HotPlace, bottleneck: Bottleneck): boolean {
+  if (overload !== undefined) return isDataHardware(bottleneck);
+  return resource === bottleneck.resource && bottleneck.names.some((name) => names.includes(name));
 }
 
 /** A node only samples the ends of a hot range. The key map has those that the answer gives. */

@@ -9,11 +9,11 @@ import {
 import { defineFindings, nameTrial, type Trial } from '../../../answer/findings.ts';
 import { counted, formatList, formatPercent, formatValue, inSentence } from '../../../answer/format.ts';
 import { named, pasteable } from '../../../answer/lines.ts';
+import { ROLE_NOUNS } from '../../../answer/wording/resources.ts';
 
 /** The labels and units of figures, by name. */
 type Terms = RunRecord['figures'];
 
-const MACHINES = { data: 'data node', gateway: 'gateway', metadata: 'metadata member' };
 /** Figures of a price that records lack. */
 const COUNTED: Terms = Object.fromEntries(
   [
@@ -85,7 +85,8 @@ export function describePrice({ price, overload }: Remedy, terms: Terms, maxFigu
   const machines = (['data', 'gateway', 'metadata'] as const).filter((role) => price.machines[role] > 0);
   const parts = [
     ...(overload.isWorse ? [`${traffic}, ${describeFigure({ figure: 'availability', ...overload }, terms)}`] : []),
-    ...machines.map((role) => counted(price.machines[role], `more ${MACHINES[role]}`)),
+    ...machines.map((role) => counted(price.machines[role], `more ${ROLE_NOUNS[role]}`)),
+    ...(price.upgrades ?? []).map((resource) => (resource === 'cpu' ? 'more cores' : `faster ${resource}s`)),
     ...(price.cacheShare > 0 ? [`memory for ${formatPercent(price.cacheShare)} of the data`] : []),
     ...price.figures.slice(0, maxFigures).map((change) => describeFigure(change, terms)),
   ];

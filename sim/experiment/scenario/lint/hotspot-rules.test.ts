@@ -33,7 +33,10 @@ it.each<Case>([
   ['a key salt has no effect', { cluster: hashed, traffic: { rate: 9, keys: { count: 9 }, salt: 4 } }],
   ['sweeps', { cluster: ordered, traffic: { ...load, keys: { ...keys, popularity: { kind: 'scan' } } } }],
   ['that the log touches', { cluster: ordered, traffic: { trace: 'scenarios/examples/nginx.log.gz', largest: '1mb' } }],
-  ['blocks of a large object', { cluster: ordered, traffic: { ...load, sizes: { kind: 'fixed', bytes: '20mb' } } }],
+  [
+    'blocks of a large object',
+    { cluster: ordered, traffic: { keys, rate: 9, sizes: { kind: 'fixed', bytes: '20mb' } } },
+  ],
   ['splits into 1 at most', { ...long, cluster: { ...split, placement: 'ring' }, traffic: load }],
   ['a split takes about 30 s', { cluster: split, traffic: load }],
   ['share theirs', { cluster: limited, traffic: tenants }],

@@ -11,6 +11,7 @@ them.
 - A *time* is a number of ms, or a text such as \`250ms\`, \`60s\` or \`2h\`.
 - A *size* is a number of bytes, or a text such as \`64kb\` or \`1tb\`; 1 kb is 1,024 bytes. Reports count in
   1,000s, so \`100TB\` gets a warning: write \`100TiB\` or \`100e12\`.
+- A *size/s* is such a size, with or without \`/s\`, or bits counted in 1,000s: \`25Gbps\`, \`10 Gbit/s\`.
 - A *share* is a number such as \`0.3\`, or a percentage such as \`30%\`. In %, \`5\` and \`5%\` are the same.
 - A *file* is the path of a [custom part](scenarios.md#custom-parts), alone or as \`{ name, options }\`.
 - \`*\` stands for any name, or any position in a list.

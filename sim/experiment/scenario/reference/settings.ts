@@ -26,6 +26,7 @@ const UNLISTED = ['$schema', 'faults', 'outages', 'listing'];
 const UNITS_OF_DEFINITIONS: Readonly<Record<string, string>> = {
   duration: 'time',
   byteSize: 'size',
+  bandwidth: 'size/s',
   distribution: 'distribution',
   serviceTime: 'distribution',
   customPart: 'file',
@@ -170,7 +171,7 @@ function unitOf(layers: readonly Schema[], path: string): string {
 
 function typesOf(schema: Schema, path: string): readonly string[] {
   const named = UNITS_OF_DEFINITIONS[definitionOf(schema)];
-  if (named !== undefined) return [/(PerS|Rate)$/.test(path) ? `${named}/s` : named];
+  if (named !== undefined) return [named];
   const share = Array.isArray(schema.type) ? shareUnit(path)?.name : undefined;
   if (share !== undefined) return [share === 'share' ? share : '%'];
   const unit = Array.isArray(schema.type) ? plainUnit(path)?.name : undefined;

@@ -1,0 +1,84 @@
+import { type DefaultHardware, type Pool, type Resource, ROLES, type Role } from '../../../sim/notices/resources.ts';
+import { formatBitRate } from '../../../sim/units.ts';
+import { counted, formatNames } from '../format.ts';
+
+export const ROLE_NOUNS: Readonly<Record<Role, string>> = {
+  client: 'client',
+  gateway: 'gateway',
+  metadata: 'metadata member',
+  data: 'data node',
+};
+
+export const MAX_HOT_NAMES = 6;
+
+/** Some or all resources of a pool. */
+export interface Owned extends Pool {
+  /** Their nodes, hosts or racks. */
+  readonly names: readonly string[];
+  /** The size of the pool. */
+  readonly owners: number;
+  /** The ids of the nodes that use them. */
+  readonly nodes: readonly string[];
+}
+
+/** `processor`, or `links`. */
+export function nameResource(resource: Resource, count: number): string {
+  return `${resource === 'cpu' ? 'processor' : resource}${count === 1 ? '' : 's'}`;
+}
+
+/** `the gateways’ links`. */
+export function namePool({ resource, role }: Pool): string {
+  return `the ${ownerNoun({ resource, role })}s’ ${nameResource(resource, 2)}`;
+}
+
+/** `both gateways`, `9 of 24 data nodes`, or `data-1 and data-2`. */
+export function nameOwners({ names, owners, nodes, ...pool }: Owned): string {
+  const noun = pool.role === 'data' && nodes.length > names.length ? 'data host' : ownerNoun(pool);
+  if (names.length === owners && owners > 1) return owners === 2 ? `both ${noun}s` : `all ${counted(owners, noun)}`;
+  if (names.length > MAX_HOT_NAMES) return `${names.length} of ${counted(owners, noun)}`;
+  const racks = names.length === 1 ? 'rack ' : 'racks ';
+  return `${pool.resource === 'uplink' ? racks : ''}${formatNames(names)}`;
+}
+
+/** `the links of both gateways are`. */
+export function resourcesAre(owned: Owned): string {
+  const count = owned.names.length;
+  return `the ${nameResource(owned.resource, count)} of ${nameOwners(owned)} ${count === 1 ? 'is' : 'are'}`;
+}
+
+/** `the disks of data-1 and data-2`, or only the names if no resource is known. */
+export function nameNodes(names: readonly string[], resource?: Resource): string {
+  const nodes = formatNames(names, MAX_HOT_NAMES);
+  return resource === undefined ? nodes : `the ${nameResource(resource, names.length)} of ${nodes}`;
+}
+
+/** `their disks` or `its link`; `they` or `it` if no resource is known. */
+export function referToNodes(count: number, resource: Resource | undefined): string {
+  if (resource === undefined) return count === 1 ? 'it' : 'they';
+  return `${count === 1 ? 'its' : 'their'} ${nameResource(resource, count)}`;
+}
+
+/** The defaults that set the size of these pools: `2 gateways`, `links of 10 Gbit/s`. */
+export function describeDefaultsOf(
+  pools: readonly Pool[],
+  { counts, cores, linkBytesPerS }: DefaultHardware,
+): string[] {
+  const ofRoles = ROLES.toReversed().flatMap((role) => {
+    const own = pools.filter((pool) => pool.role === role);
+    return [
+      own.length > 0 && counts[role] && counted(counts[role], ROLE_NOUNS[role]),
+      own.some(({ resource }) => resource === 'cpu') &&
+        cores[role] &&
+        `${counted(cores[role], 'core')} for each ${ROLE_NOUNS[role]}`,
+    ];
+  });
+  const hasLinks = pools.some(({ resource }) => resource === 'link');
+  return [...ofRoles, hasLinks && linkBytesPerS && `links of ${formatBitRate(linkBytesPerS)}`].flatMap(
+    (words) => words || [],
+  );
+}
+
+function ownerNoun({ resource, role }: Pool): string {
+  if (role !== null) return ROLE_NOUNS[role];
+  return resource === 'uplink' ? 'rack' : 'host';
+}

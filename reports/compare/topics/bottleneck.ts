@@ -1,0 +1,93 @@
+import { isDataHardware } from '../../../sim/notices/resources.ts';
+import { type HotspotCause, isAbout, MIN_HARMFUL_BUSY, type RunRecord } from '../../../sim/record/schema.ts';
+import { defineFindings, nameTrial, type Trial } from '../../answer/findings.ts';
+import { formatPercent } from '../../answer/format.ts';
+import { describeCause, formatSpan } from '../../answer/wording/hotspot.ts';
+import { resourcesAre } from '../../answer/wording/resources.ts';
+import type { Symptom } from './causes/harm.ts';
+import { chooseHarms } from './causes/topic.ts';
+import { type Bottleneck, findBottlenecks, isLasting, type Limit } from './hotspot/bottlenecks.ts';
+import { groupHotspots, isOfRequests } from './hotspot/groups.ts';
+import { type Compared, type Topic, trialOf } from './topic.ts';
+
+const MAX_IN_LINE = 2;
+
+interface FullResources {
+  readonly bottlenecks: readonly (Bottleneck & { readonly cause: HotspotCause | null })[];
+  /** The times of a long run's window are not those of the run. */
+  readonly hasTimes: boolean;
+  readonly trial: Trial;
+}
+
+const finding = defineFindings({
+  full: {
+    label: 'where',
+    section: 'load',
+    word: ({ bottlenecks, hasTimes, trial }: FullResources) => {
+      const parts = bottlenecks.slice(0, MAX_IN_LINE).map((each) => {
+        const when = hasTimes ? ` ${formatSpan(each.span)}` : '';
+        const why = each.cause === null ? '' : `, mostly with ${describeCause(each.cause)}`;
+        return `${resourcesAre(each)} ${formatPercent(each.busyShare)} busy${when}${why}`;
+      });
+      return [parts.join('; '), nameTrial(trial)];
+    },
+  },
+});
+
+/** The full resources of the trial that the answer explains. They come before the place where requests timed out. */
+export function summariseBottleneck({ card }: Compared, limit: Limit | undefined): Topic | undefined {
+  if (limit === undefined) return undefined;
+  const { record, isInSymptom } = limit;
+  const { seed, longRun } = record;
+  const variant = record.variant.name;
+  const bottlenecks = limit.bottlenecks.map((each) => ({ ...each, cause: causeOf(each, record) }));
+  const full = finding('full', { bottlenecks, hasTimes: longRun === undefined, trial: trialOf(card, variant, seed) });
+  return {
+    kind: 'bottleneck',
+    variant,
+    findings: isInSymptom ? [] : [full],
+    details: isInSymptom ? [full] : [],
+    facts: { variant, seed, bottlenecks },
+  };
+}
+
+/** What was full on the way of the harmed requests or, if none was harmed, for a long time. */
+export function findLimit(compared: Compared): Limit | undefined {
+  const { records, card, decision, seed, shortlist } = compared;
+  const recordOf = (variant: string, wanted: number) =>
+    records.find((each) => each.variant.name === variant && each.seed === wanted);
+  const { main } = chooseHarms(compared);
+  if (main !== undefined) {
+    const record = recordOf(main.variant, main.seed);
+    const [symptom] = main.causes;
+    if (record === undefined || !symptom?.bottlenecks.length) return undefined;
+    const { bottlenecks } = symptom;
+    return { record, bottlenecks, isInSymptom: bottlenecks.every((each) => isNamedBy(symptom, each, record)) };
+  }
+  // The line about moves says what limited them.
+  if (isAbout(decision.figure ?? '', 'moves', 'fill', 'redundancy')) return undefined;
+  for (const record of [...shortlist, card.baseline].flatMap((variant) => recordOf(variant, seed) ?? [])) {
+    // Busy data nodes are judged as hotspots or as an overload, by the harm to their own requests.
+    const bottlenecks = findBottlenecks(record).filter((each) => !isDataHardware(each) && isLasting(each, record));
+    if (bottlenecks.length > 0) return { record, bottlenecks, isInSymptom: false };
+  }
+  return undefined;
+}
+
+/** Whether the line about a symptom already gives this resource, and the keys that fill it. */
+function isNamedBy({ role, hotspot, circumstance }: Symptom, bottleneck: Bottleneck, record: RunRecord): boolean {
+  if (role !== 'data' || bottleneck.role !== 'data' || bottleneck.nodes.length > bottleneck.names.length) return false;
+  if (hotspot !== null) return hotspot.resource === bottleneck.resource;
+  if (circumstance?.kind !== 'busy' || !isDataHardware(bottleneck)) return false;
+  return circumstance.resource === bottleneck.resource && causeOf(bottleneck, record) === null;
+}
+
+/** The keys or the tenant from which at least half of the owners were hot. */
+function causeOf({ role, nodes, names }: Bottleneck, record: RunRecord): HotspotCause | null {
+  if (role !== 'data') return null;
+  const group = groupHotspots(record).find(({ episodes, busyShare }) => {
+    const hot = nodes.filter((node) => episodes.some(({ id }) => id === node));
+    return 2 * hot.length >= names.length && (busyShare ?? 0) >= MIN_HARMFUL_BUSY;
+  });
+  return group?.cause !== undefined && isOfRequests(group.cause) ? group.cause : null;
+}

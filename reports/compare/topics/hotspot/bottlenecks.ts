@@ -1,0 +1,180 @@
+import { mean, sum } from 'simple-statistics';
+import { groupBy } from '../../../../sim/collections.ts';
+import {
+  type BucketSpan,
+  type Footage,
+  type HarmCause,
+  type HarmSpan,
+  MIN_FULL_BUSY,
+  markedSpans,
+  meanBusy,
+  type ResourceRecord,
+  type RunRecord,
+  SATURATED_BUSY,
+} from '../../../../sim/record/schema.ts';
+import type { HotSpan } from '../../../answer/wording/hotspot.ts';
+import type { Owned } from '../../../answer/wording/resources.ts';
+import { spanOfEpisodes } from './groups.ts';
+
+/** The one account of what was full in a run. The answer, the page, `capacity` and `--remedies` all quote it. */
+
+export interface BusyResources extends Owned {
+  readonly busyShare: number;
+}
+
+/** The resources of one pool that were full after warm-up, with their mean utilisation while they were. */
+export interface Bottleneck extends BusyResources {
+  readonly span: HotSpan;
+  /** The periods in which any of them was full. */
+  readonly periods: readonly HotSpan[];
+  /** The mean time for which each was full. */
+  readonly fullMs: number;
+}
+
+/** The bottlenecks that an answer names, and their run. */
+export interface Limit {
+  readonly record: RunRecord;
+  readonly bottlenecks: readonly Bottleneck[];
+  /** Whether the line about the harmed requests names them already. */
+  readonly isInSymptom: boolean;
+}
+
+/** A resource must be full for this long, or for half of a shorter run. */
+const MIN_FULL_MS = 1_000;
+/** An owner is named beside the worst of its pool if it has this share of the worst one's time, or utilisation. */
+const MIN_SHARE_OF_WORST = { time: 0.5, busy: 0.7 };
+
+/** The full resources of a run, those with the most busy time first. */
+export function findBottlenecks(record: Footage): Bottleneck[] {
+  const { buckets, scenario } = record;
+  const measured = bucketsOf(record);
+  const length = Math.ceil(windowMs(record) / buckets.widthMs);
+  const timeOf = ({ from, to }: BucketSpan) => ({
+    startMs: from * buckets.widthMs,
+    endMs: Math.min(scenario.durationMs, to * buckets.widthMs),
+  });
+  const found = poolsOf(record).flatMap((pool) => {
+    const marked = pool.map((resource) => {
+      const marks = markFullBuckets(resource, measured, length);
+      return { resource, marks, score: sum(marks) };
+    });
+    const full = worstOwners(marked, MIN_SHARE_OF_WORST.time);
+    const [first] = full;
+    if (first === undefined) return [];
+    const periods = markedSpans(first.marks.map((_, i) => Number(full.some(({ marks }) => marks[i])))).map(timeOf);
+    return {
+      ...ownersOf(first.resource, full),
+      busyShare: mean(full.flatMap(({ resource, marks }) => resource.utilisation.filter((_, i) => marks[i]))),
+      span: spanOfEpisodes(periods, scenario.durationMs),
+      periods,
+      fullMs: mean(full.map(({ score }) => score)) * buckets.widthMs,
+    };
+  });
+  return found.sort((a, b) => b.fullMs * b.busyShare - a.fullMs * a.busyShare);
+}
+
+/** The bottlenecks that harmed requests, or lasted. */
+export function findNotableBottlenecks(record: Footage): Bottleneck[] {
+  const symptoms = (record.harmed ?? []).flatMap(({ causes }) => causes);
+  return findBottlenecks(record).filter(
+    (each) => isLasting(each, record) || symptoms.some((symptom) => explainsSymptom(each, symptom, record)),
+  );
+}
+
+/** The busiest resources in a span, or else after warm-up, however much room they have left. */
+export function findBusiest(record: Footage, span?: HarmSpan): BusyResources | undefined {
+  const buckets = bucketsOf(record, span);
+  const found = poolsOf(record).flatMap((pool) => {
+    const scored = pool.map((resource) => ({ resource, score: meanBusy(resource, buckets) }));
+    const busy = worstOwners(scored, MIN_SHARE_OF_WORST.busy);
+    return busy[0] ? { ...ownersOf(busy[0].resource, busy), busyShare: mean(busy.map(({ score }) => score)) } : [];
+  });
+  return found.sort((a, b) => b.busyShare - a.busyShare)[0];
+}
+
+/** Whether a bottleneck limits a run even if no request is known to have suffered, as in a closed loop. */
+export function isLasting({ busyShare, fullMs }: Bottleneck, record: Footage): boolean {
+  return busyShare > SATURATED_BUSY && fullMs >= 1.5 * windowMs(record);
+}
+
+/** Whether the requests of a symptom had to pass a bottleneck while it was full. */
+export function explainsSymptom(bottleneck: Bottleneck, symptom: HarmCause, record: Footage): boolean {
+  return isFullDuring(bottleneck, symptom) && isOnTheWay(bottleneck, symptom, record);
+}
+
+/** Whether these resources can have held up the requests of a symptom. */
+export function isOnTheWay(busy: BusyResources, symptom: HarmCause, record: Footage): boolean {
+  if (symptom.how === 'down' || symptom.how === 'no-space') return false;
+  // Data nodes whose heartbeats metadata cannot answer go out of service.
+  if (busy.role === 'metadata') return symptom.role === 'metadata' || symptom.how === 'no-replica';
+  if (symptom.role === 'metadata' && (busy.role === 'gateway' || busy.role === 'data')) return false;
+  const isMostlyAt = (ids: readonly string[]) =>
+    2 * sum(symptom.nodes.map(({ id, count }) => (ids.includes(id) ? count : 0))) >= symptom.requests;
+  const struck = record.faults.flatMap(({ targets, startMs, endMs }) =>
+    startMs <= symptom.toMs && (endMs ?? Infinity) >= symptom.fromMs ? targets : [],
+  );
+  if (isMostlyAt(struck.filter((id) => !busy.nodes.includes(id)))) return false;
+  if (busy.role !== 'data' || 2 * busy.names.length >= busy.owners || isMostlyAt(busy.nodes)) return true;
+  // A symptom lists only its first few nodes.
+  const first = symptom.nodes.slice(0, busy.nodes.length);
+  return first.length > 1 && first.every(({ id }) => busy.nodes.includes(id));
+}
+
+export function bucketsOf({ buckets, scenario }: Footage, span?: HarmSpan): BucketSpan {
+  const { fromMs = scenario.warmupMs, toMs = scenario.durationMs } = span ?? {};
+  return { from: Math.ceil(fromMs / buckets.widthMs), to: Math.min(buckets.count, Math.ceil(toMs / buckets.widthMs)) };
+}
+
+function windowMs({ scenario: { durationMs, warmupMs } }: Footage): number {
+  return Math.min(MIN_FULL_MS, (durationMs - warmupMs) / 2);
+}
+
+/** Harm that comes in bursts begins and ends while the resource is full, but may pause for most of its span. */
+function isFullDuring({ periods }: Bottleneck, { fromMs, toMs }: HarmSpan): boolean {
+  const fullMs = sum(
+    periods.map(({ startMs, endMs }) => Math.max(0, Math.min(toMs, endMs) - Math.max(fromMs, startMs))),
+  );
+  const isFullAt = (atMs: number) => periods.some(({ startMs, endMs }) => startMs <= atMs && atMs <= endMs);
+  return 2 * fullMs > toMs - fromMs || (isFullAt(fromMs) && isFullAt(toMs));
+}
+
+function poolsOf({ resources = [] }: Footage): ResourceRecord[][] {
+  return [...groupBy(resources, ({ resource, role }) => `${resource} ${role}`).values()];
+}
+
+/** Marks each window of this length in which a resource was full, without the calm buckets at its ends. */
+function markFullBuckets({ utilisation }: ResourceRecord, { from, to }: BucketSpan, length: number): number[] {
+  const marks = utilisation.map(() => 0);
+  const isFull = (share: number) => share >= MIN_FULL_BUSY;
+  let total = 0;
+  for (let last = from; last < to; last++) {
+    const first = last - length + 1;
+    total += (utilisation[last] ?? 0) - (first > from ? (utilisation[first - 1] ?? 0) : 0);
+    if (first < from || !isFull(total / length)) continue;
+    const window = utilisation.slice(first, last + 1);
+    marks.fill(1, first + window.findIndex(isFull), first + window.findLastIndex(isFull) + 1);
+  }
+  return marks;
+}
+
+interface Scored {
+  readonly resource: ResourceRecord;
+  readonly score: number;
+}
+
+/** The owners that come near the highest score, the worst first. A link counts in its worse direction. */
+function worstOwners<Each extends Scored>(all: readonly Each[], minShare: number): Each[] {
+  const ranked = all.filter(({ score }) => score > 0).sort((a, b) => b.score - a.score);
+  const near = ranked.filter(({ score }) => score >= minShare * (ranked[0]?.score ?? 0));
+  return [...groupBy(near, ({ resource }) => resource.nodes[0]).values()].flatMap(([worse]) => worse ?? []);
+}
+
+function ownersOf({ resource, role, owners }: ResourceRecord, chosen: readonly Scored[]): Owned {
+  return {
+    resource,
+    role,
+    owners,
+    names: chosen.map((each) => each.resource.owner),
+    nodes: chosen.flatMap((each) => each.resource.nodes),
+  };
+}

@@ -1,0 +1,45 @@
+import { groupBy } from '../../collections.ts';
+import { type DefaultHardware, GROUPS, settingOf } from '../../notices/resources.ts';
+import type { ScenarioFacts } from '../../notices/scenario.ts';
+import { BUSY, type PoolDemand } from './demand.ts';
+
+/** The speeds at which Ethernet is sold, in Gbit/s. */
+const LINK_SPEEDS = [1, 10, 25, 50, 100, 200, 400, 800];
+
+/**
+ * Finds the pools that are too busy because of a default, and the settings that lift all of them at once. More
+ * gateways and clients come before faster links, which would also change the data nodes under study.
+ */
+export function findLimitingDefaults(
+  demand: readonly PoolDemand[],
+  defaults: DefaultHardware,
+): ScenarioFacts['limiting-defaults'] | undefined {
+  const { counts, cores, linkBytesPerS } = defaults;
+  const lifts = demand
+    .filter(({ mean, peak }) => mean > BUSY.most || peak > BUSY.second)
+    .sort((a, b) => b.mean - a.mean)
+    .flatMap((pool) => {
+      const { resource, role } = pool;
+      const factor = Math.max(pool.mean / BUSY.aim, pool.peak / BUSY.most);
+      const lift = (path: string, value: number) => ({ pool, path, value: Math.ceil(factor * value) });
+      if (role === null) return [];
+      if (counts[role]) return lift(`cluster.${GROUPS[role]}.count`, counts[role]);
+      if (resource === 'cpu' && cores[role]) return lift(settingOf(pool), cores[role]);
+      return resource === 'link' && linkBytesPerS ? lift(settingOf(pool), linkBytesPerS) : [];
+    });
+  if (lifts.length === 0) return undefined;
+  const set = Array.from(
+    groupBy(lifts, ({ path }) => path),
+    ([path, same]) => {
+      const most = Math.max(...same.map(({ value }) => value));
+      return `${path}=${path.endsWith('PerS') ? `${usualLinkGbps(most)}Gbps` : most}`;
+    },
+  );
+  return { pools: lifts.map(({ pool }) => pool), defaults, set };
+}
+
+/** The lowest usual speed of a link that carries this much. */
+export function usualLinkGbps(bytesPerS: number): number {
+  const needed = (8 * bytesPerS) / 1e9;
+  return LINK_SPEEDS.find((speed) => speed >= needed) ?? Math.ceil(needed);
+}

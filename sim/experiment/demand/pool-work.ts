@@ -1,0 +1,175 @@
+import { sumSimple } from 'simple-statistics';
+import type { Code } from '../../algorithms/codes/code.ts';
+import { groupBy } from '../../collections.ts';
+import { GROUPS, type Pool, type Role } from '../../notices/resources.ts';
+import { HEADER_BYTES } from '../../simulator/fabric.ts';
+import { meanOf } from '../../simulator/queueing/sampler.ts';
+import { SECOND_MS } from '../../units.ts';
+import { layOut } from '../cluster/components.ts';
+import { dataMachines, type Machine, machineOf } from '../cluster/machines.ts';
+import { cpuMs, transferMs } from '../cluster/work.ts';
+import { clusterCode } from '../schema/cluster-code.ts';
+import type { ClusterSpec } from '../schema/scenario-schema.ts';
+
+export interface RequestTotals {
+  gets: number;
+  getBytes: number;
+  puts: number;
+  putBytes: number;
+  /** The gets that miss the cache and so need the disk. */
+  misses: number;
+  missBytes: number;
+  /** The requests that only metadata serves, such as heads and lists. */
+  others: number;
+}
+
+export interface PoolWork extends Pool {
+  /** The least time for which these requests keep the whole pool busy, if they are spread evenly. */
+  busyMs(totals: RequestTotals): number;
+}
+
+/** An entry of metadata's log names a key and a block, so it takes at least this much. */
+const MIN_COMMIT_BYTES = 64;
+
+/** What requests cost each pool of resources on their way. */
+export function workOfPools(cluster: ClusterSpec): PoolWork[] {
+  const code = clusterCode(cluster);
+  const nodes = dataMachines(cluster);
+  const { disk } = machineOf('metadata', cluster.metadata);
+  return [
+    { resource: 'disk', role: 'data', busyMs: (totals) => dataDiskMs(totals, nodes, code) },
+    { resource: 'cpu', role: 'data', busyMs: (totals) => dataCpuMs(totals, nodes, code) },
+    ...serviceCpus(cluster, code),
+    { resource: 'disk', role: 'metadata', busyMs: ({ puts }) => transferMs(puts * MIN_COMMIT_BYTES, disk) },
+    ...(cluster.hosts?.single ? [] : [...hostLinks(cluster, code), ...uplinks(cluster, code)]),
+  ];
+}
+
+/**
+ * A read occupies a queue slot for its seek and transfer, and all slots share one channel. Appends are charged only
+ * their transfer, since one sync may serve many.
+ */
+function dataDiskMs({ putBytes, misses, missBytes }: RequestTotals, nodes: readonly Machine[], code: Code): number {
+  const reads = misses * code.dataShards;
+  const readSize = missBytes / Math.max(reads, 1);
+  const readsPerMs = nodes.map(({ disk }) => {
+    const channelMs = transferMs(readSize, disk);
+    return Math.min(disk.queueDepth / (meanOf(disk.seekMs) + channelMs), 1 / channelMs);
+  });
+  const bytesPerMs = sumSimple(nodes.map(({ disk }) => disk.bandwidthBytesPerS / SECOND_MS));
+  return reads / sumSimple(readsPerMs) + (putBytes * code.overhead) / bytesPerMs;
+}
+
+function dataCpuMs({ gets, getBytes, puts, putBytes }: RequestTotals, nodes: readonly Machine[], code: Code): number {
+  const reads = gets * code.dataShards;
+  const adds = puts * code.width;
+  const workMs = nodes.map(
+    ({ cpu }) =>
+      handlingMs(cpu, 'block.read', reads) +
+      handlingMs(cpu, 'block.add', adds, putBytes * code.overhead) +
+      sendingMs(cpu, reads + adds, getBytes),
+  );
+  return sumSimple(workMs) / nodes.length / sumSimple(nodes.map(({ cpu }) => cpu.cores * cpu.speed));
+}
+
+function serviceCpus(cluster: ClusterSpec, { dataShards, width, overhead }: Code): PoolWork[] {
+  const pool = (role: Role, count: number, workMs: (cpu: Machine['cpu'], totals: RequestTotals) => number) => {
+    const { cpu } = machineOf(role, cluster[GROUPS[role]]);
+    const busyMs = (totals: RequestTotals) => workMs(cpu, totals) / (count * cpu.cores * cpu.speed);
+    return { resource: 'cpu', role, busyMs } as const;
+  };
+  return [
+    pool(
+      'gateway',
+      cluster.gateways.count,
+      (cpu, { gets, getBytes, puts, putBytes }) =>
+        handlingMs(cpu, 'gateway.get', gets) +
+        handlingMs(cpu, 'gateway.put', puts, putBytes) +
+        repliesMs(cpu, 'block.data', gets * dataShards, getBytes) +
+        repliesMs(cpu, 'block.stored', puts * width) +
+        sendingMs(cpu, gets * (1 + dataShards) + puts * (1 + width), getBytes + putBytes * overhead),
+    ),
+    pool('metadata', 1, (cpu, totals) => {
+      const lookups = lookupsAtLeader(totals, cluster);
+      const { puts } = totals;
+      return (
+        handlingMs(cpu, 'object.lookup', lookups) +
+        handlingMs(cpu, 'object.commit', puts) +
+        sendingMs(cpu, lookups + puts)
+      );
+    }),
+    pool(
+      'client',
+      cluster.clients.count,
+      (cpu, { gets, getBytes, puts, putBytes, others }) =>
+        repliesMs(cpu, 'object.found', gets) +
+        repliesMs(cpu, 'gateway.data', gets, getBytes) +
+        repliesMs(cpu, 'gateway.stored', puts) +
+        repliesMs(cpu, 'object.committed', puts) +
+        sendingMs(cpu, 2 * (gets + puts) + others, putBytes),
+    ),
+  ];
+}
+
+function lookupsAtLeader({ gets, others }: RequestTotals, { client, settings, metadata }: ClusterSpec): number {
+  return (gets + others) / ((settings.client['metadataReads'] ?? client?.reads) === 'any' ? metadata.count : 1);
+}
+
+/** Links are full duplex, so each counts in its busier direction. A gateway sends on all that it receives. */
+function hostLinks(cluster: ClusterSpec, { overhead }: Code): PoolWork[] {
+  const { data, gateways, clients, network } = cluster;
+  const hosts = new Set(Array.from({ length: data.count }, (_, i) => data.overrides[`data-${i + 1}`]?.host ?? i));
+  const pool = (role: Role, count: number, bytesOf: (totals: RequestTotals) => number): PoolWork => ({
+    resource: 'link',
+    role,
+    busyMs: (totals) => (SECOND_MS * bytesOf(totals)) / (count * network.bandwidthPerS),
+  });
+  return [
+    pool('data', hosts.size, ({ getBytes, putBytes }) => Math.max(getBytes, putBytes * overhead)),
+    pool('gateway', gateways.count, ({ getBytes, putBytes }) => getBytes + putBytes * overhead),
+    pool('client', clients.count, ({ getBytes, putBytes }) => Math.max(getBytes, putBytes)),
+    pool('metadata', 1, (totals) => HEADER_BYTES * (lookupsAtLeader(totals, cluster) + totals.puts)),
+  ];
+}
+
+/** The busiest uplink. No rack can take over the traffic of another, so a mean would say little. */
+function uplinks(cluster: ClusterSpec, { overhead }: Code): PoolWork[] {
+  const { rackUplinkPerS } = cluster.network;
+  if (rackUplinkPerS === undefined) return [];
+  const running = layOut(cluster).filter(({ standby }) => !standby);
+  const racks = Array.from(groupBy(running, ({ zone, rack }) => `${zone}/${rack}`).values(), (nodes) => {
+    const shareOf = (role: Role) => nodes.filter((node) => node.role === role).length / cluster[GROUPS[role]].count;
+    return { client: shareOf('client'), gateway: shareOf('gateway'), data: shareOf('data') };
+  });
+  // At best, such a balancer keeps all reads of data nodes within the gateway's rack.
+  const remoteReads = cluster.balancer.name === 'zone-aware' ? 0 : 1;
+  const busyMs = ({ getBytes, putBytes }: RequestTotals) => {
+    const bytes = racks.flatMap(({ client, gateway, data }) => {
+      const hops = [
+        { from: data, to: gateway, bytes: remoteReads * getBytes },
+        { from: gateway, to: client, bytes: getBytes },
+        { from: client, to: gateway, bytes: putBytes },
+        { from: gateway, to: data, bytes: overhead * putBytes },
+      ];
+      return [
+        sumSimple(hops.map(({ from, to, bytes }) => bytes * from * (1 - to))),
+        sumSimple(hops.map(({ from, to, bytes }) => bytes * to * (1 - from))),
+      ];
+    });
+    return (SECOND_MS * Math.max(...bytes)) / rackUplinkPerS;
+  };
+  return [{ resource: 'uplink', role: null, busyMs }];
+}
+
+function handlingMs({ costs }: Machine['cpu'], kind: string, messages: number, bytes = 0): number {
+  return messages * cpuMs(costs[kind] ?? costs.default, bytes / Math.max(messages, 1));
+}
+
+/** A reply costs nothing unless the machine names its kind. */
+function repliesMs(cpu: Machine['cpu'], kind: string, messages: number, bytes = 0): number {
+  return kind in cpu.costs ? handlingMs(cpu, kind, messages, bytes) : 0;
+}
+
+function sendingMs({ send }: Machine['cpu'], messages: number, bytes = 0): number {
+  return messages * cpuMs(send, bytes / Math.max(messages, 1));
+}

@@ -1,0 +1,73 @@
+import { z } from 'zod';
+import { groupBy, meanOf } from '../../collections.ts';
+import { RESOURCES, type Resource, ROLES } from '../../notices/resources.ts';
+import { series } from './fields.ts';
+
+/** Below this utilisation, requests seldom queue. */
+export const MIN_HARMFUL_BUSY = 0.5;
+/** From this utilisation on, queues grow quickly. */
+export const MIN_FULL_BUSY = 0.85;
+/** Above this utilisation, a resource is saturated. */
+export const SATURATED_BUSY = 0.95;
+
+/** How busy one processor, one disk, or one direction of a link was. */
+export const resourceSchema = z.strictObject({
+  resource: z.enum(RESOURCES),
+  direction: z.enum(['out', 'in']).optional().describe('of a link or an uplink'),
+  owner: z.string().describe('the node, host or rack, by the user’s name'),
+  role: z.enum(ROLES).nullable().describe('null for an uplink, and for a link that several roles share'),
+  owners: z.number().describe('how many of that role have this resource'),
+  nodes: z.array(z.string()).describe('the ids of the nodes that share it'),
+  utilisation: series,
+});
+
+export type ResourceRecord = z.infer<typeof resourceSchema>;
+
+/** A range of time buckets. `from` is included, and `to` is not. */
+export interface BucketSpan {
+  readonly from: number;
+  readonly to: number;
+}
+
+export function meanBusy({ utilisation }: Pick<ResourceRecord, 'utilisation'>, { from, to }: BucketSpan): number {
+  return meanOf(utilisation.slice(from, to)) ?? 0;
+}
+
+/** Looks up the resources of a run by the nodes that use them. */
+export class NodeResources {
+  readonly #byNode: ReadonlyMap<string, readonly { readonly record: ResourceRecord }[]>;
+
+  constructor(resources: readonly ResourceRecord[] = []) {
+    const uses = resources.flatMap((record) => record.nodes.map((id) => ({ id, record })));
+    this.#byNode = groupBy(uses, ({ id }) => id);
+  }
+
+  /** A link has a record for each direction, and an idle resource has none. */
+  of(id: string, resource: Resource): ResourceRecord[] {
+    return (this.#byNode.get(id) ?? []).flatMap(({ record }) => (record.resource === resource ? record : []));
+  }
+
+  /** The mean utilisation of these nodes' resource. A link counts in its busier direction. */
+  busyShare(ids: readonly string[], resource: Resource, span: BucketSpan): number {
+    return meanOf(ids.map((id) => Math.max(0, ...this.of(id, resource).map((each) => meanBusy(each, span))))) ?? 0;
+  }
+
+  /**
+   * The resource for which requests wait at these nodes; undefined if none is busy. Their own full hardware comes
+   * before a link, which their neighbours may have filled.
+   */
+  busiest(ids: readonly string[], span: BucketSpan): Exclude<Resource, 'uplink'> | undefined {
+    const cpu = this.busyShare(ids, 'cpu', span);
+    const disk = this.busyShare(ids, 'disk', span);
+    const link = this.busyShare(ids, 'link', span);
+    const own = Math.max(cpu, disk);
+    if (Math.max(own, link) < MIN_HARMFUL_BUSY) return undefined;
+    if (link > own && own < MIN_FULL_BUSY) return 'link';
+    return cpu > disk ? 'cpu' : 'disk';
+  }
+}
+
+/** The stretches of buckets that have a mark. */
+export function markedSpans(marks: readonly number[]): BucketSpan[] {
+  return marks.flatMap((mark, from) => (mark && !marks[from - 1] ? { from, to: [...marks, 0].indexOf(0, from) } : []));
+}
