@@ -1,0 +1,97 @@
+import { beatsSignificantly, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
+import { clearLeads, isStepOfHarm } from './by-harm.ts';
+import { rankableHeadlineRows } from './deciding-figure.ts';
+import { barredFor, type Ruling } from './rule-out.ts';
+import { findObjectiveSplit } from './split.ts';
+
+/** A claim that one variant is significantly better than another in a figure. */
+export interface Claim {
+  readonly figure: string;
+  readonly better: string;
+  readonly worse: string;
+}
+
+/** The outcome of a plain comparison, before its caveats. `Decision` explains the fields that it shares. */
+export interface Choice {
+  readonly kind: 'undecided' | 'nearest' | 'winner';
+  readonly best: readonly string[];
+  readonly leaders: readonly string[];
+  readonly against: string | null;
+  readonly claims: readonly Claim[];
+  /** The significant differences that speak for the leaders. */
+  readonly wins: readonly Claim[];
+  /** The variants that lose in one of those, or are clearly unfit. */
+  readonly losers: readonly string[];
+}
+
+/** The variants that no step has ruled out win if they beat another variant significantly. */
+export function chooseWinners(ruling: Ruling, row: ScorecardRow, card: Scorecard): Choice {
+  const { fit, yardsticks } = card.fitness;
+  const { leaders } = ruling;
+  const wins = winsOfLeaders(ruling, row, card);
+  const bySplit = hasSignificantFitnessSplit(card) ? claimsAgainstUnfit(row, leaders, card) : [];
+  const losers = card.variants.filter((variant) => [...wins, ...bySplit].some(({ worse }) => worse === variant));
+  const outdone = losers.filter((variant) => ![...leaders, ...yardsticks].includes(variant));
+  const against = chooseLoser(row, outdone, [...wins, ...bySplit], card);
+  const direct = wins.filter(({ figure, worse }) => worse === against || card.harm.figures.includes(figure));
+  const evidence = { claims: distinctClaims([...claimsOfFigures(card), ...direct, ...bySplit]), wins, losers };
+  if (leaders.length === 0 || (!hasSignificantFitnessSplit(card) && outdone.length === 0)) {
+    const leadsInHarm = barredFor('harm', ruling).length > 0 && findObjectiveSplit(card) === null;
+    return { ...evidence, kind: 'undecided', best: [], leaders: leadsInHarm ? leaders : [], against: null };
+  }
+  const found = { ...evidence, leaders, against };
+  return fit.length === 0 ? { ...found, kind: 'nearest', best: [] } : { ...found, kind: 'winner', best: leaders };
+}
+
+/** Whether some variants are fit and others are not, and that split is significant. */
+export function hasSignificantFitnessSplit({ fitness: { isBeyondChance, fit, unfit } }: Scorecard): boolean {
+  return isBeyondChance && fit.length > 0 && unfit.length > 0;
+}
+
+function winsOfLeaders({ candidates, leaders }: Ruling, row: ScorecardRow, card: Scorecard): Claim[] {
+  const winsInHarm = (ahead: readonly string[]): Claim[] =>
+    clearLeads(ahead, card).map(({ figure, better, worse }) => ({ figure, better, worse }));
+  if (isStepOfHarm(row, card)) return winsInHarm(candidates);
+  const wins = row.apart
+    .filter(({ better }) => better === candidates[0])
+    .map((pair) => ({ figure: row.figure, ...pair }));
+  // While a goal is unsettled, less harm may come from doing less of it.
+  const isSettled = wins.length > 0 || hasSignificantFitnessSplit(card);
+  return isSettled ? [...wins, ...winsInHarm(leaders)] : [];
+}
+
+/** The baseline, or else the best of the beaten variants. One that lost in the deciding figure itself comes first. */
+function chooseLoser(row: ScorecardRow, beaten: readonly string[], wins: readonly Claim[], card: Scorecard) {
+  const inRow = beaten.filter((variant) =>
+    wins.some(({ figure, worse }) => figure === row.figure && worse === variant),
+  );
+  const losers = inRow.length > 0 ? inRow : beaten;
+  return rankVariants(row, losers.includes(card.baseline) ? [card.baseline] : losers)[0] ?? null;
+}
+
+function distinctClaims(claims: readonly Claim[]): readonly Claim[] {
+  return [...new Map(claims.map((claim) => [JSON.stringify(claim), claim])).values()];
+}
+
+/**
+ * Claims that the leaders beat each unfit variant. A variant that failed on only some seeds may still equal the
+ * leaders, so that claim needs a significant difference.
+ */
+function claimsAgainstUnfit(row: ScorecardRow, best: readonly string[], { fitness, rows }: Scorecard): Claim[] {
+  const isApart = ({ figure, better, worse }: Claim) =>
+    rows.some((each) => each.figure === figure && beatsSignificantly(each, better, worse));
+  return fitness.unfit.flatMap(({ variant: worse, missed, failedShare }) =>
+    (missed.length > 0 ? missed : [row.figure])
+      .flatMap((figure) => best.map((better) => ({ figure, better, worse })))
+      .filter((claim) => failedShare === 1 || isApart(claim)),
+  );
+}
+
+/** The claims about the headline figures: a variant beats all others, or at least the baseline. */
+function claimsOfFigures(card: Scorecard): Claim[] {
+  return rankableHeadlineRows(card).flatMap(({ figure, apart, best, leaders }) =>
+    apart
+      .filter(({ better, worse }) => better === best || (better === leaders[0] && worse === card.baseline))
+      .map((pair) => ({ figure, ...pair })),
+  );
+}
