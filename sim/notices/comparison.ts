@@ -53,6 +53,8 @@ export type ComparisonFacts = {
     seed: number | null;
   };
   'evenness-not-compared': Variants & { hasObjective: boolean };
+  /** `ratio` is the highest fair share of a data node over the lowest. */
+  'shares-follow-speed': { ratio: number };
   'chance-favours': { low: ChanceLevel; high: ChanceLevel };
   'chance-is-high': { level: number; variant: string | null };
   'evenness-over-whole-run': Record<never, never>;

@@ -79,6 +79,9 @@ export const COMPARISON_WORDING: Wording<ComparisonFacts> = {
     const cause = hasColdCaches ? ', from cold caches' : '';
     return `The cluster is ${state}${cause}${by}: data nodes average ${formatPercent(busyShare)} busy ${when}${also}`;
   },
+  'shares-follow-speed': ({ ratio }) =>
+    'Request imbalance sets each node’s requests against its speed: ' +
+    `the fastest node’s fair share is ${formatNumber(ratio, 2)} times the slowest’s, so equal counts are uneven`,
   'evenness-not-compared': ({ variants, hasObjective }) =>
     `The evenness of requests is not compared for ${formatNames(variants)}, where time buckets have too few requests ` +
     'per node' +

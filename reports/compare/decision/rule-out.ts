@@ -1,7 +1,7 @@
 import type { Gap } from '../statistics/harm/gaps.ts';
 import { beatsSignificantly, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
 import { behindInHarm, behindInLaterFigures, comesBeforeHarm, isStepOfHarm, moreHarmful } from './by-harm.ts';
-import { gapsUnderStress, variantsFastByFailing, variantsSentMore } from './flattered.ts';
+import { gapsUnderStress, variantsFastByFailing, variantsSentMore, wastefulMoves } from './flattered.ts';
 import { asksForBaselineRank } from './standings.ts';
 import { leadersInFigure } from './ties.ts';
 
@@ -77,6 +77,7 @@ function findBars(row: ScorecardRow, card: Scorecard): Exclusion[] {
   const inRow = { step: stepOf(row, card), figure: row.figure };
   return [
     ...gapsUnderStress(card).map((gap): Exclusion => ({ ...ofHarm(gap), step: 'stress', reason: 'calm-time' })),
+    ...wastefulMoves(row, card).map((loss): Exclusion => ({ ...loss, step: 'question', reason: 'behind' })),
     ...variantsFastByFailing(row, card).map((variant): Exclusion => ({ variant, ...inRow, reason: 'fast-by-failing' })),
     ...variantsSentMore(row, card).map((variant): Exclusion => ({ variant, ...inRow, reason: 'sent-more' })),
     ...behindInHarm(row, card).map(ofHarm),

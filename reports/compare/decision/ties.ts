@@ -1,4 +1,6 @@
+import { tieMargin } from '../statistics/margins.ts';
 import { beatsSignificantly, cellOf, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
+import { wastefulMoves } from './flattered.ts';
 import { asksForBaselineRank } from './standings.ts';
 
 type Variants = readonly string[];
@@ -16,8 +18,12 @@ export const MAX_NAMED_VARIANTS = 3;
 export function leadersInFigure(candidates: Variants, failing: Variants, row: ScorecardRow, card: Scorecard) {
   const isBeaten = (variant: string) => beatsSignificantly(row, candidates[0] ?? '', variant);
   if (card.isSweep) return { tied: candidates.filter((variant) => !isBeaten(variant)), mayBreakTie: true };
-  if (!asksForBaselineRank(card))
-    return { tied: nearLeader(row, candidates, candidates.find(isBeaten)), mayBreakTie: true };
+  if (!asksForBaselineRank(card)) {
+    const beaten = candidates.find(isBeaten);
+    // A win over a wasteful variant says nothing about this figure, so it is shared only within a tie.
+    const winsByCost = beaten === undefined && wastefulMoves(row, card).some(({ isClear }) => isClear);
+    return { tied: winsByCost ? withinTie(row, candidates) : nearLeader(row, candidates, beaten), mayBreakTie: true };
+  }
   const better = candidates.filter((variant) => beatsSignificantly(row, variant, card.baseline));
   if (better.length > 0) return { tied: better, mayBreakTie: true };
   if (candidates.includes(card.baseline))
@@ -33,6 +39,12 @@ function nearLeader(row: ScorecardRow, order: Variants, beaten: string | undefin
   const gap = (one?: string, other?: string) =>
     Math.abs((cellOf(row, one)?.rankedBy ?? Number.NaN) - (cellOf(row, other)?.rankedBy ?? Number.NaN));
   return beaten === undefined ? order : order.filter((variant) => gap(variant, order[0]) <= gap(variant, beaten));
+}
+
+function withinTie(row: ScorecardRow, order: Variants): Variants {
+  const meanOf = (variant?: string) => cellOf(row, variant)?.rankedBy ?? Number.NaN;
+  const best = meanOf(order[0]);
+  return order.filter((variant) => Math.abs(meanOf(variant) - best) <= tieMargin(row.unit, best));
 }
 
 /** A baseline that beats some variant leads, with the rivals whose exact means are better, but not significantly. */

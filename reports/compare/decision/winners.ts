@@ -48,16 +48,19 @@ export function hasSignificantFitnessSplit({ fitness: { isBeyondChance, fit, unf
   return isBeyondChance && fit.length > 0 && unfit.length > 0;
 }
 
-function winsOfLeaders({ candidates, leaders }: Ruling, row: ScorecardRow, card: Scorecard): Claim[] {
+function winsOfLeaders({ candidates, leaders, barred }: Ruling, row: ScorecardRow, card: Scorecard): Claim[] {
   const winsInHarm = (ahead: readonly string[]): Claim[] =>
     clearLeads(ahead, card).map(({ figure, better, worse }) => ({ figure, better, worse }));
-  if (isStepOfHarm(row, card)) return winsInHarm(candidates);
+  const winsInCost = barred.flatMap(({ variant: worse, reason, figure, rival: better, isClear }) =>
+    reason === 'behind' && isClear && figure && better && leaders.includes(better) ? { figure, better, worse } : [],
+  );
+  if (isStepOfHarm(row, card)) return [...winsInCost, ...winsInHarm(candidates)];
   const wins = row.apart
     .filter(({ better }) => better === candidates[0])
     .map((pair) => ({ figure: row.figure, ...pair }));
   // While a goal is unsettled, less harm may come from doing less of it.
-  const isSettled = wins.length > 0 || hasSignificantFitnessSplit(card);
-  return isSettled ? [...wins, ...winsInHarm(leaders)] : [];
+  const isSettled = wins.length + winsInCost.length > 0 || hasSignificantFitnessSplit(card);
+  return isSettled ? [...wins, ...winsInCost, ...winsInHarm(leaders)] : [];
 }
 
 /** The baseline, or else the best of the beaten variants. One that lost in the deciding figure itself comes first. */

@@ -6,6 +6,9 @@ import type { Figure } from '../../../sim/record/schema.ts';
  */
 export const TIE_MARGIN = 0.1;
 
+/** A difference is large from this ratio on. */
+export const MIN_LARGE_RATIO = 1.5;
+
 /** The absolute tie margin for fractions such as availability, where 99 % and 99.9 % are far apart. */
 export const FRACTION_TIE_MARGIN = 0.001;
 

@@ -25,7 +25,7 @@ export type Ending =
 export function dataFilmOf(record: Footage, window: Clip, limits: { frames: number; moves: number }) {
   const { longRun, ledger } = record;
   if (ledger === undefined) return null;
-  const long = longRun && longClipOf(record, longRun, limits.frames, limits.moves);
+  const long = longRun && longClipOf(record, longRun, limits.frames, limits.moves, window.clients.op);
   const clip = long?.clip ?? window;
   // If the store's own end state is known, the course of the run leads to other fills than the answer gives.
   const recorded = longRun?.endState ? undefined : (longRun ?? record).holdings;

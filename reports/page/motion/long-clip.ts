@@ -8,20 +8,27 @@ import { type Clip, firstMoves, frameAt } from './clip.ts';
 const OVERRUN = 1.04;
 
 /** The whole of a long run. The rest of its record covers only a short window. */
-export function longClipOf({ figures = {}, scenario }: Footage, run: LongRunRecord, frames: number, maxMoves: number) {
+export function longClipOf(
+  { figures = {}, scenario }: Footage,
+  run: LongRunRecord,
+  frames: number,
+  maxMoves: number,
+  shown: string,
+) {
   const durationMs = OVERRUN * Math.max(SECOND_MS, run.endMs);
   const axis = { durationMs, frames, frameMs: durationMs / frames };
   const p99Ms = new Array<number | null>(frames).fill(null);
-  const measured = { getP99BeforeMs: 0, getP99AfterMs: durationMs, getP99Ms: run.windowAtMs };
+  const op = shown === 'put' ? shown : 'get';
+  const measured = { [`${op}P99BeforeMs`]: 0, [`${op}P99AfterMs`]: durationMs, [`${op}P99Ms`]: run.windowAtMs };
   for (const [figure, atMs] of Object.entries(measured)) p99Ms[frameAt(axis, atMs)] = figures[figure]?.value ?? null;
   const course = courseByFrame(run.course, axis);
   const clip: Clip = {
     ...axis,
     clients: {
-      op: 'get',
+      op,
       p99Ms: roundSeries(p99Ms),
       failed: [],
-      objectiveMs: scenario.slo.find(({ figure }) => figure === 'getP99Ms')?.max ?? null,
+      objectiveMs: scenario.slo.find(({ figure }) => figure === `${op}P99Ms`)?.max ?? null,
     },
     faults: run.events.map(({ atMs, what }) => ({
       startMs: atMs,

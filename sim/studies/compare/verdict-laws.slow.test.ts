@@ -227,3 +227,29 @@ it.each([
   });
   expect(verdicts.filter(({ best }) => best.length > 0).length).toBeLessThanOrEqual(verdicts.length / 20);
 });
+
+it.each(['fixed', 'auto'])('does so too where equal placements move and lose data by chance, with %s seeds', (plan) => {
+  const { pick, around } = drawsOf('equal placements');
+  const verdicts = Array.from({ length: 500 }, () => {
+    const losses = pick([0], [0, 0, 0, 1], [0, 2], [0, 1, 3]);
+    const drawMoved = pick(
+      () => around(2, 0.6),
+      () => pick(1, 4),
+    );
+    const variants = recordOf(['a', 'b', 'c'].slice(0, pick(2, 3)), (name) => () => {
+      const moved = drawMoved();
+      return {
+        settings: { 'cluster.placement': name },
+        figures: {
+          ownedPeakToMean: around(1.3, 0.1),
+          bytesMoved: moved,
+          bytesMovedOverLeast: moved,
+          lostPartitions: pick(...losses),
+        },
+      };
+    });
+    if (plan === 'auto') return raceOf(incident(variants, { seconds: 4, seeds: 10 }));
+    return verdictOf(incident(variants, { seconds: 4, seeds: pick(3, 5, 8) }));
+  });
+  expect(verdicts.filter(({ best }) => best.length > 0).length).toBeLessThanOrEqual(verdicts.length / 20);
+});

@@ -39,7 +39,7 @@ function copes(run: RunRecord, busy: RunRecord, card: Scorecard): boolean {
   const [served, servedIfBusy] = meansOf('availability');
   if ((served ?? 1) < (servedIfBusy ?? 1)) return false;
   if (card.slos.some(({ figure }) => isLatency(figure))) return card.fitness.fit.includes(run.variant.name);
-  const [ours, theirs] = meansOf(busy.figures['getP99Ms']?.value == null ? 'putP99Ms' : 'getP99Ms');
+  const [ours, theirs] = meansOf(`${card.operation}P99Ms`);
   return (
     ours != null &&
     theirs != null &&

@@ -1,0 +1,177 @@
+import { describe, expect, it } from 'vitest';
+import { mapValues } from '../../../sim/collections.ts';
+import type { RunRecord } from '../../../sim/record/schema.ts';
+import { comparing } from '../../testdata/comparing.ts';
+import { incident, type Suffering } from '../../testdata/incidents.ts';
+import { answerComparison } from '../answer.ts';
+import { mainOperationOf } from '../statistics/main-operation.ts';
+import { figureDifference } from '../statistics/paired.ts';
+
+type Input = ReturnType<typeof comparing>;
+
+function answerOf(input: Input, change: (record: RunRecord) => Partial<RunRecord> = () => ({})) {
+  const records = input.records.map((record) => ({ ...record, ...change(record) }));
+  const answer = answerComparison({ ...input, records });
+  const line = (label: string) => answer.lines.find((each) => each.label === label)?.text;
+  return { ...answer, best: answer.decision.best, line };
+}
+
+const around = (mean: number) => [1, 2, 3, 4, 5].map((seed) => mean + seed / 1_000);
+
+describe('placements under a change of members', () => {
+  type Placed = Record<string, [imbalance: number | number[], overLeast: number]>;
+  const judge = (placed: Placed, scenario = {}) => {
+    const moved = mapValues(placed, ([, overLeast]) => around(overLeast));
+    const ownedPeakToMean = mapValues(placed, ([imbalance]) =>
+      Array.isArray(imbalance) ? imbalance : around(imbalance),
+    );
+    const input = comparing({ ownedPeakToMean, bytesMoved: moved, bytesMovedOverLeast: moved }, scenario);
+    return answerOf(input, ({ variant }) => ({
+      variant: { ...variant, settings: { 'cluster.placement': variant.name } },
+    }));
+  };
+
+  it.each<[string, Placed, string[]]>([
+    ['evenness that moves far more loses', { a: [1.13, 6.7], b: [1.29, 1] }, ['b']],
+    ['evenness that moves a little more wins', { a: [1.05, 1.6], b: [1.29, 1] }, ['a']],
+    ['a far better spread may move more', { a: [1.05, 2.5], b: [2, 1] }, ['a']],
+    ['the minimum is never too much', { a: [1.1, 1.4], b: [1.25, 0.7] }, ['a']],
+    ['a rival that does half of the job rules nobody out', { a: [1.1, 5], b: [1.3, 0.5] }, ['a']],
+    ['evenness decides among the others', { a: [1.05, 9], b: [1.8, 1], c: [1.2, 1] }, ['c']],
+    ['a far less even rival shares no win', { a: [1.05, 9], b: [[1.2, 3, 1.1, 2, 1.5], 1], c: [1.2, 1] }, ['c']],
+  ])('%s', (_, placed, best) => {
+    expect(judge(placed).best).toEqual(best);
+  });
+
+  it.each([['ownedPeakToMean'], ['ownedPeakToMean', 'bytesMoved']])('obey answeredBy: %s', (...answeredBy) => {
+    expect(judge({ a: [1.13, 6.7], b: [1.29, 1] }, { answeredBy }).best).toEqual(['a']);
+  });
+
+  it('differ clearly in moves that are far apart and the same on every seed', () => {
+    const chance = (figure: string, high: number) =>
+      figureDifference(figure, Array(5).fill(2), Array(5).fill(high))?.probability;
+    expect(chance('bytesMoved', 13)).toBe(1 / 512);
+    expect([chance('bytesMoved', 2.5), chance('refusedMoves', 13)]).toEqual([1, 1]);
+  });
+});
+
+describe('a variant that moves data and harms clients', () => {
+  const judge = (bytes: Partial<Record<'heat' | 'join' | 'repair', number>>, scenario = {}) => {
+    const flows = (['heat', 'join', 'repair'] as const).map((cause) => ({
+      cause,
+      from: 'a',
+      to: 'b',
+      bytes: bytes[cause] ?? 0,
+    }));
+    const today = (seed: number): Suffering => ({ slow: 20 + seed, figures: { bytesMoved: 0, cov: 20 + seed } });
+    const mover = (seed: number): Suffering => ({
+      slow: 300 + seed,
+      figures: { bytesMoved: 100, cov: 5 + seed },
+      settings: { 'cluster.rebalancer': 'mine' },
+    });
+    return answerOf(incident({ today, mover }, scenario), ({ ledger, variant }) => ({
+      ledger: { ...ledger, flows: variant.name === 'mover' ? flows : [] },
+    }));
+  };
+
+  it.each([{ heat: 100 }, { heat: 98, repair: 2 }])('loses to one that moves nothing, if it moved for %j', (bytes) => {
+    expect(judge(bytes).decision).toMatchObject({ best: ['today'], figure: 'timeLostMs' });
+  });
+
+  it.each([
+    [{ join: 50, heat: 50 }, /^time lost .*"today" spares clients by moving less/],
+    [{ heat: 100 }, /^time lost .*\(cov comes first/],
+  ])('is recommended only with the reason: %j', (bytes, words) => {
+    const { best, line } = judge(bytes, { answeredBy: ['cov'] });
+    expect([best, line('price')]).toEqual([['mover'], expect.stringMatching(words)]);
+  });
+});
+
+describe('the default latency', () => {
+  const input = comparing({ getP99Ms: { a: around(10), b: around(12) }, putP99Ms: { a: around(17), b: around(7) } });
+  const mixed =
+    (get: number, put: number) =>
+    ({ operations }: RunRecord) => ({
+      operations: operations
+        .slice(0, 1)
+        .flatMap((all) => [all, { ...all, op: 'get', requests: get }, { ...all, op: 'put', requests: put }]),
+    });
+
+  it('is that of puts where most requests write, and gets are then a price', () => {
+    const { decision, line } = answerOf(input, mixed(300, 700));
+    expect(decision).toMatchObject({ figure: 'putP99Ms', best: ['b'] });
+    expect(line('price')).toMatch(/^get p99 is 12/);
+  });
+
+  it.each([
+    [700, 300, 'get'],
+    [482, 518, 'get'],
+    [470, 530, 'put'],
+    [0, 20, 'put'],
+    [0, 0, 'get'],
+  ])('for %i gets and %i puts is that of %s', (gets, puts, op) => {
+    expect(mainOperationOf(input.records.map((each) => ({ ...each, ...mixed(gets, puts)(each) })))).toBe(op);
+  });
+});
+
+describe('lost data', () => {
+  const judge = (lostPartitions: Record<string, number[]>) =>
+    answerOf(
+      comparing(
+        { getP99Ms: mapValues(lostPartitions, (lost) => lost.map(() => 10)), lostPartitions },
+        { partitions: 64 },
+      ),
+    );
+
+  it('is an alarm with its amount, also on one seed of a third variant', () => {
+    const { headline, line } = judge({ a: [0, 0, 0, 0], b: [0, 0, 0, 0], c: [0, 3, 0, 0] });
+    expect(line('alarm')).toBe('c lost data on 1 of 4 seeds, in 3 of 64 partitions');
+    expect(headline).toMatch(/^No clear winner/);
+  });
+
+  it('on most seeds puts those that kept it in the headline, without a claim', () => {
+    const { headline, decision, line } = judge({ x: [1, 0, 2, 1], b: [0, 0, 0, 0], c: [0, 0, 0, 0] });
+    expect([headline, decision.best, decision.claims]).toEqual(['Only b and c kept all data', [], []]);
+    expect(line('alarm')).toBe('x lost data on 3 of 4 seeds, in up to 2 of 64 partitions');
+  });
+
+  it.each([
+    { a: [1, 0, 1, 0], b: [0, 0, 0, 0] },
+    { a: [1, 1, 1, 0], b: [0, 1, 0, 0] },
+  ])('leaves the headline alone for %j', (lost) => {
+    expect(judge(lost).headline).not.toMatch(/kept/);
+  });
+});
+
+describe('space', () => {
+  it('is shown and priced for copies too, and chooses nothing', () => {
+    const judge = (ms: number) =>
+      answerOf(comparing({ getP99Ms: { r2: around(10), r3: around(ms) } }), ({ scenario, variant }) => ({
+        scenario: { ...scenario, replication: variant.name === 'r2' ? 2 : 3 },
+      }));
+    expect(judge(5).line('price')).toBe('storage overhead is 3 with r3, against 2 with r2, so 1.5 × the space');
+    const { best, figures } = judge(10);
+    expect([best, figures.shown.map(({ figure }) => figure)]).toEqual([[], ['getP99Ms', 'storageOverhead']]);
+  });
+
+  it.each([
+    [{}, []],
+    [{ answeredBy: ['storageOverhead'] }, ['b']],
+  ])('under %j chooses %j', (scenario, best) => {
+    const measured = {
+      getP99Ms: { a: around(10), b: around(10) },
+      storageOverhead: { a: Array(5).fill(3), b: Array(5).fill(1.5) },
+    };
+    expect(answerOf(comparing(measured, scenario)).best).toEqual(best);
+  });
+});
+
+it.each([
+  [0.01, [{ severity: 'decisive', facts: { ratio: 100 } }]],
+  [0.9, []],
+])('says that shares follow speed, beside a node of speed %d', (loadWeight, expected) => {
+  const { notices } = answerOf(comparing({ peakToMean: { a: around(78), b: around(12) } }), ({ nodes }) => ({
+    nodes: nodes.map((node) => (node.id === 'data-1' ? { ...node, loadWeight } : { ...node, weight: 1 })),
+  }));
+  expect(notices.filter(({ kind }) => kind === 'shares-follow-speed')).toMatchObject(expected);
+});

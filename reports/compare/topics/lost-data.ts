@@ -1,0 +1,76 @@
+import { groupBy } from '../../../sim/collections.ts';
+import type { RunRecord } from '../../../sim/record/schema.ts';
+import { defineFindings, type Finding } from '../../answer/findings.ts';
+import { counted, formatNumber } from '../../answer/format.ts';
+import { namedList } from '../../answer/lines.ts';
+import type { Compared, Topic } from './topic.ts';
+
+/** What one variant lost. */
+interface Loss {
+  readonly variant: string;
+  /** The seeds on which it lost data, and all that it ran. */
+  readonly seeds: number;
+  readonly allSeeds: number;
+  /** The partitions with lost data on its worst seed, and all that it has. */
+  readonly partitions: number;
+  readonly allPartitions: number;
+}
+
+const finding = defineFindings({
+  'lost-data': {
+    label: 'alarm',
+    section: 'happened',
+    word: ({ losses, isAlone }: { losses: readonly Loss[]; isAlone: boolean }) =>
+      Array.from(groupBy(losses, describeAmount), ([amount, same]) => {
+        const names = same.map(({ variant }) => variant);
+        return `${isAlone ? 'the store' : namedList(names, 'and', Infinity)} lost data ${amount}`;
+      }).join('; '),
+  },
+  'kept-data': {
+    label: 'remedy',
+    word: (kept: readonly string[]) => `only ${namedList(kept, 'and', 70)} kept all data`,
+  },
+});
+
+/** The data that any variant lost on any seed. It is an observation, so it needs no significance. */
+export function summariseLostData(compared: Compared): Topic | undefined {
+  const { card, featuredLongRun } = compared;
+  const losses = findLosses(compared);
+  // The long run that the answer describes has an alarm of its own.
+  const unsaid = losses.filter(({ variant }) => variant !== featuredLongRun?.variant.name);
+  if (unsaid.length === 0) return undefined;
+  const findings = [finding('lost-data', { losses: unsaid, isAlone: card.variants.length === 1 })];
+  return { kind: 'lost-data', findings, facts: { losses } };
+}
+
+/** The headline where a variant lost data on most seeds, unless the verdict already names variants that kept theirs. */
+export function findVerdictOnData(compared: Compared, verdict: Finding | undefined): Finding | undefined {
+  const { variants, fitness } = compared.card;
+  const losses = findLosses(compared);
+  const others = [...losses.map(({ variant }) => variant), ...fitness.yardsticks];
+  const kept = variants.filter((variant) => !others.includes(variant));
+  const isUsual = losses.some(({ seeds, allSeeds }) => 2 * seeds > allSeeds);
+  return isUsual && kept.length > 0 && verdict?.label !== 'remedy' ? finding('kept-data', kept) : undefined;
+}
+
+function findLosses({ records, card }: Compared): Loss[] {
+  const lostIn = ({ figures }: RunRecord) => figures['lostPartitions']?.value ?? 0;
+  return card.variants.flatMap((variant) => {
+    const runs = records.filter((record) => record.variant.name === variant);
+    const lossy = runs.filter((record) => lostIn(record) > 0);
+    if (lossy[0] === undefined) return [];
+    return {
+      variant,
+      seeds: lossy.length,
+      allSeeds: runs.length,
+      partitions: Math.max(...lossy.map(lostIn)),
+      allPartitions: lossy[0].scenario.partitions,
+    };
+  });
+}
+
+function describeAmount({ seeds, allSeeds, partitions, allPartitions }: Loss): string {
+  const upTo = seeds > 1 && partitions > 1 ? 'up to ' : '';
+  const amount = `in ${upTo}${formatNumber(partitions, 9)} of ${counted(allPartitions, 'partition')}`;
+  return allSeeds === 1 ? amount : `on ${seeds} of ${allSeeds} seeds, ${amount}`;
+}

@@ -1,0 +1,25 @@
+import { describe, expect, it } from 'vitest';
+import { firstSeeds } from '../../experiment/runner/batch-plan.ts';
+import { loadScenario } from '../../experiment/scenario/load.ts';
+import { ROOT } from '../../testdata/trials.ts';
+import { runTrialsInProcess, statementForRecords } from '../audit/in-process.ts';
+
+/** Each scenario's first line says why theory expects this winner. Two of them are too close for five seeds. */
+describe('a textbook comparison', { tags: 'full' }, () => {
+  it.each([
+    ['jump-on-growth', 'jump', 5],
+    ['virtual-nodes', 'many-points', 5],
+    ['lost-node', 'rendezvous', 5],
+    ['hash-slots', 'directory', 5],
+    ['three-losses', 'three-parities', 5],
+    ['large-uploads', 'coded', 5],
+    ['first-node-leaves', 'anchor', 10],
+    ['rebalancers', 'optimal', 10],
+  ])('%s is won by %s on %i seeds', async (name, winner, seeds) => {
+    const reference = `sim/studies/compare/testdata/textbook/${name}.yaml`;
+    const loaded = await loadScenario(ROOT, reference, []);
+    const variants = Object.keys(loaded.scenario.variants);
+    const records = await runTrialsInProcess({ root: ROOT, reference, loaded, variants, seeds: firstSeeds(seeds) });
+    expect(statementForRecords(records, variants[0] ?? '').answer.best).toEqual([winner]);
+  });
+});
