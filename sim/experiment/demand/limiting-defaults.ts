@@ -4,7 +4,7 @@ import type { ScenarioFacts } from '../../notices/scenario.ts';
 import { BUSY, type PoolDemand } from './demand.ts';
 
 /** The speeds at which Ethernet is sold, in Gbit/s. */
-const LINK_SPEEDS = [1, 10, 25, 50, 100, 200, 400, 800];
+const LINK_SPEEDS = [1, 2.5, 5, 10, 25, 50, 100, 200, 400, 800];
 
 /**
  * Finds the pools that are too busy because of a default, and the settings that lift all of them at once. More
@@ -21,15 +21,17 @@ export function findLimitingDefaults(
     .flatMap((pool) => {
       const { resource, role } = pool;
       const factor = Math.max(pool.mean / BUSY.aim, pool.peak / BUSY.most);
-      const lift = (path: string, value: number) => ({ pool, path, value: Math.ceil(factor * value) });
+      const lift = (path: string, value: number) => ({ pool, path, factor, value: Math.ceil(factor * value) });
       if (role === null) return [];
       if (counts[role]) return lift(`cluster.${GROUPS[role]}.count`, counts[role]);
       if (resource === 'cpu' && cores[role]) return lift(settingOf(pool), cores[role]);
       return resource === 'link' && linkBytesPerS ? lift(settingOf(pool), linkBytesPerS) : [];
     });
   if (lifts.length === 0) return undefined;
+  const newLinks = Math.max(0, ...lifts.map(({ path, factor }) => (path.endsWith('PerS') ? factor : 0)));
+  const needed = lifts.filter(({ pool, factor }) => pool.resource !== 'link' || factor >= newLinks);
   const set = Array.from(
-    groupBy(lifts, ({ path }) => path),
+    groupBy(needed, ({ path }) => path),
     ([path, same]) => {
       const most = Math.max(...same.map(({ value }) => value));
       return `${path}=${path.endsWith('PerS') ? `${usualLinkGbps(most)}Gbps` : most}`;
@@ -41,5 +43,6 @@ export function findLimitingDefaults(
 /** The lowest usual speed of a link that carries this much. */
 export function usualLinkGbps(bytesPerS: number): number {
   const needed = (8 * bytesPerS) / 1e9;
+  if (needed < 1) return Number(needed.toPrecision(2));
   return LINK_SPEEDS.find((speed) => speed >= needed) ?? Math.ceil(needed);
 }

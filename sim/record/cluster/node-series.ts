@@ -14,6 +14,7 @@ const ZERO_COUNTERS = {
   cpuBusyMs: 0,
   diskBusyMs: 0,
   diskChannelMs: 0,
+  diskSyncMs: 0,
   cpuQueueMs: 0,
   diskQueueMs: 0,
   bytesIn: 0,
@@ -38,6 +39,7 @@ export class NodeSeries {
   #lastReads = 0;
   #lastCachedReads = 0;
   #lastLiveMs = 0;
+  readonly #diskMs = { all: 0, syncs: 0 };
   /** Totals over the buckets that begin after warm-up. */
   readonly #sum = { requests: 0, bytes: 0, busyMs: 0, liveMs: 0 };
 
@@ -60,6 +62,10 @@ export class NodeSeries {
     return this.#node.info;
   }
 
+  get isMostlySyncing(): boolean {
+    return 2 * this.#diskMs.syncs > this.#diskMs.all;
+  }
+
   /** @param isMeasured - Whether the bucket begins after warm-up. */
   closeBucket(index: number, nowMs: number, isMeasured: boolean): void {
     this.#series.state[index] = this.#node.takeWorstState();
@@ -78,6 +84,8 @@ export class NodeSeries {
       : gauges.workDone - last.workDone;
     this.busy.cpu[index] = cpu;
     this.busy.disk[index] = disk;
+    this.#diskMs.all += disk * elapsedMs;
+    this.#diskMs.syncs += ((gauges.diskSyncMs ?? 0) - (last.diskSyncMs ?? 0)) / Math.max(1, gauges.diskParallelism);
     this.#series.utilisation[index] = roundValue(utilisation);
     this.#series.bytes[index] = roundValue(bytes);
     this.#series.queueMean[index] = roundValue(Math.max(cpuQueueMs, diskQueueMs) / elapsedMs);

@@ -45,7 +45,13 @@ export class ResourceSeries {
 
   toRecords(): ResourceRecord[] {
     const own = (['cpu', 'disk'] as const).flatMap((resource) =>
-      this.#nodes.map(({ info, busy }): Series => ({ ...ownedBy(resource, info), utilisation: busy[resource] })),
+      this.#nodes.map(
+        ({ info, busy, isMostlySyncing }): Series => ({
+          ...ownedBy(resource, info),
+          ...(resource === 'disk' && isMostlySyncing && { isMostlySyncing }),
+          utilisation: busy[resource],
+        }),
+      ),
     );
     const all = [...own, ...this.#links.map(({ series }) => series)];
     const pools = groupBy(all, ({ resource, role, direction }) => `${resource} ${role} ${direction}`);

@@ -45,7 +45,10 @@ const remedySchema = changeSchema.extend({
   isNarrow: z.boolean().describe('a figure is so near its limit that another seed may miss it'),
   price: z.strictObject({
     machines: z.strictObject({ data: count, gateway: count, metadata: count }).describe('added'),
-    upgrades: z.array(z.enum(RESOURCES)).optional().describe('the hardware that must be faster'),
+    upgrades: z
+      .array(z.strictObject({ resource: z.enum(RESOURCES), factor: z.number() }))
+      .optional()
+      .describe('the hardware that must be faster'),
     cacheShare: z.number().describe('memory of a new read cache, as a share of the data'),
     figures: z.array(figureChangeSchema).describe('those that get worse, the availability of other loads included'),
   }),

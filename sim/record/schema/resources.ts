@@ -18,6 +18,7 @@ export const resourceSchema = z.strictObject({
   role: z.enum(ROLES).nullable().describe('null for an uplink, and for a link that several roles share'),
   owners: z.number().describe('how many of that role have this resource'),
   nodes: z.array(z.string()).describe('the ids of the nodes that share it'),
+  isMostlySyncing: z.literal(true).optional().describe('of a disk: syncs took most of its busy time'),
   utilisation: series,
 });
 

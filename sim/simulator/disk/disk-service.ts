@@ -21,6 +21,8 @@ export class DiskService {
   readonly gate: PauseGate;
   /** Distinguishes the operations of this process from those of the one before. */
   round = 0;
+  /** The service time of all syncs that have begun. */
+  syncMs = 0;
   readonly #kernel: Kernel;
   readonly #queueDepth: number;
   readonly #content: DiskContent;
@@ -109,6 +111,7 @@ export class DiskService {
     const phase = serviceMs > healthyMs ? 'faulty-disk' : 'disk';
     if (waitMs !== undefined) operation.accessMs += waitMs;
     const { file, kind, accessMs, transferMs } = operation;
+    if (kind === 'sync') this.syncMs += accessMs;
     this.#running++;
     this.gauge.begin(nowMs);
     if (kind === 'read' && accessMs > 0 && transferMs > 0) {

@@ -205,6 +205,10 @@ export class SimulatedDisk {
     return this.#service.channelBusyMs;
   }
 
+  get syncMs(): number {
+    return this.#service.syncMs;
+  }
+
   #submit(
     kind: DiskOperationKind,
     name: string,

@@ -19,7 +19,7 @@ export const bandwidthLimit = defineFault({
   describe: ({ target, params }) => `line of ${target} at ${Number((params.bytesPerS / 1e6).toPrecision(4))} MB/s`,
   start: (context) => {
     const { world, targets, params, endMs } = context;
-    const hosts = groupBy(targets, ({ place }) => place.machine);
+    const hosts = groupBy(world.nodes(), ({ place }) => place.machine);
     const freeAtMs = new Map(targets.map((node) => [node, { out: 0, in: 0 }]));
     const pass = (direction: 'out' | 'in', node: SimulatedNode, atMs: number, sizeBytes: number): number => {
       const line = freeAtMs.get(node);
@@ -27,7 +27,7 @@ export const bandwidthLimit = defineFault({
       const startMs = Math.max(line[direction], atMs);
       const doneMs = Math.min(startMs + (1_000 * sizeBytes) / params.bytesPerS, endMs + OVERRUN_MS);
       line[direction] = doneMs;
-      // Each target has a line of its own, so the link of a host is as busy as the mean of its lines.
+      // Each target has a line of its own, so the link of a host is as busy as the mean of its nodes' lines.
       const { gauge, msPerByte } = world.fabric.links.at(node.place).link[direction];
       const lines = hosts.get(node.place.machine)?.length ?? 1;
       gauge.add(Math.max(0, (doneMs - startMs) / lines - sizeBytes * msPerByte));

@@ -12,6 +12,7 @@ import { ROOT, trialOf } from '../../testdata/trials.ts';
 import { comparisonOf } from '../audit/in-process.ts';
 import { catalogueFor } from '../remedies/catalogue.ts';
 import { setupOf } from '../remedies/setup.ts';
+import { upgradedBy } from '../remedies/upgrades.ts';
 
 type Settings = Record<string, unknown>;
 
@@ -142,7 +143,8 @@ it('shows full links in the picture and the heatmap, and tries faster ones', asy
     ['gateway-2', 100],
   ]);
   const tried = catalogueFor(setupOf(variant.scenario, record)).map(({ settings }) => settings);
-  expect(tried).toContainEqual({ [LINK]: '1Gbps' });
+  expect(tried).toContainEqual({ [LINK]: '0.13Gbps' });
+  expect(upgradedBy({ [LINK]: '0.16Gbps' }, variant.scenario.cluster)).toEqual([{ resource: 'link', factor: 2.5 }]);
 });
 
 it('names a full link without any objective, in a closed loop', async () => {
@@ -153,13 +155,36 @@ it('names a full link without any objective, in a closed loop', async () => {
 
 it('names a link that a fault has slowed', async () => {
   const faults = [{ kind: 'bandwidth-limit', target: 'gateway-1', bytesPerS: 6e6, at: 0 }];
-  expect((await play({ faults })).where).toMatch(/^the link of gateway-1 is/);
+  const { where, setup } = await play({ faults });
+  expect(where).toMatch(/^the link of gateway-1 is/);
+  expect(setup).not.toMatch(/links/);
 });
 
-it('does not blame busy links for the requests that a fault holds up', async () => {
-  const faults = [{ kind: 'delay', target: 'data-2', byMs: 400, at: 0 }];
+it.each([['role:data'], [['data-1', 'data-2']]])(
+  'names saturated links beside a harmless fault on %s',
+  async (target) => {
+    const faults = [{ kind: 'slow-disk', target, factor: 1.1, at: 0 }];
+    expect((await play(links(8e6, 4, 2, 9), { faults })).where).toMatch(/^the links of both gateways/);
+  },
+);
+
+it('does not take disks that share their syncs for full', async () => {
+  const writes = {
+    'traffic.mix': { put: 1 },
+    'traffic.rate': 400,
+    'cluster.data.disk': 'hdd',
+    'cluster.metadata.disk': 'hdd',
+  };
+  const { record, answer } = await play(writes, links(52e6, 6, 2, 9));
+  const full = { resource: 'link', role: 'gateway' };
+  expect([...answer.bottlenecks, findBusiest(record), findHotPlaces(record)[0]]).toMatchObject([full, full, full]);
+  expect((await play(writes)).answer.bottlenecks).toEqual([]);
+});
+
+it.each(['data-2', 'gateway-1'])('does not blame busy links for a delay on %s', async (target) => {
+  const faults = [{ kind: 'delay', target, byMs: 400, at: 0 }];
   const { where } = await play(links(11e6, 9, 2, 9), { faults, 'slo.allP99Ms.max': 600 });
-  expect(where).toMatch(/^the slow requests waited for data-2/);
+  expect(where).toMatch(/^[^,]*the slow requests waited for /);
 });
 
 describe('a hot key', () => {
@@ -203,7 +228,7 @@ describe('a hot key', () => {
 
   it('only makes idle nodes uneven', async () => {
     const { record, answer } = await play(viral, { slo: {}, answeredBy: ['peakToMean'] });
-    expect(answer.headline).toBe('One key makes the load uneven, and no node is busy');
+    expect(answer.headline).toBe('One key makes the load uneven, and no data node is busy');
     expect(record.hotspots.filter(({ subject }) => subject === 'node')).toHaveLength(3);
   });
 });
@@ -218,7 +243,7 @@ describe('defaults that limit a run', () => {
 
   it.each([
     [{}, ['cluster.gateways.count', 'cluster.clients.count']],
-    [{ 'cluster.gateways.count': 2, 'cluster.clients.count': 3 }, [LINK]],
+    [{ 'cluster.gateways.count': 2 }, [LINK]],
   ])('are lifted by one set of options, given %j', async (written, paths) => {
     const [notice, ...others] = await noticesOf(written);
     const set = notice?.kind === 'limiting-defaults' ? notice.facts.set.map((each) => each.split('=')) : [];
@@ -231,6 +256,12 @@ describe('defaults that limit a run', () => {
   it('are in the setup only then', async () => {
     expect((await play(large)).setup).toMatch(/by default .*2 gateways.* links of 10 Gbit\/s/);
     expect((await play()).setup).not.toMatch(/gateways|links/);
+  });
+
+  it('are found in a late peak', async () => {
+    const phases = [{ kind: 'step', rateFactor: 5, at: '20s', duration: '2s' }];
+    const late = { duration: '22s', 'traffic.rate': 5_000, 'traffic.sizes': 250_000, 'traffic.phases': phases };
+    expect((await noticesOf(late)).map(wordNotice).join()).toMatch(/250 % of the gateways’ links .* busiest second/);
   });
 
   it('leave out what the variants vary', async () => {

@@ -231,7 +231,7 @@ it.each([
 it.each(['fixed', 'auto'])('does so too where equal placements move and lose data by chance, with %s seeds', (plan) => {
   const { pick, around } = drawsOf('equal placements');
   const verdicts = Array.from({ length: 500 }, () => {
-    const losses = pick([0], [0, 0, 0, 1], [0, 2], [0, 1, 3]);
+    const losses = pick([0], [0, 0, 1], [2], [1, 3]);
     const drawMoved = pick(
       () => around(2, 0.6),
       () => pick(1, 4),
@@ -244,7 +244,7 @@ it.each(['fixed', 'auto'])('does so too where equal placements move and lose dat
           ownedPeakToMean: around(1.3, 0.1),
           bytesMoved: moved,
           bytesMovedOverLeast: moved,
-          lostPartitions: pick(...losses),
+          lostPartitions: pick(0, ...losses),
         },
       };
     });

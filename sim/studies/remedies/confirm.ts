@@ -9,6 +9,7 @@ import { judgeOverload } from './losses.ts';
 import { meanChange, type Pair, priceOf } from './price.ts';
 import type { Problem } from './problem.ts';
 import type { Trials } from './trials.ts';
+import { upgradedBy } from './upgrades.ts';
 
 const FRESH_SEEDS = 3;
 /** Of dozens of changes, one passes a few seeds by luck. A close call therefore gets this many fresh seeds in all. */
@@ -46,6 +47,7 @@ export async function confirm(candidate: Candidate, problem: Problem, trials: Tr
   }
   const shown = pairs.filter(({ after }) => own.includes(after.seed));
   const { before, after } = await trials.underOverload(set);
+  const upgrades = upgradedBy(settings, resolveVariant(problem.plan.loaded, variant).scenario.cluster);
   return {
     changes,
     set,
@@ -54,7 +56,7 @@ export async function confirm(candidate: Candidate, problem: Problem, trials: Tr
     figures: missed.map((figure) => meanChange(figure, shown)),
     seeds: pairs.map((pair) => pair.after.seed).sort((a, b) => a - b),
     isNarrow: headroom() < HEADROOM.enough,
-    price: priceOf(settings, shown, pairs),
+    price: { ...priceOf(settings, shown, pairs), ...(upgrades.length > 0 && { upgrades }) },
     overload: judgeOverload(before, after),
   };
 }

@@ -18,7 +18,6 @@ import type { Settings } from '../changed-variant.ts';
 import { CACHE_SHARE } from './catalogue.ts';
 import { changeOf } from './judge.ts';
 import { losesMore } from './losses.ts';
-import { upgradedBy } from './upgrades.ts';
 
 /** The runs of one seed without a change and with it. */
 export interface Pair {
@@ -61,9 +60,7 @@ export function priceOf(settings: Settings, shown: readonly Pair[], all: readonl
   );
   const stalls = moreStalls(shown);
   const showsWaits = stalls.length > 0 || figures.some(({ figure }) => isLatency(figure));
-  const upgrades = upgradedBy(settings);
   return {
-    ...(upgrades.length > 0 && { upgrades }),
     machines: { data: added('data'), gateway: added('gateway'), metadata: added('metadata') },
     cacheShare: 'cluster.data.cacheBytes' in settings ? CACHE_SHARE : 0,
     figures: [...lossesOfLoads(shown), ...figures, ...stalls, ...(showsWaits ? [] : moreSlowRequests(shown))],

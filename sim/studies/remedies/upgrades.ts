@@ -3,7 +3,8 @@ import { machineOf } from '../../experiment/cluster/machines.ts';
 import { usualLinkGbps } from '../../experiment/demand/limiting-defaults.ts';
 import type { ClusterSpec } from '../../experiment/schema/scenario-schema.ts';
 import { GROUPS, type Pool, RESOURCES, ROLES, settingOf } from '../../notices/resources.ts';
-import { formatBytes } from '../../units.ts';
+import { meanOf } from '../../simulator/queueing/sampler.ts';
+import { parseBitRate } from '../../units.ts';
 import type { Settings } from '../changed-variant.ts';
 
 /** A full resource does not show by how much it falls short. */
@@ -19,24 +20,37 @@ export function upgradesOf(pools: readonly Pool[], cluster: ClusterSpec): Upgrad
   return FACTORS.flatMap((factor) => pools.flatMap((pool) => upgradeOf(pool, cluster, factor) ?? []));
 }
 
-/** The kinds of resource that these settings upgrade. */
-export function upgradedBy(settings: Settings): Pool['resource'][] {
-  return RESOURCES.filter((resource) => ROLES.some((role) => settingOf({ resource, role }) in settings));
+/** The hardware that these settings upgrade, and by what factor. */
+export function upgradedBy(settings: Settings, cluster: ClusterSpec) {
+  return RESOURCES.flatMap((resource) => {
+    const pool = ROLES.map((role) => ({ resource, role })).find((each) => settingOf(each) in settings);
+    if (pool === undefined) return [];
+    const value = settings[settingOf(pool)];
+    return { resource, factor: (parseBitRate(String(value)) ?? Number(value)) / sizeOf(pool, cluster) };
+  });
 }
 
 function upgradeOf(pool: Pool, cluster: ClusterSpec, factor: number): Upgrade | undefined {
   const { resource, role } = pool;
-  const upgrade = (words: string, value: number | string) => ({ words, settings: { [settingOf(pool)]: value } });
-  if (resource === 'link' || resource === 'uplink') {
-    const { bandwidthPerS, rackUplinkPerS = 0 } = cluster.network;
-    const speed = usualLinkGbps(factor * (resource === 'link' ? bandwidthPerS : rackUplinkPerS));
-    return upgrade(`${resource}s of ${speed} Gbit/s`, `${speed}Gbps`);
+  const size = factor * sizeOf(pool, cluster);
+  const path = settingOf(pool);
+  if (role === null || resource === 'link') {
+    const speed = usualLinkGbps(size);
+    return { words: `${resource}s of ${speed} Gbit/s`, settings: { [path]: `${speed}Gbps` } };
   }
-  if (role === null) return undefined;
-  const { cpu, disk } = machineOf(role, cluster[GROUPS[role]]);
-  const owner = `for each ${ROLE_NOUNS[role]}`;
-  if (resource === 'cpu') return upgrade(`${factor * cpu.cores} cores ${owner}`, factor * cpu.cores);
-  const bytesPerS = factor * disk.bandwidthBytesPerS;
+  if (resource === 'cpu') return { words: `${size} cores for each ${ROLE_NOUNS[role]}`, settings: { [path]: size } };
   // The catalogue adds disks for data by adding nodes.
-  return role === 'data' ? undefined : upgrade(`a disk of ${formatBytes(bytesPerS)}/s ${owner}`, bytesPerS);
+  if (role !== 'metadata') return undefined;
+  const syncMs = meanOf(machineOf(role, cluster.metadata).disk.syncMs) / factor;
+  return {
+    words: `disks ${factor} times as fast for metadata`,
+    settings: { [path]: size, 'cluster.metadata.disk.sync': syncMs },
+  };
+}
+
+/** The present value of a pool's setting. */
+function sizeOf({ resource, role }: Pool, cluster: ClusterSpec): number {
+  const { bandwidthPerS, rackUplinkPerS = Infinity } = cluster.network;
+  const { cpu, disk } = machineOf(role ?? 'data', cluster[GROUPS[role ?? 'data']]);
+  return { cpu: cpu.cores, disk: disk.bandwidthBytesPerS, link: bandwidthPerS, uplink: rackUplinkPerS }[resource];
 }

@@ -5,7 +5,9 @@ import {
   type Footage,
   type HarmCause,
   type HarmSpan,
+  isQuestion,
   MIN_FULL_BUSY,
+  MIN_HARMFUL_BUSY,
   markedSpans,
   meanBusy,
   type ResourceRecord,
@@ -20,6 +22,10 @@ import { spanOfEpisodes } from './groups.ts';
 
 export interface BusyResources extends Owned {
   readonly busyShare: number;
+  /** One sync serves all waiting writes, so such disks have room for more however busy they are. */
+  readonly isMostlySyncing: boolean;
+  /** Whether a fault has limited these links, so that faster ones would not help. */
+  readonly isThrottled: boolean;
 }
 
 /** The resources of one pool that were full after warm-up, with their mean utilisation while they were. */
@@ -63,14 +69,14 @@ export function findBottlenecks(record: Footage): Bottleneck[] {
     if (first === undefined) return [];
     const periods = markedSpans(first.marks.map((_, i) => Number(full.some(({ marks }) => marks[i])))).map(timeOf);
     return {
-      ...ownersOf(first.resource, full),
+      ...ownersOf(first.resource, full, record),
       busyShare: mean(full.flatMap(({ resource, marks }) => resource.utilisation.filter((_, i) => marks[i]))),
       span: spanOfEpisodes(periods, scenario.durationMs),
       periods,
       fullMs: mean(full.map(({ score }) => score)) * buckets.widthMs,
     };
   });
-  return found.sort((a, b) => b.fullMs * b.busyShare - a.fullMs * a.busyShare);
+  return withoutSyncing(found).sort((a, b) => b.fullMs * b.busyShare - a.fullMs * a.busyShare);
 }
 
 /** The bottlenecks that harmed requests, or lasted. */
@@ -87,18 +93,23 @@ export function findBusiest(record: Footage, span?: HarmSpan): BusyResources | u
   const found = poolsOf(record).flatMap((pool) => {
     const scored = pool.map((resource) => ({ resource, score: meanBusy(resource, buckets) }));
     const busy = worstOwners(scored, MIN_SHARE_OF_WORST.busy);
-    return busy[0] ? { ...ownersOf(busy[0].resource, busy), busyShare: mean(busy.map(({ score }) => score)) } : [];
+    return busy[0]
+      ? { ...ownersOf(busy[0].resource, busy, record), busyShare: mean(busy.map(({ score }) => score)) }
+      : [];
   });
-  return found.sort((a, b) => b.busyShare - a.busyShare)[0];
+  return withoutSyncing(found).sort((a, b) => b.busyShare - a.busyShare)[0];
 }
 
 /** Whether a bottleneck limits a run even if no request is known to have suffered, as in a closed loop. */
-export function isLasting({ busyShare, fullMs }: Bottleneck, record: Footage): boolean {
-  return busyShare > SATURATED_BUSY && fullMs >= 1.5 * windowMs(record);
+export function isLasting({ busyShare, fullMs, isMostlySyncing }: Bottleneck, record: Footage): boolean {
+  return !isMostlySyncing && busyShare > SATURATED_BUSY && fullMs >= 1.5 * windowMs(record);
 }
 
 /** Whether the requests of a symptom had to pass a bottleneck while it was full. */
 export function explainsSymptom(bottleneck: Bottleneck, symptom: HarmCause, record: Footage): boolean {
+  // A fault is the likelier reason, unless the resource had no room at all.
+  const hasRoom = bottleneck.isMostlySyncing || bottleneck.busyShare <= SATURATED_BUSY;
+  if (hasRoom && faultsDuring(symptom, record).length > 0) return false;
   return isFullDuring(bottleneck, symptom) && isOnTheWay(bottleneck, symptom, record);
 }
 
@@ -108,13 +119,14 @@ export function isOnTheWay(busy: BusyResources, symptom: HarmCause, record: Foot
   // Data nodes whose heartbeats metadata cannot answer go out of service.
   if (busy.role === 'metadata') return symptom.role === 'metadata' || symptom.how === 'no-replica';
   if (symptom.role === 'metadata' && (busy.role === 'gateway' || busy.role === 'data')) return false;
-  const isMostlyAt = (ids: readonly string[]) =>
-    2 * sum(symptom.nodes.map(({ id, count }) => (ids.includes(id) ? count : 0))) >= symptom.requests;
-  const struck = record.faults.flatMap(({ targets, startMs, endMs }) =>
-    startMs <= symptom.toMs && (endMs ?? Infinity) >= symptom.fromMs ? targets : [],
-  );
-  if (isMostlyAt(struck.filter((id) => !busy.nodes.includes(id)))) return false;
-  if (busy.role !== 'data' || 2 * busy.names.length >= busy.owners || isMostlyAt(busy.nodes)) return true;
+  const shareAt = (ids: readonly string[]) =>
+    sum(symptom.nodes.map(({ id, count }) => (ids.includes(id) ? count : 0))) / symptom.requests;
+  const peers = record.nodes.flatMap(({ id, role }) => (role === symptom.role ? id : []));
+  const targets = new Set(faultsDuring(symptom, record).flatMap((fault) => fault.targets));
+  const struck = peers.filter((id) => targets.has(id) && !busy.nodes.includes(id));
+  // Harm that gathers at the targets of a fault, far beyond their share of the nodes, is that fault's.
+  if (2 * shareAt(struck) > 1 + struck.length / peers.length) return false;
+  if (busy.role !== 'data' || 2 * busy.names.length >= busy.owners || 2 * shareAt(busy.nodes) >= 1) return true;
   // A symptom lists only its first few nodes.
   const first = symptom.nodes.slice(0, busy.nodes.length);
   return first.length > 1 && first.every(({ id }) => busy.nodes.includes(id));
@@ -123,6 +135,16 @@ export function isOnTheWay(busy: BusyResources, symptom: HarmCause, record: Foot
 export function bucketsOf({ buckets, scenario }: Footage, span?: HarmSpan): BucketSpan {
   const { fromMs = scenario.warmupMs, toMs = scenario.durationMs } = span ?? {};
   return { from: Math.ceil(fromMs / buckets.widthMs), to: Math.min(buckets.count, Math.ceil(toMs / buckets.widthMs)) };
+}
+
+/** Disks that are busy with syncs count only if nothing else is busy. */
+function withoutSyncing<Each extends BusyResources>(all: Each[]): Each[] {
+  const others = all.filter(({ isMostlySyncing }) => !isMostlySyncing);
+  return others.some(({ busyShare }) => busyShare >= MIN_HARMFUL_BUSY) ? others : all;
+}
+
+function faultsDuring({ fromMs, toMs }: HarmSpan, { faults }: Footage) {
+  return faults.filter((fault) => !isQuestion(fault) && fault.startMs <= toMs && (fault.endMs ?? Infinity) >= fromMs);
 }
 
 function windowMs({ scenario: { durationMs, warmupMs } }: Footage): number {
@@ -169,12 +191,16 @@ function worstOwners<Each extends Scored>(all: readonly Each[], minShare: number
   return [...groupBy(near, ({ resource }) => resource.nodes[0]).values()].flatMap(([worse]) => worse ?? []);
 }
 
-function ownersOf({ resource, role, owners }: ResourceRecord, chosen: readonly Scored[]): Owned {
+function ownersOf({ resource, role, owners }: ResourceRecord, chosen: readonly Scored[], { faults }: Footage) {
+  const nodes = chosen.flatMap((each) => each.resource.nodes);
+  const throttled = faults.flatMap(({ kind, targets }) => (kind === 'bandwidth-limit' ? targets : []));
   return {
     resource,
     role,
     owners,
     names: chosen.map((each) => each.resource.owner),
-    nodes: chosen.flatMap((each) => each.resource.nodes),
+    nodes,
+    isMostlySyncing: chosen.every((each) => each.resource.isMostlySyncing),
+    isThrottled: resource === 'link' && nodes.every((id) => throttled.includes(id)),
   };
 }

@@ -67,7 +67,7 @@ export function isOfRequests({ kind }: HotspotCause): boolean {
 }
 
 /** An episode without an id is that of all data nodes. */
-type Episode = Pick<Hotspot, 'startMs' | 'endMs'> & { readonly id?: string };
+export type Episode = Pick<Hotspot, 'startMs' | 'endMs'> & { readonly id?: string };
 
 /** Harm or heat that pauses for this share of its span came in separate spells. */
 export const MIN_PAUSE_SHARE = 0.25;

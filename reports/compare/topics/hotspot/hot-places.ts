@@ -5,14 +5,13 @@ import {
   type HarmSpan,
   isAbout,
   isTail,
-  MIN_FULL_BUSY,
   type Overload,
   type RunRecord,
   scopeOf,
 } from '../../../../sim/record/schema.ts';
 import type { Scope } from '../../statistics/harm/slow-limits.ts';
 import { type Bottleneck, explainsSymptom, findNotableBottlenecks } from './bottlenecks.ts';
-import { groupHotspots, type HotspotGroup, isHotDuring, spanOfEpisodes } from './groups.ts';
+import { type Episode, groupHotspots, type HotspotGroup, isHotDuring, spanOfEpisodes } from './groups.ts';
 import { patternExplainsCause } from './hot-nodes.ts';
 
 /** The hotspots of one cause, an overload of all data nodes, or other full resources. */
@@ -44,14 +43,15 @@ export function findHotPlaces(record: RunRecord): HotPlace[] {
     })),
   ].map((place) => ({ ...place, harmed: 0 }));
   const measured = places.filter(({ endsInWarmUp }) => !endsInWarmUp);
-  const full = findNotableBottlenecks(record)
+  const bottlenecks = findNotableBottlenecks(record);
+  const full = bottlenecks
     .filter((bottleneck) => !measured.some((place) => covers(place, bottleneck)))
     .map((bottleneck) => ({ ...bottleneck, bottleneck, cause: undefined, ended: '', endsInWarmUp: false, harmed: 0 }));
   for (const symptom of distinctHarm(record).flatMap(({ causes }) => causes)) {
     if (symptom.how === 'no-space') continue;
     const onTheWay = full.find(({ bottleneck }) => explainsSymptom(bottleneck, symptom, record));
     const rivals = measured.filter(
-      ({ busyShare }) => symptom.role === 'data' && (!onTheWay || (busyShare ?? 0) >= MIN_FULL_BUSY),
+      (place) => symptom.role === 'data' && (!onTheWay || bottlenecks.some((each) => covers(place, each))),
     );
     const charge = (node: string | null, count: number, span: HarmSpan) => {
       const place = rivals.find(({ episodes }) => isHotDuring(episodes, node, span)) ?? onTheWay;
@@ -65,9 +65,12 @@ export function findHotPlaces(record: RunRecord): HotPlace[] {
 }
 
 /** Whether a hotspot or an overload already stands for these resources. */
-function covers({ overload, resource, names }: HotPlace, bottleneck: Bottleneck): boolean {
+function covers(
+  { overload, resource, episodes }: HotPlace & { episodes: readonly Episode[] },
+  bottleneck: Bottleneck,
+): boolean {
   if (overload !== undefined) return isDataHardware(bottleneck);
-  return resource === bottleneck.resource && bottleneck.names.some((name) => names.includes(name));
+  return resource === bottleneck.resource && episodes.some(({ id = '' }) => bottleneck.nodes.includes(id));
 }
 
 /** A node only samples the ends of a hot range. The key map has those that the answer gives. */

@@ -7,7 +7,7 @@ import {
   type TriedChange,
 } from '../../../../sim/record/schema.ts';
 import { defineFindings, nameTrial, type Trial } from '../../../answer/findings.ts';
-import { counted, formatList, formatPercent, formatValue, inSentence } from '../../../answer/format.ts';
+import { counted, formatList, formatNumber, formatPercent, formatValue, inSentence } from '../../../answer/format.ts';
 import { named, pasteable } from '../../../answer/lines.ts';
 import { ROLE_NOUNS } from '../../../answer/wording/resources.ts';
 
@@ -86,7 +86,11 @@ export function describePrice({ price, overload }: Remedy, terms: Terms, maxFigu
   const parts = [
     ...(overload.isWorse ? [`${traffic}, ${describeFigure({ figure: 'availability', ...overload }, terms)}`] : []),
     ...machines.map((role) => counted(price.machines[role], `more ${ROLE_NOUNS[role]}`)),
-    ...(price.upgrades ?? []).map((resource) => (resource === 'cpu' ? 'more cores' : `faster ${resource}s`)),
+    ...(price.upgrades ?? []).map(({ resource, factor }) =>
+      resource === 'cpu'
+        ? `${formatNumber(factor)} times as many cores`
+        : `${resource}s ${formatNumber(factor)} times as fast`,
+    ),
     ...(price.cacheShare > 0 ? [`memory for ${formatPercent(price.cacheShare)} of the data`] : []),
     ...price.figures.slice(0, maxFigures).map((change) => describeFigure(change, terms)),
   ];
