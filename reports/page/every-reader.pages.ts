@@ -44,19 +44,23 @@ describe.skipIf(!HAS_CHROMIUM)(
     });
 
     describe.each(Object.entries(SIZES))('of %s', (name, options) => {
+      const tags = options.calm ? [] : 'full';
       let path = '';
+      let bytes = 0;
       beforeAll(async () => {
-        const report = await writeReport(syntheticComparison(options), join(folder, name, 'report.html'));
-        path = report.path;
+        ({ path, bytes } = await writeReport(syntheticComparison(options), join(folder, name, 'report.html')));
+      });
+
+      it('gets a small file', () => {
         // Twelve variants are more than any shipped scenario has.
-        expect(report.bytes).toBeLessThan(options.variants === twelve ? 1_250_000 : 1_000_000);
+        expect(bytes).toBeLessThan(options.variants === twelve ? 1_250_000 : 1_000_000);
       });
 
       it.each([
         { width: 360, dark: false },
         { width: 1400, dark: true },
         { width: 3840, dark: false },
-      ])('finds it whole and accessible at $width px (dark: $dark)', async (reader) => {
+      ])('finds it whole and accessible at $width px (dark: $dark)', { tags }, async (reader) => {
         const { page, complaints } = await open(browser, path, reader);
         if (reader.width >= 1400) {
           const bottomOf = (part: string) =>
@@ -75,7 +79,7 @@ describe.skipIf(!HAS_CHROMIUM)(
         await page.context().close();
       });
 
-      it('prints it', async () => {
+      it('prints it', { tags }, async () => {
         const { page } = await open(browser, path, { dark: true });
         const pdf = await page.pdf({ format: 'A4', printBackground: true });
         // Print is black on white, whatever the theme on the screen.

@@ -28,7 +28,7 @@ const install = async (side: string) =>
   write('mine.mjs', await readFile(join(BUGS, `balancer-cancelled.${side}.mjs`), 'utf8'));
 const evenkeel = (words: string) => shell(`cd '${root}' && node '${join(HOME, 'sim/cli/start.mjs')}' ${words} --quiet`);
 
-it('fails a change that loses a trait, until it is accepted', async () => {
+it('fails a change that loses a trait, until it is accepted', { tags: 'full' }, async () => {
   await write('scenarios/gate/small.yaml', SCENARIO);
   await install('healthy');
   expect((await evenkeel('gate accept --reason first')).code).toBe(0);

@@ -24,8 +24,7 @@ const WORSE = BALANCER.replace('Math.min(', 'Math.max(');
 
 /** Installs evenkeel in a new project, and runs `init`. */
 async function newProject(type: 'commonjs' | 'module', address: string) {
-  const root = join(scratch, `${type} project`);
-  mkdirSync(root);
+  const root = mkdtempSync(join(scratch, `${type} project `));
   const write = (file: string, text: string) => writeFileSync(join(root, file), text);
   const run = async (line: string, code = 0) => {
     const ended = await shell(`cd '${root}' && ${line}`);
@@ -96,7 +95,9 @@ async function packedFile(): Promise<string> {
   return packed;
 }
 
-it.concurrent("writes pages and judges another revision under Yarn's Plug'n'Play", async ({ skip }) => {
+it.concurrent("writes pages and judges another revision under Yarn's Plug'n'Play", { tags: 'full' }, async ({
+  skip,
+}) => {
   skip(process.env['EVENKEEL_NIGHTLY'] !== 'true', 'Yarn downloads every package again; set EVENKEEL_NIGHTLY=true');
   const root = join(scratch, 'yarn project');
   mkdirSync(root);
@@ -116,7 +117,11 @@ it.concurrent("writes pages and judges another revision under Yarn's Plug'n'Play
   expect(code, stdout + stderr).toBe(0);
 });
 
-it.concurrent('works from a packed file, in a CommonJS project', async () => {
+it.concurrent('installs with all that it imports', async () => {
+  await expectImportsToWork(await newProject('module', await packedFile()));
+});
+
+it.concurrent('works from a packed file, in a CommonJS project', { tags: 'full' }, async () => {
   const file = await packedFile();
   expect(gunzipSync(readFileSync(file)).length).toBeLessThan(20_000_000);
   const paths = (await shell(`tar tzf '${file}'`)).stdout.split('\n');
@@ -147,7 +152,7 @@ it.concurrent('works from a packed file, in a CommonJS project', async () => {
   await run(`${EVENKEEL} run my-layout my-moves --variants mine --jobs 1`);
 });
 
-it.concurrent('works from a git address, in a module project', async () => {
+it.concurrent('works from a git address, in a module project', { tags: 'full' }, async () => {
   const project = await newProject('module', `git+file://${HOME}`);
   const { root, run, write } = project;
   await expectImportsToWork(project);

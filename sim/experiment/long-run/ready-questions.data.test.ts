@@ -1,3 +1,4 @@
+// @module-tag full
 import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { sharedData } from '../../testdata/shared-data.ts';

@@ -1,3 +1,4 @@
+// @module-tag full
 import { describe, expect, it } from 'vitest';
 import { supermarketPrediction } from '../../testdata/supermarket.ts';
 import { expectTheory } from '../../testdata/theory.ts';

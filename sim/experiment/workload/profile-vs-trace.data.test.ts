@@ -1,3 +1,4 @@
+// @module-tag full
 import { mean } from 'simple-statistics';
 import { expect, it } from 'vitest';
 import { needsShared } from '../../testdata/shared-data.ts';

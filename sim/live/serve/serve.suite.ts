@@ -99,7 +99,9 @@ describe.concurrent('evenkeel serve', () => {
     expect(second.pids().filter(isRunning)).toEqual([]);
   });
 
-  it('reads and rebuilds every object of 2+2 as its data folders are deleted two by two', async (context) => {
+  it('reads and rebuilds every object of 2+2 as its data folders are deleted two by two', {
+    tags: 'full',
+  }, async (context) => {
     const project = new Project(context, { metadata: nodes(1), dataNodes: nodes(4), code: '2+2', partitions: 1 });
     const bodies = ['x', bodyOf(1), Array.from({ length: 400_001 }, (_, i) => i).join()];
     let serving = project.serve();
@@ -120,7 +122,7 @@ describe.concurrent('evenkeel serve', () => {
     }
   });
 
-  it('has nothing to repair after a clean stop right behind a write', async (context) => {
+  it('has nothing to repair after a clean stop right behind a write', { tags: 'full' }, async (context) => {
     const project = new Project(context, { metadata: nodes(1), dataNodes: nodes(3) });
     const first = project.serve();
     await first.prints(/ready; S3/);
@@ -146,7 +148,9 @@ describe.concurrent('evenkeel serve', () => {
     await project.answers(200, 'PUT', '/second', body);
   });
 
-  it('reads, deletes and restarts on a full file system, and then takes puts again', async (context) => {
+  it('reads, deletes and restarts on a full file system, and then takes puts again', {
+    tags: 'full',
+  }, async (context) => {
     const settings = { metadata: { garbageGraceMs: 500 } };
     const project = new Project(context, { metadata: nodes(3), dataNodes: nodes(2), settings });
     const sizeBytes = 8_000_000;
@@ -177,7 +181,9 @@ describe.concurrent('evenkeel serve', () => {
     expect(first.output + second.output).not.toMatch(/failed: |ended with/);
   });
 
-  it('halts on older metadata until the loss is accepted, and is restored from a whole backup', async (context) => {
+  it('halts on older metadata until the loss is accepted, and is restored from a whole backup', {
+    tags: 'full',
+  }, async (context) => {
     const project = new Project(context, { metadata: nodes(1), dataNodes: nodes(1) });
     const restore = (backup: string, part: string) => {
       rmSync(join(project.data, part), { recursive: true });
@@ -205,7 +211,9 @@ describe.concurrent('evenkeel serve', () => {
     expect(await project.answers(200, 'GET', '/new')).toBe('new');
   });
 
-  it('answers 503, never 404, from the start of three older members until they halt', async (context) => {
+  it('answers 503, never 404, from the start of three older members until they halt', {
+    tags: 'full',
+  }, async (context) => {
     const project = new Project(context, { metadata: nodes(3), dataNodes: nodes(1) });
     for (const stage of ['old', 'new']) {
       const serving = await project.ready();
@@ -235,7 +243,9 @@ describe.concurrent('evenkeel serve', () => {
     expect([...statuses]).toEqual([503]);
   });
 
-  it('goes on from the last of three metadata folders, and then survives the loss of that one', async (context) => {
+  it('goes on from the last of three metadata folders, and then survives the loss of that one', {
+    tags: 'full',
+  }, async (context) => {
     const project = new Project(context, { metadata: nodes(3), dataNodes: nodes(1) });
     const first = await project.ready();
     await project.answers(200, 'PUT', '');
@@ -266,7 +276,9 @@ describe.concurrent('evenkeel serve', () => {
     for (const key of ['kept', 'later']) expect(await project.answers(200, 'GET', `/${key}`)).toBe(key);
   });
 
-  it('shows its state to those with its secret, and is replayed from its status and its log', async (context) => {
+  it('shows its state to those with its secret, and is replayed from its status and its log', {
+    tags: 'full',
+  }, async (context) => {
     const [metrics] = nodes(1);
     const project = new Project(context, { metadata: nodes(1), dataNodes: nodes(2), secretFile: 'secret', metrics });
     writeFileSync(join(project.folder, 'secret'), 's'.repeat(32));
@@ -328,7 +340,9 @@ describe.concurrent('evenkeel serve', () => {
     expect(serving.pids('data-1').filter(isRunning)).toHaveLength(1);
   });
 
-  it('carries an edit over TLS to nodes that another supervisor runs, and drains a node', async (context) => {
+  it('carries an edit over TLS to nodes that another supervisor runs, and drains a node', {
+    tags: 'full',
+  }, async (context) => {
     const [one, two] = nodes(2);
     const project = new Project(context, {
       metadata: nodes(1),

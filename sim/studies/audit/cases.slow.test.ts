@@ -48,7 +48,7 @@ it('counts the last answers in the worst p99', async () => {
   expect(values('worstP99Ms')[0]).toBeGreaterThan(values('allP99Ms')[0] as number);
 });
 
-it('does not recommend the variant that never repairs, and tells of crowded zones', async () => {
+it('does not recommend the variant that never repairs, and tells of crowded zones', { tags: 'full' }, async () => {
   const { all, answer, sentences, records } = await compared('no-repair-wins');
   expect(all('bytesMoved').at(-1)).toMatchObject({ value: 0, atLeast: true });
   expect(answer.best).toEqual(['repairs']);
@@ -144,7 +144,7 @@ it('times several changes from the first to the end, and exports them', async ()
   expect(rows('course').at(-1)).toEqual([records[1]?.longRun?.endMs, 0, 0]);
 });
 
-it('has no full availability beside data that is lost or out of reach', async () => {
+it('has no full availability beside data that is lost or out of reach', { tags: 'full' }, async () => {
   const { all, values } = await compared('lost-yet-available');
   expect(values('availability').map((share) => share < 1)).toEqual([true, false, true]);
   const [close, , back] = all('unavailableSeconds');

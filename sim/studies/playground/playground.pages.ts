@@ -52,7 +52,7 @@ describe.skipIf(!HAS_CHROMIUM)('the playground', () => {
         'traffic.phases=[{"kind":"diurnal","period":"2s"}]',
       ),
     ],
-  ])("computes Node's fingerprints of %s, and stores none", async (...words) => {
+  ])("computes Node's fingerprints of %s, and stores none", { tags: 'full' }, async (...words) => {
     const { page, complaints, playground, report, inNode } = await opened(words);
     expect(await fingerprintsOn(page)).toEqual(inNode);
     expect(complaints).toEqual([]);
@@ -64,7 +64,7 @@ describe.skipIf(!HAS_CHROMIUM)('the playground', () => {
     expect((await readFile(report, 'utf8')).includes('href="playground.html"')).toBe(true);
   });
 
-  it('runs custom parts, and copies a scenario whose command repeats the edited runs', async () => {
+  it('runs custom parts, and copies a scenario whose command repeats the edited runs', { tags: 'full' }, async () => {
     const { page, complaints, inNode } = await opened([OWN_PARTS], { width: 400, dark: true });
     expect(await fingerprintsOn(page)).toEqual(inNode);
     expect(await page.innerText('h1')).toBe('Does </script><b>text</b> stay text?');
@@ -128,7 +128,9 @@ describe.skipIf(!HAS_CHROMIUM)('the playground', () => {
     expect(complaints).toEqual([]);
   });
 
-  it('stops a trial that hangs, says why one fails, and marks the picture as outdated meanwhile', async () => {
+  it('stops a trial that hangs, says why one fails, and marks the picture as outdated meanwhile', {
+    tags: 'full',
+  }, async () => {
     const file = join(out, 'fragile.mjs');
     const pick = "pick([first]) { if (++picks > 2000) { while (hangs); throw new Error('too many'); } return first; }";
     const create = `create() { let picks = Math.log(1); return { update() {}, onDone() {}, ${pick} }; }`;

@@ -49,7 +49,7 @@ describe('run as a debugger', () => {
     expect(replayed.stderr.match(/PLAN/g)).toHaveLength(1);
   });
 
-  it("prints the screen of the authors' page, and saves tests that vitest passes", async () => {
+  it("prints the screen of the authors' page, and saves tests that vitest passes", { tags: 'full' }, async () => {
     const save = (file: string, ...more: string[]) =>
       evenkeel('run', GROW, '--at', '12s', '--save-test', join(folder, file), ...more);
     const { stdout } = await save('plan.test.ts');
