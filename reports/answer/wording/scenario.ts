@@ -22,11 +22,12 @@ export const SCENARIO_WORDING: Wording<ScenarioFacts> = {
     const isPeak = pools.some(({ mean, peak }) => peak > MIN_PEAK_TO_MEAN * mean);
     const traffic =
       rate === undefined ? 'the traffic needs' : `${formatNumber(Number(rate.toPrecision(3)))} requests/s need`;
+    const limit = pools.some(({ peak }) => peak > 1) ? 'limit' : 'may limit';
     const needs = pools.map((pool) => `${formatRoughPercent(isPeak ? pool.peak : pool.mean)} of ${namePool(pool)}`);
     return (
-      `defaults limit this run (${formatList(describeDefaultsOf(pools, defaults))}): ` +
+      `defaults ${limit} this run (${formatList(describeDefaultsOf(pools, defaults))}): ` +
       `${traffic} ${formatList(needs)}${isPeak ? ' in its busiest second' : ''}; ` +
-      `use ${set.map((each) => `--set ${each}`).join(' ')}`
+      `for ample headroom, use ${set.map((each) => `--set ${each}`).join(' ')}`
     );
   },
   overload: (facts) =>

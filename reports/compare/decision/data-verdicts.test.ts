@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { mapValues } from '../../../sim/collections.ts';
+import { mapValues, recordOf } from '../../../sim/collections.ts';
 import type { RunRecord } from '../../../sim/record/schema.ts';
 import { comparing } from '../../testdata/comparing.ts';
 import { incident, type Suffering } from '../../testdata/incidents.ts';
 import { answerComparison } from '../answer.ts';
 import { mainOperationOf } from '../statistics/main-operation.ts';
 import { figureDifference } from '../statistics/paired.ts';
+import { decide } from './decide.ts';
 
 type Input = ReturnType<typeof comparing>;
 
@@ -37,6 +38,9 @@ describe('placements under a change of members', () => {
     ['a far better spread may move more', { a: [1.05, 2.5], b: [2, 1] }, ['a']],
     ['the minimum is never too much', { a: [1.1, 1.4], b: [1.25, 0.7] }, ['a']],
     ['a rival that does half of the job rules nobody out', { a: [1.1, 5], b: [1.3, 0.5] }, ['a']],
+    ['a rival gains nothing by doing less', { a: [1.02, 2.2], b: [1.4, 0.68] }, ['a']],
+    ['a third of the job does not win on cost', { a: [1.13, 6.7], b: [1.3, 1], c: [1.3, 0.3] }, ['b']],
+    ['a far worse spread does not win on cost', { a: [1.05, 9], b: [5, 1] }, ['a']],
     ['evenness decides among the others', { a: [1.05, 9], b: [1.8, 1], c: [1.2, 1] }, ['c']],
     ['a far less even rival shares no win', { a: [1.05, 9], b: [[1.2, 3, 1.1, 2, 1.5], 1], c: [1.2, 1] }, ['c']],
   ])('%s', (_, placed, best) => {
@@ -45,6 +49,15 @@ describe('placements under a change of members', () => {
 
   it.each([['ownedPeakToMean'], ['ownedPeakToMean', 'bytesMoved']])('obey answeredBy: %s', (...answeredBy) => {
     expect(judge({ a: [1.13, 6.7], b: [1.29, 1] }, { answeredBy }).best).toEqual(['a']);
+  });
+
+  it('are judged alike in a ranking and a sweep', () => {
+    const three: Placed = { a: [1.13, 6.7], b: [1.29, 1], c: [1.5, 1.1] };
+    expect(judge(three, { own: ['a'] }).headline).toMatch(/^a is 3rd of 3/);
+    const more = recordOf([...'defghijklmn'], (): Placed[string] => [1.6, 1]);
+    expect(judge({ ...three, ...more }).best).toEqual(['b']);
+    const { card } = judge({ a: [1.13, 6.7], b: [1.29, 1] });
+    expect(decide({ ...card, isSweep: true })).toMatchObject({ best: ['b'], against: 'a' });
   });
 
   it('differ clearly in moves that are far apart and the same on every seed', () => {
@@ -106,7 +119,7 @@ describe('the default latency', () => {
   it.each([
     [700, 300, 'get'],
     [482, 518, 'get'],
-    [470, 530, 'put'],
+    [460, 540, 'put'],
     [0, 20, 'put'],
     [0, 0, 'get'],
   ])('for %i gets and %i puts is that of %s', (gets, puts, op) => {
@@ -144,6 +157,13 @@ describe('lost data', () => {
 });
 
 describe('space', () => {
+  it('is the price of a leader that is no winner, too', () => {
+    const { best, line } = answerOf(
+      comparing({ getP99Ms: { a: [9], b: [10] }, storageOverhead: { a: [3], b: [1.5] } }),
+    );
+    expect([best, line('price')]).toEqual([[], expect.stringMatching(/2 × the space$/)]);
+  });
+
   it('is shown and priced for copies too, and chooses nothing', () => {
     const judge = (ms: number) =>
       answerOf(comparing({ getP99Ms: { r2: around(10), r3: around(ms) } }), ({ scenario, variant }) => ({

@@ -1,7 +1,8 @@
 import type { Gap } from '../statistics/harm/gaps.ts';
 import { beatsSignificantly, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
 import { behindInHarm, behindInLaterFigures, comesBeforeHarm, isStepOfHarm, moreHarmful } from './by-harm.ts';
-import { gapsUnderStress, variantsFastByFailing, variantsSentMore, wastefulMoves } from './flattered.ts';
+import { gapsUnderStress, variantsFastByFailing, variantsSentMore } from './flattered.ts';
+import { unfinishedJobs, wastefulMoves } from './movement.ts';
 import { asksForBaselineRank } from './standings.ts';
 import { leadersInFigure } from './ties.ts';
 
@@ -19,6 +20,7 @@ export interface Exclusion {
     | 'calm-time'
     | 'fast-by-failing'
     | 'sent-more'
+    | 'moved-too-little'
     | 'harm'
     | 'no-sample'
     | 'behind';
@@ -60,6 +62,13 @@ export function barredFor(reason: Exclusion['reason'], { barred }: Pick<Ruling, 
   return barred.flatMap((each) => (each.reason === reason ? each.variant : []));
 }
 
+/** The significant wins of the leaders over variants that move far more data. */
+export function winsByMovingLess({ barred, leaders }: Ruling) {
+  return barred.flatMap(({ variant: worse, reason, figure, rival: better, isClear }) =>
+    reason === 'behind' && isClear && figure && better && leaders.includes(better) ? { figure, better, worse } : [],
+  );
+}
+
 /** If no variant is fit, a plain comparison still says which came nearest. */
 function failingRequirements(card: Scorecard): Exclusion[] {
   const { fit, contenders, yardsticks } = card.fitness;
@@ -78,6 +87,14 @@ function findBars(row: ScorecardRow, card: Scorecard): Exclusion[] {
   return [
     ...gapsUnderStress(card).map((gap): Exclusion => ({ ...ofHarm(gap), step: 'stress', reason: 'calm-time' })),
     ...wastefulMoves(row, card).map((loss): Exclusion => ({ ...loss, step: 'question', reason: 'behind' })),
+    ...unfinishedJobs(row, card).map(
+      (variant): Exclusion => ({
+        variant,
+        step: 'question',
+        reason: 'moved-too-little',
+        figure: 'bytesMovedOverLeast',
+      }),
+    ),
     ...variantsFastByFailing(row, card).map((variant): Exclusion => ({ variant, ...inRow, reason: 'fast-by-failing' })),
     ...variantsSentMore(row, card).map((variant): Exclusion => ({ variant, ...inRow, reason: 'sent-more' })),
     ...behindInHarm(row, card).map(ofHarm),

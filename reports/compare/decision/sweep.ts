@@ -1,7 +1,7 @@
 import { beatsSignificantly, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
 import { clearLeads } from './by-harm.ts';
 import { findDecidingRow, rankableHeadlineRows, separatesVariants, variesByVariant } from './deciding-figure.ts';
-import type { Ruling } from './rule-out.ts';
+import { type Ruling, winsByMovingLess } from './rule-out.ts';
 
 /** Which value of a swept setting to use. */
 interface SweepDecision {
@@ -22,7 +22,8 @@ export function decidingRowOfSweep(card: Scorecard): ScorecardRow | undefined {
   return (isTie ? undefined : asked.find(variesByVariant)) ?? findDecidingRow(card);
 }
 
-export function decideSweep({ candidates, leaders }: Ruling, row: ScorecardRow, card: Scorecard): SweepDecision {
+export function decideSweep(ruling: Ruling, row: ScorecardRow, card: Scorecard): SweepDecision {
+  const { candidates, leaders } = ruling;
   const { fit, unfit, isBeyondChance } = card.fitness;
   const order = rankVariants(row, fit);
   const [first] = leaders;
@@ -32,7 +33,8 @@ export function decideSweep({ candidates, leaders }: Ruling, row: ScorecardRow, 
     card.rows.some((each) => missed.includes(each.figure) && beatsSignificantly(each, first, variant)),
   );
   const harmsLess = clearLeads(leaders, card).length > 0;
-  const isSure = beatsFit || harmsLess || order.length < fit.length || isBeyondChance || surelyMisses;
+  const movesLess = winsByMovingLess(ruling).length > 0;
+  const isSure = beatsFit || movesLess || harmsLess || order.length < fit.length || isBeyondChance || surelyMisses;
   return {
     kind: isSure ? 'best' : 'unsure',
     figure: row.figure,

@@ -1,6 +1,6 @@
 import { tieMargin } from '../statistics/margins.ts';
 import { beatsSignificantly, cellOf, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
-import { wastefulMoves } from './flattered.ts';
+import { isClearlyWasteful, wastefulMoves } from './movement.ts';
 import { asksForBaselineRank } from './standings.ts';
 
 type Variants = readonly string[];
@@ -60,11 +60,12 @@ function baselineWithCloseRivals(candidates: Variants, row: ScorecardRow, { base
 }
 
 /** A large difference bars the baseline even if it may be chance, but only a clear one speaks for a rival. */
-function isBaselineClearlyOut(failing: Variants, row: ScorecardRow, { baseline, harm, fitness }: Scorecard): boolean {
+function isBaselineClearlyOut(failing: Variants, row: ScorecardRow, card: Scorecard): boolean {
+  const { baseline, harm, fitness } = card;
   const gaps = harm.gaps.filter(({ worse }) => worse === baseline);
   const failsMore = failing.includes(baseline) && !gaps.some(({ step, isClear }) => step === 'lost' && !isClear);
   const isBeaten = fitness.fit.some(
     (variant) => !failing.includes(variant) && beatsSignificantly(row, variant, baseline),
   );
-  return failsMore || isBeaten || gaps.some(({ isClear }) => isClear);
+  return failsMore || isBeaten || isClearlyWasteful(baseline, row, card) || gaps.some(({ isClear }) => isClear);
 }

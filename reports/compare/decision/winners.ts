@@ -1,7 +1,7 @@
 import { beatsSignificantly, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
 import { clearLeads, isStepOfHarm } from './by-harm.ts';
 import { rankableHeadlineRows } from './deciding-figure.ts';
-import { barredFor, type Ruling } from './rule-out.ts';
+import { barredFor, type Ruling, winsByMovingLess } from './rule-out.ts';
 import { findObjectiveSplit } from './split.ts';
 
 /** A claim that one variant is significantly better than another in a figure. */
@@ -48,12 +48,11 @@ export function hasSignificantFitnessSplit({ fitness: { isBeyondChance, fit, unf
   return isBeyondChance && fit.length > 0 && unfit.length > 0;
 }
 
-function winsOfLeaders({ candidates, leaders, barred }: Ruling, row: ScorecardRow, card: Scorecard): Claim[] {
+function winsOfLeaders(ruling: Ruling, row: ScorecardRow, card: Scorecard): Claim[] {
+  const { candidates, leaders } = ruling;
   const winsInHarm = (ahead: readonly string[]): Claim[] =>
     clearLeads(ahead, card).map(({ figure, better, worse }) => ({ figure, better, worse }));
-  const winsInCost = barred.flatMap(({ variant: worse, reason, figure, rival: better, isClear }) =>
-    reason === 'behind' && isClear && figure && better && leaders.includes(better) ? { figure, better, worse } : [],
-  );
+  const winsInCost = winsByMovingLess(ruling);
   if (isStepOfHarm(row, card)) return [...winsInCost, ...winsInHarm(candidates)];
   const wins = row.apart
     .filter(({ better }) => better === candidates[0])

@@ -56,7 +56,7 @@ describe('a missed objective', () => {
     expect(cause).toMatchObject({ role: 'data', how: 'slow', nodes: ['data-2'] });
     expect(cause?.span).toEqual({ fromMs: expect.closeTo(2_200, -3), toMs: expect.closeTo(4_800, -3) });
     expect(lead?.why?.[0]).toMatch(
-      /^the slow reads waited for data-2, which was \d+ % busy from [\d.]+ s to [\d.]+ s$/,
+      /^the slow reads waited for data-2, whose disk was \d+ % busy from [\d.]+ s to [\d.]+ s$/,
     );
   });
 

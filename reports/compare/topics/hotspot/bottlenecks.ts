@@ -89,9 +89,8 @@ export function findNotableBottlenecks(record: Footage): Bottleneck[] {
 
 /** The busiest resources in a span, or else after warm-up, however much room they have left. */
 export function findBusiest(record: Footage, span?: HarmSpan): BusyResources | undefined {
-  const buckets = bucketsOf(record, span);
   const found = poolsOf(record).flatMap((pool) => {
-    const scored = pool.map((resource) => ({ resource, score: meanBusy(resource, buckets) }));
+    const scored = pool.map((resource) => ({ resource, score: meanBusy(resource, bucketsOf(record, span)) }));
     const busy = worstOwners(scored, MIN_SHARE_OF_WORST.busy);
     return busy[0]
       ? { ...ownersOf(busy[0].resource, busy, record), busyShare: mean(busy.map(({ score }) => score)) }

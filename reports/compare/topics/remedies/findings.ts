@@ -89,7 +89,7 @@ export function describePrice({ price, overload }: Remedy, terms: Terms, maxFigu
     ...(price.upgrades ?? []).map(({ resource, factor }) =>
       resource === 'cpu'
         ? `${formatNumber(factor)} times as many cores`
-        : `${resource}s ${formatNumber(factor)} times as fast`,
+        : `new ${resource}s, ${formatNumber(factor)} times as fast`,
     ),
     ...(price.cacheShare > 0 ? [`memory for ${formatPercent(price.cacheShare)} of the data`] : []),
     ...price.figures.slice(0, maxFigures).map((change) => describeFigure(change, terms)),

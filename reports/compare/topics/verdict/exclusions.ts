@@ -52,6 +52,8 @@ export function describeExclusion({ variant, reason, figure, rival, isClear }: E
       return `more requests fail, and ${subject} leaves those out`;
     case 'sent-more':
       return 'more requests are sent, and no larger share is answered';
+    case 'moved-too-little':
+      return `the moves are only ${ours} × what the change of members needs`;
     case 'no-sample':
       return `${subject} has no sample`;
     case 'harm':

@@ -1,0 +1,64 @@
+import { MIN_LARGE_RATIO } from '../statistics/margins.ts';
+import {
+  beatsSignificantly,
+  cellOf,
+  meansIn,
+  rankVariants,
+  rowOf,
+  type Scorecard,
+  type ScorecardRow,
+} from '../statistics/scorecard.ts';
+
+/** Weighs an even spread against the data that it moves after a change of members, unless the user has written how. */
+
+/** A hash gives a new node somewhat less than its share by chance, so this much of the minimum counts as the job. */
+const MIN_DONE_SHARE = 2 / 3;
+/** Moves end and an imbalance stays, so a spread that is this many times as even is worth any movement. */
+const MAX_IMBALANCE_RATIO = 2;
+
+/**
+ * The variants that move far more than a rival and than the minimum, even allowing for the factor by which they are
+ * more even, and for what the rival left undone. The row of bytes moved shows that by itself.
+ */
+export function wastefulMoves(row: ScorecardRow, card: Scorecard) {
+  const found = measureMovement(card);
+  if (found === undefined || row === found.moved) return [];
+  const { imbalance, moved, overLeast, finishers } = found;
+  const imbalanceOf = meansIn(imbalance);
+  const isWasteful = (variant: string, rival: string) => {
+    const gain = Math.max(1, imbalanceOf(rival) / imbalanceOf(variant));
+    const needed = Math.max(overLeast(rival), 1 / overLeast(rival));
+    return gain < MAX_IMBALANCE_RATIO && overLeast(variant) > MIN_LARGE_RATIO * gain * needed;
+  };
+  const frugal = finishers.filter((variant) => !finishers.some((rival) => isWasteful(variant, rival)));
+  return card.variants.flatMap((variant) => {
+    const rival = frugal.find((other) => isWasteful(variant, other));
+    if (rival === undefined) return [];
+    return { variant, figure: moved.figure, rival, isClear: beatsSignificantly(moved, rival, variant) };
+  });
+}
+
+export function isClearlyWasteful(variant: string, row: ScorecardRow, card: Scorecard): boolean {
+  return wastefulMoves(row, card).some((loss) => loss.variant === variant && loss.isClear);
+}
+
+/** The variants that moved too little for the job, beside a rival that did it. They can win only by being more even. */
+export function unfinishedJobs(row: ScorecardRow, card: Scorecard): string[] {
+  const found = measureMovement(card);
+  if (found === undefined || row === found.imbalance || found.finishers.length === 0) return [];
+  return card.fitness.contenders.filter((variant) => found.overLeast(variant) < MIN_DONE_SHARE);
+}
+
+function measureMovement(card: Scorecard) {
+  const { asked, isAskedInWriting, contenders } = card.fitness;
+  if (isAskedInWriting || !asked.includes('bytesMoved')) return undefined;
+  const imbalance = rowOf(card, 'ownedPeakToMean');
+  const moved = rowOf(card, 'bytesMoved');
+  const shares = rowOf(card, 'bytesMovedOverLeast');
+  if (imbalance === undefined || moved === undefined || shares === undefined) return undefined;
+  const overLeast = meansIn(shares);
+  const finishers = rankVariants(imbalance, contenders).filter(
+    (variant) => overLeast(variant) >= MIN_DONE_SHARE && !cellOf(moved, variant)?.atLeast,
+  );
+  return { imbalance, moved, overLeast, finishers };
+}
