@@ -4,6 +4,7 @@ import type { RunRecord } from '../../../sim/record/schema.ts';
 import { comparing } from '../../testdata/comparing.ts';
 import { incident, type Suffering } from '../../testdata/incidents.ts';
 import { answerComparison } from '../answer.ts';
+import { nextRound } from '../race.ts';
 import { mainOperationOf } from '../statistics/main-operation.ts';
 import { figureDifference } from '../statistics/paired.ts';
 import { decide } from './decide.ts';
@@ -58,6 +59,13 @@ describe('placements under a change of members', () => {
     expect(judge({ ...three, ...more }).best).toEqual(['b']);
     const { card } = judge({ a: [1.13, 6.7], b: [1.29, 1] });
     expect(decide({ ...card, isSweep: true })).toMatchObject({ best: ['b'], against: 'a' });
+  });
+
+  it('need no more seeds for a variant that clearly moves too much', () => {
+    const { card } = judge({ a: [[1.1, 1.3, 1.1, 1.2, 1.15], 6.7], b: [1.19, 1], c: [2, 1] });
+    expect(nextRound(card)).toBeUndefined();
+    const rows = card.rows.map((row) => (row.figure === 'bytesMoved' ? { ...row, apart: [] } : row));
+    expect(nextRound({ ...card, rows })?.variants).toContain('a');
   });
 
   it('differ clearly in moves that are far apart and the same on every seed', () => {

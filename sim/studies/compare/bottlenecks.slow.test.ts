@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { wordNotice } from '../../../reports/answer/notices.ts';
 import { answerComparison, findBusiest, findHotPlaces } from '../../../reports/compare/answer.ts';
+import { filmOf } from '../../../reports/page/motion/film.ts';
 import { choosePageParts } from '../../../reports/page/parts.ts';
-import { busiestOf, demandOf } from '../../experiment/demand/demand.ts';
+import { busiestOf, demandOf, demandWithPeaks } from '../../experiment/demand/demand.ts';
+import { fittingPace } from '../../experiment/demand/trace-pace.ts';
 import { lint } from '../../experiment/scenario/lint/lint.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import { applySettings, parseScenario } from '../../experiment/scenario/variant.ts';
@@ -145,6 +147,55 @@ it('shows full links in the picture and the heatmap, and tries faster ones', asy
   const tried = catalogueFor(setupOf(variant.scenario, record)).map(({ settings }) => settings);
   expect(tried).toContainEqual({ [LINK]: '0.13Gbps' });
   expect(upgradedBy({ [LINK]: '0.16Gbps' }, variant.scenario.cluster)).toEqual([{ resource: 'link', factor: 2.5 }]);
+});
+
+it('counts links against the frames of a picture', async () => {
+  const { record } = await play(links(11e6, 9, 2, 9), { 'slo.allP99Ms.max': 30 });
+  const { nodes, frames } = filmOf(record, { films: 1 });
+  const films = Math.floor(16_000 / (frames * 9));
+  const coarse = filmOf(record, { films }).nodes.at(-1)?.busyPercent ?? [];
+  expect(nodes).toHaveLength(11);
+  expect(coarse.filter((share, i) => share !== coarse[i - (i % 2)])).toEqual([]);
+});
+
+it('gives one line to a slow disk that the symptom names', async () => {
+  const faults = [{ kind: 'slow-disk', target: 'data-2', factor: 8, at: 0 }];
+  const { answer } = await play({ faults, [DISK]: 20e6, 'cluster.balancer': 'round-robin' });
+  expect(answer.leads.find(({ kind }) => kind === 'bottleneck')?.why).toEqual([]);
+});
+
+it('fits the pace of a log to the links', async () => {
+  const traffic = { trace: 'scenarios/examples/nginx.log.gz', largest: '1mb' };
+  const { scenario } = resolveVariant(load(links(8e6, 9, 2, 9), { traffic }), 'only');
+  if (!('trace' in scenario.traffic)) expect.fail('no trace');
+  const pace = await fittingPace(ROOT, scenario, scenario.traffic);
+  const paced = {
+    ...resolveVariant(load(), 'only'),
+    scenario: { ...scenario, traffic: { ...scenario.traffic, ...pace } },
+  };
+  const { mean } = busiestOf(demandOf(paced.scenario, await trafficOf(ROOT, paced, 1)).pools);
+  expect(Math.abs(mean - 0.4)).toBeLessThan(0.3);
+});
+
+it('looks for no later peak while all but the disks are idle', async () => {
+  const variant = resolveVariant(load({ duration: '300s' }), 'only');
+  const plan = await trafficOf(ROOT, variant, 1);
+  expect(demandWithPeaks(variant.scenario, plan)).toEqual(demandOf(variant.scenario, plan));
+});
+
+it.each([
+  [{}, true],
+  [{ 'data-1': { disk: 'hdd' } }, false],
+])('calls idle balancers alike only on equal disks: %j', async (overrides, isAlike) => {
+  const variants = { a: { balancer: 'random' }, b: { balancer: 'peak-ewma' } };
+  const { warnings } = await lint(ROOT, load({ variants, 'cluster.data.overrides': overrides }), ['a', 'b']);
+  expect(warnings.some(({ notice }) => notice.kind === 'idle')).toBe(isAlike);
+});
+
+it('gives the p99 of puts for an incident under writes', async () => {
+  const faults = [{ kind: 'delay', target: 'gateway-1', byMs: 200, at: '1s', duration: '1s' }];
+  const { answer } = await play({ faults, 'traffic.mix': { put: 1 }, slo: { putP99Ms: { max: 100 } } });
+  expect(answer.card.rows.find(({ figure }) => figure === 'incidentP99Ms')?.label).toMatch(/^Put/);
 });
 
 it('names a full link without any objective, in a closed loop', async () => {
