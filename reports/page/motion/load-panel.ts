@@ -2,7 +2,16 @@ import { formatMs, formatNumber, shorten } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
 import type { Film } from './film.ts';
 import { type Box, floorPlan } from './floor-plan.ts';
-import { busiestNode, describeState, isRunning, nodesOfTile, type Scene, type SceneNode, sceneAt } from './scene.ts';
+import {
+  busiestNode,
+  describeState,
+  isLink,
+  isRunning,
+  nodesOfTile,
+  type Scene,
+  type SceneNode,
+  sceneAt,
+} from './scene.ts';
 
 const CHARACTER_PX = 6.4;
 const DOT_PX = 6;
@@ -29,7 +38,7 @@ function formatClientImpact({ p99Ms, failed, slow, nodes }: Scene): Html {
   return html`<span>p99 now <b>${p99Ms === null ? '–' : formatMs(p99Ms)}</b></span>
 ${failed > 0 && html`<span class="bad">${formatNumber(failed, 9)} lost</span>`}
 ${slow > 0 && html`<span class="slow">${formatNumber(slow, 9)} slow</span>`}
-<span>longest queue <b>${queue}</b></span>`;
+<span>longest queue${nodes.some(isLink) && ' at a node'} <b>${queue}</b></span>`;
 }
 
 function nodesSvg(film: Film, scene: Scene, { atMs, widthPx, heightPx: roomPx, selected }: PanelOptions): Html {

@@ -57,6 +57,11 @@ export function isRunning({ state }: SceneNode): boolean {
   return !['down', 'absent', 'left'].includes(state);
 }
 
+/** A link has a tile as a node does, but its queue is not measured. */
+export function isLink({ role }: SceneNode): boolean {
+  return role === 'link' || role === 'uplink';
+}
+
 export function nodesOfTile({ nodes }: Tile, scene: Scene): SceneNode[] {
   return nodes.flatMap((index) => scene.nodes[index] ?? []);
 }
@@ -69,7 +74,7 @@ export function busiestNode(nodes: readonly SceneNode[]): SceneNode | undefined 
 }
 
 export function describeState(node: SceneNode): string {
-  if (node.role === 'link' || node.role === 'uplink') return `${node.role} ${node.busyPercent} % busy`;
+  if (isLink(node)) return `${node.role} ${node.busyPercent} % busy`;
   if (!isRunning(node)) return node.state === 'absent' ? 'not joined' : node.state;
   return `${node.state === 'up' ? '' : `${node.state}, `}${node.busyPercent} % busy, queue ${node.queue}`;
 }
