@@ -114,6 +114,7 @@ jobs:
           - mutants
           - fuzz --seed $(((1000 + GITHUB_RUN_NUMBER) * 100000)) --trials 100000 --time-limit 40m --keep-going
           - fuzz --seed $(((1000 + GITHUB_RUN_NUMBER) * 100000)) --trials 100000 --time-limit 40m --keep-going --focus figures
+          - fuzz --seed $(((1000 + GITHUB_RUN_NUMBER) * 100000)) --trials 1000 --time-limit 40m --keep-going --focus long-faults,long-read-errors
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7

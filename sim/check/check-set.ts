@@ -1,5 +1,6 @@
 import { NO_DAMAGE } from '../record/cluster/injected-damage.ts';
 import { ReplicaTruth } from '../record/cluster/replica-truth.ts';
+import { ReportedLosses } from '../record/cluster/reported-losses.ts';
 import type { Check } from './check.ts';
 import type { CheckerInput } from './checker-input.ts';
 import { DisruptionCheck } from './consensus/disruption.ts';
@@ -23,6 +24,7 @@ import { OperationChecks } from './operation-checks.ts';
 import { CapacityCheck } from './redundancy/capacity.ts';
 import { ConvergenceCheck } from './redundancy/convergence.ts';
 import { CorruptionCheck } from './redundancy/corruption.ts';
+import { ConvergenceDeadline } from './redundancy/deadline.ts';
 import { LeftoversCheck } from './redundancy/leftovers.ts';
 import { NeedlessCopiesCheck } from './redundancy/needless-copies.ts';
 import { PartitionBytes } from './redundancy/partition-bytes.ts';
@@ -45,8 +47,10 @@ export class CheckSet {
   readonly stored: PartitionBytes;
   readonly model: KeyModel;
   readonly missing: MissingCopies;
+  readonly deadline: ConvergenceDeadline;
   /** Without silent damage: the store need repair only what it has found, and I11-found limits the search. */
   readonly truth = new ReplicaTruth();
+  readonly losses = new ReportedLosses();
   readonly maps = new MapsByEpoch();
 
   readonly availability = new AvailabilityCheck();
@@ -90,8 +94,8 @@ export class CheckSet {
     this.gateway = new GatewayCheck(input.limits ?? {});
     this.revival = new RevivalCheck(blocksOn);
     this.lastCopy = new LastCopyCheck(blocksOn);
-    const { model, truth, availability, resurrection } = this;
-    this.durability = new DurabilityCheck(model, truth, availability, resurrection, this.missing, this.stored);
+    const { model, truth, losses, availability, resurrection } = this;
+    this.durability = new DurabilityCheck(model, truth, losses, availability, resurrection, this.missing, this.stored);
     this.rebalance = new RebalanceProgressCheck(
       input.sizesBy ?? (() => []),
       { hysteresisMs: input.hysteresisMs ?? HYSTERESIS_MS, holdMs: input.holdMs ?? 0 },
@@ -99,7 +103,8 @@ export class CheckSet {
     );
     this.watch = new WatchCheck(input.mapWithinMs ?? MAP_WITHIN_MS);
     this.corruption = new CorruptionCheck(input.foundWithinMs ?? (() => Number.POSITIVE_INFINITY));
-    this.convergence = new ConvergenceCheck(truth, input.convergeWithinMs);
+    this.deadline = new ConvergenceDeadline(input);
+    this.convergence = new ConvergenceCheck(truth, this.deadline);
     this.leftovers = new LeftoversCheck(input.orphanWithinMs ?? Number.POSITIVE_INFINITY, input.mostSuspectMs);
     this.operations = new OperationChecks({
       model,

@@ -172,6 +172,20 @@ export const DATA_NODE_MUTANTS: readonly Mutant[] = [
     focus: 'rot',
   },
   {
+    id: 'data-gives-up-unreadable-blocks',
+    description: 'a block that stays unreadable is treated as corrupt, even if it is the last copy',
+    edits: [
+      {
+        file: 'sim/store/datanode/disk/disk-health.ts',
+        find: 'if (isLasting) this.#reportUnreadable(entry);',
+        replace: 'if (isLasting) this.#withdraw(log, entry, found);',
+      },
+    ],
+    expects: ['I1'],
+    because: 'read errors that pass lose data',
+    focus: 'long-read-errors',
+  },
+  {
     id: 'data-deletes-nothing',
     description: 'an order to delete blocks is reported as carried out, and was not',
     edits: [

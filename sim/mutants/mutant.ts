@@ -50,6 +50,8 @@ export type FocusName =
   | 'rot-and-rebuilds'
   | 'older-metadata'
   | 'older-disks'
+  | 'long-faults'
+  | 'long-read-errors'
   | 'played-twice';
 
 /** A defect that the checks must find. */

@@ -8,6 +8,7 @@ export type ChanceLevel = { variant: string; level: number };
 /** An assumption behind the figures that does not hold in a run. */
 export type Finding =
   | { kind: 'stuck'; why: string; isRefusal?: true }
+  | { kind: 'copying'; why: string }
   | { kind: 'refused'; order: string; why: string }
   | { kind: 'crowded'; level: string; partitions: number; most: number; before: number; isFatal: boolean }
   | { kind: 'steps'; totalMs: number; longestMs: number; copyingMs: number }

@@ -138,6 +138,7 @@ export type StoreEvent =
       readonly transferId: number;
       readonly cause: MoveCause;
       readonly partition: number;
+      readonly id: string;
       readonly from: NodeId;
       readonly sizeBytes: number;
       /** Of a shard that was rebuilt: the bytes of all its sources, of which `from` is one. */
@@ -165,6 +166,8 @@ export type StoreEvent =
       readonly partition: number;
       readonly found: 'read' | 'copy' | 'start' | 'scrub';
     }
+  /** A data node has failed to read a block for `unreadableMs`. It keeps the block. */
+  | { readonly kind: 'unreadable'; readonly id: string; readonly partition: number }
   /** No replica holds a committed block any more. `heldBy`: replaced nodes that had it, and may return. */
   | { readonly kind: 'lost'; readonly id: string; readonly partition: number; readonly heldBy?: readonly NodeId[] }
   | { readonly kind: 'election'; readonly term: number; readonly leader: NodeId }

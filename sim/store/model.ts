@@ -16,6 +16,9 @@ export interface BlockRef {
   readonly stripe?: Stripe | undefined;
 }
 
+/** Names a block. */
+export type BlockAt = Pick<BlockRef, 'id' | 'partition'>;
+
 /** How a block was cut into shards. */
 export interface Stripe {
   readonly dataShards: number;

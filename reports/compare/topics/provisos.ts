@@ -62,8 +62,9 @@ export function findProvisos(records: readonly RunRecord[], card: Scorecard, see
 
 function clusterFindings({ workLeft, faults, crowding = [] }: RunRecord): FindingWithCause[] {
   const refusal = workLeft?.cause === 'refused' && faults.some(isRefusedDeparture) && ({ isRefusal: true } as const);
-  const found: FindingWithCause[] =
-    workLeft?.kind === 'stuck' ? [{ kind: 'stuck', cause: workLeft.cause, why: workLeft.why, ...refusal }] : [];
+  const found: FindingWithCause[] = [];
+  if (workLeft?.kind === 'stuck') found.push({ kind: 'stuck', cause: workLeft.cause, why: workLeft.why, ...refusal });
+  else if (workLeft?.isCopying) found.push({ kind: 'copying', why: workLeft.why });
   for (const fault of faults) {
     // A node's refused departure is already reported as the reason why the work is stuck.
     const isReported = workLeft?.kind === 'stuck' && isRefusedDeparture(fault);
@@ -99,7 +100,7 @@ function moveFindings(record: RunRecord, shown: readonly string[]): Finding[] {
 }
 
 function inexactFigureFindings({ figures, workLeft }: RunRecord, shown: readonly string[]): FindingWithCause[] {
-  const reportedReason = workLeft?.kind === 'stuck' ? workLeft.why : undefined;
+  const reportedReason = workLeft?.kind === 'stuck' || workLeft?.isCopying ? workLeft.why : undefined;
   const inexact = shown
     .flatMap((name) => (figures[name] ? { ...figures[name], name } : []))
     .filter(({ why }) => why !== undefined && why !== reportedReason);

@@ -3,6 +3,7 @@ import type { FaultRecord } from '../../record/schema.ts';
 import { seconds } from '../../units.ts';
 import { Check } from '../check.ts';
 import type { Reachability } from '../reachability.ts';
+import type { ConvergenceDeadline } from './deadline.ts';
 
 /** I8, replicas: after the faults the store restores full redundancy in time. */
 export class ConvergenceCheck extends Check {
@@ -11,17 +12,17 @@ export class ConvergenceCheck extends Check {
     'Within the stated time after the last fault and the end of traffic every partition has N complete replicas on running nodes, if there are nodes enough.';
   override readonly kind = 'liveness';
   readonly #truth: ReplicaTruth;
-  readonly #graceMs: number;
+  readonly #deadline: ConvergenceDeadline;
   #whole = true;
   #wholeSinceMs = Number.NEGATIVE_INFINITY;
   #detail = '';
   #notJudged = 'the run has not ended';
   #dueMs = Number.POSITIVE_INFINITY;
 
-  constructor(truth: ReplicaTruth, graceMs: number) {
+  constructor(truth: ReplicaTruth, deadline: ConvergenceDeadline) {
     super();
     this.#truth = truth;
-    this.#graceMs = graceMs;
+    this.#deadline = deadline;
   }
 
   /** Deadline for full redundancy; known when the run has ended. */
@@ -50,7 +51,8 @@ export class ConvergenceCheck extends Check {
     excuse?: string,
   ): void {
     const lastMs = faults.reduce((last, { startMs, endMs }) => Math.max(last, endMs ?? startMs), trafficEndedMs);
-    const dueMs = lastMs + this.#graceMs;
+    const dueMs = this.#deadline.dueMs(lastMs, nowMs);
+    const allowed = seconds(dueMs - lastMs);
     this.#dueMs = dueMs;
     const n = this.#truth.replication;
     if (n === 0) {
@@ -74,17 +76,19 @@ export class ConvergenceCheck extends Check {
       this.#notJudged = excuse;
     } else if (this.#truth.lost > 0 && this.#truth.lost === this.#truth.underReplicated) {
       this.#notJudged = `all partitions that lack replicas, ${this.#truth.lost}, have blocks that are stated lost`;
+    } else if (this.#deadline.isExtendedByProgress(lastMs, nowMs)) {
+      this.#notJudged = 'data was still being copied when the run ended; raise convergeWithin to see the end';
     } else if (nowMs < dueMs) {
-      this.#notJudged = `the run ended ${seconds(nowMs - lastMs)} after the last fault and the end of traffic; it has ${seconds(this.#graceMs)}`;
+      this.#notJudged = `the run ended ${seconds(nowMs - lastMs)} after the last fault and the end of traffic; it has ${allowed}`;
     } else if (this.#whole) {
       this.tally.fail(
-        `whole only ${seconds(this.#wholeSinceMs - lastMs)} after the last fault and the end of traffic; ${seconds(this.#graceMs)} are accepted (convergeWithin)`,
+        `whole only ${seconds(this.#wholeSinceMs - lastMs)} after the last fault and the end of traffic; ${allowed} are accepted (convergeWithin)`,
         { timeMs: this.#wholeSinceMs, event: 'replica' },
       );
     } else {
       const some = this.#truth.degradedPartitions(5).join(', ');
       this.tally.fail(
-        `${this.#truth.underReplicated} partitions lack replicas ${seconds(nowMs - lastMs)} after the last fault and the end of traffic (${some} …); ${seconds(this.#graceMs)} are accepted (convergeWithin)`,
+        `${this.#truth.underReplicated} partitions lack replicas ${seconds(nowMs - lastMs)} after the last fault and the end of traffic (${some} …); ${allowed} are accepted (convergeWithin)`,
         { timeMs: dueMs, key: `partition ${this.#truth.degradedPartitions(1).join()}`, event: 'replica' },
       );
     }

@@ -52,7 +52,7 @@ function verdict(
 ): string {
   const check = new NeedlessCopiesCheck(stored, disruption, followsPlacement);
   for (const [transferId, [cause, sizeBytes]] of copied.entries()) {
-    check.onCopied({ kind: 'copied', transferId, cause, partition: transferId, from: 'a', sizeBytes });
+    check.onCopied({ kind: 'copied', id: 'b', transferId, cause, partition: transferId, from: 'a', sizeBytes });
     check.onEnded({ kind: 'move-ended', transferId, outcome, bytes: sizeBytes, blocks: 1, why: '' });
   }
   check.close(leastBytes, faults);

@@ -3,7 +3,7 @@ import type { DamagedBlock, InjectedDamage, ReadFailure } from '../../record/clu
 import type { DiskPlace } from '../../simulator/disk/disk-damage.ts';
 import type { DataNode } from '../../store/datanode/data-node.ts';
 import type { StoreEvent } from '../../store/events.ts';
-import type { BlockAt } from '../../store/metadata/state/commands.ts';
+import type { BlockAt } from '../../store/model.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 
 /** A disk that fails fewer of its reads still holds good copies, since a retry is likely to get them. */

@@ -69,7 +69,7 @@ describe('the reports of successive leaders', () => {
     ['a refill', epoch(2, ['a', 'b']), ['a', 'b'], 'cancelled'],
   ])('end %s', (_, before, replicas, outcome) => {
     const [ended] = afterElection(
-      [move, before, { ...move, kind: 'copied', sizeBytes: 7 }],
+      [move, before, { ...move, kind: 'copied', id: 'b', sizeBytes: 7 }],
       epoch(3, replicas, [], {}),
     );
     expect(ended).toMatchObject({ kind: 'move-ended', transferId: 1, outcome, bytes: 7, blocks: 1 });

@@ -528,7 +528,7 @@ export type SettingHints = {
         failingErrors?: number;
         /** time within which failingErrors are counted @default 60000 */
         failingWindowMs?: number | string;
-        /** a block that stays unreadable for this long is given up and repaired @default 60000 */
+        /** a block that stays unreadable for this long is written anew from another replica @default 60000 */
         unreadableMs?: number | string;
         /** what is refused once the lease has run out; blocks never change, so reads are safe without one
          * @default "writes" */
@@ -684,7 +684,7 @@ export type SettingHints = {
           attempts?: number;
           /** a transfer without a report for this long is ordered again @default 30000 */
           silenceMs?: number | string;
-          /** pause after a failed transfer, doubling with each @default 10000 */
+          /** pause after a failed transfer; twice as long after further failures @default 10000 */
           backoffMs?: number | string;
           /** p99 of client gets beyond which transfers slow down, by default 250 ms; if written, no move begins
            * beyond it either, except repairs and copies of hot keys */
@@ -823,8 +823,8 @@ export type SettingHints = {
     /** attempts at a data node that take longer rank its hotspots; 50 ms by default */
     slow?: Duration;
   };
-  /** time limit for full redundancy after the last fault and the end of traffic; the wait for a lost
-   * node is added (safeMode.limitMs, downAfterMs and replaceAfterMs) @default 30000 */
+  /** time limit for full redundancy after the last fault and the end of traffic; the wait for a lost or
+   * suspect node is added; if unwritten, it binds only a store that has stalled @default 30000 */
   convergeWithin?: Duration;
   checks?: {
     /** custom checks */

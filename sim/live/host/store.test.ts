@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Boot, NodeId } from '../../host.ts';
 import { StoreClient } from '../../store/client/client.ts';
 import { clientConfigSchema } from '../../store/client/config.ts';
@@ -15,6 +15,18 @@ import type { Address } from './connection.ts';
 import { type LiveHost, startLive } from './host.ts';
 
 /** The store that is simulated everywhere else, unchanged, on sockets and files: the proof that it never knows. */
+
+/** The reads of files that fail with EIO. */
+const disk = vi.hoisted(() => ({ fails: (_fd: number, _offset: number): boolean => false }));
+
+vi.mock('node:fs', async (original) => {
+  const fs = await original<typeof import('node:fs')>();
+  const read = (fd: number, bytes: Uint8Array, at: number, length: number, offset: number, end: never) =>
+    disk.fails(fd, offset)
+      ? setImmediate(end, Object.assign(new Error('i/o error'), { code: 'EIO' }))
+      : fs.read(fd, bytes, at, length, offset, end);
+  return { ...fs, read };
+});
 
 const METADATA = ['metadata-1'];
 const ZONES = ['a', 'b', 'c'];
@@ -34,7 +46,8 @@ class LiveCluster {
       metadataNode({
         members: METADATA,
         partitions: 16,
-        heartbeatMs: 200,
+        heartbeatMs: 50,
+        planEveryMs: 50,
         leaseMs: 20_000,
         suspectAfterMs: 20_000,
         downAfterMs: 20_000,
@@ -42,7 +55,7 @@ class LiveCluster {
       }),
     );
     for (const zone of ZONES) {
-      const place = { zone, rack: zone, host: zone, metadata: METADATA };
+      const place = { zone, rack: zone, host: zone, metadata: METADATA, unreadableMs: 20 };
       this.#boots.set(`data-${zone}`, dataNode(dataNodeConfigSchema.parse(place)));
     }
     const balancer = { name: 'round-robin' };
@@ -123,6 +136,7 @@ describe('the store on real sockets and files', () => {
   });
 
   afterEach(async () => {
+    disk.fails = () => false;
     await cluster.close();
     await rm(directory, { recursive: true });
   });
@@ -148,6 +162,30 @@ describe('the store on real sockets and files', () => {
     cluster.startAll();
     await until(() => cluster.ready);
     expect(bytesOf(await cluster.get('kept'))).toEqual(content('kept', 2_500));
+  });
+
+  it('keeps a block whose reads fail on all disks for longer than unreadableMs', async () => {
+    await cluster.put('kept', content('kept', 100));
+    const failures = new Map<number, number[]>();
+    disk.fails = (fd) => Boolean(failures.set(fd, [...(failures.get(fd) ?? []), performance.now()]));
+    const isLasting = (times: number[]) => times.length > 3 && Math.max(...times) - Math.min(...times) > 20;
+    while ([...failures.values()].filter(isLasting).length < 3)
+      expect((await cluster.get('kept')).status).toBe('failed');
+    disk.fails = () => false;
+    expect(bytesOf(await cluster.get('kept'))).toEqual(content('kept', 100));
+  });
+
+  it('writes a block anew whose sector stays unreadable on one disk', async () => {
+    await cluster.put('kept', content('kept', 100));
+    let bad: { fd: number; offset: number } | undefined;
+    let isRewritten = false;
+    disk.fails = (fd, offset) => {
+      bad ??= { fd, offset };
+      isRewritten ||= fd === bad.fd && offset > bad.offset;
+      return fd === bad.fd && offset === bad.offset;
+    };
+    while (!isRewritten) await cluster.get('kept');
+    expect(bytesOf(await cluster.get('kept'))).toEqual(content('kept', 100));
   });
 });
 

@@ -27,6 +27,8 @@ export class Notices {
         return this.#count(`moves ${event.outcome}`);
       case 'corruption':
         return this.#count(`corrupt blocks found (${event.found})`);
+      case 'unreadable':
+        return this.#count('blocks that stay unreadable');
       case 'lost':
         return this.#count('BLOCKS LOST');
     }

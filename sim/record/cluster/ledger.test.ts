@@ -8,8 +8,8 @@ describe('moves and repairs', () => {
     for (const id of NODES.slice(1)) gauges.now.set(id, { usedBytes: 200 });
     const move = { transferId: 1, cause: 'load', partition: 2, from: 'data-0', to: 'data-1' } as const;
     at(1_500, 'metadata-0', { kind: 'move-started', ...move, blocks: 3, why: 'data-0 is full' });
-    at(2_100, 'data-1', { kind: 'copied', ...move, sizeBytes: 100 });
-    at(3_100, 'data-1', { kind: 'copied', ...move, sizeBytes: 50 });
+    at(2_100, 'data-1', { kind: 'copied', id: 'b', ...move, sizeBytes: 100 });
+    at(3_100, 'data-1', { kind: 'copied', id: 'b', ...move, sizeBytes: 50 });
     gauges.now.set('data-0', { usedBytes: 250 });
     gauges.now.set('data-1', { usedBytes: 350 });
     at(3_200, 'metadata-0', { kind: 'move-ended', transferId: 1, outcome: 'done', bytes: 150, blocks: 3, why: '' });
@@ -21,7 +21,7 @@ describe('moves and repairs', () => {
       blocks: 1,
       why: 'new node',
     });
-    at(4_500, 'data-1', { kind: 'copied', ...move, transferId: 2, cause: 'join', sizeBytes: 60 });
+    at(4_500, 'data-1', { kind: 'copied', id: 'b', ...move, transferId: 2, cause: 'join', sizeBytes: 60 });
     const { ledger, figures } = finish({ leastBytes: 50 });
     expect(ledger.entries).toMatchObject([
       { cause: 'load', bytes: 150, startMs: 1_500, endMs: 3_200, outcome: 'done', helped: { before: 1.6, after: 1.4 } },
@@ -50,7 +50,7 @@ describe('moves and repairs', () => {
   it('adds up who sent how much to whom, and what came back to a node that had given it up', () => {
     const { at, finish } = stage();
     const copy = (atMs: number, partition: number, from: string, to: string, cause: 'load' | 'repair') =>
-      at(atMs, to, { kind: 'copied', transferId: atMs, cause, partition, from, sizeBytes: 100 });
+      at(atMs, to, { kind: 'copied', id: 'b', transferId: atMs, cause, partition, from, sizeBytes: 100 });
     at(0, 'metadata-0', map(1, [['data-0', 'data-1'], ['data-2']]));
     copy(2_000, 0, 'data-0', 'data-3', 'load');
     at(2_100, 'metadata-0', map(2, [['data-3', 'data-1'], ['data-2']]));
@@ -75,6 +75,7 @@ describe('moves and repairs', () => {
     const entry = (epoch: number, readers: string[]) => map(epoch, [['data-0', 'data-1']], readers);
     const copied = {
       kind: 'copied',
+      id: 'b',
       transferId: 1,
       cause: 'heat',
       partition: 0,

@@ -8,7 +8,7 @@ import type { TrialStage, TrialState } from '../../experiment/observation/watche
 import type { NodeId, TraceEvent } from '../../host.ts';
 import type { DiskEvent, WorldEvent } from '../../simulator/events.ts';
 import type { StoreEvent } from '../../store/events.ts';
-import type { BlockAt } from '../../store/metadata/state/commands.ts';
+import type { BlockAt } from '../../store/model.ts';
 
 const NO_MAP: ClusterMap = { epoch: 0, replication: 0, nodes: [], partitions: [] };
 

@@ -60,7 +60,7 @@ export class BlockArrival extends LogWrite implements FetchHandler {
     const entry = intactEntry(log, this.block);
     if (isIntact && entry !== undefined) this.#awaitCommit(entry);
     // The block may still be intact, and a second copy would need more space.
-    else if (!result.ok && !checked.quarantined) this.#end('the disk did not read the block that is here');
+    else if (!result.ok && !health.needsReplacement(checked)) this.#end('the disk did not read the block that is here');
     else this.#ask();
   }
 
@@ -83,11 +83,11 @@ export class BlockArrival extends LogWrite implements FetchHandler {
   }
 
   onFetched(body: Body, generation: number): void {
-    const { log, fence } = this.#service;
+    const { log, fence, health } = this.#service;
     const { block } = this;
     // A client's write of the same block may have come first.
     const existing = log.index.get(block.partition, block.id);
-    if (existing !== undefined && !existing.quarantined) {
+    if (existing !== undefined && !health.needsReplacement(existing)) {
       if (hasBlock(existing, block)) return this.#awaitCommit(existing);
       // A disk from another node brings the shards of another position along, which are replaced.
       if (this.#transfer.command.positions === undefined) return this.#end('the id exists here with other content');

@@ -15,7 +15,7 @@ export interface FetchingTransfer {
   readonly position: number;
   positionOf(source: NodeId): number;
   pay(sizeBytes: number): void;
-  copied(from: NodeId, sizeBytes: number, readBytes: number): void;
+  copied(id: string, from: NodeId, sizeBytes: number, readBytes: number): void;
 }
 
 /** Exactly one of the two is called, once, unless the fetch is cancelled. */
@@ -143,7 +143,7 @@ export class BlockFetch implements CallHandler, TimerHandler {
 
   #deliver(source: NodeId, body: Body, generation: number): void {
     this.cancel();
-    this.#transfer.copied(source, body.sizeBytes, this.#readBytes);
+    this.#transfer.copied(this.#block.id, source, body.sizeBytes, this.#readBytes);
     this.#handler.onFetched(body, generation);
   }
 }

@@ -1,6 +1,6 @@
 import type { InventoryBlock, NodeCommand, TransferCommand, TransferReport } from '../messages/node.ts';
 import type { MetadataChannel, MetadataHandler } from '../metadata/channel.ts';
-import type { BlockAt } from '../metadata/state/commands.ts';
+import type { BlockAt } from '../model.ts';
 import { PeerHealth } from './peer-health.ts';
 import { Removal, type RemovalReason } from './removal.ts';
 import type { Scrubber } from './scrub/scrubber.ts';

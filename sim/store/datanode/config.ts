@@ -73,7 +73,7 @@ const settings = z.strictObject({
     .default(5)
     .describe('failed operations within failingWindowMs after which a disk counts as failing'),
   failingWindowMs: ms(60_000).describe('time within which failingErrors are counted'),
-  unreadableMs: ms(60_000).describe('a block that stays unreadable for this long is given up and repaired'),
+  unreadableMs: ms(60_000).describe('a block that stays unreadable for this long is written anew from another replica'),
   leaseGuards: z
     .enum(['writes', 'reads-and-writes'])
     .default('writes')

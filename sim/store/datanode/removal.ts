@@ -1,5 +1,5 @@
 import type { EventSink, StoreEvent } from '../events.ts';
-import type { BlockAt } from '../metadata/state/commands.ts';
+import type { BlockAt } from '../model.ts';
 import type { BlockEntry } from './disk/block-index.ts';
 import type { BlockLog } from './disk/log.ts';
 import { LogWrite } from './disk/log-write.ts';

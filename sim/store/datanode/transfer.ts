@@ -124,12 +124,12 @@ export class Transfer implements TimerHandler {
   }
 
   /** A good copy of a block has arrived, and is being written. */
-  copied(from: NodeId, sizeBytes: number, readBytes: number): void {
+  copied(id: string, from: NodeId, sizeBytes: number, readBytes: number): void {
     const { transferId, cause, partition } = this.command;
     this.#copiedBlocks += 1;
     this.#copiedBytes += sizeBytes;
     const rebuilt = readBytes > sizeBytes && { readBytes };
-    this.service.events.emit({ kind: 'copied', transferId, cause, partition, from, sizeBytes, ...rebuilt });
+    this.service.events.emit({ kind: 'copied', transferId, cause, partition, id, from, sizeBytes, ...rebuilt });
   }
 
   /** A block is here, verified and durable, if there is no `failure`. */

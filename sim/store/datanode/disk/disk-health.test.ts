@@ -49,19 +49,29 @@ describe('a read that the disk fails', () => {
     for (const block of blocks) expect(isBlock(rig.read(block), block)).toBe(true);
   });
 
-  it('of one block for very long makes it be given up, and repaired', () => {
+  it('of one block for very long is reported, again and again, and the block is kept', () => {
     const rig = new Rig({ config: { unreadableMs: 10_000 } });
     const bad = testBlock('c.1.1.');
     const good = testBlock('c.1.2.');
     rig.add(bad);
     rig.add(good);
-    rig.node().disk.overlays.add(new ReadFailure('c.1.1.'));
+    const failure = new ReadFailure('c.1.1.');
+    const reported = () => rig.metadata.beats.flatMap(({ unreadable = [] }) => unreadable);
+    rig.node().disk.overlays.add(failure);
     for (let n = 0; n < 10; n++) expect(rig.read(bad)).toMatchObject({ refusal: 'io-error' });
     rig.run(10_000);
-    expect(rig.read(bad)).toMatchObject({ refusal: 'corrupt' });
+    expect(reported()).toEqual([]);
+    expect(rig.read(bad)).toMatchObject({ refusal: 'io-error' });
     expect(isBlock(rig.read(good), good)).toBe(true);
     rig.run(2 * HEARTBEAT_MS);
-    expect(rig.metadata.beats.flatMap(({ corrupt }) => corrupt)).toEqual([{ id: 'c.1.1.', partition: 7 }]);
+    expect(reported()).toEqual([{ id: 'c.1.1.', partition: 7 }]);
+    rig.run(10_000);
+    for (let n = 0; n < 3; n++) rig.read(bad);
+    rig.run(2 * HEARTBEAT_MS);
+    expect(reported()).toHaveLength(2);
+    expect(rig.metadata.lastBeat()).toMatchObject({ corrupt: [], quarantined: 0 });
+    rig.node().disk.overlays.remove(failure);
+    expect(isBlock(rig.read(bad), bad)).toBe(true);
   });
 
   it('that succeeded in between begins the count anew', () => {
@@ -76,7 +86,7 @@ describe('a read that the disk fails', () => {
       rig.node().disk.overlays.remove(failure);
       expect(isBlock(rig.read(block), block)).toBe(true);
     }
-    expect(rig.storeEvents('corruption')).toEqual([]);
+    expect(rig.storeEvents('unreadable')).toEqual([]);
   });
 });
 

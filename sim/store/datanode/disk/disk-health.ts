@@ -1,5 +1,6 @@
 import type { DiskError, DiskResult, Host } from '../../../host.ts';
 import type { EventSink, StoreEvent } from '../../events.ts';
+import type { BlockAt } from '../../model.ts';
 import type { DataNodeConfig } from '../config.ts';
 import type { BlockEntry } from './block-index.ts';
 import type { BlockLog } from './log.ts';
@@ -7,26 +8,21 @@ import { verifiedBody } from './record-format.ts';
 
 type CorruptionFound = Extract<StoreEvent, { kind: 'corruption' }>['found'];
 
-/** A block whose bytes failed their checksum. */
-export interface CorruptBlock {
-  readonly id: string;
-  readonly partition: number;
-}
-
-/** The failed reads of one block. */
-interface Unreadable {
+/** The failed reads of one block, since it was last read or reported. */
+interface FailedReads {
   readonly sinceMs: number;
-  failures: number;
+  count: number;
+  readonly wasReported: boolean;
 }
 
-/** Failed reads of one block before it is given up; see `unreadableMs`. */
-const FAILURES_TO_GIVE_UP = 3;
+/** Failed reads of one block before it is reported; see `unreadableMs`. */
+const FAILURES_TO_REPORT = 3;
 
 /**
  * Errors of this node's disk, to be reported to metadata. Bytes that fail their checksum are bad for good, while a
- * failed read may succeed a moment later (a controller that resets, a bad cable). So an unreadable block stays until it
- * has been unreadable for long (a latent sector error: Bairavasundaram et al., "An analysis of latent sector errors in
- * disk drives", SIGMETRICS 2007).
+ * failed read may succeed later (a controller that resets, a bad cable). So a block that stays unreadable is reported,
+ * since its sector may be bad (Bairavasundaram et al., "An analysis of latent sector errors in disk drives", SIGMETRICS
+ * 2007), but it is kept until a good copy has replaced it.
  */
 export class DiskHealth {
   readonly #host: Host;
@@ -35,10 +31,12 @@ export class DiskHealth {
   /** Reads that failed or did not verify, and stretches of log that could not be read. */
   errors = 0;
   /** Quarantined since the last acknowledged heartbeat, oldest first. */
-  readonly unreported: CorruptBlock[] = [];
+  readonly unreported: BlockAt[] = [];
+  /** Found unreadable since the last acknowledged heartbeat, oldest first. */
+  readonly unreportedUnreadable: BlockAt[] = [];
   /** When the latest operations failed, oldest first; at most `failingErrors` of them. */
   readonly #failedAtMs: number[] = [];
-  readonly #unreadable = new Map<BlockEntry, Unreadable>();
+  readonly #failedReads = new WeakMap<BlockEntry, FailedReads>();
 
   constructor(host: Host, config: Pick<DataNodeConfig, 'failingErrors' | 'failingWindowMs' | 'unreadableMs'>) {
     this.#host = host;
@@ -72,30 +70,42 @@ export class DiskHealth {
   /** Returns whether the block was quarantined. */
   readFailed(log: BlockLog, entry: BlockEntry, error: DiskError, found: CorruptionFound): boolean {
     this.operationFailed();
-    const nowMs = this.#host.clock.nowMs();
-    const unreadable = this.#unreadable.get(entry) ?? { sinceMs: nowMs, failures: 0 };
-    unreadable.failures += 1;
-    const lasting =
-      unreadable.failures >= FAILURES_TO_GIVE_UP && nowMs - unreadable.sinceMs >= this.#config.unreadableMs;
     // Only an I/O error may be temporary; a missing file or range is not.
-    if (error === 'io-error' && !lasting) {
-      this.#unreadable.set(entry, unreadable);
-      return false;
+    if (error !== 'io-error') {
+      this.#withdraw(log, entry, found);
+      return true;
     }
-    this.#unreadable.delete(entry);
-    this.#withdraw(log, entry, found);
-    return true;
+    const nowMs = this.#host.clock.nowMs();
+    const failed = this.#failedReads.get(entry) ?? { sinceMs: nowMs, count: 0, wasReported: false };
+    failed.count += 1;
+    const isLasting = failed.count >= FAILURES_TO_REPORT && nowMs - failed.sinceMs >= this.#config.unreadableMs;
+    if (isLasting) this.#reportUnreadable(entry);
+    else this.#failedReads.set(entry, failed);
+    return false;
   }
 
   readSucceeded(entry: BlockEntry): void {
     entry.verified = true;
-    if (this.#unreadable.size > 0) this.#unreadable.delete(entry);
+    if (this.errors > 0) this.#failedReads.delete(entry);
+  }
+
+  /** Whether a good copy should take the block's place: it is corrupt, or has long been unreadable. */
+  needsReplacement(entry: BlockEntry): boolean {
+    return entry.quarantined || this.#failedReads.get(entry)?.wasReported === true;
   }
 
   /** A block's bytes are bad: it leaves the inventory and is reported. */
   quarantine(log: BlockLog, entry: BlockEntry, found: CorruptionFound): void {
     this.errors += 1;
     this.#withdraw(log, entry, found);
+  }
+
+  #reportUnreadable(entry: BlockEntry): void {
+    const { id, partition } = entry;
+    entry.verified = false;
+    this.#failedReads.set(entry, { sinceMs: this.#host.clock.nowMs(), count: 0, wasReported: true });
+    this.unreportedUnreadable.push({ id, partition });
+    this.#events.emit({ kind: 'unreadable', id, partition });
   }
 
   #withdraw(log: BlockLog, entry: BlockEntry, found: CorruptionFound): void {

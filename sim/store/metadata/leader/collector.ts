@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../host.ts';
 import type { NodeCommand } from '../../messages/node.ts';
-import type { BlockAt } from '../state/commands.ts';
+import type { BlockAt } from '../../model.ts';
 import type { Leader } from './leader.ts';
 import { deletesGarbage } from './outbox.ts';
 

@@ -1,9 +1,10 @@
 import type { NodeId } from '../../../host.ts';
 import type { MetadataReply } from '../../messages/metadata.ts';
 import { type Heartbeat, type InventoryBlock, type NodeInventory, ORDERS_WAITING } from '../../messages/node.ts';
+import type { BlockAt } from '../../model.ts';
 import { shardOf } from '../../model.ts';
 import type { ProposalHandler } from '../../raft/replicated-log.ts';
-import type { BlockAt, CommandResult, PartitionCopy } from '../state/commands.ts';
+import type { CommandResult, PartitionCopy } from '../state/commands.ts';
 import type { Partition } from '../state/partition.ts';
 import type { Collector } from './collector.ts';
 import { DigestWatch } from './digest-watch.ts';

@@ -12,6 +12,7 @@ import { Outliers } from './outliers.ts';
 import { PeerReports } from './peer-reports.ts';
 import { ReplicaTraffic } from './replica-traffic.ts';
 import { SafeMode } from './safe-mode.ts';
+import { UnreadableCopies } from './unreadable-copies.ts';
 
 type DecisionEvent = Extract<StoreEvent, { kind: 'decision' }>;
 type Decision = Omit<DecisionEvent, 'kind' | 'rejected'> & Partial<Pick<DecisionEvent, 'rejected'>>;
@@ -37,6 +38,7 @@ export class Leader {
   readonly refusedNodes = new Map<NodeId, string>();
   readonly usage: NodeUsage;
   readonly traffic: ReplicaTraffic;
+  readonly unreadable: UnreadableCopies;
   readonly outbox = new Outbox();
   readonly #reign: string;
   readonly #lastOutcomes = new Map<string, string>();
@@ -63,6 +65,7 @@ export class Leader {
     this.safeMode = new SafeMode(settings, nodes, nowMs);
     this.usage = new NodeUsage(settings.capacity);
     this.traffic = new ReplicaTraffic(settings.trafficSettleMs);
+    this.unreadable = new UnreadableCopies(state);
   }
 
   /** Proposes a command without waiting for its result. If it is lost, a later round proposes it again. */

@@ -4,6 +4,7 @@ import type { PlannedMove } from '../../../algorithms/rebalancers/rebalancer.ts'
 import type { NodeId } from '../../../host.ts';
 import type { Leader } from '../leader/leader.ts';
 import type { Partition } from '../state/partition.ts';
+import type { MetadataState } from '../state/state.ts';
 import type { Reservations } from './reservations.ts';
 import { type Refusal, refused } from './verdict.ts';
 
@@ -73,4 +74,21 @@ export function roomOn({ state, usage }: Leader, partition: number, node: NodeId
   if (!usage.isKnown(node)) return 'unknown';
   const lackedBytes = state.partition(partition)?.lackedBytes(node) ?? 0;
   return lackedBytes === 0 || usage.whyTooFull(node, lackedBytes, true) === undefined ? 'enough' : 'too little';
+}
+
+/**
+ * Whether the move's target has blocks that the live owners cannot serve, and lacks less than the owner that it
+ * relieves. Only owners are read, so the move then ends the outage sooner than a refill would.
+ */
+export function restoresReads(state: MetadataState, move: Pick<PlannedMove, 'partition' | 'from' | 'to'>): boolean {
+  const { from, to } = move;
+  const partition = state.partitions[move.partition];
+  if (partition === undefined) return false;
+  const live = partition.replicas.filter((node) => state.nodes.isUp(node));
+  if (live.includes(from) && partition.lackedBytes(from) <= partition.lackedBytes(to)) return false;
+  for (const id of partition.blocks.keys()) {
+    const serving = live.filter((node) => !partition.lacks(node, id));
+    if (serving.length < state.code.dataShards && !partition.lacks(to, id)) return true;
+  }
+  return false;
 }

@@ -1,6 +1,7 @@
+import type { BlockRef } from '../../model.ts';
 import type { Leader } from '../leader/leader.ts';
 import type { Move, MoveEnd } from '../state/commands.ts';
-import { roomOn } from './move-check.ts';
+import { restoresReads, roomOn } from './move-check.ts';
 import type { OrderOutcome, TransferControl } from './transfer-control.ts';
 import type { Transfer } from './transfer-table.ts';
 
@@ -51,7 +52,9 @@ export class OpenTransfers {
       return { outcome: 'cancelled', why: `${move.to} is ${to.membership}` };
     }
     const returned = from?.liveness === 'up' && (from.membership === 'joining' || from.membership === 'active');
-    if (move.cause === 'repair' && returned && roomOn(this.#leader, move.partition, move.from) === 'enough')
+    const isNeedless = () =>
+      roomOn(this.#leader, move.partition, move.from) === 'enough' && !restoresReads(state, move);
+    if (move.cause === 'repair' && returned && isNeedless())
       return { outcome: 'cancelled', why: `${move.from} has returned` };
     if (move.cause === 'drain' && from?.membership !== 'draining') {
       return { outcome: 'cancelled', why: `${move.from} stays` };
@@ -102,15 +105,16 @@ export class OpenTransfers {
 
   /** Orders the blocks that are still missing after a round that ended, or that sends no reports. */
   #nextRound(transfer: Transfer): OrderOutcome | 'failed' {
-    const { clock, settings, state } = this.#leader;
+    const { clock, settings, state, unreadable } = this.#leader;
     const silent = clock.nowMs() - transfer.reportedMs > settings.transfers.silenceMs;
     if (transfer.state === 'ordered') {
       if (!silent) return 'ordered';
       transfer.detail = 'its target sent no report';
     }
     const partition = state.partition(transfer.partition);
-    const madeNoProgress =
-      transfer.ordered.length > 0 && transfer.ordered.every((block) => partition?.lacks(transfer.to, block.id));
+    const isStillNeeded = ({ id }: BlockRef) =>
+      partition !== undefined && (partition.lacks(transfer.to, id) || unreadable.has(partition, transfer.to, id));
+    const madeNoProgress = transfer.ordered.length > 0 && transfer.ordered.every(isStillNeeded);
     transfer.attempts = madeNoProgress ? transfer.attempts + 1 : 1;
     if (transfer.attempts > settings.transfers.attempts) return 'failed';
     return this.#control.order(transfer);

@@ -1,10 +1,10 @@
 import type { NodeId } from '../../../host.ts';
 import { byName } from '../../../names.ts';
-import type { MetadataState } from '../state/state.ts';
+import type { Leader } from '../leader/leader.ts';
 
 /** Something that lowers the redundancy of a partition. */
 export interface RepairTask {
-  /** `refill`: a live owner lacks blocks. `replace`: an owner was given up. */
+  /** `refill`: a live owner lacks blocks, or cannot read them. `replace`: an owner was given up. */
   readonly kind: 'refill' | 'replace';
   readonly partition: number;
   readonly node: NodeId;
@@ -14,19 +14,18 @@ export interface RepairTask {
 }
 
 /** All needed repairs: fewest good copies first, then the oldest. */
-export function repairTasks(state: MetadataState, nowMs: number): RepairTask[] {
+export function repairTasks({ state, unreadable }: Pick<Leader, 'state' | 'unreadable'>, nowMs: number): RepairTask[] {
   const tasks: RepairTask[] = [];
   const isAnyReplaced = state.nodes.all().some(({ replaced }) => replaced);
-  for (const partition of state.unsettled()) {
-    // Fast path for healthy partitions.
-    if (partition.missing.size === 0 && !isAnyReplaced) continue;
+  const unsettled = state.unsettled().filter(({ missing }) => missing.size > 0 || isAnyReplaced);
+  for (const partition of new Set([...unsettled, ...unreadable.partitions()])) {
     let remaining = 0;
     const found: { readonly kind: RepairTask['kind']; readonly node: NodeId; readonly sinceMs: number }[] = [];
     for (const node of partition.replicas) {
       const record = state.nodes.get(node);
       if (record === undefined) continue;
       if (record.liveness === 'up') {
-        const sinceMs = partition.incompleteSince(node, nowMs);
+        const sinceMs = partition.incompleteSince(node, nowMs) ?? unreadable.sinceMs(partition, node);
         if (sinceMs === undefined) remaining += 1;
         else found.push({ kind: 'refill', node, sinceMs });
       } else if (record.replaced && partition.joining.length === 0) {

@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { type MetadataConfig, parseMetadataConfig } from '../config.ts';
+import { UnreadableCopies } from '../leader/unreadable-copies.ts';
 import { newNodeRecord } from '../state/node-table.ts';
 import { MetadataState } from '../state/state.ts';
+import type { FakeDataNode } from '../testdata/planned-data-node.ts';
 import { TestCluster } from '../testdata/test-cluster.ts';
 import { repairTasks } from './repair-queue.ts';
 import { TransferTable } from './transfer-table.ts';
@@ -47,7 +49,9 @@ describe('the repair queue', () => {
     lack(2, 'a', 'z', 90);
     lack(2, 'b', 'z', 95);
     lack(3, 'c', 'w', 200);
-    const order = repairTasks(state, 100).map(({ partition, node, remaining }) => `${partition} ${node} ${remaining}`);
+    const order = repairTasks({ state, unreadable: new UnreadableCopies(state) }, 100).map(
+      ({ partition, node, remaining }) => `${partition} ${node} ${remaining}`,
+    );
     expect(order).toEqual(['2 a 1', '2 b 1', '1 a 2', '0 a 2']);
   });
 });
@@ -142,5 +146,86 @@ describe('a repair', () => {
     const orders = [...made.nodes.values()].flatMap(({ received }) => received);
     const sources = orders.flatMap((command) => (command.kind === 'transfer' ? [command.sources[0]] : []));
     expect(new Set(sources).size).toBeGreaterThan(1);
+  });
+});
+
+describe('a copy that its node cannot read', () => {
+  /** The first `count` owners of partition 0 report its block. */
+  function reported(made: TestCluster, count: number) {
+    const owners = made.map().partitions[0]?.replicas.flatMap((id) => made.nodes.get(id) ?? []) ?? [];
+    const blocks = [...made.blocks.values()].filter(({ partition }) => partition === 0);
+    for (const node of owners.slice(0, count)) node.unreadable = blocks;
+    return owners;
+  }
+  const transfersTo = (node?: FakeDataNode) => node?.received.filter(({ kind }) => kind === 'transfer');
+
+  it('is written anew from the other owners, once', () => {
+    const made = cluster();
+    const [bad, ...others] = reported(made, 1);
+    made.run(60_000);
+    expect(transfersTo(bad)).toMatchObject([
+      { partition: 0, sources: expect.arrayContaining(others.map(({ id }) => id)) },
+    ]);
+    expect(made.view?.backlog()).toMatchObject({ repairs: 0, transfers: [] });
+  });
+
+  it('is not lost, even if no owner can read the block', () => {
+    const made = cluster();
+    for (const node of reported(made, 3)) node.lazy = true;
+    made.run(200_000);
+    expect(made.eventsOf('lost')).toEqual([]);
+    expect(made.eventsOf('move-ended').map(({ outcome }) => outcome)).toContain('failed');
+    expect(made.view?.backlog()?.repairs).toBe(3);
+  });
+
+  it('is left alone if no live node could replace it', () => {
+    const made = cluster({ replaceAfterMs: 600_000 });
+    for (const { id } of reported(made, 0).slice(1)) made.world.crash(id, { mode: 'process' });
+    made.run(10_000);
+    const [last] = reported(made, 1);
+    made.run(10_000);
+    expect(transfersTo(last)).toEqual([]);
+    expect(made.view?.backlog()?.repairs).toBe(0);
+  });
+
+  it('keeps a former owner from dropping its copy', () => {
+    const made = cluster();
+    const [bad, leaving] = reported(made, 1);
+    if (bad) bad.lazy = true;
+    made.ask({ kind: 'admin.drain', node: leaving?.id ?? '', epoch: 'any' });
+    made.run(20_000);
+    expect(made.map().partitions[0]?.replicas).not.toContain(leaving?.id);
+    expect(made.view?.hasFormerCopy(0)).toBe(true);
+    if (bad) bad.lazy = false;
+    made.run(60_000);
+    expect(made.view?.hasFormerCopy(0)).toBe(false);
+  });
+});
+
+describe('a former owner that returns', () => {
+  it('with the only copy is an owner again at once', () => {
+    const made = cluster({ zoneGuard: { maxFraction: 1 } });
+    const [first = '', ...others] = made.map().partitions[0]?.replicas ?? [];
+    for (const id of [first, ...others]) made.world.crash(id, { mode: 'process' });
+    made.run(60_000);
+    expect(made.map().partitions[0]?.replicas).not.toContain(first);
+    for (const node of made.nodes.values()) node.lazy = true;
+    made.world.restart(first);
+    made.run(4_000);
+    expect(made.map().partitions[0]?.replicas).toContain(first);
+  });
+});
+
+describe('the pause after failed transfers', () => {
+  it('grows to twice backoffMs, and no further', () => {
+    const made = cluster({ transfers: { attempts: 1, silenceMs: 1_000 } });
+    const node = made.nodes.get(made.map().partitions[0]?.replicas[0] ?? '');
+    if (node === undefined) throw new Error('no owner');
+    node.lazy = true;
+    node.unreadable = [...made.blocks.values()].filter(({ partition }) => partition === 0);
+    made.run(14_000);
+    expect(made.eventsOf('move-started')).toHaveLength(2);
+    made.run(220_000);
+    expect(made.eventsOf('move-started')).toHaveLength(12);
   });
 });

@@ -1,9 +1,10 @@
 import type { ServingChange } from '../../../algorithms/cluster-map.ts';
 import type { PlannedMove } from '../../../algorithms/rebalancers/rebalancer.ts';
 import type { NodeId } from '../../../host.ts';
+import type { BlockAt } from '../../model.ts';
 import type { Leader } from '../leader/leader.ts';
 import { isLost, isSuperseded } from '../state/apply-partitions.ts';
-import type { BlockAt, PartitionCopy } from '../state/commands.ts';
+import type { PartitionCopy } from '../state/commands.ts';
 import type { Partition } from '../state/partition.ts';
 import type { MetadataState } from '../state/state.ts';
 
@@ -90,14 +91,16 @@ export class Upkeep {
     if (lost.length > 0) this.#leader.propose({ kind: 'blocks.lost', atMs: clock.nowMs(), blocks: lost });
   }
 
-  /** Copies of former owners that are old enough, and whose twins are all alive and complete. */
+  /** Copies of former owners that are old enough, and whose twins are all alive, complete and readable. */
   copiesToDrop(): PartitionCopy[] {
-    const { state, clock, settings } = this.#leader;
+    const { state, clock, settings, unreadable } = this.#leader;
     const drops: PartitionCopy[] = [];
     for (const partition of state.unsettled()) {
       for (const [node, sinceMs] of partition.former) {
         if (clock.nowMs() - sinceMs < settings.dropGraceMs || !state.nodes.isUp(node)) continue;
-        if (partition.twinsOf(node).some((twin) => state.nodes.get(twin)?.liveness === 'down')) continue;
+        const isUnusable = (twin: NodeId) =>
+          state.nodes.get(twin)?.liveness === 'down' || unreadable.sinceMs(partition, twin) !== undefined;
+        if (partition.twinsOf(node).some(isUnusable)) continue;
         if (isSuperseded(partition, node)) drops.push({ partition: partition.number, node });
       }
     }

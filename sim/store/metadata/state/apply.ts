@@ -1,3 +1,4 @@
+import type { BlockAt } from '../../model.ts';
 import type { StateMachine } from '../../raft/replicated-log.ts';
 import {
   applyCondition,
@@ -9,7 +10,7 @@ import {
 } from './apply-nodes.ts';
 import { applyCommit, applyCompose, applyCopy, applyDelete, applyLoad } from './apply-objects.ts';
 import { applyAdopt, applyConfirm, applyCreateMap, applyLost, applyMoves, applyReport } from './apply-partitions.ts';
-import type { BlockAt, Command, CommandOf, CommandResult } from './commands.ts';
+import type { Command, CommandOf, CommandResult } from './commands.ts';
 import { done, refused } from './commands.ts';
 import { restoreRecords, snapshotTexts } from './snapshot.ts';
 import { MetadataState, type StateOptions, staleEpoch } from './state.ts';

@@ -4,12 +4,7 @@ import type { NodeId } from '../../../host.ts';
 import type { HistoryMark } from '../../messages/history-mark.ts';
 import type { PauseScope } from '../../messages/metadata.ts';
 import type { NodeDescription } from '../../messages/node.ts';
-import type { Attributes, BlockRef, BlockSpan, Composition, Condition, Stripe } from '../../model.ts';
-
-export interface BlockAt {
-  readonly id: string;
-  readonly partition: number;
-}
+import type { Attributes, BlockAt, BlockRef, BlockSpan, Composition, Condition, Stripe } from '../../model.ts';
 
 export interface PartitionCopy {
   readonly partition: number;

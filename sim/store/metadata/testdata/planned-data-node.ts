@@ -2,7 +2,7 @@ import type { CallHandler, Host, Message, NodeId, TimerHandler } from '../../../
 import { blockDigest } from '../../messages/block-digest.ts';
 import type { MetadataReply, MetadataRequest } from '../../messages/metadata.ts';
 import type { Heartbeat, NodeCommand, NodeInventory, PartitionTraffic, TransferReport } from '../../messages/node.ts';
-import type { BlockRef } from '../../model.ts';
+import type { BlockAt, BlockRef } from '../../model.ts';
 
 /** All answers in these tests come from the metadata node. */
 export function isReply(message: Message): message is MetadataReply {
@@ -27,7 +27,9 @@ export class FakeDataNode implements CallHandler, TimerHandler {
   readonly received: NodeCommand[] = [];
   readonly refusals: string[] = [];
   /** Blocks that it will report as corrupt. */
-  corrupt: { readonly id: string; readonly partition: number }[] = [];
+  corrupt: BlockAt[] = [];
+  /** Blocks that it will report as unreadable. */
+  unreadable: BlockAt[] = [];
   /** The health that it reports for its disk and its peers. */
   diskFailing = false;
   unreachable: readonly NodeId[] = [];
@@ -96,6 +98,7 @@ export class FakeDataNode implements CallHandler, TimerHandler {
       quarantined: 0,
       unreachable: this.unreachable,
       corrupt: this.corrupt,
+      unreadable: this.unreadable,
       transfers: [...this.#reports.values()],
       doneCommands: [...this.#done],
       digests: this.#digests(),
@@ -121,6 +124,7 @@ export class FakeDataNode implements CallHandler, TimerHandler {
 
   #onBeat(commands: readonly NodeCommand[]): void {
     this.corrupt = [];
+    this.unreadable = [];
     for (const id of this.#sent?.doneCommands ?? []) this.#done.delete(id);
     for (const { transferId } of this.#sent?.transfers ?? []) this.#reports.delete(transferId);
     for (const command of commands) {

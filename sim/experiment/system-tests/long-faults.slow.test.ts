@@ -1,0 +1,149 @@
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import type { RunRecord } from '../../record/schema.ts';
+import { BlockArrival } from '../../store/datanode/block-arrival.ts';
+import { DiskHealth } from '../../store/datanode/disk/disk-health.ts';
+import { Transfer } from '../../store/datanode/transfer.ts';
+import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
+import { runTrial } from '../trial.ts';
+
+/** Thin traffic on default timers. */
+function play(
+  duration: number,
+  cluster: object,
+  faults: object[],
+  { traffic = {}, ...more }: { traffic?: object; [field: string]: unknown } = {},
+) {
+  const input = {
+    ...smallScenario({}),
+    duration,
+    fill: 'bulk',
+    cluster: { zones: ['a'], data: { count: 4 }, partitions: 8, ...cluster },
+    traffic: { rate: 2, keys: { count: 30 }, sizes: { kind: 'fixed', bytes: 4_000 }, mix: { get: 1 }, ...traffic },
+    faults,
+    ...more,
+  };
+  return runTrial(trialOf(variantOf(input as never, 'only'), 1));
+}
+
+const violated = ({ checks }: RunRecord) => checks.flatMap(({ id, verdict }) => (verdict === 'violated' ? id : []));
+const verdictOf = ({ checks }: RunRecord, id: string) => checks.find((check) => check.id === id)?.verdict;
+const nodes = (count: number) => Array.from({ length: count }, (_, i) => `data-${i + 1}`);
+
+afterEach(() => vi.restoreAllMocks());
+
+describe('read errors', () => {
+  const unreadable = (count: number, more = {}) => ({
+    kind: 'read-errors',
+    target: nodes(count),
+    rate: 1,
+    at: 1_000,
+    ...more,
+  });
+
+  it.each([
+    ['two copies', { replication: 2 }, 2],
+    ['4+2', { code: '4+2', data: { count: 9, disk: { kind: 'nvme' } } }, 3],
+  ])('that pass lose nothing under %s, even if the disks are drained meanwhile', async (_, cluster, count) => {
+    const faults = [unreadable(count, { duration: 200_000 }), { kind: 'drain', target: nodes(count), at: 150_000 }];
+    const record = await play(260_000, cluster, faults);
+    expect([violated(record), verdictOf(record, 'I1')]).toEqual([[], 'held']);
+    expect(record.figures['lostPartitions']?.value).toBe(0);
+    expect(record.workLeft).toBeUndefined();
+  });
+
+  it('on one disk lose nothing if the other copy is destroyed before they pass', async () => {
+    const faults = [
+      unreadable(1, { duration: 200_000 }),
+      { kind: 'wipe-disk', target: 'data-2', at: 180_000, duration: 100 },
+    ];
+    const record = await play(240_000, { replication: 2, data: { count: 2 } }, faults);
+    expect([violated(record), verdictOf(record, 'I1'), verdictOf(record, 'I8')]).toEqual([[], 'held', 'held']);
+  });
+
+  it('excuse failed reads while they last, but no block that the store gives up', async () => {
+    const run = () => play(200_000, { data: { count: 3 } }, [unreadable(3, { rate: 0.9 })]);
+    expect(violated(await run())).toEqual([]);
+    vi.spyOn(DiskHealth.prototype, 'readFailed').mockImplementation(function (this: DiskHealth, log, entry, _, found) {
+      this.quarantine(log, entry, found);
+      return true;
+    });
+    expect(violated(await run())).toContain('I1');
+  });
+});
+
+describe('convergence', () => {
+  const slowDrain = (more = {}) => {
+    const cluster = { settings: { metadata: { transfers: { bytesPerSecond: 100_000 } } } };
+    const traffic = { keys: { count: 200 }, sizes: { kind: 'fixed', bytes: 1_000_000 } };
+    return play(5_000, cluster, [{ kind: 'drain', target: 'data-1', at: 1_000 }], { traffic, ...more });
+  };
+
+  it('is not demanded of a store that still copies at its throttle', async () => {
+    const record = await slowDrain();
+    expect(violated(record)).toEqual([]);
+    expect(record.workLeft).toMatchObject({ kind: 'due', isCopying: true });
+  });
+
+  it('is demanded by a written deadline', async () => {
+    const record = await slowDrain({ convergeWithin: 30_000 });
+    expect(violated(record)).toEqual(['I8-leftovers']);
+    expect(record.workLeft?.isCopying).toBeUndefined();
+  });
+
+  it('is demanded of a store that stalls just before the deadline', async () => {
+    const { start } = BlockArrival.prototype;
+    let arrivals = 0;
+    vi.spyOn(BlockArrival.prototype, 'start').mockImplementation(function (this: BlockArrival) {
+      if (arrivals++ < 10) start.call(this);
+    });
+    expect(violated(await slowDrain())).toEqual(['I8-leftovers']);
+  });
+
+  it('is demanded of a store that copies in circles', async () => {
+    const copied = vi.spyOn(Transfer.prototype, 'copied');
+    vi.spyOn(BlockArrival.prototype, 'onFetched').mockImplementation(function (this: BlockArrival) {
+      this.onFetchFailed('was thrown away');
+    });
+    const cluster = { settings: { metadata: { transfers: { attempts: 1_000 } } } };
+    const record = await play(5_000, cluster, [{ kind: 'wipe-disk', target: 'data-1', at: 1_000, duration: 100 }]);
+    expect(copied.mock.calls.length).toBeGreaterThan(300);
+    expect(violated(record)).toEqual(['I8', 'I8-leftovers']);
+  });
+
+  it('waits for a node that is held suspect after flapping, even under a written deadline', async () => {
+    const flap = { kind: 'flap', target: 'data-1', downMs: 8_000, upMs: 8_000, at: 5_000, duration: 120_000 };
+    const record = await play(130_000, {}, [flap], { traffic: { mix: { put: 1 } }, convergeWithin: 30_000 });
+    expect([violated(record), verdictOf(record, 'I8')]).toEqual([[], 'held']);
+    expect(record.figures['timeToFullRedundancyMs']?.value).toBeGreaterThan(200_000);
+  });
+
+  it('follows soon after disks that were long full have room again', async () => {
+    const faults = [
+      { kind: 'wipe-disk', target: 'data-1', at: 1_000, duration: 100 },
+      { kind: 'full-disk', target: 'data-1', at: 1_500, freeBytes: 20_000, duration: 390_000 },
+    ];
+    const record = await play(400_000, { data: { count: 3 } }, faults, { convergeWithin: 30_000 });
+    expect([violated(record), verdictOf(record, 'I8')]).toEqual([[], 'held']);
+  });
+});
+
+describe('the order of repairs', () => {
+  it('begins those of all last copies in the first half of the work', async () => {
+    const data = { count: 12, disk: { capacity: 1e12 } };
+    const cluster = { data, partitions: 256, stored: '50%', backfillRate: 50e6 };
+    const crash = { kind: 'crash', mode: 'machine', target: nodes(2), at: 1_000 };
+    const { decisions, figures } = await play(2_000, cluster, [crash], { fill: undefined });
+    const starts = decisions.entries.filter(({ by, chose }) => by === 'repair' && chose !== 'wait');
+    const partitionOf = ({ subject }: { subject: string }) => /\d+/.exec(subject)?.[0];
+    const urgent = starts.filter((start, i) =>
+      starts
+        .slice(i + 1)
+        .map(partitionOf)
+        .includes(partitionOf(start)),
+    );
+    expect(urgent.length).toBeGreaterThan(5);
+    expect(Math.max(...urgent.map(({ atMs }) => atMs))).toBeLessThan(
+      Number(figures['timeToFullRedundancyMs']?.value) / 2,
+    );
+  });
+});
