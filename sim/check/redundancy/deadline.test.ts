@@ -6,6 +6,11 @@ const written = () => new ConvergenceDeadline({ convergeWithinMs: 30, mostSuspec
 const unwritten = () => new ConvergenceDeadline({ convergeWithinMs: 30, stallMs: (bytes) => 20 + bytes });
 const block = (id: string, sizeBytes = 0) => ({ id, sizeBytes });
 
+function copy(deadline: ConvergenceDeadline, node: string, copied: ReturnType<typeof block>, atMs: number) {
+  deadline.onCopied(node, copied);
+  deadline.onStored(node, copied.id, atMs);
+}
+
 describe('a suspect node', () => {
   it('extends the deadline by the time for which it is held after the faults', () => {
     const deadline = written();
@@ -35,15 +40,15 @@ describe('a suspect node', () => {
 describe('progress', () => {
   it('does not move a written deadline', () => {
     const deadline = written();
-    deadline.onCopied('a', block('x'), 129);
+    copy(deadline, 'a', block('x'), 129);
     expect(deadline.dueMs(CALM_MS, 130)).toBe(130);
     expect(deadline.needsOvertime(CALM_MS, CALM_MS, 130)).toBe(false);
   });
 
   it('moves an unwritten one by the time that the largest recent block may take', () => {
     const deadline = unwritten();
-    deadline.onCopied('a', block('large', 50), 120);
-    deadline.onCopied('b', block('small'), 125);
+    copy(deadline, 'a', block('large', 50), 120);
+    copy(deadline, 'b', block('small'), 125);
     expect(deadline.dueMs(CALM_MS, 130)).toBe(190);
     const isExtended = (nowMs: number) => deadline.isExtendedByProgress(CALM_MS, nowMs);
     expect([129, 130, 189, 190].map(isExtended)).toEqual([false, true, true, false]);
@@ -51,22 +56,29 @@ describe('progress', () => {
 
   it('must be shown after the deadline, and the run waits for that', () => {
     const deadline = unwritten();
-    deadline.onCopied('a', block('x'), 125);
+    copy(deadline, 'a', block('x'), 125);
     expect([130, 144, 145].map((nowMs) => deadline.needsOvertime(CALM_MS, CALM_MS, nowMs))).toEqual([
       true,
       true,
       false,
     ]);
-    deadline.onCopied('a', block('y'), 135);
+    copy(deadline, 'a', block('y'), 135);
     expect(deadline.needsOvertime(CALM_MS, CALM_MS, 136)).toBe(false);
+  });
+
+  it('is neither a copy that is never stored, nor the write of a client', () => {
+    const deadline = unwritten();
+    deadline.onCopied('a', block('x'));
+    deadline.onStored('a', 'y', 129);
+    expect(deadline.dueMs(CALM_MS, 130)).toBe(130);
   });
 
   it('is no block that the node has got before, unless a fault came in between', () => {
     const deadline = unwritten();
     deadline.expectLastFault(CALM_MS);
-    for (const atMs of [50, 115, 128]) deadline.onCopied('a', block('x'), atMs);
+    for (const atMs of [50, 115, 128]) copy(deadline, 'a', block('x'), atMs);
     expect(deadline.dueMs(CALM_MS, 130)).toBe(135);
-    deadline.onCopied('b', block('x'), 129);
+    copy(deadline, 'b', block('x'), 129);
     expect(deadline.dueMs(CALM_MS, 130)).toBe(149);
   });
 });

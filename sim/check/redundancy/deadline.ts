@@ -24,6 +24,8 @@ export class ConvergenceDeadline {
   #lastFaultMs = 0;
   /** By node: the blocks that were copied to it since the last fault. To copy one of them again is no progress. */
   readonly #copied = new Map<NodeId, Set<string>>();
+  /** By node and block: how long the store may stall after that copy, which is not stored yet. */
+  readonly #arriving = new Map<NodeId, Map<string, number>>();
   #progressMs = Number.NEGATIVE_INFINITY;
   #stalledMs = Number.NEGATIVE_INFINITY;
 
@@ -50,12 +52,20 @@ export class ConvergenceDeadline {
     this.#noteHold(nowMs);
   }
 
-  onCopied(node: NodeId, { id, sizeBytes }: Pick<Copied, 'id' | 'sizeBytes'>, nowMs: number): void {
-    const copied = this.#copied.get(node) ?? new Set<string>();
-    if (this.#stallMs === undefined || copied.has(id)) return;
-    if (nowMs >= this.#lastFaultMs) this.#copied.set(node, copied.add(id));
+  onCopied(node: NodeId, { id, sizeBytes }: Pick<Copied, 'id' | 'sizeBytes'>): void {
+    if (this.#stallMs === undefined || this.#copied.get(node)?.has(id)) return;
+    this.#arriving.set(node, (this.#arriving.get(node) ?? new Map<string, number>()).set(id, this.#stallMs(sizeBytes)));
+  }
+
+  /** A copy is progress only once it is stored. */
+  onStored(node: NodeId, id: string, nowMs: number): void {
+    const arriving = this.#arriving.get(node);
+    const stallMs = arriving?.get(id);
+    if (stallMs === undefined) return;
+    arriving?.delete(id);
+    if (nowMs >= this.#lastFaultMs) this.#copied.set(node, (this.#copied.get(node) ?? new Set<string>()).add(id));
     this.#progressMs = nowMs;
-    this.#stalledMs = Math.max(this.#stalledMs, nowMs + this.#stallMs(sizeBytes));
+    this.#stalledMs = Math.max(this.#stalledMs, nowMs + stallMs);
   }
 
   /** The deadline as of `nowMs`, if faults and traffic have ended at `calmMs`. */

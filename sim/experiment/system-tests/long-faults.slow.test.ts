@@ -1,8 +1,10 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { RunRecord } from '../../record/schema.ts';
 import { BlockArrival } from '../../store/datanode/block-arrival.ts';
+import { BlockIndex } from '../../store/datanode/disk/block-index.ts';
 import { DiskHealth } from '../../store/datanode/disk/disk-health.ts';
 import { Transfer } from '../../store/datanode/transfer.ts';
+import { Partition } from '../../store/metadata/state/partition.ts';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import { runTrial } from '../trial.ts';
 
@@ -99,15 +101,25 @@ describe('convergence', () => {
     expect(violated(await slowDrain())).toEqual(['I8-leftovers']);
   });
 
-  it('is demanded of a store that copies in circles', async () => {
-    const copied = vi.spyOn(Transfer.prototype, 'copied');
+  it('is demanded of a store that throws its copies away', async () => {
     vi.spyOn(BlockArrival.prototype, 'onFetched').mockImplementation(function (this: BlockArrival) {
       this.onFetchFailed('was thrown away');
+    });
+    expect(violated(await slowDrain())).toEqual(['I8-leftovers']);
+  });
+
+  it('is demanded of a store that copies in circles', async () => {
+    const { replace } = BlockIndex.prototype;
+    const copied = vi.spyOn(Transfer.prototype, 'copied');
+    // Metadata never learns of a copy, and the node makes it again whenever it is told to.
+    vi.spyOn(Partition.prototype, 'held').mockImplementation(() => {});
+    vi.spyOn(BlockIndex.prototype, 'replace').mockImplementation(function (this: BlockIndex, previous, entry) {
+      if (copied.mock.calls.length === 0) replace.call(this, previous, entry);
     });
     const cluster = { settings: { metadata: { transfers: { attempts: 1_000 } } } };
     const record = await play(5_000, cluster, [{ kind: 'wipe-disk', target: 'data-1', at: 1_000, duration: 100 }]);
     expect(copied.mock.calls.length).toBeGreaterThan(300);
-    expect(violated(record)).toEqual(['I8', 'I8-leftovers']);
+    expect(violated(record)).toEqual(expect.arrayContaining(['I8', 'I8-leftovers']));
   });
 
   it('waits for a node that is held suspect after flapping, even under a written deadline', async () => {

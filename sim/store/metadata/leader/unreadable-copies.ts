@@ -1,3 +1,4 @@
+import { shardBytes } from '../../../algorithms/codes/code.ts';
 import type { NodeId } from '../../../host.ts';
 import type { Heartbeat } from '../../messages/node.ts';
 import type { BlockRef } from '../../model.ts';
@@ -53,6 +54,11 @@ export class UnreadableCopies {
 
   has(partition: Partition, node: NodeId, id: string): boolean {
     return this.#byPartition.get(partition)?.get(node)?.ids.has(id) === true;
+  }
+
+  bytesOn(partition: Partition, node: NodeId): number {
+    const blocks = this.replaceable(partition, node);
+    return blocks.reduce((sum, { sizeBytes }) => sum + shardBytes(this.#state.code, sizeBytes), 0);
   }
 
   /** The replica's copies that live nodes can replace now. The others stay as they are, and are forgotten here. */

@@ -67,13 +67,15 @@ export function barredFrom({ clock, settings }: Leader, { balancedFrom, movedMs 
 }
 
 /**
- * Whether an owner has space for the blocks that it lacks of a partition; `unknown` until its first heartbeat to this
- * leader.
+ * Whether an owner has space for the blocks of a partition that it lacks or cannot read; `unknown` until its first
+ * heartbeat to this leader.
  */
-export function roomOn({ state, usage }: Leader, partition: number, node: NodeId): 'enough' | 'too little' | 'unknown' {
+export function roomOn(leader: Leader, number: number, node: NodeId): 'enough' | 'too little' | 'unknown' {
+  const { state, usage, unreadable } = leader;
   if (!usage.isKnown(node)) return 'unknown';
-  const lackedBytes = state.partition(partition)?.lackedBytes(node) ?? 0;
-  return lackedBytes === 0 || usage.whyTooFull(node, lackedBytes, true) === undefined ? 'enough' : 'too little';
+  const partition = state.partition(number);
+  const neededBytes = partition === undefined ? 0 : partition.lackedBytes(node) + unreadable.bytesOn(partition, node);
+  return neededBytes === 0 || usage.whyTooFull(node, neededBytes, true) === undefined ? 'enough' : 'too little';
 }
 
 /**

@@ -4,8 +4,8 @@ import type { Leader } from '../leader/leader.ts';
 
 /** Something that lowers the redundancy of a partition. */
 export interface RepairTask {
-  /** `refill`: a live owner lacks blocks, or cannot read them. `replace`: an owner was given up. */
-  readonly kind: 'refill' | 'replace';
+  /** `refill`: a live owner lacks blocks. `replace`: an owner was given up. `rewrite`: an owner cannot read blocks. */
+  readonly kind: 'refill' | 'replace' | 'rewrite';
   readonly partition: number;
   readonly node: NodeId;
   /** Live owners that have every block. */
@@ -13,7 +13,10 @@ export interface RepairTask {
   readonly sinceMs: number;
 }
 
-/** All needed repairs: fewest good copies first, then the oldest. */
+/**
+ * All needed repairs: fewest good copies first, then the oldest. Rewrites come last, since their bytes may be intact,
+ * and the other copies may be just as unreadable.
+ */
 export function repairTasks({ state, unreadable }: Pick<Leader, 'state' | 'unreadable'>, nowMs: number): RepairTask[] {
   const tasks: RepairTask[] = [];
   const isAnyReplaced = state.nodes.all().some(({ replaced }) => replaced);
@@ -25,9 +28,11 @@ export function repairTasks({ state, unreadable }: Pick<Leader, 'state' | 'unrea
       const record = state.nodes.get(node);
       if (record === undefined) continue;
       if (record.liveness === 'up') {
-        const sinceMs = partition.incompleteSince(node, nowMs) ?? unreadable.sinceMs(partition, node);
+        const sinceMs = partition.incompleteSince(node, nowMs);
+        const unreadableMs = unreadable.sinceMs(partition, node);
         if (sinceMs === undefined) remaining += 1;
-        else found.push({ kind: 'refill', node, sinceMs });
+        if (sinceMs !== undefined) found.push({ kind: 'refill', node, sinceMs });
+        else if (unreadableMs !== undefined) found.push({ kind: 'rewrite', node, sinceMs: unreadableMs });
       } else if (record.replaced && partition.joining.length === 0) {
         found.push({ kind: 'replace', node, sinceMs: record.downSinceMs });
       }
@@ -35,7 +40,13 @@ export function repairTasks({ state, unreadable }: Pick<Leader, 'state' | 'unrea
     for (const { kind, node, sinceMs } of found)
       tasks.push({ kind, partition: partition.number, node, remaining, sinceMs });
   }
+  const isRewrite = ({ kind }: RepairTask) => Number(kind === 'rewrite');
   return tasks.sort(
-    (a, b) => a.remaining - b.remaining || a.sinceMs - b.sinceMs || a.partition - b.partition || byName(a.node, b.node),
+    (a, b) =>
+      isRewrite(a) - isRewrite(b) ||
+      a.remaining - b.remaining ||
+      a.sinceMs - b.sinceMs ||
+      a.partition - b.partition ||
+      byName(a.node, b.node),
   );
 }

@@ -188,6 +188,23 @@ describe('a copy that its node cannot read', () => {
     expect(made.view?.backlog()?.repairs).toBe(0);
   });
 
+  it('moves to another node if its disk has no room for a second one', () => {
+    const made = cluster();
+    const [bad] = reported(made, 1);
+    if (bad) bad.usedBytes = bad.capacityBytes;
+    made.run(10_000);
+    expect(made.map().partitions[0]?.replicas).not.toContain(bad?.id);
+  });
+
+  it('waits for the repairs of missing copies', () => {
+    const made = cluster({ transfers: { repairs: 1 } });
+    const [node] = reported(made, 1);
+    const other = made.map().partitions.findLastIndex(({ replicas }) => replicas.includes(node?.id ?? ''));
+    if (node) node.corrupt = [...made.blocks.values()].filter(({ partition }) => partition === other);
+    made.run(10_000);
+    expect(made.eventsOf('move-started').map(({ partition }) => partition)).toEqual([other, 0]);
+  });
+
   it('keeps a former owner from dropping its copy', () => {
     const made = cluster();
     const [bad, leaving] = reported(made, 1);
@@ -213,6 +230,25 @@ describe('a former owner that returns', () => {
     made.world.restart(first);
     made.run(4_000);
     expect(made.map().partitions[0]?.replicas).toContain(first);
+  });
+});
+
+describe('a partition that is handed back', () => {
+  it('stays in distinct zones', () => {
+    const made = new TestCluster({ expectedNodes: 6, replaceAfterMs: 10_000, zoneGuard: { maxFraction: 1 } });
+    for (let i = 1; i <= 6; i++) made.addNode(`data-${i}`, `z${i % 3}`);
+    made.run(2_000);
+    made.put('k', { partition: 0 });
+    const owners = made.map().partitions[0]?.replicas ?? [];
+    for (const id of owners) made.world.crash(id, { mode: 'process' });
+    made.run(60_000);
+    for (const node of made.nodes.values()) node.lazy = true;
+    const last = [...owners].sort().at(-1) ?? '';
+    made.world.restart(last);
+    made.run(4_000);
+    const now = made.map().partitions[0]?.replicas ?? [];
+    expect(now).toContain(last);
+    expect(new Set(now.map((id) => made.nodes.get(id)?.zone)).size).toBe(3);
   });
 });
 
