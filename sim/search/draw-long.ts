@@ -5,6 +5,7 @@ import { withCluster, withTraffic } from './focus-shapes.ts';
 
 /** Longer than the longest hold-down of a node, 320 s. */
 const DURATION_MS = 400_000;
+const MIN_UP_MS = 2_000;
 
 /** Few requests over minutes, with every setting at its default. So a new timer needs no entry in the search. */
 export function asLongTrial(input: ScenarioInput, seed: number): ScenarioInput {
@@ -20,9 +21,14 @@ export function asLongTrial(input: ScenarioInput, seed: number): ScenarioInput {
 /** Most drawn faults are short. This lets half of them last for most of the remaining trial. */
 export function withLongFaults(drawn: readonly FaultInput[], seed: number): FaultInput[] {
   const draws = new Draws(seed, 'long faults');
-  return drawn.map((fault) => {
+  return drawn.map(withFewerRestarts).map((fault) => {
     if (typeof fault['duration'] !== 'number' || draws.flipCoin()) return fault;
     const leftMs = DURATION_MS - Number(fault['at']);
     return { ...fault, duration: Math.max(fault['duration'], draws.integer(leftMs >> 1, leftMs)) };
   });
+}
+
+/** Metadata replays its log at each start, so thousands of restarts would take longer than the search allows a trial. */
+function withFewerRestarts(fault: FaultInput): FaultInput {
+  return fault.kind === 'restart-storm' ? { ...fault, upMs: Math.max(MIN_UP_MS, Number(fault['upMs'])) } : fault;
 }

@@ -62,6 +62,14 @@ describe('read errors', () => {
     expect([violated(record), verdictOf(record, 'I1'), verdictOf(record, 'I8')]).toEqual([[], 'held', 'held']);
   });
 
+  it('that never pass hold up a drain, until the operator gives the nodes empty disks', async () => {
+    const faults = [unreadable(2), { kind: 'drain', target: nodes(2), at: 10_000 }];
+    const wipe = { kind: 'wipe-disk', target: nodes(2), at: 70_000, duration: 100 };
+    const isDrained = async (all: object[]) =>
+      !(await play(120_000, { replication: 2 }, all)).figures['timeToDrainMs']?.why;
+    expect([await isDrained(faults), await isDrained([...faults, wipe])]).toEqual([false, true]);
+  });
+
   it('excuse failed reads while they last, but no block that the store gives up', async () => {
     const run = () => play(200_000, { data: { count: 3 } }, [unreadable(3, { rate: 0.9 })]);
     expect(violated(await run())).toEqual([]);
