@@ -123,6 +123,8 @@ describe('what a listing holds beside its disks', () => {
 it('a folder of dumps has the disks of its listing, and their pools', async () => {
   const folder = await readCluster('scenarios/examples/small-24');
   const { devices } = await readCluster('scenarios/examples/small-24/osd-df-tree.json.gz');
-  expect(folder.devices).toEqual(devices.map((each) => ({ ...each, weight: expect.closeTo(each.weight, 4) })));
+  expect(folder.devices).toEqual(
+    devices.map(({ assigned: _, ...each }) => ({ ...each, weight: expect.closeTo(each.weight, 4) })),
+  );
   expect(folder).toMatchObject({ settings: { replication: 3 }, notices: [{ facts: { pools: [{ code: '2+2' }] } }] });
 });

@@ -164,6 +164,8 @@ export type Undecided =
   | { readonly about: 'loss' | 'writes' | 'tokens'; readonly chance: number; readonly unseen?: UnseenCopies }
   /** Whether the data fits if the leaving nodes' shards are all of one tier. */
   | { readonly about: 'tiers'; readonly tiers: readonly { readonly name: string; readonly fits: boolean }[] }
+  /** The data does not fit with the most missing copies that the counters allow, but does with the fewest. */
+  | { readonly about: 'counters'; readonly leastPercent: number }
   | { readonly about: 'weights' };
 
 /** A listing as it was read. Sizes are null where it gives none. */

@@ -9,6 +9,9 @@ export interface Bucket {
   readonly type: string;
   readonly children: readonly string[];
   readonly weight?: number | undefined;
+  /** A device's weight in the CRUSH map, before its reweight. */
+  readonly crushWeight?: number | undefined;
+  readonly pgs?: number | undefined;
   readonly deviceClass?: string | undefined;
   readonly capacityBytes?: number | undefined;
   readonly usedBytes?: number | undefined;
@@ -79,6 +82,7 @@ function deviceOf(leaf: Leaf, [zone, ...inner]: readonly Bucket[]): Device {
   return {
     name: device.name,
     weight: weightOf(device),
+    ...(weightOf(device) === 0 && device.crushWeight && { formerWeight: device.crushWeight }),
     root: rootOf(leaf)?.name ?? '',
     zone: isRack ? '' : zone.name,
     rack: rack?.name ?? '',
@@ -86,6 +90,7 @@ function deviceOf(leaf: Leaf, [zone, ...inner]: readonly Bucket[]): Device {
     deviceClass: device.deviceClass ?? '',
     capacityBytes: device.capacityBytes,
     usedBytes: device.usedBytes,
+    ...(device.pgs !== undefined && { assigned: device.pgs }),
     state: device.state,
   };
 }

@@ -23,6 +23,7 @@ const nodeSchema = z.object({
   primary_affinity: z.number().optional(),
   kb: z.number().optional(),
   kb_used: z.number().optional(),
+  pgs: z.number().optional(),
 });
 
 export type TreeNode = z.infer<typeof nodeSchema>;
@@ -103,6 +104,8 @@ function bucketsFromTree(nodes: readonly TreeNode[]): Map<string, Bucket> {
       // Operators may rename the device type, so go by id: devices count up from 0, buckets down from -1.
       type: node.id < 0 ? node.type : 'osd',
       weight: node.status === 'destroyed' ? 0 : (node.crush_weight ?? 0) * (node.reweight ?? 1),
+      crushWeight: node.status === 'destroyed' ? 0 : node.crush_weight,
+      pgs: node.pgs,
       deviceClass: node.device_class,
       // Before Nautilus, only its size of 0 shows that a disk is down.
       state: stateOf(node.status ?? (node.kb === 0 && node.crush_weight ? 'down' : 'up'), node.reweight),

@@ -85,6 +85,7 @@ function parseRow(line: string, titles: readonly string[]): Row {
     crush_weight: weight,
     reweight: number('REWEIGHT'),
     status: cell('STATUS'),
+    pgs: Number(cell('PGS')) || undefined,
     primary_affinity: number('PRI-AFF'),
     ...usageOf(weight, cell('SIZE'), cell('USE'), number('%USE')),
   };

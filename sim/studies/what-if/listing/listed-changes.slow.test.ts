@@ -215,8 +215,8 @@ it('loses the other disks of a host of which one is gone', async () => {
   expect(resolveChanges(topology.devices, { cluster: '', lose: ['host:b'] }, topology).lostDevices.size).toBe(1);
 });
 
-it('takes a listing of Ceph for healthy, and says so', async () => {
-  const { state, notices } = await read(
+it('starts a listing of Ceph from its state', async () => {
+  const { state } = await read(
     [
       'ID  CLASS  WEIGHT   TYPE NAME      STATUS  REWEIGHT  PRI-AFF',
       '-1         2.00000  root default',
@@ -225,6 +225,36 @@ it('takes a listing of Ceph for healthy, and says so', async () => {
       ' 1    hdd  1.00000          osd.1    down   1.00000  1.00000',
     ].join('\n'),
   );
-  expect(state).toBeUndefined();
-  expect(notices.map(({ kind }) => kind)).toContain('disks-as-healthy');
+  expect(state?.down).toEqual(['osd.1']);
+});
+
+describe('a disk that Ceph has marked out', () => {
+  const tree = (pgs: number, status: string) =>
+    [
+      'ID CLASS WEIGHT REWEIGHT SIZE RAW USE %USE PGS STATUS',
+      ...[0, 1, 2, 3].map((id) => `${id} hdd 4 1 4.000 TiB 2.000 TiB 50 100 up`),
+      `4 hdd 4 0 0 B 0 B 0 ${pgs} ${status}`,
+    ].join('\n');
+
+  it('is leaving while it has PGs, with as many bytes as they have elsewhere', async () => {
+    const { state, devices } = await read(tree(25, 'up'));
+    expect(state?.leaving).toEqual(['osd.4']);
+    expect(devices.at(-1)).toMatchObject({ weight: 4, capacityBytes: 4096 * GIB, usedBytes: 512 * GIB });
+  });
+
+  it('is gone without PGs, and the answer doubts that its data is rebuilt', async () => {
+    const result = await ask(tree(0, 'down'));
+    expect(result.listedState).toMatchObject({ gone: ['osd.4'], down: [] });
+    expect(headlineAndReason(result, { cluster: '' }).lines.map(({ label }) => label)).toContain('doubt');
+  });
+});
+
+it('names the nodes that are above the limit now, although they end below it', async () => {
+  const listing = [
+    'shards disk.indices disk.used disk.avail disk.total disk.percent host ip node',
+    ...[87, 86, 50].map((used, i) => `${5 * used} ${used}gb ${used}gb ${100 - used}gb 100gb ${used} h${i} ip es${i}`),
+    '12 UNASSIGNED',
+  ].join('\n');
+  const { lines } = headlineAndReason(await ask(listing), { cluster: '' });
+  expect(JSON.stringify(lines)).toMatch(/es0 and es1 are above .* 85.% now, at up to 87.0/);
 });

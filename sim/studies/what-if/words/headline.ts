@@ -5,6 +5,7 @@ import {
   formatMs,
   formatNumber,
   formatPercent,
+  formatSome,
   formatValue,
   shorten,
   uncapitalised,
@@ -39,7 +40,29 @@ export function headlineAndReason(result: WhatIf, question: Question): Answer {
   const others =
     result.copyElsewhere === 'whole' ? 'another one has a whole copy' : 'each other one keeps the copies that it has';
   const where = datacenter ? [line('where', `datacenter ${shorten(datacenter)} alone; ${others}`)] : [];
-  return { headline, lines: [...lines, ...where, ...describeListedState(result), ...doubts] };
+  return {
+    headline,
+    lines: [...lines, ...where, ...describeOverfull(result, question), ...describeListedState(result), ...doubts],
+  };
+}
+
+/** Disks that are above the limit already, if the answer's own fills are all below it and so would hide them. */
+function describeOverfull(result: WhatIf, question: Question): readonly Line[] {
+  const isOver = ({ percentBefore, limitPercent }: DiskFill) => percentBefore > limitPercent;
+  const over = result.disks
+    .filter((disk) => disk.isIn && isOver(disk))
+    .sort((a, b) => b.percentBefore - a.percentBefore);
+  const [fullest] = over;
+  if (
+    fullest === undefined ||
+    !result.listing ||
+    !hasFills(result) ||
+    result.disks.some((disk) => disk.isIn && disk.percent > disk.limitPercent)
+  )
+    return [];
+  const names = formatSome(over.map(({ name }) => shorten(name)));
+  const now = `${over.length > 1 ? 'are' : 'is'} above ${describeLimit(result, fullest, question)} now`;
+  return [line('where', `${names} ${now}, at ${over.length > 1 ? 'up to ' : ''}${formatFill(fullest.percentBefore)}`)];
 }
 
 /** The worst finding leads: lost data, then inactive PGs, then data that does not fit. */
@@ -60,7 +83,7 @@ function leadingAnswer(result: WhatIf, question: Question): Answer {
       ? `the data does not fit${open ? '' : ' either'}: ${explainWhyNoFit(result, question)}`
       : describeFullestDisk(result, question);
   const state = result.placement === 'ceph' ? 'be inactive' : 'take no writes';
-  const isAboutFit = open?.about === 'tokens' || open?.about === 'tiers';
+  const isAboutFit = open !== undefined && ['tokens', 'tiers', 'counters'].includes(open.about);
   if (open && !(isAboutFit && health.lost + health.inactive > 0)) {
     const claim = `The listing cannot tell ${describeUndecided(open, result).question}`;
     const isStopped = open.about === 'loss' && health.inactive > 0;

@@ -1,7 +1,11 @@
 import { formatNumber, formatSome, shorten } from '../../../../reports/answer/format.ts';
 import { type Line, line } from '../../../../reports/answer/lines.ts';
+import { SYSTEMS } from '../../../topology/systems.ts';
 import type { WhatIf } from '../result.ts';
 import { formatPartitionCount } from './phrases.ts';
+
+const UNSEEN_RECOVERY =
+  'the data of disks that are out is taken to be rebuilt; if ceph status shows degraded PGs, the other disks end fuller';
 
 /** Says what the answer has taken from the listing, beside the changes that were asked about. */
 export function describeListedState(result: WhatIf): readonly Line[] {
@@ -10,10 +14,11 @@ export function describeListedState(result: WhatIf): readonly Line[] {
   const { copies = 0, lostPartitions = 0 } = missing ?? {};
   const about = (names: readonly string[], what: string) =>
     names.length === 0 ? [] : [`${formatSome(names.map((name) => shorten(name)))} ${be(names.length)} ${what}`];
+  const isCeph = result.listing?.system === SYSTEMS.ceph.name;
   const others = staying.map(({ name, state }) => `${name} (${state})`);
   const parts = [
     ...about(down, 'down, and taken not to return'),
-    ...about(gone, 'dead or decommissioned, and taken not to return'),
+    ...about(gone, isCeph ? 'out, and taken not to return' : 'dead or decommissioned, and taken not to return'),
     ...about(leaving, 'leaving, and counted as drained'),
     ...about(joining, 'joining, and counted as new'),
     ...about(others, 'taken to stay in service'),
@@ -25,6 +30,7 @@ export function describeListedState(result: WhatIf): readonly Line[] {
   const lost = `${formatPartitionCount(lostPartitions, result)} ${be(lostPartitions)} listed as lost already`;
   return [
     ...(lostPartitions > 0 ? [line('alarm', lost)] : []),
+    ...(isCeph && gone.length > 0 ? [line('doubt', UNSEEN_RECOVERY)] : []),
     ...(parts.length > 0 ? [line('setup', `in the listing, ${parts.join('; ')}`)] : []),
   ];
 }

@@ -1,5 +1,6 @@
 import { formatList, formatPercent } from '../../../../reports/answer/format.ts';
 import type { Undecided, UnseenCopies, WhatIf } from '../result.ts';
+import { formatFill } from './phrases.ts';
 
 const UNSEEN: Readonly<Record<UnseenCopies, string>> = {
   missing: 'the listing does not show which data lacks copies already, so its last ones may be on a lost disk',
@@ -34,6 +35,13 @@ export function describeUndecided(undecided: Undecided, { listing }: WhatIf): { 
         why: `the listing does not show the tier of the leaving shards: they ${formatList(cases)} (--class)`,
       };
     }
+    case 'counters':
+      return {
+        question: 'whether the data fits',
+        why:
+          'the report does not show how much data its under-replicated blocks lack; the figures take the most, and with ' +
+          `the least the fullest disk ends at ${formatFill(undecided.leastPercent)} (hdfs fsck / counts the missing replicas)`,
+      };
     case 'weights':
       return {
         question: 'what moves',
