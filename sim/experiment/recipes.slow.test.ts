@@ -8,7 +8,7 @@ import { trialOf } from '../testdata/trials.ts';
 import { loadScenario, resolveVariant } from './scenario/load.ts';
 import { runTrial } from './trial.ts';
 
-/** Plays the recipes as the page has them, and checks what it says of each. One process is far cheaper than seven. */
+/** Plays the recipes as the page has them, and checks what it says of each. One process is far cheaper than one for each. */
 
 const blocks = readPage('sim/docs/guides/recipes.md').matchAll(/`([\w-]+\.yaml)`:\s+```yaml\n(.*?)\n```/gs);
 const recipes = new Map(Array.from(blocks, ([, file = '', text = '']) => [file, text]));
@@ -19,6 +19,7 @@ const CLAIMS = {
   'viral.yaml': { meeting: ['five-copies', 'cache'] },
   'repair.yaml': { meeting: ['bytesPerSecond=8mb'], lowest: 'bytesPerSecond=64mb' },
   'expansion.yaml': { lowest: 'ring' },
+  'terabytes.yaml': { meeting: ['default'] },
   'lost-quorum.yaml': { meeting: ['five'] },
   'backup.yaml': { meeting: ['slow'] },
   'upgrade.yaml': { meeting: ['one-at-a-time'] },

@@ -56,6 +56,7 @@ export type ScenarioFacts = {
   'fault-in-warmup': { fault: string; isOver: boolean; warmupMs: number };
   'unused-standby': { fault: string };
   'added-node-runs': { node: string; firstStandby: string };
+  'many-requests': { requests: number; shorterMs: number; canRunLong: boolean };
   'few-partitions': { nodes: number; partitions: number; replicas: number; enough: number };
   'objective-unreachable': {
     cause: 'above-max' | 'disk' | 'peak' | 'availability' | 'demand';

@@ -1,6 +1,6 @@
 import { settingOf } from '../../../sim/notices/resources.ts';
 import type { Exposure, Resizing, ScenarioFacts } from '../../../sim/notices/scenario.ts';
-import { percent } from '../../../sim/units.ts';
+import { percent, settingWord } from '../../../sim/units.ts';
 import { formatList, formatNumber } from '../format.ts';
 import { describeDefaultsOf, namePool } from './resources.ts';
 import type { Wording } from './wording.ts';
@@ -62,6 +62,10 @@ export const SCENARIO_WORDING: Wording<ScenarioFacts> = {
   'added-node-runs': ({ node, firstStandby }) =>
     `${node} runs from the start, so add-nodes can't add it; ` +
     `set cluster.data.standby, and add ${firstStandby} or later`,
+  'many-requests': ({ requests, shorterMs, canRunLong }) =>
+    `a trial plays about ${formatNumber(requests / 1e6)} million requests, which takes long to compute; ` +
+    `shorten it with --set duration=${settingWord(shorterMs, 'time')}` +
+    (canRunLong ? ', or set cluster.stored, which moves your data for hours and samples the requests' : ''),
   'few-partitions': ({ nodes, partitions, replicas, enough }) =>
     `${nodes} data nodes share ${partitions} partitions, ${Number(replicas.toPrecision(2))} replicas a node: ` +
     `the load is uneven under any balancer; use --set cluster.partitions=${enough}`,

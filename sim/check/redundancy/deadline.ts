@@ -1,6 +1,17 @@
 import type { NodeId } from '../../host.ts';
-import type { CheckerInput } from '../checker-input.ts';
 import type { Copied } from './needless-copies.ts';
+
+export interface DeadlineInput {
+  /** Within this time after the last fault, redundancy must be restored. */
+  readonly convergeWithinMs: number;
+  /** How long metadata may hold a healthy node suspect, as after flapping; 0 by default. */
+  readonly mostSuspectMs?: number;
+  /**
+   * How long a working store may copy nothing after a block of this size. If given, the deadline binds only a store
+   * that has stalled.
+   */
+  readonly stallMs?: (blockBytes: number) => number;
+}
 
 /** A time for which metadata held a running node suspect. */
 interface Hold {
@@ -16,7 +27,7 @@ interface Hold {
 export class ConvergenceDeadline {
   readonly withinMs: number;
   readonly #mostSuspectMs: number;
-  readonly #stallMs: CheckerInput['stallMs'];
+  readonly #stallMs: DeadlineInput['stallMs'];
   readonly #suspects = new Set<NodeId>();
   readonly #stopped = new Set<NodeId>();
   /** In order. Holds of several nodes at once are merged. */
@@ -29,7 +40,7 @@ export class ConvergenceDeadline {
   #progressMs = Number.NEGATIVE_INFINITY;
   #stalledMs = Number.NEGATIVE_INFINITY;
 
-  constructor(input: Pick<CheckerInput, 'convergeWithinMs' | 'mostSuspectMs' | 'stallMs'>) {
+  constructor(input: DeadlineInput) {
     this.withinMs = input.convergeWithinMs;
     this.#mostSuspectMs = input.mostSuspectMs ?? 0;
     this.#stallMs = input.stallMs;

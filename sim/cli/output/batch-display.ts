@@ -2,6 +2,7 @@ import pc from 'picocolors';
 import { answerComparison } from '../../../reports/compare/answer.ts';
 import type { BatchProgress } from '../../experiment/runner/run-batch.ts';
 import { clearLive, liveHeight, showLive } from './live-block.ts';
+import { TimeLeft } from './time-left.ts';
 import { describeRunning, describeTrial } from './trial-words.ts';
 import { variantTable } from './variant-table.ts';
 
@@ -65,6 +66,7 @@ export function batchDisplay(label: string): BatchProgress {
     },
     onProgress(trial) {
       last = describeRunning(trial);
+      clock.noteProgress(trial);
       draw();
       void updateTable();
     },
@@ -83,32 +85,4 @@ export function batchDisplay(label: string): BatchProgress {
 function cutToHeight(lines: readonly string[]): readonly string[] {
   const height = liveHeight();
   return lines.length <= height || height < 2 ? lines : [...lines.slice(0, height - 1), '…'];
-}
-
-/** Estimates the time left from the pace of the trials that really ran, as opposed to those from the cache. */
-class TimeLeft {
-  #startMs: number | undefined;
-  #trials = 0;
-  #lastEndMs = 0;
-
-  get hasTrials(): boolean {
-    return this.#trials > 0;
-  }
-
-  start(): void {
-    this.#startMs ??= performance.now();
-  }
-
-  countTrial(): void {
-    this.#trials += 1;
-    this.#lastEndMs = performance.now();
-  }
-
-  describe(open: number, mayGrow: boolean): readonly string[] {
-    if (this.#startMs === undefined || this.#trials === 0) return [];
-    const leftMs = (open * (this.#lastEndMs - this.#startMs)) / this.#trials - (performance.now() - this.#lastEndMs);
-    const seconds = Math.max(1, Math.round(leftMs / 1_000));
-    const time = seconds < 100 ? `${seconds} s` : `${Math.round(seconds / 60)} min`;
-    return [`about ${time} left${mayGrow ? ' in this round' : ''}`];
-  }
 }

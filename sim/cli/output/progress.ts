@@ -5,6 +5,7 @@ import type { SearchProgress } from '../../search/search.ts';
 import { type ReadShare, readings } from '../../traffic/trace/reading.ts';
 import { batchDisplay } from './batch-display.ts';
 import { canRedraw } from './live-block.ts';
+import { TimeLeft } from './time-left.ts';
 import { describeRunning, describeTrial } from './trial-words.ts';
 
 /** Shows a batch of trials on stderr as it runs: redrawn on a terminal, as lines elsewhere. */
@@ -28,26 +29,34 @@ function batchLines(label: string): BatchProgress {
   const write = progressLines(label);
   let total = 0;
   let done = 0;
+  let mayGrow = false;
+  const clock = new TimeLeft();
   let lastLineMs = performance.now();
   let silenceMs = FIRST_SILENCE_MS;
   const sayIfDue = (text: string) => {
     if (performance.now() - lastLineMs < silenceMs) return;
-    write(`${done}/${total} ${text}`);
+    write([`${done}/${total} ${text}`, ...clock.describe(total - done, mayGrow)].join('; '));
     lastLineMs = performance.now();
     silenceMs = Math.min(MAX_SILENCE_MS, 3 * silenceMs);
   };
   return {
-    onStart: (trials) => {
+    onStart: (trials, isSequential = false) => {
       if (total === 0) write(counted(trials, 'trial'));
       total = trials;
+      mayGrow = isSequential;
+      clock.start();
     },
-    onTrial: (report, finished) => {
+    onTrial: (report, finished, isCached = false) => {
+      if (!isCached) clock.countTrial();
       const isFirst = done === 0;
       done = finished;
       if (isFirst) write(`${done}/${total} ${describeTrial(report)}`);
       else sayIfDue(describeTrial(report));
     },
-    onProgress: (trial) => sayIfDue(describeRunning(trial)),
+    onProgress: (trial) => {
+      clock.noteProgress(trial);
+      sayIfDue(describeRunning(trial));
+    },
     onNote: write,
   };
 }

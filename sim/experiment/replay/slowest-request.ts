@@ -4,6 +4,7 @@ import type { StoreEvent } from '../../store/events.ts';
 import type { Tap } from '../cluster/tap.ts';
 import type { Act } from '../observation/watcher.ts';
 import { playedSpan } from '../real-size.ts';
+import { trafficOf } from '../trial.ts';
 import type { Trial } from '../trial-input.ts';
 import { UserError } from '../user-error.ts';
 import { tracedHost } from '../workload/traced-host.ts';
@@ -18,7 +19,8 @@ export async function replaySlowest(
   toEnd: boolean,
   hooks: ReplayHooks = {},
 ): Promise<Findings & { request: SlowestRequest }> {
-  const timing = await new TimingPass(playedSpan(trial.variant.scenario)).play(trial, hooks);
+  const { limitMs } = await trafficOf(trial.root, trial.variant, trial.seed);
+  const timing = await new TimingPass(playedSpan(trial.variant.scenario, limitMs)).play(trial, hooks);
   if (timing.failure !== undefined) throw timing.failure;
   const { slowest, sent, among, slowestOkMs } = timing.tally;
   if (slowest === undefined)

@@ -100,7 +100,7 @@ describe('a batch', () => {
   it('reports the progress of a trial while its thread is busy', async () => {
     const interrupt = new AbortController();
     const onProgress: BatchProgress['onProgress'] = (trial) => {
-      if (trial.activity === 'playing the traffic' && trial.percent > 0) interrupt.abort(trial);
+      if (trial.activity === 'playing the traffic' && trial.share > 0) interrupt.abort(trial);
     };
     const sets = ['duration=3000s'];
     await expect(

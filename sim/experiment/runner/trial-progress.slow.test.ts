@@ -12,7 +12,7 @@ it.each(['bulk', 'clients'] as const)('follows a trial through its activities (f
       seen.push(readProgress(cell));
     },
   });
-  expect(seen.map(({ activity, percent }) => `${activity} ${percent}`)).toEqual([
+  expect(seen.map(({ activity, share }) => `${activity} ${Math.round(100 * share)}`)).toEqual([
     'starting 0',
     'filling the store 0',
     'filling the store 67',

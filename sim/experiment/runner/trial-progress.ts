@@ -5,13 +5,19 @@ export interface TrialProgress {
   readonly variant: string;
   readonly seed: number;
   readonly activity: TrialActivity;
-  /** How much of the activity is done; 0 if its length is not known. */
-  readonly percent: number;
+  /** The share of the activity that is done; 0 if its length is not known. */
+  readonly share: number;
+  /** How many trials run at the same time, this one included. */
+  readonly running: number;
 }
+
+/** The share has this many bits, so that it moves within seconds even in a trial of days. */
+const SHARE_BITS = 24;
+const WHOLE = (1 << SHARE_BITS) - 1;
 
 /**
  * Shared memory in which a worker writes its trial's progress and the main thread polls it, so a trial needs no clock.
- * Activity and percent are packed into one word, so that they are read consistently.
+ * Activity and share are packed into one word, so that they are read consistently.
  */
 export type ProgressCell = Int32Array<SharedArrayBuffer>;
 
@@ -20,10 +26,10 @@ export function createProgressCell(): ProgressCell {
 }
 
 export function writeProgress(cell: ProgressCell, activity: TrialActivity, share = 0): void {
-  Atomics.store(cell, 0, (TRIAL_ACTIVITIES.indexOf(activity) << 8) | Math.min(100, Math.round(100 * share)));
+  Atomics.store(cell, 0, (TRIAL_ACTIVITIES.indexOf(activity) << SHARE_BITS) | Math.round(WHOLE * Math.min(1, share)));
 }
 
-export function readProgress(cell: ProgressCell): Pick<TrialProgress, 'activity' | 'percent'> {
+export function readProgress(cell: ProgressCell): Pick<TrialProgress, 'activity' | 'share'> {
   const word = Atomics.load(cell, 0);
-  return { activity: TRIAL_ACTIVITIES[word >> 8] ?? 'starting', percent: word & 0xff };
+  return { activity: TRIAL_ACTIVITIES[word >> SHARE_BITS] ?? 'starting', share: (word & WHOLE) / WHOLE };
 }

@@ -57,9 +57,9 @@ function withBandwidth(data: Paced['data'], bandwidthPerS: number): Paced['data'
   const isNamed = (node: PacedNode) => diskKindOf(data, node) !== undefined;
   const raised = <Node extends PacedNode>(node: Node) => ({
     ...node,
-    disk: { ...node.disk, bandwidthPerS: node.disk?.bandwidthPerS ?? bandwidthPerS },
+    disk: { ...node.disk, bandwidthPerS: node.disk?.bandwidthPerS ?? bandwidthPerS * (node.listed?.disks ?? 1) },
   });
   if (!Object.values(data.overrides).some(isNamed)) return raised(data);
-  const overrides = mapValues(data.overrides, (node) => (isNamed(node) || node.listed?.disks ? node : raised(node)));
+  const overrides = mapValues(data.overrides, (node) => (isNamed(node) ? node : raised(node)));
   return { ...data, overrides };
 }

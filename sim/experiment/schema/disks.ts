@@ -35,7 +35,7 @@ export interface DiskChoice {
   readonly listed?: { readonly class?: DiskName | undefined } | undefined;
 }
 
-/** The name of a node's disk: its own, else its group's. Its listed class counts only if no speed is written. */
+/** The name of a node's disk: its own, else its group's, else its listed class. Written speeds override it. */
 export function diskKindOf(group: DiskChoice, node: DiskChoice): DiskName | undefined {
-  return hasSpeeds(node.disk) || hasSpeeds(group.disk) ? (node.disk?.kind ?? group.disk?.kind) : node.listed?.class;
+  return node.disk?.kind ?? group.disk?.kind ?? node.listed?.class;
 }

@@ -913,7 +913,7 @@ type Disk = "hdd" | "ssd" | "nvme" | {
   kind?: "hdd" | "ssd" | "nvme";
   /** size of the disk */
   capacity?: ByteSize;
-  /** space used by data outside the simulation */
+  /** space used by data outside the simulation, which never moves */
   used?: ByteSize;
   /** access time of a read, a cut and a removal */
   seek?: Duration | Distribution;

@@ -17,6 +17,7 @@ it.each([
   ['repairTime', 'timeToFullRedundancyMs'],
   ['data moved', 'bytesMoved'],
   ['dataImbalance', 'ownedPeakToMean'],
+  ['storageImbalance', 'ownedPeakToMean'],
   ['availabilty', 'availability'],
   ['errors', 'failed'],
   ['throughput', 'goodputPerS'],

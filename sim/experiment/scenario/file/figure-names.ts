@@ -1,6 +1,7 @@
 import { isObject } from '../../../input/fields.ts';
 import { closestName } from '../../../names.ts';
 import { figureLabels } from '../../../record/loads.ts';
+import { isAbout } from '../../../record/schema.ts';
 import { UserError } from '../../user-error.ts';
 import { valueAt } from './set-path.ts';
 
@@ -21,6 +22,9 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   recovery: 'recover',
   rebalance: 'balance',
 };
+
+/** Words that people use for either of two kinds of figures: those of owned data, and those of disk usage. */
+const WORDS_FOR_SPACE = ['storage', 'space', 'capacity', 'fill', 'utilization'];
 
 /**
  * Refuses unknown figure names in limits before the limits are parsed, since a limit takes its figure's unit. Custom
@@ -60,7 +64,9 @@ function similarFigures(found: string, labels: ReadonlyMap<string, string>): str
   const wanted = wordsOf(found);
   const scored = [...labels].map(([name, label]) => {
     const spellings = [wordsOf(name), wordsOf(label)];
-    const shared = wanted.filter((word) => spellings.flat().includes(word)).length;
+    const has = (word: string) =>
+      spellings.flat().includes(word) || (WORDS_FOR_SPACE.includes(word) && isAbout(name, 'fill'));
+    const shared = wanted.filter(has).length;
     return { name, shared, isSame: spellings.some((words) => words.join('') === wanted.join('')) };
   });
   const same = scored.filter(({ isSame }) => isSame);

@@ -10,6 +10,8 @@ import type { Sends } from './sent-requests.ts';
 /** A variant with its estimated load. */
 export interface LintedVariant extends ResolvedVariant {
   readonly demand: Demand;
+  /** About how many requests a trial plays, or each window of a long run. */
+  readonly requests: number;
   readonly sends: Sends;
   readonly keyCount: number;
   /** The mean bytes that a data node stores; computed only if data nodes have caches. */

@@ -13,6 +13,8 @@ export interface UsualWord {
    * question. To settings that are only `related`, the value does not carry over.
    */
   readonly relation?: 'similar' | 'related';
+  /** Set if this is likelier meant than a setting that has the very name. */
+  readonly isLikeliest?: true;
   /** What a fault needs in order to mean this. */
   readonly fields?: object;
 }
@@ -79,6 +81,12 @@ export const SETTING_WORDS: readonly UsualWord[] = [
   { words: 'erasure, erasure coding, ec', means: ['cluster.code'] },
   { words: 'pg, placement group', means: ['cluster.partitions'] },
   { words: 'shard', means: ['cluster.partitions'], relation: 'similar' },
+  {
+    words: 'used, usage, utilization, fullness, data|disk|space|capacity|bytes used|usage, data size|volume',
+    means: ['cluster.stored'],
+    relation: 'similar',
+    isLikeliest: true,
+  },
   { words: 'lb, load balancer|balancing', means: ['cluster.balancer'] },
   { words: 'rps, qps, tps', means: ['rate'] },
   { words: 'request, ops', means: ['rate'], relation: 'similar' },
@@ -104,7 +112,8 @@ export const SETTING_WORDS: readonly UsualWord[] = [
   {
     words:
       'throttle, repair|recovery|rebuild|backfill|rebalance|rebalancer|migration throttle|bandwidth|rate|speed|limit',
-    means: ['transfers.bytesPerSecond'],
+    means: ['cluster.backfillRate', 'transfers.bytesPerSecond'],
+    remark: 'no setting limits the rate of the whole cluster',
     relation: 'similar',
   },
   {

@@ -70,12 +70,17 @@ function likeliestReadings(search: Search, isPossible: (place: Place) => boolean
   const alike = named(namesakes({ ...search, settings: related }));
   const free = siblings.filter((place) => place.value === undefined);
   const local = usual(usualWordsIn(name, FIELD_WORDS), free);
+  const general = usualWordsIn(name, SETTING_WORDS);
+  const likeliest = usual(
+    general.filter(({ isLikeliest }) => isLikeliest),
+    settings,
+  );
   const likeliestFirst = [
     named(siblings.filter((place) => isSameName(name, nameOf(place)))),
     local.filter(({ match }) => match === 'meaning'),
     // A word that the schema has elsewhere comes before what other systems mean by it.
     local.length > 0 ? [...alike, ...local] : [],
-    [...spelt, ...usual(usualWordsIn(name, SETTING_WORDS), settings)],
+    [...likeliest, ...spelt, ...usual(general, settings)],
     usual(isPart(group) ? usualWordsFor(`${group.at(-1)} ${name}`, SETTING_WORDS) : [], settings),
     alike,
     named(misspelt(name, siblings, nameOf)),

@@ -43,12 +43,15 @@ describe('an unknown name', () => {
     ['cluster: { num_gateways: 4 }', 'cluster/gateways/count', 4],
     ['cluster: { placement: consistent-hash }', 'cluster/placement', 'ring'],
     ['cluster: { balancer: consistent-hash }', 'cluster/balancer', 'ring-hash'],
-    ['cluster: { recovery: { throttle: 5mb } }', 'cluster/settings/metadata/transfers/bytesPerSecond', '5mb'],
+    ['cluster: { recovery: { throttle: 5mb } }', 'cluster/backfillRate', '5mb'],
+    ['cluster: { data: { count: 9, used: 1.5TiB } }', 'cluster/stored', '13.5TiB'],
+    ['cluster: { data: { count: 9, usage: 60% } }', 'cluster/stored', '60%'],
+    ['cluster: { data: { count: 9 }, used: 40TiB }', 'cluster/stored', '40TiB'],
     ['variants: { a: { hedge: true } }', 'variants/a/set/cluster.client.hedge', {}],
     ['variants: { a: { cluster: { data: { count: 9 } } } }', 'variants/a/set/cluster.data.count', 9],
     ['variants: { a: { set: { trafic.rate: 9 } } }', 'variants/a/set/traffic.rate', 9],
     ['cluster: { metadata: { replicas: 3 } }', 'cluster/metadata/count', 3],
-    ['cluster: { rebalancer: { name: none, bandwidth: 1 } }', 'cluster/settings/metadata/transfers/bytesPerSecond', 1],
+    ['cluster: { rebalancer: { name: none, bandwidth: 1mb } }', 'cluster/backfillRate', '1mb'],
     [
       'variants: { a: { settings: { metadata: { lease: 9s } } } }',
       'variants/a/set/cluster.settings',
@@ -102,6 +105,7 @@ describe('a correction', () => {
     [keys('order: sequential'), ['names: sequential']],
     [variant('set: { traffic.keys.popularity: sequential }'), ['traffic.keys.names: sequential', 'kind: scan']],
     [variant('backfill_rate: 5mb'), ['cluster.backfillRate', 'bytesPerSecond']],
+    [variant('rebalance_rate: 5mb'), ['backfillRate', 'bytesPerSecond']],
     [variant('disk: ssd'), ['data.disk', 'gateways.disk', 'metadata.disk', 'clients.disk']],
     [variant('balancer: ring'), ['placement: ring', 'balancer: ring-hash', 'envoy-ring-hash', 'bounded-load-ring']],
     [variant('placement: ring-hash'), ['balancer: ring-hash', 'placement: ring']],
@@ -184,7 +188,11 @@ describe('usual words', () => {
   });
 
   it('are known to the search for settings', () => {
-    expect(findSettings(['throttle'])[0]?.path).toBe('cluster.settings.metadata.transfers.bytesPerSecond');
+    const throttles = findSettings(['throttle']).map(({ path }) => path);
+    expect(throttles.slice(0, 2)).toEqual([
+      'cluster.backfillRate',
+      'cluster.settings.metadata.transfers.bytesPerSecond',
+    ]);
     expect(findChoices('least-connections')).toMatchObject([{ path: 'cluster.balancer', name: 'least-outstanding' }]);
     expect(findChoices('noout')).toMatchObject([{ path: 'faults', name: 'pause-moves' }]);
   });

@@ -1,5 +1,7 @@
 import { isObject } from '../../../input/fields.ts';
+import { parseByteSize, splitSize } from '../../../units.ts';
 import { families } from '../../schema/scenario-schema.ts';
+import { valueAt } from '../file/set-path.ts';
 import { meantSettings, nearestSettings, type Reading, type Search } from './field-search.ts';
 import { inRightForm } from './forms.ts';
 import type { Correction, Misnomer } from './mistake.ts';
@@ -41,7 +43,7 @@ export function unknownField(top: Top, group: Place, name: string, value: unknow
     const places = meantSettings(search);
     const corrections = places
       .filter((place) => canTake(place, group, value))
-      .map((place) => correctionTo(place, path, value));
+      .map((place) => correctionTo(place, path, valueFor(place, top, path, value)));
     if (corrections.length > 0)
       return [{ ...about, path, corrections, remark: places.find(({ remark }) => remark)?.remark }];
     const chosen = group.path[0] === 'sweep' ? [] : choicesNamedBy(search);
@@ -82,6 +84,15 @@ function canTake(place: Place, group: Place, value: unknown): boolean {
   if (group.path[0] === 'sweep') return true;
   if (group.path[0] === 'variants' && !isWithin(place.path, group.path)) return !isGroup || place.value === undefined;
   return place.value === undefined || isGroup || dotted(place.path.slice(0, -1)) === dotted(group.path);
+}
+
+/** A size that was written for each data node is multiplied for `cluster.stored`, which counts all of them. */
+function valueFor(place: Place, top: Top, from: Path, written: unknown): unknown {
+  const nodes = valueAt(top.value, 'cluster.data.count');
+  const isOfEachNode = dotted(place.path) === 'cluster.stored' && /\b(data|disk)\./.test(dotted(from));
+  if (!isOfEachNode || typeof nodes !== 'number' || parseByteSize(String(written)) === undefined) return written;
+  const [count, unit] = splitSize(String(written));
+  return `${Number((nodes * Number(count)).toPrecision(6))}${unit}`;
 }
 
 function correctionTo(place: Reading, from: Path, written: unknown): Correction {

@@ -1,0 +1,64 @@
+import type { TrialActivity } from '../../experiment/observation/activity.ts';
+import type { TrialProgress } from '../../experiment/runner/trial-progress.ts';
+import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../units.ts';
+
+/** The activities that take most of a trial's time, and that advance steadily. */
+const STEADY: readonly TrialActivity[] = ['playing the traffic', 'measuring latency'];
+
+interface Sample extends TrialProgress {
+  readonly atMs: number;
+}
+
+/**
+ * Estimates the time left from the pace of the trials that really ran, as opposed to those from the cache. Until one
+ * has ended, it goes by the pace of the running one.
+ */
+export class TimeLeft {
+  #startMs: number | undefined;
+  #trials = 0;
+  #lastEndMs = 0;
+  /** The first and the latest report on the running trial's activity. */
+  #samples: readonly [first: Sample, latest: Sample] | undefined;
+
+  get hasTrials(): boolean {
+    return this.#trials > 0;
+  }
+
+  start(): void {
+    this.#startMs ??= performance.now();
+  }
+
+  countTrial(): void {
+    this.#trials += 1;
+    this.#lastEndMs = performance.now();
+  }
+
+  noteProgress(progress: TrialProgress): void {
+    const latest = { ...progress, atMs: performance.now() };
+    const [first = latest] = this.#samples ?? [];
+    const isSame = (['variant', 'seed', 'activity'] as const).every((field) => first[field] === latest[field]);
+    this.#samples = STEADY.includes(latest.activity) ? [isSame ? first : latest, latest] : undefined;
+  }
+
+  /** @param open - The trials that have not ended. */
+  describe(open: number, mayGrow: boolean): readonly string[] {
+    const leftMs = this.#startMs === undefined ? undefined : this.#leftMs(open, this.#startMs);
+    return leftMs === undefined ? [] : [`about ${formatRoughly(leftMs)} left${mayGrow ? ' in this round' : ''}`];
+  }
+
+  #leftMs(open: number, startMs: number): number | undefined {
+    if (this.hasTrials)
+      return (open * (this.#lastEndMs - startMs)) / this.#trials - (performance.now() - this.#lastEndMs);
+    if (this.#samples === undefined) return undefined;
+    const [first, latest] = this.#samples;
+    if (latest.share <= first.share) return undefined;
+    const restMs = ((1 - latest.share) * (latest.atMs - first.atMs)) / (latest.share - first.share);
+    const laterTurns = Math.ceil(open / latest.running) - 1;
+    return restMs + laterTurns * (latest.atMs - startMs + restMs);
+  }
+}
+
+function formatRoughly(ms: number): string {
+  if (ms < 100 * SECOND_MS) return `${Math.max(1, Math.round(ms / SECOND_MS))} s`;
+  return ms < 100 * MINUTE_MS ? `${Math.round(ms / MINUTE_MS)} min` : `${Math.round(ms / HOUR_MS)} h`;
+}

@@ -1,0 +1,90 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { ROOT, smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
+import { runTrial, trafficOf } from '../trial.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'evenkeel-real-size-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const scenario = (changes: object) => variantOf(smallScenario(changes), 'only');
+const FLASH = { data: { count: 12, disk: { kind: 'nvme' } }, gateways: { count: 6 }, stored: '50%' };
+const SMALL = { keys: { count: 500, popularity: { kind: 'uniform' } }, sizes: { kind: 'fixed', bytes: 4_096 } };
+
+describe('the window of a long run', () => {
+  const secondsOf = async (traffic: object, cluster: object = FLASH) =>
+    (await trafficOf(ROOT, scenario({ duration: '4h', cluster, traffic }), 1)).durationMs / 1_000;
+  const load = (rate: number, more = {}) => ({ ...SMALL, rate, ...more });
+  const closed = { ...SMALL, arrivals: { kind: 'closed-loop', users: 100, thinkTime: 5 } };
+
+  it.each([
+    ['light traffic', load(1_000), 60],
+    ['heavy traffic', load(10_000), 12],
+    ['very heavy traffic, in which an overload must show', load(200_000), 4],
+    ['several loads', { loads: { a: load(10_000), b: load(10_000) } }, 6],
+    [
+      'a hot key that comes late',
+      load(10_000, { phases: [{ kind: 'hot-key', at: 10_000, duration: 5_000, share: 0.5 }] }),
+      27,
+    ],
+    ['a phase after any window', load(10_000, { phases: [{ kind: 'step', at: 600_000, rateFactor: 2 }] }), 12],
+    ['a closed loop', closed, 6],
+  ])('under %s', async (_, traffic, seconds) => {
+    expect(await secondsOf(traffic)).toBe(seconds);
+  });
+
+  it('is not cut for a closed loop that hard disks hold back', async () => {
+    expect(await secondsOf(closed, { data: { count: 6 }, stored: '50%' })).toBe(60);
+  });
+
+  it('is cut for a log, but not to its quiet beginning', async () => {
+    const logOf = (timeOf: (i: number) => number) => {
+      const file = join(folder, `${timeOf(9)}.log`);
+      writeFileSync(
+        file,
+        Array.from({ length: 60_000 }, (_, i) => `${timeOf(i)} REST.GET.OBJECT k${i % 99} 4096`).join('\n'),
+      );
+      return { trace: file, timeScale: 10, loops: 1_000 };
+    };
+    expect(await secondsOf(logOf((i) => i))).toBe(12);
+    const quietAtFirst = { ...logOf((i) => (i < 400 ? 1_000 * i : 400_000 + 2 * i)), loops: 1 };
+    expect(await secondsOf(quietAtFirst)).toBeGreaterThan(40);
+  });
+
+  it('shows an overload of a few percent', { tags: 'full' }, async () => {
+    const cluster = { ...FLASH, data: { count: 6, disk: { kind: 'ssd', queueDepth: 1 } }, backfillRate: 20e6 };
+    const faults = [{ kind: 'crash', target: 'data-1', at: 1_000 }];
+    const { overloads } = await runTrial(
+      trialOf(scenario({ duration: '4h', cluster, traffic: load(43_500), faults }), 1),
+    );
+    expect(overloads).toMatchObject([{ resource: 'disk', endMs: 4_000 }]);
+  });
+});
+
+describe('written used bytes', () => {
+  const drain = [{ kind: 'drain', target: 'data-1', at: 100 }];
+  const standInOf = async (used: number, cluster = {}, faults = drain, overrides = {}) => {
+    const data = { count: 6, disk: { capacity: 16e12, used }, overrides };
+    return (await runTrial(trialOf(scenario({ cluster: { data, partitions: 8, ...cluster }, faults }), 1))).standIn;
+  };
+
+  it('raise the alarm where far less data moves', async () => {
+    expect(await standInOf(8e12)).toMatchObject({ realBytes: 48e12, why: expect.stringContaining('cluster.stored') });
+  });
+
+  it('raise none if they are few, are of other programs, are meant so, or nothing moves', async () => {
+    const others = Object.fromEntries([1, 2, 3, 4, 5, 6].map((n) => [`data-${n}`, { otherBytes: 8e12 }]));
+    expect(await standInOf(1e5)).toBeUndefined();
+    expect(await standInOf(8e12, {}, drain, others)).toBeUndefined();
+    expect(await standInOf(8e12, { stored: 'none' })).toBeUndefined();
+    expect(await standInOf(8e12, {}, [])).toBeUndefined();
+  });
+});
+
+it('names the disk of a long expansion once', async () => {
+  const cluster = { data: { count: 6, standby: 3 }, partitions: 32, stored: '50%' };
+  const faults = [{ kind: 'add-nodes', target: ['data-7', 'data-8', 'data-9'], at: 100 }];
+  const { scenario: described } = await runTrial(trialOf(scenario({ cluster, faults }), 1));
+  expect(described.setup?.disks).toMatchObject([{ kind: 'default' }]);
+});
