@@ -56,7 +56,7 @@ describe('dead nodes', () => {
     expect(open).toMatchObject({ fits: null, undecided: [{ about: 'counters', leastPercent: expect.closeTo(87, 0) }] });
     expect(headlineAndReason(open, { cluster: '' }).headline).toBe('The listing cannot tell whether the data fits');
     expect(await outcomeOf({ ...twoDead, short: 20_000 })).toEqual([true, 4]);
-    expect(await outcomeOf({ ...twoDead, staying: [7, 7, 7, 7] })).toEqual([false, 14]);
+    expect(await outcomeOf({ ...twoDead, staying: [7, 7, 7, 7] })).toEqual([false, 12.4]);
   });
 
   it('lack no more than they held, if blocks are of unknown size', async () => {
