@@ -29,6 +29,12 @@ describe('the window of a long run', () => {
       27,
     ],
     ['a phase after any window', load(10_000, { phases: [{ kind: 'step', at: 600_000, rateFactor: 2 }] }), 12],
+    [
+      'a ramp that outlasts it',
+      load(10_000, { phases: [{ kind: 'ramp', at: 0, duration: 61_000, rateFactor: 1.2 }] }),
+      60,
+    ],
+    ['a ramp of hours', load(10_000, { phases: [{ kind: 'ramp', at: 0, duration: '3h', rateFactor: 1.2 }] }), 12],
     ['a closed loop', closed, 6],
   ])('under %s', async (_, traffic, seconds) => {
     expect(await secondsOf(traffic)).toBe(seconds);

@@ -60,7 +60,7 @@ export type SettingHints = {
         otherBytes?: ByteSize;
         /** what a listing says about its disk: evenkeel writes it when it reads one */
         listed?: {
-          /** chooses the disk, unless a name or a speed is written */
+          /** chooses the disk, unless a name is written; written speeds replace its own */
           class?: "ssd" | "nvme";
           /** disks that work in parallel, if the node stands for a host */
           disks?: number;

@@ -1,4 +1,4 @@
-import { type Device, type MissingCopies, type ReadOptions, storedOn } from '../device.ts';
+import { type Device, type Listing, type MissingCopies, type ReadOptions, storedOn } from '../device.ts';
 import { sumOf } from '../domains.ts';
 import { racksOf } from '../replica-sets/holders.ts';
 
@@ -13,7 +13,7 @@ const SHORT = 'Under replicated blocks|Low redundancy block groups';
 const LAST_COPY = 'Low redundancy blocks with highest priority to recover';
 const LOST = 'Missing blocks|Missing block groups';
 /** The default of `dfs.replication` is 3. */
-const DEFAULT_SPARES = 2;
+const DEFAULT_CODE = { width: 3, parityShards: 2 };
 
 /** The nodes of a report. `gone` are dead or decommissioned. */
 interface Nodes {
@@ -26,7 +26,7 @@ export function applyCounters(
   text: string,
   { live, gone }: Nodes,
   options: ReadOptions,
-): { devices: readonly Device[]; missing: MissingCopies | undefined } {
+): Pick<Listing, 'devices' | 'missing' | 'sentShare'> {
   const dead = gone.filter(({ state }) => state !== 'decommissioned');
   // HDFS expects a node in maintenance back, and neither rebuilds its blocks nor counts them.
   const awaited = dead.filter(({ state }) => state === 'in maintenance');
@@ -37,31 +37,31 @@ export function applyCounters(
   const copies = toMake === undefined ? blocksOn(dead) : Math.max(0, toMake - leavingBlocks) + blocksOn(awaited);
   return {
     devices: live.map((device) => (isLeaving(device) ? withoutSent(device, unsentShare) : device)),
+    ...(unsentShare < 1 && { sentShare: 1 - unsentShare }),
     // A dead node stays listed long after its blocks were rebuilt.
     missing: missingCopies(text, copies, countIn(text, SHORT) === 0 ? awaited : dead, awaited.length > 0),
   };
 }
 
-/** The copies that repairs and drains have yet to make: the most that the counters allow, unless the least are asked. */
+/** The copies that repairs and drains have yet to make: the most that the counters allow, or else the fewest. */
 function copiesToMake(text: string, { live, gone: dead }: Nodes, options: ReadOptions): number | undefined {
   const short = countIn(text, SHORT);
   const leaving = live.filter(isLeaving);
   const away = dead.length + leaving.length;
   if (short === undefined || away === 0) return short;
-  const { isOptimistic = false, spares = DEFAULT_SPARES } = options;
+  const { isOptimistic = false, code: { width, parityShards: spares } = DEFAULT_CODE } = options;
   const last = countIn(text, LAST_COPY);
-  const counted = short + (last ?? (isOptimistic ? 0 : short)) * (mostLacking(spares, away) - 1);
-  const hasBlockCounts = /Num of Blocks: [1-9]/.test(text);
-  if (hasBlockCounts && last !== undefined) return counted;
+  // With fewer nodes away than the code can spare, a block without spares belongs to a file with fewer copies.
+  const lacking = (copies: number) => Math.max(1, Math.min(away, copies));
+  const fewest = short + (last ?? 0) * (lacking(spares) - 1);
+  // Leaving nodes may hold all the copies of a block, while dead ones with as many would have lost it.
+  const worst = lacking(leaving.length > 0 ? width : spares);
+  const most = (short - (last ?? short)) * lacking(spares - 1) + (last ?? short) * worst;
+  const counted = isOptimistic ? fewest : most;
   const held = blocksOn(leaving) + sumOf(dead, (node) => Math.max(node.assigned ?? 0, blocksLike(node, live)));
-  if (hasBlockCounts) return Math.max(short, Math.min(counted, held));
+  if (/Num of Blocks: [1-9]/.test(text)) return Math.max(fewest, Math.min(counted, held));
   // The nodes' blocks were taken to be full. If more are counted than that, they are of some smaller size.
   return isOptimistic && short > held ? 1 : Math.min(counted, held);
-}
-
-/** How many copies a block lacks that has none to spare. With fewer nodes away, its file must have fewer copies. */
-function mostLacking(spares: number, away: number): number {
-  return Math.max(1, Math.min(away, spares));
 }
 
 /** A dead node reports no blocks, and may report no sizes. It is taken to have been like the others. */

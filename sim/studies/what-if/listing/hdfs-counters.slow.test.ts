@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Question } from '../question.ts';
 import { ask } from '../testdata/ask-listing.ts';
 import { headlineAndReason } from '../words/headline.ts';
+import { describeListedState } from '../words/listed-state.ts';
 
 const TB = 1e12;
 
@@ -75,6 +76,23 @@ describe('leaving nodes', () => {
 
   it('have just begun if nothing is counted', async () => {
     expect(await outcomeOf({ ...draining, short: 0, last: 0 })).toEqual([false, 12]);
+  });
+
+  it('may hold every copy of a block', async () => {
+    const listing = { staying: Array(4).fill(3.15), leaving: Array(8).fill(3.15), short: 123_700, last: 96_200 };
+    expect(await outcomeOf(listing)).toEqual([null, 25.2]);
+  });
+
+  it('may hold several shards of a group that still has one to spare', async () => {
+    const listing = { staying: Array(10).fill(8), leaving: [8, 8], short: 101_800, last: 0 };
+    expect(await outcomeOf(listing, { code: '6+3', limit: 0.93 })).toEqual([null, 16]);
+  });
+
+  it('say how far the counters put them', async () => {
+    const doubtsOf = async (short: number) =>
+      describeListedState(await ask(report({ ...draining, short, last: 0 }))).filter(({ label }) => label === 'doubt');
+    expect(await doubtsOf(30_000)).toMatchObject([{ text: expect.stringContaining('handed over 75 % of their data') }]);
+    expect(await doubtsOf(0)).toEqual([]);
   });
 
   it('share the count with dead nodes', async () => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { readTopology } from '../../../topology/read.ts';
 import { resolveChanges } from '../listed-changes.ts';
 import type { Question } from '../question.ts';
 import { repairTimes } from '../repair-time.ts';
@@ -246,6 +247,16 @@ describe('a disk that Ceph has marked out', () => {
     const result = await ask(tree(0, 'down'));
     expect(result.listedState).toMatchObject({ gone: ['osd.4'], down: [] });
     expect(headlineAndReason(result, { cluster: '' }).lines.map(({ label }) => label)).toContain('doubt');
+  });
+
+  it('is gone in a tree without sizes too, while a down disk of another class is named', async () => {
+    const rows = ['0 hdd 4 osd.0 up 1', '1 hdd 4 osd.1 up 1', '2 hdd 4 osd.2 down 0', '3 ssd 1 osd.3 down 1'];
+    const text = ['ID CLASS WEIGHT TYPE NAME STATUS REWEIGHT', '-1 13 root default', '-2 13 host a', ...rows].join(
+      '\n',
+    );
+    const { state, notices } = readTopology(text, { fromState: true, oneClass: { named: [], setting: '--class' } });
+    expect(state?.gone).toEqual(['osd.2']);
+    expect(JSON.stringify(notices.filter(({ kind }) => kind === 'disks-left-out'))).toContain('osd.3');
   });
 });
 

@@ -1,4 +1,4 @@
-import { formatNumber, formatSome, shorten } from '../../../../reports/answer/format.ts';
+import { formatNumber, formatPercent, formatSome, shorten } from '../../../../reports/answer/format.ts';
 import { type Line, line } from '../../../../reports/answer/lines.ts';
 import { SYSTEMS } from '../../../topology/systems.ts';
 import type { WhatIf } from '../result.ts';
@@ -10,7 +10,7 @@ const UNSEEN_RECOVERY =
 /** Says what the answer has taken from the listing, beside the changes that were asked about. */
 export function describeListedState(result: WhatIf): readonly Line[] {
   if (result.listedState === undefined) return [];
-  const { down, leaving, joining, staying, gone, missing } = result.listedState;
+  const { down, leaving, joining, staying, gone, missing, sentShare } = result.listedState;
   const { copies = 0, lostPartitions = 0 } = missing ?? {};
   const about = (names: readonly string[], what: string) =>
     names.length === 0 ? [] : [`${formatSome(names.map((name) => shorten(name)))} ${be(names.length)} ${what}`];
@@ -31,8 +31,14 @@ export function describeListedState(result: WhatIf): readonly Line[] {
   return [
     ...(lostPartitions > 0 ? [line('alarm', lost)] : []),
     ...(isCeph && gone.length > 0 ? [line('doubt', UNSEEN_RECOVERY)] : []),
+    ...(sentShare ? [line('doubt', describeProgress(sentShare))] : []),
     ...(parts.length > 0 ? [line('setup', `in the listing, ${parts.join('; ')}`)] : []),
   ];
+}
+
+function describeProgress(sentShare: number): string {
+  const sent = `by the counters, the leaving nodes have handed over ${formatPercent(sentShare)} of their data`;
+  return `${sent}; if the drain began minutes ago, HDFS has not counted it yet: take the report again`;
 }
 
 function be(count: number): string {
