@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { withAccepted, withReplayed } from './judge/second-base.ts';
+import { withAccepted, withNewMarked, withReplayed } from './judge/second-base.ts';
 import { junitXml } from './output/junit.ts';
 import { gateMarkdown } from './output/markdown.ts';
 import { formatForTerminal, githubAnnotations } from './output/terminal.ts';
@@ -156,7 +156,7 @@ describe('its outputs', () => {
   it('are annotations, a line each', () => {
     expect(githubAnnotations(mixed)).toHaveLength(4);
     expect(githubAnnotations(mixed)[1]).toBe(
-      '::error title=evenkeel gate::get p99 of crash p2c: regressed, worse by 10 %25 [8, 12] (10 ms → 11 ms; p < 0.001; allowed: 1 %25)',
+      '::error title=evenkeel gate::get p99 of crash p2c: regressed, worse by 10 %25 [8, 12] (10 ms → 11 ms; p < 0.001; allowed: 1 %25); against reports/baseline',
     );
     expect(githubAnnotations(result([figure('same')]))).toEqual([]);
   });
@@ -292,4 +292,25 @@ describe('traits', () => {
     expect(text).toContain('1 µs → 140 µs (140 ×)');
     expect(text).not.toContain('accept');
   });
+});
+
+it('counts apart what was compared with itself, unless a budget has judged it', () => {
+  const p99 = { label: '', unit: 'ms' as const, better: 'lower' as const, values: [1] };
+  const variants = { p2c: { digest: '', fingerprints: [''], checks: {}, figures: { getP99Ms: p99 } } };
+  const rows = [
+    figure('same'),
+    figure('same', { figure: 'putP99Ms' }),
+    figure('same', { variant: 'renamed' }),
+    figure('same', { scenario: 'fresh' }),
+    figure('same', { scenario: 'by its baseline' }),
+    figure('same', { variant: 'renamed', policy: 'budget' }),
+    figure('cannot-judge', { variant: 'renamed' }),
+  ];
+  const ofRevision = new Map([
+    ['crash', { scenario: 'crash', seeds: [1], variants }],
+    ['fresh', undefined],
+  ]);
+  const judged = result(withNewMarked(rows, ofRevision));
+  expect(formatForTerminal(judged)).toContain(': 1 cannot be judged, 3 new and not compared, 3 the same\n');
+  expect(junitXml(judged).match(/<skipped message="not compared/g)).toHaveLength(3);
 });

@@ -28,6 +28,7 @@ const judgedFigure = z.strictObject({
   variant: z.string().describe("'' where the scenario as a whole can't be judged"),
   figure: z.string().describe("its name, or the id of a check; '' where the variant as a whole can't be judged"),
   isCheck: z.literal(true).optional().describe('the row is about a check that is no longer judged'),
+  isNew: z.literal(true).optional().describe('the other revision lacks the figure, so it was compared with itself'),
   label: z.string(),
   unit: figureSchema.shape.unit.nullable(),
   policy: z.enum(['paired', 'band', 'exact', 'ratchet', 'budget']).nullable(),

@@ -124,7 +124,8 @@ export function describeDivergence(divergence: Divergence) {
 
 export function gateHeadline({ verdict, figures, violated, wallClock, traits = [], against }: GateResult): string {
   const count = (judgement: JudgedFigure['judgement']): number =>
-    figures.filter((row) => row.judgement === judgement).length;
+    figures.filter((row) => row.judgement === judgement && !row.isNew).length;
+  const fresh = figures.filter(({ isNew }) => isNew).length;
   const lost = traits.filter(({ judgement }) => judgement === 'regressed').length;
   const parts = [
     [violated.length, 'violated'],
@@ -133,6 +134,7 @@ export function gateHeadline({ verdict, figures, violated, wallClock, traits = [
     [wallClock.filter(({ judgement }) => judgement === 'regressed').length, 'slower on the wall clock'],
     [count('cannot-judge'), 'cannot be judged'],
     [count('not-comparable'), 'not judged'],
+    [fresh, 'new and not compared'],
     [count('accepted'), 'accepted'],
     [count('unclear'), 'unclear'],
     [count('improved'), 'improved'],

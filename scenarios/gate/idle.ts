@@ -22,7 +22,8 @@ export default defineScenario({
     ...workWithin(5),
     // Polls are only a twentieth of what clients send.
     clientMessagesPerOp: band(2),
-    dataSyncsPerOp: band(30),
+    // The run has only about twenty syncs.
+    dataSyncsPerOp: band(20),
     elections: { kind: 'budget', max: 0 },
     bytesMoved: { kind: 'budget', max: 0 },
     availability: NO_FAILURES,

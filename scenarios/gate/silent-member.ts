@@ -20,6 +20,7 @@ export default defineScenario({
   seeds: 2,
   gate: {
     ...workWithin(15),
+    // What a hung member is sent when it wakes up ranges from 8 to 13 kB per operation.
     metadataWireBytesPerOp: band(40),
     harmedRequests: band(25, 5),
     availability: NO_FAILURES,

@@ -28,7 +28,7 @@ export default defineScenario({
     ...workWithin(15),
     // Shows retries that gateways leave to clients.
     clientMessagesPerOp: band(1),
-    harmedRequests: band(35, 6),
+    harmedRequests: band(25, 6),
     availability: NO_FAILURES,
     allP99Ms: band(20),
     timeToFullRedundancyMs: band(20),

@@ -1,3 +1,4 @@
+import type { Measurement } from '../measurement.ts';
 import { failsGate, type JudgedFigure, type Judgement } from '../result.ts';
 
 /** Joins the judgements of one run against two bases: its baselines, and the code of a revision. */
@@ -41,6 +42,18 @@ export function withReplayed(ofBaselines: readonly JudgedFigure[], ofReplay: rea
     (row) => row.isCheck && !ofBaselines.some((each) => each.isCheck && isOfSameVariant(each, row)),
   );
   return [...figures, ...lostChecks];
+}
+
+/** Marks the figures that were compared with themselves, because the revision lacks them. A budget needs no base. */
+export function withNewMarked(
+  figures: readonly JudgedFigure[],
+  ofRevision: ReadonlyMap<string, Measurement | undefined>,
+): JudgedFigure[] {
+  return figures.map((row) => {
+    if (!ofRevision.has(row.scenario) || row.policy === 'budget' || failsGate(row)) return row;
+    const before = ofRevision.get(row.scenario)?.variants[row.variant]?.figures[row.figure];
+    return before === undefined ? { ...row, isNew: true } : row;
+  });
 }
 
 function isOfSameVariant(a: JudgedFigure, b: JudgedFigure): boolean {

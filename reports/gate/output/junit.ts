@@ -5,7 +5,7 @@ import { describeTrait } from './trait-words.ts';
 
 /**
  * The result as JUnit XML, with a suite for each scenario and a test case for each figure. A regression is a failure,
- * a figure that cannot be judged is an error, and one of an older model is skipped.
+ * a figure that cannot be judged is an error, and one that is new or of an older model is skipped.
  */
 export function junitXml({ figures, violated, wallClock, traits = [] }: GateResult): string {
   const scenarios = new Set([...violated, ...figures].map((row) => row.scenario));
@@ -34,7 +34,9 @@ function figureCase(row: JudgedFigure): TestCase {
     name: row.label || row.figure || 'comparison',
     failure: row.judgement === 'regressed' ? problem : undefined,
     error: row.judgement === 'cannot-judge' ? problem : undefined,
-    skipped: row.judgement === 'not-comparable' && `not judged: ${problem.message}`,
+    skipped: row.isNew
+      ? 'not compared: new since that revision'
+      : row.judgement === 'not-comparable' && `not judged: ${problem.message}`,
     ...(row.judgement === 'accepted' && { output: `accepted: ${problem.message}` }),
   };
 }

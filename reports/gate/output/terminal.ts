@@ -70,7 +70,7 @@ export function githubAnnotations(result: GateResult): readonly string[] {
     ...failingFigures(result).map(describeFigure),
     ...slower.map(describeTask),
     ...traitsWithJudgement(result, 'regressed').map(describeTrait),
-  ];
+  ].map((message) => `${message}; against ${result.against}`);
   const shown =
     all.length > MAX_ANNOTATIONS
       ? [...all.slice(0, MAX_ANNOTATIONS - 1), `${all.length - MAX_ANNOTATIONS + 1} more; see the job's summary`]

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
-import { Command } from 'commander';
+import { Command, Option } from 'commander';
+import { hasBaselines } from '../../../reports/gate/baseline.ts';
 import { gateMarkdown } from '../../../reports/gate/output/markdown.ts';
 import { formatForTerminal, githubAnnotations } from '../../../reports/gate/output/terminal.ts';
 import { bencherJson, githubBenchmarkJson } from '../../../reports/gate/output/trackers.ts';
@@ -22,6 +23,7 @@ import { type SuiteFlags, withRunner } from './runner.ts';
 
 interface GateOptions extends SuiteFlags, ResultFiles {
   readonly against?: string;
+  readonly ifBaselines?: true;
   readonly wallClock: boolean;
   readonly report?: true;
 }
@@ -34,6 +36,11 @@ export function gateCommand(): Command {
     .option(
       '--against <revision>',
       'run another revision and compare with it instead of the baselines; also compare the cost of custom algorithms, and in a checkout of evenkeel its own speed',
+    )
+    .addOption(
+      new Option('--if-baselines', 'if the project has no baseline at all, run nothing and exit 0').conflicts(
+        'against',
+      ),
     )
     .option('--no-wall-clock', 'with --against: compare no costs or speeds, only what runs in virtual time')
     .option('--json', 'print the result as JSON (schema: reports/gate/result.schema.json)')
@@ -49,6 +56,10 @@ export function gateCommand(): Command {
 }
 
 async function gate(root: string, options: GateOptions): Promise<void> {
+  if (options.ifBaselines && !(await hasBaselines(resolve(root, options.baselines)))) {
+    process.stderr.write(`gate skipped: found no baseline in ${options.baselines}\n`);
+    return;
+  }
   await claimResultFiles(root, options, options.baselines);
   requireReplaceable(resolve(root, options.out, 'traits.html'), 'page');
   const suite = await planSuite(root, options);

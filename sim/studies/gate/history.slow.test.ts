@@ -16,7 +16,7 @@ function accept(value: number, model: number, digest = 'd') {
   const measurement = { scenario: 'busy', seeds: [1], variants };
   const environment = { evenkeel: '0', node: '20', model };
   const accepted = { reason: `<b>${value}`, author: '', on: '2024-01-01', changes: [] };
-  return writeBaseline(join(root, 'base'), { measurement, environment }, accepted, undefined);
+  return writeBaseline(join(root, 'base'), { measurement, environment }, accepted);
 }
 
 async function commit() {

@@ -51,7 +51,7 @@ async function replay(root: string, run: SuiteTrials, options: SuiteOptions, { n
   if (shared !== undefined) throw new Error(`no commit holds ${shared.name}`);
   return withWorktree(root, revision, interrupt, async (tree) => {
     const [played] = (await playRevision(root, tree, [run], options, note)).played;
-    if (played?.measurement === undefined) throw new Error(`${tree.commit} lacks the scenario`);
+    if (played?.measurement === undefined) throw played?.refusal ?? new Error(`${tree.commit} lacks the scenario`);
     // Changed settings and algorithms are the change that is judged.
     const variants = mapValues(played.measurement.variants, (variant, name) => ({
       ...variant,

@@ -14,15 +14,17 @@ export interface RevisionRun {
   readonly run: SuiteTrials;
   /** The scenario's file at that revision. */
   readonly file: string;
-  /** Undefined if the scenario is new since then. */
+  /** Undefined if the scenario is new since then, or refused. */
   readonly measurement: Measurement | undefined;
+  /** Why that revision can't run the scenario. */
+  readonly refusal?: UserError;
   readonly records: readonly RunRecord[];
 }
 
 /**
  * Plays scenarios that have run today by the code of another revision.
  *
- * @throws UserError if that revision can't be installed or run
+ * @throws UserError if that revision can't be installed
  */
 export async function playRevision(
   root: string,
@@ -35,7 +37,6 @@ export async function playRevision(
   if (options.cache !== false) await shareCache(root, tree, options.cache);
   const earlier = await baseScenarios(tree, relative(root, resolve(root, options.suite)));
   const played: RevisionRun[] = [];
-  const refusals: UserError[] = [];
   for (const run of runs) {
     const { scenario } = run.measurement;
     note(`${scenario} by the code of ${tree.commit}`);
@@ -45,17 +46,15 @@ export async function playRevision(
     // A user's scenario may have had another file at that revision. evenkeel's checkout copies today's file instead.
     const file = isCheckout(root) ? own : (known?.file ?? own);
     const session = { ...run.session, loaded: { ...loaded, file } };
-    const base = await measureBase(root, tree, session, options.jobs).catch((error: unknown) => {
-      // A new scenario may drive a new feature of the store.
-      if (known !== undefined || !isCheckout(root) || !(error instanceof UserError)) throw error;
-      refusals.push(error);
-      // A revision that runs nothing must not pass for one that is as good.
-      if (refusals.length === runs.length || tree.interrupt.aborted) throw error;
-      return undefined;
-    });
-    played.push({ run, file, measurement: base?.measurement, records: base?.records ?? [] });
+    try {
+      const base = await measureBase(root, tree, session, options.jobs);
+      played.push({ run, file, measurement: base?.measurement, records: base?.records ?? [] });
+    } catch (error) {
+      if (!(error instanceof UserError) || tree.interrupt.aborted) throw error;
+      played.push({ run, file, measurement: undefined, records: [], refusal: error });
+    }
   }
-  return { earlier, played, refusals };
+  return { earlier, played };
 }
 
 /** An easier scenario can hide worse code, and a harder one can fail good code, so the reader must know of either. */

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
-import { join, relative, resolve } from 'node:path';
+import { join } from 'node:path';
 import { formatList } from '../../../reports/answer/format.ts';
-import { type Baseline, readBaseline, type StoredTraits } from '../../../reports/gate/baseline.ts';
+import type { Baseline, StoredTraits } from '../../../reports/gate/baseline.ts';
 import {
   judgeTraits,
   type StoredValues,
@@ -22,6 +22,7 @@ import { COSTS } from '../traits/costs.ts';
 import { Examiner } from '../traits/examiner.ts';
 import { failedTraits, TRAITS_VERSION } from '../traits/measure.ts';
 import type { Source } from '../traits/worker.ts';
+import type { RenewedBaseline } from './renewed-baselines.ts';
 import type { Worktree } from './revision/worktree.ts';
 import type { Runner, Suite, SuiteOptions } from './suite.ts';
 import { raceCosts } from './wall-clock/cost-race.ts';
@@ -139,12 +140,14 @@ export async function traitsAgainstBaselines(plan: TraitPlan, baselines: Readonl
  * Compares the traits and costs of each custom algorithm with those of its version in another revision.
  *
  * @param files - Each scenario's file in the other revision, by the scenario's name.
+ * @param renewed - The baselines that `gate accept` has written since, likewise.
  */
 export async function traitsAgainstRevision(
   plan: TraitPlan,
   tree: Worktree,
   files: ReadonlyMap<string, { readonly file: string }>,
-  options: Pick<SuiteOptions, 'baselines' | 'jobs'> & { readonly wallClock: boolean },
+  renewed: ReadonlyMap<string, RenewedBaseline>,
+  options: Pick<SuiteOptions, 'jobs'> & { readonly wallClock: boolean },
 ) {
   const findings: TraitFindings = { rows: [], notes: [], worse: [] };
   for (const uses of plan.algorithms) {
@@ -159,7 +162,7 @@ export async function traitsAgainstRevision(
       const measuring = base.traitsOf(source);
       if (options.jobs === 1) await measuring;
       const [before, now] = await Promise.all([measuring, head.traitsOf(use.source)]);
-      const accepted = await traitsAcceptedSince(tree, use, now, options.baselines);
+      const accepted = traitsAcceptedSince(renewed.get(use.scenario), use, now);
       const costs: TraitChange[] = [];
       const nowKind = await head.kindOf(use.source);
       if (kind === 'program' || ('answer' in nowKind && nowKind.answer === 'program'))
@@ -204,13 +207,9 @@ async function findEarlierVersion(
 }
 
 /** The traits whose present values `gate accept` has stored since the other revision. */
-async function traitsAcceptedSince(tree: Worktree, use: AlgorithmUse, now: readonly MeasuredTrait[], folder: string) {
-  const { root } = use.source;
-  const read = async (top: string) => {
-    const path = resolve(top, relative(root, resolve(root, folder)));
-    return storedTraitValues(await readBaseline(path, use.scenario).catch(() => undefined), use);
-  };
-  const [then, today] = await Promise.all([read(tree.root), read(root)]);
+function traitsAcceptedSince(renewed: RenewedBaseline | undefined, use: AlgorithmUse, now: readonly MeasuredTrait[]) {
+  const today = storedTraitValues(renewed, use);
+  const then = storedTraitValues(renewed?.replaced, use);
   if (today === undefined) return [];
   return now
     .filter((trait) => {

@@ -1,5 +1,5 @@
 import type { Baseline } from '../../../../reports/gate/baseline.ts';
-import { type CountedSteps, judgeStepCounts, judgeStoredCounts } from '../../../../reports/gate/judge/steps.ts';
+import { type CountedSteps, judgeStepCounts, judgeStoredSteps } from '../../../../reports/gate/judge/steps.ts';
 import type { GateResult, JudgedFigure } from '../../../../reports/gate/result.ts';
 import { messageOf } from '../../../experiment/user-error.ts';
 import { isCheckout } from '../../../installation.ts';
@@ -31,7 +31,7 @@ export async function countOwnSteps(root: string, suite: Suite, { note, interrup
   return countSteps(root, trials, interrupt);
 }
 
-/** `ofRenewed` has the same rows as `figures`, judged against the baselines that the change renews, by scenario. */
+/** `ofRenewed` has the same counts as `figures`, judged against the baselines that the change renews, by scenario. */
 export async function stepsAgainstRevision(
   root: string,
   tree: Worktree,
@@ -46,7 +46,7 @@ export async function stepsAgainstRevision(
     return {
       figures: now.flatMap((head, i) => (before[i] ? judgeStepCounts(before[i], head) : [])),
       notes: [],
-      ofRenewed: now.flatMap((head) => judgeStoredCounts(renewed.get(head.scenario), head)),
+      ofRenewed: now.flatMap((head) => judgeStoredSteps(renewed.get(head.scenario), head)),
     };
   } catch (error) {
     tree.interrupt.throwIfAborted();

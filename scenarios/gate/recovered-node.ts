@@ -1,0 +1,23 @@
+import { defineScenario } from 'evenkeel';
+import { band, NO_FAILURES, SMALL } from './shared/suite.ts';
+
+export default defineScenario({
+  name: 'gate-recovered-node',
+  question: 'Does a data node that has hung get its share of the reads back?',
+  hypothesis: 'Gateways forget the attempts that timed out, so a balancer that counts them no longer shuns the node.',
+  // Only the time after the node's return is measured.
+  duration: '20s',
+  warmup: '16s',
+  fill: 'bulk',
+  cluster: { ...SMALL, data: { count: 3, disk: { seek: '8ms' } }, partitions: 8 },
+  traffic: {
+    rate: 200,
+    keys: { count: 100, popularity: { kind: 'uniform' } },
+    sizes: { kind: 'fixed', bytes: '8kb' },
+    mix: { get: 0.9, put: 0.1 },
+  },
+  faults: [{ kind: 'pause', target: 'data-2', at: '1s', duration: '3s' }],
+  variants: { 'least-outstanding': { balancer: 'least-outstanding' } },
+  seeds: 2,
+  gate: { peakToMean: band(15), getP50Ms: band(10), availability: NO_FAILURES },
+});
