@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { type Acceptance, acceptedSince } from './acceptances.ts';
-import { readBaseline, writeBaseline } from './baseline.ts';
+import { readBaseline, readReplacedBaselines, writeBaseline } from './baseline.ts';
 
 const entry = (reason: string, day = 1): Acceptance => ({
   reason,
@@ -27,10 +27,12 @@ describe('what was accepted since a revision', () => {
     expect(reasonsOf(acceptedSince(history(then), history(today)))).toBe(since);
   });
 
-  it('is nothing that a full history has dropped', () => {
+  it('is nothing that a history has dropped or lost', () => {
     const full = Array.from({ length: 20 }, (_, i) => entry(`r${i}`, 25 - i));
     expect(acceptedSince(full, [entry('dropped', 5)])).toEqual([]);
     expect(acceptedSince(full, [entry('on a branch', 6)])).toHaveLength(1);
+    expect(acceptedSince(full, [...full.slice(1), entry('dropped on the same day', 6)])).toEqual([]);
+    expect(acceptedSince([entry('made anew', 9)], [entry('lost', 8)])).toEqual([]);
   });
 });
 
@@ -63,6 +65,7 @@ describe('accepting over an unusable baseline', () => {
     const merge = spawnSync('git', ['merge-file', '-p', ...style, ...Object.keys(sides)], { cwd: folder });
     writeFileSync(file, String(merge.stdout).replaceAll('\n', lineEnd));
     await expect(reasons()).rejects.toThrow('found a merge conflict');
+    expect((await readReplacedBaselines(folder, 's')).map(({ measurement }) => measurement.seeds)).toEqual([[3], [4]]);
     await accept(entry('merged', 5), 5);
     expect(await reasons()).toBe('merged ours-2 theirs ours-1 first');
   });

@@ -17,21 +17,22 @@ export const MAX_ACCEPTANCES = 20;
 /** Git's markers around our side, the common ancestor if it is shown, and their side. */
 const CONFLICT = /^<{7}.*\r?\n([\s\S]*?)(?:^\|{7}[\s\S]*?)?^={7}\r?\n([\s\S]*?)^>{7}.*/gm;
 
-export function hasConflict(text: string): boolean {
-  return text.search(CONFLICT) >= 0;
+/** Our and their version of a text with a merge conflict; otherwise the text alone. */
+export function sidesOf(text: string): string[] {
+  return [...new Set(['$1', '$2'].map((side) => text.replace(CONFLICT, side)))];
 }
 
 /** The acceptances of one history that another lacks. An older baseline that was brought back has none. */
 export function acceptedSince(then: readonly Acceptance[], today: readonly Acceptance[]): Acceptance[] {
-  // A full history has dropped what came before its last entry.
-  const firstDay = then[MAX_ACCEPTANCES - 1]?.on ?? '';
-  return without(today, then).filter(({ on }) => on >= firstDay);
+  // A history does not know what came before its last entry, since it may have dropped or lost that.
+  const firstDay = then.at(-1)?.on ?? '';
+  const since = without(today, then).filter(({ on }) => on >= firstDay);
+  return since[0] === today[0] ? since : [];
 }
 
 /** The acceptances in a baseline's text, also if it was edited, or holds both sides of a merge conflict. */
 export function salvageAcceptances(text: string): Acceptance[] {
-  const ours = acceptancesIn(text.replace(CONFLICT, '$1'));
-  const theirs = acceptancesIn(text.replace(CONFLICT, '$2'));
+  const [ours = [], theirs = ours] = sidesOf(text).map(acceptancesIn);
   const onlyOurs = without(ours, theirs);
   return onlyOurs.length === 0 ? theirs : [...onlyOurs, ...theirs].sort((a, b) => Date.parse(b.on) - Date.parse(a.on));
 }

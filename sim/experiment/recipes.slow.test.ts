@@ -8,7 +8,7 @@ import { trialOf } from '../testdata/trials.ts';
 import { loadScenario, resolveVariant } from './scenario/load.ts';
 import { runTrial } from './trial.ts';
 
-/** Plays the recipes as the page has them, and checks what it says of each. One process is far cheaper than one for each. */
+/** Plays the recipes as the page has them, and checks what it says of each. One process is cheaper than many. */
 
 const blocks = readPage('sim/docs/guides/recipes.md').matchAll(/`([\w-]+\.yaml)`:\s+```yaml\n(.*?)\n```/gs);
 const recipes = new Map(Array.from(blocks, ([, file = '', text = '']) => [file, text]));

@@ -28,7 +28,7 @@ export function withLongFaults(drawn: readonly FaultInput[], seed: number): Faul
   });
 }
 
-/** Metadata replays its log at each start, so thousands of restarts would take longer than the search allows a trial. */
+/** Metadata replays its log at each start, so thousands of restarts would exceed the time limit of a trial. */
 function withFewerRestarts(fault: FaultInput): FaultInput {
   return fault.kind === 'restart-storm' ? { ...fault, upMs: Math.max(MIN_UP_MS, Number(fault['upMs'])) } : fault;
 }

@@ -117,10 +117,11 @@ describe('I1 durability', () => {
   });
 
   it.each([
-    [true, 'violated'],
-    [false, 'held'],
-  ])('counts replaced disks that failed their reads, unless they read again: %s', (readAgain, expected) => {
-    const failingDisks = new Map(['a', 'b'].map((id) => [id, 'always'] as const));
+    ['for-good', false, 'held'],
+    ['for-good', true, 'violated'],
+    ['always', false, 'violated'],
+  ] as const)('counts replaced disks only if they never read again: %s, mended: %s', (failure, readAgain, expected) => {
+    const failingDisks = new Map(['a', 'b'].map((id) => [id, failure]));
     const { checker, put, map, finish } = stage({ damage: { failingDisks, blocksIn: () => [] } });
     map(0, 1, [ABC, ABC]);
     put(100, 1, 11);

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
+import { escapeMarkdown } from '../../../reports/export/markdown.ts';
 import { hasBaselines } from '../../../reports/gate/baseline.ts';
 import { gateMarkdown } from '../../../reports/gate/output/markdown.ts';
 import { formatForTerminal, githubAnnotations } from '../../../reports/gate/output/terminal.ts';
@@ -57,8 +58,9 @@ export function gateCommand(): Command {
 
 async function gate(root: string, options: GateOptions): Promise<void> {
   if (options.ifBaselines && !(await hasBaselines(resolve(root, options.baselines)))) {
-    process.stderr.write(`gate skipped: found no baseline in ${options.baselines}\n`);
-    return;
+    const skipped = `gate skipped: found no baseline in ${options.baselines}`;
+    process.stderr.write(`${skipped}\n`);
+    return writeResultFiles(root, {}, { markdown: () => `## ${escapeMarkdown(skipped)}\n` });
   }
   await claimResultFiles(root, options, options.baselines);
   requireReplaceable(resolve(root, options.out, 'traits.html'), 'page');

@@ -50,6 +50,7 @@ describe('a transfer', () => {
     expect(copied).toHaveLength(6);
     expect(copied[0]).toEqual({
       kind: 'copied',
+      id: 'c.1.4.',
       transferId: 5,
       cause: 'repair',
       partition: 7,

@@ -1,9 +1,11 @@
 import { resolve } from 'node:path';
+import { acceptedSince } from '../../../reports/gate/acceptances.ts';
 import { type Baseline, readBaseline } from '../../../reports/gate/baseline.ts';
 import { failuresWithoutBaseline } from '../../../reports/gate/suite.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { isCheckout } from '../../installation.ts';
 import { acceptHints } from './accept-hints.ts';
+import { baselineAt } from './renewed-baselines.ts';
 import type { Worktree } from './revision/worktree.ts';
 import type { RevisionRun } from './revision-suite.ts';
 import { type SuiteOptions, suiteRun } from './suite.ts';
@@ -21,20 +23,22 @@ export async function baselinesForBroken(
 ) {
   const hint = acceptHints(options).selected;
   // A store that runs nothing must not pass for one that is as good.
-  if (isCheckout(root) && played.every(({ refusal }) => refusal))
-    throw new UserError(`--against: ${played[0]?.refusal?.message}`);
+  if (isCheckout(root) && played.every(({ refusal }) => refusal)) throw played[0]?.refusal;
   const baselines = new Map<string, Baseline>();
   const notes: string[] = [];
   for (const each of played) {
     const { scenario } = each.run.measurement;
-    const why = each.refusal?.message.split('\n')[0] ?? describeMissingFigure(each, tree);
+    const why = each.refusal?.message.replace(/^--against: |\n.*/gs, '') ?? describeMissingFigure(each, tree);
     if (why === undefined) continue;
-    const baseline = await readBaseline(resolve(root, options.baselines), scenario, hint);
+    const today = await readBaseline(resolve(root, options.baselines), scenario, hint);
+    const then = await baselineAt(tree, root, options.baselines, scenario);
+    // A repair that brings an older baseline back is judged by the newer one.
+    const baseline = today && then && acceptedSince(then.accepted, today.accepted).length === 0 ? then : today;
     if (baseline !== undefined) {
       baselines.set(scenario, baseline);
       notes.push(`${scenario} is judged by its baseline, because ${why}`);
     } else if (each.refusal) {
-      throw new UserError(`--against: ${each.refusal.message}\nA baseline can stand in for that revision; ${hint}`);
+      throw new UserError(`${each.refusal.message}\nA baseline can stand in for that revision; ${hint}`);
     }
   }
   return { baselines, notes, hint };

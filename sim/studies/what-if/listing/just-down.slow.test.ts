@@ -47,7 +47,8 @@ it.each(Object.entries(TROUBLED_LISTINGS))(
       );
       const lost = await ask(healthy, { ...question, lose: down.map((i) => `host:n${i}`) });
       const listed = await ask(troubled, question);
-      const [wanted, found] = [verdictOf(lost), verdictOf(listed)];
+      const wanted = verdictOf(lost);
+      const found = verdictOf(listed);
       expect(listed.reading?.isPlayedOut).toBe(true);
       for (const part of ['fits', 'losesData', 'stopsWrites'] as const)
         if (wanted[part] !== undefined) expect([wanted[part], undefined], part).toContain(found[part]);
