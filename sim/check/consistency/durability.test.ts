@@ -131,6 +131,19 @@ describe('I1 durability', () => {
     expect(finish().get('I1')?.verdict).toBe(expected);
   });
 
+  it.each([
+    [false, 'not-judged'],
+    [true, 'violated'],
+  ])('puts a failed read down to failing disks, unless the store has given the block up: %s', (isGivenUp, expected) => {
+    const failingDisks = new Map(ABC.map((id) => [id, 'always'] as const));
+    const { checker, put, map, finish } = stage({ damage: { failingDisks, blocksIn: () => [] } });
+    map(0, 1, [ABC, ABC]);
+    put(100, 1, 11);
+    if (isGivenUp) checker.onEvent('metadata-0', { kind: 'lost', id: 'k', partition: 1 }, 300);
+    checker.verifyReadBack('k', undefined, 'unreadable');
+    expect(finish().get('I1')?.verdict).toBe(expected);
+  });
+
   it('looks for the lost blocks of a copy in the partitions of its source, and waits until the end for the report', () => {
     for (const [op, expected] of [
       ['copy', 'held'],

@@ -5,6 +5,7 @@ import { newNodeRecord } from '../state/node-table.ts';
 import { MetadataState } from '../state/state.ts';
 import type { FakeDataNode } from '../testdata/planned-data-node.ts';
 import { TestCluster } from '../testdata/test-cluster.ts';
+import { restoresReads } from './move-check.ts';
 import { repairTasks } from './repair-queue.ts';
 import { TransferTable } from './transfer-table.ts';
 
@@ -230,6 +231,38 @@ describe('a former owner that returns', () => {
     made.world.restart(first);
     made.run(4_000);
     expect(made.map().partitions[0]?.replicas).toContain(first);
+  });
+});
+
+describe('the nodes that a transfer may use', () => {
+  it('include a former owner only if no live owner serves a block', () => {
+    const state = new MetadataState(parseMetadataConfig({ members: ['m'], partitions: 1 }));
+    const place = { zone: 'z', rack: 'r', host: 'h', weight: 1, capacityBytes: 1 };
+    state.nodes.put(newNodeRecord({ id: 'live', diskId: 'd', incarnation: 1, ...place }, 'up', 0));
+    const partition = state.partition(0) ?? expect.unreachable();
+    partition.replicas = ['live', 'dead'];
+    partition.add({ id: 'x', partition: 0, sizeBytes: 1, checksum: 1 }, partition.replicas, 0);
+    const move = { partition: 0, from: 'dead', to: 'former' };
+    expect(restoresReads(state, move)).toBe(false);
+    partition.lacking('live', 'x', 0);
+    expect(restoresReads(state, move)).toBe(true);
+  });
+
+  it('include nearly full ones for the replica of a dead node', () => {
+    const made = cluster();
+    for (const node of made.nodes.values()) node.usedBytes = 0.92 * node.capacityBytes;
+    made.run(2_000);
+    made.world.crash('data-1', { mode: 'process' });
+    made.run(40_000);
+    expect(whole(made)).toBe(true);
+  });
+
+  it('are none once the limit of moves is reached', () => {
+    const made = cluster({ transfers: { moves: 1, perNode: 8 } });
+    for (const node of made.nodes.values()) node.lazy = true;
+    made.ask({ kind: 'admin.drain', node: 'data-1', epoch: 'any' });
+    made.run(3_000);
+    expect(made.view?.backlog()?.transfers).toHaveLength(1);
   });
 });
 
