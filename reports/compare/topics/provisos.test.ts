@@ -36,3 +36,12 @@ it.each([
   });
   expect(findProvisos(records, scorecard(comparison, records)).map(({ variants }) => variants)).toEqual(groups);
 });
+
+it.each([
+  [{ isCopying: true }, ['copying']],
+  [{}, []],
+] as const)('says of unfinished work %j that it was still being copied', (more, kinds) => {
+  const { comparison, records: bare } = comparing({ getP99Ms: { a: [1, 2], b: [3, 4] } });
+  const records = bare.map((record): RunRecord => ({ ...record, workLeft: { kind: 'due', why: 'left', ...more } }));
+  expect(findProvisos(records, scorecard(comparison, records)).map(({ kind }) => kind)).toEqual(kinds);
+});
