@@ -16,7 +16,7 @@ it.each([
 
 const TYPES = readFileSync(new URL('options.ts', import.meta.url), 'utf8');
 /** Options of the terminal, second spellings, and what only a program has. */
-const UNMATCHED = ['json', 'open', 'quiet', 'verbose', 'shard', 'replicas', 'variant', 'signal'];
+const UNMATCHED = ['json', 'open', 'quiet', 'verbose', 'shard', 'ifBaselines', 'replicas', 'variant', 'signal'];
 
 function fieldsOf(type: string): string[] {
   const [, bases, body = ''] = new RegExp(`interface ${type} (?:extends (.*) )?{([^]*?)\n}`).exec(TYPES) ?? [];

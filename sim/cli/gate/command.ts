@@ -38,10 +38,12 @@ export function gateCommand(): Command {
       '--against <revision>',
       'run another revision and compare with it instead of the baselines; also compare the cost of custom algorithms, and in a checkout of evenkeel its own speed',
     )
+    // A skipped gate has no result to print as JSON.
     .addOption(
-      new Option('--if-baselines', 'if the project has no baseline at all, run nothing and exit 0').conflicts(
+      new Option('--if-baselines', 'if the project has no baseline at all, run nothing and exit 0').conflicts([
         'against',
-      ),
+        'json',
+      ]),
     )
     .option('--no-wall-clock', 'with --against: compare no costs or speeds, only what runs in virtual time')
     .option('--json', 'print the result as JSON (schema: reports/gate/result.schema.json)')
