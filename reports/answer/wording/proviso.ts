@@ -27,7 +27,10 @@ export function describeProviso(proviso: ComparisonFacts['proviso']): string {
       if (proviso.isRefusal) return `${capitalised(shorten(proviso.why, 320))}${example}`;
       return `Repair or rebalancing never finishes${example}: ${shorten(proviso.why, 320)}`;
     case 'copying':
-      return `Repair or rebalancing was unfinished when the run ended${example}: ${shorten(proviso.why, 320)}. Raise convergeWithin to see its end`;
+      return (
+        `Repair or rebalancing was unfinished when the run ended${example}: ` +
+        `${shorten(proviso.why, 320)}. Raise convergeWithin to see its end`
+      );
     case 'refused':
       return `Metadata refused "${shorten(proviso.order, 80)}"${example}: ${shorten(proviso.why, 320)}`;
     case 'crowded': {

@@ -79,16 +79,17 @@ export class ConvergenceCheck extends Check {
     } else if (this.#deadline.isExtendedByProgress(lastMs, nowMs)) {
       this.#notJudged = 'data was still being copied when the run ended; raise convergeWithin to see the end';
     } else if (nowMs < dueMs) {
-      this.#notJudged = `the run ended ${seconds(nowMs - lastMs)} after the last fault and the end of traffic; it has ${allowed}`;
+      this.#notJudged = `the run ended ${afterCalm(nowMs - lastMs)}; it has ${allowed}`;
     } else if (this.#whole) {
       this.tally.fail(
-        `whole only ${seconds(this.#wholeSinceMs - lastMs)} after the last fault and the end of traffic; ${allowed} are accepted (convergeWithin)`,
+        `whole only ${afterCalm(this.#wholeSinceMs - lastMs)}; ${allowed} are accepted (convergeWithin)`,
         { timeMs: this.#wholeSinceMs, event: 'replica' },
       );
     } else {
       const some = this.#truth.degradedPartitions(5).join(', ');
       this.tally.fail(
-        `${this.#truth.underReplicated} partitions lack replicas ${seconds(nowMs - lastMs)} after the last fault and the end of traffic (${some} …); ${allowed} are accepted (convergeWithin)`,
+        `${this.#truth.underReplicated} partitions lack replicas ${afterCalm(nowMs - lastMs)} (${some} …); ` +
+          `${allowed} are accepted (convergeWithin)`,
         { timeMs: dueMs, key: `partition ${this.#truth.degradedPartitions(1).join()}`, event: 'replica' },
       );
     }
@@ -97,4 +98,8 @@ export class ConvergenceCheck extends Check {
   protected details(): [string, string] {
     return [this.#detail, this.#notJudged];
   }
+}
+
+function afterCalm(ms: number): string {
+  return `${seconds(ms)} after the last fault and the end of traffic`;
 }

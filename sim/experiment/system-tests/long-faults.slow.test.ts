@@ -119,7 +119,7 @@ describe('convergence', () => {
   it('is demanded of a store that copies in circles', async () => {
     const { replace } = BlockIndex.prototype;
     const copied = vi.spyOn(Transfer.prototype, 'copied');
-    // Metadata never learns of a copy, and the node makes it again whenever it is told to.
+    // Metadata never records the new copy, so it orders the same transfer again, and the node repeats it.
     vi.spyOn(Partition.prototype, 'held').mockImplementation(() => {});
     vi.spyOn(BlockIndex.prototype, 'replace').mockImplementation(function (this: BlockIndex, previous, entry) {
       if (copied.mock.calls.length === 0) replace.call(this, previous, entry);

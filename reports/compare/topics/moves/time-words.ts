@@ -51,7 +51,7 @@ export function withLargestPart(
   const time = formatMs(part.ms);
   const isThrottleUnsaid = part.by !== 'latency' && throttled?.length !== 0;
   return [
-    `${clause}; ${hasTotal ? `${time} of that is` : `the longest part is ${time} of`} ${activity}`,
+    `${clause}; ${hasTotal ? `${time} of that is` : `all moves spend ${time} on`} ${activity}`,
     setting,
     nameTrial(trial),
     isThrottleUnsaid &&

@@ -5,7 +5,8 @@ import type { WhatIf } from '../result.ts';
 import { formatPartitionCount } from './phrases.ts';
 
 const UNSEEN_RECOVERY =
-  'the data of disks that are out is taken to be rebuilt; if ceph status shows degraded PGs, the other disks end fuller';
+  'the data of disks that are out is taken to be rebuilt; ' +
+  'if ceph status shows degraded PGs, the other disks end fuller';
 
 /** Says what the answer has taken from the listing, beside the changes that were asked about. */
 export function describeListedState(result: WhatIf): readonly Line[] {

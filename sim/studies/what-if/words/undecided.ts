@@ -39,8 +39,9 @@ export function describeUndecided(undecided: Undecided, { listing }: WhatIf): { 
       return {
         question: 'whether the data fits',
         why:
-          'the report does not show how much data its under-replicated blocks lack; the figures take the most, and with ' +
-          `the least the fullest disk ends at ${formatFill(undecided.leastPercent)} (hdfs fsck / counts the missing replicas)`,
+          'the report does not show how much data its under-replicated blocks lack; the figures take the most, ' +
+          `and with the least the fullest disk ends at ${formatFill(undecided.leastPercent)} ` +
+          '(hdfs fsck / counts the missing replicas)',
       };
     case 'weights':
       return {
