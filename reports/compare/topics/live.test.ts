@@ -29,24 +29,42 @@ describe('simulated beside live', () => {
     ]);
   });
 
-  it('says whether the order of the variants agrees', () => {
-    expect(liveSummary(played({ a: [9, 9, 2], b: [3, 3, 3] })).order).toMatch(/agrees: b, then a\. .* 1 of 2 rounds/);
-    expect(liveSummary(played({ a: [9, 1], b: [3, 3] })).order).toMatch(/differs: simulated b, then a; live a, then b/);
+  it('leads with the choice among several variants, and with the errors of a single one', () => {
+    expect(liveSummary(played({ a: [9, 12], b: [3, 3] }))).toMatchObject({
+      answer: 'Simulation and real processes choose the same winner on get p99',
+      lines: [
+        'On get p99, b wins by 3 × in the simulation and by 4 × live. The two agree in 1 of 1 round',
+        'The simulation is within its target for 2 of 2 figures measured on real processes',
+      ],
+    });
+    expect(liveSummary(played({ a: [9, 20] }))).toMatchObject({
+      answer: 'The simulation is within its target for 0 of 1 figures measured on real processes',
+      lines: [],
+      order: null,
+    });
   });
 
-  it.each([
-    [3.3, /not judged: this machine's changing speed/],
-    [7, /agrees/],
-  ])('judges the order only if the drift did not make it: 9 ms would have been %d', (withoutDrift, order) => {
-    const comparison = played({ a: [9, 9], b: [3, 3], distant: [100, 100] });
-    for (const figure of comparison.trials[0]?.figures ?? []) figure.withoutDrift = withoutDrift;
-    expect(liveSummary(comparison).order).toMatch(order);
+  it.each<[Parameters<typeof played>[0], RegExp, RegExp]>([
+    [{ x: [9, 1], y: [3, 3] }, /different winners on get p99$/, /differs: y wins by 3 × in the .* x wins by 3 × live/],
+    [{ x: [9, 3], y: [3, 3.3] }, /agree only in part on get p99$/, /y wins by 3 × .* tie within 1.1 × live/],
+    [{ x: [7.8, 10.3], y: [7.9, 9] }, /^No figure separates/, /^No figure separates/],
+  ])('words the choice of %j', (variants, answer, order) => {
+    expect(liveSummary(played(variants))).toMatchObject({
+      answer: expect.stringMatching(answer),
+      order: expect.stringMatching(order),
+    });
   });
 
-  it('states a disagreement whatever the drift', () => {
-    const comparison = played({ a: [9, 1], b: [3, 3] });
-    for (const figure of comparison.trials[0]?.figures ?? []) figure.withoutDrift = 3.3;
-    expect(liveSummary(comparison).order).toMatch(/differs/);
+  it('says why a figure names no winner', () => {
+    expect(liveSummary(played({ x: [9, 9, null], y: [3, 3, 3] })).notes[0]).toBe(
+      'No winner is named on get p99, which has no value in some runs of x',
+    );
+  });
+
+  it('keeps its verdicts after steal time in the calibration, with a note', () => {
+    const { choices, notes } = liveSummary({ ...played({ x: [9, 9], y: [3, 3] }), stolenInCalibration: 0.18 });
+    expect(choices).toHaveLength(1);
+    expect(notes.join()).toContain('held back 0.18 cores');
   });
 
   it('judges nothing on a busy machine', () => {

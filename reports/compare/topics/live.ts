@@ -1,7 +1,7 @@
-import { ln } from '../../../sim/math.ts';
 import type { LiveComparison, LiveFigure } from '../../../sim/record/schema.ts';
-import { formatMs, formatNumber, formatValue, inSentence, NO_SAMPLE } from '../../answer/format.ts';
+import { formatMs, formatNames, formatNumber, formatValue, inSentence, NO_SAMPLE } from '../../answer/format.ts';
 import { type Estimate, meanWithInterval, pairedDifference } from '../statistics/paired.ts';
+import { describeChoice, findChoices, summariseChoices } from './live-choices.ts';
 
 /** Compares simulated figures with those measured on real processes, in words for the terminal and the page. */
 
@@ -21,10 +21,13 @@ const FORMATS: Readonly<Record<LiveFigure['kind'], FigureFormat>> = {
   median: { show: formatMs, isRelative: true, unit: '%', scale: 100, target: 10 },
   tail: { show: formatMs, isRelative: true, unit: '%', scale: 100, target: 25 },
   load: { show: (share) => `${(100 * share).toFixed(2)} %`, unit: 'pt', scale: 100, target: 1 },
+  ratio: { show: (ratio) => ratio.toFixed(2), isRelative: true, unit: '%', scale: 100, target: 10 },
+  bytes: { show: (bytes) => formatValue(bytes, 'bytes'), isRelative: true, unit: '%', scale: 100, target: 5 },
   time: { show: (ms) => `${(ms / 1_000).toFixed(2)} s`, unit: 's', scale: 0.001, target: 0.5 },
 };
 
 export interface LiveRow {
+  readonly id: string;
   readonly label: string;
   readonly simulated: string;
   readonly live: string;
@@ -39,29 +42,56 @@ export interface LiveRow {
 
 export type LiveSummary = ReturnType<typeof liveSummary>;
 
-export function liveSummary({ trials, unjudged, machine, warmUpMs }: LiveComparison) {
+export function liveSummary({ trials, unjudged, machine, warmUpMs, stolenInCalibration }: LiveComparison) {
   const variants = [...new Set(trials.map(({ variant }) => variant))];
   const isJudged = unjudged.length === 0;
   const tables = variants.map((variant) => {
     const figures = trials.flatMap((trial) => (trial.variant === variant ? trial.figures : []));
     return { variant, rows: liveRows(figures, isJudged) };
   });
-  const judged = tables.flatMap(({ rows }) => rows).filter(({ isWithin }) => isWithin !== null);
+  const accuracy = isJudged
+    ? describeAccuracy(tables.flatMap(({ rows }) => rows))
+    : `The simulation is not judged against the real processes: ${unjudged.join('; ')}`;
+  const hasChoice = isJudged && variants.length > 1;
+  const { choices, incomplete } = findChoices(hasChoice ? trials : []);
+  const answer = hasChoice ? summariseChoices(choices) : accuracy;
+  const ofChoices = choices.map(describeChoice);
   const rounds = trials.length / variants.length;
+  const method = rounds === 1 ? 'One round' : `Means of ${rounds} rounds`;
   return {
-    answer: isJudged
-      ? `The simulation is within its target for ${judged.filter(({ isWithin }) => isWithin).length} of ${judged.length} figures measured on real processes`
-      : `The simulation is not judged against the real processes: ${unjudged.join('; ')}`,
-    /** Whether simulation and live runs rank the variants alike. */
-    order: isJudged ? describeOrderAgreement(trials, variants) : null,
+    answer,
+    /** The sentences below the answer. */
+    lines: hasChoice ? [...ofChoices, accuracy] : [],
+    choices,
+    /** The choices as one text, for `--json`. */
+    order: hasChoice ? ofChoices.join('. ') || answer : null,
     tables,
     notes: [
-      `${rounds === 1 ? 'One round' : `Means of ${rounds} rounds`} on ${machine}, after ${formatMs(warmUpMs)} of warm-up`,
-      'The error is simulated minus live, with its 95 % interval over the rounds. A verdict is “uncertain” unless the whole interval supports it',
+      ...incomplete.map(
+        ({ label, variants }) =>
+          `No winner is named on ${inSentence(label)}, which has no value in some runs of ${formatNames(variants)}`,
+      ),
+      `${method} on ${machine}, after ${formatMs(warmUpMs)} of warm-up`,
+      'The error is simulated minus live, with its 95 % interval over the rounds of this one calibration. ' +
+        'A verdict is “uncertain” unless the whole interval supports it',
       ...describeSpeedDrift(trials),
+      ...(stolenInCalibration === undefined ? [] : [describeStolenCalibration(stolenInCalibration)]),
       'No check of correctness ran on the real processes',
     ],
   };
+}
+
+function describeAccuracy(rows: readonly LiveRow[]): string {
+  const judged = rows.filter(({ isWithin }) => isWithin !== null).length;
+  const within = rows.filter(({ isWithin }) => isWithin).length;
+  return `The simulation is within its target for ${within} of ${judged} figures measured on real processes`;
+}
+
+export function describeStolenCalibration(cores: number): string {
+  return (
+    `The host of this virtual machine held back ${cores} cores in a run of the calibration. ` +
+    'The machine file corrects for that on average, so its p99 may be too high'
+  );
 }
 
 function describeSpeedDrift(trials: LiveComparison['trials']): string[] {
@@ -69,7 +99,10 @@ function describeSpeedDrift(trials: LiveComparison['trials']): string[] {
   if (drifts.length === 0) return [];
   const range = new Set([Math.min(...drifts), Math.max(...drifts)].map((drift) => drift.toFixed(2)));
   return [
-    `Judged by a reference task and by steal time, work took ${[...range].join(' to ')} times as long as the machine file says. These tables simulate each trial at the speed that the machine had; the rest of the report uses the machine file as it is`,
+    `Judged by a reference task and by steal time, work took ${[...range].join(' to ')} times as long as the ` +
+      'machine file says. ' +
+      'The tables simulate each trial at the speed that the machine had. Winners, leads and the rest of the report ' +
+      'use the machine file as it is, like any forecast',
   ];
 }
 
@@ -82,6 +115,7 @@ function liveRows(figures: readonly LiveFigure[], isJudged: boolean): LiveRow[] 
   return distinct
     .filter((figure) => figure.kind !== 'load' || figure === worst)
     .map((figure) => ({
+      id: figure.id,
       label: figure === worst ? `${figure.label} (largest error)` : figure.label,
       ...liveCells(roundsOf(figure), FORMATS[figure.kind], isJudged),
     }));
@@ -94,7 +128,11 @@ function simulationError(rounds: readonly LiveFigure[]) {
   );
 }
 
-function liveCells(rounds: readonly LiveFigure[], kind: FigureFormat, isJudged: boolean): Omit<LiveRow, 'label'> {
+function liveCells(
+  rounds: readonly LiveFigure[],
+  kind: FigureFormat,
+  isJudged: boolean,
+): Omit<LiveRow, 'id' | 'label'> {
   const { show, isRelative, unit, scale, target } = kind;
   const mean = (world: 'simulated' | 'live') => {
     const values = rounds.flatMap((round) => round[world] ?? []);
@@ -140,39 +178,4 @@ function judgeError(
   const isSure =
     low !== null && high !== null && (isWithin ? Math.max(-low, high) <= limit : Math.max(low, -high) > limit);
   return { isWithin, verdict: `${isWithin ? 'within' : 'outside'} ${target}${isSure ? '' : ', uncertain'}` };
-}
-
-/** Says whether simulation and live runs rank the variants alike, by the first latency figure that all trials have. */
-function describeOrderAgreement(trials: LiveComparison['trials'], variants: readonly string[]): string | null {
-  const found = ['getP99Ms', 'putP99Ms', 'getP50Ms', 'putP50Ms']
-    .map((wanted) =>
-      trials.flatMap(({ variant, seed, figures }) =>
-        figures.flatMap(({ id, label, simulated, withoutDrift, live }) =>
-          id === wanted && simulated !== null && live !== null
-            ? [{ variant, seed, label, simulated, withoutDrift: withoutDrift ?? simulated, live }]
-            : [],
-        ),
-      ),
-    )
-    .find((values) => values.length === trials.length);
-  if (found?.[0] === undefined || variants.length < 2) return null;
-  const subject = `The order by ${inSentence(found[0].label)}`;
-  const total = (name: string, world: 'simulated' | 'withoutDrift' | 'live', values = found) =>
-    values.reduce((sum, each) => (each.variant === name ? sum + each[world] : sum), 0);
-  const isSetByDrift = (one: string, other: string) => {
-    const lead = (world: 'simulated' | 'withoutDrift') => ln(total(one, world) / total(other, world));
-    return Math.abs(lead('simulated') - lead('withoutDrift')) > Math.abs(lead('withoutDrift'));
-  };
-  const ranked = (world: 'simulated' | 'live', values = found) =>
-    variants.toSorted((a, b) => total(a, world, values) - total(b, world, values)).join(', then ');
-  const rounds = [...new Set(found.map(({ seed }) => seed))].map((seed) => found.filter((each) => each.seed === seed));
-  const alike = rounds.filter((round) => ranked('simulated', round) === ranked('live', round)).length;
-  const simulated = ranked('simulated');
-  const live = ranked('live');
-  // The simulation follows the machine's speed drift, so it would agree with the live runs on an order caused by drift
-  // alone.
-  if (simulated === live && variants.some((one) => variants.some((other) => isSetByDrift(one, other))))
-    return `${subject} is not judged: this machine's changing speed moved the figure by more than two simulated variants differ`;
-  const order = simulated === live ? `agrees: ${live}` : `differs: simulated ${simulated}; live ${live}`;
-  return `${subject} ${order}. It is the same in both worlds in ${alike} of ${rounds.length} rounds`;
 }

@@ -6,13 +6,14 @@ import { numberHeadings, rowHeading, scrollingTable, tableCell, tableRow, textHe
 /** The section that compares the simulated figures with those of the same trials on real processes. */
 export function liveSection(live: LiveComparison | undefined): Html | null {
   if (live === undefined) return null;
-  const { answer, order, tables, notes } = liveSummary(live);
+  const { answer, lines, tables, notes } = liveSummary(live);
   const comparisons = tables.map(({ variant, rows }) => {
     const head = [textHeadings(variant), numberHeadings('Simulated', 'Live', 'Error')];
     return scrollingTable(`${variant}, simulated and live`, head, rows.map(liveRow), 'worlds');
   });
   return html`<h2>How far is the simulation from real processes?</h2>
-<p><b>${answer}.</b>${order === null ? null : ` ${order}.`}</p>
+<p><b>${answer}.</b></p>
+${lines.map((line) => html`<p>${line}.</p>`)}
 <p class="look">${notes.join('. ')}. Everything else on this page is simulated.</p>
 ${comparisons}
 <dl class="replay"><dt>The run</dt><dd><pre>${live.command}</pre></dd></dl>`;

@@ -4,6 +4,7 @@ import Table from 'cli-table3';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import pc from 'picocolors';
 import { formatMs } from '../../../reports/answer/format.ts';
+import { describeStolenCalibration } from '../../../reports/compare/answer.ts';
 import { quoted } from '../../experiment/runner/command.ts';
 import type { MachineFile } from '../../experiment/scenario/file/machine-file.ts';
 import { writeWhole } from '../../files.ts';
@@ -78,8 +79,10 @@ export async function writeCalibration(setup: LiveSetup, file: string, plan: Cal
   const onProgress = (text: string) => setup.onProgress(`calibration: ${text}`);
   const calibration = await calibrate({ ...setup, onProgress }, plan);
   await writeWhole(file, machineText(calibration));
-  for (const reason of calibration.machine.measured?.disturbed ?? [])
+  const { disturbed = [], stolenCores } = calibration.machine.measured ?? {};
+  for (const reason of disturbed)
     process.stderr.write(`${pc.yellow('warning')} ${file}: its times may be too long, because ${reason}\n`);
+  if (stolenCores !== undefined) onProgress(describeStolenCalibration(stolenCores));
   return calibration.machine;
 }
 

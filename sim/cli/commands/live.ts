@@ -33,7 +33,7 @@ const ROUNDS = 3;
 /** `evenkeel live <scenario>`: the same trials in the simulator and on real processes, side by side. */
 export function liveCommand(): Command {
   const command = new Command('live')
-    .description('play a scenario on real processes in real time, and show how far the simulation is off')
+    .description('play a scenario on real processes in real time, and compare winners and figures with the simulation')
     .argument('<scenario>', 'a name that `list` shows, or the path of a file')
     .addOption(
       new Option('--rounds <n>', `how often each variant is played, each time with the next seed (default: ${ROUNDS})`)
@@ -103,8 +103,8 @@ async function prepareLiveOptions(reference: string, requested: LiveOptions, set
   };
 }
 
-function printSummary({ answer, order, tables, notes }: LiveSummary): void {
-  const lines = [pc.bold(wrapped(`${answer}.`)), ...(order === null ? [] : [wrapped(`${order}.`)])];
+function printSummary({ answer, lines: details, tables, notes }: LiveSummary): void {
+  const lines = [pc.bold(wrapped(`${answer}.`)), ...details.map((line) => bullet(`${line}.`))];
   for (const { variant, rows } of tables) {
     const table = new Table({
       head: [variant, 'Simulated', 'Live', 'Error', 'Target'],

@@ -25,7 +25,7 @@ import {
   withProcesses,
 } from './live-trial.ts';
 import { type Corrections, machineModel, type Run } from './machine-model.ts';
-import { describeMachine, disturbances, MAX_USE } from './machine-use.ts';
+import { describeMachine, judgeCalibration } from './machine-use.ts';
 import type { ProcessPool } from './process-pool.ts';
 import type { ProbeScope } from './protocol.ts';
 
@@ -108,21 +108,14 @@ export async function calibrate(setup: LiveSetup, plan: CalibrationPlan): Promis
   const warmUpMs = setup.warmUpMs ?? neededMs;
   const runs = await withProcesses(setup, (pool) => measureRuns(pool, { ...setup, warmUpMs }, plan));
   const { probed, light, heavy, reading, writing } = runs;
-  const { use } = light;
-  // These runs may fill the cores.
-  const loaded = [heavy, reading, writing].map((run) => ({
-    ...run.use,
-    own: Math.min(run.use.own, MAX_USE.own * use.cores),
-  }));
-  const uses = [probed.use, use, ...loaded];
-  // The fit knows of steal time.
-  const isDisturbed = disturbances(uses.map((each) => ({ ...each, stolen: 0 }))).length > 0;
+  const conditions = judgeCalibration([probed.use, light.use], [heavy.use, reading.use, writing.use]);
   setup.onProgress('fitting the model');
-  const { machine, corrections } = await fitModel(setup, runs, plan, isDisturbed);
+  const { machine, corrections } = await fitModel(setup, runs, plan, conditions.disturbed.length > 0);
   const measured = {
     on: describeMachine(),
     ...usualOf(runs),
-    disturbed: [...disturbances(uses), ...shortWarmUp(neededMs, warmUpMs)],
+    ...conditions,
+    disturbed: [...conditions.disturbed, ...shortWarmUp(neededMs, warmUpMs)],
   };
   return { machine: { measured, ...machine }, corrections };
 }

@@ -33,3 +33,35 @@ it('takes the time to detect from the epoch that declares the crashed node down'
   } as unknown as LiveRecord;
   expect(pairFigures(record, record, record).find(({ id }) => id === 'timeToDetectMs')?.live).toBe(2_000);
 });
+
+const recordWith = (fields: object) =>
+  ({ figures: {}, operations: [], phases: [], faults: [], nodes: [], durability: { spans: [] }, ...fields }) as never;
+
+it.each([
+  ['moves that ended in time', { value: 500 }, { value: 2_000 }, [], 500],
+  ['no moves', { value: 0 }, { value: 0 }, [], undefined],
+  ['moves that outlasted the traffic', { value: 500 }, { value: 2_000, atLeast: true }, [], undefined],
+  ['a repair that outlasted the traffic', { value: 500 }, { value: 2_000 }, [{ endMs: 11_000 }], undefined],
+])('the data moved after %s', (_, bytesMoved, timeToBalanceMs, spans, expected) => {
+  const figures = { bytesMoved, timeToBalanceMs };
+  const record = recordWith({ figures, durability: { spans }, scenario: { durationMs: 10_000 } });
+  expect(pairFigures(record, record, record).find(({ id }) => id === 'bytesMoved')?.simulated).toBe(expected);
+});
+
+it('pairs phases by name, wherever they start, and gives each its own row', () => {
+  const run = (shiftMs: number) =>
+    recordWith({
+      faults: [{ kind: 'drain' }],
+      phases: ['during drain', 'after drain', 'during drain'].map((name, i) => ({
+        name,
+        startMs: i * (1_000 + shiftMs),
+        requests: 500,
+        p99Ms: i + shiftMs,
+      })),
+    });
+  expect(pairFigures(run(0), run(0), run(10)).filter(({ kind }) => kind === 'tail')).toMatchObject([
+    { id: 'p99 during drain', label: 'All, p99 during drain', simulated: 0, live: 10 },
+    { id: 'p99 after drain', label: 'All, p99 after drain', simulated: 1, live: 11 },
+    { id: 'p99 during drain (2)', label: 'All, p99 during drain (2)', simulated: 2, live: 12 },
+  ]);
+});

@@ -22,35 +22,29 @@ export function pairFigures(withoutDrift: LiveRecord, simulated: LiveRecord, liv
 }
 
 function rulesFor(simulated: LiveRecord): Rule[] {
-  const { figures, phases, faults, nodes } = simulated;
-  const figure = (id: string, kind: Rule['kind'], label = figures[id]?.label ?? id): Rule => ({
+  const { figures, nodes } = simulated;
+  const figure = (id: string, kind: Rule['kind']): Rule => ({
     id,
     kind,
-    label,
-    // No value if the run ended first (a lower bound), or if the timed activity never started (0).
+    label: figures[id]?.label ?? id,
+    // No value if the run ended first (a lower bound), or if no repair or move ever started (0).
     value: ({ figures: { [id]: found } }) =>
-      found?.atLeast || (kind === 'time' && found?.value === 0) ? null : found?.value,
+      found?.atLeast || ((kind === 'time' || kind === 'bytes') && found?.value === 0) ? null : found?.value,
+  });
+  const onlyIf = (holds: (record: LiveRecord) => boolean, rule: Rule): Rule => ({
+    ...rule,
+    value: (record) => (holds(record) ? rule.value(record) : null),
   });
   // One record decides for both worlds, whose counts may differ by a request.
   const latencies = (op: string): Rule[] => [
     ...(requestsOf(simulated, op) < MIN_FOR_MEDIAN ? [] : [figure(`${op}P50Ms`, 'median')]),
     ...(requestsOf(simulated, op) < MIN_FOR_P99 ? [] : [figure(`${op}P99Ms`, 'tail')]),
   ];
-  const repair = figure('timeToFullRedundancyMs', 'time', 'Time to full redundancy');
-  const measuredPhases =
-    faults.length === 0 ? [] : phases.filter(({ name, requests }) => name !== 'warm-up' && requests >= MIN_FOR_P99);
   return [
     { id: 'requests', kind: 'count', label: 'Requests', value: (record) => requestsOf(record, 'all') },
     figure('availability', 'fraction'),
     ...['get', 'put'].flatMap(latencies),
-    ...measuredPhases.map(
-      ({ name, startMs }): Rule => ({
-        id: `p99 from ${startMs}`,
-        kind: 'tail',
-        label: `All, p99 ${name === 'before' ? 'before the faults' : name}`,
-        value: (record) => record.phases.find((phase) => phase.startMs === startMs)?.p99Ms,
-      }),
-    ),
+    ...phaseRules(simulated),
     ...nodes
       .filter(({ role }) => role === 'data')
       .map(
@@ -61,10 +55,27 @@ function rulesFor(simulated: LiveRecord): Rule[] {
           value: (record) => loadOf(record, id),
         }),
       ),
+    figure('peakToMean', 'ratio'),
+    onlyIf(hasMovedInTime, figure('bytesMoved', 'bytes')),
     { id: 'timeToDetectMs', kind: 'time', label: 'Time to detect', value: timeToDetectMs },
-    { ...repair, value: (record) => (isRepairedInTime(record) ? repair.value(record) : null) },
-    figure('timeToBalanceMs', 'time', 'Time to balance'),
+    onlyIf(isRepairedInTime, figure('timeToFullRedundancyMs', 'time')),
+    figure('timeToBalanceMs', 'time'),
   ];
+}
+
+/**
+ * The p99 of each phase. A phase is known by its name and not by its start: the phase after a join starts when the
+ * moves end, which differs between worlds and seeds.
+ */
+function phaseRules({ phases, faults }: LiveRecord): Rule[] {
+  if (faults.length === 0) return [];
+  return phases.flatMap(({ name, requests }, i): Rule[] => {
+    if (name === 'warm-up' || requests < MIN_FOR_P99) return [];
+    const earlier = phases.slice(0, i).filter((phase) => phase.name === name).length;
+    const phase = `${name === 'before' ? 'before the faults' : name}${earlier === 0 ? '' : ` (${earlier + 1})`}`;
+    const value = (record: LiveRecord) => record.phases.filter((each) => each.name === name)[earlier]?.p99Ms;
+    return [{ id: `p99 ${phase}`, kind: 'tail', label: `All, p99 ${phase}`, value }];
+  });
 }
 
 export function requestsOf({ operations }: LiveRecord, wanted: string): number {
@@ -79,6 +90,10 @@ function loadOf({ nodes }: LiveRecord, node: string): number | null {
 /** A live trial ends with its traffic, while a simulated one waits for the repair. */
 function isRepairedInTime({ durability, scenario }: LiveRecord): boolean {
   return durability.spans.every(({ endMs }) => endMs !== null && endMs <= scenario.durationMs);
+}
+
+function hasMovedInTime(record: LiveRecord): boolean {
+  return isRepairedInTime(record) && !record.figures['timeToBalanceMs']?.atLeast;
 }
 
 /** The longest time from a crash or pause until metadata declared the node down. */

@@ -60,6 +60,21 @@ describe('the model of a machine', () => {
     });
   });
 
+  it.each([
+    ['light', many('stall', 6, { endMs: 900 }), 6],
+    ['heavy', [], 40],
+  ])('takes the length of stalls from the %s run, and their number from the heavy one', (_, stalls, p50) => {
+    const withoutStalls = samples.filter(({ of }) => of !== 'stall');
+    const calm = processes.map((each) => ({
+      ...each,
+      light: { ...each.light, samples: [...withoutStalls, ...stalls] },
+    }));
+    expect(machineModel(calm, 2, UNCORRECTED).data?.cpu?.stalls).toMatchObject({
+      everyMs: 200,
+      length: { ms: { p50 } },
+    });
+  });
+
   it('gives the time after a long sleep, also for messages that came after short ones', () => {
     const warm = many('request', 0.625, { sleptMs: 2 });
     const small = samples.filter(({ sizeBytes }) => sizeBytes === 0);

@@ -13,9 +13,9 @@ export interface Measurement {
   readonly role: Role;
   /** The run with all probes. It gives the costs of messages, timers and disk operations on the processor. */
   readonly probed: Run;
-  /** The same load without probes on messages. It gives disk times and the use of the cores. */
+  /** The same load without probes on messages. It gives disk times, lengths of stalls and the use of the cores. */
   readonly light: Run;
-  /** The run under heavy load. It gives stalls. */
+  /** The run under heavy load. It gives how often stalls occur. */
   readonly heavy: Run;
 }
 
@@ -134,7 +134,6 @@ function latencyOf(hops: readonly number[], { messages, waits }: Corrections): D
 
 function cpuOf(processes: readonly Measurement[], warmth: Warmth, corrections: Corrections) {
   const samples = processes.flatMap(probedSamples);
-  const stalls = processes.flatMap(({ heavy }) => only(heavy.samples, 'stall').map(({ ms }) => ms / heavy.slowdown));
   const timers = only(samples, 'timer').map(({ ms }) => ms * corrections.messages);
   const handled = only(samples, 'request', 'reply');
   const costOf = (messages: readonly Sample[]) => serviceTimeOf(messages, warmth, corrections);
@@ -143,7 +142,6 @@ function cpuOf(processes: readonly Measurement[], warmth: Warmth, corrections: C
     const ofKind = handled.filter(({ kind }) => kind === name);
     if (ofKind.length >= MIN_SAMPLES) costs[name] = costOf(ofKind);
   }
-  const everyMs = rounded(sum(processes.map((each) => workMsOf(each, each.heavy, corrections))) / stalls.length);
   return {
     // The store's code runs on one thread.
     cores: 1,
@@ -152,10 +150,23 @@ function cpuOf(processes: readonly Measurement[], warmth: Warmth, corrections: C
     costs,
     send: costOf(only(samples, 'send')),
     ...(timers.length === 0 ? {} : { timer: quantilesOf(timers) }),
-    ...(stalls.length === 0
-      ? {}
-      : { stalls: { everyMs: Math.max(1, everyMs), whileBusy: true, length: quantilesOf(stalls) } }),
+    ...stallsOf(processes, corrections),
   };
+}
+
+/**
+ * The pauses for garbage collection. On busy cores a collection also waits for a core, which the model adds itself, so
+ * the lengths come from the light run if it had any.
+ */
+function stallsOf(processes: readonly Measurement[], corrections: Corrections) {
+  const lengthsIn = ({ samples, slowdown }: Run) => only(samples, 'stall').map(({ ms }) => ms / slowdown);
+  const underHeavyLoad = processes.flatMap(({ heavy }) => lengthsIn(heavy));
+  if (underHeavyLoad.length === 0) return {};
+  const underLightLoad = processes.flatMap(({ light }) => lengthsIn(light));
+  const workMs = sum(processes.map((each) => workMsOf(each, each.heavy, corrections)));
+  const everyMs = Math.max(1, rounded(workMs / underHeavyLoad.length));
+  const length = quantilesOf(underLightLoad.length > 0 ? underLightLoad : underHeavyLoad);
+  return { stalls: { everyMs, whileBusy: true, length } };
 }
 
 /** Calibration moves no data. A node that fetches a block does the work of one that is sent a block. */

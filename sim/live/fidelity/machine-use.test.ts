@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { disturbances, watchMachine } from './machine-use.ts';
+import { disturbances, judgeCalibration, watchMachine } from './machine-use.ts';
 
 it('divides the time of the cores among the store, other programs and steal time', () => {
   let counters = { atMs: 500, allCores: 2, idleMs: 70, processorMs: 30, stolenMs: 9 };
@@ -20,4 +20,21 @@ it.each([
   [{ own: 1.9, others: 0 }, ['the store saturated this machine, with 1.90 of 2 cores']],
 ])('a machine that is used as %j is disturbed by %j', (use, reasons) => {
   expect(disturbances([{ cores: 2, stolen: 0, ...use }])).toEqual(reasons);
+});
+
+it.each([
+  [{ own: 1.9, stolen: 0.18 }, { disturbed: [] }],
+  [
+    { own: 1.7, stolen: 0.3 },
+    { stolenCores: 0.3, disturbed: [] },
+  ],
+  [{ own: 1.5, others: 0.5 }, { disturbed: ['other programs used up to 0.50 of 2 cores'] }],
+])('a calibration whose full load was %j is judged as %j', (use, expected) => {
+  const idle = { cores: 2, own: 0.7, others: 0, stolen: 0 };
+  expect(judgeCalibration([idle], [{ ...idle, ...use }])).toEqual(expected);
+});
+
+it('a calibration is disturbed if its light load saturates the machine', () => {
+  const { disturbed } = judgeCalibration([{ cores: 2, own: 1.9, others: 0, stolen: 0 }], []);
+  expect(disturbed).toEqual(['the store saturated this machine, with 1.90 of 2 cores']);
 });

@@ -19,7 +19,7 @@ export interface MachineUse {
 type Consumer = Exclude<keyof MachineUse, 'cores'>;
 
 /** Shares of all cores. Kernel threads that write for the store count as others, so that limit can't be 0. */
-export const MAX_USE = { others: 0.1, own: 0.85 };
+const MAX_USE = { others: 0.1, own: 0.85 };
 /**
  * Share of the store's own use. Stolen time delays requests directly, so this much would take up the target for
  * medians.
@@ -57,6 +57,20 @@ export function stealFactor({ stolen, own }: Pick<MachineUse, 'stolen' | 'own'>)
 /** Whether the host of this virtual machine held its cores back. That comes in bursts, so another try may be spared. */
 export function wasStolenFrom({ stolen, own }: MachineUse): boolean {
   return stolen > MAX_STOLEN * own;
+}
+
+/**
+ * Judges the runs of a calibration. Steal time is no reason to distrust it, since the fit corrects for it.
+ *
+ * @param loaded - The runs that may fill the cores.
+ */
+export function judgeCalibration(light: readonly MachineUse[], loaded: readonly MachineUse[]) {
+  const stolen = [...light, ...loaded].filter(wasStolenFrom).map((use) => use.stolen);
+  const uses = [...light, ...loaded.map((use) => ({ ...use, own: 0 }))];
+  return {
+    ...(stolen.length > 0 && { stolenCores: Number(Math.max(...stolen).toPrecision(2)) }),
+    disturbed: disturbances(uses.map((use) => ({ ...use, stolen: 0 }))),
+  };
 }
 
 /** Reasons to distrust times measured under this load; empty if the machine was quiet. */

@@ -31,7 +31,7 @@ export async function compareLive(simulation: Simulation, setup: LiveSetup): Pro
   for (const each of played) trials.push(await paired(each, machine, setup));
   const unplayed = new Set(played.flatMap(({ variant }) => simulatedHardware(variant, loaded.overrides).slice(0, 1)));
   const here = describeMachine();
-  const { on = here, disturbed = [] } = machine.measured ?? {};
+  const { on = here, disturbed = [], stolenCores } = machine.measured ?? {};
   const neededMs = played.map(({ variant }) => defaultWarmUpMs(variant.scenario.cluster));
   const warmUpMs = setup.warmUpMs ?? Math.min(...neededMs);
   const unjudged = [
@@ -41,7 +41,7 @@ export async function compareLive(simulation: Simulation, setup: LiveSetup): Pro
     ...(on === here ? [] : [`the machine file describes ${on}`]),
     ...[...unplayed].map((path) => `${path} changes the simulated hardware only`),
   ];
-  return { machine: here, warmUpMs, unjudged, trials };
+  return { machine: here, warmUpMs, unjudged, ...(stolenCores && { stolenInCalibration: stolenCores }), trials };
 }
 
 /**

@@ -63,7 +63,9 @@ const replaySchema = z.strictObject({
 const liveFigureSchema = z.strictObject({
   id: z.string(),
   label: z.string(),
-  kind: z.enum(['count', 'fraction', 'median', 'tail', 'load', 'time']).describe('a load is a share; times are in ms'),
+  kind: z
+    .enum(['count', 'fraction', 'median', 'tail', 'load', 'ratio', 'bytes', 'time'])
+    .describe('a load is a share; times are in ms'),
   simulated: z.number().nullable(),
   withoutDrift: z.number().nullable().optional().describe('simulated on the machine file as it is'),
   live: z.number().nullable(),
@@ -75,6 +77,10 @@ const liveSchema = z.strictObject({
   machine: z.string(),
   warmUpMs: ms,
   unjudged: z.array(z.string()).describe('reasons why the differences say little about the simulator'),
+  stolenInCalibration: z
+    .number()
+    .optional()
+    .describe('cores that the host of a virtual machine held back in a run of the calibration, despite repeats'),
   trials: z.array(
     z.strictObject({
       variant: z.string(),
