@@ -27,6 +27,7 @@ import { runBackendsBench } from '../../studies/backends/backends.bench.ts';
 import { runCausesBench } from '../../studies/causes/causes.bench.ts';
 import { runWhatIfBench } from '../../studies/what-if/what-if.bench.ts';
 import { type LargeLogFigures, largeLogs } from '../../traffic/trace/read-trace.bench.ts';
+import { runLiveBench } from './live.bench.ts';
 import { timeQuestions } from './questions.bench.ts';
 
 /** `npm run bench -- [group…]`: runs benchmark groups by name, the usual ones if none is named. */
@@ -147,6 +148,12 @@ const GROUPS: readonly BenchmarkGroup[] = [
     about: "processor time of the manual's table of questions; in turns with the checkout that EVENKEEL_AGAINST names",
     alone: true,
     run: () => questionsTable(process.env['EVENKEEL_AGAINST']),
+  },
+  {
+    name: 'live',
+    about: 'the winners and errors of the simulation against real processes; takes about 45 minutes of idle cores',
+    alone: true,
+    run: runLiveBench,
   },
   cppGroup('mm1', 1),
   cppGroup('p2c', 1_000),
