@@ -3,7 +3,7 @@ import { LeaderReports } from '../../experiment/observation/leader-reports.ts';
 import type { NodeId } from '../../host.ts';
 import type { GaugeSource, NodeGauges } from '../../record/cluster/gauges.ts';
 import { Recorder } from '../../record/recorder.ts';
-import type { FaultRecord, RunRecord } from '../../record/schema.ts';
+import { type FaultRecord, faultName, type RunRecord } from '../../record/schema.ts';
 import type { ClusterLog } from './live-cluster.ts';
 
 /**
@@ -20,7 +20,7 @@ export type LiveRecord = Pick<
  * alike.
  */
 export function liveRecord(
-  simulated: RunRecord,
+  { simulated, expectedRequests }: { readonly simulated: RunRecord; readonly expectedRequests: number },
   nodes: readonly ClusterNode[],
   { batches, states }: ClusterLog,
   originMs: number,
@@ -35,8 +35,13 @@ export function liveRecord(
   const recorder = new Recorder(
     {
       ...simulated,
-      nodes: nodes.map(({ standby, ...node }) => (standby ? { ...node, fromMs: Number.POSITIVE_INFINITY } : node)),
-      script: { planned: () => faults.map((fault) => ({ ...fault, name: fault.line })), windows: () => faults },
+      nodes: nodes.map(({ standby, ...node }) => ({
+        ...node,
+        loadWeight: simulated.nodes.find(({ id }) => id === node.id)?.loadWeight ?? node.weight,
+        ...(standby && { fromMs: Number.POSITIVE_INFINITY }),
+      })),
+      expectedRequests,
+      script: { planned: () => faults.map((fault) => ({ ...fault, name: faultName(fault) })), windows: () => faults },
       bucketWidthMs: simulated.buckets.widthMs,
       deadlineMs: Math.max(...(simulated.variant.timeouts ?? []).map(({ ms }) => ms)),
     },

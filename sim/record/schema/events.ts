@@ -11,6 +11,11 @@ export const faultSchema = z.strictObject({
   refused: z.string().optional().describe("why metadata refused an operator's order"),
 });
 
+/** A fault's line without its times, as the names of phases quote it: "crash data-3". */
+export function faultName({ line }: { readonly line: string }): string {
+  return line.replace(/^(.*) at .*/, '$1');
+}
+
 /**
  * Whether a scheduled entry is an operator's query, such as `ask-status`, and not a real fault. Queries affect no
  * figure.
