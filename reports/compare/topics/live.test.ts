@@ -29,6 +29,12 @@ describe('simulated beside live', () => {
     ]);
   });
 
+  it('counts all rounds, also those in which neither world has the figure', () => {
+    const comparison = played({ a: [9, null, 9, 9] });
+    for (const trial of comparison.trials.slice(1)) trial.figures = [];
+    expect(liveSummary(comparison).tables[0]?.rows[0]?.verdict).toBe('in one world only, in 1 of 3');
+  });
+
   it('leads with the choice among several variants, and with the errors of a single one', () => {
     expect(liveSummary(played({ a: [9, 12], b: [3, 3] }))).toMatchObject({
       answer: 'Simulation and real processes choose the same winner on get p99',

@@ -46,8 +46,8 @@ export function liveSummary({ trials, unjudged, machine, warmUpMs, stolenInCalib
   const variants = [...new Set(trials.map(({ variant }) => variant))];
   const isJudged = unjudged.length === 0;
   const tables = variants.map((variant) => {
-    const figures = trials.flatMap((trial) => (trial.variant === variant ? trial.figures : []));
-    return { variant, rows: liveRows(figures, isJudged) };
+    const own = trials.filter((trial) => trial.variant === variant);
+    return { variant, rows: liveRows(own, isJudged) };
   });
   const accuracy = isJudged
     ? describeAccuracy(tables.flatMap(({ rows }) => rows))
@@ -107,7 +107,8 @@ function describeSpeedDrift(trials: LiveComparison['trials']): string[] {
 }
 
 /** One row for each figure. Of the nodes' loads, only the load with the largest error gets a row. */
-function liveRows(figures: readonly LiveFigure[], isJudged: boolean): LiveRow[] {
+function liveRows(trials: LiveComparison['trials'], isJudged: boolean): LiveRow[] {
+  const figures = trials.flatMap((trial) => trial.figures);
   const distinct = [...new Map(figures.map((figure) => [figure.id, figure])).values()];
   const roundsOf = ({ id }: LiveFigure) => figures.filter((figure) => figure.id === id);
   const distance = (figure: LiveFigure) => Math.abs(simulationError(roundsOf(figure))?.absolute.value ?? 0);
@@ -117,7 +118,7 @@ function liveRows(figures: readonly LiveFigure[], isJudged: boolean): LiveRow[] 
     .map((figure) => ({
       id: figure.id,
       label: figure === worst ? `${figure.label} (largest error)` : figure.label,
-      ...liveCells(roundsOf(figure), FORMATS[figure.kind], isJudged),
+      ...liveCells(roundsOf(figure), trials.length, FORMATS[figure.kind], isJudged),
     }));
 }
 
@@ -130,6 +131,7 @@ function simulationError(rounds: readonly LiveFigure[]) {
 
 function liveCells(
   rounds: readonly LiveFigure[],
+  allRounds: number,
   kind: FigureFormat,
   isJudged: boolean,
 ): Omit<LiveRow, 'id' | 'label'> {
@@ -153,7 +155,7 @@ function liveCells(
     return {
       ...cells,
       isWithin: isJudged ? false : null,
-      verdict: `in one world only, in ${unpaired} of ${rounds.length}`,
+      verdict: `in one world only, in ${unpaired} of ${allRounds}`,
     };
   const error = isRelative ? difference?.relative : difference?.absolute;
   if (!error) return cells;

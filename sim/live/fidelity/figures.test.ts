@@ -23,7 +23,7 @@ it('takes the time to detect from the epoch that declares the crashed node down'
     figures: {},
     operations: [],
     phases: [],
-    faults: [{ kind: 'crash', targets: ['data-1'], startMs: 1_000, endMs: null }],
+    faults: [{ kind: 'crash', line: 'crash data-1 at 1 s', targets: ['data-1'], startMs: 1_000, endMs: null }],
     epochs: [
       { atMs: 3_000, why: 'reworded', down: ['data-1'] },
       { atMs: 9_000, why: 'metadata-1 is down', down: ['metadata-1'] },
@@ -48,20 +48,20 @@ it.each([
   expect(pairFigures(record, record, record).find(({ id }) => id === 'bytesMoved')?.simulated).toBe(expected);
 });
 
-it('pairs phases by name, wherever they start, and gives each its own row', () => {
-  const run = (shiftMs: number) =>
+it('pairs phases by their faults, wherever they start and whatever the factor, and gives each its own row', () => {
+  const run = (shiftMs: number, factor: number) =>
     recordWith({
-      faults: [{ kind: 'drain' }],
-      phases: ['during drain', 'after drain', 'during drain'].map((name, i) => ({
-        name,
+      faults: [1, 5].map((at) => ({ kind: 'slow-disk', line: `slow × ${factor} at ${at} s`, startMs: 1_000 * at })),
+      phases: ['during', 'after', 'during'].map((when, i) => ({
+        name: `${when} slow × ${factor}`,
         startMs: i * (1_000 + shiftMs),
         requests: 500,
         p99Ms: i + shiftMs,
       })),
     });
-  expect(pairFigures(run(0), run(0), run(10)).filter(({ kind }) => kind === 'tail')).toMatchObject([
-    { id: 'p99 during drain', label: 'All, p99 during drain', simulated: 0, live: 10 },
-    { id: 'p99 after drain', label: 'All, p99 after drain', simulated: 1, live: 11 },
-    { id: 'p99 during drain (2)', label: 'All, p99 during drain (2)', simulated: 2, live: 12 },
+  expect(pairFigures(run(0, 9), run(5, 8.6), run(10, 9)).filter(({ kind }) => kind === 'tail')).toMatchObject([
+    { id: 'p99 during slow × 9', label: 'All, p99 during slow × 9', simulated: 5, live: 10 },
+    { id: 'p99 after slow × 9', label: 'All, p99 after slow × 9', simulated: 6, live: 11 },
+    { id: 'p99 during slow × 9 (2)', label: 'All, p99 during slow × 9 (2)', simulated: 7, live: 12 },
   ]);
 });

@@ -1,4 +1,4 @@
-import type { LiveFigure } from '../../record/schema.ts';
+import { faultName, type LiveFigure } from '../../record/schema.ts';
 import type { LiveRecord } from './live-record.ts';
 
 /** With fewer requests a p99 is one of the five slowest. */
@@ -64,18 +64,26 @@ function rulesFor(simulated: LiveRecord): Rule[] {
 }
 
 /**
- * The p99 of each phase. A phase is known by its name and not by its start: the phase after a join starts when the
+ * The p99 of each phase. A phase is known by its faults and not by its start: the phase after a join starts when the
  * moves end, which differs between worlds and seeds.
  */
-function phaseRules({ phases, faults }: LiveRecord): Rule[] {
-  if (faults.length === 0) return [];
-  return phases.flatMap(({ name, requests }, i): Rule[] => {
+function phaseRules(simulated: LiveRecord): Rule[] {
+  if (simulated.faults.length === 0) return [];
+  return simulated.phases.flatMap((phase): Rule[] => {
+    const { name, requests } = phase;
     if (name === 'warm-up' || requests < MIN_FOR_P99) return [];
-    const earlier = phases.slice(0, i).filter((phase) => phase.name === name).length;
-    const phase = `${name === 'before' ? 'before the faults' : name}${earlier === 0 ? '' : ` (${earlier + 1})`}`;
-    const value = (record: LiveRecord) => record.phases.filter((each) => each.name === name)[earlier]?.p99Ms;
-    return [{ id: `p99 ${phase}`, kind: 'tail', label: `All, p99 ${phase}`, value }];
+    const key = phaseKey(name, simulated);
+    const alikeIn = (record: LiveRecord) => record.phases.filter((each) => phaseKey(each.name, record) === key);
+    const earlier = alikeIn(simulated).indexOf(phase);
+    const title = `${name === 'before' ? 'before the faults' : name}${earlier === 0 ? '' : ` (${earlier + 1})`}`;
+    const value = (record: LiveRecord) => alikeIn(record)[earlier]?.p99Ms;
+    return [{ id: `p99 ${title}`, kind: 'tail', label: `All, p99 ${title}`, value }];
   });
+}
+
+/** A phase's name without the parameters of its faults, since the correction for drift changes a slow disk's factor. */
+function phaseKey(name: string, { faults }: LiveRecord): string {
+  return faults.reduce((key, fault) => key.replace(faultName(fault), `${fault.kind}@${fault.startMs}`), name);
 }
 
 export function requestsOf({ operations }: LiveRecord, wanted: string): number {
