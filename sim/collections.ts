@@ -17,6 +17,21 @@ export function lastOf<T>(items: readonly T[]): T | undefined {
   return items.length === 0 ? undefined : items[items.length - 1];
 }
 
+/**
+ * An item that must exist. A default in its place would turn a wrong index into a plausible figure.
+ *
+ * @throws RangeError if there is no such item.
+ */
+export function itemAt<T>(items: ArrayLike<T>, position: number): T {
+  const item = items[position];
+  if (item === undefined) throw new RangeError(`position: found ${position}, accepted: 0 to ${items.length - 1}`);
+  return item;
+}
+
+export function sumOf<T>(items: readonly T[], amountOf: (item: T) => number): number {
+  return items.reduce((total, item) => total + amountOf(item), 0);
+}
+
 export function recordOf<Key extends string, T>(keys: readonly Key[], make: (key: Key) => T): Record<Key, T> {
   return Object.fromEntries(keys.map((key) => [key, make(key)])) as Record<Key, T>;
 }

@@ -7,11 +7,12 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { threadId } from 'node:worker_threads';
 import { constants, gunzipSync } from 'node:zlib';
+import { ExpectedError } from './errors.ts';
 
 /** All removing, renaming and overwriting of files. evenkeel does these only to what it wrote, or what a flag names. */
 
 /** A file that can't be written, such as on a full disk: names it and the cause. */
-export class WriteError extends Error {
+export class WriteError extends ExpectedError {
   override readonly name = 'WriteError';
 }
 

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { ExpectedError } from '../errors.ts';
 import { closestName, suggestion } from '../names.ts';
 
 /**
@@ -99,7 +100,7 @@ export interface AlgorithmFault {
 }
 
 /** An algorithm that doesn't exist, or options or inputs that it refuses. The message is one line for people. */
-export class AlgorithmError extends Error {
+export class AlgorithmError extends ExpectedError {
   override readonly name = 'AlgorithmError';
   readonly fault: AlgorithmFault;
   /** The message without the algorithm's name. */

@@ -1,7 +1,7 @@
+import { itemAt } from '../collections.ts';
 import { balancerConformance } from './balancers/balancer.conformance.ts';
 import { placementConformance } from './placements/placement.conformance.ts';
 import { createPlacement } from './placements/registry.ts';
-import { itemAt } from './traits/trait.ts';
 
 /** Correct designs that real libraries have, and that the conformance suites must accept. */
 

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { UserError } from '../experiment/user-error.ts';
+import { UserError } from '../errors.ts';
 import { exitCodeOf, type Outcome, reportFailure } from './failure.ts';
 
 it.each<[Outcome, number, number]>([

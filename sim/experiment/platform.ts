@@ -1,5 +1,5 @@
 import nodePath from 'node:path';
-import { UserError } from './user-error.ts';
+import { UserError } from '../errors.ts';
 
 /** Code that depends on the operating system or on the version of Node. */
 

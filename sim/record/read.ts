@@ -1,9 +1,10 @@
 import { readFile } from 'node:fs/promises';
 import { z } from 'zod';
+import { ExpectedError } from '../errors.ts';
 import { RECORD_VERSION, type RunRecord, recordSchema } from './schema.ts';
 
 /** An invalid or unreadable record. The message is for people and may have several lines. */
-export class RecordError extends Error {
+export class RecordError extends ExpectedError {
   override readonly name = 'RecordError';
 }
 

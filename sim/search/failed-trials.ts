@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
+import { UserError } from '../errors.ts';
 import type { ScenarioInput } from '../experiment/schema/scenario-schema.ts';
-import { UserError } from '../experiment/user-error.ts';
 import { HOME } from '../installation.ts';
 import type { FuzzTrial, TrialKey } from './fuzz-trial.ts';
 

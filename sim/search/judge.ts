@@ -1,5 +1,5 @@
+import { UserError } from '../errors.ts';
 import { checkTrial, runTrial } from '../experiment/trial.ts';
-import { UserError } from '../experiment/user-error.ts';
 import type { RunRecord } from '../record/schema.ts';
 import { type FuzzTrial, resolveTrial } from './fuzz-trial.ts';
 

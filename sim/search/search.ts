@@ -1,6 +1,6 @@
 import { setMaxListeners } from 'node:events';
+import { UserError } from '../errors.ts';
 import { WorkerPool } from '../experiment/runner/worker-pool.ts';
-import { UserError } from '../experiment/user-error.ts';
 import { formatOverrun, timeLimit } from '../experiment/watchdog/time-budget.ts';
 import { watchThread } from '../experiment/watchdog/watchdog.ts';
 import { byName } from '../names.ts';

@@ -1,4 +1,4 @@
-import { isUserError } from '../experiment/user-error.ts';
+import { isUserError } from '../errors.ts';
 import type { FuzzTrial } from './fuzz-trial.ts';
 import { judgeTrial, type Verdict } from './judge.ts';
 

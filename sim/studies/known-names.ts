@@ -1,4 +1,4 @@
-import { UserError } from '../experiment/user-error.ts';
+import { UserError } from '../errors.ts';
 import { didYouMean } from '../names.ts';
 
 /** @throws UserError for the first name that is not known */

@@ -25,7 +25,3 @@ export function domainTree<Disk extends Placed>(
   const groups = [...groupBy(disks, (disk) => disk[level]).values()];
   return { disks, children: groups.map((group) => domainTree(group, deeper, evenCopies / groups.length)), evenCopies };
 }
-
-export function sumOf<T>(items: readonly T[], amountOf: (item: T) => number): number {
-  return items.reduce((total, item) => total + amountOf(item), 0);
-}

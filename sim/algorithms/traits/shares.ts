@@ -1,4 +1,5 @@
-import { type Bar, highest, itemAt, type Reading, times, total } from './trait.ts';
+import { itemAt, sumOf } from '../../collections.ts';
+import { type Bar, highest, type Reading, times } from './trait.ts';
 
 /** How many requests or replicas a node got, and how many its weight entitles it to. */
 export interface Share {
@@ -17,7 +18,7 @@ export class Shares {
   constructor(noun: string, nodes: readonly Share[]) {
     this.#noun = noun;
     this.nodes = nodes;
-    this.count = total(nodes, ({ got }) => got);
+    this.count = sumOf(nodes, ({ got }) => got);
   }
 
   of(id: string): Share {
@@ -27,7 +28,7 @@ export class Shares {
   /** The part that would have to go to other nodes for fair shares. */
   misplaced(situation = ''): Reading {
     const error = ({ got, fair }: Share) => Math.abs(got - fair);
-    const value = total(this.nodes, error) / 2 / Math.max(1, this.count);
+    const value = sumOf(this.nodes, error) / 2 / Math.max(1, this.count);
     return this.reading(value, situation, highest(this.nodes, error).id);
   }
 
@@ -53,7 +54,7 @@ export class Shares {
   grouped(labels: readonly string[], groupOf: (position: number) => number): Shares {
     const groups = labels.map((id, group) => {
       const members = this.nodes.filter((_, position) => groupOf(position) === group);
-      return { id, got: total(members, ({ got }) => got), fair: total(members, ({ fair }) => fair) };
+      return { id, got: sumOf(members, ({ got }) => got), fair: sumOf(members, ({ fair }) => fair) };
     });
     return new Shares(this.#noun, groups);
   }

@@ -1,3 +1,5 @@
+import { itemAt, sumOf } from '../../collections.ts';
+
 /** How the values of a trait are read. Lower is always better. */
 export interface Scale {
   /** What the value is, to follow it: "12 % of the requests are misplaced". */
@@ -109,10 +111,6 @@ export function rotated<T>(items: readonly T[], seed: number): T[] {
   return times(items.length, (position) => itemAt(items, (position + seed) % items.length));
 }
 
-export function total<T>(items: readonly T[], of: (item: T) => number): number {
-  return items.reduce((sum, item) => sum + of(item), 0);
-}
-
 /** The first item with the highest score. @throws RangeError if there is none */
 export function highest<T>(items: readonly T[], score: (item: T) => number): T {
   return items.reduce((best, item) => (score(item) > score(best) ? item : best), itemAt(items, 0));
@@ -120,12 +118,5 @@ export function highest<T>(items: readonly T[], score: (item: T) => number): T {
 
 /** The mean value of several readings, with the example and the picture of the worst. */
 export function averaged(readings: readonly Reading[]): Reading {
-  return { ...highest(readings, ({ value }) => value), value: total(readings, ({ value }) => value) / readings.length };
-}
-
-/** @throws RangeError if there is no such item */
-export function itemAt<T>(items: readonly T[], position: number): T {
-  const item = items[position];
-  if (item === undefined) throw new RangeError(`position: found ${position}, accepted: 0 to ${items.length - 1}`);
-  return item;
+  return { ...highest(readings, ({ value }) => value), value: sumOf(readings, ({ value }) => value) / readings.length };
 }

@@ -1,8 +1,8 @@
 import { Command } from 'commander';
+import { UserError } from '../../errors.ts';
 import { firstSeeds } from '../../experiment/runner/batch-plan.ts';
 import { DEFAULT_OUT, readConfig } from '../../experiment/scenario/file/config.ts';
 import { overrides } from '../../experiment/scenario/file/override.ts';
-import { UserError } from '../../experiment/user-error.ts';
 import { measureCauses } from '../../studies/causes/study.ts';
 import type { SessionOptions } from '../../studies/compare/options.ts';
 import { planSession } from '../../studies/compare/plan.ts';

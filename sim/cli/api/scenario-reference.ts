@@ -1,8 +1,8 @@
 import { join, resolve } from 'node:path';
+import { UserError } from '../../errors.ts';
 import { DEFAULT_OUT, readConfig } from '../../experiment/scenario/file/config.ts';
 import type { ScenarioDefinition } from '../../experiment/schema/define-scenario.ts';
 import type { WithUnits } from '../../experiment/schema/with-units.ts';
-import { UserError } from '../../experiment/user-error.ts';
 import { writeWhole } from '../../files.ts';
 
 /** A name in the catalogue, the path of a file, or the scenario itself as plain data. */

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { inSentence } from '../../../reports/answer/format.ts';
 import { formatLead, type LiveRow, type LiveSummary, liveSummary } from '../../../reports/compare/answer.ts';
 import { markdownTable } from '../../../reports/export/markdown.ts';
-import { itemAt } from '../../algorithms/traits/trait.ts';
+import { itemAt } from '../../collections.ts';
 import { HOME } from '../../installation.ts';
 import { readComparison } from '../../record/comparison-file.ts';
 import type { LiveComparison } from '../../record/schema.ts';

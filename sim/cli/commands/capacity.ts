@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
+import { UserError } from '../../errors.ts';
 import { withTrialRunner } from '../../experiment/runner/trial-runner.ts';
-import { UserError } from '../../experiment/user-error.ts';
 import { claimFolder, STUDY_FILES } from '../../files.ts';
 import { expm1, log1p } from '../../math.ts';
 import { capacityStudy } from '../../studies/capacity/answer.ts';

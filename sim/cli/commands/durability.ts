@@ -1,7 +1,7 @@
 import { Command, Option } from 'commander';
 import { ACCEPTED_CODES, type Code, parseCode } from '../../algorithms/codes/code.ts';
+import { UserError } from '../../errors.ts';
 import { CLUSTER_FILES } from '../../experiment/schema/cluster-import.ts';
-import { UserError } from '../../experiment/user-error.ts';
 import { byteSize } from '../../input/units.ts';
 import type { Sampling } from '../../studies/durability/durability.ts';
 import type { DomainOutage } from '../../studies/durability/hazards.ts';

@@ -1,11 +1,11 @@
 import { Argument, Command } from 'commander';
 import { z } from 'zod';
 import { ruledTable } from '../../../reports/export/terminal.ts';
+import { isUserError, UserError } from '../../errors.ts';
 import { importForListing } from '../../experiment/custom/modules/import-module.ts';
 import { withDefaults } from '../../experiment/scenario/file/defaults.ts';
 import { findScenario, placeOf, scenarioFolders, scenarioNames } from '../../experiment/scenario/file/find.ts';
 import { readScenario, unlessOtherModule } from '../../experiment/scenario/file/read.ts';
-import { isUserError, UserError } from '../../experiment/user-error.ts';
 
 export function listCommand(): Command {
   return new Command('list')

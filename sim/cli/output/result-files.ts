@@ -1,7 +1,7 @@
 import { appendFile } from 'node:fs/promises';
 import { dirname, relative, resolve } from 'node:path';
 import type { Command } from 'commander';
-import { messageOf, UserError } from '../../experiment/user-error.ts';
+import { messageOf, UserError } from '../../errors.ts';
 import { checkWritable, writeWhole } from '../../files.ts';
 
 const FLAGS = {

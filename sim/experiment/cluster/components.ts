@@ -1,4 +1,5 @@
 import type { KeyLayout } from '../../algorithms/key-layout.ts';
+import { UserError } from '../../errors.ts';
 import type { Boot, NodeId } from '../../host.ts';
 import { GROUPS, type Role } from '../../notices/resources.ts';
 import { StoreClient } from '../../store/client/client.ts';
@@ -12,7 +13,6 @@ import { metadataNode } from '../../store/metadata/metadata-node.ts';
 import type { MetadataView } from '../../store/metadata/view.ts';
 import { clusterCode } from '../schema/cluster-code.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
-import { UserError } from '../user-error.ts';
 import { type Machine, machineOf } from './machines.ts';
 import { parseSettings } from './settings.ts';
 

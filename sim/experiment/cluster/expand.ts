@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { z } from 'zod';
+import { UserError } from '../../errors.ts';
 import { isObject } from '../../input/fields.ts';
 import { InputError } from '../../input/input-error.ts';
 import { describeTopology } from '../../topology/describe.ts';
@@ -11,7 +12,6 @@ import { SYSTEMS } from '../../topology/systems.ts';
 import { DEFAULT_WRITE_QUORUM } from '../schema/cluster-code.ts';
 import { type Import, importSchema } from '../schema/cluster-import.ts';
 import { scenarioSchema } from '../schema/scenario-schema.ts';
-import { UserError } from '../user-error.ts';
 import { type Rewritten, type Warning, warning, warningsAt } from '../warning.ts';
 import { targetsIn } from './fault-targets.ts';
 import { importedPartitions, lacksBytes, willRunLong } from './imported-size.ts';

@@ -1,8 +1,8 @@
+import { UserError } from '../../errors.ts';
 import { isObject } from '../../input/fields.ts';
 import { didYouMean } from '../../names.ts';
 import { NodeNames } from '../../topology/node-names.ts';
 import type { Scenario } from '../schema/scenario-schema.ts';
-import { UserError } from '../user-error.ts';
 import { LiveRoles } from './live-roles.ts';
 
 type Fault = Readonly<Record<string, unknown>>;

@@ -1,5 +1,5 @@
+import { messageOf } from '../../errors.ts';
 import { isObject } from '../../input/fields.ts';
-import { messageOf } from '../user-error.ts';
 import { type Ambient, swapAmbient } from './ambient.ts';
 import { PartFailure, type PartKind } from './part-failure.ts';
 import { withSmallestFile } from './smallest-file.ts';

@@ -1,12 +1,12 @@
 import { z } from 'zod';
 import { foundAndAccepted } from '../../algorithms/algorithm.ts';
+import { messageOf } from '../../errors.ts';
 import { strict } from '../../input/fields.ts';
 import { InputError } from '../../input/input-error.ts';
 import type { TraceFormat, TraceRecord } from '../../traffic/readers/format.ts';
 import { operations } from '../../traffic/request.ts';
 import { TrafficError } from '../../traffic/traffic-error.ts';
 import type { CustomLogFormat } from '../schema/custom-parts.ts';
-import { messageOf } from '../user-error.ts';
 import { formatOverrun } from '../watchdog/time-budget.ts';
 import { CallWatch, formatValue } from './call-watch.ts';
 import { withoutNondeterminism } from './forbidden.ts';

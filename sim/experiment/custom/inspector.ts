@@ -1,6 +1,6 @@
 import inspector from 'node:inspector';
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
-import { UserError } from '../user-error.ts';
+import { UserError } from '../../errors.ts';
 
 /**
  * Worker threads cannot see the process's inspector, so they learn of it from this inherited key of environment data.

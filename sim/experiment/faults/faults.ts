@@ -1,9 +1,9 @@
+import { UserError } from '../../errors.ts';
 import { show } from '../../input/fields.ts';
 import type { FaultSpec } from '../../simulator/faults/fault.ts';
 import { type FaultRegistry, faultSchema } from '../../simulator/faults/registry.ts';
 import { parseDuration } from '../../units.ts';
 import type { FaultInput } from '../schema/scenario-schema.ts';
-import { UserError } from '../user-error.ts';
 import { faultRegistry } from './operations.ts';
 
 /** A cached fault registry for validation. Building its schemas takes longer than validating a whole scenario. */

@@ -1,4 +1,4 @@
-import { messageOf } from '../user-error.ts';
+import { messageOf } from '../../errors.ts';
 import type { Call } from './findings.ts';
 import type { Pass, ReplayHooks } from './pass.ts';
 

@@ -1,10 +1,10 @@
+import { UserError } from '../../errors.ts';
 import { seconds } from '../../units.ts';
 import type { Tap } from '../cluster/tap.ts';
 import type { Act } from '../observation/watcher.ts';
 import { isLongRun } from '../real-size.ts';
 import type { Family } from '../schema/scenario-schema.ts';
 import type { Trial } from '../trial-input.ts';
-import { UserError } from '../user-error.ts';
 import { CallLog } from './call-log.ts';
 import type { Call, Findings, Moment, PickCall, PlacementCall, PlanCall, Question } from './findings.ts';
 import { notRepeatable, Pass, type ReplayHooks } from './pass.ts';

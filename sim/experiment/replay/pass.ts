@@ -1,9 +1,9 @@
+import { UserError } from '../../errors.ts';
 import type { Tap } from '../cluster/tap.ts';
 import { PartFailure } from '../custom/part-failure.ts';
 import type { Act, TrialWatcher } from '../observation/watcher.ts';
 import { runTrial } from '../trial.ts';
 import type { Trial } from '../trial-input.ts';
-import { UserError } from '../user-error.ts';
 
 /** The hooks through which a replay reports to the console and, if there is one, to a debugger. */
 export interface ReplayHooks extends Pick<TrialWatcher, 'onProgress'> {

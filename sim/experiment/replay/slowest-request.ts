@@ -1,3 +1,4 @@
+import { UserError } from '../../errors.ts';
 import type { StoreClient } from '../../store/client/client.ts';
 import type { OutcomeHandler } from '../../store/client/outcome.ts';
 import type { StoreEvent } from '../../store/events.ts';
@@ -6,7 +7,6 @@ import type { Act } from '../observation/watcher.ts';
 import { playedSpan } from '../real-size.ts';
 import { trafficOf } from '../trial.ts';
 import type { Trial } from '../trial-input.ts';
-import { UserError } from '../user-error.ts';
 import { tracedHost } from '../workload/traced-host.ts';
 import type { Findings, PickCall, SlowestRequest, Step, TimedRequest } from './findings.ts';
 import { notRepeatable, Pass, type ReplayHooks } from './pass.ts';

@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { messageOf } from '../../errors.ts';
 import { writeWhole } from '../../files.ts';
 import { isDebugged } from '../custom/inspector.ts';
 import type { LoadedScenario } from '../scenario/loaded-scenario.ts';
-import { messageOf } from '../user-error.ts';
 import { TrialCache } from './trial-cache.ts';
 import { type KeyedTrials, keyTrials } from './trial-keys.ts';
 import { reportOf, type TrialReport } from './trial-report.ts';

@@ -1,12 +1,12 @@
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { promisify } from 'node:util';
+import { UserError } from '../../errors.ts';
 import { version } from '../../installation.ts';
 import { type Comparison, RECORD_VERSION } from '../../record/schema.ts';
 import { hasCustomAlgorithms } from '../custom/parts.ts';
 import { resolveVariant } from '../scenario/load.ts';
 import { selectableNames } from '../scenario/loaded-scenario.ts';
-import { UserError } from '../user-error.ts';
 import type { BatchPlan } from './batch-plan.ts';
 import { reproductionCommand } from './command.ts';
 import type { TrialReport } from './trial-report.ts';

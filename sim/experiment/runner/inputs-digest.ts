@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { messageOf, UserError } from '../user-error.ts';
+import { messageOf, UserError } from '../../errors.ts';
 import { type BatchSubject, plannedTrials } from './batch-plan.ts';
 import { keyTrials } from './trial-keys.ts';
 

@@ -1,10 +1,10 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { UserError } from '../../errors.ts';
 import { writeWhole } from '../../files.ts';
 import { hasComparison, readComparison, readRecords } from '../../record/comparison-file.ts';
 import type { Comparison, RunRecord } from '../../record/schema.ts';
 import { trialsOfShard } from '../../record/shard.ts';
-import { UserError } from '../user-error.ts';
 import { StagedFolder } from './staged-folder.ts';
 import { nothingMeasured, reportOf } from './trial-report.ts';
 

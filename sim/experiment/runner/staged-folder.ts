@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { messageOf, UserError } from '../../errors.ts';
 import {
   type FileKind,
   isReplaceable,
@@ -14,7 +15,6 @@ import {
 } from '../../files.ts';
 import { COMPARISON_FILE, writeComparison } from '../../record/comparison-file.ts';
 import type { Comparison } from '../../record/schema.ts';
-import { messageOf, UserError } from '../user-error.ts';
 
 /** The comparison's temporary file name while its records are being added or removed. Readers ignore this file. */
 const IN_TRANSIT = '.comparison-in-transit.json';

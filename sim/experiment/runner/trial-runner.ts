@@ -1,13 +1,13 @@
 import { setMaxListeners } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
+import { UserError } from '../../errors.ts';
 import { ScratchFolder } from '../../files.ts';
 import { readOwnRecord } from '../../record/read.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import { CALL_LIMIT_MS } from '../custom/hang-watch.ts';
 import type { Muting } from '../muting.ts';
 import type { ProbeRecord, ProbeStop } from '../observation/probe.ts';
-import { UserError } from '../user-error.ts';
 import { type BatchPlan, type BatchSubject, nextBatchId, plannedTrials, taskOf } from './batch-plan.ts';
 import { CachedTrials } from './cached-trials.ts';
 import { describeFailure, runRound, type TrialListener } from './run-tasks.ts';

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { isUserError, UserError } from '../../errors.ts';
 import { writeWhole } from '../../files.ts';
 import type { Mutant } from '../../mutants/mutant.ts';
 import type { RunRecord } from '../../record/schema.ts';
@@ -22,7 +23,6 @@ import type { Override } from '../scenario/file/override.ts';
 import { loadScenario, resolveVariant } from '../scenario/load.ts';
 import type { TrialScenario } from '../schema/scenario-schema.ts';
 import { runProbe, runTrial } from '../trial.ts';
-import { isUserError, UserError } from '../user-error.ts';
 import { AuthorConsole } from './author-console.ts';
 import { resolvedDigest } from './resolved-digest.ts';
 import { type ProgressCell, writeProgress } from './trial-progress.ts';

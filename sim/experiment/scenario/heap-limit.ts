@@ -1,6 +1,6 @@
 import { getHeapStatistics } from 'node:v8';
+import { UserError } from '../../errors.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
-import { UserError } from '../user-error.ts';
 import { keyCounts } from './file/limits.ts';
 
 /**

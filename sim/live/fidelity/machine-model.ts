@@ -1,6 +1,6 @@
 import { median, quantileSorted, sum } from 'simple-statistics';
+import { UserError } from '../../errors.ts';
 import type { MachineFile } from '../../experiment/scenario/file/machine-file.ts';
-import { UserError } from '../../experiment/user-error.ts';
 import type { Role } from '../../notices/resources.ts';
 import { scaled } from '../../simulator/queueing/sampler.ts';
 import type { Distribution, ServiceTime } from '../../simulator/spec.ts';

@@ -1,5 +1,5 @@
 import { EventEmitter, once, setMaxListeners } from 'node:events';
-import { UserError } from '../../experiment/user-error.ts';
+import { UserError } from '../../errors.ts';
 import type { NodeId } from '../../host.ts';
 import { NodeProcess } from '../serve/node-process.ts';
 import type { Batch, Command, Report, Start } from './protocol.ts';

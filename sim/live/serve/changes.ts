@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
-import { UserError } from '../../experiment/user-error.ts';
+import { UserError } from '../../errors.ts';
 import { type Difference, differences } from '../../store/change-settings.ts';
 import type { MetadataRequest } from '../../store/messages/metadata.ts';
 import { type ClusterConfig, checkFixed, shown, withRole } from './config.ts';

@@ -1,10 +1,10 @@
 import { resolve } from 'node:path';
+import { FieldError, UserError } from '../../errors.ts';
 import { bootOf, type Component, componentOf } from '../../experiment/cluster/components.ts';
 import { withCustomClusterParts } from '../../experiment/custom/load-parts.ts';
 import { withNumbers } from '../../experiment/scenario/file/quantities.ts';
 import { clusterCode } from '../../experiment/schema/cluster-code.ts';
 import { scenarioSchema } from '../../experiment/schema/scenario-schema.ts';
-import { FieldError, UserError } from '../../experiment/user-error.ts';
 import type { Role } from '../../notices/resources.ts';
 import { differences, isAmong } from '../../store/change-settings.ts';
 import { dataNodeConfigSchema } from '../../store/datanode/config.ts';

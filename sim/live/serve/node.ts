@@ -1,7 +1,7 @@
 import { EventEmitter, once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { messageOf } from '../../errors.ts';
 import { PartFailure } from '../../experiment/custom/part-failure.ts';
-import { messageOf } from '../../experiment/user-error.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { Address } from '../host/connection.ts';
 import { LiveHost } from '../host/host.ts';

@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import { exposureOn } from '../../algorithms/codes/exposure.ts';
+import { messageOf, UserError, withErrorPrefix } from '../../errors.ts';
 import { refuseWindows } from '../../experiment/platform.ts';
 import { clusterCode } from '../../experiment/schema/cluster-code.ts';
-import { messageOf, UserError, withErrorPrefix } from '../../experiment/user-error.ts';
 import { hostAndPort } from '../host/connection.ts';
 import { writeDurably } from '../host/durable.ts';
 import {

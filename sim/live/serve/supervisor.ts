@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { UserError } from '../../experiment/user-error.ts';
+import { UserError } from '../../errors.ts';
 import { formatBytes } from '../../units.ts';
 import { hostAndPort } from '../host/connection.ts';
 import { type ClusterConfig, type NodeConfig, withRole } from './config.ts';

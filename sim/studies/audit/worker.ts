@@ -1,5 +1,5 @@
 import { ZodError } from 'zod';
-import { isUserError } from '../../experiment/user-error.ts';
+import { isUserError } from '../../errors.ts';
 import type { Verdict } from '../../search/judge.ts';
 import { audit } from '../../search/laws/audit.ts';
 import { playWithTruth } from '../../search/laws/law.ts';

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { basename, resolve } from 'node:path';
 import { Document, isScalar, visit } from 'yaml';
-import { UserError } from '../../experiment/user-error.ts';
+import { UserError } from '../../errors.ts';
 import { writeWhole } from '../../files.ts';
 
 const FILE_HEADER = `# Each data node is a backend: queueDepth is its slots, and seek its service time.

@@ -1,9 +1,9 @@
 import { balancers } from '../../algorithms/balancers/registry.ts';
 import { mapValues } from '../../collections.ts';
+import { UserError } from '../../errors.ts';
 import { settingsOf } from '../../experiment/scenario/file/algorithm-list.ts';
 import { overrides } from '../../experiment/scenario/file/override.ts';
 import { parseValue } from '../../experiment/scenario/file/set-path.ts';
-import { UserError } from '../../experiment/user-error.ts';
 import { isObject } from '../../input/fields.ts';
 import { didYouMean } from '../../names.ts';
 import type { SessionOptions } from '../compare/options.ts';

@@ -1,6 +1,6 @@
+import { UserError } from '../../errors.ts';
 import type { ProbeRecord, ProbeStop } from '../../experiment/observation/probe.ts';
 import type { Scenario } from '../../experiment/schema/scenario-schema.ts';
-import { UserError } from '../../experiment/user-error.ts';
 import { didYouMean } from '../../names.ts';
 import { isClientFigure } from '../../record/figures.ts';
 import { judgeObjective, scopeOf, splitFigure, wholeRunQuantile } from '../../record/schema.ts';

@@ -1,8 +1,8 @@
+import { UserError } from '../../errors.ts';
 import { overrides } from '../../experiment/scenario/file/override.ts';
 import type { ResolvedVariant } from '../../experiment/scenario/loaded-scenario.ts';
 import type { Scenario } from '../../experiment/schema/scenario-schema.ts';
 import { trafficOf } from '../../experiment/trial.ts';
-import { UserError } from '../../experiment/user-error.ts';
 import { Kernel } from '../../simulator/kernel/kernel.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
 import type { SessionOptions } from '../compare/options.ts';

@@ -1,9 +1,9 @@
 import { harmedRequests } from '../../../reports/compare/answer.ts';
+import { isUserError } from '../../errors.ts';
 import type { ProbeRecord } from '../../experiment/observation/probe.ts';
 import type { BatchSubject } from '../../experiment/runner/batch-plan.ts';
 import type { RunProbes } from '../../experiment/runner/trial-runner.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
-import { isUserError } from '../../experiment/user-error.ts';
 import type { LiftedSafeguard, MeasuredHarm, RunRecord } from '../../record/schema.ts';
 import { type Settings, setArguments, withSetArguments } from '../changed-variant.ts';
 import { CAUSE_SHARE, judgeFall } from './judge.ts';

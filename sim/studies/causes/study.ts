@@ -1,11 +1,11 @@
 import { causeSubject, curveOf } from '../../../reports/charts/data/curves.ts';
 import { chooseHarmedTrial, type HarmedTrial, harmedRequests, lostFigureOf } from '../../../reports/compare/answer.ts';
 import { scorecard } from '../../../reports/compare/statistics/scorecard.ts';
+import { messageOf } from '../../errors.ts';
 import type { ProbeRecord } from '../../experiment/observation/probe.ts';
 import type { BatchPlan, BatchSubject } from '../../experiment/runner/batch-plan.ts';
 import { type RunProbes, withTrialRunner } from '../../experiment/runner/trial-runner.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
-import { messageOf } from '../../experiment/user-error.ts';
 import { roundValue } from '../../record/round.ts';
 import {
   type CauseFinding,

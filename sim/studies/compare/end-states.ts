@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { groupBy } from '../../collections.ts';
+import { UserError } from '../../errors.ts';
 import type { ClusterSource } from '../../experiment/cluster/source.ts';
 import { disksOf } from '../../experiment/long-run/start/disks.ts';
 import type { BatchResult } from '../../experiment/runner/run-batch.ts';
@@ -8,7 +9,6 @@ import { resolveVariant } from '../../experiment/scenario/load.ts';
 import type { LoadedScenario } from '../../experiment/scenario/loaded-scenario.ts';
 import { writtenVariant } from '../../experiment/scenario/variant.ts';
 import type { TrialScenario } from '../../experiment/schema/scenario-schema.ts';
-import { UserError } from '../../experiment/user-error.ts';
 import { checkRecord } from '../../record/read.ts';
 import { roundValue } from '../../record/round.ts';
 import { type LongRunRecord, NEARLY_FULL, type RunRecord } from '../../record/schema.ts';

@@ -1,8 +1,8 @@
+import { UserError } from '../../errors.ts';
 import { unknownFigures } from '../../experiment/scenario/file/figure-names.ts';
 import { type Override, overrides } from '../../experiment/scenario/file/override.ts';
 import { withNumbers } from '../../experiment/scenario/file/quantities.ts';
 import type { Scenario } from '../../experiment/schema/scenario-schema.ts';
-import { UserError } from '../../experiment/user-error.ts';
 import { firstPiece } from '../../names.ts';
 import { figureLabels } from '../../record/loads.ts';
 import { definitionOf } from '../../record/schema.ts';

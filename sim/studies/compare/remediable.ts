@@ -1,7 +1,7 @@
+import { UserError } from '../../errors.ts';
 import { isLongRun } from '../../experiment/real-size.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import type { LoadedScenario } from '../../experiment/scenario/loaded-scenario.ts';
-import { UserError } from '../../experiment/user-error.ts';
 
 const REASONS = {
   objective: 'no objective for a remedy to meet; accepted: with `slo` in the scenario, or such as --slo getP99Ms=100ms',

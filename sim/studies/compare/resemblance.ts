@@ -1,10 +1,10 @@
+import { isUserError } from '../../errors.ts';
 import type { BatchPlan } from '../../experiment/runner/batch-plan.ts';
 import { runBatch } from '../../experiment/runner/run-batch.ts';
 import { isAt, type Override, overrides } from '../../experiment/scenario/file/override.ts';
 import { valueAt } from '../../experiment/scenario/file/set-path.ts';
 import { loadScenario, resolveVariant } from '../../experiment/scenario/load.ts';
 import { trafficOf } from '../../experiment/trial.ts';
-import { isUserError } from '../../experiment/user-error.ts';
 import { withScratchFolder } from '../../files.ts';
 import { readComparison } from '../../record/comparison-file.ts';
 import type { Resemblance, RunRecord } from '../../record/schema.ts';

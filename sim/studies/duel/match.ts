@@ -1,11 +1,11 @@
 import { join, resolve } from 'node:path';
 import { stringify } from 'yaml';
 import { describeIngredients } from '../../../reports/answer/wording/duel.ts';
+import { UserError } from '../../errors.ts';
 import { isPath } from '../../experiment/custom/load-parts.ts';
 import { quoted } from '../../experiment/runner/command.ts';
 import { placeOf } from '../../experiment/scenario/file/find.ts';
 import type { Family, ScenarioInput } from '../../experiment/schema/scenario-schema.ts';
-import { UserError } from '../../experiment/user-error.ts';
 import { claimFolder, removeOwn, STUDY_FILES, writeOwn } from '../../files.ts';
 import { commandLine } from '../../installation.ts';
 import { didYouMean } from '../../names.ts';

@@ -1,10 +1,10 @@
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import { isUserError } from '../../errors.ts';
 import { type RunTrials, withTrialRunner } from '../../experiment/runner/trial-runner.ts';
 import { loadScenario } from '../../experiment/scenario/load.ts';
 import type { ScenarioInput } from '../../experiment/schema/scenario-schema.ts';
-import { isUserError } from '../../experiment/user-error.ts';
 import { ScratchFolder, writeWhole } from '../../files.ts';
 import type { RunRecord } from '../../record/schema.ts';
 

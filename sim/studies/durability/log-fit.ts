@@ -1,7 +1,7 @@
 import { max, min, sumSimple } from 'simple-statistics';
 import { groupBy } from '../../collections.ts';
+import { UserError } from '../../errors.ts';
 import type { Failure } from '../../experiment/faults/failure.ts';
-import { UserError } from '../../experiment/user-error.ts';
 import { log2 } from '../../math.ts';
 import { parseDuration } from '../../units.ts';
 import { independentFailures } from './hazards.ts';

@@ -1,6 +1,6 @@
 import { groupBy } from '../../collections.ts';
+import { UserError } from '../../errors.ts';
 import type { Failure } from '../../experiment/faults/failure.ts';
-import { UserError } from '../../experiment/user-error.ts';
 import { isDiskName, NodeNames } from '../../topology/node-names.ts';
 import type { Hardware } from './designs.ts';
 import { DEFAULT_AFR } from './hazards.ts';

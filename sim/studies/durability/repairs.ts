@@ -1,5 +1,5 @@
 import type { Code } from '../../algorithms/codes/code.ts';
-import { UserError } from '../../experiment/user-error.ts';
+import { UserError } from '../../errors.ts';
 import { type Notice, notice } from '../../notices/notice.ts';
 import { storedOn } from '../../topology/device.ts';
 import type { Topology } from '../../topology/read.ts';

@@ -1,6 +1,5 @@
 import type { Code } from '../../algorithms/codes/code.ts';
-import { groupBy } from '../../collections.ts';
-import { sumOf } from '../../topology/domains.ts';
+import { groupBy, sumOf } from '../../collections.ts';
 import type { Balancing } from '../../topology/systems.ts';
 import { type ListedStore, listedSets } from '../what-if/listed-store.ts';
 import type { Layout } from './model.ts';

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { sumSimple } from 'simple-statistics';
-import { UserError } from '../../experiment/user-error.ts';
+import { UserError } from '../../errors.ts';
 import { atLine, InputError, inField } from '../../input/input-error.ts';
 import { numbersLike } from '../../input/numbers.ts';
 import { tableOf } from '../../input/table.ts';

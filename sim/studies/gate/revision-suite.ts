@@ -1,6 +1,6 @@
 import { relative, resolve } from 'node:path';
 import type { Measurement } from '../../../reports/gate/measurement.ts';
-import { UserError } from '../../experiment/user-error.ts';
+import { UserError } from '../../errors.ts';
 import { isCheckout } from '../../installation.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import { installChangedPackages } from './revision/base-install.ts';

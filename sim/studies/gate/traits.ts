@@ -12,11 +12,11 @@ import {
 import { ALL_COSTS, isCost, type JudgedTrait } from '../../../reports/gate/result.ts';
 import type { MeasuredStart, MeasuredTrait } from '../../../reports/traits/grade.ts';
 import { groupBy } from '../../collections.ts';
+import { UserError } from '../../errors.ts';
 import { isLoaded } from '../../experiment/custom/parts.ts';
 import { type Config, readConfig } from '../../experiment/scenario/file/config.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import { type Family, families } from '../../experiment/schema/scenario-schema.ts';
-import { UserError } from '../../experiment/user-error.ts';
 import { didYouMean } from '../../names.ts';
 import { COSTS } from '../traits/costs.ts';
 import { Examiner } from '../traits/examiner.ts';

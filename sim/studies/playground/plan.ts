@@ -1,6 +1,7 @@
 import { balancers } from '../../algorithms/balancers/registry.ts';
 import { placements } from '../../algorithms/placements/registry.ts';
 import { rebalancers } from '../../algorithms/rebalancers/registry.ts';
+import { isUserError } from '../../errors.ts';
 import { metadataSettings } from '../../experiment/cluster/settings.ts';
 import { holdsCode } from '../../experiment/custom/modules/import-module.ts';
 import { importedBytes } from '../../experiment/real-size.ts';
@@ -10,7 +11,6 @@ import { valueAt } from '../../experiment/scenario/file/set-path.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import type { LoadedScenario, ResolvedVariant } from '../../experiment/scenario/loaded-scenario.ts';
 import { families } from '../../experiment/schema/scenario-schema.ts';
-import { isUserError } from '../../experiment/user-error.ts';
 import { commandLine } from '../../installation.ts';
 import { loadProfile } from '../../traffic/profile/profile-file.ts';
 import { loadsByPath } from '../../traffic/schema.ts';

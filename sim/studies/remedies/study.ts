@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { curveOf, remedySubject } from '../../../reports/charts/data/curves.ts';
+import { isUserError } from '../../errors.ts';
 import { withTrialRunner } from '../../experiment/runner/trial-runner.ts';
-import { isUserError } from '../../experiment/user-error.ts';
 import type { Comparison, Rejection, RemedySearch } from '../../record/schema.ts';
 import type { Finished } from '../causes/study.ts';
 import { type Candidate, listCandidates } from './candidates.ts';

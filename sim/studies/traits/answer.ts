@@ -10,7 +10,8 @@ import {
   standingOf,
   worstStart,
 } from '../../../reports/traits/grade.ts';
-import { highest, itemAt } from '../../algorithms/traits/trait.ts';
+import { highest } from '../../algorithms/traits/trait.ts';
+import { itemAt } from '../../collections.ts';
 import { type Notice, notice } from '../../notices/notice.ts';
 import { SEEDS } from './measure.ts';
 import type { MeasuredCost, TraitFigure, TraitsFigures } from './result.ts';

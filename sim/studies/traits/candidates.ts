@@ -1,8 +1,8 @@
+import { UserError } from '../../errors.ts';
 import { isPath } from '../../experiment/custom/load-parts.ts';
 import { importPart } from '../../experiment/custom/part-file.ts';
 import { algorithmsIn, oneAlgorithm } from '../../experiment/scenario/file/algorithm-list.ts';
 import { type Family, families } from '../../experiment/schema/scenario-schema.ts';
-import { UserError } from '../../experiment/user-error.ts';
 import { familyOf } from '../duel/contestants.ts';
 import type { Source } from './worker.ts';
 

@@ -5,7 +5,8 @@ import { nodesOf } from '../../algorithms/placements/traits/layout.ts';
 import { NEW_CLUSTER } from '../../algorithms/placements/traits/starts.ts';
 import { viewOf } from '../../algorithms/rebalancers/traits/scene.ts';
 import { AT_REST } from '../../algorithms/rebalancers/traits/starts.ts';
-import { equalWeights, itemAt, times } from '../../algorithms/traits/trait.ts';
+import { equalWeights, times } from '../../algorithms/traits/trait.ts';
+import { itemAt } from '../../collections.ts';
 import type { Family } from '../../experiment/schema/scenario-schema.ts';
 import { balancerOf, type Choice, placementOf, rebalancerOf } from './measure.ts';
 

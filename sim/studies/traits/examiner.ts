@@ -1,11 +1,11 @@
 import { setFlagsFromString } from 'node:v8';
 import type { MeasuredTrait } from '../../../reports/traits/grade.ts';
-import { itemAt } from '../../algorithms/traits/trait.ts';
+import { itemAt } from '../../collections.ts';
+import { messageOf } from '../../errors.ts';
 import { createPulse } from '../../experiment/custom/call-watch.ts';
 import { CALL_LIMIT_MS, watchForHang } from '../../experiment/custom/hang-watch.ts';
 import { measuredV8Flags } from '../../experiment/platform.ts';
 import { WorkerPool } from '../../experiment/runner/worker-pool.ts';
-import { messageOf } from '../../experiment/user-error.ts';
 import { formatOverrun } from '../../experiment/watchdog/time-budget.ts';
 import { failedTraits } from './measure.ts';
 import type { Kind, Question, Reply, Source, Task } from './worker.ts';

@@ -19,10 +19,10 @@ import {
   type Trait,
   type TraitGroup,
   times,
-  total,
 } from '../../algorithms/traits/trait.ts';
+import { sumOf } from '../../collections.ts';
+import { messageOf } from '../../errors.ts';
 import type { Family } from '../../experiment/schema/scenario-schema.ts';
-import { messageOf } from '../../experiment/user-error.ts';
 
 /** Raise this version when a trait's run or scale changes, so that the gate never compares incompatible values. */
 export const TRAITS_VERSION = 3;
@@ -100,7 +100,7 @@ function measureStart<Subject extends Started<unknown, Start>>(
   try {
     const readings = times(SEEDS, (i) => trait.measure(subject, firstSeed + i)).filter((each) => each !== undefined);
     if (readings.length === 0) return { name, values: [], example: '' };
-    const mean = total(readings, ({ value }) => value) / readings.length;
+    const mean = sumOf(readings, ({ value }) => value) / readings.length;
     const { example, picture } = highest(readings, ({ value }) => -Math.abs(value - mean));
     return { name, values: readings.map(({ value }) => roundToFourDecimals(value)), example, picture };
   } catch (error) {

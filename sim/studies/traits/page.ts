@@ -7,7 +7,7 @@ import { studyTable } from '../../../reports/page/study.ts';
 import { formatTraitValue } from '../../../reports/traits/format.ts';
 import { traitMatrix } from '../../../reports/traits/matrix.ts';
 import { type Flaw, flawList, traitsDocument } from '../../../reports/traits/page.ts';
-import { itemAt } from '../../algorithms/traits/trait.ts';
+import { itemAt } from '../../collections.ts';
 import { formatCost } from './answer.ts';
 import type { MeasuredCost } from './result.ts';
 import type { Examination, ExaminedAlgorithm } from './study.ts';

@@ -1,7 +1,7 @@
 import { medianWithInterval } from '../../../reports/statistics/median.ts';
 import type { MeasuredTrait } from '../../../reports/traits/grade.ts';
+import { UserError } from '../../errors.ts';
 import type { Family } from '../../experiment/schema/scenario-schema.ts';
-import { UserError } from '../../experiment/user-error.ts';
 import type { Candidate } from './candidates.ts';
 import { COSTS, type Cost, MAX_CALL_MS, unitOf } from './costs.ts';
 import { Examiner } from './examiner.ts';

@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import type { MeasuredTrait } from '../../../reports/traits/grade.ts';
+import { messageOf } from '../../errors.ts';
 import { publishPulseTo } from '../../experiment/custom/call-watch.ts';
 import { forbidNondeterminism } from '../../experiment/custom/forbidden.ts';
 import { withCustomClusterParts } from '../../experiment/custom/load-parts.ts';
 import { isLoaded } from '../../experiment/custom/parts.ts';
 import { loadScenario, resolveVariant } from '../../experiment/scenario/load.ts';
 import type { Family } from '../../experiment/schema/scenario-schema.ts';
-import { messageOf } from '../../experiment/user-error.ts';
 import { costSampler } from './cost-sampler.ts';
 import { COSTS } from './costs.ts';
 import { type Choice, measurementsOf } from './measure.ts';

@@ -1,5 +1,5 @@
 import { sumSimple } from 'simple-statistics';
-import { UserError } from '../../experiment/user-error.ts';
+import { UserError } from '../../errors.ts';
 import { ln, log1p } from '../../math.ts';
 import { notice } from '../../notices/notice.ts';
 import { DAY_MS } from '../../units.ts';

@@ -1,7 +1,7 @@
+import { UserError } from '../../errors.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import { scenarioSchema } from '../../experiment/schema/scenario-schema.ts';
 import type { Trial } from '../../experiment/trial-input.ts';
-import { UserError } from '../../experiment/user-error.ts';
 import { readableIssues } from '../../input/readable-issues.ts';
 
 const NAME = 'what-if';

@@ -1,7 +1,7 @@
 import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
+import { UserError } from '../../errors.ts';
 import { placeOf } from '../../experiment/scenario/file/find.ts';
-import { UserError } from '../../experiment/user-error.ts';
 import { notice } from '../../notices/notice.ts';
 import { hasCephDumps } from '../../topology/read.ts';
 import { assessCeph } from './ceph/assess.ts';

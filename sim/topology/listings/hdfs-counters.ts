@@ -1,5 +1,5 @@
+import { sumOf } from '../../collections.ts';
 import { type Device, type Listing, type MissingCopies, type ReadOptions, storedOn } from '../device.ts';
-import { sumOf } from '../domains.ts';
 import { racksOf } from '../replica-sets/holders.ts';
 
 /**

@@ -1,4 +1,5 @@
-import { type Placed, sumOf } from '../domains.ts';
+import { sumOf } from '../../collections.ts';
+import type { Placed } from '../domains.ts';
 import type { Level } from '../systems.ts';
 import { type Holdings, racksOf, withData } from './holders.ts';
 

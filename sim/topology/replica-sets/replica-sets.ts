@@ -1,5 +1,5 @@
 import seedrandom from 'seedrandom';
-import { sumOf } from '../domains.ts';
+import { sumOf } from '../../collections.ts';
 import type { Balancing, Level } from '../systems.ts';
 import { awareness, PLANNED_COPIES, rackAwareness } from './bounds.ts';
 import { type Holder, type Holdings, type ReplicaSet, withData } from './holders.ts';

@@ -1,5 +1,4 @@
-import { groupBy } from '../../collections.ts';
-import { sumOf } from '../domains.ts';
+import { groupBy, sumOf } from '../../collections.ts';
 import type { Level } from '../systems.ts';
 import type { CopyBounds } from './bounds.ts';
 import type { NumberedHolder } from './holders.ts';

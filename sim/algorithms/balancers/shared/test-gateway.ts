@@ -1,6 +1,6 @@
+import { itemAt } from '../../../collections.ts';
 import type { NodeId } from '../../../host.ts';
 import { hashKey } from '../../hashes/hash.ts';
-import { itemAt } from '../../traits/trait.ts';
 import type { AttemptOutcome, Backend, Balancer, BalancerContext, LoadFeedback } from '../balancer.ts';
 
 export interface Member {

@@ -1,3 +1,4 @@
+import { sumOf } from '../../../collections.ts';
 import { formatNumber } from '../../../units.ts';
 import {
   averaged,
@@ -9,7 +10,6 @@ import {
   type Scale,
   type TraitGroup,
   times,
-  total,
   trait,
 } from '../../traits/trait.ts';
 import { type BalancerSubject, Pool, picksDiffer, type Sent } from './pool.ts';
@@ -17,7 +17,7 @@ import { MISPLACED, WAITING } from './scales.ts';
 import { COLD } from './starts.ts';
 
 function waiting(pool: Pool, sent: readonly Sent[], situation: string): Reading {
-  const meanMs = (some: readonly Sent[]) => total(some, ({ latencyMs }) => latencyMs) / Math.max(1, some.length);
+  const meanMs = (some: readonly Sent[]) => sumOf(some, ({ latencyMs }) => latencyMs) / Math.max(1, some.length);
   const bars = pool.servers.map((each): Bar => [each.id, meanMs(sent.filter(({ server }) => server === each))]);
   const [id, worstMs] = highest(bars, (bar) => bar[1]);
   const took = `${formatNumber(meanMs(sent))} ms on average, and ${formatNumber(worstMs)} ms on ${id}`;

@@ -1,7 +1,8 @@
+import { itemAt, sumOf } from '../../../collections.ts';
 import type { RandomStream } from '../../../host.ts';
 import { hashKey } from '../../hashes/hash.ts';
 import { Shares } from '../../traits/shares.ts';
-import { itemAt, NAMINGS, type Naming, type Start, type Started, times, total } from '../../traits/trait.ts';
+import { NAMINGS, type Naming, type Start, type Started, times } from '../../traits/trait.ts';
 import type { AttemptOutcome, Backend, Balancer, BalancerContext, PickRequest } from '../balancer.ts';
 import { seededStream } from '../shared/seeded-stream.ts';
 import { type Attempt, TestGateway } from '../shared/test-gateway.ts';
@@ -94,7 +95,7 @@ export class Pool {
     this.#seed = seed;
     this.#settings = settings;
     this.#clock = { nowMs: subject.start.clockMs };
-    this.#meanWeight = total(weights, (weight) => weight) / weights.length;
+    this.#meanWeight = sumOf(weights, (weight) => weight) / weights.length;
     this.serviceMs = settings.serviceMs ?? SERVICE_MS;
     this.draws = seededStream(-seed);
     this.servers = weights.map((weight) => this.newServer(weight));
@@ -168,7 +169,7 @@ export class Pool {
    * @param load - The part of the healthy pool's capacity that they use; Infinity sends all at once.
    */
   play(requests: number, load: number, send: (position: number) => Sent = () => this.send()): Sent[] {
-    const capacity = total(this.servers, ({ weight }) => weight) / this.#meanWeight / this.serviceMs;
+    const capacity = sumOf(this.servers, ({ weight }) => weight) / this.#meanWeight / this.serviceMs;
     return times(requests, (position) => {
       this.wait(this.draws.exponential(1 / (load * capacity)));
       return send(position);
@@ -186,7 +187,7 @@ export class Pool {
       requests.set(eligible, (requests.get(eligible) ?? 0) + 1);
     }
     for (const [eligible, count] of requests) {
-      const weight = total(eligible, (each) => (shares.has(each) ? each.weight : 0));
+      const weight = sumOf(eligible, (each) => (shares.has(each) ? each.weight : 0));
       for (const each of eligible) {
         const share = shares.get(each);
         if (share !== undefined) share.fair += (count * each.weight) / weight;

@@ -1,3 +1,4 @@
+import { sumOf } from '../../../collections.ts';
 import {
   averaged,
   equalWeights,
@@ -8,7 +9,6 @@ import {
   SIMILAR_NAMINGS,
   type TraitGroup,
   times,
-  total,
   trait,
 } from '../../traits/trait.ts';
 import { type BalancerSubject, Pool, picksDiffer } from './pool.ts';
@@ -36,7 +36,7 @@ export const EVEN_SHARES: TraitGroup<BalancerSubject> = {
       const bars = counts.map((count, at) => [`replica ${at + 1}`, count, 100] as const);
       const [label, count] = highest(bars, (bar) => bar[1]);
       return {
-        value: total(counts, (each) => Math.abs(each - 100)) / 2 / 300,
+        value: sumOf(counts, (each) => Math.abs(each - 100)) / 2 / 300,
         example: `${label} of 3 got ${count} of 300 requests`,
         picture: { of: 'requests', mark: 'a fair share', bars },
       };

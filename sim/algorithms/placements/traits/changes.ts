@@ -1,7 +1,7 @@
+import { itemAt } from '../../../collections.ts';
 import {
   type Bar,
   equalWeights,
-  itemAt,
   NAMINGS,
   optional,
   type Reading,

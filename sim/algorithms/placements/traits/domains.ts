@@ -1,14 +1,5 @@
-import {
-  type Bar,
-  equalWeights,
-  itemAt,
-  type Scale,
-  type Start,
-  type TraitGroup,
-  times,
-  total,
-  trait,
-} from '../../traits/trait.ts';
+import { itemAt, sumOf } from '../../../collections.ts';
+import { type Bar, equalWeights, type Scale, type Start, type TraitGroup, times, trait } from '../../traits/trait.ts';
 import type { PlacementNode } from '../placement.ts';
 import { distinctDomains } from '../shared/replica-sets.ts';
 import { Layout, MISPLACED, nodesOf, type PlacementSubject } from './layout.ts';
@@ -78,7 +69,7 @@ export const DOMAINS: TraitGroup<PlacementSubject> = {
         (i) => new Layout(subject, seed, nodesOf(subject.start, seed, equalWeights(i + 1)), i + 1),
       );
       const readings = layouts.map((layout) => layout.shares().misplaced('with as many replicas as nodes'));
-      return { ...itemAt(readings, 2), value: total(readings, ({ value }) => value) };
+      return { ...itemAt(readings, 2), value: sumOf(readings, ({ value }) => value) };
     }),
   ],
 };

@@ -1,5 +1,6 @@
+import { itemAt, sumOf } from '../../../collections.ts';
 import { Shares } from '../../traits/shares.ts';
-import { itemAt, NAMINGS, type Naming, type Scale, type Start, type Started, total } from '../../traits/trait.ts';
+import { NAMINGS, type Naming, type Scale, type Start, type Started } from '../../traits/trait.ts';
 import type { Placement, PlacementNode, PlacementTable, ReplicaSet } from '../placement.ts';
 import { heldBy, owners } from '../shared/replica-sets.ts';
 
@@ -97,8 +98,8 @@ export class Layout {
 
   /** Shares by weight alone, so the nodes must be such that zones do not stand in the way. */
   shares(sets = this.sets, nodes = this.nodes): Shares {
-    const weight = total(nodes, (node) => node.weight);
-    const count = total(sets, (set) => set.nodes.length);
+    const weight = sumOf(nodes, (node) => node.weight);
+    const count = sumOf(sets, (set) => set.nodes.length);
     const shareOf = (node: PlacementNode) => ({
       id: node.id,
       got: heldBy(sets, node.id),

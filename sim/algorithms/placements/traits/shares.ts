@@ -1,8 +1,8 @@
+import { itemAt } from '../../../collections.ts';
 import {
   averaged,
   equalWeights,
   highest,
-  itemAt,
   NAMINGS,
   type Naming,
   optional,

@@ -1,5 +1,6 @@
+import { sumOf } from '../../../collections.ts';
 import { Shares } from '../../traits/shares.ts';
-import { highest, optional, type Reading, type Scale, type TraitGroup, total, trait } from '../../traits/trait.ts';
+import { highest, optional, type Reading, type Scale, type TraitGroup, trait } from '../../traits/trait.ts';
 import type { Course, RebalancerSubject } from './course.ts';
 import * as scenes from './scenes.ts';
 import { AT_REST } from './starts.ts';
@@ -48,7 +49,7 @@ function evens(name: string, scene: Played, situation: string, scale = MISPLACED
 /** The nodes but the first, with what they hold shared among them. */
 function amongOthers(course: Course, state: string): Reading {
   const others = course.shares().nodes.slice(1);
-  const fair = total(others, ({ got }) => got) / others.length;
+  const fair = sumOf(others, ({ got }) => got) / others.length;
   const nodes = others.map((node) => ({ ...node, fair }));
   return new Shares('GB', nodes).misplaced(`while ${course.idAt(0)} ${state}`);
 }
@@ -57,8 +58,8 @@ function requestShares({ last }: Course): Shares {
   const served = last.partitions.flatMap(({ replicas, readers = [], traffic = [] }) =>
     [...replicas, ...readers].map((id, at) => ({ id, perS: traffic[at]?.requestsPerS ?? 0 })),
   );
-  const fair = total(served, ({ perS }) => perS) / last.nodes.length;
-  const gotBy = (id: string) => Math.round(total(served, (each) => (each.id === id ? each.perS : 0)));
+  const fair = sumOf(served, ({ perS }) => perS) / last.nodes.length;
+  const gotBy = (id: string) => Math.round(sumOf(served, (each) => (each.id === id ? each.perS : 0)));
   const nodes = last.nodes.map(({ id }) => ({ id, got: gotBy(id), fair }));
   return new Shares('requests a second', nodes);
 }

@@ -1,6 +1,7 @@
+import { itemAt, sumOf } from '../../../collections.ts';
 import { compareIds } from '../../placements/shared/hash-ring.ts';
 import { Shares } from '../../traits/shares.ts';
-import { type Bar, itemAt, type Reading, type Started, sharedRun, total } from '../../traits/trait.ts';
+import { type Bar, type Reading, type Started, sharedRun } from '../../traits/trait.ts';
 import type { PlannedMove, RebalancePartition, Rebalancer, RebalanceView } from '../rebalancer.ts';
 import { fairShares } from '../shared/fair-shares.ts';
 import { risingMoves } from '../shared/rising-moves.ts';
@@ -51,7 +52,7 @@ export class Course {
   shares(view = this.last): Shares {
     const members = view.nodes.filter(({ membership }) => membership !== 'draining');
     const fair = fairShares(members, REPLICATION);
-    const bytes = total(view.nodes, ({ usedBytes }) => usedBytes);
+    const bytes = sumOf(view.nodes, ({ usedBytes }) => usedBytes);
     return new Shares(
       'GB',
       view.nodes.map(({ id, usedBytes }) => ({
@@ -63,7 +64,7 @@ export class Course {
   }
 
   bytesOf(moves: readonly Step[]): number {
-    return total(moves, (move) => partitionOf(move).bytes);
+    return sumOf(moves, (move) => partitionOf(move).bytes);
   }
 
   /** A value of the caller's, with the nodes to which these moves go as its picture. */

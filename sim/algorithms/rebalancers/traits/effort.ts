@@ -1,4 +1,5 @@
-import { highest, optional, type Reading, type Scale, type TraitGroup, total } from '../../traits/trait.ts';
+import { sumOf } from '../../../collections.ts';
+import { highest, optional, type Reading, type Scale, type TraitGroup } from '../../traits/trait.ts';
 import { type Played, reads, readsWork } from './balance.ts';
 import { type Course, MAX_ROUNDS, partitionOf, type RebalancerSubject } from './course.ts';
 import { GB } from './scene.ts';
@@ -26,12 +27,12 @@ const ROUNDS: Scale = {
 };
 
 function allBytes({ first }: Course): number {
-  return total(first.nodes, ({ usedBytes }) => usedBytes);
+  return sumOf(first.nodes, ({ usedBytes }) => usedBytes);
 }
 
 /** No plan can reach a layout with fewer bytes than its nodes gain. */
 function gainedBytes({ first, last }: Course): number {
-  return total([...last.nodes.entries()], ([at, node]) =>
+  return sumOf([...last.nodes.entries()], ([at, node]) =>
     Math.max(0, node.usedBytes - (first.nodes[at]?.usedBytes ?? 0)),
   );
 }

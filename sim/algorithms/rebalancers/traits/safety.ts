@@ -1,5 +1,6 @@
+import { itemAt, sumOf } from '../../../collections.ts';
 import { distinctDomains } from '../../placements/shared/replica-sets.ts';
-import { type Bar, highest, itemAt, optional, type Scale, type TraitGroup, total } from '../../traits/trait.ts';
+import { type Bar, highest, optional, type Scale, type TraitGroup } from '../../traits/trait.ts';
 import { zonesOf } from '../shared/test-cluster.ts';
 import { type Played, reads, readsWork } from './balance.ts';
 import { partitionOf, type RebalancerSubject, type Step } from './course.ts';
@@ -17,8 +18,8 @@ function empties(name: string, scene: Played) {
   return reads(name, scale, scene, ({ first, last }) => {
     const leaving = first.nodes.filter(({ membership }) => membership === 'draining').map(({ id }) => id);
     const heldBy = (id: string, view = last) => view.partitions.filter(({ replicas }) => replicas.includes(id)).length;
-    const before = total(leaving, (id) => heldBy(id, first));
-    const left = total(leaving, heldBy);
+    const before = sumOf(leaving, (id) => heldBy(id, first));
+    const left = sumOf(leaving, heldBy);
     return {
       value: left / before,
       example: `${left} of ${before} replicas stayed on the draining ${leaving.join(', ')}`,

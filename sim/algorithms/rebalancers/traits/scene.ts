@@ -1,7 +1,8 @@
+import { sumOf } from '../../../collections.ts';
 import type { RandomStream } from '../../../host.ts';
 import { seededStream } from '../../balancers/shared/seeded-stream.ts';
 import { createPlacement } from '../../placements/registry.ts';
-import { NAMINGS, type Start, times, total } from '../../traits/trait.ts';
+import { NAMINGS, type Start, times } from '../../traits/trait.ts';
 import type { RebalanceNode, RebalancePartition, RebalanceView } from '../rebalancer.ts';
 import { withUsage } from '../shared/test-cluster.ts';
 
@@ -40,7 +41,7 @@ export function viewOf(scene: Scene, start: RebalancerStart, seed: number): Reba
   const draws = seededStream(seed);
   const sizes = times(count, () => Math.round(10 * GB * (size?.(draws) ?? 0.6 + 0.8 * draws.next())));
   const staying = wanted.filter(({ membership }) => membership !== 'draining');
-  const bytesPerWeight = (REPLICATION * total(sizes, (bytes) => bytes)) / total(staying, ({ weight = 1 }) => weight);
+  const bytesPerWeight = (REPLICATION * sumOf(sizes, (bytes) => bytes)) / sumOf(staying, ({ weight = 1 }) => weight);
   const described = wanted.map(({ weight = 1, membership = 'active', room = 2, ...node }, position) => ({
     holds: node.holds ?? (membership === 'joining' ? 0 : weight),
     node: {

@@ -1,8 +1,8 @@
 import { join, resolve } from 'node:path';
+import { UserError } from '../../../errors.ts';
 import { reproductionCommand } from '../../../experiment/runner/command.ts';
 import { StagedFolder } from '../../../experiment/runner/staged-folder.ts';
 import { resolveVariant } from '../../../experiment/scenario/load.ts';
-import { UserError } from '../../../experiment/user-error.ts';
 import { readComparison } from '../../../record/comparison-file.ts';
 import { checkRecord, RecordError } from '../../../record/read.ts';
 import type { Comparison, RunRecord } from '../../../record/schema.ts';

@@ -1,7 +1,7 @@
 import { accessSync, constants, existsSync, readFileSync, statSync } from 'node:fs';
 import { extname } from 'node:path';
+import { UserError } from '../../../errors.ts';
 import { refuseWindows } from '../../platform.ts';
-import { UserError } from '../../user-error.ts';
 import { inputFiles } from '../modules/import-module.ts';
 
 const SOURCE_ENDINGS = ['.py', '.go', '.rs', '.java', '.c', '.cc', '.cpp'];

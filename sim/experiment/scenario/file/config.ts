@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { messageOf, UserError } from '../../../errors.ts';
 import { accepted, strict, text, wholeFromOne } from '../../../input/fields.ts';
 import { issueText } from '../../../input/readable-issues.ts';
 import { importData, inputFiles } from '../../custom/modules/import-module.ts';
-import { messageOf, UserError } from '../../user-error.ts';
 import { ScenarioText } from './scenario-text.ts';
 
 export const CONFIG_FILES = ['evenkeel.config.ts', 'evenkeel.config.json'];

@@ -1,8 +1,8 @@
+import { UserError } from '../../../errors.ts';
 import { isObject } from '../../../input/fields.ts';
 import { closestName } from '../../../names.ts';
 import { figureLabels } from '../../../record/loads.ts';
 import { isAbout } from '../../../record/schema.ts';
-import { UserError } from '../../user-error.ts';
 import { valueAt } from './set-path.ts';
 
 const MAX_SUGGESTIONS = 3;

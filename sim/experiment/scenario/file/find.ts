@@ -1,8 +1,8 @@
 import { readdir, stat } from 'node:fs/promises';
 import { basename, dirname, extname, relative, resolve } from 'node:path';
+import { UserError } from '../../../errors.ts';
 import { HOME } from '../../../installation.ts';
 import { didYouMean } from '../../../names.ts';
-import { UserError } from '../../user-error.ts';
 import { DEFAULT_OUT, readConfig } from './config.ts';
 
 const CATALOGUE = ['scenarios', 'scenarios/incidents'];

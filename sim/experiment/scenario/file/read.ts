@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { isDefinition } from '../../../algorithms/algorithm.ts';
+import { messageOf, UserError } from '../../../errors.ts';
 import { isFormatFile } from '../../custom/load-parts.ts';
 import { importData, inputFiles, mayExportDefault } from '../../custom/modules/import-module.ts';
-import { messageOf, UserError } from '../../user-error.ts';
 import { isText, placeOf } from './find.ts';
 import { ScenarioText } from './scenario-text.ts';
 import type { Setting } from './set-path.ts';

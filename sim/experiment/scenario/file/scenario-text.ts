@@ -12,10 +12,10 @@ import {
   parseDocument,
   visit,
 } from 'yaml';
+import { messageOf, UserError } from '../../../errors.ts';
 import { InputError } from '../../../input/input-error.ts';
 import { readText } from '../../../input/text.ts';
 import { firstPiece } from '../../../names.ts';
-import { messageOf, UserError } from '../../user-error.ts';
 import { resolveAliases } from './aliases.ts';
 import { checkNesting, MAX_NESTING, nestedTooDeeply } from './limits.ts';
 

@@ -1,6 +1,6 @@
+import { UserError } from '../../../errors.ts';
 import { isObject } from '../../../input/fields.ts';
 import { firstPiece } from '../../../names.ts';
-import { UserError } from '../../user-error.ts';
 
 /** One `--set path=value`, or an entry of a variant's `set`. */
 export interface Setting {

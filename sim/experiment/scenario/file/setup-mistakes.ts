@@ -1,3 +1,4 @@
+import { messageOf, UserError } from '../../../errors.ts';
 import { Targets } from '../../../simulator/faults/targets.ts';
 import { Kernel } from '../../../simulator/kernel/kernel.ts';
 import { World } from '../../../simulator/world.ts';
@@ -6,7 +7,6 @@ import { LiveRoles } from '../../cluster/live-roles.ts';
 import { machineOf } from '../../cluster/machines.ts';
 import { faultSpecs, validatingRegistry } from '../../faults/faults.ts';
 import type { TrialScenario } from '../../schema/scenario-schema.ts';
-import { messageOf, UserError } from '../../user-error.ts';
 
 /**
  * The mistakes that show once the nodes are laid out: in the store's settings, and in the targets of faults. Each line

@@ -12,6 +12,7 @@ import { balancers } from '../../../algorithms/balancers/registry.ts';
 import { placements } from '../../../algorithms/placements/registry.ts';
 import { rebalancers } from '../../../algorithms/rebalancers/registry.ts';
 import { checkIds } from '../../../check/check-set.ts';
+import { UserError } from '../../../errors.ts';
 import { log2 } from '../../../math.ts';
 import { MUTANTS } from '../../../mutants/mutants.ts';
 import { didYouMean } from '../../../names.ts';
@@ -27,7 +28,6 @@ import { clusterCode } from '../../schema/cluster-code.ts';
 import type { CustomCheck, CustomFigure } from '../../schema/custom-parts.ts';
 import { placesNewData } from '../../schema/new-data.ts';
 import { dataNodeIds, type Scenario } from '../../schema/scenario-schema.ts';
-import { UserError } from '../../user-error.ts';
 import { codeMistakes } from './code-mistakes.ts';
 import { unknownFigures } from './figure-names.ts';
 

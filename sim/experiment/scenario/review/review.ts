@@ -1,8 +1,8 @@
 import { isDefinition } from '../../../algorithms/algorithm.ts';
 import { mapValues } from '../../../collections.ts';
+import { isUserError } from '../../../errors.ts';
 import { isObject } from '../../../input/fields.ts';
 import { isPlain } from '../../custom/load-parts.ts';
-import { isUserError } from '../../user-error.ts';
 import { Budget } from './budget.ts';
 import { Draft, withValue } from './draft.ts';
 import { firstMisnomers } from './misnomers.ts';

@@ -1,4 +1,4 @@
-import { UserError } from '../../../experiment/user-error.ts';
+import { UserError } from '../../../errors.ts';
 import { readContact, type ServeOptions } from '../machine.ts';
 import { type ClusterStatus, statusOf } from './status.ts';
 import { surveyCluster } from './survey.ts';

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
-import { messageOf } from '../../../experiment/user-error.ts';
+import { messageOf } from '../../../errors.ts';
 import { type Address, hostAndPort } from '../../host/connection.ts';
 import { metricsOf } from './metrics.ts';
 import { statusOf } from './status.ts';

@@ -1,6 +1,6 @@
 import { formatSome } from '../../../../reports/answer/format.ts';
 import { groupBy } from '../../../collections.ts';
-import { UserError } from '../../../experiment/user-error.ts';
+import { UserError } from '../../../errors.ts';
 import { noticeIf } from '../../../input/notices.ts';
 import type { ProxyEntry } from './proxied-request.ts';
 

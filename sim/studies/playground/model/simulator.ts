@@ -1,10 +1,10 @@
 import { LRUCache } from 'lru-cache';
 import { isDefinition } from '../../../algorithms/algorithm.ts';
+import { messageOf } from '../../../errors.ts';
 import { guardedPart } from '../../../experiment/custom/parts.ts';
 import type { TrialActivity } from '../../../experiment/observation/activity.ts';
 import type { TrialWatcher } from '../../../experiment/observation/watcher.ts';
 import { runTrialOn } from '../../../experiment/play.ts';
-import { messageOf } from '../../../experiment/user-error.ts';
 import type { Footage, RunRecord } from '../../../record/schema.ts';
 import type { Recordings } from '../../../traffic/plan-traffic.ts';
 import { type CustomPartInfo, type Edits, findProfile, type PlaygroundConfig } from './config.ts';

@@ -1,5 +1,5 @@
 import seedrandom from 'seedrandom';
-import { sumOf } from '../../../topology/domains.ts';
+import { sumOf } from '../../../collections.ts';
 import { racksOf, withData } from '../../../topology/replica-sets/holders.ts';
 import { ownership, randomRing } from '../../../topology/replica-sets/token-ring.ts';
 import { type Cluster, type Member, partitionsOf, remainingTree } from './cluster.ts';

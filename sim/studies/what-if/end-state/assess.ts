@@ -1,7 +1,7 @@
+import { sumOf } from '../../../collections.ts';
 import { noticeIf } from '../../../input/notices.ts';
 import type { Notice } from '../../../notices/notice.ts';
 import { type Device, TIB } from '../../../topology/device.ts';
-import { sumOf } from '../../../topology/domains.ts';
 import type { Topology } from '../../../topology/read.ts';
 import type { Balancing } from '../../../topology/systems.ts';
 import { assumedCapacityBytes, type Question, type Rates } from '../question.ts';

@@ -1,5 +1,6 @@
 import type { Code } from '../../../algorithms/codes/code.ts';
-import { type Domain, domainTree, type Placed, sumOf } from '../../../topology/domains.ts';
+import { sumOf } from '../../../collections.ts';
+import { type Domain, domainTree, type Placed } from '../../../topology/domains.ts';
 import { mostInRack } from '../../../topology/replica-sets/bounds.ts';
 import { type Holder, racksOf } from '../../../topology/replica-sets/holders.ts';
 import { type ReplicaSets, replicaSetsOf } from '../../../topology/replica-sets/replica-sets.ts';

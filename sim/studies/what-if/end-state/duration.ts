@@ -1,5 +1,5 @@
-import { groupBy } from '../../../collections.ts';
-import { type Domain, domainTree, sumOf } from '../../../topology/domains.ts';
+import { groupBy, sumOf } from '../../../collections.ts';
+import { type Domain, domainTree } from '../../../topology/domains.ts';
 import type { Rates } from '../question.ts';
 import type { Bottleneck, Duration } from '../result.ts';
 import { type Cluster, type Member, partitionsOf } from './cluster.ts';

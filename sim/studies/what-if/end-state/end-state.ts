@@ -1,5 +1,6 @@
 import { median } from 'simple-statistics';
-import { domainTree, sumOf } from '../../../topology/domains.ts';
+import { sumOf } from '../../../collections.ts';
+import { domainTree } from '../../../topology/domains.ts';
 import type { Refusal } from '../result.ts';
 import { type Cluster, type Member, type Placement, partitionsOf, replicaBytesOn } from './cluster.ts';
 import { placeEvenCounts } from './even-counts.ts';

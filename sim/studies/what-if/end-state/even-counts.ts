@@ -1,5 +1,5 @@
-import { groupBy } from '../../../collections.ts';
-import { domainTree, sumOf } from '../../../topology/domains.ts';
+import { groupBy, sumOf } from '../../../collections.ts';
+import { domainTree } from '../../../topology/domains.ts';
 import { type Balancing, limitOn } from '../../../topology/systems.ts';
 import {
   boundlessFill,

@@ -1,4 +1,4 @@
-import { sumOf } from '../../../topology/domains.ts';
+import { sumOf } from '../../../collections.ts';
 import { type Overlap, overlapWith } from '../../../topology/replica-sets/overlap.ts';
 import type { Health, Undecided, UnseenCopies } from '../result.ts';
 import { type Cluster, type Member, partitionsOf } from './cluster.ts';

@@ -1,4 +1,4 @@
-import { sumOf } from '../../../topology/domains.ts';
+import { sumOf } from '../../../collections.ts';
 import { type Cluster, type Member, type Placement, partitionsOf, remainingTree } from './cluster.ts';
 import { type Bounds, lowestEnough, pour, roomIn } from './pour.ts';
 

@@ -1,4 +1,4 @@
-import { sumOf } from '../../../topology/domains.ts';
+import { sumOf } from '../../../collections.ts';
 import { boundlessFill, type Cluster, type Member, partitionsOf, remainingTree, replicasAt } from './cluster.ts';
 import { type Bounds, EPSILON, lowestEnough, pour, roomIn, type Shares } from './pour.ts';
 

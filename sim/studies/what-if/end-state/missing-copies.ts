@@ -1,7 +1,6 @@
-import { groupBy } from '../../../collections.ts';
+import { groupBy, sumOf } from '../../../collections.ts';
 import { byName } from '../../../names.ts';
 import type { MissingCopies } from '../../../topology/device.ts';
-import { sumOf } from '../../../topology/domains.ts';
 import { rackOf } from '../../../topology/replica-sets/holders.ts';
 import { type Cluster, type Member, replicaBytesOn } from './cluster.ts';
 

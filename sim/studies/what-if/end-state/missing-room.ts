@@ -1,4 +1,5 @@
-import { type Domain, sumOf } from '../../../topology/domains.ts';
+import { sumOf } from '../../../collections.ts';
+import type { Domain } from '../../../topology/domains.ts';
 import type { DiskFill } from '../result.ts';
 import { EPSILON, roomIn } from './pour.ts';
 

@@ -1,4 +1,5 @@
-import { type Domain, sumOf } from '../../../topology/domains.ts';
+import { sumOf } from '../../../collections.ts';
+import type { Domain } from '../../../topology/domains.ts';
 
 /** Fills a tree of failure domains like water: the level rises alike in all disks, until a disk or a domain is full. */
 

@@ -1,4 +1,4 @@
-import { sumOf } from '../../../topology/domains.ts';
+import { sumOf } from '../../../collections.ts';
 import { racksOf } from '../../../topology/replica-sets/holders.ts';
 import { blockTargets } from './block-targets.ts';
 import {

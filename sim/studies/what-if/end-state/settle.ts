@@ -1,5 +1,4 @@
-import { groupBy } from '../../../collections.ts';
-import { sumOf } from '../../../topology/domains.ts';
+import { groupBy, sumOf } from '../../../collections.ts';
 import { hasListedTokens } from '../../../topology/replica-sets/token-ring.ts';
 import {
   firstDiskToFill,

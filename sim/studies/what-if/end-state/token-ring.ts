@@ -1,5 +1,5 @@
 import seedrandom from 'seedrandom';
-import { sumOf } from '../../../topology/domains.ts';
+import { sumOf } from '../../../collections.ts';
 import type { ReplicaSet } from '../../../topology/replica-sets/holders.ts';
 import {
   drawTokens,

@@ -1,4 +1,5 @@
-import { type Domain, sumOf } from '../../../topology/domains.ts';
+import { sumOf } from '../../../collections.ts';
+import type { Domain } from '../../../topology/domains.ts';
 import { type Cluster, type Member, type Placement, partitionsOf, remainingTree } from './cluster.ts';
 import { EPSILON, lowestEnough, pour, type Shares } from './pour.ts';
 

@@ -1,6 +1,7 @@
 import { mean } from 'simple-statistics';
 import { formatPercent } from '../../../../reports/answer/format.ts';
 import { describeObstacle } from '../../../../reports/compare/answer.ts';
+import { UserError } from '../../../errors.ts';
 import { usualSpeed } from '../../../experiment/cluster/imported-system.ts';
 import { LongRun } from '../../../experiment/long-run/long-run.ts';
 import { longRunInput } from '../../../experiment/long-run/long-trial.ts';
@@ -8,7 +9,6 @@ import { summaryOf } from '../../../experiment/long-run/results/summary.ts';
 import type { Start } from '../../../experiment/long-run/start/start.ts';
 import { DEFAULT_SEEDS } from '../../../experiment/schema/scenario-schema.ts';
 import { trafficOf } from '../../../experiment/trial.ts';
-import { UserError } from '../../../experiment/user-error.ts';
 import { crowdingBetween } from '../../../record/cluster/crowding.ts';
 import type { LongRunRecord, Obstacle } from '../../../record/schema.ts';
 import { domainTree } from '../../../topology/domains.ts';

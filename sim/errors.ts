@@ -1,13 +1,11 @@
-import { AlgorithmError } from '../algorithms/algorithm.ts';
-import type { WriteError } from '../files.ts';
-import type { RecordError } from '../record/read.ts';
-import { TrafficError } from '../traffic/traffic-error.ts';
+/** The base of all errors that bad input or the user's machine causes, and not a defect in evenkeel. */
+export abstract class ExpectedError extends Error {}
 
 /**
  * A wrong flag, file or scenario. The message is one line that names the place, what was found and what is accepted;
  * the command line prints it without a stack and exits with 2.
  */
-export class UserError extends Error {
+export class UserError extends ExpectedError {
   override readonly name = 'UserError';
 }
 
@@ -29,13 +27,9 @@ export class FieldError extends UserError {
   }
 }
 
-/** These errors are recognised by name, because importing their classes would pull in Node's modules. */
-const FILE_ERRORS: readonly (WriteError | RecordError)['name'][] = ['WriteError', 'RecordError'];
-
 /** Whether the error comes from bad input, not from a defect in evenkeel. */
 export function isUserError(error: unknown): error is Error {
-  if (error instanceof Error && FILE_ERRORS.some((name) => name === error.name)) return true;
-  return [UserError, TrafficError, AlgorithmError].some((kind) => error instanceof kind);
+  return error instanceof ExpectedError;
 }
 
 /** Runs `work`, and prefixes its user errors with `place`. */
