@@ -17,7 +17,7 @@ import * as placements from './algorithms/placements/placement.conformance.ts';
 import type { CustomPlacement } from './algorithms/placements/placement.ts';
 import * as rebalancers from './algorithms/rebalancers/rebalance.conformance.ts';
 import type { CustomRebalancer } from './algorithms/rebalancers/rebalancer.ts';
-import { installAmbient } from './experiment/custom/ambient.ts';
+import { installDeterministicGlobals } from './experiment/custom/deterministic-globals.ts';
 import { programAlgorithm } from './experiment/custom/program/program.conformance.ts';
 import { seededBalancer, seededPlacement, seededRebalancer } from './experiment/custom/seeded.ts';
 
@@ -29,7 +29,7 @@ export { placementOf, rebalancerOf } from './experiment/custom/saved-calls.ts';
 export { programAlgorithm };
 
 // A library that is imported next may keep `Math.random` or `Date.now`.
-installAmbient();
+installDeterministicGlobals();
 
 /**
  * Tests the contract of a balancer, and `promises`.

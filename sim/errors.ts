@@ -10,7 +10,7 @@ export class UserError extends ExpectedError {
 }
 
 /** What is wrong with one field: what was found, and what is accepted. */
-export interface Mistake {
+export interface FieldIssue {
   readonly path: readonly PropertyKey[];
   readonly problem: string;
 }
@@ -19,11 +19,11 @@ export interface Mistake {
  * A user error that keeps each mistake's path, so that a caller can report the path in terms of its own input format.
  */
 export class FieldError extends UserError {
-  readonly mistakes: readonly Mistake[];
+  readonly issues: readonly FieldIssue[];
 
-  constructor(mistakes: readonly Mistake[]) {
-    super(mistakes.map(({ path, problem }) => `${path.join('.')}: ${problem}`).join('\n'));
-    this.mistakes = mistakes;
+  constructor(issues: readonly FieldIssue[]) {
+    super(issues.map(({ path, problem }) => `${path.join('.')}: ${problem}`).join('\n'));
+    this.issues = issues;
   }
 }
 

@@ -33,7 +33,7 @@ process.on('exit', () => {
  * @param options.sync - Whether it must survive a power loss.
  * @throws WriteError
  */
-export async function writeWhole(
+export async function writeAtomically(
   file: string,
   contents: string | Uint8Array | Iterable<string>,
   { sync = true }: { readonly sync?: boolean } = {},
@@ -162,10 +162,10 @@ export async function checkWritable(file: string): Promise<void> {
   if (isNew) await rm(file);
 }
 
-/** Like {@link writeWhole}, for a name that evenkeel chose. @throws WriteError if a file of the user's is in the way */
+/** Like {@link writeAtomically}, for a name that evenkeel chose. @throws WriteError if a file of the user's is in the way */
 export async function writeOwn(file: string, kind: FileKind, contents: string | Iterable<string>): Promise<void> {
   requireReplaceable(file, kind);
-  await writeWhole(file, contents);
+  await writeAtomically(file, contents);
 }
 
 /** Removes a file of this kind, and leaves any other. */

@@ -1,7 +1,7 @@
 import type { Notice } from '../../sim/notices/notice.ts';
 import { MAX_HEADLINE } from './headline.ts';
 import { asSentence, inOrderOfLabels, type Line, line } from './lines.ts';
-import { noticeWords, rankNotices, type WordedNotice } from './notices.ts';
+import { type FormattedNotice, noticeWords, rankNotices } from './notices.ts';
 
 export const MAX_NOTES = 3;
 
@@ -23,13 +23,13 @@ export interface ShapedAnswer {
   /** Whether a notice voids the answer, and so has replaced `headline` and `lines`. */
   readonly isVoid: boolean;
   /** The notices shown below the table: at most {@link MAX_NOTES}, each of which may change the decision. */
-  readonly notes: readonly WordedNotice[];
+  readonly notes: readonly FormattedNotice[];
   /** The number of further notices that may change the decision, but did not fit among the notes. */
   readonly moreNotes: number;
   /** The notices that are not notes, for the page and `--verbose`. */
-  readonly details: readonly WordedNotice[];
+  readonly details: readonly FormattedNotice[];
   /** All notices, the most important first, for `--json`. */
-  readonly notices: readonly WordedNotice[];
+  readonly notices: readonly FormattedNotice[];
 }
 
 /**
@@ -37,7 +37,7 @@ export interface ShapedAnswer {
  *
  * @param wasShown - Whether the reader has already seen a notice, so that it need not be repeated as a note.
  */
-export function shapeAnswer(draft: Draft, wasShown: (notice: WordedNotice) => boolean = () => false): ShapedAnswer {
+export function shapeAnswer(draft: Draft, wasShown: (notice: FormattedNotice) => boolean = () => false): ShapedAnswer {
   const notices = rankNotices(draft.notices);
   const voiding = notices.find(({ severity }) => severity === 'voids');
   const { headline, lines: unordered } = voiding === undefined ? draft : noticeAsAnswer(voiding);

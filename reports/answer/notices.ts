@@ -9,66 +9,70 @@ import {
 import type { RunRecord } from '../../sim/record/schema.ts';
 import { capitalised } from './format.ts';
 import { asSentence } from './lines.ts';
-import { ALGORITHM_WORDING } from './wording/algorithm.ts';
-import { BACKENDS_WORDING } from './wording/backends.ts';
-import { CACHE_WORDING } from './wording/cache.ts';
-import { CAPACITY_WORDING } from './wording/capacity.ts';
-import { CLUSTER_WORDING } from './wording/cluster.ts';
-import { COMPARISON_WORDING } from './wording/comparison.ts';
-import { DUEL_WORDING } from './wording/duel.ts';
-import { IMPORT_WORDING } from './wording/import.ts';
-import { INPUT_WORDING } from './wording/input.ts';
-import { RECORD_WORDING } from './wording/record.ts';
-import { SCENARIO_WORDING } from './wording/scenario.ts';
-import { SETTING_WORDING } from './wording/settings.ts';
-import { STORE_WORDING } from './wording/store.ts';
-import type { NoticeWords, Wording } from './wording/wording.ts';
+import { ALGORITHM_MESSAGES } from './messages/algorithm.ts';
+import { BACKENDS_MESSAGES } from './messages/backends.ts';
+import { CACHE_MESSAGES } from './messages/cache.ts';
+import { CAPACITY_MESSAGES } from './messages/capacity.ts';
+import { CLUSTER_MESSAGES } from './messages/cluster.ts';
+import { COMPARISON_MESSAGES } from './messages/comparison.ts';
+import { DUEL_MESSAGES } from './messages/duel.ts';
+import { IMPORT_MESSAGES } from './messages/import.ts';
+import { INPUT_MESSAGES } from './messages/input.ts';
+import type { Messages, NoticeWords } from './messages/messages.ts';
+import { RECORD_MESSAGES } from './messages/record.ts';
+import { SCENARIO_MESSAGES } from './messages/scenario.ts';
+import { SETTING_MESSAGES } from './messages/settings.ts';
+import { STORE_MESSAGES } from './messages/store.ts';
 
 /** The wording of notices about what was assumed or dropped when the user's input files were read. */
-const ALL_INPUT_WORDING = { ...INPUT_WORDING, text: ({ text }: { readonly text: string }) => text, ...IMPORT_WORDING };
+const ALL_INPUT_MESSAGES = {
+  ...INPUT_MESSAGES,
+  text: ({ text }: { readonly text: string }) => text,
+  ...IMPORT_MESSAGES,
+};
 
 /**
  * The wording of all kinds of notice. Among notices of equal severity, the order of the kinds here is their ranking.
  */
-const WORDING: Wording<NoticeFacts> = {
-  ...ALL_INPUT_WORDING,
-  ...BACKENDS_WORDING,
-  ...CLUSTER_WORDING,
-  ...STORE_WORDING,
-  ...CACHE_WORDING,
-  ...SETTING_WORDING,
-  ...SCENARIO_WORDING,
-  ...RECORD_WORDING,
-  ...COMPARISON_WORDING,
-  ...CAPACITY_WORDING,
-  ...DUEL_WORDING,
-  ...ALGORITHM_WORDING,
+const MESSAGES: Messages<NoticeFacts> = {
+  ...ALL_INPUT_MESSAGES,
+  ...BACKENDS_MESSAGES,
+  ...CLUSTER_MESSAGES,
+  ...STORE_MESSAGES,
+  ...CACHE_MESSAGES,
+  ...SETTING_MESSAGES,
+  ...SCENARIO_MESSAGES,
+  ...RECORD_MESSAGES,
+  ...COMPARISON_MESSAGES,
+  ...CAPACITY_MESSAGES,
+  ...DUEL_MESSAGES,
+  ...ALGORITHM_MESSAGES,
 };
 
-const KINDS: readonly string[] = Object.keys(WORDING);
+const KINDS: readonly string[] = Object.keys(MESSAGES);
 
 /** A notice as `--json` gives it. */
-export type WordedNotice = Notice & { readonly text: string };
+export type FormattedNotice = Notice & { readonly text: string };
 
 /** The sentences of a notice, without full stops. */
 export function noticeWords<Kind extends NoticeKind>({ kind, facts }: Notice<Kind>): NoticeWords {
   // A record from a later release may have a kind of notice that this release does not know.
   if (!KINDS.includes(kind)) return [`${kind}: ${JSON.stringify(facts)}`];
-  const words: string | NoticeWords = WORDING[kind](facts);
+  const words: string | NoticeWords = MESSAGES[kind](facts);
   return typeof words === 'string' ? [words] : words;
 }
 
 /**
  * A notice's text, without a final full stop. The text may begin in lower case, so that it can follow a setting's path.
  */
-export function wordNotice(notice: Notice): string {
+export function formatNotice(notice: Notice): string {
   return noticeWords(notice)
     .map((words) => (typeof words === 'string' ? words : asSentence(words)))
     .join('. ');
 }
 
 /** Removes duplicate notices, adds each notice's text, and sorts the most important first. */
-export function rankNotices(notices: readonly Notice[]): WordedNotice[] {
+export function rankNotices(notices: readonly Notice[]): FormattedNotice[] {
   const severityOf = ({ severity }: Notice) => SEVERITIES.indexOf(severity);
   return distinctNotices(notices)
     .sort((a, b) => severityOf(a) - severityOf(b) || KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind))
@@ -77,7 +81,7 @@ export function rankNotices(notices: readonly Notice[]): WordedNotice[] {
 
 /** A note begins with a capital, unless it begins with an identifier or with one of its facts, such as a name. */
 function asNote(notice: Notice): string {
-  const text = wordNotice(notice);
+  const text = formatNotice(notice);
   const beginsWith = (fact: unknown): boolean =>
     typeof fact === 'string'
       ? fact !== '' && text.startsWith(fact) && !/\p{L}/u.test(text.charAt(fact.length))
@@ -86,10 +90,10 @@ function asNote(notice: Notice): string {
 }
 
 export function isInputNotice({ kind }: Notice): boolean {
-  return Object.hasOwn(ALL_INPUT_WORDING, kind);
+  return Object.hasOwn(ALL_INPUT_MESSAGES, kind);
 }
 
 /** The notices of these runs, including the plain-text notes that earlier releases stored instead. */
-export function noticesOfRuns(records: readonly Pick<RunRecord, 'notes' | 'notices'>[]): WordedNotice[] {
+export function noticesOfRuns(records: readonly Pick<RunRecord, 'notes' | 'notices'>[]): FormattedNotice[] {
   return rankNotices(records.flatMap(({ notes, notices = [] }) => [...notices, ...textNotices(notes, 'detail')]));
 }

@@ -1,13 +1,13 @@
 import { type Notice, notice } from '../../sim/notices/notice.ts';
 import type { Comparison } from '../../sim/record/schema.ts';
 import { MAX_NOTES } from './answer.ts';
-import { isInputNotice, wordNotice } from './notices.ts';
+import { formatNotice, isInputNotice } from './notices.ts';
 
 type Stored = Comparison['warnings'];
 
 /** Converts warnings to the form that a comparison stores, with a `message` text for programs that read the file. */
-export function wordWarnings(warnings: readonly { readonly path: string; readonly notice: Notice }[] = []): Stored {
-  return warnings.map(({ path, notice }) => ({ path, message: wordNotice(notice), notice }));
+export function formatWarnings(warnings: readonly { readonly path: string; readonly notice: Notice }[] = []): Stored {
+  return warnings.map(({ path, notice }) => ({ path, message: formatNotice(notice), notice }));
 }
 
 /** The notice of a stored warning. Earlier releases stored only the message, which becomes a text notice. */

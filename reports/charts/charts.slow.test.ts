@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { recordSchema } from '../../sim/record/schema.ts';
-import { scorecard } from '../compare/statistics/scorecard.ts';
+import { buildScorecard } from '../compare/statistics/scorecard.ts';
 import { arrangeTrials } from '../compare/statistics/trials.ts';
 import { type SyntheticOptions, syntheticComparison } from '../testdata/synthetic.ts';
 import { CHARTS } from './all.ts';
@@ -14,7 +14,7 @@ import { transferMatrix } from './transfer-matrix.ts';
 
 function page(options: SyntheticOptions): PageData {
   const { comparison, records } = syntheticComparison(options);
-  return pageData(arrangeTrials(comparison, records), scorecard(comparison, records));
+  return pageData(arrangeTrials(comparison, records), buildScorecard(comparison, records));
 }
 
 const typical = page({ seeds: 3, buckets: 60 });
@@ -48,7 +48,7 @@ describe.each(CHARTS.map((chart) => ({ id: chart.id, chart })))('chart $id', ({ 
 describe('charts', () => {
   it('hold the numbers of the record', () => {
     const { comparison, records } = syntheticComparison({ seeds: 1, buckets: 40 });
-    const data = pageData(arrangeTrials(comparison, records), scorecard(comparison, records));
+    const data = pageData(arrangeTrials(comparison, records), buildScorecard(comparison, records));
     const rows = latencyOverTime.data(data, { ...defaultChoice(data, 900), operation: 'put' })['strips'] ?? [];
     const expected = records.flatMap((record) => record.operations.find(({ op }) => op === 'put')?.series.p99Ms ?? []);
     expect(rows.filter((row) => row['kind'] === 'point').map((row) => row['p99'])).toEqual(expected);
@@ -64,7 +64,7 @@ describe('charts', () => {
       const bytesMoved = { label: 'bytes', unit: 'bytes' as const, better: 'lower' as const, value };
       return { ...record, figures: { ...record.figures, bytesMoved } };
     });
-    const data = pageData(arrangeTrials(comparison, longer), scorecard(comparison, longer));
+    const data = pageData(arrangeTrials(comparison, longer), buildScorecard(comparison, longer));
     expect(data.variants.map(({ rebalancing }) => rebalancing.movedBytes)).toEqual(inAxis.map((bytes) => bytes + 3e6));
     expect(JSON.stringify(moves.data(data, defaultChoice(data, 900)))).toContain('of it after the end');
     expect(JSON.stringify(moves.data(typical, defaultChoice(typical, 900)))).not.toContain('after the end');
@@ -73,7 +73,7 @@ describe('charts', () => {
   it('show every byte that went from one node to another, whatever the number of nodes', () => {
     for (const dataNodes of [12, 300]) {
       const { comparison, records } = syntheticComparison({ seeds: 1, buckets: 40, dataNodes });
-      const data = pageData(arrangeTrials(comparison, records), scorecard(comparison, records));
+      const data = pageData(arrangeTrials(comparison, records), buildScorecard(comparison, records));
       const bars = transferMatrix.data(data, { ...defaultChoice(data, 900), variant: 1 })['bars'] ?? [];
       const flows = records[1]?.ledger.flows ?? [];
       expect(bars.reduce((sum, bar) => sum + Number(bar['bytes']), 0)).toBe(flows.reduce((sum, f) => sum + f.bytes, 0));
@@ -121,7 +121,7 @@ describe('charts', () => {
     const options = { variants: ['ring-hash', 'p2c'], seeds: 1, dataNodes: 300, buckets: 400 };
     const { comparison, records } = syntheticComparison(options);
     const trials = arrangeTrials(comparison, records);
-    const data = pageData(trials, scorecard(comparison, records));
+    const data = pageData(trials, buildScorecard(comparison, records));
     const heat = data.variants[0]?.heat['data'];
     const ids = heat?.rows.map(({ id }) => id) ?? [];
     expect(ids.length).toBeLessThanOrEqual(64);

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { resetSVGDefIds } from 'vega';
 import { describe, expect, it } from 'vitest';
-import { scorecard } from '../compare/statistics/scorecard.ts';
+import { buildScorecard } from '../compare/statistics/scorecard.ts';
 import { arrangeTrials } from '../compare/statistics/trials.ts';
 import { pageStyle } from '../page/document/style.ts';
 import { drawChart } from '../page/figures/draw.ts';
@@ -13,7 +13,7 @@ import { pageData } from './data/page-data.ts';
 import { standaloneSvg } from './standalone.ts';
 
 const { comparison, records } = syntheticComparison({ variants: ['ring-hash', 'p2c'], seeds: 3, buckets: 50 });
-const page = pageData(arrangeTrials(comparison, records), scorecard(comparison, records));
+const page = pageData(arrangeTrials(comparison, records), buildScorecard(comparison, records));
 
 /** `npm run generate -- gallery` rewrites the pictures and the last section of reports/README.md. */
 describe('gallery', async () => {

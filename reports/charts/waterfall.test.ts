@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { scorecard } from '../compare/statistics/scorecard.ts';
+import { buildScorecard } from '../compare/statistics/scorecard.ts';
 import { arrangeTrials } from '../compare/statistics/trials.ts';
 import { syntheticComparison } from '../testdata/synthetic.ts';
 import { defaultChoice } from './data/model.ts';
@@ -8,7 +8,7 @@ import { waterfall } from './waterfall.ts';
 
 it('draws a step that outlasts its request at its whole length', () => {
   const { comparison, records } = syntheticComparison({ variants: ['p2c'], seeds: 1, buckets: 20 });
-  const page = pageData(arrangeTrials(comparison, records), scorecard(comparison, records));
+  const page = pageData(arrangeTrials(comparison, records), buildScorecard(comparison, records));
   const spans = [{ parent: -1, node: 'data-1', what: 'disk read', fromMs: 100, toMs: 3_100, outcome: '' }];
   const variants = page.variants.map((variant) => ({
     ...variant,

@@ -1,5 +1,5 @@
 import { hasWords, lineOf, sentenceOf } from '../answer/findings.ts';
-import { wordNotice } from '../answer/notices.ts';
+import { formatNotice } from '../answer/notices.ts';
 import type { Topic } from './topics/topic.ts';
 
 /** A topic in words, as `--json` and the API give it. */
@@ -18,6 +18,6 @@ export function leadOf({ role, verdict, findings, details = [], variant, ...rest
     ...rest,
     ...(verdict && { headline: sentenceOf(verdict) }),
     why: findings.filter(hasWords).map((finding) => lineOf(finding).text),
-    sentences: all.length > 0 ? all.map(sentenceOf) : (rest.notices ?? []).map(wordNotice),
+    sentences: all.length > 0 ? all.map(sentenceOf) : (rest.notices ?? []).map(formatNotice),
   };
 }

@@ -8,9 +8,9 @@ import { answerComparison } from './answer.ts';
 import { decide } from './decision/decide.ts';
 import { findDecidingRow } from './decision/deciding-figure.ts';
 import { comparisonNotices } from './decision/notices.ts';
-import { groupRivals, placeOf } from './decision/standings.ts';
+import { groupRivals, placeOf } from './decision/ranking.ts';
 import { describeUndecided, nextRound } from './race.ts';
-import { scorecard } from './statistics/scorecard.ts';
+import { buildScorecard } from './statistics/scorecard.ts';
 
 /** Races variants whose p99 on each seed is given. */
 function race(getP99Ms: Values, more: Parameters<typeof comparing>[1] = {}) {
@@ -34,11 +34,13 @@ it('stops as soon as there is a winner', () => {
 });
 
 it('spends further seeds on the close pair only, and prints no difference that does not fit the means', () => {
-  const { ran, best, card } = race({ a: around(20, 'a'), b: around(20, 'b'), far: around(80) });
+  const { ran, best, scorecard } = race({ a: around(20, 'a'), b: around(20, 'b'), far: around(80) });
   expect(ran).toEqual({ a: 10, b: 10, far: 4 });
   expect([...best].sort()).toEqual(['a', 'b']);
-  expect(comparisonNotices(card)).toMatchObject([{ kind: 'stopped-early', facts: { variants: ['far'], seeds: 4 } }]);
-  expect(card.rows[0]?.cells[2]).toMatchObject({ difference: null, judgement: 'worse' });
+  expect(comparisonNotices(scorecard)).toMatchObject([
+    { kind: 'stopped-early', facts: { variants: ['far'], seeds: 4 } },
+  ]);
+  expect(scorecard.rows[0]?.cells[2]).toMatchObject({ difference: null, judgement: 'worse' });
 });
 
 /** Values for seeds of differing difficulty, of which the first four are easy. */
@@ -55,14 +57,14 @@ it('runs a close loser on, whose mean over the easy seeds would look best', () =
 it('lets a stopped variant meet no objective that a better one missed on a later seed', () => {
   const a = around(20, 'a');
   const b = around(20, 'b').with(5, 120);
-  const { card } = race({ a, b, far: around(80).with(5, 400) }, { slo });
-  expect(card.fitness.fit).toEqual(['a']);
+  const { scorecard } = race({ a, b, far: around(80).with(5, 400) }, { slo });
+  expect(scorecard.fitness.fit).toEqual(['a']);
 });
 
 it('runs a variant on that wins another figure, and names it', () => {
   const getP99Ms = { a: around(20, 'a'), b: around(20, 'b'), far: around(80) };
-  const { card } = raceIn({ getP99Ms, putP99Ms: { a: times(1), b: times(1, 0.01), far: times(0.5, 0.005) } });
-  expect(decide(card).claims).toContainEqual({ figure: 'putP99Ms', better: 'far', worse: 'a' });
+  const { scorecard } = raceIn({ getP99Ms, putP99Ms: { a: times(1), b: times(1, 0.01), far: times(0.5, 0.005) } });
+  expect(decide(scorecard).claims).toContainEqual({ figure: 'putP99Ms', better: 'far', worse: 'a' });
 });
 
 it('stops a variant that beats the leader in another figure, if a third wins that figure', () => {
@@ -75,8 +77,8 @@ it('spends no further seeds on two lower bounds', () => {
   const { comparison, records } = comparing({ timeToBalanceMs: { a: around(20, 'a'), b: around(20, 'b') } });
   const four = { ...comparison, sequential: true as const, seeds: [1, 2, 3, 4] };
   const ran = records.filter(({ seed }) => seed <= 4);
-  expect(nextRound(scorecard(four, ran))).toMatchObject({ variants: ['a', 'b'] });
-  expect(nextRound(scorecard(four, cutShort(ran, 'a', 'b')))).toBeUndefined();
+  expect(nextRound(buildScorecard(four, ran))).toMatchObject({ variants: ['a', 'b'] });
+  expect(nextRound(buildScorecard(four, cutShort(ran, 'a', 'b')))).toBeUndefined();
 });
 
 it.each([
@@ -100,8 +102,8 @@ it.each([{}, { own: ['a'] }])('stops if no variant finishes, and lets no latency
     Object.assign(record, { variant: { ...record.variant, settings: { rebalancer: record.variant.name } } });
     Object.assign(record.figures['timeToBalanceMs'] ?? {}, { atLeast: true });
   }
-  const { ran, caveats, card } = raceOf({ comparison, records });
-  const row = findDecidingRow(card);
+  const { ran, caveats, scorecard } = raceOf({ comparison, records });
+  const row = findDecidingRow(scorecard);
   expect(row?.cells.map((cell) => placeOf(cell, row))).toEqual([null, null, null]);
   expect(ran).toEqual({ a: 4, b: 4, c: 4 });
   expect(caveats).toContainEqual({ kind: 'run-too-short' });
@@ -128,67 +130,67 @@ it('lets a variant win that has no sample on the first seeds', () => {
 it('takes the mean over fewer seeds for no difference in a figure that is the same on every seed', () => {
   const getP99Ms = { a: around(20, 'a'), b: around(20, 'b'), far: around(80) };
   const putP99Ms = { a: times(1), b: times(1), far: times(1) };
-  const { ran, card } = raceIn({ getP99Ms, putP99Ms }, { answeredBy: ['putP99Ms', 'getP99Ms'] });
-  expect([ran['far'], findDecidingRow(card)?.figure]).toEqual([4, 'getP99Ms']);
+  const { ran, scorecard } = raceIn({ getP99Ms, putP99Ms }, { answeredBy: ['putP99Ms', 'getP99Ms'] });
+  expect([ran['far'], findDecidingRow(scorecard)?.figure]).toEqual([4, 'getP99Ms']);
 });
 
 it('says which question the limit of seeds left open, and nothing if it was decided or the seeds were given', () => {
-  const { card, input } = race({ a: around(20, 'a'), b: around(20, 'b'), far: around(80) });
-  expect(describeUndecided(card)).toEqual([
+  const { scorecard, input } = race({ a: around(20, 'a'), b: around(20, 'b'), far: around(80) });
+  expect(describeUndecided(scorecard)).toEqual([
     expect.stringMatching(/^The limit of 10 seeds was reached before (a .* from b|b .* from a) in .*p99/i),
   ]);
-  expect(comparisonJunit([answerComparison(input)])).toContain(describeUndecided(card)[0]);
-  expect(describeUndecided({ ...card, isSequential: false })).toEqual([]);
+  expect(comparisonJunit([answerComparison(input)])).toContain(describeUndecided(scorecard)[0]);
+  expect(describeUndecided({ ...scorecard, isSequential: false })).toEqual([]);
   const late = race({ slow: [21, 24, 20, 23, 21, 24, 22, 22, 23, 22], fast: Array(10).fill(20) });
-  expect([late.ran, describeUndecided(late.card)]).toEqual([{ slow: 10, fast: 10 }, []]);
+  expect([late.ran, describeUndecided(late.scorecard)]).toEqual([{ slow: 10, fast: 10 }, []]);
 });
 
 it('does not blame the limit of seeds for an interrupted race, or for a variant without samples', () => {
   const { comparison, records } = comparing({ getP99Ms: { a: around(20, 'a'), b: around(20, 'b') } });
   const finished = records.filter(({ seed }) => seed <= 7);
-  expect(describeUndecided(scorecard({ ...comparison, sequential: true }, finished))).toEqual([]);
-  expect(describeUndecided(race({ a: around(20), b: Array(10).fill(null) }).card)).toEqual([]);
+  expect(describeUndecided(buildScorecard({ ...comparison, sequential: true }, finished))).toEqual([]);
+  expect(describeUndecided(race({ a: around(20), b: Array(10).fill(null) }).scorecard)).toEqual([]);
 });
 
 it('does not blame the limit of seeds for equal values', () => {
-  const { ran, card } = race({ a: around(20), b: around(20), far: around(80) });
-  expect([ran['b'], describeUndecided(card)]).toEqual([10, []]);
+  const { ran, scorecard } = race({ a: around(20), b: around(20), far: around(80) });
+  expect([ran['b'], describeUndecided(scorecard)]).toEqual([10, []]);
 });
 
 it('spends no further seeds on a variant that did less than is needed', () => {
   const moved = { a: around(1.5), b: around(0.3) };
   const { comparison, records } = comparing({ bytesMovedOverLeast: moved });
   const four = { ...comparison, sequential: true as const, seeds: [1, 2, 3, 4] };
-  const card = scorecard(
+  const scorecard = buildScorecard(
     four,
     records.filter(({ seed }) => seed <= 4),
   );
-  expect(findDecidingRow(card)?.tooLittle).toEqual(['b']);
-  expect(nextRound(card)).toBeUndefined();
+  expect(findDecidingRow(scorecard)?.tooLittle).toEqual(['b']);
+  expect(nextRound(scorecard)).toBeUndefined();
 });
 
 it('judges a prediction only on the seeds that all variants ran', () => {
   const predictions = [{ figure: 'getP99Ms', worst: ['b'] }];
-  const { card } = race({ a: around(20, 'a'), b: around(20, 'b'), far: around(80) }, { predictions });
-  expect(card.expectations.outcomes).toMatchObject([{ trueOn: 0, seeds: 4 }]);
+  const { scorecard } = race({ a: around(20, 'a'), b: around(20, 'b'), far: around(80) }, { predictions });
+  expect(scorecard.expectations.outcomes).toMatchObject([{ trueOn: 0, seeds: 4 }]);
 });
 
 it('lets a stopped variant catch up and win if the leaders fail on a later seed', () => {
   const a = around(20, 'a').with(5, 900);
   const b = around(20, 'b').with(5, 800);
-  const { ran, card } = race({ a, b, steady: around(60) }, { slo });
-  expect(ran['steady']).toBe(card.seeds.length);
-  expect(card.rows[0]?.leaders).toEqual(['steady']);
+  const { ran, scorecard } = race({ a, b, steady: around(60) }, { slo });
+  expect(ran['steady']).toBe(scorecard.seeds.length);
+  expect(scorecard.rows[0]?.leaders).toEqual(['steady']);
 });
 
 it('stops many variants that miss the objective at the first look', () => {
   const means = [20, 30, 40, 50, 60, 200, 300, 400, 500, 600];
-  const { ran, card } = race(Object.fromEntries(means.map((mean) => [`v${mean}`, around(mean)])), {
+  const { ran, scorecard } = race(Object.fromEntries(means.map((mean) => [`v${mean}`, around(mean)])), {
     slo,
     own: ['v20'],
   });
   expect(Object.values(ran).slice(5)).toEqual([2, 2, 2, 2, 2]);
-  expect(card.rows.map((row) => groupRivals(row, card))).toMatchObject([
+  expect(scorecard.rows.map((row) => groupRivals(row, scorecard))).toMatchObject([
     { better: [], worse: { length: 4 }, out: { length: 5 } },
   ]);
 });
@@ -221,10 +223,10 @@ function field(counts: Record<number, number>, draw = 0, spread = 0.05): Values 
 }
 
 it('stops most hopeless variants after one seed, and still knows that the others are better', () => {
-  const { ran, card } = race(field({ 20: 10, 900: 15 }), { slo });
+  const { ran, scorecard } = race(field({ 20: 10, 900: 15 }), { slo });
   const hopeless = Object.values(ran).slice(10);
   expect(hopeless.toSorted()).toEqual([...Array(10).fill(1), ...Array(5).fill(2)]);
-  expect(card.fitness).toMatchObject({ isBeyondChance: true, fit: { length: 10 } });
+  expect(scorecard.fitness).toMatchObject({ isBeyondChance: true, fit: { length: 10 } });
 });
 
 it('gives a second seed to variants that miss an objective narrowly', () => {
@@ -250,7 +252,7 @@ it('claims a difference between many equals, of which each is far off at times, 
       const random = seedrandom.alea(`${draw} ${name}`);
       return ms.map((each, seed) => (random() < (seed === 0 ? 0.5 : 0.15) ? 800 : each));
     });
-    return race(values, { slo }).card;
+    return race(values, { slo }).scorecard;
   }).filter(({ fitness, rows }) => fitness.isBeyondChance || rows.some(({ apart }) => apart.length > 0));
   expect(claiming.length / draws).toBeLessThanOrEqual(0.05);
 });
@@ -275,7 +277,7 @@ it('claims a difference between equals in at most one race of twenty, beside var
     const means = { good1: 80, good2: 80, good3: 80, bad1: 900, bad2: 900, bad3: 900, bad4: 900 };
     const values = Object.entries(means).map(([name, mean]) => [name, around(mean, `${draw} ${name}`, 0.1)]);
     return race(Object.fromEntries(values), { slo });
-  }).filter(({ card }) => card.rows[0]?.apart.some(({ better, worse }) => isGood(better) === isGood(worse)));
+  }).filter(({ scorecard }) => scorecard.rows[0]?.apart.some(({ better, worse }) => isGood(better) === isGood(worse)));
   expect(claiming.length / draws).toBeLessThanOrEqual(0.05);
 });
 

@@ -16,8 +16,8 @@ const storedSchema = z.object({ comparison: comparisonSchema, records: z.array(r
 function wordingOf(question: string): string {
   const packed = readFileSync(new URL(`testdata/${question}.json.br`, import.meta.url));
   const answer = answerComparison(storedSchema.parse(JSON.parse(brotliDecompressSync(packed).toString())));
-  const { decision, card, more, details } = answer;
-  const folded = [...more, ...describeClaims(decision, card), ...details.map(({ text }) => text)];
+  const { decision, scorecard, more, details } = answer;
+  const folded = [...more, ...describeClaims(decision, scorecard), ...details.map(({ text }) => text)];
   return `${comparisonMarkdown(answer, 'report.html')}\nOn the page:\n\n${markdownList(folded)}\n`;
 }
 

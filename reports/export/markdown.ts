@@ -2,12 +2,12 @@ import { type Answer, describeTableFigures, formatCell, remarkOnVariant } from '
 
 /** A comparison as Markdown, for a pull request or a job's summary. */
 export function comparisonMarkdown(answer: Answer, report: string): string {
-  const { card, leads, headline, lines, notes, failures } = answer;
+  const { scorecard, leads, headline, lines, notes, failures } = answer;
   const figures = answer.figures.shown;
-  const hasRemarks = card.dropped.length > 0;
-  const rows = card.variants.map((variant) => [
+  const hasRemarks = scorecard.dropped.length > 0;
+  const rows = scorecard.variants.map((variant) => [
     variant,
-    ...(hasRemarks ? [remarkOnVariant(variant, card)] : []),
+    ...(hasRemarks ? [remarkOnVariant(variant, scorecard)] : []),
     ...figures.flatMap((row) =>
       row.cells.filter((cell) => cell.variant === variant).map((cell) => formatCell(cell, row)),
     ),
@@ -15,10 +15,10 @@ export function comparisonMarkdown(answer: Answer, report: string): string {
   const head = ['variant', ...(hasRemarks ? ['remark'] : []), ...figures.map(({ label }) => label)];
   const table = leads.find((lead) => lead.table !== undefined)?.table ?? { head, rows };
   return joinParagraphs([
-    `## ${escapeMarkdown(card.scenario)}`,
+    `## ${escapeMarkdown(scorecard.scenario)}`,
     `**${escapeMarkdown(headline)}**`,
     markdownList(lines.map(({ label, text }) => ({ markup: `**${label}** ${escapeMarkdown(text)}` }))),
-    card.load === null ? '' : escapeMarkdown(`This holds ${card.load.holds} (${card.load.replayed}).`),
+    scorecard.load === null ? '' : escapeMarkdown(`This holds ${scorecard.load.holds} (${scorecard.load.replayed}).`),
     markdownTable(table.head, table.rows),
     markdownList([
       ...describeTableFigures(answer.figures),

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { requireReplaceable, writeWhole } from '../../sim/files.ts';
+import { requireReplaceable, writeAtomically } from '../../sim/files.ts';
 import { type LongRunRecord, NODE_STATES, type RunRecord } from '../../sim/record/schema.ts';
 import { figureLabel } from '../compare/statistics/evenness.ts';
 import { csvOf } from './csv.ts';
@@ -380,7 +380,7 @@ async function writeTable(table: ExportTable, records: readonly RunRecord[], pat
     }
     yield format === 'csv' ? '\n' : '\n]\n';
   }
-  await writeWhole(path, text());
+  await writeAtomically(path, text());
   return count;
 }
 

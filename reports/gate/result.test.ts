@@ -6,7 +6,7 @@ import { gateMarkdown } from './output/markdown.ts';
 import { formatForTerminal, githubAnnotations } from './output/terminal.ts';
 import { summariseTraits } from './output/trait-words.ts';
 import {
-  type GateResult,
+  type GateReport,
   type JudgedFigure,
   type JudgedTrait,
   type Judgement,
@@ -47,7 +47,7 @@ const violation = (kind: Violation['kind']): Violation => ({
   command: 'npm run scenario -- crash',
 });
 
-const result = (figures: JudgedFigure[], violated: Violation[] = [], more: Partial<GateResult> = {}): GateResult =>
+const result = (figures: JudgedFigure[], violated: Violation[] = [], more: Partial<GateReport> = {}): GateReport =>
   resultOf({
     against: 'reports/baseline',
     figures,

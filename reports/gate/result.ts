@@ -125,7 +125,7 @@ export const resultSchema = z.strictObject({
   reports: z.array(z.string()).readonly().describe('paths of the HTML reports'),
 });
 
-export type GateResult = z.infer<typeof resultSchema>;
+export type GateReport = z.infer<typeof resultSchema>;
 export type JudgedFigure = z.infer<typeof judgedFigure>;
 export type GrownCount = z.infer<typeof grownCount>;
 export type JudgedTask = z.infer<typeof judgedTask>;
@@ -138,7 +138,7 @@ export type Violation = z.infer<typeof violation>;
  * Builds the gate's result with its verdict. Violated checks outrank regressions, because an incorrect store makes
  * every figure meaningless.
  */
-export function resultOf(parts: Omit<GateResult, 'version' | 'verdict'>): GateResult {
+export function resultOf(parts: Omit<GateReport, 'version' | 'verdict'>): GateReport {
   return { version: RESULT_VERSION, verdict: verdictOf(parts), ...parts };
 }
 
@@ -147,7 +147,7 @@ function verdictOf({
   violated,
   wallClock,
   traits = [],
-}: Pick<GateResult, 'figures' | 'violated' | 'wallClock' | 'traits'>): GateResult['verdict'] {
+}: Pick<GateReport, 'figures' | 'violated' | 'wallClock' | 'traits'>): GateReport['verdict'] {
   if (violated.some(({ kind }) => kind === 'correctness')) return 'correctness-violated';
   if (violated.length > 0) return 'liveness-violated';
   const unjudged = figures.filter((row) => row.judgement === 'cannot-judge');

@@ -6,7 +6,7 @@ import { describeWitness } from '../compare/statistics/witness.ts';
 import {
   type Divergence,
   failsGate,
-  type GateResult,
+  type GateReport,
   type GrownCount,
   isCount,
   type JudgedFigure,
@@ -17,7 +17,7 @@ import {
 const MAX_NAMED_VARIANTS = 3;
 
 /** The judged figures that fail the gate. */
-export function failingFigures({ figures }: GateResult): readonly JudgedFigure[] {
+export function failingFigures({ figures }: GateReport): readonly JudgedFigure[] {
   return countsFirst(figures.filter(failsGate));
 }
 
@@ -106,7 +106,7 @@ export function describeTask({ task, unit, judgement, ratio, interval, note }: J
 }
 
 /** The wall-clock benchmarks: a sentence for each task that changed, and one for all that are too noisy. */
-export function describeWallClock({ wallClock }: GateResult): readonly string[] {
+export function describeWallClock({ wallClock }: GateReport): readonly string[] {
   const of = (judgement: JudgedTask['judgement']) => wallClock.filter((row) => row.judgement === judgement);
   const unsure = of('inconclusive').map(({ task, note }) => `${task}${note === '' ? '' : ` (${note})`}`);
   return [
@@ -122,7 +122,7 @@ export function describeDivergence(divergence: Divergence) {
   return { heading: `${scenarioAndVariant(divergence)}, seed ${seed}, first differs from ${base} here:`, rows };
 }
 
-export function gateHeadline({ verdict, figures, violated, wallClock, traits = [], against }: GateResult): string {
+export function gateHeadline({ verdict, figures, violated, wallClock, traits = [], against }: GateReport): string {
   const count = (judgement: JudgedFigure['judgement']): number =>
     figures.filter((row) => row.judgement === judgement && !row.isNew).length;
   const fresh = figures.filter(({ isNew }) => isNew).length;
@@ -159,7 +159,7 @@ export function acceptHint(flags: readonly string[] = []): string {
 export type Row = ReturnType<typeof tableRowOf>;
 
 /** Table rows for the figures that changed, regressions first, and a sentence for each that can't be judged. */
-export function tableRowsOf({ figures }: Pick<GateResult, 'figures'>) {
+export function tableRowsOf({ figures }: Pick<GateReport, 'figures'>) {
   const of = (judgement: JudgedFigure['judgement']) => withJudgement(figures, judgement);
   return {
     judged: (['regressed', 'accepted', 'unclear', 'improved', 'different'] as const).flatMap(of).map(tableRowOf),
@@ -171,7 +171,7 @@ export function tableRowsOf({ figures }: Pick<GateResult, 'figures'>) {
  * What the terminal and the Markdown summary show of the figures: each accepted worsening, the changes beyond their
  * allowance, and what can't be judged.
  */
-export function summariseFigures({ figures }: Pick<GateResult, 'figures'>) {
+export function summariseFigures({ figures }: Pick<GateReport, 'figures'>) {
   const of = (judgement: JudgedFigure['judgement']) => withJudgement(figures, judgement);
   return {
     accepted: of('accepted').map(describeFigure),

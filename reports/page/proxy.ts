@@ -46,13 +46,13 @@ export function asProxyRecord(record: RunRecord): RunRecord {
 }
 
 /** Reduces a scorecard to the figures of a proxy. Violated checks are kept, because they cast doubt on the replay. */
-export function asProxyCard(card: Scorecard): Scorecard {
+export function asProxyScorecard(scorecard: Scorecard): Scorecard {
   return {
-    ...card,
-    rows: card.rows.filter(
+    ...scorecard,
+    rows: scorecard.rows.filter(
       ({ figure, headline }) =>
         headline !== null || definitionOf(figure).op === 'get' || PROXY_FIGURES.includes(figure),
     ),
-    checks: card.checks.filter(({ violatedSeeds }) => violatedSeeds.length > 0),
+    checks: scorecard.checks.filter(({ violatedSeeds }) => violatedSeeds.length > 0),
   };
 }

@@ -27,7 +27,7 @@ export async function writeReport(input: ReportInput, outFile: string): Promise<
 /** Renders the HTML of a report without writing it to a file. */
 export async function renderReport(input: ReportInput): Promise<string> {
   const parts = choosePageParts(input);
-  const { comparison, records, card, answer, page, programme } = parts;
+  const { comparison, records, scorecard, answer, page, programme } = parts;
   // Vega numbers clip paths per process. The reset makes a page's bytes independent of earlier pages.
   resetSVGDefIds();
   const drawings = new Map<string, Drawing>();
@@ -35,16 +35,18 @@ export async function renderReport(input: ReportInput): Promise<string> {
 
   const content = await reportBody(parts, drawings);
   const specs = Object.fromEntries([...drawings].map(([id, { spec }]) => [id, spec]));
-  const missed = new Set(card.slos.filter(({ failedSeeds }) => failedSeeds.length > 0).map(({ variant }) => variant));
+  const missed = new Set(
+    scorecard.slos.filter(({ failedSeeds }) => failedSeeds.length > 0).map(({ variant }) => variant),
+  );
   const summary = summaryBlock({
     scenario: comparison.scenario,
     question: records[0]?.scenario.question ?? '',
     verdict: answer.headline,
     failures: answer.failures.filter(({ kind }) => kind !== 'missed').length,
-    isMissedByAll: missed.size > 0 && card.variants.every((variant) => missed.has(variant)),
-    variants: card.variants.length,
-    seeds: card.seeds.length,
-    hasDropped: card.dropped.length > 0,
+    isMissedByAll: missed.size > 0 && scorecard.variants.every((variant) => missed.has(variant)),
+    variants: scorecard.variants.length,
+    seeds: scorecard.seeds.length,
+    hasDropped: scorecard.dropped.length > 0,
   });
   return scriptedPage(comparison.scenario, html`${PATTERNS}${content}${summary}`, { page, programme, specs });
 }

@@ -1,6 +1,6 @@
 import { decide } from '../compare/decision/decide.ts';
 import { nextRound, type Round, seedsOfFirstRound } from '../compare/race.ts';
-import { scorecard } from '../compare/statistics/scorecard.ts';
+import { buildScorecard } from '../compare/statistics/scorecard.ts';
 import type { comparing } from './comparing.ts';
 
 /** Plays `seeds: auto` on trials that exist already. */
@@ -12,9 +12,9 @@ export function raceOf({ comparison, records }: ReturnType<typeof comparing>) {
       comparison: { ...comparison, sequential: true as const, seeds: comparison.seeds.slice(0, round.seeds) },
       records: records.filter(({ variant, seed }) => seed <= (ran[variant.name] ?? 0)),
     };
-    const card = scorecard(input.comparison, input.records);
-    const next = nextRound(card);
-    if (next === undefined) return { ran, card, input, ...decide(card) };
+    const scorecard = buildScorecard(input.comparison, input.records);
+    const next = nextRound(scorecard);
+    if (next === undefined) return { ran, scorecard, input, ...decide(scorecard) };
     round = next;
   }
 }

@@ -40,7 +40,7 @@ export const GRADES = ['well', 'partly', 'badly', 'fails'] as const;
 export type Grade = (typeof GRADES)[number];
 
 /** The verdict on a trait in the terminal and on the page. `--json` has its grade. */
-export type Standing = Grade | 'not attempted' | 'does not apply';
+export type TraitVerdict = Grade | 'not attempted' | 'does not apply';
 
 export interface GradedStart extends MeasuredStart {
   /** The mean over the seeds; null if the run failed. */
@@ -69,7 +69,7 @@ export function worstStart(trait: MeasuredTrait): GradedStart | undefined {
   return gradedStarts(trait).sort((a, b) => (b.value ?? Number.MAX_VALUE) - (a.value ?? Number.MAX_VALUE))[0];
 }
 
-export function standingOf(trait: MeasuredTrait): Standing {
+export function traitVerdictOf(trait: MeasuredTrait): TraitVerdict {
   const grade = worstStart(trait)?.grade;
   if (grade === undefined) return 'does not apply';
   return !trait.isAttempted && (grade === 'partly' || grade === 'badly') ? 'not attempted' : grade;

@@ -1,6 +1,6 @@
 import { groupBy } from '../../sim/collections.ts';
 import { type Html, html } from '../page/html.ts';
-import { type MeasuredTrait, type Standing, standingOf, worstStart } from './grade.ts';
+import { type MeasuredTrait, type TraitVerdict, traitVerdictOf, worstStart } from './grade.ts';
 import { showRun } from './run.ts';
 
 /** One algorithm's row of the matrix. All rows have the same traits in the same order. */
@@ -11,7 +11,7 @@ export interface MatrixRow {
 }
 
 /** Each standing has a symbol, so that the matrix can be read without colour. */
-const MARKS: Readonly<Record<Standing, { style: string; sign: string; words: string }>> = {
+const MARKS: Readonly<Record<TraitVerdict, { style: string; sign: string; words: string }>> = {
   well: { style: 'well', sign: '●', words: 'does well' },
   partly: { style: 'partly', sign: '◐', words: 'partly' },
   badly: { style: 'badly', sign: '○', words: 'badly' },
@@ -35,12 +35,12 @@ export function traitMatrix(title: string, rows: readonly MatrixRow[], selected:
   );
   const lines = rows.map(({ name, isOwn, traits }, row) => {
     const cells = traits.map((trait, at) => {
-      const { style, sign, words } = MARKS[standingOf(trait)];
+      const { style, sign, words } = MARKS[traitVerdictOf(trait)];
       return html`<td class="${edge(at)}"><button type="button" class="${style}"
 tabindex="${row === 0 && at === first ? 0 : -1}" aria-label="${name}: ${trait.name}: ${words}"
 data-run="${JSON.stringify(showRun(trait, worstStart(trait)))}">${sign}</button></td>`;
     });
-    const well = traits.filter((trait) => standingOf(trait) === 'well').length;
+    const well = traits.filter((trait) => traitVerdictOf(trait) === 'well').length;
     return html`<tr><th scope="row" class="${isOwn ? 'own' : ''}">${name}
 <small>${well} ${MARKS.well.sign}</small></th>${cells}</tr>`;
   });
@@ -52,7 +52,7 @@ ${columns.map(({ name }, at) => html`<th scope="col" class="${edge(at)}"><span>$
 }
 
 function legendOf(rows: readonly MatrixRow[]): Html {
-  const used = new Set(rows.flatMap(({ traits }) => traits.map((trait) => MARKS[standingOf(trait)])));
+  const used = new Set(rows.flatMap(({ traits }) => traits.map((trait) => MARKS[traitVerdictOf(trait)])));
   const entries = Object.values(MARKS)
     .filter((mark) => used.has(mark))
     .map(({ style, sign, words }) => html`<span><i class="${style}">${sign}</i> ${words}</span>`);

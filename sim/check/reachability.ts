@@ -65,7 +65,7 @@ export class Reachability {
   }
 
   /** Why no key can be read; undefined if keys can. */
-  get obstacle(): string | undefined {
+  get blocker(): string | undefined {
     if (!this.#services.gateways.some((id) => this.has(id))) return 'no gateway can be reached';
     if (!this.#isMajority((id) => this.has(id))) return 'no majority of metadata can be reached';
     return this.decides ? undefined : 'no majority of metadata can write to its disks';

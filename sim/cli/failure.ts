@@ -1,11 +1,11 @@
 import pc from 'picocolors';
 import { unmetExpectations } from '../../reports/compare/statistics/expectations.ts';
 import { BaselineError } from '../../reports/gate/baseline.ts';
-import type { GateResult } from '../../reports/gate/result.ts';
+import type { GateReport } from '../../reports/gate/result.ts';
 import { isUserError } from '../errors.ts';
-import { PartFailure } from '../experiment/custom/part-failure.ts';
+import { PluginError } from '../experiment/custom/plugin-error.ts';
 import { type CheckResult, isViolated } from '../record/schema.ts';
-import type { SessionTrials } from '../studies/compare/run.ts';
+import type { ComparisonTrials } from '../studies/compare/run.ts';
 import { interruptedCode } from './interrupt.ts';
 
 /** Exit code of the gate for a figure that is worse than its policy allows. */
@@ -33,14 +33,14 @@ export interface Outcome {
   readonly hasUnmetExpectation?: boolean;
   readonly hasFailedAlgorithm?: boolean;
   /** The gate's verdict. */
-  readonly verdict?: GateResult['verdict'];
+  readonly verdict?: GateReport['verdict'];
   readonly hasSurvivingMutant?: boolean;
   readonly isInterrupted?: boolean;
 }
 
 const WORST_FIRST = [CORRECTNESS_VIOLATED, LIVENESS_VIOLATED, EXPECTATION_UNMET, BAD_INPUT, REGRESSED];
 
-const BY_VERDICT: Readonly<Record<GateResult['verdict'], number>> = {
+const BY_VERDICT: Readonly<Record<GateReport['verdict'], number>> = {
   passed: 0,
   regressed: REGRESSED,
   'cannot-judge': BAD_INPUT,
@@ -76,7 +76,7 @@ export function setExitCode(outcome: Outcome): void {
   process.exitCode = exitCodeOf(outcome, Number(process.exitCode ?? 0));
 }
 
-export function outcomeOf({ comparison, records }: Pick<SessionTrials, 'comparison' | 'records'>): Outcome {
+export function outcomeOf({ comparison, records }: Pick<ComparisonTrials, 'comparison' | 'records'>): Outcome {
   // A shard is judged when it is merged.
   const judged = comparison.shard === undefined ? records : [];
   return {
@@ -92,7 +92,7 @@ export function outcomeOf({ comparison, records }: Pick<SessionTrials, 'comparis
  * anything else is a defect of evenkeel and keeps it.
  */
 export function reportFailure(error: unknown): number {
-  if (isUserError(error) || error instanceof BaselineError || error instanceof PartFailure) {
+  if (isUserError(error) || error instanceof BaselineError || error instanceof PluginError) {
     process.stderr.write(`${pc.red('error')} ${error.message.replaceAll('\n', `\n${pc.red('error')} `)}\n`);
     return BAD_INPUT;
   }

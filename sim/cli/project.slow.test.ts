@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path';
 import 'esbuild';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { parse } from 'yaml';
-import { writeWhole } from '../files.ts';
+import { writeAtomically } from '../files.ts';
 import { HOME } from '../installation.ts';
 import { evenkeel, shell } from '../testdata/command-line.ts';
 import { COMMANDS } from './command-list.ts';
@@ -22,7 +22,7 @@ afterEach(async () => {
   await rm(root, { recursive: true });
 });
 
-const write = (file: string, text: string) => writeWhole(join(root, file), text);
+const write = (file: string, text: string) => writeAtomically(join(root, file), text);
 const read = (file: string) => readFile(join(root, file), 'utf8');
 
 it('writes the workflow for the main branch, and warns of a dependency that it cannot install', async () => {

@@ -68,7 +68,7 @@ export const PATH_MUTANTS: readonly Mutant[] = [
     description: 'a read is sent to any data node that is up, whether it holds the partition or not',
     edits: [
       {
-        file: 'sim/store/gateway/health/director.ts',
+        file: 'sim/store/gateway/health/replica-selector.ts',
         find: 'healthy: keep(all, isHealthy),',
         replace: 'healthy: keep(this.#pool.table, isHealthy),',
       },

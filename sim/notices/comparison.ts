@@ -6,7 +6,7 @@ type Variants = { variants: readonly string[] };
 export type ChanceLevel = { variant: string; level: number };
 
 /** An assumption behind the figures that does not hold in a run. */
-export type Finding =
+export type FailedAssumption =
   | { kind: 'stuck'; why: string; isRefusal?: true }
   | { kind: 'copying'; why: string }
   | { kind: 'refused'; order: string; why: string }
@@ -35,7 +35,7 @@ export type ComparisonFacts = {
   'stand-in-data': { simulatedBytes: number; realBytes: number; why: string; hasOutages: boolean };
   borrowed: { parts: readonly string[]; isOfBalancers: boolean };
   /** A failed assumption in one example run, all variants that it affects, and how many variants and seeds ran. */
-  proviso: Finding &
+  proviso: FailedAssumption &
     Variants & { variant: string; seed: number; allVariants: number; allSeeds: number; isExample?: true };
   misfit: Variants;
   'switched-off': { variant: string; policy: string; why: string };

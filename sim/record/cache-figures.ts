@@ -1,4 +1,4 @@
-import { exactOrAbsent, storedFigure } from './reading.ts';
+import { exactOrAbsent, storedFigure } from './figure-value.ts';
 import { FIGURES, type Figure } from './schema.ts';
 
 /** Counts of the blocks that were read on one node, or for one load: in all, and from its cache. */

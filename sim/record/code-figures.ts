@@ -1,9 +1,9 @@
 import type { Code } from '../algorithms/codes/code.ts';
-import { exact, exactOrAbsent, type Reading, storedFigure } from './reading.ts';
+import { exact, exactOrAbsent, type FigureValue, storedFigure } from './figure-value.ts';
 import { FIGURES } from './schema.ts';
 
 interface CodeCosts {
-  readonly repairBytesRead: Reading;
+  readonly repairBytesRead: FigureValue;
   /** Counts of the blocks that were read from shards: in all, and degraded reads, which had to be decoded. */
   readonly stripeReads: { readonly all: number; readonly degraded: number };
 }

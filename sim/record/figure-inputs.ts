@@ -1,10 +1,10 @@
 import type { Buckets } from './buckets.ts';
 import type { ReducedTimes } from './cluster/durability.ts';
 import type { WholeRunEvenness } from './cluster/whole-run.ts';
-import type { HarmReadings } from './harm/client-harm.ts';
+import type { FigureValue } from './figure-value.ts';
+import type { HarmValues } from './harm/client-harm.ts';
 import type { LatencyTrack } from './latency-track.ts';
 import type { moveFigures } from './moves/figures.ts';
-import type { Reading } from './reading.ts';
 import type { FaultRecord, RunRecord, RunState } from './schema.ts';
 
 /** Everything that the figures are computed from: most of the finished record, and counters that it does not store. */
@@ -19,11 +19,11 @@ export interface FigureInputs extends Pick<RunRecord, 'operations' | 'phases' | 
   readonly wholeRun: WholeRunEvenness;
   /** Evenness of the data that the cluster map assigns to the nodes when the traffic ends. */
   readonly ownedPeakToMean: number | null;
-  readonly harm: HarmReadings;
+  readonly harm: HarmValues;
   readonly worstP99Ms: number | null;
   readonly moves: ReturnType<typeof moveFigures>;
   readonly refusedMoves: number;
-  readonly timeToRepair: Reading;
+  readonly timeToRepair: FigureValue;
   /** Sum over nodes of the measured time in which each was hot. */
   readonly hotNodeMs: number;
   readonly redundancy: ReducedTimes;

@@ -1,6 +1,6 @@
 import type { FigureInputs } from './figure-inputs.ts';
+import { absent, exact, exactOrLowerBound, type FigureValue } from './figure-value.ts';
 import type { LatencyTrack } from './latency-track.ts';
-import { absent, exact, exactOrLowerBound, type Reading } from './reading.ts';
 
 /** The p99 has recovered if it is below this multiple of its level before the faults. */
 const MAX_P99_RATIO = 1.5;
@@ -13,7 +13,7 @@ const STEADY_BUCKETS = 3;
  * The time from the end of the last fault until clients' latency and failures are back at their earlier level. It is a
  * lower bound if they never return, and absent if no fault ended or no request was answered before the first fault.
  */
-export function timeToRecoverMs(run: FigureInputs): Reading {
+export function timeToRecoverMs(run: FigureInputs): FigureValue {
   const { phases, faults, buckets, durationMs, track, runState } = run;
   const before = phases.find(({ name }) => name === 'before');
   const ends = faults.flatMap(({ endMs }) => endMs ?? []);

@@ -1,9 +1,9 @@
 import { meanOf } from '../collections.ts';
 import type { Buckets } from './buckets.ts';
 import type { ReducedTimes } from './cluster/durability.ts';
+import { absent, exactOrLowerBound, type FigureValue } from './figure-value.ts';
 import { BEFORE_A_RACE } from './moves/late-race.ts';
 import type { MoveTimeline } from './moves/timeline.ts';
-import { absent, exactOrLowerBound, type Reading } from './reading.ts';
 import type { FaultRecord, NodeRecord, WorkLeft } from './schema.ts';
 
 interface RepairFacts {
@@ -28,7 +28,7 @@ interface RepairFacts {
 const MAX_CLIENT_DELAY_SHARE = 0.05;
 
 /** The time to repair of an ordinary trial. */
-export function timeToRepair(repair: RepairFacts): Reading {
+export function timeToRepair(repair: RepairFacts): FigureValue {
   const { longestUnderReplicatedMs, longestInTrafficMs, endedUnderReplicated } = repair.redundancy;
   if (longestUnderReplicatedMs === null) return absent('no partition was under-replicated');
   const late = endedUnderReplicated ? metadataFaultAfterTraffic(repair) : undefined;

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { basename } from 'node:path';
-import { writeWhole } from '../files.ts';
+import { writeAtomically } from '../files.ts';
 import { checkRecord } from './read.ts';
 import type { RunRecord } from './schema.ts';
 
@@ -43,5 +43,5 @@ export async function writeRecord(file: string, record: RunRecord): Promise<void
 /** Like {@link writeRecord}, for a record that was read from a file or returned by `checkRecord`. */
 export async function writeCheckedRecord(file: string, checked: RunRecord): Promise<void> {
   // No fsync, which would delay each trial: a record lost to a power failure can be run again.
-  await writeWhole(file, `${JSON.stringify(checked)}\n`, { sync: false });
+  await writeAtomically(file, `${JSON.stringify(checked)}\n`, { sync: false });
 }

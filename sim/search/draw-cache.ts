@@ -1,6 +1,6 @@
 import type { ScenarioInput } from '../experiment/schema/scenario-schema.ts';
-import { Draws } from './draws.ts';
 import { withCluster } from './focus-shapes.ts';
+import { RandomChoices } from './random-choices.ts';
 
 const CACHED_TRIAL_SHARE = 0.2;
 
@@ -8,7 +8,7 @@ const CACHED_TRIAL_SHARE = 0.2;
  * Gives the data nodes of some trials a read cache, whose size ranges from less than one block to more than all data.
  */
 export function withReadCache(input: ScenarioInput, seed: number): ScenarioInput {
-  const draws = new Draws(seed, 'read cache');
+  const draws = new RandomChoices(seed, 'read cache');
   if (!draws.flipCoin(CACHED_TRIAL_SHARE)) return input;
   const cache = {
     cacheBytes: draws.logUniform(4_096, 16_777_216),

@@ -3,7 +3,7 @@ import { placements } from '../algorithms/placements/registry.ts';
 import { rebalancers } from '../algorithms/rebalancers/registry.ts';
 import type { ScenarioInput } from '../experiment/schema/scenario-schema.ts';
 import { drawSettings, SETTINGS_GROUPS } from './draw-settings.ts';
-import { Draws } from './draws.ts';
+import { RandomChoices } from './random-choices.ts';
 
 type ClusterInput = ScenarioInput['cluster'];
 
@@ -28,7 +28,7 @@ type Feature = (typeof FEATURES)[number];
  * other.
  */
 export function drawCluster(seed: number): ClusterInput {
-  const draws = new Draws(seed, 'cluster');
+  const draws = new RandomChoices(seed, 'cluster');
   const features = new Set<Feature>(draws.subset(FEATURES));
   const ifEnabled = <T extends object>(feature: Feature, part: () => T): T | Record<string, never> =>
     features.has(feature) ? part() : {};
@@ -79,7 +79,7 @@ export function drawCluster(seed: number): ClusterInput {
 }
 
 function drawWeights(
-  draws: Draws,
+  draws: RandomChoices,
   count: number,
   features: ReadonlySet<Feature>,
 ): Pick<ClusterInput['data'], 'overrides'> {

@@ -1,8 +1,8 @@
-import { shardRebalancers } from '../experiment/scenario/file/code-mistakes.ts';
+import { shardRebalancers } from '../experiment/scenario/file/code-issues.ts';
 import type { ScenarioInput } from '../experiment/schema/scenario-schema.ts';
 import { drawBlockWrites } from './draw-traffic.ts';
-import { Draws } from './draws.ts';
 import { withBlockSize, withCluster, withMix, withSettings, withTraffic } from './focus-shapes.ts';
+import { RandomChoices } from './random-choices.ts';
 
 /**
  * The limit on requests × shards per stripe, so that a trial with a wide code costs no more than a trial with
@@ -12,7 +12,7 @@ const MAX_SHARD_REQUESTS = 4_000;
 
 /** Gives a trial a random erasure code, and a cluster with only a few more nodes than the code needs. */
 export function withDrawnCode(input: ScenarioInput, seed: number): ScenarioInput {
-  const draws = new Draws(seed, 'code');
+  const draws = new RandomChoices(seed, 'code');
   const dataShards = draws.pick([2, 2, 3, 4, 5, 8]);
   const parityShards = draws.pick([1, 2, 2, 3]);
   const width = dataShards + parityShards;

@@ -1,8 +1,8 @@
 import type { FaultInput, Scenario } from '../experiment/schema/scenario-schema.ts';
 import { OLDER_DISK } from './draw-rollback.ts';
-import { Draws } from './draws.ts';
 import type { FaultSource, Mode } from './fault-source.ts';
 import { CHANGED_WEIGHT, FAULT_SOURCES } from './fault-sources.ts';
+import { RandomChoices } from './random-choices.ts';
 import { Tolerance } from './tolerance.ts';
 
 const MAX_FAULTS = 12;
@@ -26,7 +26,7 @@ export function drawFaults(
   mode: Mode,
   only?: readonly FaultSource[],
 ): FaultInput[] {
-  const draws = new Draws(seed, 'faults');
+  const draws = new RandomChoices(seed, 'faults');
   const sources = only ?? draws.subset(FAULT_SOURCES);
   const mayBePermanent = mode === 'safety' && draws.flipCoin();
   const tolerance = new Tolerance(cluster, mode === 'all' ? 'promise' : mayBePermanent ? 'nothing' : 'no limit');

@@ -1,6 +1,6 @@
 import type { ScenarioInput } from '../experiment/schema/scenario-schema.ts';
-import { Draws } from './draws.ts';
 import { withCluster, withSettings, withTraffic } from './focus-shapes.ts';
+import { RandomChoices } from './random-choices.ts';
 
 const HOTSPOT_TRIAL_SHARE = 0.15;
 
@@ -9,7 +9,7 @@ const HOTSPOT_TRIAL_SHARE = 0.15;
  * connections, or a tenant with its own clients.
  */
 export function withHotspotSettings(input: ScenarioInput, seed: number): ScenarioInput {
-  const draws = new Draws(seed, 'keys');
+  const draws = new RandomChoices(seed, 'keys');
   if (!draws.flipCoin(HOTSPOT_TRIAL_SHARE)) return input;
   const changes: readonly ((each: ScenarioInput) => ScenarioInput)[] = [
     withOrderedKeys,

@@ -1,7 +1,7 @@
 import type { FaultInput, ScenarioInput } from '../experiment/schema/scenario-schema.ts';
 import { withDrawnCode } from './draw-code.ts';
-import { Draws } from './draws.ts';
 import { withCluster, withTraffic } from './focus-shapes.ts';
+import { RandomChoices } from './random-choices.ts';
 
 /** Longer than the longest hold-down of a node, 320 s. */
 const DURATION_MS = 400_000;
@@ -9,7 +9,7 @@ const MIN_UP_MS = 2_000;
 
 /** Few requests over minutes, with every setting at its default. So a new timer needs no entry in the search. */
 export function asLongTrial(input: ScenarioInput, seed: number): ScenarioInput {
-  const draws = new Draws(seed, 'long');
+  const draws = new RandomChoices(seed, 'long');
   const data = { ...input.cluster.data, count: draws.integer(3, 6), overrides: {} };
   // The heartbeats of a Raft group cost more than all the requests.
   const small = withCluster(input, { data, partitions: 8, metadata: { count: draws.pick([1, 1, 1, 3]) } });
@@ -20,7 +20,7 @@ export function asLongTrial(input: ScenarioInput, seed: number): ScenarioInput {
 
 /** Most drawn faults are short. This lets half of them last for most of the remaining trial. */
 export function withLongFaults(drawn: readonly FaultInput[], seed: number): FaultInput[] {
-  const draws = new Draws(seed, 'long faults');
+  const draws = new RandomChoices(seed, 'long faults');
   return drawn.map(withFewerRestarts).map((fault) => {
     if (typeof fault['duration'] !== 'number' || draws.flipCoin()) return fault;
     const leftMs = DURATION_MS - Number(fault['at']);

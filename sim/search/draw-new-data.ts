@@ -1,13 +1,13 @@
 import { NEW_DATA_NAMES } from '../algorithms/new-data/policies.ts';
 import type { ScenarioInput } from '../experiment/schema/scenario-schema.ts';
-import { Draws } from './draws.ts';
 import { withSettings } from './focus-shapes.ts';
+import { RandomChoices } from './random-choices.ts';
 
 const NEW_DATA_TRIAL_SHARE = 0.1;
 
 /** Lets a policy place the new data of some trials. Half of them keep their rebalancer, which may move old data too. */
 export function withNewDataPolicy(input: ScenarioInput, seed: number): ScenarioInput {
-  const draws = new Draws(seed, 'new-data');
+  const draws = new RandomChoices(seed, 'new-data');
   if (!draws.flipCoin(NEW_DATA_TRIAL_SHARE) || input.cluster.keyLayout === 'ordered') return input;
   const { rebalancer: _drawn, ...cluster } = input.cluster;
   return withSettings(draws.flipCoin() ? input : { ...input, cluster }, 'client', {

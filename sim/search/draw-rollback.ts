@@ -1,6 +1,6 @@
 import type { FaultInput, Scenario } from '../experiment/schema/scenario-schema.ts';
-import { Draws } from './draws.ts';
 import { nodeIds, permanentFault } from './fault-source.ts';
+import { RandomChoices } from './random-choices.ts';
 
 /** A data node restarts from an older copy of its disk. */
 export const OLDER_DISK = permanentFault('roll-back-disk', 0, 'tryLoseLog', 'tryDestroyDisk', ({ draws, leftMs }) => ({
@@ -22,7 +22,7 @@ export function withOlderMetadata(
   seed: number,
   cluster: Scenario['cluster'],
 ): FaultInput[] {
-  const draws = new Draws(seed, 'older-metadata');
+  const draws = new RandomChoices(seed, 'older-metadata');
   const at = draws.integer(0, 2_000);
   const afterMs = draws.integer(MIN_AGE_MS, 6_000);
   const rolledBackMs = at + afterMs;

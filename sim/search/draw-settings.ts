@@ -1,5 +1,5 @@
 import type { ScenarioInput } from '../experiment/schema/scenario-schema.ts';
-import type { Draws } from './draws.ts';
+import type { RandomChoices } from './random-choices.ts';
 
 type Settings = NonNullable<ScenarioInput['cluster']['settings']>;
 type SettingValues = Readonly<Record<string, unknown>>;
@@ -38,8 +38,8 @@ const DETECTION = [
 const MAX_DEADLINE_MS = 5_000;
 
 /** Draws the components' settings. Groups that are not among the `features` keep their defaults. */
-export function drawSettings(draws: Draws, features: ReadonlySet<string>): Settings {
-  const ifEnabled = (group: SettingsGroup, part: (draws: Draws) => SettingValues): SettingValues =>
+export function drawSettings(draws: RandomChoices, features: ReadonlySet<string>): Settings {
+  const ifEnabled = (group: SettingsGroup, part: (draws: RandomChoices) => SettingValues): SettingValues =>
     features.has(group) ? part(draws) : {};
   return {
     client: {
@@ -72,7 +72,7 @@ export function drawSettings(draws: Draws, features: ReadonlySet<string>): Setti
   };
 }
 
-function drawClientLimits(draws: Draws): SettingValues {
+function drawClientLimits(draws: RandomChoices): SettingValues {
   return {
     blockBytes: draws.pick([16_384, 65_536]),
     parallelBlocks: draws.integer(2, 4),
@@ -84,15 +84,15 @@ function drawClientLimits(draws: Draws): SettingValues {
   };
 }
 
-function drawClientCache(draws: Draws): SettingValues {
+function drawClientCache(draws: RandomChoices): SettingValues {
   return { cacheBytes: draws.logUniform(1_000, 1_000_000), cachedBodyBytes: draws.logUniform(100, 262_144) };
 }
 
-function drawHedging(draws: Draws): SettingValues {
+function drawHedging(draws: RandomChoices): SettingValues {
   return { hedge: { quantile: draws.pick([0.5, 0.9]), maxExtra: draws.pick([0.05, 1]), burst: draws.pick([1, 20]) } };
 }
 
-function drawGatewayLimits(draws: Draws): SettingValues {
+function drawGatewayLimits(draws: RandomChoices): SettingValues {
   return {
     attemptTimeoutMs: draws.pick([50, 250, 1_000]),
     writeTimeoutMs: draws.pick([150, 1_000]),
@@ -105,7 +105,7 @@ function drawGatewayLimits(draws: Draws): SettingValues {
 }
 
 /** Health policies of the gateway, with short intervals because a trial is short. */
-function drawHealthPolicies(draws: Draws): SettingValues {
+function drawHealthPolicies(draws: RandomChoices): SettingValues {
   const all: SettingValues = {
     outlierEjection: {
       intervalMs: draws.pick([500, 2_000]),
@@ -133,7 +133,7 @@ function drawHealthPolicies(draws: Draws): SettingValues {
   return Object.fromEntries(draws.subset(Object.entries(all)));
 }
 
-function drawLayers(draws: Draws): SettingValues {
+function drawLayers(draws: RandomChoices): SettingValues {
   const names = ['access-log', 'deadline', 'max-body', 'max-per-client', 'max-in-flight', 'adaptive-concurrency'];
   return {
     middleware: draws.sample(names, draws.integer(0, names.length)),
@@ -144,7 +144,7 @@ function drawLayers(draws: Draws): SettingValues {
   };
 }
 
-function drawDiskLayout(draws: Draws): SettingValues {
+function drawDiskLayout(draws: RandomChoices): SettingValues {
   return {
     segmentBytes: draws.logUniform(65_536, 4_194_304),
     compactionLiveShare: draws.pick([0, 0.5, 0.9]),
@@ -159,7 +159,7 @@ function drawDiskLayout(draws: Draws): SettingValues {
 }
 
 /** Scrub passes that finish within a trial. */
-function drawScrub(draws: Draws): SettingValues {
+function drawScrub(draws: RandomChoices): SettingValues {
   return {
     scrubPassMs: draws.pick([1_000, 5_000]),
     scrubBytesPerSecond: draws.logUniform(100_000, 100_000_000),
@@ -171,17 +171,17 @@ function drawScrub(draws: Draws): SettingValues {
 }
 
 /** An idempotency token stays valid while a client may retry, however few revisions are kept. */
-function drawMetadataLog(draws: Draws): SettingValues {
+function drawMetadataLog(draws: RandomChoices): SettingValues {
   return { snapshotBytes: draws.logUniform(2_048, 65_536), tokenRevisions: draws.logUniform(50, 8_192) };
 }
 
 /** Metadata keeps so few revisions that listings of several pages run into compaction. */
-function drawListHistory(draws: Draws): SettingValues {
+function drawListHistory(draws: RandomChoices): SettingValues {
   return { listHistory: { versions: draws.pick([0, 5, 100]), ms: draws.pick([500, 10_000]) } };
 }
 
 /** Garbage collection that runs within a trial. */
-function drawGarbageCollection(draws: Draws): SettingValues {
+function drawGarbageCollection(draws: RandomChoices): SettingValues {
   return {
     orphans: {
       graceMs: draws.pick([MAX_DEADLINE_MS + 1_000, 10_000]),
@@ -194,7 +194,7 @@ function drawGarbageCollection(draws: Draws): SettingValues {
   };
 }
 
-function drawTransfers(draws: Draws): SettingValues {
+function drawTransfers(draws: RandomChoices): SettingValues {
   return {
     transfers: {
       repairs: draws.integer(1, 8),
@@ -211,7 +211,7 @@ function drawTransfers(draws: Draws): SettingValues {
   };
 }
 
-function drawFailureDetection(draws: Draws): SettingValues {
+function drawFailureDetection(draws: RandomChoices): SettingValues {
   return {
     flapHoldMs: draws.pick([500, 5_000]),
     safeMode: { share: draws.pick([0.5, 1]), limitMs: draws.pick([3_000, 30_000]) },

@@ -1,6 +1,6 @@
 import type { ScenarioInput } from '../experiment/schema/scenario-schema.ts';
 import type { ShapeName } from '../traffic/models/shapes.ts';
-import { Draws } from './draws.ts';
+import { RandomChoices } from './random-choices.ts';
 
 /**
  * Operations that a trial may leave out; gets and puts are always there. Inserts are absent, to keep the keys few.
@@ -18,7 +18,7 @@ type Weights = Partial<Record<ShapeName, number>>;
 
 /** A fifth of the trials write ranges, upload in parts, or both, with blocks so small that objects have several. */
 export function drawBlockWrites(seed: number): { mix: Weights; blockBytes: number } | undefined {
-  const draws = new Draws(seed, 'parts');
+  const draws = new RandomChoices(seed, 'parts');
   if (!draws.flipCoin(0.2)) return undefined;
   const mix = draws.pick([{ putRange: 4 }, { putMultipart: 2 }, { putRange: 3, putMultipart: 1 }]);
   return { mix, blockBytes: draws.pick([16_384, 65_536]) };
@@ -26,7 +26,7 @@ export function drawBlockWrites(seed: number): { mix: Weights; blockBytes: numbe
 
 /** Draws light traffic on a few hot keys, with hundreds to thousands of requests. */
 export function drawTraffic(seed: number, durationMs: number, blockWrites: Weights = {}): ScenarioInput['traffic'] {
-  const draws = new Draws(seed, 'traffic');
+  const draws = new RandomChoices(seed, 'traffic');
   const requests = draws.logUniform(200, 3_000);
   const extra = draws.subset(OPTIONAL_OPERATIONS);
   const mix: Weights = {

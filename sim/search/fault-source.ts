@@ -1,5 +1,5 @@
 import type { FaultInput, Scenario } from '../experiment/schema/scenario-schema.ts';
-import type { Draws } from './draws.ts';
+import type { RandomChoices } from './random-choices.ts';
 import type { Tolerance } from './tolerance.ts';
 
 /**
@@ -10,7 +10,7 @@ export type Mode = 'all' | 'safety';
 
 /** The trial that a fault is drawn for. */
 export interface DrawContext {
-  readonly draws: Draws;
+  readonly draws: RandomChoices;
   readonly cluster: Scenario['cluster'];
   readonly tolerance: Tolerance;
   /** Time from the start of the fault to the end of the trial. */
@@ -44,7 +44,7 @@ export function timedFault(
   kind: string,
   target: (context: DrawContext) => string | readonly string[],
   duration: (context: DrawContext) => number | undefined,
-  parameters: (draws: Draws) => Readonly<Record<string, unknown>> = () => ({}),
+  parameters: (draws: RandomChoices) => Readonly<Record<string, unknown>> = () => ({}),
 ): FaultSource {
   return {
     kind,

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { checkTrial } from '../experiment/trial.ts';
 import { drawSettings, SETTINGS_GROUPS } from './draw-settings.ts';
-import { Draws } from './draws.ts';
 import { FAULT_SOURCES } from './fault-sources.ts';
 import { FOCI, isFocus } from './focus.ts';
 import { drawTrial, resolveTrial } from './fuzz-trial.ts';
+import { RandomChoices } from './random-choices.ts';
 import { REDUCERS } from './reductions.ts';
 import { scenarioText } from './scenario-file.ts';
 import { withinTolerance } from './tolerance.ts';
@@ -17,8 +17,8 @@ describe('drawn trials', () => {
   it('are scenarios that can be run, with settings that their components take', async () => {
     for (const trial of trials.slice(0, 10)) await checkTrial(process.cwd(), resolveTrial(trial));
     for (const group of SETTINGS_GROUPS) {
-      const drawn = drawSettings(new Draws(1, 'settings'), new Set([group]));
-      expect(drawn, group).not.toEqual(drawSettings(new Draws(1, 'settings'), new Set()));
+      const drawn = drawSettings(new RandomChoices(1, 'settings'), new Set([group]));
+      expect(drawn, group).not.toEqual(drawSettings(new RandomChoices(1, 'settings'), new Set()));
     }
   });
 

@@ -9,10 +9,10 @@ import { drawFaults } from './draw-faults.ts';
 import { withHotspotSettings } from './draw-hotspots.ts';
 import { withNewDataPolicy } from './draw-new-data.ts';
 import { drawBlockWrites, drawTraffic } from './draw-traffic.ts';
-import { Draws } from './draws.ts';
 import type { Mode } from './fault-source.ts';
 import { FOCI } from './focus.ts';
 import { withBlockSize } from './focus-shapes.ts';
+import { RandomChoices } from './random-choices.ts';
 
 export interface TrialKey {
   readonly seed: number;
@@ -37,7 +37,7 @@ const REPEATED_SHARE = 0.05;
 /** Draws the cluster, traffic and faults of a trial. The same seed and focus always give the same trial. */
 export function drawTrial(seed: number, focus?: FocusName): FuzzTrial {
   const { faults: sources, mode: only, shape, script } = focus === undefined ? {} : FOCI[focus];
-  const draws = new Draws(seed, 'trial');
+  const draws = new RandomChoices(seed, 'trial');
   const drawnMode: Mode = draws.flipCoin(SAFETY_SHARE) ? 'safety' : 'all';
   const mode = only ?? drawnMode;
   const duration = draws.pick([8_000, 15_000, 25_000]);

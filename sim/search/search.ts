@@ -135,9 +135,9 @@ async function runTrials(plan: SearchPlan, run: RunTrial, progress: SearchProgre
       next += 1;
       const trial = key.stored?.trial ?? (plan.subject ?? STORE).draw(key.seed, key.focus);
       const verdict = await run(trial);
-      if ('mistake' in verdict) {
-        if (key.stored !== undefined) throw new UserError(`${key.stored.file}: ${verdict.mistake}`);
-        throw new Error(`trial ${trial.seed} was drawn wrong: ${verdict.mistake}`);
+      if ('userError' in verdict) {
+        if (key.stored !== undefined) throw new UserError(`${key.stored.file}: ${verdict.userError}`);
+        throw new Error(`trial ${trial.seed} was drawn wrong: ${verdict.userError}`);
       }
       tallies.add(verdict);
       if (verdict.failures.length > 0) failed.push({ key, trial, failures: verdict.failures });
@@ -177,7 +177,7 @@ async function shrinkAndSave(
   const found = new Map<string, readonly Failure[]>();
   const judge = async (candidate: FuzzTrial): Promise<Verdict | undefined> => {
     const verdict = await run(candidate);
-    if ('mistake' in verdict) return undefined;
+    if ('userError' in verdict) return undefined;
     found.set(JSON.stringify(candidate.input), verdict.failures);
     return verdict;
   };

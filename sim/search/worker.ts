@@ -10,7 +10,7 @@ export interface FuzzTask {
 
 /** A trial that can't be run. Returned as data, because errors lose their class between threads. */
 export interface Unrunnable {
-  readonly mistake: string;
+  readonly userError: string;
 }
 
 /** Entry point of a worker thread. */
@@ -18,7 +18,7 @@ export default async function judgeTask({ root, trial }: FuzzTask): Promise<Verd
   try {
     return await judgeTrial(root, trial);
   } catch (error) {
-    if (isUserError(error)) return { mistake: error.message };
+    if (isUserError(error)) return { userError: error.message };
     throw error;
   }
 }

@@ -1,10 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { wordNotice } from '../../reports/answer/notices.ts';
+import { formatNotice } from '../../reports/answer/notices.ts';
 import { TIB } from './device.ts';
 import { readCluster, readTopology, type Topology } from './read.ts';
 
-const cautionsOf = ({ notices }: Topology) => notices.filter(({ severity }) => severity === 'decisive').map(wordNotice);
+const cautionsOf = ({ notices }: Topology) =>
+  notices.filter(({ severity }) => severity === 'decisive').map(formatNotice);
 const GIB = TIB / 1024;
 const listing = (name: string) => readFileSync(new URL(`./testdata/${name}.txt`, import.meta.url), 'utf8');
 const NODETOOL = listing('nodetool-status');

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { wordNotice } from '../../reports/answer/notices.ts';
+import { formatNotice } from '../../reports/answer/notices.ts';
 import { describeTopology } from './describe.ts';
 import { readTopology } from './read.ts';
 import { DF_TREE } from './testdata/df-tree.ts';
@@ -225,7 +225,7 @@ describe('a table', () => {
 
   it('takes zones from the column that tells disks apart, and names unused columns', () => {
     const { devices, notices } = readTopology('weight,AZ,DC,owner\n1,x,a,me\n1,x,b,me');
-    expect([devices.map(({ zone }) => zone), notices.map(wordNotice)]).toEqual([
+    expect([devices.map(({ zone }) => zone), notices.map(formatNotice)]).toEqual([
       ['a', 'b'],
       ['these columns are not used: owner, AZ'],
     ]);

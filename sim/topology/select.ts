@@ -51,7 +51,10 @@ export function selectDevices(listed: readonly Device[], { root, class: wanted, 
   const isEmptied = ({ state, usedBytes }: Device) => state === 'out' && !usedBytes;
   const inStates = (some: readonly Device[]) => some.map(({ name, state = null }) => ({ name, state }));
   const emptied = inStates(gone.filter(isEmptied));
-  const holding = inStates([...gone.filter((each) => !isEmptied(each)), ...left.filter(({ fate }) => fate === 'lost')]);
+  const holding = inStates([
+    ...gone.filter((each) => !isEmptied(each)),
+    ...left.filter(({ targetState }) => targetState === 'lost'),
+  ]);
   const ailing = inStates(devices.filter(({ state }) => state));
   const otherRoots = root === undefined ? [...roots.keys()].filter((name) => name !== rooted[0]?.root) : [];
   const ofClass = { taken: taken ?? '', setting: oneClass?.setting ?? '' };

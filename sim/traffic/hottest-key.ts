@@ -1,6 +1,6 @@
 import type { LoadPlan } from './load-plan.ts';
+import { previewStream } from './preview-stream.ts';
 import type { TrafficRequest, TrafficSource } from './request.ts';
-import { surveyStream } from './survey-stream.ts';
 import { TrafficError } from './traffic-error.ts';
 
 /**
@@ -16,7 +16,7 @@ const REPEAT_AFTER_MS = 370;
  */
 export function withHotterKey(plan: LoadPlan, factor = 1): LoadPlan {
   if (factor === 1) return plan;
-  const hottest = plan.closedLoop === undefined ? mostReadKey(plan.source(surveyStream)) : undefined;
+  const hottest = plan.closedLoop === undefined ? mostReadKey(plan.source(previewStream)) : undefined;
   if (hottest === undefined)
     throw new TrafficError(
       'traffic.hottestKeyFactor: found a closed loop or no gets; accepted: an open loop with gets',

@@ -8,7 +8,7 @@ import type { TraceSpec, TrafficSpec } from './schema.ts';
 import { type Pace, TracePacing } from './trace/pace.ts';
 import { scanOptionsOf } from './trace/scan-trace.ts';
 import { splitTrace, stretchToRead } from './trace/split-trace.ts';
-import { readTraceOnce, surveyTraceOnce } from './trace/trace-cache.ts';
+import { readTraceOnce, summariseTraceOnce } from './trace/trace-cache.ts';
 import { TracePlan } from './trace/trace-plan.ts';
 
 /**
@@ -55,7 +55,7 @@ async function replay(spec: TraceSpec, limitMs: number, root: string | undefined
 async function replayRest(spec: TraceSpec, limitMs: number, root: string | undefined): Promise<LoadPlan> {
   const pace = await paceOf(spec, limitMs, root, true);
   const options = scanOptionsOf(spec, root);
-  const survey = pace.from > 0 ? await surveyTraceOnce(spec.trace, options) : undefined;
+  const survey = pace.from > 0 ? await summariseTraceOnce(spec.trace, options) : undefined;
   const stretch = stretchToRead(pace, limitMs, survey);
   const trace = await readTraceOnce(spec.trace, { ...options, ...stretch });
   // Without a request in the part that was asked for, the plain replay says what is wrong.

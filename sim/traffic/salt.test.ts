@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
 import { openTraffic } from './open.ts';
+import { previewStream } from './preview-stream.ts';
 import type { TrafficRequest } from './request.ts';
 import { trafficSchema } from './schema.ts';
-import { surveyStream } from './survey-stream.ts';
 
 const keys = { count: 100, names: 'sequential' };
 
 async function played(input: object) {
   const plan = await openTraffic(trafficSchema.parse({ keys, ...input }), { durationMs: 1_000 });
   const requests: TrafficRequest[] = [];
-  for (const { source } of plan.loads(surveyStream))
+  for (const { source } of plan.loads(previewStream))
     for (let next = source.next(); next !== undefined; next = source.next()) requests.push({ ...next });
   return { plan, requests, stored: Array.from(plan.keySpace, ({ key }) => key) };
 }

@@ -1,8 +1,8 @@
 import { seedOf } from './hash.ts';
 import { MAX_KEY_BYTES } from './limits.ts';
 import type { LoadPlan } from './load-plan.ts';
+import { previewStream } from './preview-stream.ts';
 import type { TrafficRequest, TrafficSource } from './request.ts';
-import { surveyStream } from './survey-stream.ts';
 import { TrafficError } from './traffic-error.ts';
 
 /**
@@ -14,7 +14,7 @@ export function withSalt(plan: LoadPlan, salt = 1): LoadPlan {
   if (salt === 1) return plan;
   const { durationMs, keyCount, closedLoop, replay, notices = [] } = plan;
   const roomBytes = MAX_KEY_BYTES - `${salt - 1}/`.length;
-  const { lists, keyBytes } = surveyListsAndKeys(plan.source(surveyStream), roomBytes);
+  const { lists, keyBytes } = surveyListsAndKeys(plan.source(previewStream), roomBytes);
   if (lists > 0 && closedLoop !== undefined)
     throw new TrafficError('traffic.salt: found a closed loop with lists; accepted: an open loop, or no lists');
   const prefixes = Array.from({ length: salt }, (_, i) => `${String(i).padStart(String(salt - 1).length, '0')}/`);

@@ -1,5 +1,5 @@
 import { byName } from '../../../sim/names.ts';
-import { nameKindOfPhase } from '../../answer/wording/script.ts';
+import { nameKindOfPhase } from '../../answer/messages/script.ts';
 
 /** Compares names by the value of their numbers, so that `data-2` sorts before `data-10`. */
 export function naturalOrder(a: string, b: string): number {

@@ -1,6 +1,6 @@
 import type { LoggedBackends, LoggedStretch } from '../../../sim/record/schema.ts';
 import { formatMs, formatNumber, formatPercent, shorten } from '../../answer/format.ts';
-import { formatPeriod } from '../../answer/wording/backends.ts';
+import { formatPeriod } from '../../answer/messages/backends.ts';
 import { failsWithoutErrors } from './voiding.ts';
 
 type Period = LoggedStretch['allSlow'][number];

@@ -15,11 +15,11 @@ const MIN_DIFFERENCE_MS = 1.5;
 
 export function forecastPolicies(
   log: LoggedStretch,
-  card: Pick<Scorecard, 'variants' | 'seeds' | 'rows' | 'baseline'>,
+  scorecard: Pick<Scorecard, 'variants' | 'seeds' | 'rows' | 'baseline'>,
   records: readonly RunRecord[],
 ): readonly Forecast[] {
-  return card.variants.map((policy) => {
-    const runs = records.filter(({ variant, seed }) => variant.name === policy && card.seeds.includes(seed));
+  return scorecard.variants.map((policy) => {
+    const runs = records.filter(({ variant, seed }) => variant.name === policy && scorecard.seeds.includes(seed));
     const mean = (of: (run: RunRecord) => number | null | undefined) =>
       meanOf(runs.map((run) => of(run) ?? null)) ?? Number.NaN;
     const served = log.backends.map(({ node }) => mean((run) => countAnswers(run, node)));
@@ -31,7 +31,7 @@ export function forecastPolicies(
       errors: mean(({ operations: [all] }) => all && all.failed + all.unknown),
       shares: served.map((requests) => requests / total),
       surelyBetterIn: [...LATENCIES, 'availability'].filter((name) =>
-        card.rows.some((row) => row.figure === name && beatsSignificantly(row, policy, card.baseline)),
+        scorecard.rows.some((row) => row.figure === name && beatsSignificantly(row, policy, scorecard.baseline)),
       ),
     };
   });

@@ -11,8 +11,12 @@ import { makesForecastOptimistic } from './voiding.ts';
 const MAX_ROWS = 8;
 
 /** The answer of `compare backends`. */
-export function summariseBackends({ backends: log, own }: Comparison, card: Scorecard, records: readonly RunRecord[]) {
-  return log && summariseForecasts(log, card.baseline, forecastPolicies(log, card, records), own);
+export function summariseBackends(
+  { backends: log, own }: Comparison,
+  scorecard: Scorecard,
+  records: readonly RunRecord[],
+) {
+  return log && summariseForecasts(log, scorecard.baseline, forecastPolicies(log, scorecard, records), own);
 }
 
 /**

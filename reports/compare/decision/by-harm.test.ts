@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { incident, type Suffering } from '../../testdata/incidents.ts';
 import { nextRound } from '../race.ts';
-import { cellOf, rowOf, scorecard } from '../statistics/scorecard.ts';
+import { buildScorecard, cellOf, rowOf } from '../statistics/scorecard.ts';
 import { chooseUnmetVariant } from '../topics/remedies/subject.ts';
 import { decide } from './decide.ts';
 
 function scored(...made: Parameters<typeof incident>) {
   const { comparison, records } = incident(...made);
-  return scorecard(comparison, records);
+  return buildScorecard(comparison, records);
 }
 const decided = (...made: Parameters<typeof incident>) => decide(scored(...made));
 const FAST = { getP99Ms: 5 };
@@ -59,9 +59,9 @@ describe('the order of judgement', () => {
   });
 
   it('lets no later figure choose a variant that may be far behind, and asks for more seeds', () => {
-    const card = scored({ unlucky, steady: {} }, { seeds: 4 });
-    expect(decide(card)).toMatchObject({ kind: 'undecided', best: [], leaders: ['steady'], figure: 'timeLostMs' });
-    expect(nextRound(card)).toEqual({ variants: ['unlucky', 'steady'], seeds: 6 });
+    const scorecard = scored({ unlucky, steady: {} }, { seeds: 4 });
+    expect(decide(scorecard)).toMatchObject({ kind: 'undecided', best: [], leaders: ['steady'], figure: 'timeLostMs' });
+    expect(nextRound(scorecard)).toEqual({ variants: ['unlucky', 'steady'], seeds: 6 });
     expect(nextRound(scored({ hurt: { slow: 400 }, steady: {}, twin: {} }, { seeds: 4 }))).toBeUndefined();
   });
 
@@ -163,8 +163,8 @@ describe('what the scenario asks for', () => {
 
   it.each([2, 8])('is sought from the variant that answers, under a limit of %i ms', (max) => {
     const slo = [{ figure: 'getP99Ms', max }];
-    const card = scored({ failing: { ...FAST, lost: 9_000 }, whole: {} }, { slo, seeds: 1 });
-    expect(chooseUnmetVariant({ card, decision: decide(card) })).toBe('whole');
+    const scorecard = scored({ failing: { ...FAST, lost: 9_000 }, whole: {} }, { slo, seeds: 1 });
+    expect(chooseUnmetVariant({ scorecard, decision: decide(scorecard) })).toBe('whole');
   });
 
   it('is not won by being sent more', () => {

@@ -57,15 +57,15 @@ describe('placements under a change of members', () => {
     expect(judge(three, { own: ['a'] }).headline).toMatch(/^a is 3rd of 3/);
     const more = recordOf([...'defghijklmn'], (): Placed[string] => [1.6, 1]);
     expect(judge({ ...three, ...more }).best).toEqual(['b']);
-    const { card } = judge({ a: [1.13, 6.7], b: [1.29, 1] });
-    expect(decide({ ...card, isSweep: true })).toMatchObject({ best: ['b'], against: 'a' });
+    const { scorecard } = judge({ a: [1.13, 6.7], b: [1.29, 1] });
+    expect(decide({ ...scorecard, isSweep: true })).toMatchObject({ best: ['b'], against: 'a' });
   });
 
   it('need no more seeds for a variant that clearly moves too much', () => {
-    const { card } = judge({ a: [[1.1, 1.3, 1.1, 1.2, 1.15], 6.7], b: [1.19, 1], c: [2, 1] });
-    expect(nextRound(card)).toBeUndefined();
-    const rows = card.rows.map((row) => (row.figure === 'bytesMoved' ? { ...row, apart: [] } : row));
-    expect(nextRound({ ...card, rows })?.variants).toContain('a');
+    const { scorecard } = judge({ a: [[1.1, 1.3, 1.1, 1.2, 1.15], 6.7], b: [1.19, 1], c: [2, 1] });
+    expect(nextRound(scorecard)).toBeUndefined();
+    const rows = scorecard.rows.map((row) => (row.figure === 'bytesMoved' ? { ...row, apart: [] } : row));
+    expect(nextRound({ ...scorecard, rows })?.variants).toContain('a');
   });
 
   it('differ clearly in moves that are far apart and the same on every seed', () => {

@@ -4,14 +4,14 @@ import type { RunRecord } from '../../../sim/record/schema.ts';
 import { comparing, cutShort, type Values } from '../../testdata/comparing.ts';
 import { syntheticComparison } from '../../testdata/synthetic.ts';
 import { chanceOfNeverFailing } from '../statistics/fitness.ts';
-import { scorecard } from '../statistics/scorecard.ts';
+import { buildScorecard } from '../statistics/scorecard.ts';
 import { decide } from './decide.ts';
 import { variantsFastByFailing } from './flattered.ts';
 import { evennessNotices } from './random-imbalance.ts';
 
 const answer = (...made: Parameters<typeof comparing>) => {
   const { comparison, records } = comparing(...made);
-  return decide(scorecard(comparison, records));
+  return decide(buildScorecard(comparison, records));
 };
 
 describe('the answer', () => {
@@ -42,9 +42,9 @@ describe('the answer', () => {
     const [check] = syntheticComparison({ seeds: 1, buckets: 2, broken: true }).records.flatMap(({ checks }) => checks);
     if (check === undefined) throw new Error('no check');
     const broken = records.map((record) => ({ ...record, checks: [{ ...check, verdict: 'violated' as const }] }));
-    const card = scorecard(comparison, broken);
-    expect(decide(card)).toMatchObject({ kind: 'nearest', leaders: ['p2c'], split: null });
-    expect(card.fitness.unfit.map(({ missed }) => missed)).toEqual([['getP99Ms'], []]);
+    const scorecard = buildScorecard(comparison, broken);
+    expect(decide(scorecard)).toMatchObject({ kind: 'nearest', leaders: ['p2c'], split: null });
+    expect(scorecard.fitness.unfit.map(({ missed }) => missed)).toEqual([['getP99Ms'], []]);
   });
 
   it('does not recommend the variant that is fast because it fails its slow requests', () => {
@@ -101,7 +101,7 @@ describe('the answer', () => {
         variant: { ...record.variant, settings: { [path]: '1' } },
         ledger: { ...record.ledger, movedBytes: { repair: [1, 1] } },
       }));
-      return decide(scorecard(comparison, repaired)).best;
+      return decide(buildScorecard(comparison, repaired)).best;
     };
     expect([best('cluster.settings.metadata.transfers.perNode'), best('balancer')]).toEqual([['fast'], ['slow']]);
   });
@@ -113,7 +113,7 @@ describe('the answer', () => {
     });
     const best = (movedBytes: RunRecord['ledger']['movedBytes']) => {
       const moved = records.map((record) => ({ ...record, ledger: { ...record.ledger, movedBytes } }));
-      return decide(scorecard(comparison, moved)).best;
+      return decide(buildScorecard(comparison, moved)).best;
     };
     expect([best({ repair: [1, 1] }), best({ repair: [1, 1], join: [1, 1] })]).toEqual([['fast'], ['slow']]);
   });
@@ -156,8 +156,8 @@ describe('the answer', () => {
       { getP99Ms: { slow: [800, 900, 1000], fast: [20, 22, 24] } },
       { slo: [{ figure: 'getP99Ms', max: 100 }] },
     );
-    const card = scorecard(comparison, records);
-    expect(decide(card)).toMatchObject({ best: ['fast'], claims: [{ better: 'fast', worse: 'slow' }] });
+    const scorecard = buildScorecard(comparison, records);
+    expect(decide(scorecard)).toMatchObject({ best: ['fast'], claims: [{ better: 'fast', worse: 'slow' }] });
   });
 
   it('judges rebalancers after a join by balance, even if the scenario names no figures', () => {
@@ -171,7 +171,7 @@ describe('the answer', () => {
       ...record,
       variant: { ...record.variant, settings: { 'cluster.rebalancer': record.variant.name } },
     }));
-    expect(decide(scorecard(comparison, rebalancers)).best).toEqual(['moving']);
+    expect(decide(buildScorecard(comparison, rebalancers)).best).toEqual(['moving']);
   });
 
   it('does not recommend a variant that is hardly better than a beaten one', () => {
@@ -185,7 +185,7 @@ describe('the answer', () => {
     const judgement = (random: number[], max: number) => {
       const getP99Ms = { random, a: slow, b: slow, c: slow, least: [22, 21, 22, 23], p2c: [24, 25, 23, 24] };
       const { comparison, records } = comparing({ getP99Ms }, { slo: [{ figure: 'getP99Ms', max }] });
-      return scorecard(comparison, records).rows[0]?.cells.at(-1)?.judgement;
+      return buildScorecard(comparison, records).rows[0]?.cells.at(-1)?.judgement;
     };
     expect(judgement([1000, 1000, 70, 1000], 100)).toBe('better');
     expect(judgement([1000, 1000, 70, 1000], 5000)).toBe('unsure');
@@ -206,7 +206,7 @@ describe('the answer', () => {
       variant: { ...variant, settings: { 'cluster.rebalancer': variant.name } },
       ledger: { ...ledger, movedBytes: variant.name === 'idle' ? {} : { [cause]: [1, 0] } },
     }));
-    expect(decide(scorecard(comparison, rebalancers)).figure).toBe(figure);
+    expect(decide(buildScorecard(comparison, rebalancers)).figure).toBe(figure);
   });
 
   it('does not count one missed objective as a difference, however badly others miss it', () => {
@@ -234,7 +234,7 @@ describe('the answer', () => {
     const getP99Ms = { a: [20, 21, 22], b: [21, 20, 23], slow: [900, 800, 950] };
     const peakToMean = { a: [1.5, 1.6, 1.5], b: [1.6, 1.5, 1.6], slow: [1.1, 1.1, 1.1] };
     const { comparison, records } = comparing({ getP99Ms, peakToMean }, { slo: [{ figure: 'getP99Ms', max: 100 }] });
-    expect(scorecard(comparison, records).rows[1]?.leaders).toEqual(['a', 'b']);
+    expect(buildScorecard(comparison, records).rows[1]?.leaders).toEqual(['a', 'b']);
   });
 
   it('tells close contenders apart beside many variants that miss the objective', () => {
@@ -242,7 +242,7 @@ describe('the answer', () => {
     const getP99Ms = { second: [22, 24, 26, 21.5, 23], first: [20, 20, 20, 20, 20], ...slow };
     const bestWithin = (max: number) => {
       const { comparison, records } = comparing({ getP99Ms }, { slo: [{ figure: 'getP99Ms', max }] });
-      return scorecard(comparison, records).rows[0]?.best;
+      return buildScorecard(comparison, records).rows[0]?.best;
     };
     expect(bestWithin(100)).toBe('first');
     expect(bestWithin(5_000)).toBeNull();
@@ -264,7 +264,7 @@ describe('the answer', () => {
       },
       { answeredBy: ['availability', 'getP99Ms'] },
     );
-    expect(decide(scorecard(comparison, records))).toMatchObject({
+    expect(decide(buildScorecard(comparison, records))).toMatchObject({
       kind: 'undecided',
       figure: 'availability',
     });
@@ -290,7 +290,7 @@ describe('the answer', () => {
       const cut = structuredClone(records);
       for (const { variant, figures } of cut)
         for (const figure of Object.values(figures)) if (variants.includes(variant.name)) figure.atLeast = true;
-      return decide(scorecard(comparison, cut)).claims;
+      return decide(buildScorecard(comparison, cut)).claims;
     };
     expect(unfinished('a')).toMatchObject([{ better: 'b', worse: 'a' }]);
     expect(unfinished('a', 'b')).toEqual([]);
@@ -332,12 +332,12 @@ describe('the answer', () => {
   it('says of variants with equal fingerprints that they are the same', () => {
     const { comparison, records } = comparing({ getP99Ms: { a: [5], b: [5] } });
     const alike = records.map((record) => ({ ...record, fingerprint: `seed ${record.seed}` }));
-    expect(decide(scorecard(comparison, alike)).kind).toBe('identical');
+    expect(decide(buildScorecard(comparison, alike)).kind).toBe('identical');
 
     const some = comparing({ getP99Ms: { a: [5, 6, 7, 5, 6], b: [5, 6, 7, 5, 6], c: [50, 61, 69, 52, 60] } });
     const group = ({ variant, seed }: RunRecord) => `${variant.name === 'c' ? 'c' : 'a and b'} ${seed}`;
     const partly = some.records.map((record) => ({ ...record, fingerprint: group(record) }));
-    expect(decide(scorecard(some.comparison, partly)).best).toEqual(['a', 'b']);
+    expect(decide(buildScorecard(some.comparison, partly)).best).toEqual(['a', 'b']);
   });
 });
 
@@ -398,7 +398,9 @@ describe('A/A comparisons', () => {
 it('does not count a lower bound as meeting a maximum', () => {
   const { comparison, records } = comparing({ repairMs: { a: [10, 70] } }, { slo: [{ figure: 'repairMs', max: 60 }] });
   for (const { figures } of records) Object.assign(figures['repairMs'] ?? {}, { atLeast: true });
-  expect(scorecard(comparison, records).slos).toMatchObject([{ metSeeds: 0, unjudgedSeeds: [1], failedSeeds: [2] }]);
+  expect(buildScorecard(comparison, records).slos).toMatchObject([
+    { metSeeds: 0, unjudgedSeeds: [1], failedSeeds: [2] },
+  ]);
 });
 
 describe('the answer for a custom algorithm among several', () => {
@@ -417,7 +419,7 @@ describe('the answer for a custom algorithm among several', () => {
     expect(answer({ getP99Ms: { ...getP99Ms, least }, availability }, { own }).best).toEqual(['mine']);
     expect(answer({ getP99Ms: { ...getP99Ms, least: [30, null, null, null] } }, { own }).best).toEqual(['mine']);
     const { comparison, records } = comparing({ getP99Ms: { ...getP99Ms, least } }, { own });
-    expect(decide(scorecard(comparison, cutShort(records, 'least'))).best).toEqual(['mine']);
+    expect(decide(buildScorecard(comparison, cutShort(records, 'least'))).best).toEqual(['mine']);
   });
 
   it('names the variants that missed an objective', () => {
@@ -428,20 +430,23 @@ describe('the answer for a custom algorithm among several', () => {
 });
 
 describe('a missing sample', () => {
-  const cardOf = (...made: Parameters<typeof comparing>) => {
+  const scorecardOf = (...made: Parameters<typeof comparing>) => {
     const { comparison, records } = comparing(...made);
-    return scorecard(comparison, records);
+    return buildScorecard(comparison, records);
   };
 
   it('is not taken for an availability of 0', () => {
     const getP99Ms = { mine: [50, 51, 52, 50], sound: [60, 61, 62, 60], unknown: [20, 21, 22, 20] };
     const availability = { mine: [0.9, 0.91, 0.9, 0.91], sound: [1, 1, 1, 1], unknown: [null, null, null, null] };
-    const card = cardOf({ getP99Ms, availability }, { own: ['mine'] });
-    expect(card.rows.slice(0, 1).map((row) => variantsFastByFailing(row, card))).toEqual([['mine']]);
+    const scorecard = scorecardOf({ getP99Ms, availability }, { own: ['mine'] });
+    expect(scorecard.rows.slice(0, 1).map((row) => variantsFastByFailing(row, scorecard))).toEqual([['mine']]);
   });
 
   it('is not taken for an imbalance so low that chance explains it', () => {
-    const card = cardOf({ peakToMean: { a: [9, 8], b: [null, null] }, randomPeakToMean: { a: [2, 2], b: [2, 2] } });
-    expect(evennessNotices(card)).toMatchObject([{ kind: 'chance-is-high', severity: 'detail' }]);
+    const scorecard = scorecardOf({
+      peakToMean: { a: [9, 8], b: [null, null] },
+      randomPeakToMean: { a: [2, 2], b: [2, 2] },
+    });
+    expect(evennessNotices(scorecard)).toMatchObject([{ kind: 'chance-is-high', severity: 'detail' }]);
   });
 });

@@ -22,20 +22,20 @@ export interface Failure {
 }
 
 /** All failures of a comparison, with the missed objectives last. */
-export function listFailures(card: Scorecard): Failure[] {
+export function listFailures(scorecard: Scorecard): Failure[] {
   const ofKind = (kind: Failure['kind'], sentences: readonly string[]) =>
     sentences.map((sentence) => ({ kind, sentence }));
-  const broken = card.broken.map(
+  const broken = scorecard.broken.map(
     ({ variant, seed, failure }) =>
       `${formatName(variant)} failed on seed ${seed} and is left out: ${shorten(failure, 400)}`,
   );
   return [
     ...ofKind('broken', broken),
-    ...ofKind('unmet', card.expectations.unmet.map(describeUnmetExpectation)),
-    ...ofKind('metastable', describeMetastable(card, false)),
-    ...listViolations(card, 'correctness'),
-    ...listViolations(card, 'liveness'),
-    ...ofKind('missed', describeMissedObjectives(card)),
+    ...ofKind('unmet', scorecard.expectations.unmet.map(describeUnmetExpectation)),
+    ...ofKind('metastable', describeMetastable(scorecard, false)),
+    ...listViolations(scorecard, 'correctness'),
+    ...listViolations(scorecard, 'liveness'),
+    ...ofKind('missed', describeMissedObjectives(scorecard)),
   ];
 }
 
@@ -54,8 +54,8 @@ export function describeMetastable({ states, rows }: Scorecard, asExpected: bool
   });
 }
 
-function listViolations(card: Scorecard, kind: 'correctness' | 'liveness'): Failure[] {
-  const violated = card.checks.filter((check) => check.kind === kind && check.violatedSeeds.length > 0);
+function listViolations(scorecard: Scorecard, kind: 'correctness' | 'liveness'): Failure[] {
+  const violated = scorecard.checks.filter((check) => check.kind === kind && check.violatedSeeds.length > 0);
   return [...groupBy(violated, ({ id }) => id)].map(([id, under]) => {
     const detail = under.find((check) => check.detail !== '')?.detail;
     const where = under.map((check) => `${formatName(check.variant)} on ${formatSeeds(check.violatedSeeds)}`);
@@ -64,10 +64,10 @@ function listViolations(card: Scorecard, kind: 'correctness' | 'liveness'): Fail
   });
 }
 
-function describeMissedObjectives(card: Scorecard): string[] {
-  const missed = card.slos.filter((slo) => slo.failedSeeds.length > 0);
+function describeMissedObjectives(scorecard: Scorecard): string[] {
+  const missed = scorecard.slos.filter((slo) => slo.failedSeeds.length > 0);
   return [...new Set(missed.map(sloKey))].flatMap((key) => {
-    const same = card.slos.filter((slo) => sloKey(slo) === key);
+    const same = scorecard.slos.filter((slo) => sloKey(slo) === key);
     const [first] = same;
     if (first === undefined) return [];
     const by = same

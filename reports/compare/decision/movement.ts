@@ -20,8 +20,8 @@ const MAX_IMBALANCE_RATIO = 2;
  * The variants that move far more than a rival and than the minimum, even allowing for the factor by which they are
  * more even, and for what the rival left undone. The row of bytes moved shows that by itself.
  */
-export function wastefulMoves(row: ScorecardRow, card: Scorecard) {
-  const found = measureMovement(card);
+export function wastefulMoves(row: ScorecardRow, scorecard: Scorecard) {
+  const found = measureMovement(scorecard);
   if (found === undefined || row === found.moved) return [];
   const { imbalance, moved, overLeast, finishers } = found;
   const imbalanceOf = meansIn(imbalance);
@@ -31,30 +31,30 @@ export function wastefulMoves(row: ScorecardRow, card: Scorecard) {
     return gain < MAX_IMBALANCE_RATIO && overLeast(variant) > MIN_LARGE_RATIO * gain * needed;
   };
   const frugal = finishers.filter((variant) => !finishers.some((rival) => isWasteful(variant, rival)));
-  return card.variants.flatMap((variant) => {
+  return scorecard.variants.flatMap((variant) => {
     const rival = frugal.find((other) => isWasteful(variant, other));
     if (rival === undefined) return [];
     return { variant, figure: moved.figure, rival, isClear: beatsSignificantly(moved, rival, variant) };
   });
 }
 
-export function isClearlyWasteful(variant: string, row: ScorecardRow, card: Scorecard): boolean {
-  return wastefulMoves(row, card).some((loss) => loss.variant === variant && loss.isClear);
+export function isClearlyWasteful(variant: string, row: ScorecardRow, scorecard: Scorecard): boolean {
+  return wastefulMoves(row, scorecard).some((loss) => loss.variant === variant && loss.isClear);
 }
 
 /** The variants that moved too little for the job, beside a rival that did it. They can win only by being more even. */
-export function unfinishedJobs(row: ScorecardRow, card: Scorecard): string[] {
-  const found = measureMovement(card);
+export function unfinishedJobs(row: ScorecardRow, scorecard: Scorecard): string[] {
+  const found = measureMovement(scorecard);
   if (found === undefined || row === found.imbalance || found.finishers.length === 0) return [];
-  return card.fitness.contenders.filter((variant) => found.overLeast(variant) < MIN_DONE_SHARE);
+  return scorecard.fitness.contenders.filter((variant) => found.overLeast(variant) < MIN_DONE_SHARE);
 }
 
-function measureMovement(card: Scorecard) {
-  const { asked, isAskedInWriting, contenders } = card.fitness;
+function measureMovement(scorecard: Scorecard) {
+  const { asked, isAskedInWriting, contenders } = scorecard.fitness;
   if (isAskedInWriting || !asked.includes('bytesMoved')) return undefined;
-  const imbalance = rowOf(card, 'ownedPeakToMean');
-  const moved = rowOf(card, 'bytesMoved');
-  const shares = rowOf(card, 'bytesMovedOverLeast');
+  const imbalance = rowOf(scorecard, 'ownedPeakToMean');
+  const moved = rowOf(scorecard, 'bytesMoved');
+  const shares = rowOf(scorecard, 'bytesMovedOverLeast');
   if (imbalance === undefined || moved === undefined || shares === undefined) return undefined;
   const overLeast = meansIn(shares);
   const finishers = rankVariants(imbalance, contenders).filter(

@@ -6,8 +6,8 @@ import type { Scorecard } from '../statistics/scorecard.ts';
 import { evennessNotices } from './random-imbalance.ts';
 
 /** Notices that limit what a comparison's figures mean, whichever variant wins. */
-export function comparisonNotices(card: Scorecard): Notice[] {
-  return [...unfinishedMoveNotices(card), ...evennessNotices(card), ...earlyStopNotices(card)];
+export function comparisonNotices(scorecard: Scorecard): Notice[] {
+  return [...unfinishedMoveNotices(scorecard), ...evennessNotices(scorecard), ...earlyStopNotices(scorecard)];
 }
 
 export function expectedViolationNotices({ expectations }: Scorecard): Notice[] {

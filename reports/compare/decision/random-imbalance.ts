@@ -9,8 +9,8 @@ export function hasUnequalObjective({ wholeRunEvenness, slos }: Scorecard): bool
 }
 
 /** Notices about how the evenness of requests was measured, and how much of the imbalance is random. */
-export function evennessNotices(card: Scorecard): Notice[] {
-  return [...wholeRunNotices(card), ...randomImbalanceNotices(card)];
+export function evennessNotices(scorecard: Scorecard): Notice[] {
+  return [...wholeRunNotices(scorecard), ...randomImbalanceNotices(scorecard)];
 }
 
 /** A peak to mean that a reader would take for a hot node. */
@@ -31,34 +31,41 @@ function randomImbalances({ rows }: Scorecard) {
     .sort((a, b) => a.level - b.level);
 }
 
-function randomImbalanceNotices(card: Scorecard): Notice[] {
-  const levels = randomImbalances(card);
+function randomImbalanceNotices(scorecard: Scorecard): Notice[] {
+  const levels = randomImbalances(scorecard);
   const low = levels[0];
   const high = levels.at(-1);
-  const isShown = card.rows.some(({ figure, headline }) => figure === 'peakToMean' && headline !== null);
+  const isShown = scorecard.rows.some(({ figure, headline }) => figure === 'peakToMean' && headline !== null);
   if (!isShown || low === undefined || high === undefined) return [];
   if (high.level > MAX_RANDOM_IMBALANCE_RATIO * low.level) return [notice('chance-favours', 'decisive', { low, high })];
   if (high.level < HIGH_IMBALANCE) return [];
-  const variant = card.wholeRunEvenness.isLeftOut ? high.variant : null;
+  const variant = scorecard.wholeRunEvenness.isLeftOut ? high.variant : null;
   // Randomness cannot explain a measured imbalance that is far above the random level.
-  const mayExplain = card.variants.some(
-    (name) => (meanOfFigure(card, 'peakToMean', name) ?? Infinity) < HIGH_IMBALANCE * high.level,
+  const mayExplain = scorecard.variants.some(
+    (name) => (meanOfFigure(scorecard, 'peakToMean', name) ?? Infinity) < HIGH_IMBALANCE * high.level,
   );
   return [notice('chance-is-high', mayExplain ? 'decisive' : 'detail', { level: high.level, variant })];
 }
 
 /** The winner, if any, that may look more even than the loser only because it has more requests per node. */
-export function findWinnerFavouredByChance(figure: string, best: readonly string[], loser: string, card: Scorecard) {
-  const levels = definitionOf(figure).isWindowed ? randomImbalances(card) : [];
+export function findWinnerFavouredByChance(
+  figure: string,
+  best: readonly string[],
+  loser: string,
+  scorecard: Scorecard,
+) {
+  const levels = definitionOf(figure).isWindowed ? randomImbalances(scorecard) : [];
   const ours = levels.find(({ variant }) => best.includes(variant));
   const theirs = levels.find(({ variant }) => variant === loser);
   return ours && theirs && theirs.level > MAX_RANDOM_IMBALANCE_RATIO * ours.level ? { ours, theirs } : undefined;
 }
 
-function wholeRunNotices(card: Scorecard): Notice[] {
-  const { variants, isLeftOut } = card.wholeRunEvenness;
+function wholeRunNotices(scorecard: Scorecard): Notice[] {
+  const { variants, isLeftOut } = scorecard.wholeRunEvenness;
   if (isLeftOut)
-    return [notice('evenness-not-compared', 'decisive', { variants, hasObjective: hasUnequalObjective(card) })];
-  const isHeadline = card.rows.some(({ figure, headline }) => headline !== null && definitionOf(figure).isWindowed);
+    return [notice('evenness-not-compared', 'decisive', { variants, hasObjective: hasUnequalObjective(scorecard) })];
+  const isHeadline = scorecard.rows.some(
+    ({ figure, headline }) => headline !== null && definitionOf(figure).isWindowed,
+  );
   return isHeadline && variants.length > 0 ? [notice('evenness-over-whole-run', 'detail', {})] : [];
 }

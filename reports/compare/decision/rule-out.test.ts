@@ -40,9 +40,9 @@ describe('an objective that only calm time meets', () => {
 
   it('wins no question, is still met, and has both latencies in the result', () => {
     for (const third of [{}, { slow: draining(900) }]) {
-      const { decision, card, result } = answered({ hasty, fair: draining(300), ...third }, options);
+      const { decision, scorecard, result } = answered({ hasty, fair: draining(300), ...third }, options);
       expect(decision.best).toEqual(['fair']);
-      expect(card.slos.flatMap(({ failedSeeds }) => failedSeeds)).toEqual([]);
+      expect(scorecard.slos.flatMap(({ failedSeeds }) => failedSeeds)).toEqual([]);
       expect(result).toContain('200 ms');
       expect(result).toContain('with hasty, get p99 is 10 ms over the whole run');
     }
@@ -60,8 +60,8 @@ describe('an objective that only calm time meets', () => {
 
   it('gets more seeds while it may be chance', () => {
     const sometimes = (seed: number) => (seed <= 2 ? hasty : draining(100))(seed);
-    const { card } = answered({ sometimes, fair: draining(300), slow: draining(900) }, { ...options, seeds: 4 });
-    expect(nextRound(card)).toMatchObject({ seeds: 6, variants: expect.arrayContaining(['sometimes', 'fair']) });
+    const { scorecard } = answered({ sometimes, fair: draining(300), slow: draining(900) }, { ...options, seeds: 4 });
+    expect(nextRound(scorecard)).toMatchObject({ seeds: 6, variants: expect.arrayContaining(['sometimes', 'fair']) });
   });
 });
 

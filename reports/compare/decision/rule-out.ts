@@ -3,7 +3,7 @@ import { beatsSignificantly, rankVariants, type Scorecard, type ScorecardRow } f
 import { behindInHarm, behindInLaterFigures, comesBeforeHarm, isStepOfHarm, moreHarmful } from './by-harm.ts';
 import { gapsUnderStress, variantsFastByFailing, variantsSentMore } from './flattered.ts';
 import { unfinishedJobs, wastefulMoves } from './movement.ts';
-import { asksForBaselineRank } from './standings.ts';
+import { asksForBaselineRank } from './ranking.ts';
 import { leadersInFigure } from './ties.ts';
 
 /** The steps of `sim/docs/reference/statistics.md`, in order. */
@@ -41,21 +41,21 @@ export interface Ruling {
 }
 
 /** Rules variants out, step by step. Winner, ranking and sweep all take their leaders from here. */
-export function ruleOut(row: ScorecardRow, card: Scorecard): Ruling {
-  const barred = [...failingRequirements(card), ...findBars(row, card), ...lackingSamples(row, card)];
-  const candidates = without(barred, rankVariants(row, card.variants));
+export function ruleOut(row: ScorecardRow, scorecard: Scorecard): Ruling {
+  const barred = [...failingRequirements(scorecard), ...findBars(row, scorecard), ...lackingSamples(row, scorecard)];
+  const candidates = without(barred, rankVariants(row, scorecard.variants));
   const outdone =
-    isStepOfHarm(row, card) && !isRanking(card)
-      ? behindInLaterFigures(candidates, card).map(
+    isStepOfHarm(row, scorecard) && !isRanking(scorecard)
+      ? behindInLaterFigures(candidates, scorecard).map(
           (loss): Exclusion => ({ ...loss, step: 'other-figures', reason: 'behind', isClear: true }),
         )
-      : behindInFigure(candidates, barred, row, card);
+      : behindInFigure(candidates, barred, row, scorecard);
   return { candidates, leaders: without(outdone, candidates), barred, outdone };
 }
 
 /** The variants that could not lead in a figure, even if they were fit and had its best value. */
-export function barredVariants(row: ScorecardRow, card: Scorecard): readonly string[] {
-  return findBars(row, card).map(({ variant }) => variant);
+export function barredVariants(row: ScorecardRow, scorecard: Scorecard): readonly string[] {
+  return findBars(row, scorecard).map(({ variant }) => variant);
 }
 
 export function barredFor(reason: Exclusion['reason'], { barred }: Pick<Ruling, 'barred'>): string[] {
@@ -70,10 +70,10 @@ export function winsByMovingLess({ barred, leaders }: Ruling) {
 }
 
 /** If no variant is fit, a plain comparison still says which came nearest. */
-function failingRequirements(card: Scorecard): Exclusion[] {
-  const { fit, contenders, yardsticks } = card.fitness;
-  const admitted = card.isSweep || isRanking(card) ? fit : contenders;
-  return card.variants
+function failingRequirements(scorecard: Scorecard): Exclusion[] {
+  const { fit, contenders, yardsticks } = scorecard.fitness;
+  const admitted = scorecard.isSweep || isRanking(scorecard) ? fit : contenders;
+  return scorecard.variants
     .filter((variant) => !admitted.includes(variant))
     .map((variant) => ({
       variant,
@@ -82,12 +82,12 @@ function failingRequirements(card: Scorecard): Exclusion[] {
     }));
 }
 
-function findBars(row: ScorecardRow, card: Scorecard): Exclusion[] {
-  const inRow = { step: stepOf(row, card), figure: row.figure };
+function findBars(row: ScorecardRow, scorecard: Scorecard): Exclusion[] {
+  const inRow = { step: stepOf(row, scorecard), figure: row.figure };
   return [
-    ...gapsUnderStress(card).map((gap): Exclusion => ({ ...ofHarm(gap), step: 'stress', reason: 'calm-time' })),
-    ...wastefulMoves(row, card).map((loss): Exclusion => ({ ...loss, step: 'question', reason: 'behind' })),
-    ...unfinishedJobs(row, card).map(
+    ...gapsUnderStress(scorecard).map((gap): Exclusion => ({ ...ofHarm(gap), step: 'stress', reason: 'calm-time' })),
+    ...wastefulMoves(row, scorecard).map((loss): Exclusion => ({ ...loss, step: 'question', reason: 'behind' })),
+    ...unfinishedJobs(row, scorecard).map(
       (variant): Exclusion => ({
         variant,
         step: 'question',
@@ -95,16 +95,18 @@ function findBars(row: ScorecardRow, card: Scorecard): Exclusion[] {
         figure: 'bytesMovedOverLeast',
       }),
     ),
-    ...variantsFastByFailing(row, card).map((variant): Exclusion => ({ variant, ...inRow, reason: 'fast-by-failing' })),
-    ...variantsSentMore(row, card).map((variant): Exclusion => ({ variant, ...inRow, reason: 'sent-more' })),
-    ...behindInHarm(row, card).map(ofHarm),
+    ...variantsFastByFailing(row, scorecard).map(
+      (variant): Exclusion => ({ variant, ...inRow, reason: 'fast-by-failing' }),
+    ),
+    ...variantsSentMore(row, scorecard).map((variant): Exclusion => ({ variant, ...inRow, reason: 'sent-more' })),
+    ...behindInHarm(row, scorecard).map(ofHarm),
   ];
 }
 
-function lackingSamples(row: ScorecardRow, card: Scorecard): Exclusion[] {
+function lackingSamples(row: ScorecardRow, scorecard: Scorecard): Exclusion[] {
   return row.cells
     .filter(({ rankedBy }) => rankedBy === null)
-    .map(({ variant }) => ({ variant, step: stepOf(row, card), reason: 'no-sample', figure: row.figure }));
+    .map(({ variant }) => ({ variant, step: stepOf(row, scorecard), reason: 'no-sample', figure: row.figure }));
 }
 
 /** The deciding figure rules out those that are behind in it, and harm breaks its tie. */
@@ -112,30 +114,30 @@ function behindInFigure(
   candidates: readonly string[],
   barred: Ruling['barred'],
   row: ScorecardRow,
-  card: Scorecard,
+  scorecard: Scorecard,
 ): Exclusion[] {
-  const { tied, mayBreakTie } = leadersInFigure(candidates, barredFor('fast-by-failing', { barred }), row, card);
+  const { tied, mayBreakTie } = leadersInFigure(candidates, barredFor('fast-by-failing', { barred }), row, scorecard);
   const [rival] = tied;
   const behind = candidates
     .filter((variant) => !tied.includes(variant))
     .map((variant): Exclusion => {
       const isClear = beatsSignificantly(row, rival ?? '', variant);
-      return { variant, step: stepOf(row, card), reason: 'behind', figure: row.figure, rival, isClear };
+      return { variant, step: stepOf(row, scorecard), reason: 'behind', figure: row.figure, rival, isClear };
     });
-  return [...behind, ...(mayBreakTie ? moreHarmful(tied, card).map(ofHarm) : [])];
+  return [...behind, ...(mayBreakTie ? moreHarmful(tied, scorecard).map(ofHarm) : [])];
 }
 
-function stepOf(row: ScorecardRow, card: Scorecard): Exclusion['step'] {
-  if (comesBeforeHarm(row, card)) return 'question';
-  return isStepOfHarm(row, card) ? 'harm' : 'other-figures';
+function stepOf(row: ScorecardRow, scorecard: Scorecard): Exclusion['step'] {
+  if (comesBeforeHarm(row, scorecard)) return 'question';
+  return isStepOfHarm(row, scorecard) ? 'harm' : 'other-figures';
 }
 
 function ofHarm({ worse, figure, better, isClear }: Gap): Exclusion {
   return { variant: worse, step: 'harm', reason: 'harm', figure, rival: better, isClear };
 }
 
-function isRanking(card: Scorecard): boolean {
-  return !card.isSweep && asksForBaselineRank(card);
+function isRanking(scorecard: Scorecard): boolean {
+  return !scorecard.isSweep && asksForBaselineRank(scorecard);
 }
 
 function without(exclusions: readonly Exclusion[], variants: readonly string[]): string[] {

@@ -15,24 +15,24 @@ interface SweepDecision {
 }
 
 /** The figure that decides a sweep: the first goal figure that varies. Objectives only rule values out. */
-export function decidingRowOfSweep(card: Scorecard): ScorecardRow | undefined {
-  const rows = rankableHeadlineRows(card);
-  const asked = card.fitness.asked.flatMap((name) => rows.filter(({ figure }) => figure === name));
-  const isTie = card.harm.deciding !== null && !asked.some((row) => separatesVariants(row, card));
-  return (isTie ? undefined : asked.find(variesByVariant)) ?? findDecidingRow(card);
+export function decidingRowOfSweep(scorecard: Scorecard): ScorecardRow | undefined {
+  const rows = rankableHeadlineRows(scorecard);
+  const asked = scorecard.fitness.asked.flatMap((name) => rows.filter(({ figure }) => figure === name));
+  const isTie = scorecard.harm.deciding !== null && !asked.some((row) => separatesVariants(row, scorecard));
+  return (isTie ? undefined : asked.find(variesByVariant)) ?? findDecidingRow(scorecard);
 }
 
-export function decideSweep(ruling: Ruling, row: ScorecardRow, card: Scorecard): SweepDecision {
+export function decideSweep(ruling: Ruling, row: ScorecardRow, scorecard: Scorecard): SweepDecision {
   const { candidates, leaders } = ruling;
-  const { fit, unfit, isBeyondChance } = card.fitness;
+  const { fit, unfit, isBeyondChance } = scorecard.fitness;
   const order = rankVariants(row, fit);
   const [first] = leaders;
   if (first === undefined) return { kind: order.length === 0 ? 'none-fits' : 'unsure', figure: row.figure, leaders };
   const beatsFit = order.some((variant) => !leaders.includes(variant) && beatsSignificantly(row, first, variant));
   const surelyMisses = unfit.some(({ variant, missed }) =>
-    card.rows.some((each) => missed.includes(each.figure) && beatsSignificantly(each, first, variant)),
+    scorecard.rows.some((each) => missed.includes(each.figure) && beatsSignificantly(each, first, variant)),
   );
-  const harmsLess = clearLeads(leaders, card).length > 0;
+  const harmsLess = clearLeads(leaders, scorecard).length > 0;
   const movesLess = winsByMovingLess(ruling).length > 0;
   const isSure = beatsFit || movesLess || harmsLess || order.length < fit.length || isBeyondChance || surelyMisses;
   return {

@@ -5,7 +5,7 @@ import type { Waiting } from '../statistics/harm/time-lost.ts';
 import { tieMargin } from '../statistics/margins.ts';
 import type { Scorecard, ScorecardRow } from '../statistics/scorecard.ts';
 import type { Decision } from './decide.ts';
-import type { Standings } from './standings.ts';
+import type { Ranking } from './ranking.ts';
 
 /** The headline figures: those that get a column, and those in which the variants do not differ. */
 export interface TableFigures {
@@ -19,22 +19,22 @@ export interface TableFigures {
  * The deciding figure and a missed objective always get a column. Time lost gets one only where it counts, and then has
  * a latency beside it.
  */
-export function chooseTableFigures(card: Scorecard, decision: Decision, standings: Standings | null): TableFigures {
-  const { names, waiting } = card.harm;
+export function chooseTableFigures(scorecard: Scorecard, decision: Decision, ranking: Ranking | null): TableFigures {
+  const { names, waiting } = scorecard.harm;
   const prices = decision.caveats.flatMap((each) => (each.kind === 'price' ? each.costs : []));
   const hasTimeLost =
     waiting !== null && [decision, ...prices, ...(decision.ruledOut ?? [])].some(({ figure }) => figure === names.time);
-  const rows = (standings?.figures ?? card.rows).filter(
+  const rows = (ranking?.figures ?? scorecard.rows).filter(
     ({ figure, headline }) =>
-      headline !== null && (hasTimeLost || figure !== names.time || figure === standings?.figures[0]?.figure),
+      headline !== null && (hasTimeLost || figure !== names.time || figure === ranking?.figures[0]?.figure),
   );
   const familiar = hasTimeLost ? rows.find(({ figure }) => isLatency(figure))?.figure : undefined;
   const needed = [
     decision.figure,
     familiar,
-    ...card.slos.flatMap((slo) => (slo.failedSeeds.length > 0 ? slo.figure : [])),
+    ...scorecard.slos.flatMap((slo) => (slo.failedSeeds.length > 0 ? slo.figure : [])),
   ];
-  const alike = rows.filter((row) => card.variants.length > 1 && !needed.includes(row.figure) && isAlike(row));
+  const alike = rows.filter((row) => scorecard.variants.length > 1 && !needed.includes(row.figure) && isAlike(row));
   return {
     shown: rows.filter((row) => !alike.includes(row)),
     alike,

@@ -1,7 +1,7 @@
 import { tieMargin } from '../statistics/margins.ts';
 import { beatsSignificantly, cellOf, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
 import { isClearlyWasteful, wastefulMoves } from './movement.ts';
-import { asksForBaselineRank } from './standings.ts';
+import { asksForBaselineRank } from './ranking.ts';
 
 type Variants = readonly string[];
 
@@ -15,20 +15,20 @@ export const MAX_NAMED_VARIANTS = 3;
  * @param candidates - The best first.
  * @param failing - The variants that are fast by failing requests.
  */
-export function leadersInFigure(candidates: Variants, failing: Variants, row: ScorecardRow, card: Scorecard) {
+export function leadersInFigure(candidates: Variants, failing: Variants, row: ScorecardRow, scorecard: Scorecard) {
   const isBeaten = (variant: string) => beatsSignificantly(row, candidates[0] ?? '', variant);
-  if (card.isSweep) return { tied: candidates.filter((variant) => !isBeaten(variant)), mayBreakTie: true };
-  if (!asksForBaselineRank(card)) {
+  if (scorecard.isSweep) return { tied: candidates.filter((variant) => !isBeaten(variant)), mayBreakTie: true };
+  if (!asksForBaselineRank(scorecard)) {
     const beaten = candidates.find(isBeaten);
     // A win over a wasteful variant says nothing about this figure, so it is shared only within a tie.
-    const winsByCost = beaten === undefined && wastefulMoves(row, card).some(({ isClear }) => isClear);
+    const winsByCost = beaten === undefined && wastefulMoves(row, scorecard).some(({ isClear }) => isClear);
     return { tied: winsByCost ? withinTie(row, candidates) : nearLeader(row, candidates, beaten), mayBreakTie: true };
   }
-  const better = candidates.filter((variant) => beatsSignificantly(row, variant, card.baseline));
+  const better = candidates.filter((variant) => beatsSignificantly(row, variant, scorecard.baseline));
   if (better.length > 0) return { tied: better, mayBreakTie: true };
-  if (candidates.includes(card.baseline))
-    return { tied: baselineWithCloseRivals(candidates, row, card), mayBreakTie: false };
-  return { tied: isBaselineClearlyOut(failing, row, card) ? candidates.slice(0, 1) : [], mayBreakTie: false };
+  if (candidates.includes(scorecard.baseline))
+    return { tied: baselineWithCloseRivals(candidates, row, scorecard), mayBreakTie: false };
+  return { tied: isBaselineClearlyOut(failing, row, scorecard) ? candidates.slice(0, 1) : [], mayBreakTie: false };
 }
 
 /**
@@ -60,12 +60,12 @@ function baselineWithCloseRivals(candidates: Variants, row: ScorecardRow, { base
 }
 
 /** A large difference bars the baseline even if it may be chance, but only a clear one speaks for a rival. */
-function isBaselineClearlyOut(failing: Variants, row: ScorecardRow, card: Scorecard): boolean {
-  const { baseline, harm, fitness } = card;
+function isBaselineClearlyOut(failing: Variants, row: ScorecardRow, scorecard: Scorecard): boolean {
+  const { baseline, harm, fitness } = scorecard;
   const gaps = harm.gaps.filter(({ worse }) => worse === baseline);
   const failsMore = failing.includes(baseline) && !gaps.some(({ step, isClear }) => step === 'lost' && !isClear);
   const isBeaten = fitness.fit.some(
     (variant) => !failing.includes(variant) && beatsSignificantly(row, variant, baseline),
   );
-  return failsMore || isBeaten || isClearlyWasteful(baseline, row, card) || gaps.some(({ isClear }) => isClear);
+  return failsMore || isBeaten || isClearlyWasteful(baseline, row, scorecard) || gaps.some(({ isClear }) => isClear);
 }

@@ -16,38 +16,44 @@ import { MAX_NAMED_VARIANTS } from './ties.ts';
 import { type Choice, hasSignificantFitnessSplit } from './winners.ts';
 
 /** Gathers what a reader must know about a choice. Nothing here changes who wins. */
-export function caveatsOfChoice(choice: Choice, ruling: Ruling, row: ScorecardRow, card: Scorecard): Caveat[] {
-  if (choice.kind === 'undecided') return card.fitness.fit.length === 0 ? [] : caveatNaming('unfit', unfitOf(card));
-  return [...caveatsOnLeaders(choice, ruling, row, card), ...caveatsOnRivals(choice, ruling, row, card)];
+export function caveatsOfChoice(choice: Choice, ruling: Ruling, row: ScorecardRow, scorecard: Scorecard): Caveat[] {
+  if (choice.kind === 'undecided')
+    return scorecard.fitness.fit.length === 0 ? [] : caveatNaming('unfit', unfitOf(scorecard));
+  return [...caveatsOnLeaders(choice, ruling, row, scorecard), ...caveatsOnRivals(choice, ruling, row, scorecard)];
 }
 
-function caveatsOnLeaders({ leaders, against }: Choice, ruling: Ruling, row: ScorecardRow, card: Scorecard): Caveat[] {
+function caveatsOnLeaders(
+  { leaders, against }: Choice,
+  ruling: Ruling,
+  row: ScorecardRow,
+  scorecard: Scorecard,
+): Caveat[] {
   const [first = ''] = leaders;
   const runnerUp = ruling.candidates.find((variant) => !leaders.includes(variant));
   return [
     ...(against === null ? [] : worstSeedCaveats(row, first, against)),
-    ...(against === null ? [] : randomImbalanceCaveats(row, leaders, against, card)),
-    ...harmCaveats(row, leaders, card),
-    ...availabilityCaveats(row, leaders, card),
-    ...unfinishedMoveCaveats(leaders, card),
-    ...(against === null ? [] : priceCaveats(row, leaders, against, card)),
-    ...runnerUpCaveats(row, leaders, against, runnerUp, card),
+    ...(against === null ? [] : randomImbalanceCaveats(row, leaders, against, scorecard)),
+    ...harmCaveats(row, leaders, scorecard),
+    ...availabilityCaveats(row, leaders, scorecard),
+    ...unfinishedMoveCaveats(leaders, scorecard),
+    ...(against === null ? [] : priceCaveats(row, leaders, against, scorecard)),
+    ...runnerUpCaveats(row, leaders, against, runnerUp, scorecard),
   ];
 }
 
-function caveatsOnRivals(choice: Choice, ruling: Ruling, row: ScorecardRow, card: Scorecard): Caveat[] {
+function caveatsOnRivals(choice: Choice, ruling: Ruling, row: ScorecardRow, scorecard: Scorecard): Caveat[] {
   const { leaders, wins, losers } = choice;
-  const { fit, contenders } = card.fitness;
-  const isSplit = hasSignificantFitnessSplit(card);
+  const { fit, contenders } = scorecard.fitness;
+  const isSplit = hasSignificantFitnessSplit(scorecard);
   const isBeaten = (variant: string) => wins.some(({ worse }) => worse === variant);
-  const order = rankVariants(row, card.variants);
+  const order = rankVariants(row, scorecard.variants);
   const trailsBeaten = (variant: string) =>
     wins.some(({ figure, worse }) => figure === row.figure && order.indexOf(worse) < order.indexOf(variant));
   const failing = barredFor('fast-by-failing', ruling);
   const harmful = [...barredFor('harm', ruling), ...barredFor('calm-time', ruling)].filter(
     (each) => !failing.includes(each),
   );
-  const rivals = [...(isStepOfHarm(row, card) ? [] : ruling.candidates), ...new Set(harmful)];
+  const rivals = [...(isStepOfHarm(row, scorecard) ? [] : ruling.candidates), ...new Set(harmful)];
   const alsoFit = isSplit && fit.length <= MAX_NAMED_VARIANTS ? rankVariants(row, fit).filter(isBeaten) : [];
   const passedOver = contenders.filter((variant) => failing.includes(variant) && !isBeaten(variant));
   const unbeaten = rivals.filter((each) => !leaders.includes(each) && !isBeaten(each) && !trailsBeaten(each));
@@ -55,7 +61,7 @@ function caveatsOnRivals(choice: Choice, ruling: Ruling, row: ScorecardRow, card
     ...caveatNaming('also-fit', alsoFit),
     ...caveatNaming('fast-by-failing', passedOver),
     ...caveatNaming('not-significant', unbeaten),
-    ...caveatNaming('unfit', isSplit ? unfitOf(card).filter((variant) => !losers.includes(variant)) : []),
+    ...caveatNaming('unfit', isSplit ? unfitOf(scorecard).filter((variant) => !losers.includes(variant)) : []),
   ];
 }
 

@@ -25,18 +25,18 @@ export interface Choice {
 }
 
 /** The variants that no step has ruled out win if they beat another variant significantly. */
-export function chooseWinners(ruling: Ruling, row: ScorecardRow, card: Scorecard): Choice {
-  const { fit, yardsticks } = card.fitness;
+export function chooseWinners(ruling: Ruling, row: ScorecardRow, scorecard: Scorecard): Choice {
+  const { fit, yardsticks } = scorecard.fitness;
   const { leaders } = ruling;
-  const wins = winsOfLeaders(ruling, row, card);
-  const bySplit = hasSignificantFitnessSplit(card) ? claimsAgainstUnfit(row, leaders, card) : [];
-  const losers = card.variants.filter((variant) => [...wins, ...bySplit].some(({ worse }) => worse === variant));
+  const wins = winsOfLeaders(ruling, row, scorecard);
+  const bySplit = hasSignificantFitnessSplit(scorecard) ? claimsAgainstUnfit(row, leaders, scorecard) : [];
+  const losers = scorecard.variants.filter((variant) => [...wins, ...bySplit].some(({ worse }) => worse === variant));
   const outdone = losers.filter((variant) => ![...leaders, ...yardsticks].includes(variant));
-  const against = chooseLoser(row, outdone, [...wins, ...bySplit], card);
-  const direct = wins.filter(({ figure, worse }) => worse === against || card.harm.figures.includes(figure));
-  const evidence = { claims: distinctClaims([...claimsOfFigures(card), ...direct, ...bySplit]), wins, losers };
-  if (leaders.length === 0 || (!hasSignificantFitnessSplit(card) && outdone.length === 0)) {
-    const leadsInHarm = barredFor('harm', ruling).length > 0 && findObjectiveSplit(card) === null;
+  const against = chooseLoser(row, outdone, [...wins, ...bySplit], scorecard);
+  const direct = wins.filter(({ figure, worse }) => worse === against || scorecard.harm.figures.includes(figure));
+  const evidence = { claims: distinctClaims([...claimsOfFigures(scorecard), ...direct, ...bySplit]), wins, losers };
+  if (leaders.length === 0 || (!hasSignificantFitnessSplit(scorecard) && outdone.length === 0)) {
+    const leadsInHarm = barredFor('harm', ruling).length > 0 && findObjectiveSplit(scorecard) === null;
     return { ...evidence, kind: 'undecided', best: [], leaders: leadsInHarm ? leaders : [], against: null };
   }
   const found = { ...evidence, leaders, against };
@@ -48,27 +48,27 @@ export function hasSignificantFitnessSplit({ fitness: { isBeyondChance, fit, unf
   return isBeyondChance && fit.length > 0 && unfit.length > 0;
 }
 
-function winsOfLeaders(ruling: Ruling, row: ScorecardRow, card: Scorecard): Claim[] {
+function winsOfLeaders(ruling: Ruling, row: ScorecardRow, scorecard: Scorecard): Claim[] {
   const { candidates, leaders } = ruling;
   const winsInHarm = (ahead: readonly string[]): Claim[] =>
-    clearLeads(ahead, card).map(({ figure, better, worse }) => ({ figure, better, worse }));
+    clearLeads(ahead, scorecard).map(({ figure, better, worse }) => ({ figure, better, worse }));
   const winsInCost = winsByMovingLess(ruling);
-  if (isStepOfHarm(row, card)) return [...winsInCost, ...winsInHarm(candidates)];
+  if (isStepOfHarm(row, scorecard)) return [...winsInCost, ...winsInHarm(candidates)];
   const wins = row.apart
     .filter(({ better }) => better === candidates[0])
     .map((pair) => ({ figure: row.figure, ...pair }));
   // While a goal is unsettled, less harm may come from doing less of it.
-  const isSettled = wins.length + winsInCost.length > 0 || hasSignificantFitnessSplit(card);
+  const isSettled = wins.length + winsInCost.length > 0 || hasSignificantFitnessSplit(scorecard);
   return isSettled ? [...wins, ...winsInCost, ...winsInHarm(leaders)] : [];
 }
 
 /** The baseline, or else the best of the beaten variants. One that lost in the deciding figure itself comes first. */
-function chooseLoser(row: ScorecardRow, beaten: readonly string[], wins: readonly Claim[], card: Scorecard) {
+function chooseLoser(row: ScorecardRow, beaten: readonly string[], wins: readonly Claim[], scorecard: Scorecard) {
   const inRow = beaten.filter((variant) =>
     wins.some(({ figure, worse }) => figure === row.figure && worse === variant),
   );
   const losers = inRow.length > 0 ? inRow : beaten;
-  return rankVariants(row, losers.includes(card.baseline) ? [card.baseline] : losers)[0] ?? null;
+  return rankVariants(row, losers.includes(scorecard.baseline) ? [scorecard.baseline] : losers)[0] ?? null;
 }
 
 function distinctClaims(claims: readonly Claim[]): readonly Claim[] {
@@ -90,10 +90,10 @@ function claimsAgainstUnfit(row: ScorecardRow, best: readonly string[], { fitnes
 }
 
 /** The claims about the headline figures: a variant beats all others, or at least the baseline. */
-function claimsOfFigures(card: Scorecard): Claim[] {
-  return rankableHeadlineRows(card).flatMap(({ figure, apart, best, leaders }) =>
+function claimsOfFigures(scorecard: Scorecard): Claim[] {
+  return rankableHeadlineRows(scorecard).flatMap(({ figure, apart, best, leaders }) =>
     apart
-      .filter(({ better, worse }) => better === best || (better === leaders[0] && worse === card.baseline))
+      .filter(({ better, worse }) => better === best || (better === leaders[0] && worse === scorecard.baseline))
       .map((pair) => ({ figure, ...pair })),
   );
 }

@@ -5,7 +5,7 @@ import { evennessNotices } from '../decision/random-imbalance.ts';
 import { figureLabel } from './evenness.ts';
 import { judgePredictions } from './expectations.ts';
 import { headlineFigures } from './main-figures.ts';
-import { scorecard } from './scorecard.ts';
+import { buildScorecard } from './scorecard.ts';
 import { arrangeTrials } from './trials.ts';
 
 const tenSeeds = (...pair: (number | null)[]) => Array.from({ length: 5 }, () => pair).flat();
@@ -18,10 +18,10 @@ function judged(worstPeakToMean: Values, scenario = {}) {
     { peakToMean, worstPeakToMean, getP99Ms: { twelve: tenSeeds(9, 10), thirteen: tenSeeds(10, 9) } },
     { answeredBy: ['peakToMean'], predictions: [{ figure: 'peakToMean', best: ['thirteen'] }], ...scenario },
   );
-  const card = scorecard(comparison, records);
+  const scorecard = buildScorecard(comparison, records);
   return {
-    ...decide(card),
-    note: evennessNotices(card)[0],
+    ...decide(scorecard),
+    note: evennessNotices(scorecard)[0],
     predictions: judgePredictions(arrangeTrials(comparison, records)).length,
   };
 }
@@ -78,7 +78,7 @@ it.each([
     { peakToMean, randomPeakToMean, getP99Ms: peakToMean },
     { answeredBy: [asked] },
   );
-  expect(evennessNotices(scorecard(comparison, records))).toMatchObject(said);
+  expect(evennessNotices(buildScorecard(comparison, records))).toMatchObject(said);
 });
 
 it.each([
@@ -88,7 +88,7 @@ it.each([
 ])('warns in the answer only if chance favours the winner: %d against 2', (level, warns) => {
   const randomPeakToMean = { twelve: tenSeeds(2, 2), thirteen: tenSeeds(level, level) };
   const { comparison, records } = comparing({ peakToMean, randomPeakToMean }, { answeredBy: ['peakToMean'] });
-  const { best, caveats } = decide(scorecard(comparison, records));
+  const { best, caveats } = decide(buildScorecard(comparison, records));
   expect([best, caveats.some(({ kind }) => kind === 'favoured-by-chance')]).toEqual([['thirteen'], warns]);
 });
 
@@ -99,7 +99,7 @@ it('answers by busy time if the asked evenness was not measured alike', () => {
     { peakToMean, worstPeakToMean, busyPeakToMean },
     { answeredBy: ['peakToMean'] },
   );
-  expect([headlineFigures(records), decide(scorecard(comparison, records)).best]).toEqual([
+  expect([headlineFigures(records), decide(buildScorecard(comparison, records)).best]).toEqual([
     ['busyPeakToMean'],
     ['twelve'],
   ]);
@@ -108,7 +108,7 @@ it('answers by busy time if the asked evenness was not measured alike', () => {
 it('says if the most even variant fails more requests', () => {
   const availability = { twelve: tenSeeds(1, 1), thirteen: tenSeeds(0.9, 1) };
   const { comparison, records } = comparing({ peakToMean, availability }, { answeredBy: ['peakToMean'] });
-  expect(decide(scorecard(comparison, records))).toMatchObject({
+  expect(decide(buildScorecard(comparison, records))).toMatchObject({
     best: ['thirteen'],
     caveats: [{ kind: 'fails-more', ours: { variant: 'thirteen' } }],
   });

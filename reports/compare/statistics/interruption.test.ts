@@ -20,9 +20,9 @@ function interrupted(onSeed4: Partial<RunRecord> = {}, slo: RunRecord['scenario'
 
 describe('an interrupted comparison', () => {
   it('says so first, and takes all means over the same seeds', () => {
-    const { alarm, decision, card, notes } = interrupted();
+    const { alarm, decision, scorecard, notes } = interrupted();
     expect(alarm).toEqual({ kind: 'interrupted', finished: 7, planned: 12, seeds: [1, 2, 3] });
-    expect([decision.best, card.rows[0]?.cells.map(({ mean }) => mean), notes]).toEqual([['fast'], [11, 110], []]);
+    expect([decision.best, scorecard.rows[0]?.cells.map(({ mean }) => mean), notes]).toEqual([['fast'], [11, 110], []]);
   });
 
   it('is an error in JUnit', () => {
@@ -31,14 +31,14 @@ describe('an interrupted comparison', () => {
 
   it('recommends no variant that violated a check on a seed that is left out', () => {
     const checks = syntheticRecord('fast', 4).checks.slice(0, 1);
-    const { decision, card } = interrupted({ checks: checks.map((check) => ({ ...check, verdict: 'violated' })) });
+    const { decision, scorecard } = interrupted({ checks: checks.map((check) => ({ ...check, verdict: 'violated' })) });
     expect(decision.best).toEqual([]);
-    expect(card.checks).toMatchObject([{ variant: 'fast', violatedSeeds: [4] }]);
+    expect(scorecard.checks).toMatchObject([{ variant: 'fast', violatedSeeds: [4] }]);
   });
 
   it('counts an objective that is missed on a seed that is left out', () => {
-    const { decision, card } = interrupted({}, [{ figure: 'getP99Ms', max: 500 }]);
+    const { decision, scorecard } = interrupted({}, [{ figure: 'getP99Ms', max: 500 }]);
     expect(decision.best).toEqual([]);
-    expect(card.slos).toMatchObject([{ worst: 900, failedSeeds: [4], metSeeds: 3 }, { failedSeeds: [] }]);
+    expect(scorecard.slos).toMatchObject([{ worst: 900, failedSeeds: [4], metSeeds: 3 }, { failedSeeds: [] }]);
   });
 });

@@ -1,5 +1,5 @@
 import { sum } from 'simple-statistics';
-import type { Footage } from '../../../sim/record/schema.ts';
+import type { PartialRecord } from '../../../sim/record/schema.ts';
 
 export type MainOperation = 'get' | 'put';
 
@@ -10,7 +10,7 @@ const MIN_PUT_SHARE = 0.53;
  * The operation whose latency table, picture and answer give by default: the one that the traffic mostly does. Inserts
  * and the parts of uploads are puts.
  */
-export function mainOperationOf(records: readonly Pick<Footage, 'operations'>[]): MainOperation {
+export function mainOperationOf(records: readonly Pick<PartialRecord, 'operations'>[]): MainOperation {
   const countOf = (wanted: MainOperation) =>
     sum(records.map(({ operations }) => operations.find(({ op }) => op === wanted)?.requests ?? 0));
   const gets = countOf('get');

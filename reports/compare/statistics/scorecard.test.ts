@@ -7,7 +7,7 @@ import { formatDifference } from '../decision/cell-text.ts';
 import { decide } from '../decision/decide.ts';
 import { formatWorstMiss, listFailures } from '../decision/failures.ts';
 import { comparisonNotices } from '../decision/notices.ts';
-import { isBest, scorecard } from './scorecard.ts';
+import { buildScorecard, isBest } from './scorecard.ts';
 
 /** A comparison in which get p99 is all there is, with the given values by variant and seed. */
 function comparing(
@@ -34,17 +34,17 @@ function comparing(
   };
 }
 
-const cardWith = (...made: Parameters<typeof comparing>) => {
+const scorecardWith = (...made: Parameters<typeof comparing>) => {
   const { comparison, records } = comparing(...made);
-  return scorecard(comparison, records);
+  return buildScorecard(comparison, records);
 };
-const rowWith = (p99: Parameters<typeof comparing>[0]) => cardWith(p99).rows[0];
+const rowWith = (p99: Parameters<typeof comparing>[0]) => scorecardWith(p99).rows[0];
 
 describe('the row of a figure', () => {
   it('does not round a large fall to 100 %', () => {
     const { comparison, records } = comparing({ slow: [9_000, 11_000, 9_500, 10_500], fast: [30, 31, 29, 30] });
-    const card = scorecard(comparison, records);
-    const [row] = card.rows;
+    const scorecard = buildScorecard(comparison, records);
+    const [row] = scorecard.rows;
     expect(row?.cells[1] && formatDifference(row.cells[1], row)).toBe('−99.7 % [−99.7, −99.7]');
   });
 
@@ -55,8 +55,8 @@ describe('the row of a figure', () => {
       const scenario = { ...record.scenario, answeredBy: ['bytesMovedOverLeast'] };
       return { ...record, scenario, figures: { bytesMovedOverLeast } } as RunRecord;
     });
-    const card = scorecard(comparison, moved);
-    expect(card.rows[0]).toMatchObject({ best: null, apart: [], tooLittle: ['ring'] });
+    const scorecard = buildScorecard(comparison, moved);
+    expect(scorecard.rows[0]).toMatchObject({ best: null, apart: [], tooLittle: ['ring'] });
   });
 
   it('lets a variant with an expected violation win nothing', () => {
@@ -68,9 +68,9 @@ describe('the row of a figure', () => {
       const expected = { violates: ['I6', 'I4'], figures: [] };
       return { ...record, checks: [violated], variant: { ...record.variant, expected } };
     });
-    const card = scorecard(comparison, changed);
-    expect(card.expectations.shown).toMatchObject([{ variant: 'p2c', check: 'I6', seeds: [1, 2, 3, 4] }]);
-    expect(card.rows[0]?.best).toBeNull();
+    const scorecard = buildScorecard(comparison, changed);
+    expect(scorecard.expectations.shown).toMatchObject([{ variant: 'p2c', check: 'I6', seeds: [1, 2, 3, 4] }]);
+    expect(scorecard.rows[0]?.best).toBeNull();
   });
 
   it('calls variants with equal fingerprints the same, and lets one of them stand for all', () => {
@@ -80,15 +80,14 @@ describe('the row of a figure', () => {
       least: [12, 13, 11, 12.3],
     });
     const group = (record: RunRecord) => (record.variant.name === 'ring' ? 'ring' : 'other');
-    const card = scorecard(
+    const scorecard = buildScorecard(
       comparison,
       records.map((record) => ({ ...record, fingerprint: `${group(record)} ${record.seed}` })),
     );
-    expect(card.alike).toEqual([['p2c', 'least']]);
-    expect(['p2c', 'least', 'ring'].filter((variant) => card.rows[0] && isBest(card.rows[0], variant, card))).toEqual([
-      'p2c',
-      'least',
-    ]);
+    expect(scorecard.alike).toEqual([['p2c', 'least']]);
+    expect(
+      ['p2c', 'least', 'ring'].filter((variant) => scorecard.rows[0] && isBest(scorecard.rows[0], variant, scorecard)),
+    ).toEqual(['p2c', 'least']);
   });
 
   it.each<[string, Parameters<typeof comparing>[0], object]>([
@@ -132,7 +131,7 @@ describe('the row of a figure', () => {
 
 describe('failures', () => {
   it('count an objective as met only on the seeds that have a sample', () => {
-    expect(cardWith({ ring: [20, 9, null], p2c: [5, null, null] }, { max: 10 }).slos).toMatchObject([
+    expect(scorecardWith({ ring: [20, 9, null], p2c: [5, null, null] }, { max: 10 }).slos).toMatchObject([
       { worst: 20, failedSeeds: [1], metSeeds: 1, unjudgedSeeds: [3] },
       { failedSeeds: [], metSeeds: 1, unjudgedSeeds: [2, 3] },
     ]);
@@ -140,7 +139,7 @@ describe('failures', () => {
 
   it('begin with a violated check, and its replay', () => {
     const { comparison, records } = syntheticComparison({ seeds: 2, dataNodes: 3, buckets: 4, broken: true });
-    expect(listFailures(scorecard(comparison, records))[0]).toMatchObject({
+    expect(listFailures(buildScorecard(comparison, records))[0]).toMatchObject({
       kind: 'violated',
       witness: expect.stringContaining('replay with'),
     });
@@ -151,19 +150,19 @@ describe('scorecard', () => {
   it('marks a best only where it differs from every other', () => {
     const clear = comparing({ ring: [20, 22, 18, 21], p2c: [12, 13, 11, 12.3], least: [15, 16, 14, 15.5] });
     const close = comparing({ ring: [20, 22, 18, 21], p2c: [12, 13, 11, 12.3], least: [12.1, 12.8, 11.2, 12.4] });
-    expect(scorecard(clear.comparison, clear.records).rows[0]?.best).toBe('p2c');
-    expect(scorecard(close.comparison, close.records).rows[0]?.best).toBeNull();
+    expect(buildScorecard(clear.comparison, clear.records).rows[0]?.best).toBe('p2c');
+    expect(buildScorecard(close.comparison, close.records).rows[0]?.best).toBeNull();
   });
 
   it('counts wins and losses against the baseline', () => {
     const { comparison, records } = comparing({ ring: [10, 10, 10], p2c: [9, 11, 8] });
-    expect(scorecard(comparison, records).rows[0]?.cells[1]).toMatchObject({ wins: 2, losses: 1, samples: 3 });
+    expect(buildScorecard(comparison, records).rows[0]?.cells[1]).toMatchObject({ wins: 2, losses: 1, samples: 3 });
   });
 
   it('refuses records of another comparison', () => {
     const { comparison, records } = comparing({ ring: [1] });
-    expect(() => scorecard({ ...comparison, scenario: 'other' }, records)).toThrow('found scenario "web-day"');
-    expect(() => scorecard(comparison, [])).toThrow('at least one');
+    expect(() => buildScorecard({ ...comparison, scenario: 'other' }, records)).toThrow('found scenario "web-day"');
+    expect(() => buildScorecard(comparison, [])).toThrow('at least one');
   });
 });
 
@@ -196,13 +195,13 @@ describe('moves for a change of members', () => {
         },
       };
     });
-    return scorecard(comparison, changed);
+    return buildScorecard(comparison, changed);
   }
 
   it('let no variant win that moved nothing', () => {
-    const card = joining({ slow: [30, 100], gentle: [20, 100], idle: [10, 0] });
-    expect(card.fitness.unfit).toMatchObject([{ variant: 'idle', why: 'moved nothing' }]);
-    expect(decide(card).best).toEqual(['gentle']);
+    const scorecard = joining({ slow: [30, 100], gentle: [20, 100], idle: [10, 0] });
+    expect(scorecard.fitness.unfit).toMatchObject([{ variant: 'idle', why: 'moved nothing' }]);
+    expect(decide(scorecard).best).toEqual(['gentle']);
   });
 
   it('let no lower bound beat another value, and name the variant that did not finish', () => {
@@ -232,8 +231,8 @@ describe('moves for a change of members', () => {
   });
 
   it('warn of such a winner in a ranking too', () => {
-    const card = joining({ own: [30, 102], other: [40, 102], quick: [20, 68] });
-    expect(decide({ ...card, asksForOwn: true }).caveats).toContainEqual(movedTooLittle);
+    const scorecard = joining({ own: [30, 102], other: [40, 102], quick: [20, 68] });
+    expect(decide({ ...scorecard, asksForOwn: true }).caveats).toContainEqual(movedTooLittle);
   });
 
   it('count a variant as idle only if another one made a real start', () => {
@@ -250,24 +249,24 @@ describe('moves for a change of members', () => {
     const { comparison, records } = comparing({ a: [20, 21, 22, 23], b: [30, 32, 31, 34] }, { max: 50 });
     for (const { figures, variant } of records)
       if (variant.name === 'a') Object.assign(figures['getP99Ms'] ?? {}, { atLeast: true });
-    expect(scorecard(comparison, records).fitness.unfit).toMatchObject([{ variant: 'a', why: 'did not finish' }]);
+    expect(buildScorecard(comparison, records).fitness.unfit).toMatchObject([{ variant: 'a', why: 'did not finish' }]);
     expect(answerComparison({ comparison, records }).notices.map(({ kind }) => kind)).toContain('objective-open');
   });
 
   it('give a missed objective as a lower bound where it is one', () => {
     const { comparison, records } = comparing({ a: [60, 61, 62, 63], b: [90, 92, 91, 94] }, { max: 50 });
     for (const { figures } of records) Object.assign(figures['getP99Ms'] ?? {}, { atLeast: true });
-    const card = scorecard(comparison, records);
-    expect(card.slos[0]).toMatchObject({ worst: 63, atLeast: true });
+    const scorecard = buildScorecard(comparison, records);
+    expect(scorecard.slos[0]).toMatchObject({ worst: 63, atLeast: true });
   });
 });
 
 describe('a difference to a lower bound', () => {
   const fast = [10, 11, 9, 10];
   const slow = [20, 21, 19, 20];
-  const cardOf = (base: number[], head: number[], ...bounds: string[]) => {
+  const scorecardOf = (base: number[], head: number[], ...bounds: string[]) => {
     const { comparison, records } = comparing({ base, head });
-    return scorecard(comparison, cutShort(records, ...bounds));
+    return buildScorecard(comparison, cutShort(records, ...bounds));
   };
 
   it.each([
@@ -278,7 +277,7 @@ describe('a difference to a lower bound', () => {
     ['', slow, slow, ['base']],
     ['did not finish', slow, slow, ['base', 'head']],
   ])('is %j between %j and %j, with %j cut short', (text, base, head, bounds) => {
-    const { rows } = cardOf(base, head, ...bounds);
+    const { rows } = scorecardOf(base, head, ...bounds);
     expect(rows.flatMap((row) => row.cells.map((cell) => formatDifference(cell, row)))).toEqual([
       bounds.includes('base') ? 'did not finish' : '',
       text,
@@ -288,7 +287,7 @@ describe('a difference to a lower bound', () => {
   it('is no reason to warn of the worst seed of the variant that finished', () => {
     const { comparison, records } = comparing({ base: Array(10).fill(1), head: Array(10).fill(9) });
     const asked = records.map((record) => ({ ...record, scenario: { ...record.scenario, answeredBy: ['getP99Ms'] } }));
-    const decisionWith = (...bounds: string[]) => decide(scorecard(comparison, cutShort(asked, ...bounds)));
+    const decisionWith = (...bounds: string[]) => decide(buildScorecard(comparison, cutShort(asked, ...bounds)));
     expect(decisionWith('base')).toMatchObject({ best: ['head'], caveats: [] });
     expect(decisionWith('base', 'head')).toMatchObject({ kind: 'undecided', caveats: [{ kind: 'run-too-short' }] });
   });
@@ -296,10 +295,10 @@ describe('a difference to a lower bound', () => {
 
 it('takes the value below the minimum as the worst, if no seed exceeds the maximum', () => {
   const limits = { min: 10, max: 50 };
-  expect(cardWith({ a: [5, 50], b: [20, 30] }, limits).slos[0]?.worst).toBe(5);
+  expect(scorecardWith({ a: [5, 50], b: [20, 30] }, limits).slos[0]?.worst).toBe(5);
 });
 
 it('does not round the worst value of a missed objective to its limit', () => {
-  const { slos } = cardWith({ a: [40, 50.04], b: [40, 60] }, { max: 50 });
+  const { slos } = scorecardWith({ a: [40, 50.04], b: [40, 60] }, { max: 50 });
   expect(slos.map(formatWorstMiss)).toEqual(['just over 50 ms', '60 ms']);
 });

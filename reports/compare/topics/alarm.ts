@@ -36,9 +36,11 @@ const finding = defineFindings({
 });
 
 /** The gravest alarm of a comparison and its topics, with the verdict that takes the headline. */
-export function findAlarm(card: Scorecard, topics: readonly Topic[]): { alarm: Alarm | null; verdict?: Finding } {
-  const { interrupted, seeds, broken } = card;
-  const checks = [...new Set(card.checks.flatMap(({ id, violatedSeeds }) => (violatedSeeds.length > 0 ? id : [])))];
+export function findAlarm(scorecard: Scorecard, topics: readonly Topic[]): { alarm: Alarm | null; verdict?: Finding } {
+  const { interrupted, seeds, broken } = scorecard;
+  const checks = [
+    ...new Set(scorecard.checks.flatMap(({ id, violatedSeeds }) => (violatedSeeds.length > 0 ? id : []))),
+  ];
   if (checks.length > 0) {
     // This check is about the script, and is no promise of the store.
     const { length } = checks.filter((id) => id !== 'faults-fired');

@@ -2,8 +2,8 @@ import { isDataHardware } from '../../../sim/notices/resources.ts';
 import { type HotspotCause, isAbout, MIN_HARMFUL_BUSY, type RunRecord } from '../../../sim/record/schema.ts';
 import { defineFindings, nameTrial, type Trial } from '../../answer/findings.ts';
 import { formatPercent } from '../../answer/format.ts';
-import { describeCause, formatSpan } from '../../answer/wording/hotspot.ts';
-import { resourcesAre } from '../../answer/wording/resources.ts';
+import { describeCause, formatSpan } from '../../answer/messages/hotspot.ts';
+import { resourcesAre } from '../../answer/messages/resources.ts';
 import type { Symptom } from './causes/harm.ts';
 import { chooseHarms } from './causes/topic.ts';
 import { type Bottleneck, findBottlenecks, isLasting, type Limit } from './hotspot/bottlenecks.ts';
@@ -35,13 +35,17 @@ const finding = defineFindings({
 });
 
 /** The full resources of the trial that the answer explains. They come before the place where requests timed out. */
-export function summariseBottleneck({ card }: Compared, limit: Limit | undefined): Topic | undefined {
+export function summariseBottleneck({ scorecard }: Compared, limit: Limit | undefined): Topic | undefined {
   if (limit === undefined) return undefined;
   const { record, isInSymptom } = limit;
   const { seed, longRun } = record;
   const variant = record.variant.name;
   const bottlenecks = limit.bottlenecks.map((each) => ({ ...each, cause: causeOf(each, record) }));
-  const full = finding('full', { bottlenecks, hasTimes: longRun === undefined, trial: trialOf(card, variant, seed) });
+  const full = finding('full', {
+    bottlenecks,
+    hasTimes: longRun === undefined,
+    trial: trialOf(scorecard, variant, seed),
+  });
   return {
     kind: 'bottleneck',
     variant,
@@ -53,7 +57,7 @@ export function summariseBottleneck({ card }: Compared, limit: Limit | undefined
 
 /** What was full on the way of the harmed requests or, if none was harmed, for a long time. */
 export function findLimit(compared: Compared): Limit | undefined {
-  const { records, card, decision, seed, shortlist } = compared;
+  const { records, scorecard, decision, seed, shortlist } = compared;
   const recordOf = (variant: string, wanted: number) =>
     records.find((each) => each.variant.name === variant && each.seed === wanted);
   const { main } = chooseHarms(compared);
@@ -66,7 +70,7 @@ export function findLimit(compared: Compared): Limit | undefined {
   }
   // The line about moves says what limited them.
   if (isAbout(decision.figure ?? '', 'moves', 'fill', 'redundancy')) return undefined;
-  for (const record of [...shortlist, card.baseline].flatMap((variant) => recordOf(variant, seed) ?? [])) {
+  for (const record of [...shortlist, scorecard.baseline].flatMap((variant) => recordOf(variant, seed) ?? [])) {
     // Busy data nodes are judged as hotspots or as an overload, by the harm to their own requests.
     const bottlenecks = findBottlenecks(record).filter((each) => !isDataHardware(each) && isLasting(each, record));
     if (bottlenecks.length > 0) return { record, bottlenecks, isInSymptom: false };

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Decision } from '../../../sim/record/schema.ts';
+import type { DecisionRecord } from '../../../sim/record/schema.ts';
 import { syntheticRecord } from '../../testdata/synthetic.ts';
 import { isStillMigrating, lastIdleDecision } from '../statistics/rebalancing.ts';
 
@@ -14,7 +14,7 @@ const rest = {
 const move = { atMs: 5_000, by: 'rebalance', subject: 'partition 7', chose: 'a → b', why: 'a is full', rejected: [] };
 const other = { atMs: 9_500, by: 'metadata', subject: 'term 2', chose: 'm', why: 'elected leader', rejected: [] };
 
-function endedWith(entries: Decision[], omitted = 0): Decision | null {
+function endedWith(entries: DecisionRecord[], omitted = 0): DecisionRecord | null {
   return lastIdleDecision({ ...syntheticRecord('p2c', 1), decisions: { entries, omitted } });
 }
 

@@ -31,7 +31,7 @@ const SCALES: Readonly<Record<string, Scale>> = {
 };
 
 /** The order of the variants in one world, by their means over the rounds. */
-interface Ranking {
+interface WorldRanking {
   /** The best variant and those that tie with it, the best first. */
   readonly winners: readonly string[];
   /** Whether all variants tie. */
@@ -47,8 +47,8 @@ export interface LiveChoice {
   readonly unit: Scale['unit'];
   /** With `partial`, the worlds share a winner, but one separates variants that tie in the other. */
   readonly agreement: 'same' | 'partial' | 'different';
-  readonly simulated: Ranking;
-  readonly live: Ranking;
+  readonly simulated: WorldRanking;
+  readonly live: WorldRanking;
   readonly rounds: number;
   /** The rounds in which both worlds had the same best variant, or each had one of their shared winners. */
   readonly agreeingRounds: number;
@@ -112,7 +112,7 @@ function compareWorlds(samples: readonly Sample[], scale: Scale): Omit<LiveChoic
   };
 }
 
-function rank(samples: readonly Sample[], world: World, { unit, clearLead }: Scale): Ranking {
+function rank(samples: readonly Sample[], world: World, { unit, clearLead }: Scale): WorldRanking {
   const means = [...groupBy(samples, ({ variant }) => variant)].map(([variant, own]) => ({
     variant,
     value: mean(own.map((sample) => sample[world])),
@@ -144,9 +144,9 @@ export function summariseChoices(choices: readonly LiveChoice[]): string {
 
 export function describeChoice(choice: LiveChoice): string {
   const { label, unit, agreement, simulated, live, rounds, agreeingRounds } = choice;
-  const lead = (ranking: Ranking) => formatLead(ranking.lead, unit);
-  const wins = ({ winners }: Ranking) => `${formatNames(winners)} ${winners.length === 1 ? 'wins' : 'win'}`;
-  const outcome = (ranking: Ranking) =>
+  const lead = (ranking: WorldRanking) => formatLead(ranking.lead, unit);
+  const wins = ({ winners }: WorldRanking) => `${formatNames(winners)} ${winners.length === 1 ? 'wins' : 'win'}`;
+  const outcome = (ranking: WorldRanking) =>
     ranking.isTie ? `the variants tie within ${lead(ranking)}` : `${wins(ranking)} by ${lead(ranking)}`;
   const verdict = {
     same: `${wins(live)} by ${lead(simulated)} in the simulation and by ${lead(live)} live`,

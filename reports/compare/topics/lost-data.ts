@@ -34,18 +34,18 @@ const finding = defineFindings({
 
 /** The data that any variant lost on any seed. It is an observation, so it needs no significance. */
 export function summariseLostData(compared: Compared): Topic | undefined {
-  const { card, featuredLongRun } = compared;
+  const { scorecard, featuredLongRun } = compared;
   const losses = findLosses(compared);
   // The long run that the answer describes has an alarm of its own.
   const unsaid = losses.filter(({ variant }) => variant !== featuredLongRun?.variant.name);
   if (unsaid.length === 0) return undefined;
-  const findings = [finding('lost-data', { losses: unsaid, isAlone: card.variants.length === 1 })];
+  const findings = [finding('lost-data', { losses: unsaid, isAlone: scorecard.variants.length === 1 })];
   return { kind: 'lost-data', findings, facts: { losses } };
 }
 
 /** The headline where a variant lost data on most seeds, unless the verdict already names variants that kept theirs. */
 export function findVerdictOnData(compared: Compared, verdict: Finding | undefined): Finding | undefined {
-  const { variants, fitness } = compared.card;
+  const { variants, fitness } = compared.scorecard;
   const losses = findLosses(compared);
   const others = [...losses.map(({ variant }) => variant), ...fitness.yardsticks];
   const kept = variants.filter((variant) => !others.includes(variant));
@@ -53,9 +53,9 @@ export function findVerdictOnData(compared: Compared, verdict: Finding | undefin
   return isUsual && kept.length > 0 && verdict?.label !== 'remedy' ? finding('kept-data', kept) : undefined;
 }
 
-function findLosses({ records, card }: Compared): Loss[] {
+function findLosses({ records, scorecard }: Compared): Loss[] {
   const lostIn = ({ figures }: RunRecord) => figures['lostPartitions']?.value ?? 0;
-  return card.variants.flatMap((variant) => {
+  return scorecard.variants.flatMap((variant) => {
     const runs = records.filter((record) => record.variant.name === variant);
     const lossy = runs.filter((record) => lostIn(record) > 0);
     if (lossy[0] === undefined) return [];

@@ -33,21 +33,21 @@ const finding = defineFindings({
 });
 
 export function summariseSweep(compared: Compared): Topic | undefined {
-  const { card, decision } = compared;
+  const { scorecard, decision } = compared;
   const { sweep } = compared.comparison;
-  const row = card.rows.find(({ figure }) => figure === decision.figure);
-  if (sweep === undefined || row === undefined || card.variants.length === 1) return undefined;
+  const row = scorecard.rows.find(({ figure }) => figure === decision.figure);
+  if (sweep === undefined || row === undefined || scorecard.variants.length === 1) return undefined;
   const usual = summariseDecision(compared, (variant) => formatSweptName(sweep, variant));
   const { best, leaders, front } = decision;
-  const order = rankVariants(row, card.variants);
-  const [miss] = findMisses(order[order.indexOf(leaders[0] ?? '') - 1] ?? '', card);
+  const order = rankVariants(row, scorecard.variants);
+  const [miss] = findMisses(order[order.indexOf(leaders[0] ?? '') - 1] ?? '', scorecard);
   const close = best.length === 0 ? [] : leaders.filter((variant) => !front?.leaders.includes(variant));
   const findings = [
     ...usual.findings,
     ...(miss ? [finding('passed-over', miss)] : []),
     ...(close.length > 0 ? [caveat('not-significant', { variants: close })] : []),
   ];
-  const winners = changingWinners(sweep, row, card.fitness.fit);
+  const winners = changingWinners(sweep, row, scorecard.fitness.fit);
   return {
     kind: 'sweep',
     role: 'question',
@@ -57,29 +57,31 @@ export function summariseSweep(compared: Compared): Topic | undefined {
       verdict: finding('winner-changes', sweep.setting),
       findings: [finding('winners', winners), ...findings, usual.verdict],
     }),
-    table: sweepTable(card, sweep),
+    table: sweepTable(scorecard, sweep),
     best,
     decision,
-    facts: { ...decideSweep(ruleOut(row, card), row, card), winners },
+    facts: { ...decideSweep(ruleOut(row, scorecard), row, scorecard), winners },
   };
 }
 
 /**
  * The figures that a sweep's table shows: the deciding figure, those with an objective, and the other headline figures.
  */
-export function sweepTableRows(card: Scorecard): readonly ScorecardRow[] {
-  const limited = card.rows.filter(({ figure }) => card.slos.some((slo) => slo.figure === figure));
+export function sweepTableRows(scorecard: Scorecard): readonly ScorecardRow[] {
+  const limited = scorecard.rows.filter(({ figure }) => scorecard.slos.some((slo) => slo.figure === figure));
   return [
-    ...new Set([decidingRowOfSweep(card) ?? [], limited.filter(variesByVariant), rankableHeadlineRows(card)].flat()),
+    ...new Set(
+      [decidingRowOfSweep(scorecard) ?? [], limited.filter(variesByVariant), rankableHeadlineRows(scorecard)].flat(),
+    ),
   ];
 }
 
-function sweepTable(card: Scorecard, sweep: Axis): NonNullable<Topic['table']> {
-  const columns = sweepTableRows(card).slice(0, MAX_COLUMNS);
+function sweepTable(scorecard: Scorecard, sweep: Axis): NonNullable<Topic['table']> {
+  const columns = sweepTableRows(scorecard).slice(0, MAX_COLUMNS);
   return {
     head: ['variant', ...columns.map(({ label }) => label)],
-    rows: card.variants.map((variant) => {
-      const { missed = [] } = card.fitness.unfit.find((each) => each.variant === variant) ?? {};
+    rows: scorecard.variants.map((variant) => {
+      const { missed = [] } = scorecard.fitness.unfit.find((each) => each.variant === variant) ?? {};
       const cell = (row: ScorecardRow) =>
         `${formatVariantMean(row, variant)}${missed.includes(row.figure) ? ' ✗' : ''}`;
       return [formatSweptName(sweep, variant), ...columns.map(cell)];

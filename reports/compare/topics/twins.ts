@@ -3,11 +3,11 @@ import { type Notice, notice } from '../../../sim/notices/notice.ts';
 import type { RunRecord } from '../../../sim/record/schema.ts';
 import { defineFindings } from '../../answer/findings.ts';
 import { named } from '../../answer/lines.ts';
-import { describeWhyIdentical } from '../../answer/wording/comparison.ts';
+import { describeWhyIdentical } from '../../answer/messages/comparison.ts';
 import { rankableHeadlineRows } from '../decision/deciding-figure.ts';
 import { tieMargin } from '../statistics/margins.ts';
+import { differingSettings } from '../statistics/reference-variants.ts';
 import { cellOf, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
-import { differingSettings } from '../statistics/yardsticks.ts';
 import type { Compared, Topic } from './topic.ts';
 
 /** Means that differ by less than this share count as equal. */
@@ -26,21 +26,21 @@ const finding = defineFindings({
 });
 
 /** Which variants ran exactly alike, and why. If all did, the reason gets a line. */
-export function summariseTwins({ records, card, seed, shortlist }: Compared): Topic | undefined {
+export function summariseTwins({ records, scorecard, seed, shortlist }: Compared): Topic | undefined {
   const runs = records.filter((record) => record.seed === seed);
   const noticeOf = (group: readonly string[], onSeed?: number): Notice<'identical'> => {
-    const variants = group.toSorted((a, b) => Number(b === card.baseline) - Number(a === card.baseline));
+    const variants = group.toSorted((a, b) => Number(b === scorecard.baseline) - Number(a === scorecard.baseline));
     const [first, ...twins] = variants.flatMap((name) => runs.filter(({ variant }) => variant.name === name));
     const reasons = first === undefined ? [] : twins.map((twin) => explainTwin(twin, first));
     const severity = group.some((variant) => shortlist.includes(variant)) ? 'decisive' : 'detail';
     return notice('identical', severity, { variants, reasons, ...(onSeed !== undefined && { onSeed }) });
   };
   const notices = [
-    ...card.alike.map((group) => noticeOf(group)),
-    ...findTwinsForClients(runs, card).map((variant) => noticeOf([card.baseline, variant], seed)),
+    ...scorecard.alike.map((group) => noticeOf(group)),
+    ...findTwinsForClients(runs, scorecard).map((variant) => noticeOf([scorecard.baseline, variant], seed)),
   ];
   if (notices.length === 0) return undefined;
-  const areAll = card.alike[0]?.length === card.variants.length;
+  const areAll = scorecard.alike[0]?.length === scorecard.variants.length;
   return {
     kind: 'identical',
     findings: areAll ? notices.map(({ facts }) => finding('identical', facts)) : [],
@@ -49,17 +49,17 @@ export function summariseTwins({ records, card, seed, shortlist }: Compared): To
 }
 
 /** The variants that differ from the baseline in events, but in no request of these runs and no headline figure. */
-function findTwinsForClients(runs: readonly RunRecord[], card: Scorecard): string[] {
-  const baseline = runs.find(({ variant }) => variant.name === card.baseline);
-  const exact = card.alike.find((group) => group.includes(card.baseline)) ?? [card.baseline];
+function findTwinsForClients(runs: readonly RunRecord[], scorecard: Scorecard): string[] {
+  const baseline = runs.find(({ variant }) => variant.name === scorecard.baseline);
+  const exact = scorecard.alike.find((group) => group.includes(scorecard.baseline)) ?? [scorecard.baseline];
   const hasEqualMean = (row: ScorecardRow, variant: string) => {
-    const [ours = null, theirs = null] = [variant, card.baseline].map((name) => cellOf(row, name)?.mean);
+    const [ours = null, theirs = null] = [variant, scorecard.baseline].map((name) => cellOf(row, name)?.mean);
     if (ours === null || theirs === null) return ours === theirs;
     return Math.abs(ours - theirs) <= Math.min(MAX_DIFFERENCE * Math.abs(theirs), tieMargin(row.unit, theirs));
   };
   return runs
     .filter(({ variant: { name } }) => !exact.includes(name))
-    .filter(({ variant: { name } }) => rankableHeadlineRows(card).every((row) => hasEqualMean(row, name)))
+    .filter(({ variant: { name } }) => rankableHeadlineRows(scorecard).every((row) => hasEqualMean(row, name)))
     .filter(
       ({ longRun, operations }) => !longRun && JSON.stringify(operations) === JSON.stringify(baseline?.operations),
     )

@@ -1,5 +1,5 @@
 import { junitDocument, type TestCase } from '../../export/junit-xml.ts';
-import type { GateResult, JudgedFigure, JudgedTrait } from '../result.ts';
+import type { GateReport, JudgedFigure, JudgedTrait } from '../result.ts';
 import { describeFigure, describeTask, describeViolation } from '../words.ts';
 import { describeTrait } from './trait-words.ts';
 
@@ -7,7 +7,7 @@ import { describeTrait } from './trait-words.ts';
  * The result as JUnit XML, with a suite for each scenario and a test case for each figure. A regression is a failure,
  * a figure that cannot be judged is an error, and one that is new or of an older model is skipped.
  */
-export function junitXml({ figures, violated, wallClock, traits = [] }: GateResult): string {
+export function junitXml({ figures, violated, wallClock, traits = [] }: GateReport): string {
   const scenarios = new Set([...violated, ...figures].map((row) => row.scenario));
   const suites = [...scenarios].map((name) => ({
     name,
@@ -21,7 +21,7 @@ export function junitXml({ figures, violated, wallClock, traits = [] }: GateResu
   return junitDocument('evenkeel gate', suites);
 }
 
-function violationCase(violation: GateResult['violated'][number]): TestCase {
+function violationCase(violation: GateReport['violated'][number]): TestCase {
   const { scenario, variant, id, seed, kind } = violation;
   const failure = { message: describeViolation(violation), type: kind };
   return { className: `${scenario}.${variant}`, name: `${id}, seed ${seed}`, failure };
@@ -41,7 +41,7 @@ function figureCase(row: JudgedFigure): TestCase {
   };
 }
 
-function taskCase(row: GateResult['wallClock'][number]): TestCase {
+function taskCase(row: GateReport['wallClock'][number]): TestCase {
   const failure = row.judgement === 'regressed' ? { message: describeTask(row), type: row.judgement } : undefined;
   return { className: 'wall clock', name: row.task, failure, skipped: row.judgement === 'inconclusive' };
 }

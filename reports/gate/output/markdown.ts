@@ -6,7 +6,7 @@ import {
   markdownTable,
   reportLine,
 } from '../../export/markdown.ts';
-import type { GateResult } from '../result.ts';
+import type { GateReport } from '../result.ts';
 import {
   describeDivergence,
   describeGrownCount,
@@ -21,7 +21,7 @@ import { describeTrait, summariseTraits } from './trait-words.ts';
 const HEAD = ['', 'where', 'figure', 'baseline', 'now', 'change', 'how sure', 'allowed'];
 
 /** The result as Markdown, for a pull request or a job's summary. Its headline counts what has no row. */
-export function gateMarkdown(result: GateResult): string {
+export function gateMarkdown(result: GateReport): string {
   const { accepted, judged, unjudged } = summariseFigures(result);
   const traits = summariseTraits(result);
   return joinParagraphs([

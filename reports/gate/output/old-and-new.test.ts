@@ -1,13 +1,14 @@
 import { expect, it } from 'vitest';
 import { comparing } from '../../testdata/comparing.ts';
-import { oldAndNewFilms } from './old-and-new.ts';
+import { oldAndNewAnimations } from './old-and-new.ts';
 
 const ran = (mine: (number | null)[]) => comparing({ getP99Ms: { other: [1, 1, 1, 1], mine } }).records;
 const regression = { variant: 'mine', figure: 'getP99Ms' };
 const now = ran([30, 90, 11, 10]);
 
 it('shows both revisions on the median of the seeds that changed', () => {
-  const { reels = [] } = oldAndNewFilms(regression, { before: ran([10, 10, 10, 10]).toReversed(), now }, 'main') ?? {};
+  const { reels = [] } =
+    oldAndNewAnimations(regression, { before: ran([10, 10, 10, 10]).toReversed(), now }, 'main') ?? {};
   expect(reels.map(({ film, role }) => `${role} ${film.variant} ${film.seed}`)).toEqual([
     'mine before 1',
     'mine now 1',
@@ -17,11 +18,11 @@ it('shows both revisions on the median of the seeds that changed', () => {
 
 it('does not take a missing value for 0 when it chooses the seed', () => {
   const seedShown = (before: (number | null)[]) =>
-    oldAndNewFilms(regression, { before: ran(before), now }, 'main')?.reels[0]?.film.seed;
+    oldAndNewAnimations(regression, { before: ran(before), now }, 'main')?.reels[0]?.film.seed;
   expect(seedShown([null, null, 10, 10])).toBe(3);
   expect(seedShown([30, null, 11, 10])).toBe(2);
 });
 
 it('has no picture without the old records', () => {
-  expect(oldAndNewFilms(regression, { before: [], now }, 'the baselines')).toBeUndefined();
+  expect(oldAndNewAnimations(regression, { before: [], now }, 'the baselines')).toBeUndefined();
 });

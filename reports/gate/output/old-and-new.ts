@@ -1,8 +1,8 @@
 import type { RunRecord } from '../../../sim/record/schema.ts';
 import { findIncident } from '../../compare/statistics/harm/incident.ts';
-import { filmOf } from '../../page/motion/film.ts';
 import { openingShot } from '../../page/motion/moments.ts';
-import type { Reel } from '../../page/motion/scene.ts';
+import { animationOf } from '../../page/motion/run-animation.ts';
+import type { AnimationPanel } from '../../page/motion/scene.ts';
 import { withUserNodeNames } from '../../page/node-names.ts';
 import type { JudgedFigure } from '../result.ts';
 
@@ -18,7 +18,7 @@ export interface Runs {
  * Films of a regressed variant under both revisions, on the seed with the median change. Undefined without the old
  * revision's records.
  */
-export function oldAndNewFilms(
+export function oldAndNewAnimations(
   { variant, figure }: Pick<JudgedFigure, 'variant' | 'figure'>,
   runs: Runs,
   revision: string,
@@ -44,8 +44,8 @@ export function oldAndNewFilms(
       variant: { ...record.variant, name },
     })),
   );
-  const reel = (record: RunRecord, name: string, command: string): Reel => ({
-    film: { ...filmOf(withUserNodeNames(record), { figure, incident }), variant: name, command },
+  const reel = (record: RunRecord, name: string, command: string): AnimationPanel => ({
+    film: { ...animationOf(withUserNodeNames(record), { figure, incident }), variant: name, command },
     role: variant,
   });
   // The old record's own command names files in a temporary worktree, which has been deleted.

@@ -13,7 +13,7 @@ import { gradedStarts } from '../../traits/grade.ts';
 import { type MatrixRow, traitMatrix } from '../../traits/matrix.ts';
 import { flawList, traitsDocument } from '../../traits/page.ts';
 import type { Measurement } from '../measurement.ts';
-import { type GateResult, isCount, type JudgedFigure } from '../result.ts';
+import { type GateReport, isCount, type JudgedFigure } from '../result.ts';
 import {
   countsFirst,
   describeDivergence,
@@ -23,7 +23,7 @@ import {
   type Row,
   tableRowsOf,
 } from '../words.ts';
-import { oldAndNewFilms, type Runs } from './old-and-new.ts';
+import { oldAndNewAnimations, type Runs } from './old-and-new.ts';
 import {
   adviceOnTraits,
   describeTrait,
@@ -47,7 +47,7 @@ const MAX_CHARTS = 8;
  * The page of a scenario that fails the gate. It compares each variant with its own baseline, while the linked report
  * compares the variants with each other.
  */
-export async function failurePage(result: GateResult, sides: Sides, reportFile: string): Promise<string> {
+export async function failurePage(result: GateReport, sides: Sides, reportFile: string): Promise<string> {
   const { scenario } = sides.now;
   const isOwn = (row: { readonly scenario: string }) => row.scenario === scenario;
   const figures = result.figures.filter(isOwn);
@@ -72,7 +72,7 @@ export async function failurePage(result: GateResult, sides: Sides, reportFile: 
   // Steps are counted on one seed, outside the records.
   const drawn = countsFirst(regressed).filter(({ variant, figure }) => sides.now.variants[variant]?.figures[figure]);
   const [worst] = drawn;
-  const motion = worst && oldAndNewFilms(worst, sides.runs, result.against);
+  const motion = worst && oldAndNewAnimations(worst, sides.runs, result.against);
   const charts = await Promise.all(drawn.slice(0, MAX_CHARTS).map((row) => studyFigure(seedBySeedChart(row, sides))));
   const picture = motion
     ? html`<div id="motion">${clusterPlayerHtml(motion.reels, motion.shot)}</div>`
@@ -94,7 +94,7 @@ other, not against the baseline.</p>`;
 
 /** The page of the algorithms whose traits regressed, each beside its earlier version. */
 export function traitsPage(
-  result: GateResult,
+  result: GateReport,
   pairs: readonly { algorithm: string; before: MatrixRow['traits']; now: MatrixRow['traits'] }[],
 ): Promise<string> {
   const lost = traitsWithJudgement(result, 'regressed');

@@ -1,6 +1,6 @@
 import pc from 'picocolors';
 import { inSentence } from '../../answer/format.ts';
-import type { GateResult, JudgedTrait } from '../result.ts';
+import type { GateReport, JudgedTrait } from '../result.ts';
 import {
   describeDivergence,
   describeFigure,
@@ -19,7 +19,7 @@ import { describeTrait, describeTraitChange, summariseTraits, traitsWithJudgemen
  * The gate's result for a terminal: each figure that changed by more than its allowance, each figure that cannot be
  * judged, and finally the verdict.
  */
-export function formatForTerminal(result: GateResult): string {
+export function formatForTerminal(result: GateReport): string {
   const { accepted, judged, unjudged } = summariseFigures(result);
   const traits = summariseTraits(result);
   return [
@@ -63,7 +63,7 @@ function colourJudgement(judgement: Row['judgement'] | JudgedTrait['judgement'])
 const MAX_ANNOTATIONS = 10;
 
 /** GitHub workflow commands that show each failure beside a pull request. Empty if the gate passed. */
-export function githubAnnotations(result: GateResult): readonly string[] {
+export function githubAnnotations(result: GateReport): readonly string[] {
   const slower = result.wallClock.filter(({ judgement }) => judgement === 'regressed');
   const all = [
     ...result.violated.map(describeViolation),

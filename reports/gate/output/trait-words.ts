@@ -2,7 +2,7 @@ import { groupBy } from '../../../sim/collections.ts';
 import { commandLine } from '../../../sim/installation.ts';
 import { counted, formatNumber } from '../../answer/format.ts';
 import { formatTraitValue } from '../../traits/format.ts';
-import { ALL_COSTS, type GateResult, isCost, type JudgedTrait } from '../result.ts';
+import { ALL_COSTS, type GateReport, isCost, type JudgedTrait } from '../result.ts';
 
 /** Formats a trait's value, such as `83 %`, or returns `fails` if the algorithm failed. */
 function formatValueOrFailure(value: number | null, { unit }: JudgedTrait): string {
@@ -26,7 +26,7 @@ export function describeTrait(row: JudgedTrait): string {
   return [describeTraitChange(row), row.example].filter(Boolean).join('; ');
 }
 
-export function traitsWithJudgement({ traits = [] }: Pick<GateResult, 'traits'>, judgement: JudgedTrait['judgement']) {
+export function traitsWithJudgement({ traits = [] }: Pick<GateReport, 'traits'>, judgement: JudgedTrait['judgement']) {
   return traits.filter((row) => row.judgement === judgement);
 }
 
@@ -34,7 +34,7 @@ export function traitsWithJudgement({ traits = [] }: Pick<GateResult, 'traits'>,
  * Picks the traits to print and summarises all in sentences. One bug often makes many traits of a group
  * regress, so each group shows only its largest change of each judgement.
  */
-export function summariseTraits(result: Pick<GateResult, 'traits'>) {
+export function summariseTraits(result: Pick<GateReport, 'traits'>) {
   const shown: JudgedTrait[] = [];
   const sentences: string[] = [];
   for (const traits of groupBy(result.traits ?? [], (row) => `${row.scenario} ${row.variant} ${row.family}`).values()) {
@@ -58,7 +58,7 @@ export function firstOfEachGroup(rows: readonly JudgedTrait[]): JudgedTrait[] {
 }
 
 /** Sets what got worse in one algorithm against what got better. */
-export function weighChanges(result: Pick<GateResult, 'traits'>): string[] {
+export function weighChanges(result: Pick<GateReport, 'traits'>): string[] {
   const [gain] = traitsWithJudgement(result, 'improved');
   const [loss] = traitsWithJudgement(result, 'regressed');
   if (gain !== undefined && loss !== undefined)
@@ -75,7 +75,7 @@ const JUDGEMENT_LABELS = {
   same: 'the same',
 };
 
-export function adviceOnTraits(result: Pick<GateResult, 'traits'>): string[] {
+export function adviceOnTraits(result: Pick<GateReport, 'traits'>): string[] {
   if (traitsWithJudgement(result, 'noted').some((row) => !row.isOutweighed))
     return ['they fail no gate until the configuration (evenkeel.config.json) has "traits": true'];
   const regressed = traitsWithJudgement(result, 'regressed');

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { defaultChoice } from '../../charts/data/model.ts';
 import { pageData } from '../../charts/data/page-data.ts';
-import { scorecard } from '../../compare/statistics/scorecard.ts';
+import { buildScorecard } from '../../compare/statistics/scorecard.ts';
 import { arrangeTrials } from '../../compare/statistics/trials.ts';
 import { syntheticComparison } from '../../testdata/synthetic.ts';
 import { fromFragment, toFragment, type View } from './link.ts';
 
 const { comparison, records } = syntheticComparison({ variants: ['a&b=c', 'p2c'], seeds: 1, buckets: 20 });
-const page = pageData(arrangeTrials(comparison, records), scorecard(comparison, records));
+const page = pageData(arrangeTrials(comparison, records), buildScorecard(comparison, records));
 const usual = defaultChoice(page, 600);
 
 it('says nothing of a page as it opens', () => {

@@ -1,7 +1,7 @@
 import { clipOf, longestDurationMs, type Shot, type Subject } from '../motion/clip.ts';
 import { eventTimes, restingMs } from '../motion/moments.ts';
 import { nodeCard } from '../motion/node-card.ts';
-import type { Reel } from '../motion/scene.ts';
+import type { AnimationPanel } from '../motion/scene.ts';
 import { clusterPlayerHtml, type Selected, timeDependentParts } from '../motion/stage.ts';
 
 /** The real time that playing a whole run takes. */
@@ -31,7 +31,7 @@ export interface PlayerHooks {
 export class Player {
   readonly #element: HTMLElement;
   readonly #hooks: PlayerHooks;
-  #reels: readonly Reel[] = [];
+  #reels: readonly AnimationPanel[] = [];
   #subject: Subject = 'load';
   /** The time on the axis of the record's series, and on that of a long run's data. */
   readonly #times: { run?: number; long?: number } = {};
@@ -63,7 +63,7 @@ export class Player {
   }
 
   /** Shows these films. What `shot` leaves out stays as it is. */
-  show(reels: readonly Reel[], { subject = this.#subject, atMs }: Partial<Shot> = {}): void {
+  show(reels: readonly AnimationPanel[], { subject = this.#subject, atMs }: Partial<Shot> = {}): void {
     this.stop();
     this.#reels = reels;
     this.#subject = reels.every(({ film }) => film.data !== null) ? subject : 'load';
@@ -73,7 +73,7 @@ export class Player {
   }
 
   /** Replaces the films with longer recordings of the same runs, without rebuilding the controls. */
-  update(reels: readonly Reel[], atMs: number): void {
+  update(reels: readonly AnimationPanel[], atMs: number): void {
     if (this.#reels.length === 0) return this.show(reels, { atMs });
     this.#reels = reels;
     this.seek(atMs);

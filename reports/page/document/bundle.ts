@@ -5,7 +5,7 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 import type { Plugin } from 'esbuild';
 import { z } from 'zod';
 import { build } from '../../../sim/bundler.ts';
-import { writeWhole } from '../../../sim/files.ts';
+import { writeAtomically } from '../../../sim/files.ts';
 import { programFolder } from '../../../sim/installation.ts';
 import { sourceFolder, sourceResolution } from '../../../sim/packed-sources.ts';
 import { policyHash } from './style.ts';
@@ -40,7 +40,7 @@ async function cachedScripts(file: string): Promise<PageScripts> {
   if (cached !== undefined) return cached;
   const scripts = await bundlePageScripts();
   // If the installation is read-only, the write fails and each process bundles the scripts again.
-  await writeWhole(file, gzipSync(JSON.stringify(scripts))).catch(() => {});
+  await writeAtomically(file, gzipSync(JSON.stringify(scripts))).catch(() => {});
   return scripts;
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { RunRecord } from '../../../sim/record/schema.ts';
 import { decide } from '../../compare/decision/decide.ts';
-import { scorecard } from '../../compare/statistics/scorecard.ts';
+import { buildScorecard } from '../../compare/statistics/scorecard.ts';
 import { syntheticComparison } from '../../testdata/synthetic.ts';
 import { objectivesTable } from '../sections/objectives.ts';
 import { rankingTable } from './ranking.ts';
@@ -26,8 +26,8 @@ function page(
       },
     },
   }));
-  const card = scorecard(comparison, measured);
-  return `${rankingTable(card, decide(card))?.text}${objectivesTable(card, 'getP99Ms')?.text}`;
+  const scorecard = buildScorecard(comparison, measured);
+  return `${rankingTable(scorecard, decide(scorecard))?.text}${objectivesTable(scorecard, 'getP99Ms')?.text}`;
 }
 
 const rowsOf = (text: string): string[] =>
@@ -86,8 +86,8 @@ describe('the picture of the answer', () => {
         },
       },
     }));
-    const card = scorecard(comparison, answered);
-    const text = rankingTable(card, decide(card))?.text ?? '';
+    const scorecard = buildScorecard(comparison, answered);
+    const text = rankingTable(scorecard, decide(scorecard))?.text ?? '';
     expect([...text.matchAll(/<circle cx="([\d.]+)%"/g)].map(([, x]) => Number(x))).toEqual([98, 98, 0, 0]);
     expect(text).toContain('<span>95 %</span><span>100 %</span>');
   });

@@ -12,23 +12,23 @@ import { axisEndLabels, type DotAxis, dotAxis, dotPlot } from './dots.ts';
  * @param colours - The colour index of each variant.
  */
 export function rankingTable(
-  card: Scorecard,
+  scorecard: Scorecard,
   { figure, best }: Decision,
   shownSeed?: number,
   colours: readonly number[] = [],
 ): Html | null {
-  const row = card.rows.find((each) => each.figure === figure);
+  const row = scorecard.rows.find((each) => each.figure === figure);
   if (row === undefined) return null;
-  const { max = null, min = null } = card.slos.find((slo) => slo.figure === figure) ?? {};
+  const { max = null, min = null } = scorecard.slos.find((slo) => slo.figure === figure) ?? {};
   const axis = dotAxis(
     row.cells.flatMap(({ bySeed }) => bySeed),
     row.unit,
     max ?? min,
   );
-  const marked = card.seeds.length > 1 && shownSeed !== undefined ? card.seeds.indexOf(shownSeed) : -1;
-  const unfit = card.fitness.unfit.filter(({ variant }) => card.variants.includes(variant));
+  const marked = scorecard.seeds.length > 1 && shownSeed !== undefined ? scorecard.seeds.indexOf(shownSeed) : -1;
+  const unfit = scorecard.fitness.unfit.filter(({ variant }) => scorecard.variants.includes(variant));
   const key = [
-    card.seeds.length > 1 ? 'A dot is a seed, a stroke their mean' : 'One seed',
+    scorecard.seeds.length > 1 ? 'A dot is a seed, a stroke their mean' : 'One seed',
     marked >= 0 && 'The ringed seed is in the picture',
     axis.limit !== null && `Dashes: objective, ${formatLimits(max, min, row.unit)}`,
     best.length > 0 && '✓\u00a0recommended',
@@ -36,7 +36,7 @@ export function rankingTable(
   ];
   return html`<table class="ranking"><caption>${shorten(row.label, 60)}
 <small>${row.better} is better${axis.isLog && ', log scale'}</small></caption>
-<tbody>${cellsByRank(row, card).map((cell) => rankingRow(cell, row, card, { axis, marked, best, colours }))}</tbody>
+<tbody>${cellsByRank(row, scorecard).map((cell) => rankingRow(cell, row, scorecard, { axis, marked, best, colours }))}</tbody>
 <tfoot><tr><td></td><td>${axisEndLabels(axis, (value) => formatValue(value, row.unit))}</td></tr></tfoot></table>
 <p class="key">${key.filter(Boolean).join('. ')}.</p>`;
 }

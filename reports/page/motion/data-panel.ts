@@ -3,7 +3,7 @@ import { formatBytes, formatMs, formatNumber, formatPercent, shorten } from '../
 import { type Html, html } from '../html.ts';
 import { type Clip, frameAt, isInFrameAt } from './clip.ts';
 import { type Column, type ColumnScale, columnChart, fillScale, type Heights, held } from './columns.ts';
-import type { DataFilm, DataNode, Ending } from './data-film.ts';
+import type { DataAnimation, DataNode, Ending } from './data-animation.ts';
 
 export interface DataPanelOptions {
   readonly atMs: number;
@@ -14,7 +14,7 @@ export interface DataPanelOptions {
 }
 
 /** One variant's data at one time: its figures, above a column for each node. */
-export function dataPanel(data: DataFilm, clip: Clip, variant: string, options: DataPanelOptions): Html {
+export function dataPanel(data: DataAnimation, clip: Clip, variant: string, options: DataPanelOptions): Html {
   const { atMs, selected } = options;
   const frame = frameAt(clip, atMs);
   const columns = columnsAt(data, frame);
@@ -32,7 +32,7 @@ ${leftBytes > 0 && html`<span>left <b>${formatBytes(leftBytes)}</b></span>`}
 ${columns.length > 0 && columnChart(columns, { ...options, arrows, label: `Data under ${shorten(variant)}` })}`;
 }
 
-export function heightsAt({ nodes }: DataFilm, frame: number): Heights[] {
+export function heightsAt({ nodes }: DataAnimation, frame: number): Heights[] {
   return nodes.map((node) => heightsOf(node, frame));
 }
 
@@ -51,7 +51,7 @@ function heightsOf(node: DataNode, frame: number): Required<Heights> {
   };
 }
 
-export function columnsAt(data: DataFilm, frame: number): Column[] {
+export function columnsAt(data: DataAnimation, frame: number): Column[] {
   const format = data.fillLimit === null ? formatBytes : (share: number) => formatPercent(share, 3);
   return data.nodes.map((node) => {
     const heights = heightsOf(node, frame);
@@ -70,7 +70,7 @@ export function columnsAt(data: DataFilm, frame: number): Column[] {
 }
 
 /** One scale for all variants and frames, so that columns can be compared. */
-export function scaleOf(films: readonly DataFilm[]): ColumnScale {
+export function scaleOf(films: readonly DataAnimation[]): ColumnScale {
   const fillLimit = films[0]?.fillLimit ?? null;
   if (fillLimit !== null) return fillScale(fillLimit);
   const tops = films.flatMap(({ nodes }) =>

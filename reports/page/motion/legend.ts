@@ -5,9 +5,9 @@ import { type Html, html } from '../html.ts';
 import { type Clip, clipOf, type Subject, showsIncident } from './clip.ts';
 import { columnMarks, describeColumn } from './columns.ts';
 import { heightsAt } from './data-panel.ts';
-import type { Film } from './film.ts';
 import { BUSY_PERCENT } from './load-panel.ts';
-import { colourClassOf, type Reel } from './scene.ts';
+import type { RunAnimation } from './run-animation.ts';
+import { type AnimationPanel, colourClassOf } from './scene.ts';
 
 /** The text of each mark, by its class; false for a mark that does not occur. */
 type Marks = Readonly<Record<string, string | false>>;
@@ -16,7 +16,7 @@ type Marks = Readonly<Record<string, string | false>>;
 const IN_VARIANT_COLOUR = ['kept', 'gained', 'done'];
 
 /** The legend of the cluster picture. It lists only the marks that occur in these films. */
-export function playerLegend(reels: readonly Reel[], subject: Subject): Html {
+export function playerLegend(reels: readonly AnimationPanel[], subject: Subject): Html {
   const films = reels.map(({ film }) => film);
   const clips = films.map((film) => clipOf(film, subject));
   const { marks, notes } = subject === 'load' ? loadLegend(films) : dataLegend(films);
@@ -47,7 +47,7 @@ export function legendOf(marks: Marks, notes: readonly (string | false)[], colou
   return html`<p class="marks">${entries}${notes.map((note) => note && html`<span>${note}</span>`)}</p>`;
 }
 
-function loadLegend(films: readonly Film[]): { marks: Marks; notes: (string | false)[] } {
+function loadLegend(films: readonly RunAnimation[]): { marks: Marks; notes: (string | false)[] } {
   const grouped = films.find(({ tileOf }) => tileOf !== 'node')?.tileOf;
   const windowAtMs = films[0]?.windowAtMs ?? null;
   return {
@@ -67,7 +67,7 @@ function loadLegend(films: readonly Film[]): { marks: Marks; notes: (string | fa
   };
 }
 
-function dataLegend(films: readonly Film[]): { marks: Marks; notes: (string | false)[] } {
+function dataLegend(films: readonly RunAnimation[]): { marks: Marks; notes: (string | false)[] } {
   const all = films.flatMap(({ data }) => data ?? []);
   const [first] = all;
   if (first === undefined || first.nodes.length === 0) return { marks: {}, notes: [] };

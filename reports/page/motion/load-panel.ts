@@ -1,7 +1,7 @@
 import { formatMs, formatNumber, shorten } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
-import type { Film } from './film.ts';
 import { type Box, floorPlan } from './floor-plan.ts';
+import type { RunAnimation } from './run-animation.ts';
 import {
   busiestNode,
   describeState,
@@ -26,7 +26,7 @@ interface PanelOptions {
 }
 
 /** One variant's load at one time: its clients' latency and failures, above a tile for each node. */
-export function loadPanel(film: Film, options: PanelOptions): Html {
+export function loadPanel(film: RunAnimation, options: PanelOptions): Html {
   if (options.atMs > Math.max(film.durationMs, film.frames * film.frameMs))
     return html`<p class="felt">This run ended at ${formatMs(film.durationMs)}.</p>`;
   const scene = sceneAt(film, options.atMs);
@@ -41,7 +41,7 @@ ${slow > 0 && html`<span class="slow">${formatNumber(slow, 9)} slow</span>`}
 <span>longest queue${nodes.some(isLink) && ' at a node'} <b>${queue}</b></span>`;
 }
 
-function nodesSvg(film: Film, scene: Scene, { atMs, widthPx, heightPx: roomPx, selected }: PanelOptions): Html {
+function nodesSvg(film: RunAnimation, scene: Scene, { atMs, widthPx, heightPx: roomPx, selected }: PanelOptions): Html {
   const { blocks, heightPx } = floorPlan(film.blocks, widthPx, roomPx);
   const tiles = blocks.flatMap((block) => block.tiles).map((tile) => ({ ...tile, members: nodesOfTile(tile, scene) }));
   const boxes = new Map(tiles.flatMap(({ members, box }) => members.map(({ id }) => [id, box])));

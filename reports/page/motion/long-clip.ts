@@ -1,4 +1,4 @@
-import type { Footage, LongRunRecord } from '../../../sim/record/schema.ts';
+import type { LongRunRecord, PartialRecord } from '../../../sim/record/schema.ts';
 import { SECOND_MS } from '../../../sim/units.ts';
 import { shorten } from '../../answer/format.ts';
 import { roundSeries } from '../../charts/data/bins.ts';
@@ -9,7 +9,7 @@ const OVERRUN = 1.04;
 
 /** The whole of a long run. The rest of its record covers only a short window. */
 export function longClipOf(
-  { figures = {}, scenario }: Footage,
+  { figures = {}, scenario }: PartialRecord,
   run: LongRunRecord,
   frames: number,
   maxMoves: number,

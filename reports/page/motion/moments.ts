@@ -3,7 +3,7 @@ import { meanOf } from '../../../sim/collections.ts';
 import { likelySubject } from '../../../sim/record/schema.ts';
 import { runsOfEqualValues } from '../../charts/data/bins.ts';
 import { type Clip, clipOf, frameAt, longestDurationMs, type Shot, type Subject, showsIncident } from './clip.ts';
-import type { Film } from './film.ts';
+import type { RunAnimation } from './run-animation.ts';
 
 const MEASURES = {
   latency: ({ clients }, frame) => clients.p99Ms[frame] ?? null,
@@ -12,7 +12,7 @@ const MEASURES = {
     const busy = nodes.filter(({ role }) => role === 'data').map(({ busyPercent }) => busyPercent[frame] ?? 0);
     return Math.max(0, ...busy) - (meanOf(busy) ?? 0);
   },
-} satisfies Record<string, (film: Film, frame: number) => number | null>;
+} satisfies Record<string, (film: RunAnimation, frame: number) => number | null>;
 
 /** A quantity of a film that stands for the deciding figure when the opening moment is chosen. */
 type Measure = keyof typeof MEASURES;
@@ -36,14 +36,14 @@ export function subjectOfFigure(figure: string): Subject {
 }
 
 /** The subject and the moment with which the picture opens. A long run is always about its data. */
-export function openingShot(films: readonly Film[], figure: string): Shot {
+export function openingShot(films: readonly RunAnimation[], figure: string): Shot {
   const isAboutData = subjectOfFigure(figure) === 'data' || films.some(({ data }) => data?.long);
   const subject = isAboutData && films.every(({ data }) => data !== null) ? 'data' : 'load';
   return { subject, atMs: restingMs(films, subject, figure) };
 }
 
 /** The most telling moment of a subject, on that subject's time axis. */
-export function restingMs(films: readonly Film[], subject: Subject, figure = ''): number {
+export function restingMs(films: readonly RunAnimation[], subject: Subject, figure = ''): number {
   if (subject === 'load') return worstMomentMs(films) ?? momentOfLargestDifference(films, measureForFigure(figure));
   const clips = films.map((film) => clipOf(film, subject));
   return busiestMovesMs(clips) ?? longestDurationMs(clips);
@@ -66,7 +66,7 @@ export function busiestMovesMs(clips: readonly Clip[], fromMs = 0): number | und
 }
 
 /** The moment at which the most requests are harmed, in the run that suffers most; undefined without an incident. */
-function worstMomentMs(films: readonly Film[]): number | undefined {
+function worstMomentMs(films: readonly RunAnimation[]): number | undefined {
   if (!showsIncident(films)) return undefined;
   const runs = films.map(({ clients: { failed, answered }, frameMs, warmupMs }) => ({
     frameMs,
@@ -88,7 +88,7 @@ function measureForFigure(figure: string): Measure {
  * The moment after warm-up at which the worse of two runs is furthest above the other in this measure. For a single run
  * it is the peak. If the measure is zero throughout, latency is used instead.
  */
-function momentOfLargestDifference(films: readonly Film[], measure: Measure = 'latency'): number {
+function momentOfLargestDifference(films: readonly RunAnimation[], measure: Measure = 'latency'): number {
   const [film, other] = films;
   if (film === undefined) return 0;
   const endMs = Math.min(film.durationMs, other?.durationMs ?? Number.POSITIVE_INFINITY);
@@ -123,7 +123,7 @@ function peakOfLargestStretch(scores: readonly number[]): number {
 }
 
 /** The times to which the player can step: where faults, phases and moves start and end, and where hotspots start. */
-export function eventTimes(films: readonly Film[], subject: Subject): number[] {
+export function eventTimes(films: readonly RunAnimation[], subject: Subject): number[] {
   return films
     .flatMap((film) => {
       const { faults, phases, moves, durationMs } = clipOf(film, subject);

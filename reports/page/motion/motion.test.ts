@@ -3,11 +3,11 @@ import type { RunRecord } from '../../../sim/record/schema.ts';
 import { findIncident } from '../../compare/statistics/harm/incident.ts';
 import { incident } from '../../testdata/incidents.ts';
 import { type SyntheticOptions, syntheticComparison } from '../../testdata/synthetic.ts';
-import { type Film, filmOf } from './film.ts';
 import { floorPlan } from './floor-plan.ts';
 import { legendOf } from './legend.ts';
 import { openingShot, restingMs, subjectOfFigure } from './moments.ts';
 import { nodeCard } from './node-card.ts';
+import { animationOf, type RunAnimation } from './run-animation.ts';
 import { sceneAt } from './scene.ts';
 import { clusterPlayerHtml, timeDependentParts } from './stage.ts';
 
@@ -18,8 +18,8 @@ function recorded(options: SyntheticOptions = {}): RunRecord {
 }
 
 const record = recorded();
-const film = filmOf(record);
-const drawn = (atMs: number, ...films: Film[]) =>
+const film = animationOf(record);
+const drawn = (atMs: number, ...films: RunAnimation[]) =>
   clusterPlayerHtml(
     films.map((each) => ({ film: each, role: '' })),
     { subject: 'load', atMs },
@@ -54,7 +54,7 @@ describe('the picture of the cluster', () => {
     const nodes = large.nodes
       .filter(({ role }) => role === 'data')
       .map((node, i) => ({ ...node, zone: `z${(i >> 5) % 3}`, rack: `r${Math.floor(i / 96)}`, host: `h${i >> 2}` }));
-    const grouped = filmOf({ ...large, nodes });
+    const grouped = animationOf({ ...large, nodes });
     const { blocks, heightPx } = floorPlan(grouped.blocks, 400, 306);
     const tiles = blocks.flatMap((block) => block.tiles);
     expect([grouped.tileOf, tiles.length]).toEqual([tileOf, count]);
@@ -91,25 +91,25 @@ describe('the picture of the cluster', () => {
 
   it('names the phases of the traffic on the timeline', () => {
     const trafficPhases = [{ kind: 'flash-crowd', load: 'sale', startMs: 30_000, endMs: 45_000 }];
-    const page = drawn(0, filmOf({ ...record, faults: [], scenario: { ...record.scenario, trafficPhases } }));
+    const page = drawn(0, animationOf({ ...record, faults: [], scenario: { ...record.scenario, trafficPhases } }));
     expect(page).toMatch(/class="phase"><rect class="band" x="10.00%" width="5.00%".*>sale: flash crowd</s);
   });
 
   it('draws gateways only if something happens to one', () => {
     const faults = record.faults.map((fault) => ({ ...fault, targets: ['gateway-1'] }));
     expect(drawn(0, film)).not.toContain('gateway-1');
-    expect(drawn(0, filmOf({ ...record, faults }))).toContain('gateway-1: ');
+    expect(drawn(0, animationOf({ ...record, faults }))).toContain('gateway-1: ');
   });
 
   it('says where a run has ended, or its list of moves', () => {
-    expect(drawn(200_000, film, filmOf(recorded({ durationMs: 60_000 })))).toContain('This run ended at 60 s');
+    expect(drawn(200_000, film, animationOf(recorded({ durationMs: 60_000 })))).toContain('This run ended at 60 s');
     const ledger = { ...record.ledger, entries: record.ledger.entries.slice(0, 1), omitted: 9 };
-    const cut = filmOf({ ...record, ledger });
+    const cut = animationOf({ ...record, ledger });
     expect(nodeCard(cut, 'data-1', { subject: 'data', atMs: 200_000 })?.text).toContain('holds none after 69 s');
   });
 
   it('draws a run without requests or keys', () => {
-    const bare = filmOf({ ...record, operations: [], heat: undefined });
+    const bare = animationOf({ ...record, operations: [], heat: undefined });
     expect(
       drawn(restingMs([bare], 'load'), bare) + nodeCard(bare, 'data-1', { subject: 'load', atMs: 0 })?.text,
     ).not.toMatch(/NaN|undefined|Infinity/);
@@ -118,7 +118,7 @@ describe('the picture of the cluster', () => {
 
 describe('an incident', () => {
   const { records } = incident({ hurt: { slow: 2_000, lost: 500 }, spared: {} }, { seeds: 1 });
-  const films = records.map((each) => filmOf(each, { incident: findIncident(records) }));
+  const films = records.map((each) => animationOf(each, { incident: findIncident(records) }));
 
   it('is stacked for each variant, with its limit, and is where the picture opens', () => {
     const { atMs } = openingShot(films.toReversed(), 'peakToMean');
@@ -132,7 +132,7 @@ describe('an incident', () => {
   });
 
   it('leaves an older record its curve', () => {
-    expect(drawn(0, filmOf(record, { incident: findIncident([record]) }))).not.toContain('sent-');
+    expect(drawn(0, animationOf(record, { incident: findIncident([record]) }))).not.toContain('sent-');
   });
 
   it('shows who leads metadata, and nobody between two terms', () => {
@@ -149,7 +149,7 @@ describe('an incident', () => {
 });
 
 describe('the moment at which it rests', () => {
-  const withP99 = (peaks: Record<number, number>): Film => ({
+  const withP99 = (peaks: Record<number, number>): RunAnimation => ({
     ...film,
     warmupMs: 20_000,
     clients: { ...film.clients, p99Ms: film.clients.p99Ms.map((_, frame) => peaks[frame] ?? 10) },
@@ -196,10 +196,10 @@ it('gives a node its own decisions, and the command that stops at the moment', (
     rejected: [],
   });
   const entries = [about('data-1', 1_000), about('data-10', 2_000), about('data-1', 90_000)];
-  const decided = filmOf({ ...record, decisions: { entries, omitted: 0 } });
-  const card = nodeCard(decided, 'data-1', { subject: 'load', atMs: 12_500 })?.text;
-  expect(card).toContain('<li>1 s: health, data-1: gray; slow</li><li>Next, at 90 s');
-  expect(card).toContain(`${record.command} --at 12.5s`);
+  const decided = animationOf({ ...record, decisions: { entries, omitted: 0 } });
+  const scorecard = nodeCard(decided, 'data-1', { subject: 'load', atMs: 12_500 })?.text;
+  expect(scorecard).toContain('<li>1 s: health, data-1: gray; slow</li><li>Next, at 90 s');
+  expect(scorecard).toContain(`${record.command} --at 12.5s`);
 });
 
 it('shows a mark in the colour of each variant, if it is drawn so', () => {

@@ -3,9 +3,9 @@ import { momentWord } from '../../../sim/units.ts';
 import { counted, formatBytes, formatMs, formatPercent, formatSome, shorten } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
 import { type Clip, clipOf, frameAt, type Shot } from './clip.ts';
-import type { DataFilm } from './data-film.ts';
+import type { DataAnimation } from './data-animation.ts';
 import { columnsAt, movesOf } from './data-panel.ts';
-import type { Film } from './film.ts';
+import type { RunAnimation } from './run-animation.ts';
 import { describeState, type SceneNode, sceneAt } from './scene.ts';
 
 const MAX_DECISIONS = 2;
@@ -15,7 +15,7 @@ const MAX_PARTNERS = 5;
  * The card of a selected node at one time: its load and busiest keys, or its data and moves; decisions about it; and
  * the command that replays the run to that time.
  */
-export function nodeCard(film: Film, id: string, { subject, atMs }: Shot): Html | null {
+export function nodeCard(film: RunAnimation, id: string, { subject, atMs }: Shot): Html | null {
   const clip = clipOf(film, subject);
   const node = sceneAt(film, atMs).nodes.find((each) => each.id === id);
   const card =
@@ -27,7 +27,7 @@ export function nodeCard(film: Film, id: string, { subject, atMs }: Shot): Html 
 <pre>${film.command}${film.canStop && ` --at ${momentWord(stopMs)}`}</pre>`;
 }
 
-function loadFacts(film: Film, node: SceneNode, atMs: number) {
+function loadFacts(film: RunAnimation, node: SceneNode, atMs: number) {
   const { name, hotspot, faults, index } = node;
   const facts = [
     describeState(node),
@@ -38,7 +38,7 @@ function loadFacts(film: Film, node: SceneNode, atMs: number) {
   return { name, facts: facts.filter(Boolean).join('; '), list: hasKeys ? keyList(film, node, atMs) : null };
 }
 
-function dataFacts(data: DataFilm, clip: Clip, id: string, atMs: number) {
+function dataFacts(data: DataAnimation, clip: Clip, id: string, atMs: number) {
   const column = columnsAt(data, frameAt(clip, atMs)).find((each) => each.id === id);
   if (column === undefined) return undefined;
   const moves = movesOf(clip, id, atMs);
@@ -65,7 +65,7 @@ function dataFacts(data: DataFilm, clip: Clip, id: string, atMs: number) {
   return { name: column.name, facts: column.facts, list };
 }
 
-function keyList(film: Film, { id }: SceneNode, atMs: number): Html {
+function keyList(film: RunAnimation, { id }: SceneNode, atMs: number): Html {
   const window = film.keys.findLast(({ startMs }) => startMs <= atMs);
   if (window === undefined) return titledList('Keys', ['The record holds none of this time.']);
   const title = `Keys, ${formatMs(window.startMs)} to ${formatMs(window.endMs)}`;
@@ -80,7 +80,7 @@ function keyList(film: Film, { id }: SceneNode, atMs: number): Html {
   );
 }
 
-function decisionList(film: Film, { index }: SceneNode, untilMs: number): Html | null {
+function decisionList(film: RunAnimation, { index }: SceneNode, untilMs: number): Html | null {
   if (film.decisions.length === 0) return null;
   const own = film.decisions.filter(({ nodes }) => nodes.includes(index));
   const line = ({ atMs, text }: (typeof own)[number]) => `${formatMs(atMs)}: ${text}`;

@@ -1,7 +1,7 @@
 import { formatNumber, shorten } from '../../answer/format.ts';
 import { type Html, html } from '../html.ts';
 import type { Clip } from './clip.ts';
-import { colourClassOf, type Reel } from './scene.ts';
+import { type AnimationPanel, colourClassOf } from './scene.ts';
 
 const TITLE_PX = 17;
 /** One harmed request among thousands must still be seen. */
@@ -17,7 +17,7 @@ interface Place {
 /**
  * A lane for each film, which stacks its lost, slow and good requests. Harm lies on the axis, where it is read best.
  */
-export function requestStacks(reels: readonly Reel[], { top, heightPx, endMs }: Place): Html[] {
+export function requestStacks(reels: readonly AnimationPanel[], { top, heightPx, endMs }: Place): Html[] {
   const peakPerS = Math.max(1, ...reels.flatMap(({ film }) => upperEdges(film).good));
   const plotPx = heightPx - TITLE_PX;
   return reels.map((reel, side) => {

@@ -1,17 +1,17 @@
 import { BLUE, colourClass, PAIR_COLOURS } from '../colours.ts';
 import { frameAt, isInFrameAt } from './clip.ts';
-import type { Film } from './film.ts';
+import type { RunAnimation } from './run-animation.ts';
 import type { Tile } from './tiles.ts';
 
 /** A film with the labels of its panel. `role` is the variant's role in the answer, such as `baseline`. */
-export interface Reel {
-  readonly film: Film;
+export interface AnimationPanel {
+  readonly film: RunAnimation;
   readonly role: string;
   /** The colour index. By default the first film of a pair is black and the second is blue. */
   readonly colour?: number;
 }
 
-export function colourClassOf({ colour }: Reel, side: number): string {
+export function colourClassOf({ colour }: AnimationPanel, side: number): string {
   return colourClass(colour ?? PAIR_COLOURS[side] ?? BLUE);
 }
 
@@ -19,7 +19,7 @@ export type Scene = ReturnType<typeof sceneAt>;
 export type SceneNode = Scene['nodes'][number];
 
 /** The load of the cluster in the frame that contains this time. */
-export function sceneAt(film: Film, atMs: number) {
+export function sceneAt(film: RunAnimation, atMs: number) {
   const frame = frameAt(film, atMs);
   const isNow = isInFrameAt(film, atMs);
   const faults = film.faults.filter(isNow);
@@ -47,7 +47,7 @@ export function sceneAt(film: Film, atMs: number) {
 }
 
 /** The member that leads metadata at the end of a frame, if any does. */
-function leaderIn({ leaders, frameMs }: Film, frame: number): string | undefined {
+function leaderIn({ leaders, frameMs }: RunAnimation, frame: number): string | undefined {
   const endMs = (frame + 1) * frameMs;
   const { node, untilMs = endMs } = leaders.findLast(({ atMs }) => atMs < endMs) ?? {};
   return untilMs < endMs ? undefined : node;

@@ -4,7 +4,7 @@ import { type Clip, clipOf, frameAt, isInFrameAt, type Shot, showsIncident } fro
 import { dataPanel, scaleOf } from './data-panel.ts';
 import { playerLegend } from './legend.ts';
 import { loadPanel } from './load-panel.ts';
-import { colourClassOf, type Reel } from './scene.ts';
+import { type AnimationPanel, colourClassOf } from './scene.ts';
 import { timelineSvg } from './timeline.ts';
 
 /** These three sizes must match the style sheet. */
@@ -25,7 +25,7 @@ export interface Selected {
 /**
  * The animated cluster picture, paused at one time. It can be read without scripts; `browser/player.ts` animates it.
  */
-export function clusterPlayerHtml(reels: readonly Reel[], shot: Shot): Html {
+export function clusterPlayerHtml(reels: readonly AnimationPanel[], shot: Shot): Html {
   const parts = timeDependentParts(reels, shot, STATIC_WIDTH_PX, null);
   const subjects = (['load', 'data'] as const).map(
     (subject) => html`<button type="button" data-subject="${subject}"
@@ -45,7 +45,12 @@ ${playerLegend(reels, shot.subject)}</div>`;
 }
 
 /** The parts of the picture that change with time, keyed by the `data-part` attribute of their elements. */
-export function timeDependentParts(reels: readonly Reel[], shot: Shot, widthPx: number, selected: Selected | null) {
+export function timeDependentParts(
+  reels: readonly AnimationPanel[],
+  shot: Shot,
+  widthPx: number,
+  selected: Selected | null,
+) {
   const { subject, atMs } = shot;
   const across = widthPx < STACKED_BELOW_PX ? 1 : reels.length;
   const size = {

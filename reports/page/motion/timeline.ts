@@ -3,10 +3,10 @@ import { formatMs, shorten } from '../../answer/format.ts';
 import { runsOfEqualValues } from '../../charts/data/bins.ts';
 import { type Html, html } from '../html.ts';
 import { type Clip, clipOf, longestDurationMs, type Subject, showsIncident } from './clip.ts';
-import type { Film } from './film.ts';
 import { type Lane, lanesOf } from './lanes.ts';
 import { requestStacks } from './request-stacks.ts';
-import { colourClassOf, type Reel } from './scene.ts';
+import type { RunAnimation } from './run-animation.ts';
+import { type AnimationPanel, colourClassOf } from './scene.ts';
 
 const TOP_PX = 18;
 /** All lanes together have about this height, with their titles. */
@@ -41,7 +41,7 @@ interface Axis {
 }
 
 /** The timeline below the cluster picture: lanes of curves, with faults, phases of traffic and the current time. */
-export function timelineSvg(reels: readonly Reel[], subject: Subject, atMs: number, widthPx: number): Html {
+export function timelineSvg(reels: readonly AnimationPanel[], subject: Subject, atMs: number, widthPx: number): Html {
   const films = reels.map(({ film }) => film);
   const clips = films.map((film) => clipOf(film, subject));
   const endMs = longestDurationMs(clips);
@@ -83,7 +83,7 @@ ${lanes.map((lane, i) => laneSvg(lane, reels, subject, { top: lanesTop + i * lan
 
 function laneSvg(
   lane: Lane,
-  reels: readonly Reel[],
+  reels: readonly AnimationPanel[],
   subject: Subject,
   { top, heightPx }: { readonly top: number; readonly heightPx: number },
   { endMs, x }: Axis,
@@ -139,7 +139,7 @@ function timeTicks(endMs: number, widthPx: number): number[] {
  * The faults and phases of all films, with labels. One that not all films share names its variant. A label that would
  * overlap moves right by up to its own length, or else is left out.
  */
-function labelledBands(films: readonly Film[], subject: Subject, widthPx: number) {
+function labelledBands(films: readonly RunAnimation[], subject: Subject, widthPx: number) {
   const clips = films.map((film) => clipOf(film, subject));
   const endMs = longestDurationMs(clips);
   const bands = clips.map(({ faults, phases }) => [

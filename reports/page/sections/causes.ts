@@ -6,8 +6,8 @@ import {
   suspectsAmong,
 } from '../../../sim/record/schema.ts';
 import { capitalised, formatNumber, inSentence, shorten } from '../../answer/format.ts';
+import { nameSafeguards } from '../../answer/messages/store.ts';
 import type { StudyPicture } from '../../answer/study.ts';
-import { nameSafeguards } from '../../answer/wording/store.ts';
 import { curvePairSpec, isEmptyPair } from '../../charts/curve-pair.ts';
 import { causeSubject, curveOf, describeCurve } from '../../charts/data/curves.ts';
 import { variantColour } from '../../charts/parts/layers.ts';
@@ -17,7 +17,7 @@ import {
   figureTerms,
   isPlayedAlone,
   nameEntries,
-  nameMuted,
+  nameOmitted,
 } from '../../compare/answer.ts';
 import { type Html, html } from '../html.ts';
 import type { PageParts } from '../parts.ts';
@@ -56,8 +56,9 @@ function causePicture(finding: CauseFinding, replays: Replays, parts: PageParts)
   const record = parts.records.find((each) => each.variant.name === variant && each.seed === seed);
   if (record === undefined || curve === undefined) return undefined;
   const [first] = effects;
-  const muted = withoutAll === undefined && first !== undefined ? shorten(nameMuted(first, replays), 32) : 'any entry';
-  const under = parts.card.variants.length > 1 ? ` under ${shorten(variant)}` : '';
+  const muted =
+    withoutAll === undefined && first !== undefined ? shorten(nameOmitted(first, replays), 32) : 'any entry';
+  const under = parts.scorecard.variants.length > 1 ? ` under ${shorten(variant)}` : '';
   const subject = causeSubject(figure, limitMs, finding.isBySending === true);
   const pair = {
     ...subject,
@@ -85,8 +86,8 @@ function describeRole(effect: EntryEffect, replays: Replays): string {
   return areHarmless(effect, replays) ? 'harmless' : ROLES[role];
 }
 
-function replayTable(finding: CauseFinding, replays: Replays, { card }: PageParts): Html {
-  const { label, format } = figureTerms(finding, card);
+function replayTable(finding: CauseFinding, replays: Replays, { scorecard }: PageParts): Html {
+  const { label, format } = figureTerms(finding, scorecard);
   const counted = capitalised(describeHarmedRequests(finding));
   const row = (played: string, harm: MeasuredHarm | null, verdict = '', isCause = false) =>
     tableRow(
@@ -102,7 +103,7 @@ function replayTable(finding: CauseFinding, replays: Replays, { card }: PagePart
   const rows = finding.effects.map((effect) => {
     const isAlone = isPlayedAlone(effect, finding) && suspects.length > 1;
     return row(
-      isAlone ? `Only ${nameEntries(effect.entries, replays)}` : `Without ${nameMuted(effect, replays)}`,
+      isAlone ? `Only ${nameEntries(effect.entries, replays)}` : `Without ${nameOmitted(effect, replays)}`,
       isAlone ? effect.with : effect.without,
       describeRole(effect, replays),
       effect.role === 'cause',

@@ -5,9 +5,9 @@ import { type Html, html } from '../html.ts';
 import { numberHeadings, rowHeading, scrollingTable, tableCell, tableRow, textHeadings } from './table.ts';
 
 /** The tables of checks. Violated checks are shown, and the other checks are folded away. */
-export function checksSection(card: Scorecard): Html | null {
-  if (card.checks.length === 0) return null;
-  const outcomes = [...groupBy(card.checks, ({ id }) => id).values()];
+export function checksSection(scorecard: Scorecard): Html | null {
+  if (scorecard.checks.length === 0) return null;
+  const outcomes = [...groupBy(scorecard.checks, ({ id }) => id).values()];
   const broken = (each: Scorecard['checks']): boolean =>
     each.some(({ violatedSeeds, expectedSeeds }) => violatedSeeds.length + expectedSeeds.length > 0);
   const rest = outcomes.filter((each) => !broken(each));

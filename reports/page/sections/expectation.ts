@@ -3,11 +3,11 @@ import type { Scorecard } from '../../compare/statistics/scorecard.ts';
 import { type Html, html } from '../html.ts';
 
 /** The section with the scenario's hypothesis, and whether its expectations came true. */
-export function expectationSection({ scenario }: RunRecord, card: Scorecard): Html | null {
+export function expectationSection({ scenario }: RunRecord, scorecard: Scorecard): Html | null {
   const { hypothesis, incident: story } = scenario;
-  if (hypothesis === '' && story === undefined && card.expectations.outcomes.length === 0) return null;
+  if (hypothesis === '' && story === undefined && scorecard.expectations.outcomes.length === 0) return null;
   return html`<h2>What was expected?</h2>${hypothesis !== '' && html`<p class="hypothesis">${hypothesis}</p>`}
-${outcomeList(card)}${scenario.incident && incidentParagraph(scenario.incident)}`;
+${outcomeList(scorecard)}${scenario.incident && incidentParagraph(scenario.incident)}`;
 }
 
 /** Lists each expectation of the scenario, and on how many seeds it came true. */

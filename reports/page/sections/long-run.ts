@@ -1,8 +1,8 @@
 import { counted, formatPercent, shorten } from '../../answer/format.ts';
 import {
+  describeBlocker,
   describeBottlenecks,
   describeDiskFill,
-  describeObstacle,
   describeOutcome,
   describePlacementWarnings,
 } from '../../compare/answer.ts';
@@ -36,7 +36,7 @@ function diskTable({ longRun }: LongRecord): Html {
 
 function variantSummary(record: LongRecord): Html {
   const run = record.longRun;
-  const stuck = run.obstacle === undefined ? [] : [describeObstacle(run.obstacle, run)];
+  const stuck = run.obstacle === undefined ? [] : [describeBlocker(run.obstacle, run)];
   const sentences = [
     describeOutcome(record),
     ...stuck,

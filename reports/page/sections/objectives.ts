@@ -18,22 +18,28 @@ const MAX_OTHER_FIGURES = 3;
  * The table of which variant met which objective, in the order of the ranking. Without objectives, it shows the other
  * headline figures.
  */
-export function objectivesTable(card: Scorecard, figure: string | null): Html | null {
-  const row = card.rows.find((each) => each.figure === figure);
+export function objectivesTable(scorecard: Scorecard, figure: string | null): Html | null {
+  const row = scorecard.rows.find((each) => each.figure === figure);
   if (row === undefined) return null;
-  return (card.slos.length > 0 ? objectiveOutcomesTable : otherFiguresTable)(row, cellsByRank(row, card), card);
+  return (scorecard.slos.length > 0 ? objectiveOutcomesTable : otherFiguresTable)(
+    row,
+    cellsByRank(row, scorecard),
+    scorecard,
+  );
 }
 
 /** A table of variants by objectives. Each cell says met or missed, with the value of the worst seed. */
-function objectiveOutcomesTable(shown: ScorecardRow, order: readonly ScorecardCell[], card: Scorecard): Html {
-  const columns = card.slos.filter((slo, i) => card.slos.findIndex((other) => sloKey(other) === sloKey(slo)) === i);
+function objectiveOutcomesTable(shown: ScorecardRow, order: readonly ScorecardCell[], scorecard: Scorecard): Html {
+  const columns = scorecard.slos.filter(
+    (slo, i) => scorecard.slos.findIndex((other) => sloKey(other) === sloKey(slo)) === i,
+  );
   // The objective on the ranked figure comes first.
   columns.sort((a, b) => Number(b.figure === shown.figure) - Number(a.figure === shown.figure));
   const shareMissed = ({ failedSeeds, metSeeds }: SloOutcome): string =>
     `${failedSeeds.length}/${failedSeeds.length + metSeeds}`;
-  const partly = card.slos.filter(({ failedSeeds }) => failedSeeds.length > 0).map(shareMissed)[0];
+  const partly = scorecard.slos.filter(({ failedSeeds }) => failedSeeds.length > 0).map(shareMissed)[0];
   const outcome = (column: SloOutcome, variant: string): Html => {
-    const found = card.slos.find((slo) => slo.variant === variant && sloKey(slo) === sloKey(column));
+    const found = scorecard.slos.find((slo) => slo.variant === variant && sloKey(slo) === sloKey(column));
     const judged = (found?.metSeeds ?? 0) + (found?.failedSeeds.length ?? 0);
     if (found === undefined) return html`<td class="muted">${NO_SAMPLE}</td>`;
     if (judged === 0) return html`<td class="muted" title="${found.whyUnjudged ?? ''}">not judged</td>`;
@@ -50,17 +56,17 @@ function objectiveOutcomesTable(shown: ScorecardRow, order: readonly ScorecardCe
   const legend = partly && `; ${partly}: missed on ${partly.replace('/', ' of ')} seeds`;
   return html`<div class="scroll" tabindex="0" role="region" aria-label="Objectives">
 ${variantTable('Objective', heads, order, (variant) => columns.map((column) => outcome(column, variant)))}
-${card.seeds.length > 1 && html`<p class="key">Figures of the worst seed${legend}.</p>`}</div>`;
+${scorecard.seeds.length > 1 && html`<p class="key">Figures of the worst seed${legend}.</p>`}</div>`;
 }
 
 /** The other figures that answer the question; shown if the scenario has no objective. */
-function otherFiguresTable(shown: ScorecardRow, order: readonly ScorecardCell[], card: Scorecard): Html | null {
-  const columns = card.rows
+function otherFiguresTable(shown: ScorecardRow, order: readonly ScorecardCell[], scorecard: Scorecard): Html | null {
+  const columns = scorecard.rows
     .filter((row) => row.headline !== null && row.figure !== shown.figure)
     .slice(0, MAX_OTHER_FIGURES);
   if (columns.length === 0) return null;
   const value = (row: ScorecardRow, variant: string) =>
-    html`<td>${formatCell(cellOf(row, variant), row)}${isBest(row, variant, card) ? ' ★' : ''}</td>`;
+    html`<td>${formatCell(cellOf(row, variant), row)}${isBest(row, variant, scorecard) ? ' ★' : ''}</td>`;
   const heads = columns.map(({ label, better }) =>
     columnHeading(label, better === 'neither' ? '' : `${better} is better`),
   );

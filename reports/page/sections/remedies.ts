@@ -29,7 +29,7 @@ export async function remediesSection(parts: PageParts): Promise<Html | null> {
   const search = parts.comparison.remedies;
   const record = parts.records.find(({ variant, seed }) => variant.name === search?.variant && seed === search.seed);
   if (search === undefined || record === undefined) return null;
-  const under = parts.card.variants.length > 1 ? ` under ${shorten(search.variant)}` : '';
+  const under = parts.scorecard.variants.length > 1 ? ` under ${shorten(search.variant)}` : '';
   const trial = `${under} on seed ${search.seed}`;
   const pictures = search.curves.flatMap((curve) => remedyPicture(curve, record, trial, parts) ?? []).map(studyFigure);
   const played = search.tried.filter(wasPlayed).length;

@@ -13,7 +13,11 @@ const STEP_NAMES = {
 };
 
 /** The variants that are out, in the order of the steps that ruled them out. */
-export function ruledOutSection({ card, comparison: { sweep }, decision: { ruledOut = [] } }: Answer): Html | null {
+export function ruledOutSection({
+  scorecard,
+  comparison: { sweep },
+  decision: { ruledOut = [] },
+}: Answer): Html | null {
   // Variants that are crossed with a sweep have a winner at each value.
   if (ruledOut.length === 0 || (sweep?.lines.length ?? 1) > 1) return null;
   const rows = VERDICT_STEPS.flatMap((step, i) =>
@@ -23,7 +27,7 @@ export function ruledOutSection({ card, comparison: { sweep }, decision: { ruled
         tableRow(
           rowHeading(shorten(each.variant)),
           labelledCell('Step', `${i + 1}.\u00a0${STEP_NAMES[step]}`, 'text'),
-          labelledCell('Reason', line('result', describeExclusion(each, card)).text, 'long'),
+          labelledCell('Reason', line('result', describeExclusion(each, scorecard)).text, 'long'),
         ),
       ),
   );

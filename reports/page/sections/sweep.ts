@@ -16,20 +16,20 @@ const MAX_LEADING = 4;
  * a sweep.
  */
 export async function sweepParts(parts: PageParts) {
-  const { card } = parts;
+  const { scorecard } = parts;
   const { sweep } = parts.comparison;
-  if (sweep === undefined || card.variants.length === 1) return null;
+  if (sweep === undefined || scorecard.variants.length === 1) return null;
   const picture = async (row: ScorecardRow) => {
     const spec = trendSpec(trendOf(sweep, row, parts), WIDTH_PX);
     return html`<div><b>${row.label}</b>${rawHtml(await drawAtWidth(spec, WIDTH_PX, row.label))}</div>`;
   };
   const grid = async (rows: readonly ScorecardRow[]) =>
     html`<div class="study curves">${await Promise.all(rows.map(picture))}</div>`;
-  const leading = sweepTableRows(card)
+  const leading = sweepTableRows(scorecard)
     .filter(({ cells }) => cells.some(({ mean }) => mean !== null))
     .filter((row, i) => i === 0 || variesByVariant(row))
     .slice(0, MAX_LEADING);
-  const others = card.rows.filter((row) => !leading.includes(row) && variesByVariant(row));
+  const others = scorecard.rows.filter((row) => !leading.includes(row) && variesByVariant(row));
   const curves = html`<div id="sweep">${await grid(leading)}
 <p class="look">Means over the seeds, with their 95 % band. A dashed line is an objective, which every seed must meet.
 A triangle is a lower bound.</p></div>`;
@@ -37,7 +37,7 @@ A triangle is a lower bound.</p></div>`;
   return { curves, rest };
 }
 
-function trendOf(sweep: NonNullable<Comparison['sweep']>, row: ScorecardRow, { card, page }: PageParts): Trend {
+function trendOf(sweep: NonNullable<Comparison['sweep']>, row: ScorecardRow, { scorecard, page }: PageParts): Trend {
   const colourOf = (variant: string | undefined) => page.variants.find(({ name }) => name === variant)?.colour;
   // With one line, each point keeps its variant's colour. With several, each line takes the colour of its leading
   // variant.
@@ -45,7 +45,7 @@ function trendOf(sweep: NonNullable<Comparison['sweep']>, row: ScorecardRow, { c
     const own = variants.flatMap((variant) => colourOf(variant) ?? []);
     return variantColour(own.length === 0 ? i : Math.min(...own));
   };
-  const lines = sweep.lines.filter(({ variants }) => variants.some((variant) => card.variants.includes(variant)));
+  const lines = sweep.lines.filter(({ variants }) => variants.some((variant) => scorecard.variants.includes(variant)));
   const steps = sweep.labels ?? sweep.values;
   const points = lines.flatMap(({ name: line, variants }) =>
     steps.flatMap((step, i) => {
@@ -55,7 +55,7 @@ function trendOf(sweep: NonNullable<Comparison['sweep']>, row: ScorecardRow, { c
       return value === null ? [] : { step, line, value, atLeast, colour, ...interval };
     }),
   );
-  const limits = card.slos.filter(({ figure }) => figure === row.figure).flatMap(({ max, min }) => [max, min]);
+  const limits = scorecard.slos.filter(({ figure }) => figure === row.figure).flatMap(({ max, min }) => [max, min]);
   return {
     over: sweep.setting,
     steps,

@@ -4,8 +4,8 @@ import { z } from 'zod';
 import { splitMix64 } from '../hashes/splitmix64.ts';
 import { Word64, word64 } from '../hashes/word64.ts';
 import { vectors } from '../testdata/vectors.ts';
-import { Anchor, CrcDraws } from './anchor.ts';
-import type { Draws } from './shared/partition-hashes.ts';
+import { Anchor, CrcSequence } from './anchor.ts';
+import type { HashSequence } from './shared/partition-hashes.ts';
 
 const recorded = vectors(
   'anchorhash.json',
@@ -26,7 +26,7 @@ const recorded = vectors(
 describe('recorded from the authors’ cpp-anchorhash', () => {
   it('200 keys after each of 40 joins and leaves', () => {
     const { keys, cases } = recorded;
-    const draws = new CrcDraws();
+    const draws = new CrcSequence();
     for (const { anchor_a: capacity, working_w: working, variant_minimal_memory: steps } of cases) {
       const anchor = new Anchor(capacity, working);
       for (const { op, bucket, buckets } of steps) {
@@ -40,7 +40,7 @@ describe('recorded from the authors’ cpp-anchorhash', () => {
 });
 
 describe('anchor', () => {
-  const draws = new CrcDraws();
+  const draws = new CrcSequence();
   const state = new Word64();
   const keys = Array.from({ length: 2000 }, (_, i) => {
     const pair = [new Word64(), new Word64()] as const;
@@ -84,7 +84,7 @@ describe('anchor', () => {
     const order = Array.from({ length: capacity }, (_, i) => i).sort((a, b) => ((a * 617) % 1009) - ((b * 617) % 1009));
     for (const bucket of order.slice(working)) anchor.remove(bucket);
     let hashes = 0;
-    const counted: Draws = {
+    const counted: HashSequence = {
       first(bound) {
         hashes++;
         return draws.first(bound);

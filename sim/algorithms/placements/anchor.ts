@@ -6,7 +6,7 @@ import type { PlacementDefinition } from './placement.ts';
 import { assignBuckets, bucketTable, checkBucketLimit } from './shared/bucket-owners.ts';
 import { checkEqualWeights, unequalWeights } from './shared/equal-weights.ts';
 import { placementByHash } from './shared/owner-stream.ts';
-import type { Draws } from './shared/partition-hashes.ts';
+import type { HashSequence } from './shared/partition-hashes.ts';
 
 /**
  * AnchorHash: a fixed set of buckets, the anchor, of which some work. A key that hashes to a removed bucket is hashed
@@ -74,7 +74,7 @@ export class Anchor {
   }
 
   /** The working bucket of a key. */
-  bucketOf(draws: Draws): number {
+  bucketOf(draws: HashSequence): number {
     const workingAfter = this.#workingAfter;
     let bucket = draws.first(this.capacity);
     for (;;) {
@@ -91,7 +91,7 @@ export class Anchor {
  * The CRC-32C hash sequence of a 128-bit key, as in the authors' code: each hash is added to one word and subtracted
  * from the other.
  */
-export class CrcDraws implements Draws {
+export class CrcSequence implements HashSequence {
   readonly #key1 = new Word64();
   readonly #key2 = new Word64();
   #hash = 0;
@@ -146,7 +146,7 @@ export const anchorHash: PlacementDefinition<z.infer<typeof options>> = {
     checkBucketLimit('anchor', 'capacity', capacity, assignment);
     const anchor = new Anchor(capacity, places.length);
     for (const bucket of vacant) anchor.remove(bucket);
-    const draws = new CrcDraws();
+    const draws = new CrcSequence();
     const state = new Word64();
     const second = new Word64();
     const placement = placementByHash(assignment.nodes, (hash) => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { vectors } from '../testdata/vectors.ts';
-import { DxDraws, DxSlots } from './dx.ts';
+import { DxSequence, DxSlots } from './dx.ts';
 
 const recorded = vectors(
   'dxhash.json',
@@ -23,7 +23,7 @@ const recorded = vectors(
 );
 
 /** Draws that count themselves. */
-class CountedDraws extends DxDraws {
+class CountedSequence extends DxSequence {
   count = 0;
 
   override again(slot: number, bound: number): number {
@@ -42,11 +42,11 @@ describe('recorded from the authors’ DxHash', () => {
       for (const { op, node, nodes } of steps) {
         if (op === 'remove') dx.remove(node);
         if (op === 'add') {
-          expect(dx.vacantSlotOf(new DxDraws().key(joiner))).toBe(node);
+          expect(dx.vacantSlotOf(new DxSequence().key(joiner))).toBe(node);
           dx.add(node);
         }
         const found = nodes.map((_, i) => {
-          const draws = new CountedDraws();
+          const draws = new CountedSequence();
           const slot = dx.slotOf(draws.key((i * 2654435761 + 12345) % 0x100000000));
           return [slot, draws.count];
         });
@@ -59,7 +59,7 @@ describe('recorded from the authors’ DxHash', () => {
 describe('dx', () => {
   it('takes slots / working probes on average', () => {
     const dx = new DxSlots(1024, 256);
-    const draws = new CountedDraws();
+    const draws = new CountedSequence();
     const keys = 4000;
     for (let key = 0; key < keys; key++) dx.slotOf(draws.key(Math.imul(key, 2654435761)));
     // Geometric with p = 1/4: a standard deviation of √12 a key.

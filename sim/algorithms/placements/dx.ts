@@ -4,7 +4,7 @@ import type { PlacementDefinition } from './placement.ts';
 import { assignBuckets, bucketTable, checkBucketLimit } from './shared/bucket-owners.ts';
 import { checkEqualWeights, unequalWeights } from './shared/equal-weights.ts';
 import { hashesPerNode, StreamPlacement } from './shared/owner-stream.ts';
-import { type Draws, PartitionHashes } from './shared/partition-hashes.ts';
+import { type HashSequence, PartitionHashes } from './shared/partition-hashes.ts';
 
 /**
  * Limits a walk. A hash sequence may enter a cycle that misses all working slots; the authors' code would then loop
@@ -39,16 +39,16 @@ export class DxSlots {
    *
    * @param after - The slot that the walk came to before; −1 for the start.
    */
-  slotOf(draws: Draws, after = -1): number {
+  slotOf(draws: HashSequence, after = -1): number {
     return this.#walk(draws, after, 1);
   }
 
   /** The slot for a new node: the first vacant one on a walk. There must be one. */
-  vacantSlotOf(draws: Draws): number {
+  vacantSlotOf(draws: HashSequence): number {
     return this.#walk(draws, -1, 0);
   }
 
-  #walk(draws: Draws, after: number, wanted: 0 | 1): number {
+  #walk(draws: HashSequence, after: number, wanted: 0 | 1): number {
     const slots = this.#works.length;
     let slot = after === -1 ? draws.first(slots) : draws.again(after, slots);
     for (let left = slots * drawsPerSlot; this.#works[slot] !== wanted; left--) {
@@ -59,7 +59,7 @@ export class DxSlots {
 }
 
 /** The sequence of a 32-bit key by CRC-32C, as in the authors' code. */
-export class DxDraws implements Draws {
+export class DxSequence implements HashSequence {
   #key = 0;
   #register = 0;
   #hash = 0;
@@ -115,7 +115,7 @@ export const dxHash: PlacementDefinition<z.infer<typeof options>> = {
     const working = new DxSlots(chosen, places.length);
     for (const slot of vacant) working.remove(slot);
     const hashes = new PartitionHashes();
-    const draws = new DxDraws();
+    const draws = new DxSequence();
     let slot = -1;
     const placement = new StreamPlacement(assignment.nodes, nodes.length * hashesPerNode, {
       start(partition) {

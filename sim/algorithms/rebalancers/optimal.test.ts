@@ -6,7 +6,7 @@ import type { RebalanceNode, RebalanceView } from './rebalancer.ts';
 import { createRebalancer } from './registry.ts';
 import { Layout, type LayoutNode, type LayoutPartition } from './shared/layout.ts';
 import { leastMoveBytes } from './shared/lower-bound.ts';
-import { type Limits, relax } from './shared/relaxation.ts';
+import { type ByteLimits, relax } from './shared/relaxation.ts';
 import { roundUp } from './shared/rounding.ts';
 import { settle } from './shared/test-cluster.ts';
 
@@ -39,7 +39,7 @@ function choices<T>(ids: readonly T[], count: number): T[][] {
  * The least bytes over all ways to place whole replicas, in distinct zones, within the limits; undefined if there is
  * none.
  */
-function leastByTrial(layout: Layout, limits: Limits): number | undefined {
+function leastByTrial(layout: Layout, limits: ByteLimits): number | undefined {
   const nodes = layout.members();
   const zones = new Set(nodes.map(({ zone }) => zone)).size;
   const ways = layout.partitions.map((partition) =>
@@ -66,7 +66,7 @@ function leastByTrial(layout: Layout, limits: Limits): number | undefined {
   return best;
 }
 
-function within(load: number, limits: Limits, each: LayoutNode): boolean {
+function within(load: number, limits: ByteLimits, each: LayoutNode): boolean {
   return load >= limits.lower(each) && load <= limits.upper(each);
 }
 

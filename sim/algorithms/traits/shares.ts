@@ -1,5 +1,5 @@
 import { itemAt, sumOf } from '../../collections.ts';
-import { type Bar, highest, type Reading, times } from './trait.ts';
+import { type Bar, highest, type TraitResult, times } from './trait.ts';
 
 /** How many requests or replicas a node got, and how many its weight entitles it to. */
 export interface Share {
@@ -26,26 +26,26 @@ export class Shares {
   }
 
   /** The part that would have to go to other nodes for fair shares. */
-  misplaced(situation = ''): Reading {
+  misplaced(situation = ''): TraitResult {
     const error = ({ got, fair }: Share) => Math.abs(got - fair);
     const value = sumOf(this.nodes, error) / 2 / Math.max(1, this.count);
     return this.reading(value, situation, highest(this.nodes, error).id);
   }
 
   /** What one node got, as a part of its fair share. */
-  portion(id: string, situation: string): Reading {
+  portion(id: string, situation: string): TraitResult {
     const { got, fair } = this.of(id);
     return this.reading(got / fair, situation, id);
   }
 
   /** What one node got beyond its fair share, as a part of all. */
-  excess(id: string, situation: string): Reading {
+  excess(id: string, situation: string): TraitResult {
     const { got, fair } = this.of(id);
     return this.reading(Math.max(0, got - fair) / this.count, situation, id);
   }
 
   /** The part of its fair share that one node did not get. */
-  shortfall(id: string, situation: string): Reading {
+  shortfall(id: string, situation: string): TraitResult {
     const { got, fair } = this.of(id);
     return this.reading(Math.max(0, 1 - got / fair), situation, id);
   }
@@ -67,13 +67,13 @@ export class Shares {
   }
 
   /** Compares the short and the long names of `SIMILAR_NAMINGS`. */
-  byLengthOfName(): Reading {
+  byLengthOfName(): TraitResult {
     const labels = times(2, (position) => `names like ${itemAt(this.nodes, position).id}`);
     return this.grouped(labels, (position) => position % 2).misplaced();
   }
 
   /** A value of the caller's, with the share of one node as its example. */
-  reading(value: number, situation: string, id: string): Reading {
+  reading(value: number, situation: string, id: string): TraitResult {
     const { got, fair } = this.of(id);
     const found = `${id} got ${got} of ${this.count} ${this.#noun}; a fair share is ${Math.round(fair)}`;
     const bars = this.nodes.map((node): Bar => [node.id, node.got, node.fair]);

@@ -19,7 +19,7 @@ export interface Scale {
 export type Bar = readonly [label: string, value: number, ideal?: number];
 
 /** What one run showed. */
-export interface Reading {
+export interface TraitResult {
   readonly value: number;
   /** What happened, as a sentence without a full stop. */
   readonly example: string;
@@ -47,7 +47,7 @@ export interface Trait<Subject> {
   readonly name: string;
   readonly scale: Scale;
   /** Undefined if the run gave no sample, as when the trait is about moves and there were none. */
-  measure(subject: Subject, seed: number): Reading | undefined;
+  measure(subject: Subject, seed: number): TraitResult | undefined;
 }
 
 export interface TraitGroup<Subject extends Started<unknown, Start>> {
@@ -117,6 +117,6 @@ export function highest<T>(items: readonly T[], score: (item: T) => number): T {
 }
 
 /** The mean value of several readings, with the example and the picture of the worst. */
-export function averaged(readings: readonly Reading[]): Reading {
+export function averaged(readings: readonly TraitResult[]): TraitResult {
   return { ...highest(readings, ({ value }) => value), value: sumOf(readings, ({ value }) => value) / readings.length };
 }

@@ -240,8 +240,8 @@ describe('I1 durability', () => {
       checker.onEvent('metadata-0', { kind: 'decision', ...verdictLine }, foundMs);
       const orphan = { id: 'orphan', partition: 1, ageMs: 50_000 };
       const work = { leader: 'metadata-0', repairs: 0, moves: 0, transfers: 0 };
-      const stocks = [{ node: 'a', blocks: 1, unknown: [orphan], hasOrders: false }];
-      return verdict('I8-leftovers', { leftovers: { work, stocks } });
+      const inventories = [{ node: 'a', blocks: 1, unknown: [orphan], hasOrders: false }];
+      return verdict('I8-leftovers', { leftovers: { work, inventories } });
     };
     expect(judged(190_000)).toContain('held');
     expect(judged(189_999)).toContain('violated: 200 s: a holds block orphan of partition 1 for 50 s');

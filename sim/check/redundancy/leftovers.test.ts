@@ -7,7 +7,7 @@ const CALM: LeftoversDue = {
   nowMs: 500_000,
   workDueMs: 60_000,
   disturbedMs: 30_000,
-  obstacle: undefined,
+  blocker: undefined,
   canBeReached: () => true,
 };
 
@@ -17,7 +17,10 @@ function judge(left: Partial<Leftovers>, due: Partial<LeftoversDue> = {}, hasOrd
     { id: 'old', partition: 3, ageMs: 300_000 },
     { id: 'new', partition: 3, ageMs: 1_000 },
   ];
-  check.close({ work: IDLE, stocks: [{ node: 'a', blocks: 10, unknown, hasOrders }], ...left }, { ...CALM, ...due });
+  check.close(
+    { work: IDLE, inventories: [{ node: 'a', blocks: 10, unknown, hasOrders }], ...left },
+    { ...CALM, ...due },
+  );
   return verdictLine(check);
 }
 
@@ -48,7 +51,7 @@ describe('leftovers', () => {
     const check = new LeftoversCheck(200_000, 100_000);
     for (const [isSuspect, atMs] of changes) check.onLiveness('a', isSuspect, atMs);
     const unknown = [{ id: 'old', partition: 3, ageMs: 300_000 }];
-    check.close({ work: IDLE, stocks: [{ node: 'a', blocks: 10, unknown, hasOrders: false }] }, CALM);
+    check.close({ work: IDLE, inventories: [{ node: 'a', blocks: 10, unknown, hasOrders: false }] }, CALM);
     expect(verdictLine(check)).toMatch(verdict);
   });
 
@@ -58,10 +61,10 @@ describe('leftovers', () => {
 
   it('requires empty queues by their deadline', () => {
     const work = { ...IDLE, moves: 2 };
-    expect(judge({ work, stocks: [] })).toMatch('violated: 500 s: m has 0 repairs, 2 moves and 0 transfers open');
-    expect(judge({ work, stocks: [] }, { workDueMs: 600_000 })).toMatch('not-judged: 0 repairs, 2 moves');
-    expect(judge({ work, stocks: [] }, { obstacle: 'a zone is gone' })).toMatch('but a zone is gone');
-    expect(judge({ stocks: [] })).toMatch('held');
+    expect(judge({ work, inventories: [] })).toMatch('violated: 500 s: m has 0 repairs, 2 moves and 0 transfers open');
+    expect(judge({ work, inventories: [] }, { workDueMs: 600_000 })).toMatch('not-judged: 0 repairs, 2 moves');
+    expect(judge({ work, inventories: [] }, { blocker: 'a zone is gone' })).toMatch('but a zone is gone');
+    expect(judge({ inventories: [] })).toMatch('held');
   });
 
   it('is not judged without a leader', () => {

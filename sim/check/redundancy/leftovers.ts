@@ -19,7 +19,7 @@ export interface UnknownBlock {
 }
 
 /** Blocks of one running data node at the end. */
-export interface NodeStock {
+export interface NodeInventory {
   readonly node: NodeId;
   readonly blocks: number;
   readonly unknown: readonly UnknownBlock[];
@@ -32,7 +32,7 @@ export interface Leftovers {
   /** Undefined if no leader could be inspected. */
   readonly work: OpenWork | undefined;
   /** Only nodes that could be compared with the leader's state. */
-  readonly stocks: readonly NodeStock[];
+  readonly inventories: readonly NodeInventory[];
 }
 
 /** Until when work and blocks must be gone, and whether they can be. */
@@ -43,7 +43,7 @@ export interface LeftoversDue {
   /** Time of the last disturbance: a fault, traffic, an election, or a found orphan. */
   readonly disturbedMs: number;
   /** Why the check does not apply; undefined if it does. */
-  readonly obstacle: string | undefined;
+  readonly blocker: string | undefined;
   readonly canBeReached: (node: NodeId) => boolean;
 }
 
@@ -76,7 +76,7 @@ export class LeftoversCheck extends Check {
     else if (untilMs !== undefined && untilMs > nowMs) this.#suspectUntilMs.set(node, nowMs);
   }
 
-  close({ work, stocks }: Leftovers, due: LeftoversDue): void {
+  close({ work, inventories }: Leftovers, due: LeftoversDue): void {
     if (work === undefined) {
       this.#notJudged = 'there was no metadata leader to inspect';
       return;
@@ -84,22 +84,22 @@ export class LeftoversCheck extends Check {
     this.#closeWork(work, due);
     let blocks = 0;
     let young = 0;
-    for (const stock of stocks) {
-      if (!due.canBeReached(stock.node)) continue;
-      blocks += stock.blocks;
-      young += this.#closeStock(stock, due);
+    for (const inventory of inventories) {
+      if (!due.canBeReached(inventory.node)) continue;
+      blocks += inventory.blocks;
+      young += this.#closeInventory(inventory, due);
     }
-    this.#detail = `${blocks} blocks on ${stocks.length} nodes, ${young} of them unknown to metadata but not yet due for deletion`;
+    this.#detail = `${blocks} blocks on ${inventories.length} nodes, ${young} of them unknown to metadata but not yet due for deletion`;
   }
 
   protected details(): [string, string] {
     return [this.#detail, this.#notJudged];
   }
 
-  #closeWork({ leader, repairs, moves, transfers }: OpenWork, { nowMs, workDueMs, obstacle }: LeftoversDue): void {
+  #closeWork({ leader, repairs, moves, transfers }: OpenWork, { nowMs, workDueMs, blocker }: LeftoversDue): void {
     const open = `${repairs} repairs, ${moves} moves and ${transfers} transfers`;
     if (repairs + moves + transfers === 0) return this.tally.pass();
-    if (obstacle !== undefined) this.#notJudged = `${open} are open, but ${obstacle}`;
+    if (blocker !== undefined) this.#notJudged = `${open} are open, but ${blocker}`;
     else if (nowMs < workDueMs) this.#notJudged = `${open} are open, but the run ended before they had to be done`;
     else
       this.tally.failAt(
@@ -109,9 +109,12 @@ export class LeftoversCheck extends Check {
   }
 
   /** Returns the number of unknown blocks that are not yet due for deletion. */
-  #closeStock({ node, blocks, unknown, hasOrders }: NodeStock, { nowMs, disturbedMs, obstacle }: LeftoversDue): number {
+  #closeInventory(
+    { node, blocks, unknown, hasOrders }: NodeInventory,
+    { nowMs, disturbedMs, blocker }: LeftoversDue,
+  ): number {
     const calmSinceMs = Math.max(disturbedMs, this.#suspectUntilMs.get(node) ?? disturbedMs);
-    const calm = obstacle === undefined && nowMs - calmSinceMs > this.#orphanWithinMs && !hasOrders;
+    const calm = blocker === undefined && nowMs - calmSinceMs > this.#orphanWithinMs && !hasOrders;
     const old = calm ? unknown.filter(({ ageMs }) => ageMs > this.#orphanWithinMs) : [];
     this.tally.pass(blocks - old.length);
     for (const { id, partition, ageMs } of old) {

@@ -21,7 +21,7 @@ const GARBAGE_MS = 5_000;
 let committed: ReturnType<BlocksOf> = [];
 
 /** 100 partitions of 10 bytes each, long before anything moves. */
-function stock(): PartitionBytes {
+function inventory(): PartitionBytes {
   const stored = new PartitionBytes(() => committed);
   for (let key = 0; key < 100; key++) put(stored, key, 10, 0);
   stored.countTurnoverFrom(join.startMs, GARBAGE_MS);
@@ -38,7 +38,7 @@ function verdict(
   leastBytes: number | null,
   {
     faults = [join],
-    stored = stock(),
+    stored = inventory(),
     disruption,
     outcome = 'done',
     followsPlacement = true,
@@ -85,7 +85,7 @@ describe('I9 needless copies', () => {
   });
 
   it('grants it for as many transfers as are accepted, not for every needless one', () => {
-    const stored = stock();
+    const stored = inventory();
     for (let key = 0; key < 100; key++) {
       put(stored, key, 40, 12_000);
       put(stored, key, 10, 12_000);
@@ -98,7 +98,7 @@ describe('I9 needless copies', () => {
   });
 
   it('grants the garbage and the new versions of what was moved, and of nothing else', () => {
-    const stored = stock();
+    const stored = inventory();
     put(stored, 1, 40, 4_000);
     put(stored, 1, 10, 6_000);
     put(stored, 1, 9, 11_000);
@@ -113,7 +113,7 @@ describe('I9 needless copies', () => {
   });
 
   it('grants more where the bytes lie in few partitions', () => {
-    const stored = stock();
+    const stored = inventory();
     put(stored, 50, 1_000, 0);
     expect(verdict(moves(1_500), 1_000, { stored })).toContain('held: 2.50 times');
   });

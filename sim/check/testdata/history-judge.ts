@@ -10,7 +10,7 @@ export interface RecordedOperation<Op> {
 }
 
 /** The first return that no order of the operations explains. */
-export interface Refusal<Op> {
+export interface UnexplainedReturn<Op> {
   readonly operation: RecordedOperation<Op>;
   /** Operations of known outcome that were under way at that return. */
   readonly concurrent: readonly RecordedOperation<Op>[];
@@ -22,7 +22,7 @@ export type Verdict<Op> =
   | { readonly verdict: 'linearizable'; readonly steps: number; readonly mostConfigurations: number }
   | {
       readonly verdict: 'violated';
-      readonly refusal: Refusal<Op>;
+      readonly refusal: UnexplainedReturn<Op>;
       readonly steps: number;
       readonly mostConfigurations: number;
     }
@@ -91,7 +91,7 @@ const NAMED = 3;
  */
 export function explain<State, Op>(
   model: SequentialModel<State, Op>,
-  { operation, concurrent, states }: Refusal<Op>,
+  { operation, concurrent, states }: UnexplainedReturn<Op>,
 ): string {
   const { op, called, returned } = operation;
   const among = (texts: readonly string[], between: string) =>

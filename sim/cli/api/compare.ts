@@ -4,9 +4,9 @@ import { firstSeeds } from '../../experiment/runner/batch-plan.ts';
 import { DEFAULT_OUT, readConfig } from '../../experiment/scenario/file/config.ts';
 import { overrides } from '../../experiment/scenario/file/override.ts';
 import { measureCauses } from '../../studies/causes/study.ts';
-import type { SessionOptions } from '../../studies/compare/options.ts';
-import { planSession } from '../../studies/compare/plan.ts';
-import { runSessionBatch, trialLimits, writeReports } from '../../studies/compare/run.ts';
+import type { ComparisonOptions } from '../../studies/compare/options.ts';
+import { planComparison } from '../../studies/compare/plan.ts';
+import { runComparisonTrials, trialLimits, writeReports } from '../../studies/compare/run.ts';
 import { findRemedies } from '../../studies/remedies/study.ts';
 import { exitCodeOf, outcomeOf } from '../failure.ts';
 import { remediesOption, sweepOption, withRunOptions } from '../options.ts';
@@ -57,16 +57,16 @@ export async function compare(scenario: ScenarioChoice, options: CompareOptions 
     ...(jobs === undefined ? {} : { jobs }),
   };
   const reference = await scenarioReference(scenario, out);
-  const session = await planSession(root, reference, run);
-  let planned = 0;
+  const planned = await planComparison(root, reference, run);
+  let trialCount = 0;
   const progress = {
     onStart: (trials: number) => {
-      planned = trials;
+      trialCount = trials;
     },
-    onTrial: (_: unknown, finished: number) => onTrial?.(finished, planned),
+    onTrial: (_: unknown, finished: number) => onTrial?.(finished, trialCount),
   };
-  let trials = await runSessionBatch(root, session, run, progress, signal);
-  const plan = { root, ...session, ...trialLimits(root, run) };
+  let trials = await runComparisonTrials(root, planned, run, progress, signal);
+  const plan = { root, ...planned, ...trialLimits(root, run) };
   const keepIfAborted = (error: unknown) => (signal.aborted ? trials.comparison : Promise.reject(error));
   if (causes) trials = { ...trials, comparison: await measureCauses(plan, trials, signal).catch(keepIfAborted) };
   if (run.remedies) trials = { ...trials, comparison: await findRemedies(plan, trials, signal).catch(keepIfAborted) };
@@ -75,7 +75,7 @@ export async function compare(scenario: ScenarioChoice, options: CompareOptions 
 }
 
 /** Parses a program's options with the command line's parser, so that both are validated alike. */
-function parseAsCommandOptions(options: object): SessionOptions {
+function parseAsCommandOptions(options: object): ComparisonOptions {
   const command = withRunOptions(new Command(), DEFAULT_OUT).addOption(sweepOption()).addOption(remediesOption());
   command.configureOutput({ writeErr: () => {} }).exitOverride(({ message }) => {
     throw new UserError(message.replace(/^error: /, ''));

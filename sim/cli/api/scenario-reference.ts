@@ -3,7 +3,7 @@ import { UserError } from '../../errors.ts';
 import { DEFAULT_OUT, readConfig } from '../../experiment/scenario/file/config.ts';
 import type { ScenarioDefinition } from '../../experiment/schema/define-scenario.ts';
 import type { WithUnits } from '../../experiment/schema/with-units.ts';
-import { writeWhole } from '../../files.ts';
+import { writeAtomically } from '../../files.ts';
 
 /** A name in the catalogue, the path of a file, or the scenario itself as plain data. */
 export type ScenarioChoice = string | ScenarioDefinition | WithUnits<ScenarioDefinition>;
@@ -29,6 +29,6 @@ export async function scenarioReference(scenario: ScenarioChoice, folder: string
   );
   // The suffix `.evenkeel.json` avoids overwriting a user's own file for this scenario.
   const file = join(out, `${/^[\w-]+$/.test(scenario.name) ? scenario.name : 'scenario'}.evenkeel.json`);
-  await writeWhole(resolve(root, file), text);
+  await writeAtomically(resolve(root, file), text);
   return file;
 }

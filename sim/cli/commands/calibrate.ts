@@ -7,7 +7,7 @@ import { formatMs } from '../../../reports/answer/format.ts';
 import { describeStolenCalibration } from '../../../reports/compare/answer.ts';
 import { quoted } from '../../experiment/runner/command.ts';
 import type { MachineFile } from '../../experiment/scenario/file/machine-file.ts';
-import { writeWhole } from '../../files.ts';
+import { writeAtomically } from '../../files.ts';
 import { commandLine } from '../../installation.ts';
 import { CALIBRATION, type CalibrationPlan, calibrate, machineText } from '../../live/fidelity/calibrate.ts';
 import { type LiveSetup, WARM_UP_MS, withDataFolder } from '../../live/fidelity/live-trial.ts';
@@ -78,7 +78,7 @@ export async function writeCalibration(setup: LiveSetup, file: string, plan: Cal
   await claimFile(resolve(file), `--out: '${file}'`);
   const onProgress = (text: string) => setup.onProgress(`calibration: ${text}`);
   const calibration = await calibrate({ ...setup, onProgress }, plan);
-  await writeWhole(file, machineText(calibration));
+  await writeAtomically(file, machineText(calibration));
   const { disturbed = [], stolenCores } = calibration.machine.measured ?? {};
   for (const reason of disturbed)
     process.stderr.write(`${pc.yellow('warning')} ${file}: its times may be too long, because ${reason}\n`);

@@ -52,7 +52,7 @@ async function capacity(reference: string, options: CapacityOptions, command: Co
   if (options.seeds?.length === 1)
     throw new UserError('--seeds: found one, which gives no interval; accepted: 2 or more, or auto');
   const plan = await planCapacity(root, reference, options);
-  const { name } = plan.session.loaded.scenario;
+  const { name } = plan.planned.loaded.scenario;
   await claimFolder(resolve(root, options.out, name), STUDY_FILES);
   const progress = capacityProgress(plan.sought, options);
   const found = await interruptible((interrupt) =>
@@ -65,7 +65,7 @@ async function capacity(reference: string, options: CapacityOptions, command: Co
     ...plan,
     ...found,
     scenario: name,
-    current: plan.session.current,
+    current: plan.planned.current,
     easiest: plan.levels[0] ?? 0,
     growth,
   };

@@ -4,7 +4,7 @@ import { perfettoTrace } from '../../../reports/export/perfetto.ts';
 import { EXPORT_FORMATS, type ExportFormat, writeTables } from '../../../reports/export/tables.ts';
 import { UserError } from '../../errors.ts';
 import { placeOf } from '../../experiment/scenario/file/find.ts';
-import { writeWhole } from '../../files.ts';
+import { writeAtomically } from '../../files.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import { openResult } from '../../studies/compare/stored-result.ts';
 
@@ -36,7 +36,7 @@ export function exportCommand(): Command {
         const run = chosen.find(({ variant }) => variant.name === comparison.baseline) ?? chosen[0];
         if (run === undefined) throw new UserError(`${folder}: holds no records`);
         const file = resolve(root, options.perfetto);
-        await writeWhole(file, JSON.stringify(perfettoTrace(run)));
+        await writeAtomically(file, JSON.stringify(perfettoTrace(run)));
         process.stdout.write(`${placeOf(root, file)}  ${run.variant.name}, seed ${run.seed}\n`);
         return;
       }

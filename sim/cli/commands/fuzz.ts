@@ -11,7 +11,7 @@ import { didYouMean } from '../../names.ts';
 import { readFailedTrials } from '../../search/failed-trials.ts';
 import { FOCI, isFocus } from '../../search/focus.ts';
 import type { TrialKey } from '../../search/fuzz-trial.ts';
-import { drawAudit } from '../../search/laws/draw.ts';
+import { drawAudit } from '../../search/properties/draw.ts';
 import { replayCommand } from '../../search/scenario-file.ts';
 import { type Counts, type Finding, type SearchResult, search } from '../../search/search.ts';
 import { setExitCode } from '../failure.ts';

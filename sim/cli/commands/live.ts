@@ -14,14 +14,14 @@ import { commandLine } from '../../installation.ts';
 import { calibrationFor } from '../../live/fidelity/calibrate.ts';
 import { checkPlayable, type LiveSetup } from '../../live/fidelity/live-trial.ts';
 import { compareLive } from '../../live/fidelity/rounds.ts';
-import { planSession } from '../../studies/compare/plan.ts';
-import { runSessionBatch, writeReports } from '../../studies/compare/run.ts';
+import { planComparison } from '../../studies/compare/plan.ts';
+import { runComparisonTrials, writeReports } from '../../studies/compare/run.ts';
 import { setExitCode } from '../failure.ts';
 import { MAX_SEEDS, type RunOptions, wholeBetween, withRunOptions } from '../options.ts';
 import { openReport } from '../output/open-report.ts';
 import { progressOf } from '../output/progress.ts';
 import { claimFile } from '../output/result-files.ts';
-import { runTrials } from '../session.ts';
+import { runTrials } from '../run-comparison.ts';
 import { MACHINE_FILE, type SetupOptions, withSetup, withSetupOptions, writeCalibration } from './calibrate.ts';
 
 interface LiveOptions extends RunOptions, SetupOptions {
@@ -55,18 +55,18 @@ async function runLive(
 ): Promise<void> {
   const { root, folder, interrupt } = setup;
   const options = await prepareLiveOptions(reference, requested, setup);
-  const session = await planSession(root, reference, options, ROUNDS);
+  const planned = await planComparison(root, reference, options, ROUNDS);
   // Simulate into the temporary folder, so that an earlier result stays until the new result is complete.
-  const { records, complete } = await runTrials(root, session, { ...options, out: join(folder, 'simulated') });
+  const { records, complete } = await runTrials(root, planned, { ...options, out: join(folder, 'simulated') });
   if (!complete || records.length === 0) return;
   const machine = readMachineFile(root, options.machine);
-  const rounds = await compareLive({ ...session, machine, records }, setup);
+  const rounds = await compareLive({ ...planned, machine, records }, setup);
   const result = { ...rounds, command: [commandLine('live'), ...words.map(quoted)].join(' ') };
   const summary = liveSummary(result);
   setExitCode({ isInterrupted: interrupt.aborted });
   if (!options.json) printSummary(summary);
 
-  const cached = await runSessionBatch(root, session, options, progressOf('', true), new AbortController().signal);
+  const cached = await runComparisonTrials(root, planned, options, progressOf('', true), new AbortController().signal);
   const comparison = { ...cached.comparison, live: result };
   const report = placeOf(root, await writeReports(root, { ...cached, comparison }, options));
   if (options.json) process.stdout.write(`${JSON.stringify({ ...summary, live: result, report }, null, 2)}\n`);
@@ -83,7 +83,7 @@ async function prepareLiveOptions(reference: string, requested: LiveOptions, set
   if (requested.seeds === 'auto') throw new UserError("--seeds: found 'auto' with live; accepted: a number or a list");
   // Real processes store only the traffic's objects, so simulate no other stored data.
   const set = [...requested.set, ...overrides('study', { 'cluster.stored': 'none' })];
-  const { loaded, variants } = await planSession(setup.root, reference, { ...requested, set }, ROUNDS);
+  const { loaded, variants } = await planComparison(setup.root, reference, { ...requested, set }, ROUNDS);
   for (const name of variants)
     await withErrorPrefix(`${loaded.file}, variant ${name}`, () => checkPlayable(resolveVariant(loaded, name), setup));
   const calibrated = join(requested.out, MACHINE_FILE);

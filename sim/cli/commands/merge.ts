@@ -7,7 +7,7 @@ import { outcomeOf, setExitCode } from '../failure.ts';
 import { causesOption, verboseOption } from '../options.ts';
 import { progressLines } from '../output/progress.ts';
 import { claimResultFiles, type ResultFiles, withResultFiles } from '../output/result-files.ts';
-import { withCauses } from '../session.ts';
+import { withCauses } from '../run-comparison.ts';
 import { presentComparisons } from './compare.ts';
 
 export function mergeCommand(): Command {

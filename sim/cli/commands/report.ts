@@ -3,7 +3,7 @@ import { Command } from 'commander';
 import { writeIndex } from '../../../reports/page/index-page.ts';
 import { playgroundIn } from '../../../reports/page/playground-link.ts';
 import { writeReport } from '../../../reports/page/report.ts';
-import type { SessionResult } from '../../studies/compare/run.ts';
+import type { ComparisonResult } from '../../studies/compare/run.ts';
 import { openResult } from '../../studies/compare/stored-result.ts';
 import { verboseOption } from '../options.ts';
 import { comparisonText, printJson } from '../output/comparison.ts';
@@ -19,7 +19,7 @@ export function reportCommand(): Command {
     .option('--quiet', 'print nothing but errors')
     .action(async (folders: readonly string[], options: { quiet?: true; open?: true; verbose?: true; json?: true }) => {
       const root = process.cwd();
-      const results: SessionResult[] = [];
+      const results: ComparisonResult[] = [];
       for (const path of folders) {
         const folder = resolve(root, path);
         const { comparison, records } = await openResult(folder);

@@ -8,7 +8,7 @@ import { firstSeeds } from '../../experiment/runner/batch-plan.ts';
 import { scenarioNames } from '../../experiment/scenario/file/find.ts';
 import { MAX_SCENARIO_SEEDS } from '../../experiment/scenario/file/limits.ts';
 import { unlessOtherModule } from '../../experiment/scenario/file/read.ts';
-import { type PlannedSession, planSession } from '../../studies/compare/plan.ts';
+import { type ComparisonPlan, planComparison } from '../../studies/compare/plan.ts';
 import { requireKnown } from '../../studies/known-names.ts';
 import {
   jobsOption,
@@ -20,7 +20,7 @@ import {
   withSeedOption,
 } from '../options.ts';
 import { comparisonText } from '../output/comparison.ts';
-import { runSession } from '../session.ts';
+import { runComparison } from '../run-comparison.ts';
 
 interface CatalogueOptions extends Pick<RunOptions, 'jobs' | 'cache' | 'out' | 'quiet' | 'verbose'> {
   readonly only?: readonly string[];
@@ -46,19 +46,20 @@ async function runCatalogue(root: string, { only, seeds, ...options }: Catalogue
   requireKnown('--only', only, known);
   const wanted = { ...options, set: [], seeds: typeof seeds === 'number' ? firstSeeds(seeds) : seeds };
   // Validate all scenarios before the first one runs.
-  const sessions: PlannedSession[] = [];
+  const plans: ComparisonPlan[] = [];
   for (const name of only ?? known) {
-    const session = await planSession(root, name, wanted).catch(unlessOtherModule);
-    if (session !== undefined) sessions.push(session);
+    const planned = await planComparison(root, name, wanted).catch(unlessOtherModule);
+    if (planned !== undefined) plans.push(planned);
   }
   const unexpected: string[] = [];
   let played = 0;
-  for (const session of sessions) {
-    const result = await runSession(root, session, wanted);
-    const { card, failures, records } = answerComparison(result);
+  for (const planned of plans) {
+    const result = await runComparison(root, planned, wanted);
+    const { scorecard, failures, records } = answerComparison(result);
     played++;
-    if (failures.some(({ kind }) => kind !== 'missed') || records.some(hasRefusedDrain)) unexpected.push(card.scenario);
-    const { name, question } = session.loaded.scenario;
+    if (failures.some(({ kind }) => kind !== 'missed') || records.some(hasRefusedDrain))
+      unexpected.push(scorecard.scenario);
+    const { name, question } = planned.loaded.scenario;
     const answer = comparisonText(root, result, { ...options, hasWarned: true, withTable: options.verbose === true });
     process.stdout.write(`${pc.cyan(wrapped(`${name}: ${question}`))}\n${answer}\n`);
     if (!result.complete) break;

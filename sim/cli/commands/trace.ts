@@ -2,9 +2,9 @@ import { relative, resolve } from 'node:path';
 import { Command } from 'commander';
 import { rankNotices } from '../../../reports/answer/notices.ts';
 import { bullet } from '../../../reports/export/terminal.ts';
-import { logFormatOf } from '../../experiment/custom/load-parts.ts';
+import { logFormatOf } from '../../experiment/custom/load-plugins.ts';
 import { quoted } from '../../experiment/runner/command.ts';
-import { claimFolder, STUDY_FILES, writeWhole } from '../../files.ts';
+import { claimFolder, STUDY_FILES, writeAtomically } from '../../files.ts';
 import { keySpaceStudy, mitigationCommands } from '../../studies/key-space/answer.ts';
 import type { TraceOptions } from '../../studies/trace-options.ts';
 import { mapTrace } from '../../traffic/key-space/map-trace.ts';
@@ -12,7 +12,7 @@ import { profileFile, serializeProfile } from '../../traffic/profile/profile-fil
 import { describeTrace } from '../../traffic/trace/describe-trace.ts';
 import { msFromStart } from '../../traffic/trace/log-clock.ts';
 import { type ReadOptions, readTrace } from '../../traffic/trace/read-trace.ts';
-import { surveyTrace } from '../../traffic/trace/survey-trace.ts';
+import { summariseTrace } from '../../traffic/trace/summarise-trace.ts';
 import { withTraceOptions } from '../options.ts';
 import { presentStudy, repeatCommand, type StudyOptions } from '../output/study.ts';
 import { CHART_WIDTH, plainOrigin, traceAnswer, traceDescription } from '../output/trace-description.ts';
@@ -88,7 +88,7 @@ function profileCommand(): Command {
       if (out === undefined) process.stdout.write(text);
       else {
         const file = resolve(out);
-        await writeWhole(file, text);
+        await writeAtomically(file, text);
         process.stdout.write(`${relative(process.cwd(), file)}  ${text.length} bytes\n`);
       }
     });
@@ -105,7 +105,7 @@ async function resolveReadOptions(
   const format = options.format && (await logFormatOf(options.format, process.cwd(), '--format'));
   const how = { ...options, format, unknownSizeBytes: unknownSize };
   if (typeof from !== 'string' && typeof until !== 'string') return { ...how, fromMs: from, untilMs: until };
-  const recording = { path: file, ...(await surveyTrace(file, how)) };
+  const recording = { path: file, ...(await summariseTrace(file, how)) };
   const place = async (flag: string, moment: number | string | undefined) =>
     moment === undefined ? undefined : msFromStart(flag, moment, recording);
   return { ...how, fromMs: await place('--from', from), untilMs: await place('--until', until) };

@@ -15,7 +15,7 @@ import { exitCodeOf } from '../failure.ts';
 import { jobsOption, parseNames, withCacheOptions } from '../options.ts';
 import { printShard } from '../output/comparison.ts';
 import { claimResultFiles, type ResultFiles, withResultFiles, writeResultFiles } from '../output/result-files.ts';
-import { runTrials } from '../session.ts';
+import { runTrials } from '../run-comparison.ts';
 import { shardOption } from '../shard-option.ts';
 import { acceptCommand } from './accept.ts';
 import { historyCommand } from './history.ts';
@@ -94,9 +94,9 @@ async function writeOutputs(root: string, { runs, result }: GateRun, options: Ga
 }
 
 /** Runs one shard of every scenario. The verdict needs all shards, so it comes with the merge. */
-async function runShard(root: string, { sessions }: Suite, options: GateOptions): Promise<void> {
-  for (const session of sessions) {
-    const trials = await runTrials(root, session, options);
+async function runShard(root: string, { plans }: Suite, options: GateOptions): Promise<void> {
+  for (const planned of plans) {
+    const trials = await runTrials(root, planned, options);
     if (!trials.complete) return;
     printShard(root, trials);
   }

@@ -2,7 +2,7 @@ import type { Runner, SuiteOptions } from '../../studies/gate/suite.ts';
 import { interruptible } from '../interrupt.ts';
 import type { RunOptions } from '../options.ts';
 import { progressLines } from '../output/progress.ts';
-import { runTrials } from '../session.ts';
+import { runTrials } from '../run-comparison.ts';
 
 export type SuiteFlags = SuiteOptions & Pick<RunOptions, 'json' | 'quiet'>;
 
@@ -10,6 +10,6 @@ export type SuiteFlags = SuiteOptions & Pick<RunOptions, 'json' | 'quiet'>;
 export function withRunner<T>(root: string, options: SuiteFlags, work: (runner: Runner) => Promise<T>): Promise<T> {
   const note = progressLines('gate', { quiet: options.quiet === true });
   return interruptible((interrupt) =>
-    work({ runTrials: (session) => runTrials(root, session, options), note, interrupt }),
+    work({ runTrials: (planned) => runTrials(root, planned, options), note, interrupt }),
   );
 }

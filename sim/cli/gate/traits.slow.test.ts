@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { resultSchema } from '../../../reports/gate/result.ts';
-import { writeWhole } from '../../files.ts';
+import { writeAtomically } from '../../files.ts';
 import { HOME } from '../../installation.ts';
 import { BUGS } from '../../studies/traits/testdata/bugs.ts';
 import { shell } from '../../testdata/command-line.ts';
@@ -22,7 +22,7 @@ seeds: 1
 gate: { availability: { kind: budget, min: 0.9 } }
 `;
 
-const write = (file: string, text: string) => writeWhole(join(root, file), text);
+const write = (file: string, text: string) => writeAtomically(join(root, file), text);
 const configure = (traits: unknown) => write('evenkeel.config.json', JSON.stringify({ traits }));
 const install = async (side: string) =>
   write('mine.mjs', await readFile(join(BUGS, `balancer-cancelled.${side}.mjs`), 'utf8'));

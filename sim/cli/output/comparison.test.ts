@@ -32,8 +32,8 @@ it('cuts a long table to its leaders', () => {
 
 it('gives no number for a difference that may be chance, except with --verbose', () => {
   const input = comparing({ getP99Ms: { a: [100, 1500], b: [8, 6] } });
-  const session = { ...input, complete: true, folder: 'out', report: 'out/report.html' };
-  const text = (verbose: boolean) => stripVTControlCharacters(comparisonText('.', session, { verbose }));
+  const planned = { ...input, complete: true, folder: 'out', report: 'out/report.html' };
+  const text = (verbose: boolean) => stripVTControlCharacters(comparisonText('.', planned, { verbose }));
   expect(text(false)).toMatch(/│ 7 ms {2}no clear difference/);
   expect(text(true)).toMatch(/ −99.1\s% \[[^│]*\? .*\? may be chance/s);
 });

@@ -1,6 +1,6 @@
 import pc from 'picocolors';
 import { counted, formatValue } from '../../../reports/answer/format.ts';
-import { describeIngredients } from '../../../reports/answer/wording/duel.ts';
+import { describeIngredients } from '../../../reports/answer/messages/duel.ts';
 import type { DuelProgress } from '../../studies/duel/match.ts';
 import { canRedraw, clearLive, showLive } from './live-block.ts';
 import { progressLines } from './progress.ts';

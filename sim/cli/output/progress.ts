@@ -2,7 +2,7 @@ import { Presets, SingleBar } from 'cli-progress';
 import { counted } from '../../../reports/answer/format.ts';
 import type { BatchProgress } from '../../experiment/runner/run-batch.ts';
 import type { SearchProgress } from '../../search/search.ts';
-import { type ReadShare, readings } from '../../traffic/trace/reading.ts';
+import { type ReadShare, readProgress } from '../../traffic/trace/read-progress.ts';
 import { batchDisplay } from './batch-display.ts';
 import { canRedraw } from './live-block.ts';
 import { TimeLeft } from './time-left.ts';
@@ -69,7 +69,7 @@ export function showTraceReadProgress(): void {
   if (!process.stderr.isTTY) return;
   const bar = createBar('reading the trace {bar} {percentage} % · {eta_formatted} left');
   let startMs: number | undefined;
-  readings.subscribe((message) => {
+  readProgress.subscribe((message) => {
     const share = message as ReadShare;
     if (share === undefined) {
       bar.stop();

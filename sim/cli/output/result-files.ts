@@ -2,7 +2,7 @@ import { appendFile } from 'node:fs/promises';
 import { dirname, relative, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { messageOf, UserError } from '../../errors.ts';
-import { checkWritable, writeWhole } from '../../files.ts';
+import { checkWritable, writeAtomically } from '../../files.ts';
 
 const FLAGS = {
   junit: 'junit',
@@ -52,7 +52,7 @@ export async function writeResultFiles(
   for (const format of FORMATS) {
     const file = files[format];
     const write = writers[format];
-    if (file !== undefined && write) await writeWhole(resolve(root, file), `${(await write()).trimEnd()}\n`);
+    if (file !== undefined && write) await writeAtomically(resolve(root, file), `${(await write()).trimEnd()}\n`);
   }
   const summary = process.env['GITHUB_STEP_SUMMARY'];
   if (summary && writers.markdown) await appendFile(summary, await writers.markdown());

@@ -1,5 +1,5 @@
 import { wrapped } from '../../../reports/export/terminal.ts';
-import { allSettings, findSettings, type Setting } from '../../experiment/scenario/reference/settings.ts';
+import { allSettings, findSettings, type SettingDescription } from '../../experiment/scenario/reference/settings.ts';
 import { SETTING_WORDS, usualWordsFor } from '../../experiment/scenario/reference/usual-words.ts';
 import { findChoices } from '../../experiment/scenario/review/unknown-choices.ts';
 import { didYouMean } from '../../names.ts';
@@ -20,7 +20,7 @@ export function settingsList(words: readonly string[], width = 100): string {
   return `No setting matches '${name}'${didYouMean(words[0] ?? '', names) || '.'}\n`;
 }
 
-function formatSetting({ path, of, unit, byDefault, meaning }: Setting, width: number): string {
+function formatSetting({ path, of, unit, byDefault, meaning }: SettingDescription, width: number): string {
   const fallback = byDefault === '' || byDefault === 'required' ? byDefault : `default ${byDefault}`;
   const facts = [of && `for ${of}`, unit, fallback].filter(Boolean).join('; ');
   return formatEntry(facts === '' ? path : `${path} (${facts})`, meaning, width);

@@ -3,7 +3,7 @@ import { plot } from 'asciichart';
 import { type ShapedAnswer, shapeAnswer } from '../../../reports/answer/answer.ts';
 import { counted, formatBytes, formatMs, formatNumber, formatPercent } from '../../../reports/answer/format.ts';
 import { line } from '../../../reports/answer/lines.ts';
-import { wordNotice } from '../../../reports/answer/notices.ts';
+import { formatNotice } from '../../../reports/answer/notices.ts';
 import { ruledTable } from '../../../reports/export/terminal.ts';
 import type { TraceDescription } from '../../traffic/trace/describe-trace.ts';
 import type { FileOrigin } from '../../traffic/trace/scan-trace.ts';
@@ -56,7 +56,7 @@ export function traceDescription(trace: TraceDescription, verbose: boolean): str
 
 /** A trace's origin for `--json`, with its notices as texts in `notes`, where programs expect them. */
 export function plainOrigin<Origin extends FileOrigin>({ notices, ...origin }: Origin) {
-  return { ...origin, notes: notices.map(wordNotice) };
+  return { ...origin, notes: notices.map(formatNotice) };
 }
 
 function traceFigureRows(trace: TraceDescription): readonly (readonly [label: string, text: string])[] {

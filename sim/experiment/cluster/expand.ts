@@ -83,8 +83,8 @@ interface ImportRequest {
 function parseImport(wanted: unknown, where: string): Import {
   const parsed = importSchema.safeParse(typeof wanted === 'string' ? { file: wanted } : wanted);
   if (parsed.success) return parsed.data;
-  const mistakes = parsed.error.issues.map(({ path, message }) => `${[where, ...path].join('.')}: ${message}`);
-  throw new UserError(mistakes.join('\n'));
+  const issues = parsed.error.issues.map(({ path, message }) => `${[where, ...path].join('.')}: ${message}`);
+  throw new UserError(issues.join('\n'));
 }
 
 /** Whether the command line supplies the cluster, so that the scenario was written for a different cluster. */

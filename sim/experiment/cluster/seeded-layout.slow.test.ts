@@ -5,7 +5,7 @@ import { murmur3 } from '../../algorithms/hashes/hash.ts';
 import { createPlacement } from '../../algorithms/placements/registry.ts';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import { guardedPlacement } from '../custom/guarded-placement.ts';
-import { withCustomClusterParts } from '../custom/load-parts.ts';
+import { withCustomClusterParts } from '../custom/load-plugins.ts';
 import { scenarioSchema } from '../schema/scenario-schema.ts';
 import { runTrial } from '../trial.ts';
 import { withSeededLayout } from './seeded-layout.ts';

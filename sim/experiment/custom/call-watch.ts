@@ -1,7 +1,7 @@
 import { messageOf } from '../../errors.ts';
 import { isObject } from '../../input/fields.ts';
-import { type Ambient, swapAmbient } from './ambient.ts';
-import { PartFailure, type PartKind } from './part-failure.ts';
+import { type DeterministicGlobals, swapGlobals } from './deterministic-globals.ts';
+import { PluginError, type PluginKind } from './plugin-error.ts';
 import { withSmallestFile } from './smallest-file.ts';
 
 /** The methods of custom parts. */
@@ -35,17 +35,20 @@ export type Call = (typeof calls)[number];
 export const COUNT_SLOT = 0;
 const CALL_SLOT = 1;
 
-export function createPulse(): Int32Array<SharedArrayBuffer> {
+export function createWatchdogState(): Int32Array<SharedArrayBuffer> {
   return new Int32Array(new SharedArrayBuffer(2 * Int32Array.BYTES_PER_ELEMENT));
 }
 
 /** Reads which method of custom code a worker is running. `count` changes whenever a call begins or ends. */
-export function readPulse(pulse: Int32Array): { readonly count: number; readonly running: Call | undefined } {
-  const count = Atomics.load(pulse, COUNT_SLOT);
-  return { count, running: count % 2 === 0 ? undefined : calls[Atomics.load(pulse, CALL_SLOT)] };
+export function readWatchdogState(watchdogState: Int32Array): {
+  readonly count: number;
+  readonly running: Call | undefined;
+} {
+  const count = Atomics.load(watchdogState, COUNT_SLOT);
+  return { count, running: count % 2 === 0 ? undefined : calls[Atomics.load(watchdogState, CALL_SLOT)] };
 }
 
-let pulse: Int32Array = new Int32Array(2);
+let watchdogState: Int32Array = new Int32Array(2);
 /** The contract violation of the running call. It is stored here because custom code may catch the thrown error. */
 let violation: string | undefined;
 /** The contract violation of the custom call that finished last, if it had one. */
@@ -58,17 +61,17 @@ const callers: Caller[] = [];
 interface Caller {
   readonly call: number;
   readonly violation: string | undefined;
-  readonly ambient: Ambient | undefined;
+  readonly globals: DeterministicGlobals | undefined;
 }
 
 /** Makes this thread report its calls of custom code in `shared`, which the watchdog reads. */
-export function publishPulseTo(shared: Int32Array): void {
-  pulse = shared;
+export function publishWatchdogStateTo(shared: Int32Array): void {
+  watchdogState = shared;
 }
 
 /** Signals progress to the watchdog, during a call that has its own time limit. */
-export function beatPulse(): void {
-  Atomics.add(pulse, COUNT_SLOT, 2);
+export function kickWatchdog(): void {
+  Atomics.add(watchdogState, COUNT_SLOT, 2);
 }
 
 /** Whether a method of a custom part is running. */
@@ -91,13 +94,13 @@ function refuse(what: string): never {
 }
 
 /** Refuses randomness and clocks to code that runs outside virtual time, such as a log format. */
-const NO_AMBIENT: Ambient = { random: { next: () => refuse('Math.random') }, nowMs: refuse };
+const NO_GLOBALS: DeterministicGlobals = { random: { next: () => refuse('Math.random') }, nowMs: refuse };
 
 /** Resets the state after a call was terminated. */
 export function leaveAllCalls(): void {
-  if (callers.length > 0) Atomics.add(pulse, COUNT_SLOT, 1);
+  if (callers.length > 0) Atomics.add(watchdogState, COUNT_SLOT, 1);
   callers.length = 0;
-  swapAmbient(undefined);
+  swapGlobals(undefined);
 }
 
 /** Formats a returned value on one short line. */
@@ -121,7 +124,7 @@ function formatShallow(value: unknown): string {
 }
 
 /** Names the allowed alternatives to the forbidden globals. */
-function allowedAlternatives(kind: PartKind): string {
+function allowedAlternatives(kind: PluginKind): string {
   if (kind === 'layer') return 'random, clock and timers that create is given';
   if (kind === 'log format') return 'only what the lines say';
   if (kind === 'figure' || kind === 'check') return 'only events, their times and the record';
@@ -130,44 +133,44 @@ function allowedAlternatives(kind: PartKind): string {
 
 /** Runs the calls of one custom part under the watchdog. An exception or a forbidden global fails the variant. */
 export class CallWatch {
-  readonly #kind: PartKind;
+  readonly #kind: PluginKind;
   readonly #name: string;
-  readonly #ambient: Ambient;
+  readonly #globals: DeterministicGlobals;
   /** The methods that have returned at least once. */
   readonly #returned = new Set<Call>();
 
-  constructor(kind: PartKind, name: string, ambient = NO_AMBIENT) {
+  constructor(kind: PluginKind, name: string, globals = NO_GLOBALS) {
     this.#kind = kind;
     this.#name = name;
-    this.#ambient = ambient;
+    this.#globals = globals;
   }
 
   /** Marks the start of a call into custom code. Must be paired with {@link leave}. */
-  enter(call: Call, ambient = this.#ambient): void {
-    callers.push({ call: Atomics.load(pulse, CALL_SLOT), violation, ambient: swapAmbient(ambient) });
+  enter(call: Call, globals = this.#globals): void {
+    callers.push({ call: Atomics.load(watchdogState, CALL_SLOT), violation, globals: swapGlobals(globals) });
     violation = undefined;
-    Atomics.store(pulse, CALL_SLOT, calls.indexOf(call));
-    if (callers.length === 1) Atomics.add(pulse, COUNT_SLOT, 1);
+    Atomics.store(watchdogState, CALL_SLOT, calls.indexOf(call));
+    if (callers.length === 1) Atomics.add(watchdogState, COUNT_SLOT, 1);
   }
 
   leave(): void {
     const caller = callers.pop();
     lastViolation = violation;
     violation = caller?.violation;
-    swapAmbient(caller?.ambient);
-    Atomics.store(pulse, CALL_SLOT, caller?.call ?? 0);
-    if (callers.length === 0) Atomics.add(pulse, COUNT_SLOT, 1);
+    swapGlobals(caller?.globals);
+    Atomics.store(watchdogState, CALL_SLOT, caller?.call ?? 0);
+    if (callers.length === 0) Atomics.add(watchdogState, COUNT_SLOT, 1);
   }
 
-  /** Checks a call that returned normally. @throws PartFailure if the call used a forbidden global. */
+  /** Checks a call that returned normally. @throws PluginError if the call used a forbidden global. */
   settle(call: Call): void {
     this.#returned.add(call);
     if (lastViolation !== undefined)
       throw this.failure(call, `${lastViolation}; accepted: ${allowedAlternatives(this.#kind)}`);
   }
 
-  thrown(call: Call, error: unknown): PartFailure {
-    if (error instanceof PartFailure) return error;
+  thrown(call: Call, error: unknown): PluginError {
+    if (error instanceof PluginError) return error;
     const what =
       violation === undefined
         ? `threw: ${messageOf(error)}`
@@ -177,16 +180,16 @@ export class CallWatch {
     return isMisread ? this.wrongForm(call, what, error) : this.failure(call, what, error);
   }
 
-  failure(call: Call, what: string, cause?: unknown): PartFailure {
-    return new PartFailure(this.#kind, this.#name, `${call} ${what}`, cause);
+  failure(call: Call, what: string, cause?: unknown): PluginError {
+    return new PluginError(this.#kind, this.#name, `${call} ${what}`, cause);
   }
 
   /** A failure that comes from not knowing the interface. */
-  wrongForm(call: Call, what: string, cause?: unknown): PartFailure {
+  wrongForm(call: Call, what: string, cause?: unknown): PluginError {
     return this.failure(call, withSmallestFile(this.#kind, what), cause);
   }
 
-  /** Builds the custom part. @throws PartFailure if the part lacks any of `methods`. */
+  /** Builds the custom part. @throws PluginError if the part lacks any of `methods`. */
   create<Instance extends object>(build: () => Instance, methods: readonly (keyof Instance & string)[]): Instance {
     const built = this.run('create', build);
     const has = (name: keyof Instance & string) => typeof built === 'object' && typeof built?.[name] === 'function';
@@ -197,7 +200,7 @@ export class CallWatch {
     throw this.wrongForm('create', `returned ${found}; accepted: an object with ${methods.join(', ')}`);
   }
 
-  /** Builds a part whose methods are all optional. @throws PartFailure if it has none of them. */
+  /** Builds a part whose methods are all optional. @throws PluginError if it has none of them. */
   createAny<Instance extends object>(build: () => Instance, methods: readonly (keyof Instance & string)[]): Instance {
     const built = this.run('create', build);
     if (methods.some((name) => typeof built?.[name] === 'function')) return built;
@@ -205,8 +208,8 @@ export class CallWatch {
   }
 
   /** Runs a call into custom code with all checks. Hot paths use `enter` and `leave` instead, which need no closure. */
-  run<Result>(call: Call, work: () => Result, ambient?: Ambient): Result {
-    this.enter(call, ambient);
+  run<Result>(call: Call, work: () => Result, globals?: DeterministicGlobals): Result {
+    this.enter(call, globals);
     let result: Result;
     try {
       result = work();

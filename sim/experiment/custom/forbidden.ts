@@ -1,5 +1,5 @@
-import { installAmbient, replaceProperty } from './ambient.ts';
 import { refuseInCall } from './call-watch.ts';
+import { installDeterministicGlobals, replaceProperty } from './deterministic-globals.ts';
 
 /** Functions that restore the replaced globals, to be called in reverse order. */
 const replaced: (() => void)[] = [];
@@ -23,7 +23,7 @@ function forbidInCustomCode(holder: object, name: string, what: string): void {
  */
 export function forbidNondeterminism(): void {
   if (replaced.length > 0) return;
-  installAmbient();
+  installDeterministicGlobals();
   forbidInCustomCode(process.hrtime, 'bigint', 'process.hrtime.bigint');
   forbidInCustomCode(crypto, 'getRandomValues', 'crypto.getRandomValues');
   // A trial runs in virtual time without yielding, so these callbacks would never run in it.

@@ -10,7 +10,7 @@ import type {
 } from '../../algorithms/balancers/balancer.ts';
 import { CallWatch, formatValue } from './call-watch.ts';
 
-/** Wraps a balancer so that every call is checked against its contract. A violation throws a PartFailure. */
+/** Wraps a balancer so that every call is checked against its contract. A violation throws a PluginError. */
 export function guardedBalancer(
   definition: AlgorithmDefinition<unknown, BalancerContext, Balancer>,
 ): BalancerDefinition<unknown> {

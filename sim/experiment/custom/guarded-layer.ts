@@ -8,13 +8,13 @@ import { GATEWAY_ERRORS, type GatewayReply } from '../../store/messages/gateway.
 import type { CustomLayer } from '../schema/custom-parts.ts';
 import { type Call, CallWatch, formatValue } from './call-watch.ts';
 
-/** Wraps a gateway layer so that every call is checked against its contract. A violation throws a PartFailure. */
+/** Wraps a gateway layer so that every call is checked against its contract. A violation throws a PluginError. */
 export function guardedLayer(definition: CustomLayer): LayerDefinition {
   return {
     ...completed(definition),
     create(context, options) {
-      const ambient = { random: context.random, nowMs: () => context.clock.nowMs() };
-      const watch = new CallWatch('layer', definition.name, ambient);
+      const globals = { random: context.random, nowMs: () => context.clock.nowMs() };
+      const watch = new CallWatch('layer', definition.name, globals);
       const timers: Timers = {
         after: (delayMs, handler, tag) =>
           context.timers.after(delayMs, { onTimer: () => watch.run('onTimer', () => handler.onTimer(tag)) }, 0),

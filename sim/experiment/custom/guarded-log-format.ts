@@ -12,7 +12,7 @@ import { CallWatch, formatValue } from './call-watch.ts';
 import { withoutNondeterminism } from './forbidden.ts';
 import { CALL_LIMIT_MS } from './hang-watch.ts';
 import { runWatched } from './main-thread-watch.ts';
-import { PartFailure } from './part-failure.ts';
+import { PluginError } from './plugin-error.ts';
 
 const bytes = z.int().min(0).optional();
 const recordSchema = strict({
@@ -75,7 +75,7 @@ export function guardedLogFormat(definition: CustomLogFormat, title: string, lim
         if ('overrun' in outcome)
           throw watch.failure('parse', `did not return within ${formatOverrun(outcome.overrun)}`);
       } catch (error) {
-        throw error instanceof PartFailure ? new TrafficError(error.message) : error;
+        throw error instanceof PluginError ? new TrafficError(error.message) : error;
       }
     },
   };

@@ -5,10 +5,10 @@ import type {
   PlacementTable,
   ReplicaSet,
 } from '../../algorithms/placements/placement.ts';
-import { placementAmbient } from './ambient.ts';
 import { CallWatch, formatValue } from './call-watch.ts';
+import { placementGlobals } from './deterministic-globals.ts';
 
-/** Wraps a placement so that every call is checked against its contract. A violation throws a PartFailure. */
+/** Wraps a placement so that every call is checked against its contract. A violation throws a PluginError. */
 export function guardedPlacement(
   definition: PlacementDefinition<unknown>,
 ): PlacementDefinition<unknown> & { readonly unguarded: object } {
@@ -17,7 +17,7 @@ export function guardedPlacement(
     // The placement without this wrapper, so that a debugger can stop in the author's code.
     unguarded: definition,
     create: (nodes, options, before) => {
-      const watch = new CallWatch('placement', definition.name, placementAmbient(nodes));
+      const watch = new CallWatch('placement', definition.name, placementGlobals(nodes));
       const readOnlyNodes = readOnly(nodes.map((node) => readOnly({ ...node })));
       return new GuardedPlacement(
         watch.create(() => definition.create(readOnlyNodes, options, before), ['replicas']),
@@ -45,8 +45,8 @@ class GuardedPlacement implements Placement {
 
   replicas(partition: number, count: number): ReplicaSet {
     if (count < 1 || count > this.#ids.size) return this.#inner.replicas(partition, count);
-    const ambient = placementAmbient(this.#nodes, partition);
-    const set = this.#watch.run('replicas', () => this.#inner.replicas(partition, count), ambient);
+    const globals = placementGlobals(this.#nodes, partition);
+    const set = this.#watch.run('replicas', () => this.#inner.replicas(partition, count), globals);
     const nodes = nodeListIn(set);
     if (nodes === undefined)
       throw this.#watch.wrongForm('replicas', 'returned no list of nodes; accepted: { nodes: [id, …] }');
@@ -70,7 +70,7 @@ class GuardedPlacement implements Placement {
    * next placement would differ if serialization changed it.
    */
   #plainTable(): PlacementTable {
-    const table = this.#watch.run('table', () => this.#inner.table?.(), placementAmbient(this.#nodes));
+    const table = this.#watch.run('table', () => this.#inner.table?.(), placementGlobals(this.#nodes));
     const isPlain = table?.rows.every((row) => Array.isArray(row) && row.every(Number.isSafeInteger)) === true;
     if (table === undefined || !Array.isArray(table.nodes) || !isPlain)
       throw this.#watch.failure('table', 'did not return nodes and rows; accepted: arrays of ids and of whole numbers');

@@ -8,17 +8,17 @@ import type {
   Standstill,
 } from '../../algorithms/rebalancers/rebalancer.ts';
 import { MOVE_CAUSES } from '../../record/schema.ts';
-import { rebalancerAmbient } from './ambient.ts';
 import { type Call, CallWatch } from './call-watch.ts';
+import { rebalancerGlobals } from './deterministic-globals.ts';
 
-/** Wraps a rebalancer so that every call is checked against its contract. A violation throws a PartFailure. */
+/** Wraps a rebalancer so that every call is checked against its contract. A violation throws a PluginError. */
 export function guardedRebalancer(
   definition: AlgorithmDefinition<unknown, undefined, Rebalancer>,
 ): RebalancerDefinition<unknown> {
   return {
     ...definition,
     create(context, options) {
-      const watch = new CallWatch('rebalancer', definition.name, rebalancerAmbient());
+      const watch = new CallWatch('rebalancer', definition.name, rebalancerGlobals());
       const inner = watch.create(() => definition.create(context, options), ['plan']);
       return new GuardedRebalancer(inner, watch);
     },
@@ -75,7 +75,7 @@ class GuardedRebalancer implements Rebalancer {
   whyNone(view: RebalanceView): Standstill | undefined {
     if (this.#inner.whyNone === undefined) return undefined;
     const before = JSON.stringify(view);
-    const standstill: unknown = this.#watch.run('whyNone', () => this.#inner.whyNone?.(view), rebalancerAmbient(view));
+    const standstill: unknown = this.#watch.run('whyNone', () => this.#inner.whyNone?.(view), rebalancerGlobals(view));
     if (standstill === undefined) return undefined;
     if (!isStandstill(standstill))
       throw this.#watch.failure(
@@ -90,7 +90,7 @@ class GuardedRebalancer implements Rebalancer {
   #callForList<Item>(call: Call, what: string, view: RebalanceView, work: () => readonly Item[]): readonly Item[] {
     // The view shares lists with the live state, so they are compared instead of frozen.
     const before = JSON.stringify(view);
-    const items: unknown = this.#watch.run(call, work, rebalancerAmbient(view));
+    const items: unknown = this.#watch.run(call, work, rebalancerGlobals(view));
     if (!isListOf<Item>(items)) {
       const found = Array.isArray(items) ? 'a list with something else in it' : String(items);
       throw this.#watch.wrongForm(call, `returned ${found}; accepted: a list of ${what}`);

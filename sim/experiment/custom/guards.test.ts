@@ -10,12 +10,12 @@ import type {
   Rebalancer,
   RebalanceView,
 } from '../../algorithms/rebalancers/rebalancer.ts';
-import { createPulse, publishPulseTo, readPulse } from './call-watch.ts';
+import { createWatchdogState, publishWatchdogStateTo, readWatchdogState } from './call-watch.ts';
 import { allowNondeterminism, forbidNondeterminism } from './forbidden.ts';
 import { guardedBalancer } from './guarded-balancer.ts';
 import { guardedPlacement } from './guarded-placement.ts';
 import { guardedRebalancer } from './guarded-rebalancer.ts';
-import { PartFailure } from './part-failure.ts';
+import { PluginError } from './plugin-error.ts';
 
 const about: AlgorithmInfo = { name: 'mine', summary: 'x', source: 'x', complexity: 'x', weakness: 'x' };
 const request = { key: 'key', keyHash: 1 };
@@ -27,7 +27,7 @@ function failureOf(call: () => unknown): string {
   try {
     call();
   } catch (error) {
-    expect(error).toBeInstanceOf(PartFailure);
+    expect(error).toBeInstanceOf(PluginError);
     return error instanceof Error ? error.message : '';
   }
   throw new Error('nothing was thrown');
@@ -117,15 +117,15 @@ describe('a guarded balancer', () => {
   });
 
   it('publishes the running call', () => {
-    const pulse = createPulse();
-    publishPulseTo(pulse);
+    const watchdogState = createWatchdogState();
+    publishWatchdogStateTo(watchdogState);
     let seen: unknown;
     guarded((eligible) => {
-      seen = readPulse(pulse).running;
+      seen = readWatchdogState(watchdogState).running;
       return eligible[0];
     }).pick(table(), request);
     expect(seen).toBe('pick');
-    expect(readPulse(pulse).running).toBeUndefined();
+    expect(readWatchdogState(watchdogState).running).toBeUndefined();
   });
 });
 

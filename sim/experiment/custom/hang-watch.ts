@@ -1,6 +1,6 @@
 import { type Overrun, timeLimit } from '../watchdog/time-budget.ts';
 import { watchThread } from '../watchdog/watchdog.ts';
-import { type Call, readPulse } from './call-watch.ts';
+import { type Call, readWatchdogState } from './call-watch.ts';
 import { isDebugged } from './inspector.ts';
 
 /** The processor time that one call of a custom part may take. */
@@ -13,16 +13,16 @@ export const CALL_LIMIT_MS = 10_000;
  * @returns A function that stops watching.
  */
 export function watchForHang(
-  pulse: Int32Array,
+  watchdogState: Int32Array,
   limitMs: number,
   onHang: (call: Call, overrun: Overrun) => void,
 ): () => void {
-  let seen = readPulse(pulse);
+  let seen = readWatchdogState(watchdogState);
   return watchThread({
     limit: timeLimit(limitMs),
     hasProgressed() {
       const { count } = seen;
-      seen = readPulse(pulse);
+      seen = readWatchdogState(watchdogState);
       return seen.count !== count || seen.running === undefined || isDebugged();
     },
     onHang: (overrun) => seen.running && onHang(seen.running, overrun),

@@ -1,6 +1,6 @@
 import inspector from 'node:inspector';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
-import { CallWatch, createPulse, publishPulseTo } from './call-watch.ts';
+import { CallWatch, createWatchdogState, publishWatchdogStateTo } from './call-watch.ts';
 import { watchForHang } from './hang-watch.ts';
 
 afterEach(() => {
@@ -11,10 +11,10 @@ afterEach(() => {
 it('lets a call rest at a breakpoint for as long as an inspector is open', () => {
   vi.useFakeTimers();
   const url = vi.spyOn(inspector, 'url').mockReturnValue('ws://127.0.0.1:9229');
-  const pulse = createPulse();
+  const watchdogState = createWatchdogState();
   const onHang = vi.fn();
-  publishPulseTo(pulse);
-  onTestFinished(watchForHang(pulse, 10_000, onHang));
+  publishWatchdogStateTo(watchdogState);
+  onTestFinished(watchForHang(watchdogState, 10_000, onHang));
   new CallWatch('rebalancer', 'mine').run('plan', () => {
     vi.advanceTimersByTime(600_000);
     expect(onHang).not.toHaveBeenCalled();

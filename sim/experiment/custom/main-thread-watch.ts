@@ -1,6 +1,6 @@
 import { isMainThread, Worker } from 'node:worker_threads';
 import { type Overrun, tickMsOf, timeLimit } from '../watchdog/time-budget.ts';
-import { COUNT_SLOT, createPulse, leaveAllCalls, publishPulseTo } from './call-watch.ts';
+import { COUNT_SLOT, createWatchdogState, leaveAllCalls, publishWatchdogStateTo } from './call-watch.ts';
 import { isDebugged, runTerminable } from './inspector.ts';
 
 /** The states of the watched work. Only the watcher sets the last two, and then it terminates the work. */
@@ -39,7 +39,7 @@ const WATCHER = `
 `;
 
 interface Watcher {
-  readonly pulse: Int32Array;
+  readonly watchdogState: Int32Array;
   readonly state: Int32Array;
 }
 
@@ -51,8 +51,8 @@ const watchersByLimit = new Map<number, Watcher>();
  */
 export function runWatched<Result>(work: () => Result, limitMs: number): { result: Result } | { overrun: Overrun } {
   if (!isMainThread || isDebugged()) return { result: work() };
-  const { pulse, state } = watchersByLimit.get(limitMs) ?? startWatcher(limitMs);
-  publishPulseTo(pulse);
+  const { watchdogState, state } = watchersByLimit.get(limitMs) ?? startWatcher(limitMs);
+  publishWatchdogStateTo(watchdogState);
   const finished = runTerminable(() => {
     Atomics.store(state, 0, RUNNING);
     try {
@@ -71,7 +71,10 @@ export function runWatched<Result>(work: () => Result, limitMs: number): { resul
 
 function startWatcher(limitMs: number): Watcher {
   const limit = timeLimit(limitMs);
-  const watcher = { pulse: createPulse(), state: new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT)) };
+  const watcher = {
+    watchdogState: createWatchdogState(),
+    state: new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT)),
+  };
   const workerData = { ...watcher, limit, tickMs: tickMsOf(limit) };
   new Worker(WATCHER, { eval: true, execArgv: [], env: {}, workerData }).unref();
   watchersByLimit.set(limitMs, watcher);

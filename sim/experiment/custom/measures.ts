@@ -7,8 +7,8 @@ import type { CheckResult, Figure, RunRecord } from '../../record/schema.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { CustomCheck, CustomFigure, TrialContext } from '../schema/custom-parts.ts';
 import type { TrialScenario } from '../schema/scenario-schema.ts';
-import { type Ambient, ambientSeededBy } from './ambient.ts';
 import { CallWatch, formatValue } from './call-watch.ts';
+import { type DeterministicGlobals, globalsSeededBy } from './deterministic-globals.ts';
 
 interface Measure<Result> {
   readonly name: string;
@@ -31,15 +31,15 @@ export class CustomMeasures {
   constructor({ figures = [], checks: { custom = [] }, warmup, duration }: TrialScenario, map: ClusterMap) {
     this.#map = map;
     this.#context = Object.freeze({ warmupMs: warmup, durationMs: duration, map: () => frozenMap(this.#map) });
-    const ambient = () =>
-      ambientSeededBy(
+    const globals = () =>
+      globalsSeededBy(
         () => 'measure',
         () => this.#nowMs,
       );
     this.#figures = figures.map(({ name, options }) =>
-      startFigure(definitionOf(name), options, this.#context, ambient()),
+      startFigure(definitionOf(name), options, this.#context, globals()),
     );
-    this.#checks = custom.map(({ name, options }) => startCheck(definitionOf(name), options, this.#context, ambient()));
+    this.#checks = custom.map(({ name, options }) => startCheck(definitionOf(name), options, this.#context, globals()));
   }
 
   onEvent(node: NodeId, event: StoreEvent, nowMs: number): void {
@@ -73,10 +73,10 @@ function startFigure(
   definition: CustomFigure,
   written: unknown,
   context: TrialContext,
-  ambient: Ambient,
+  globals: DeterministicGlobals,
 ): Measure<Figure> {
   const { name, label, unit, better } = definition;
-  const watch = new CallWatch('figure', name, ambient);
+  const watch = new CallWatch('figure', name, globals);
   const options = parseOptions('figure', completed(definition), written);
   const inner = watch.create(() => definition.create(context, options), ['value']);
   return {
@@ -100,10 +100,10 @@ function startCheck(
   definition: CustomCheck,
   written: unknown,
   context: TrialContext,
-  ambient: Ambient,
+  globals: DeterministicGlobals,
 ): Measure<CheckResult> {
   const { name, statement, kind = 'correctness' } = definition;
-  const watch = new CallWatch('check', name, ambient);
+  const watch = new CallWatch('check', name, globals);
   const tally = new Tally({ id: name, statement, kind });
   let witness = AT_THE_END;
   const pass = () => tally.pass();

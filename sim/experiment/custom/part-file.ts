@@ -9,7 +9,7 @@ import { accepted, isObject, notNegative, strict, text, wholeFromOne } from '../
 import { checkSchema, figureSchema } from '../../record/schema/verdicts.ts';
 import { type Family, families } from '../schema/scenario-schema.ts';
 import { importSimulated } from './modules/import-module.ts';
-import type { PartKind } from './part-failure.ts';
+import type { PluginKind } from './plugin-error.ts';
 import { definitionOf } from './program/definitions.ts';
 import { Program } from './program/program.ts';
 import { isProgram, readProgram } from './program/program-file.ts';
@@ -37,7 +37,7 @@ const algorithm = z.object({
 });
 const { unit, better } = figureSchema.shape;
 
-const FIELDS: Readonly<Record<PartKind, z.ZodObject>> = {
+const FIELDS: Readonly<Record<PluginKind, z.ZodObject>> = {
   balancer: algorithm,
   placement: algorithm,
   rebalancer: algorithm,
@@ -58,7 +58,7 @@ const FIELDS: Readonly<Record<PartKind, z.ZodObject>> = {
  *
  * @throws UserError with a line for each field that is missing or wrong
  */
-export function checkDefinition(kind: PartKind, definition: object, where: string): void {
+export function checkDefinition(kind: PluginKind, definition: object, where: string): void {
   const issues = FIELDS[kind].safeParse(definition).error?.issues;
   const lines = issues?.map(({ path, message }) => [where, ...path, message].join(': '));
   if (lines) throw new UserError(withSmallestFile(kind, lines.join('\n')));
@@ -70,7 +70,7 @@ export function checkDefinition(kind: PartKind, definition: object, where: strin
  * @param written - The path as the user wrote it.
  * @throws UserError if the file can't be loaded, or exports no valid definition.
  */
-export async function importPart(kind: PartKind, file: string, written: string, place: string) {
+export async function importPart(kind: PluginKind, file: string, written: string, place: string) {
   const where = `${place}: '${written}'`;
   const family = families.find((each) => each === kind);
   const { definition, source, program } =
@@ -87,14 +87,14 @@ function programPart(family: Family, file: string, where: string) {
   return { definition, source: readProgram(file, where), program };
 }
 
-async function modulePart(kind: PartKind, file: string, where: string) {
+async function modulePart(kind: PluginKind, file: string, where: string) {
   const { source, module } = await importWithSource(kind, file, where);
   const definition = definitionIn(module, kind, where);
   checkDefinition(kind, definition, where);
   return { definition, source, program: undefined };
 }
 
-async function importWithSource(kind: PartKind, file: string, where: string) {
+async function importWithSource(kind: PluginKind, file: string, where: string) {
   try {
     const source = await readFile(file, 'utf8');
     return { source, module: await importSimulated(file) };
@@ -111,7 +111,7 @@ async function importWithSource(kind: PartKind, file: string, where: string) {
 /** The default export, or the only export that is a definition. */
 export function definitionIn(
   module: Readonly<Record<string, unknown>>,
-  kind: PartKind,
+  kind: PluginKind,
   where: string,
 ): { name: string } {
   const { default: main } = module;

@@ -3,7 +3,7 @@ import type { Placement, PlacementNode, PlacementTable } from '../../algorithms/
 import { createPlacement } from '../../algorithms/placements/registry.ts';
 import type { Rebalancer } from '../../algorithms/rebalancers/rebalancer.ts';
 import { createRebalancer } from '../../algorithms/rebalancers/registry.ts';
-import { installAmbient } from './ambient.ts';
+import { installDeterministicGlobals } from './deterministic-globals.ts';
 import { guardedPlacement } from './guarded-placement.ts';
 import { guardedRebalancer } from './guarded-rebalancer.ts';
 import { definitionIn } from './part-file.ts';
@@ -45,7 +45,7 @@ export function placementOf(
 }
 
 function definitionOf<Context, Instance>(algorithm: object, family: 'placement' | 'rebalancer') {
-  installAmbient();
+  installDeterministicGlobals();
   const found = isDefinition(algorithm) ? algorithm : definitionIn({ ...algorithm }, family, `the ${family}'s module`);
   return completed(found as Custom<AlgorithmDefinition<unknown, Context, Instance>>);
 }

@@ -1,7 +1,12 @@
 import type { Balancer, BalancerContext } from '../../algorithms/balancers/balancer.ts';
 import type { Placement, PlacementNode, PlacementTable } from '../../algorithms/placements/placement.ts';
 import type { Rebalancer } from '../../algorithms/rebalancers/rebalancer.ts';
-import { type Ambient, placementAmbient, rebalancerAmbient, withAmbient } from './ambient.ts';
+import {
+  type DeterministicGlobals,
+  placementGlobals,
+  rebalancerGlobals,
+  withGlobals,
+} from './deterministic-globals.ts';
 
 /** Gives custom algorithms the seeded randomness and virtual clock of a trial, but not a trial's contract checks. */
 
@@ -13,8 +18,8 @@ export function seededBalancer<Definition extends Factory<[BalancerContext, neve
   definition: Definition,
 ): Definition {
   const create = (context: BalancerContext, options: never) =>
-    withAmbientMethods(
-      withAmbient(context, () => definition.create(context, options)),
+    withGlobalsInMethods(
+      withGlobals(context, () => definition.create(context, options)),
       () => context,
     );
   return { ...definition, create };
@@ -26,9 +31,9 @@ export function seededPlacement<Definition extends Factory<PlacementInput, Place
   definition: Definition,
 ): Definition {
   const create = (...[nodes, options, before]: PlacementInput) =>
-    withAmbientMethods(
-      withAmbient(placementAmbient(nodes), () => definition.create(nodes, options, before)),
-      (partition?: number) => placementAmbient(nodes, partition),
+    withGlobalsInMethods(
+      withGlobals(placementGlobals(nodes), () => definition.create(nodes, options, before)),
+      (partition?: number) => placementGlobals(nodes, partition),
     );
   return { ...definition, create };
 }
@@ -37,20 +42,20 @@ export function seededRebalancer<Definition extends Factory<[undefined, never], 
   definition: Definition,
 ): Definition {
   const create = (context: undefined, options: never) =>
-    withAmbientMethods(
-      withAmbient(rebalancerAmbient(), () => definition.create(context, options)),
-      rebalancerAmbient,
+    withGlobalsInMethods(
+      withGlobals(rebalancerGlobals(), () => definition.create(context, options)),
+      rebalancerGlobals,
     );
   return { ...definition, create };
 }
 
 /**
- * Wraps `inner` so that each method runs with the randomness and clock that `ambientFor` derives from its first
+ * Wraps `inner` so that each method runs with the randomness and clock that `globalsFor` derives from its first
  * argument.
  */
-function withAmbientMethods<Instance extends object, First>(
+function withGlobalsInMethods<Instance extends object, First>(
   inner: Instance,
-  ambientFor: (first: First) => Ambient,
+  globalsFor: (first: First) => DeterministicGlobals,
 ): Instance {
   if (typeof inner !== 'object' || inner === null) return inner;
   // A proxy may not replace the properties of a frozen target, so the target is an empty object that inherits from
@@ -59,7 +64,7 @@ function withAmbientMethods<Instance extends object, First>(
     get(_standIn, name) {
       const value: unknown = Reflect.get(inner, name);
       if (typeof value !== 'function') return value;
-      return (...args: [First]) => withAmbient(ambientFor(args[0]), () => Reflect.apply(value, inner, args));
+      return (...args: [First]) => withGlobals(globalsFor(args[0]), () => Reflect.apply(value, inner, args));
     },
   });
 }

@@ -1,7 +1,7 @@
-import type { PartKind } from './part-failure.ts';
+import type { PluginKind } from './plugin-error.ts';
 
 /** What `create` is in the smallest algorithm of each family. Unused parameters show what the methods are given. */
-const CREATE: Readonly<Partial<Record<PartKind, string>>> = {
+const CREATE: Readonly<Partial<Record<PluginKind, string>>> = {
   balancer:
     '({ random, seat }) => ({ update(backends) {}, pick: (eligible, request) => eligible[0], ' +
     'onDone(backend, outcome, latencyMs) {} })',
@@ -15,7 +15,7 @@ const CREATE: Readonly<Partial<Record<PartKind, string>>> = {
  * Ends the message about an algorithm of the wrong form with a whole file that works, so that its author need not learn
  * the interface one error at a time. The file is one line, since each line of an error is printed behind its place.
  */
-export function withSmallestFile(kind: PartKind, problem: string): string {
+export function withSmallestFile(kind: PluginKind, problem: string): string {
   const create = CREATE[kind];
   if (create === undefined) return problem;
   return `${problem}; the smallest file that works: \`export default { name: 'mine', create: ${create} };\``;

@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { EPOCH_MS, withAmbient } from './ambient.ts';
+import { EPOCH_MS, withGlobals } from './deterministic-globals.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 
@@ -32,6 +32,6 @@ it.each(['America/Lima', 'Asia/Kathmandu'])('custom code in %s reads dates as a 
   vi.stubEnv('TZ', 'UTC');
   const inUtc = readDates();
   vi.stubEnv('TZ', zone);
-  expect(withAmbient({ random: { next: () => 0 }, nowMs: () => 0 }, readDates)).toEqual(inUtc);
+  expect(withGlobals({ random: { next: () => 0 }, nowMs: () => 0 }, readDates)).toEqual(inUtc);
   expect(readDates()).not.toEqual(inUtc);
 });

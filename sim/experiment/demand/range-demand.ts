@@ -1,6 +1,6 @@
 import { sumSimple } from 'simple-statistics';
 import type { TrafficPlan } from '../../traffic/plan.ts';
-import { surveyStream } from '../../traffic/survey-stream.ts';
+import { previewStream } from '../../traffic/preview-stream.ts';
 import { keyLayoutOf, rangeLengthOf } from '../cluster/key-ranges.ts';
 import { usualDataMachine } from '../cluster/machines.ts';
 import { workMsOn } from '../cluster/work.ts';
@@ -14,7 +14,7 @@ export function busiestRangeShare(cluster: ClusterSpec, plan: TrafficPlan): numb
   const { dataShards, width } = clusterCode(cluster);
   const workMs = workMsOn(usualDataMachine(cluster));
   const byRange = new Array<number>(Math.ceil(cluster.partitions / length)).fill(0);
-  for (const { source } of plan.loads(surveyStream)) {
+  for (const { source } of plan.loads(previewStream)) {
     for (let request = source.next(); request !== undefined; request = source.next()) {
       const { op, key, sizeBytes, detail } = request;
       if (op !== 'get' && op !== 'put') continue;

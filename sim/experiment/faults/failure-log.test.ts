@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { wordWarnings } from '../../../reports/answer/warnings.ts';
+import { formatWarnings } from '../../../reports/answer/warnings.ts';
 import { smallScenario } from '../../testdata/trials.ts';
 import { checkScenario } from '../scenario/file/validate.ts';
 import { type ScenarioInput, scenarioSchema } from '../schema/scenario-schema.ts';
@@ -116,7 +116,7 @@ describe('failure-log among the faults of a scenario', () => {
       const faults = [{ kind: 'failure-log', file: 'log.csv', ...log }];
       const { raw, warnings } = await withFailureLogs(smallScenario({ faults, ...changes }), folder, 'mine.ts');
       const { outages, faults: crashes } = scenarioSchema.parse(raw);
-      return { outages, crashes, warnings: wordWarnings(warnings).map(({ path, message }) => `${path}: ${message}`) };
+      return { outages, crashes, warnings: formatWarnings(warnings).map(({ path, message }) => `${path}: ${message}`) };
     };
     const fitted = await played(DAYS, { timeScale: 'fit' });
     expect(fitted.warnings).toEqual([]);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { wordNotice } from '../../../reports/answer/notices.ts';
+import { formatNotice } from '../../../reports/answer/notices.ts';
 import { FAILURE_FORMATS, formatOf } from './formats.ts';
 
 const read = (text: string) =>
@@ -46,7 +46,7 @@ it.each([
 
 function noted(text: string) {
   const notes: string[] = [];
-  return { failures: FAILURE_FORMATS.csv(text, (more) => notes.push(...more.map(wordNotice))), notes };
+  return { failures: FAILURE_FORMATS.csv(text, (more) => notes.push(...more.map(formatNotice))), notes };
 }
 
 it.each([

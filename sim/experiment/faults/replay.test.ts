@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { wordNotice } from '../../../reports/answer/notices.ts';
+import { formatNotice } from '../../../reports/answer/notices.ts';
 import type { Failure } from './failure.ts';
 import { replay } from './replay.ts';
 import { replayNotices } from './replay-notes.ts';
@@ -137,7 +137,7 @@ it.each([
   [[{ ...failure('a', 0, HOUR), cause: 'fan replaced' }, failure('a', DAY, null)], []],
 ])('says where the log contradicts its replay: %j', (log, cautions) => {
   const played = replay(log, settings({ timeScale: 1 }), stage(['a', 'b'], Infinity));
-  expect(replayNotices(settings(), played).map(wordNotice)).toEqual(
+  expect(replayNotices(settings(), played).map(formatNotice)).toEqual(
     cautions.map((text) => expect.stringContaining(text)),
   );
 });

@@ -1,6 +1,6 @@
 import type { RunRecord } from '../../record/schema.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
-import { customParts } from '../custom/parts.ts';
+import { pluginsOf } from '../custom/plugins.ts';
 import type { Trial } from '../trial-input.ts';
 import type { Moment } from './moment.ts';
 import { playWindow } from './window.ts';
@@ -23,7 +23,7 @@ export function calmFigures(
   const play = () =>
     playWindow({ ...trial, variant: { ...variant, scenario } }, plan, moment, { onProgress }).record.figures;
   // Windows with custom code are not shared, so that a failure of that code shows in every trial.
-  if (calmWindows === undefined || customParts(scenario).length > 0) return play();
+  if (calmWindows === undefined || pluginsOf(scenario).length > 0) return play();
   const key = JSON.stringify([seed, moment, { ...scenario, faults: [], cluster: { ...calm, rebalancer: null } }]);
   const figures = calmWindows.get(key) ?? play();
   calmWindows.set(key, figures);

@@ -43,8 +43,8 @@ describe('leftover data on data nodes', () => {
       gatewayViews: new Map(),
     };
     const kernel = { census: () => ({ scheduled: 0, fired: 0, cancelled: 0, pending: 0 }) };
-    const [stock] = endStateOf(kernel as never, cluster as never).leftovers.stocks;
-    expect(stock).toMatchObject({ node: 'data-1', blocks: 7, hasOrders: false });
-    expect(stock?.unknown.map(({ id }) => id)).toEqual(['lost', 'misplaced']);
+    const [first] = endStateOf(kernel as never, cluster as never).leftovers.inventories;
+    expect(first).toMatchObject({ node: 'data-1', blocks: 7, hasOrders: false });
+    expect(first?.unknown.map(({ id }) => id)).toEqual(['lost', 'misplaced']);
   });
 });

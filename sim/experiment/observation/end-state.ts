@@ -1,7 +1,7 @@
 import type { RunFacts } from '../../check/checker-input.ts';
 import type { Balance } from '../../check/conservation.ts';
 import type { GatewayCounts } from '../../check/gateway.ts';
-import type { NodeStock, OpenWork, UnknownBlock } from '../../check/redundancy/leftovers.ts';
+import type { NodeInventory, OpenWork, UnknownBlock } from '../../check/redundancy/leftovers.ts';
 import type { NodeId } from '../../host.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import type { Kernel } from '../../simulator/kernel/kernel.ts';
@@ -21,8 +21,8 @@ export function endStateOf(kernel: Kernel, cluster: Cluster): EndState {
     gateways: gatewayCounts(cluster),
     leftovers:
       leader === undefined || backlog === undefined
-        ? { work: undefined, stocks: [] }
-        : { work: openWorkOf(leader.node, backlog), stocks: nodeStocksOf(cluster, inventories, backlog) },
+        ? { work: undefined, inventories: [] }
+        : { work: openWorkOf(leader.node, backlog), inventories: nodeInventoriesOf(cluster, inventories, backlog) },
   };
 }
 
@@ -64,7 +64,7 @@ function eventBalance(kernel: Kernel): Balance {
   };
 }
 
-interface Inventory extends Omit<NodeStock, 'hasOrders'> {
+interface Inventory extends Omit<NodeInventory, 'hasOrders'> {
   readonly diskBytes: number;
 }
 
@@ -127,7 +127,7 @@ function openWorkOf(leader: NodeId, { repairs, moves, transfers }: Backlog): Ope
   return { leader, repairs, moves, transfers: transfers.length };
 }
 
-function nodeStocksOf({ world }: Cluster, inventories: readonly Inventory[], backlog: Backlog): NodeStock[] {
+function nodeInventoriesOf({ world }: Cluster, inventories: readonly Inventory[], backlog: Backlog): NodeInventory[] {
   const waiting = new Set(backlog.orders.filter((order) => order.waiting > 0).map(({ node }) => node));
   return inventories
     .filter(({ node }) => world.node(node).state === 'up')

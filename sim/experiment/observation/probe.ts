@@ -7,7 +7,7 @@ import { LoadFigures, type LoadOperation } from '../../record/loads.ts';
 import { type OperationEvent, Operations } from '../../record/operations.ts';
 import type { Harmed, RunRecord } from '../../record/schema.ts';
 import type { WorldEvent } from '../../simulator/events.ts';
-import type { StruckNodes } from '../../simulator/faults/injector.ts';
+import type { ResolvedTargets } from '../../simulator/faults/injector.ts';
 import type { KernelObserver } from '../../simulator/kernel/kernel.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { Load, TrafficPlan } from '../../traffic/plan.ts';
@@ -26,7 +26,7 @@ export interface ProbeRecord extends Pick<RunRecord, 'seed' | 'fingerprint' | 'o
   /** Its series are those of a full record. A probe knows of no disturbance at which to split its tallies. */
   readonly sent?: RunRecord['sent'];
   /** Absent where a full record serves as a probe's. */
-  readonly struck?: readonly StruckNodes[];
+  readonly struck?: readonly ResolvedTargets[];
   /** The figure whose limit ended the probe early. All figures then cover only the time until then. */
   readonly stoppedBy?: string | undefined;
 }
@@ -132,7 +132,7 @@ export class Probe implements KernelObserver {
   }
 
   /** @param traffic - Undefined if the probe ended early; its open requests then do not count as lost. */
-  finish(fingerprint: string, struck: readonly StruckNodes[], traffic: TrafficDriver | undefined): ProbeRecord {
+  finish(fingerprint: string, struck: readonly ResolvedTargets[], traffic: TrafficDriver | undefined): ProbeRecord {
     const { seed, variant } = this.#trial;
     const { warmup: warmupMs, duration: durationMs } = variant.scenario;
     const stillOpen = traffic === undefined ? 0 : Math.max(0, traffic.sent - traffic.answered);

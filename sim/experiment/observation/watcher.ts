@@ -1,9 +1,9 @@
 import type { NodeId, TraceEvent } from '../../host.ts';
-import type { Footage } from '../../record/schema.ts';
+import type { PartialRecord } from '../../record/schema.ts';
 import type { Kernel } from '../../simulator/kernel/kernel.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Tap } from '../cluster/tap.ts';
-import type { ReadBack } from '../workload/stock.ts';
+import type { ReadBack } from '../workload/bulk-requests.ts';
 import type { TrialActivity } from './activity.ts';
 
 /**
@@ -19,14 +19,14 @@ export interface TrialState {
   /** The results of reading the keys back; empty before the stage `read-back`. */
   readonly readBack: readonly ReadBack[];
   /** The time series so far, from the stage `filled` on. Reading them changes nothing. */
-  readonly footage?: () => Footage | undefined;
+  readonly partialRecord?: () => PartialRecord | undefined;
 }
 
 /**
  * A part of a trial that has its own kernel and clock. An ordinary trial is one act. A long run plays its moves, then
  * its busiest window, and then its moves again if the latency limit throttles them; its record has the later moves.
  */
-export interface Act {
+export interface Subrun {
   readonly name: 'trial' | 'moves' | 'window' | 'throttled moves';
   readonly kernel: Kernel;
 }
@@ -40,7 +40,7 @@ export interface TrialWatcher {
    * Called when an act begins, and with undefined between acts, where algorithms run only to check settings and
    * results.
    */
-  onAct?(act: Act | undefined): void;
+  onSubrun?(subrun: Subrun | undefined): void;
   onStage?(stage: TrialStage, state: TrialState): void;
   /**
    * The older name of `onStage`, which all revisions know. The gate runs one revision's watcher in another revision.

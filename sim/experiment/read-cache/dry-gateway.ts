@@ -5,7 +5,7 @@ import { hashKey } from '../../algorithms/hashes/hash.ts';
 import type { NodeId } from '../../host.ts';
 import type { Kernel } from '../../simulator/kernel/kernel.ts';
 import { BackendPool, type PooledBackend } from '../../store/gateway/health/backend-pool.ts';
-import { Director } from '../../store/gateway/health/director.ts';
+import { ReplicaSelector } from '../../store/gateway/health/replica-selector.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
 
 /** The load of a data node, as a balancer can learn it from feedback. */
@@ -37,7 +37,7 @@ export class DryGateway {
   readonly zone: string;
   readonly #kernel: Kernel;
   readonly #balancer: Balancer;
-  readonly #director: Director;
+  readonly #replicaSelector: ReplicaSelector;
   #picks = 0;
 
   constructor(kernel: Kernel, { id, seat, balancer: { name, options }, map, loadOf }: Setup) {
@@ -54,14 +54,14 @@ export class DryGateway {
     const pool = new BackendPool(this.#balancer);
     pool.update(map);
     pool.reweigh();
-    this.#director = new Director(pool);
-    this.#director.update(map);
+    this.#replicaSelector = new ReplicaSelector(pool);
+    this.#replicaSelector.update(map);
     this.#refresh(pool.table.filter(({ isHealthy }) => isHealthy));
   }
 
   /** Picks the replica for a read; undefined if no replica is running. */
   pick(key: string, partition: number): Picked | undefined {
-    const { healthy, degraded } = this.#director.route(partition);
+    const { healthy, degraded } = this.#replicaSelector.route(partition);
     const eligible = healthy.length > 0 ? healthy : degraded;
     if (eligible.length === 0) return undefined;
     const pickId = this.#picks++;

@@ -2,7 +2,7 @@ import { messageOf } from '../../errors.ts';
 import type { Call } from './findings.ts';
 import type { Pass, ReplayHooks } from './pass.ts';
 
-type Clock = Pick<Pass, 'act' | 'nowMs'> & { isPast(): boolean };
+type Clock = Pick<Pass, 'subrun' | 'nowMs'> & { isPast(): boolean };
 
 /**
  * Numbers the calls of one algorithm during a replay. The first pass finds the last call before the requested time, and
@@ -35,13 +35,13 @@ export class CallLog<Copy extends Call> {
     return {
       copy,
       takeEffect: () => {
-        if (!this.isPast() && this.#clock.act !== undefined) this.last = number;
+        if (!this.isPast() && this.#clock.subrun !== undefined) this.last = number;
       },
       run: <Result>(call: () => Result, code?: unknown): Result => {
         if (this.isPast()) return call();
         try {
           return copy && this.#hooks.runRequestedCall
-            ? this.#hooks.runRequestedCall(call, this.#clock.act, code)
+            ? this.#hooks.runRequestedCall(call, this.#clock.subrun, code)
             : call();
         } catch (error) {
           this.last = number;

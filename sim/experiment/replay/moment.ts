@@ -1,7 +1,7 @@
 import { UserError } from '../../errors.ts';
 import { seconds } from '../../units.ts';
 import type { Tap } from '../cluster/tap.ts';
-import type { Act } from '../observation/watcher.ts';
+import type { Subrun } from '../observation/watcher.ts';
 import { isLongRun } from '../real-size.ts';
 import type { Family } from '../schema/scenario-schema.ts';
 import type { Trial } from '../trial-input.ts';
@@ -65,7 +65,7 @@ class MomentPass extends Pass {
   readonly #asked: Asked;
   readonly #first: MomentPass | undefined;
   /** The latest act to which the requested time refers, and the time that it has reached. */
-  #watched: { readonly act: Act; isMarked: boolean; reachedMs: number | null } | undefined;
+  #watched: { readonly subrun: Subrun; isMarked: boolean; reachedMs: number | null } | undefined;
 
   constructor(asked: Asked, first?: MomentPass, hooks: ReplayHooks = {}) {
     super();
@@ -81,20 +81,20 @@ class MomentPass extends Pass {
    */
   isPast(): boolean {
     const watched = this.#watched;
-    if (this.act !== undefined && this.act !== watched?.act) return true;
+    if (this.subrun !== undefined && this.subrun !== watched?.subrun) return true;
     if (watched === undefined) return false;
-    if (this.act !== undefined) watched.reachedMs = this.nowMs;
+    if (this.subrun !== undefined) watched.reachedMs = this.nowMs;
     if ((watched.reachedMs ?? 0) <= this.#asked.atMs + ROUNDING_MS) return false;
     this.#noteFingerprint();
     // The first pass cannot know yet whether a long run plays its moves again.
     const isDone = this.#first
       ? !this.#asked.toEnd && this.marks.length >= this.#first.marks.length
-      : watched.act.name !== 'moves';
+      : watched.subrun.name !== 'moves';
     return isDone ? this.stop() : true;
   }
 
   end(): Moment['end'] {
-    const atMs = (this.act === this.#watched?.act ? this.nowMs : this.#watched?.reachedMs) ?? null;
+    const atMs = (this.subrun === this.#watched?.subrun ? this.nowMs : this.#watched?.reachedMs) ?? null;
     const failure = this.failure?.message ?? null;
     // A failure at exactly the requested time counts as having happened by then.
     const neededMs = this.#asked.atMs + (failure === null ? -ROUNDING_MS : ROUNDING_MS);
@@ -106,17 +106,17 @@ class MomentPass extends Pass {
   }
 
   /** In a long run, balancers act only in the window, and the other algorithms only outside it. */
-  protected override onAct(next: Act | undefined): void {
+  protected override onSubrun(next: Subrun | undefined): void {
     this.isPast();
     this.#noteFingerprint();
     if (next === undefined) return;
     if (next.name === 'trial' || (next.name === 'window') === (this.#asked.family === 'balancer'))
-      this.#watched = { act: next, isMarked: false, reachedMs: null };
+      this.#watched = { subrun: next, isMarked: false, reachedMs: null };
   }
 
   #noteFingerprint(): void {
     if (this.#watched?.isMarked !== false) return;
     this.#watched.isMarked = true;
-    this.marks.push(this.#watched.act.kernel.fingerprint());
+    this.marks.push(this.#watched.subrun.kernel.fingerprint());
   }
 }

@@ -1,7 +1,7 @@
 import { UserError } from '../../errors.ts';
 import type { Tap } from '../cluster/tap.ts';
-import { PartFailure } from '../custom/part-failure.ts';
-import type { Act, TrialWatcher } from '../observation/watcher.ts';
+import { PluginError } from '../custom/plugin-error.ts';
+import type { Subrun, TrialWatcher } from '../observation/watcher.ts';
 import { runTrial } from '../trial.ts';
 import type { Trial } from '../trial-input.ts';
 
@@ -10,7 +10,7 @@ export interface ReplayHooks extends Pick<TrialWatcher, 'onProgress'> {
   /** Called when the first pass has found the requested call, before the second pass begins. */
   onFound?(): void;
   /** Runs the requested call. `code` is the algorithm's own function that `call` will reach, for a breakpoint. */
-  runRequestedCall?<Result>(call: () => Result, act: Act | undefined, code: unknown): Result;
+  runRequestedCall?<Result>(call: () => Result, subrun: Subrun | undefined, code: unknown): Result;
 }
 
 /** The author's own function for a method of an algorithm, without the wrapper that checks custom code. */
@@ -23,15 +23,15 @@ export function unguardedMethod<Part extends object>(part: Part, method: keyof P
  * request, is known only after the first pass.
  */
 export abstract class Pass {
-  act: Act | undefined;
+  subrun: Subrun | undefined;
   /** The fingerprint of the whole trial; null unless the pass reached the trial's end. */
   fingerprint: string | null = null;
-  failure: PartFailure | undefined;
+  failure: PluginError | undefined;
   protected abstract readonly tap: Tap;
   #isStopped = false;
 
   get nowMs(): number | null {
-    return this.act?.kernel.reportMs ?? null;
+    return this.subrun?.kernel.reportMs ?? null;
   }
 
   async play({ variant, ...trial }: Trial, hooks: ReplayHooks): Promise<this> {
@@ -40,9 +40,9 @@ export abstract class Pass {
     const scenario = { ...rest, checks: { ...checks, determinism: false } };
     const watcher: TrialWatcher = {
       tap: this.tap,
-      onAct: (act) => {
-        this.onAct?.(act);
-        this.act = act;
+      onSubrun: (subrun) => {
+        this.onSubrun?.(subrun);
+        this.subrun = subrun;
       },
       onProgress: (activity, share) => {
         hooks.onProgress?.(activity, share);
@@ -53,14 +53,14 @@ export abstract class Pass {
       this.fingerprint = (await runTrial({ ...trial, variant: { ...variant, scenario } }, watcher)).fingerprint;
     } catch (error) {
       if (this.#isStopped) return this;
-      if (!(error instanceof PartFailure)) throw error;
+      if (!(error instanceof PluginError)) throw error;
       this.failure = error;
     }
     return this;
   }
 
   /** Called between acts, while `this.act` is still the act that is ending. */
-  protected onAct?(next: Act | undefined): void;
+  protected onSubrun?(next: Subrun | undefined): void;
 
   /** Called at each progress report, so that a subclass can {@link stop} the pass. */
   protected onStep?(): void;

@@ -3,7 +3,7 @@ import type { StoreClient } from '../../store/client/client.ts';
 import type { OutcomeHandler } from '../../store/client/outcome.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { Tap } from '../cluster/tap.ts';
-import type { Act } from '../observation/watcher.ts';
+import type { Subrun } from '../observation/watcher.ts';
 import { playedSpan } from '../real-size.ts';
 import { trafficOf } from '../trial.ts';
 import type { Trial } from '../trial-input.ts';
@@ -13,7 +13,7 @@ import { notRepeatable, Pass, type ReplayHooks } from './pass.ts';
 import { RequestTrace } from './request-trace.ts';
 import { tappedBalancer } from './tapped-balancer.ts';
 
-/** Times every request of a trial, then plays it again and follows the slowest. @throws UserError, PartFailure */
+/** Times every request of a trial, then plays it again and follows the slowest. @throws UserError, PluginError */
 export async function replaySlowest(
   trial: Trial,
   toEnd: boolean,
@@ -125,12 +125,12 @@ class TracingPass extends Pass {
         tappedBalancer(definition, this, ({ request, copy, run, code }) => {
           if (this.found !== undefined || this.#trace?.causeOf(request) === undefined) return run();
           this.picks.push(copy());
-          return hooks.runRequestedCall ? hooks.runRequestedCall(run, this.act, code) : run();
+          return hooks.runRequestedCall ? hooks.runRequestedCall(run, this.subrun, code) : run();
         }),
     };
   }
 
-  protected override onAct(next: Act | undefined): void {
+  protected override onSubrun(next: Subrun | undefined): void {
     this.#trace = next && new RequestTrace(next.kernel);
   }
 

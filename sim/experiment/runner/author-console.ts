@@ -2,8 +2,8 @@ import { Console } from 'node:console';
 import { Writable } from 'node:stream';
 import { parentPort } from 'node:worker_threads';
 import { momentWord } from '../../units.ts';
-import { readPulse } from '../custom/call-watch.ts';
-import type { Act } from '../observation/watcher.ts';
+import { readWatchdogState } from '../custom/call-watch.ts';
+import type { Subrun } from '../observation/watcher.ts';
 
 const MAX_HELD = 10;
 
@@ -16,24 +16,24 @@ export class AuthorConsole {
   hasPrinted = false;
   /** False while the trial is being repeated, so that nothing is printed twice. */
   isOn = true;
-  #act: Act | undefined;
+  #subrun: Subrun | undefined;
   /** The latest output of dry runs, which is shown only if the trial fails. */
   #held: string[] = [];
   readonly #trial: string;
-  readonly #pulse: Int32Array;
+  readonly #watchdogState: Int32Array;
 
   constructor({
     variant,
     seed,
-    pulse,
-  }: { readonly variant: string; readonly seed: number; readonly pulse: Int32Array }) {
+    watchdogState,
+  }: { readonly variant: string; readonly seed: number; readonly watchdogState: Int32Array }) {
     this.#trial = `${variant}, seed ${seed}`;
-    this.#pulse = pulse;
+    this.#watchdogState = watchdogState;
     current = this;
   }
 
-  onAct(act: Act | undefined): void {
-    this.#act = act;
+  onSubrun(subrun: Subrun | undefined): void {
+    this.#subrun = subrun;
     this.#held = [];
   }
 
@@ -43,8 +43,8 @@ export class AuthorConsole {
 
   write(text: string): void {
     if (!this.isOn) return;
-    const { running } = readPulse(this.#pulse);
-    if (this.#act !== undefined) this.#print(formatActTime(this.#act), text);
+    const { running } = readWatchdogState(this.#watchdogState);
+    if (this.#subrun !== undefined) this.#print(formatSubrunTime(this.#subrun), text);
     else if (running === 'value' || running === 'finish') this.#print('at the end', text);
     else if (running !== undefined) this.#held = [...this.#held.slice(1 - MAX_HELD), text];
   }
@@ -72,7 +72,7 @@ export function takeOverConsole(): void {
   Object.assign(console, new Console({ stdout, ignoreErrors: false }));
 }
 
-function formatActTime({ name, kernel: { reportMs } }: Act): string {
+function formatSubrunTime({ name, kernel: { reportMs } }: Subrun): string {
   const time = reportMs === undefined ? 'before 0 s' : momentWord(reportMs, ' ');
   return name === 'trial' || name === 'moves' ? time : `${time} of the ${name}`;
 }

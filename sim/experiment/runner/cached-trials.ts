@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { messageOf } from '../../errors.ts';
-import { writeWhole } from '../../files.ts';
+import { writeAtomically } from '../../files.ts';
 import { isDebugged } from '../custom/inspector.ts';
 import type { LoadedScenario } from '../scenario/loaded-scenario.ts';
 import { TrialCache } from './trial-cache.ts';
@@ -56,7 +56,7 @@ export class CachedTrials {
     if (text === undefined) return undefined;
     // This program validated the record when it wrote it, and the cache has verified its digest.
     const report = reportOf(JSON.parse(text), task.file);
-    await writeWhole(join(task.folder, task.file), text, { sync: false });
+    await writeAtomically(join(task.folder, task.file), text, { sync: false });
     return report;
   }
 

@@ -16,10 +16,10 @@ export function reproductionCommand(
   overrides: readonly Setting[],
   variants: readonly string[],
   seeds: readonly number[] | 'auto',
-  scout?: string,
+  pilot?: string,
   known: readonly string[] = variants,
 ): string {
-  const listed = scout === undefined || variants.includes(scout) ? variants : [scout, ...variants];
+  const listed = pilot === undefined || variants.includes(pilot) ? variants : [pilot, ...variants];
   // A list of algorithms already names the variants, unless another override also changes `variants`.
   const isListed =
     listed === variants &&

@@ -4,7 +4,7 @@ import { promisify } from 'node:util';
 import { UserError } from '../../errors.ts';
 import { version } from '../../installation.ts';
 import { type Comparison, RECORD_VERSION } from '../../record/schema.ts';
-import { hasCustomAlgorithms } from '../custom/parts.ts';
+import { hasCustomAlgorithms } from '../custom/plugins.ts';
 import { resolveVariant } from '../scenario/load.ts';
 import { selectableNames } from '../scenario/loaded-scenario.ts';
 import type { BatchPlan } from './batch-plan.ts';
@@ -26,7 +26,7 @@ export async function comparisonOf(
       plan.loaded.overrides,
       plan.variants,
       plan.nextRound ? 'auto' : plan.seeds,
-      plan.variants.map((name) => resolveVariant(plan.loaded, name).scout?.name).find(Boolean),
+      plan.variants.map((name) => resolveVariant(plan.loaded, name).pilot?.name).find(Boolean),
       selectableNames(plan.loaded),
     ),
     variants: [...plan.variants],

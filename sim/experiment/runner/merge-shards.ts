@@ -1,7 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { UserError } from '../../errors.ts';
-import { writeWhole } from '../../files.ts';
+import { writeAtomically } from '../../files.ts';
 import { hasComparison, readComparison, readRecords } from '../../record/comparison-file.ts';
 import type { Comparison, RunRecord } from '../../record/schema.ts';
 import { trialsOfShard } from '../../record/shard.ts';
@@ -60,7 +60,7 @@ export async function mergeShards(folders: readonly string[], outDir: string): P
   for (const { group, comparison, staged } of claimed) {
     for (const { folder, comparison: part } of group)
       for (const { file } of part.trials)
-        await writeWhole(join(staged.path, file), await readFile(join(folder, file)), { sync: false });
+        await writeAtomically(join(staged.path, file), await readFile(join(folder, file)), { sync: false });
     const records = await readRecords(staged.path, comparison);
     const folder = await staged.publish(comparison);
     merged.push({ folder, comparison, records, inputs: group[0]?.shard.inputs ?? '', source: group[0]?.shard.source });

@@ -4,7 +4,7 @@ import { isBuiltin } from 'node:module';
 import { basename, join } from 'node:path';
 import type { BuildOptions } from 'esbuild';
 import { build } from '../../bundler.ts';
-import { ScratchFolder, writeWhole } from '../../files.ts';
+import { ScratchFolder, writeAtomically } from '../../files.ts';
 import { builtEntry, HOME } from '../../installation.ts';
 
 /** A module with all that it imports, as plain JavaScript. */
@@ -43,7 +43,7 @@ async function bundleProgram(entry: string): Promise<Program> {
   });
   const folder = new ScratchFolder('program').path;
   for (const { path, contents } of outputFiles)
-    await writeWhole(join(folder, basename(path)), contents, { sync: false });
+    await writeAtomically(join(folder, basename(path)), contents, { sync: false });
   return {
     digest: digestOf(outputFiles.filter(({ path }) => basename(path) === PROGRAM)),
     file: join(folder, PROGRAM),

@@ -3,10 +3,10 @@ import type { ResolvedVariant } from '../scenario/loaded-scenario.ts';
 
 /** A digest of the whole resolved variant, including its prose, since all of that may appear in the record. */
 export function resolvedDigest(variant: ResolvedVariant): string {
-  const { name, settings, scenario, unwritten, defect, expect, scout } = variant;
-  const scouted = scout ? [scout.name, scout.scenario] : [];
+  const { name, settings, scenario, unwritten, defect, expect, pilot } = variant;
+  const piloted = pilot ? [pilot.name, pilot.scenario] : [];
   return createHash('sha256')
-    .update(JSON.stringify([name, settings, scenario, unwritten, defect, expect, ...scouted]))
+    .update(JSON.stringify([name, settings, scenario, unwritten, defect, expect, ...piloted]))
     .digest('hex');
 }
 

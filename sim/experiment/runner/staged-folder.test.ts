@@ -18,7 +18,7 @@ afterEach(() => {
 });
 
 const PAGE = '<title>tiny · evenkeel</title>';
-const write = (file: string, text: string) => files.writeWhole(join(out, file), text, { sync: false });
+const write = (file: string, text: string) => files.writeAtomically(join(out, file), text, { sync: false });
 const listed = (folder = 'tiny') => fs.readdirSync(join(out, folder), { recursive: true, encoding: 'utf8' }).sort();
 const recordOf = (run: string) => `{"version":1,"scenario":{"name":"${run}"}}`;
 

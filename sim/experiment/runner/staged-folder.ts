@@ -11,7 +11,7 @@ import {
   requireReplaceable,
   ScratchFolder,
   withFolderLock,
-  writeWhole,
+  writeAtomically,
 } from '../../files.ts';
 import { COMPARISON_FILE, writeComparison } from '../../record/comparison-file.ts';
 import type { Comparison } from '../../record/schema.ts';
@@ -89,7 +89,7 @@ export class StagedFolder {
    */
   async publish(comparison: Comparison, pages: readonly PageFile[] = []): Promise<string> {
     await writeComparison(this.path, comparison);
-    for (const { name, text } of pages) await writeWhole(join(this.path, name), text);
+    for (const { name, text } of pages) await writeAtomically(join(this.path, name), text);
     const final = this.#final;
     const records = comparison.trials.map(({ file }) => file);
     await makeFolder(final);

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { gunzip, gzip } from 'node:zlib';
 import { messageOf } from '../../errors.ts';
-import { isReplaceable, removeOwn, writeWhole } from '../../files.ts';
+import { isReplaceable, removeOwn, writeAtomically } from '../../files.ts';
 
 const ENTRY_NAME = /^[0-9a-f]+\.gz$/;
 
@@ -49,7 +49,7 @@ export class TrialCache {
 
   /** No fsync: the digest detects damage from a power loss. */
   async #write(key: string, text: string): Promise<void> {
-    await writeWhole(this.#fileOf(key), await promisify(gzip)(withDigest(key, text)), { sync: false });
+    await writeAtomically(this.#fileOf(key), await promisify(gzip)(withDigest(key, text)), { sync: false });
   }
 
   async #evict(): Promise<void> {

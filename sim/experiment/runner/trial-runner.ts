@@ -5,8 +5,8 @@ import { UserError } from '../../errors.ts';
 import { ScratchFolder } from '../../files.ts';
 import { readOwnRecord } from '../../record/read.ts';
 import type { RunRecord } from '../../record/schema.ts';
+import type { Ablation } from '../ablation.ts';
 import { CALL_LIMIT_MS } from '../custom/hang-watch.ts';
-import type { Muting } from '../muting.ts';
 import type { ProbeRecord, ProbeStop } from '../observation/probe.ts';
 import { type BatchPlan, type BatchSubject, nextBatchId, plannedTrials, taskOf } from './batch-plan.ts';
 import { CachedTrials } from './cached-trials.ts';
@@ -27,7 +27,7 @@ export type RunTrials = (subject: BatchSubject, how?: Pick<TrialTask, 'runTwice'
 export type RunProbes = (
   subject: BatchSubject,
   stops: readonly ProbeStop[],
-  muting?: Muting,
+  ablation?: Ablation,
 ) => Promise<readonly ProbeRecord[]>;
 
 /**
@@ -72,9 +72,9 @@ export async function withTrialRunner<Result>(
   };
   const run: RunTrials = (subject, how = { runTwice: false }) => play(subject, (task) => ({ ...task, ...how }));
   // The command is part of the cache's key, so a probe is never taken for a full trial.
-  const probe: RunProbes = (subject, stops, muting) => {
-    const command = `probe ${JSON.stringify([stops, muting])}`;
-    return play(subject, (task) => ({ ...task, stops, muting, runTwice: false, command }));
+  const probe: RunProbes = (subject, stops, ablation) => {
+    const command = `probe ${JSON.stringify([stops, ablation])}`;
+    return play(subject, (task) => ({ ...task, stops, ablation, runTwice: false, command }));
   };
   try {
     return await search(run, probe);

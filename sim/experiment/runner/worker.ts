@@ -1,18 +1,18 @@
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { isUserError, UserError } from '../../errors.ts';
-import { writeWhole } from '../../files.ts';
+import { writeAtomically } from '../../files.ts';
 import type { Mutant } from '../../mutants/mutant.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import { writeRecord } from '../../record/write.ts';
-import { publishPulseTo } from '../custom/call-watch.ts';
+import type { Ablation } from '../ablation.ts';
+import { publishWatchdogStateTo } from '../custom/call-watch.ts';
 import { forbidNondeterminism, freezeBuiltIns } from '../custom/forbidden.ts';
 import { closeInspector, runWithBreakpoint, waitForDebugger } from '../custom/inspector.ts';
 import { observedImports } from '../custom/modules/observed-imports.ts';
 import { observedReads, observeReads } from '../custom/modules/observed-reads.ts';
-import { PartFailure } from '../custom/part-failure.ts';
-import { customParts, type PartOrigin } from '../custom/parts.ts';
-import type { Muting } from '../muting.ts';
+import { PluginError } from '../custom/plugin-error.ts';
+import { type PluginOrigin, pluginsOf } from '../custom/plugins.ts';
 import type { ProbeStop } from '../observation/probe.ts';
 import type { TrialWatcher } from '../observation/watcher.ts';
 import type { Findings, Question } from '../replay/findings.ts';
@@ -52,14 +52,14 @@ export interface TrialTask {
   /** The digest of the variant as the main thread resolved it, to detect files that changed during the batch. */
   readonly resolved: string;
   /** Shared memory through which the watchdog sees calls of custom code. */
-  readonly pulse: Int32Array<SharedArrayBuffer>;
+  readonly watchdogState: Int32Array<SharedArrayBuffer>;
   readonly progress: ProgressCell;
   /** If set, the task is a replay, which returns findings and writes no record. */
   readonly question?: Question;
   /** If set, the task is a probe, which ends at the first of these stop rules and writes a `ProbeRecord`. */
   readonly stops?: readonly ProbeStop[];
   /** The entries of the script that a probe leaves out. */
-  readonly muting?: Muting | undefined;
+  readonly ablation?: Ablation | undefined;
   /** The port at which the thread waits for a debugger. */
   readonly inspectPort?: number | undefined;
 }
@@ -68,7 +68,7 @@ export type TrialOutcome = TrialReport | TrialUserError | TrialFailure | { reado
 
 /** A user error that shows only during the run. It is plain data, since errors lose their class between threads. */
 export interface TrialUserError {
-  readonly mistake: string;
+  readonly userError: string;
 }
 
 /** Custom code failed in the run. Only its variant fails. */
@@ -86,13 +86,13 @@ export default async function runTask(task: TrialTask): Promise<TrialOutcome> {
     forbidNondeterminism();
     observeReads();
     freezeBuiltIns();
-    publishPulseTo(task.pulse);
+    publishWatchdogStateTo(task.watchdogState);
     return await playTask(task, printer);
   } catch (error) {
     printer.onFailure();
-    if (error instanceof PartFailure) return { variant: task.variant, seed: task.seed, failure: error.message };
+    if (error instanceof PluginError) return { variant: task.variant, seed: task.seed, failure: error.message };
     if (!isUserError(error)) throw error;
-    return { mistake: error.message };
+    return { userError: error.message };
   } finally {
     if (task.inspectPort !== undefined) closeInspector();
   }
@@ -125,12 +125,12 @@ async function playTask(task: TrialTask, printer: AuthorConsole): Promise<TrialO
     return { findings: await replay };
   }
   if (inspectPort !== undefined) waitForDebugger(inspectPort);
-  const printing: TrialWatcher = { ...watcher, onAct: (act) => printer.onAct(act) };
+  const printing: TrialWatcher = { ...watcher, onSubrun: (subrun) => printer.onSubrun(subrun) };
   if (task.stops !== undefined) {
     // The trial that a replay repeats has printed already.
-    printer.isOn = task.muting === undefined;
-    const probe = await runProbe({ ...trial, ...(task.muting && { muting: task.muting }) }, task.stops, printing);
-    await writeWhole(join(task.folder, task.file), JSON.stringify(probe), { sync: false });
+    printer.isOn = task.ablation === undefined;
+    const probe = await runProbe({ ...trial, ...(task.ablation && { ablation: task.ablation }) }, task.stops, printing);
+    await writeAtomically(join(task.folder, task.file), JSON.stringify(probe), { sync: false });
     return { ...reportOf(probe, task.file), ...sideEffects(printer) };
   }
   const record = await runTrial(trial, printing);
@@ -154,8 +154,8 @@ function replayHooks(printer: AuthorConsole, inspectPort: number | undefined): R
   printer.isOn = false;
   return {
     ...(inspectPort !== undefined && { onFound: () => waitForDebugger(inspectPort) }),
-    runRequestedCall(call, act, code) {
-      printer.onAct(act);
+    runRequestedCall(call, subrun, code) {
+      printer.onSubrun(subrun);
       printer.isOn = true;
       try {
         return inspectPort === undefined || code === undefined ? call() : runWithBreakpoint(code, call);
@@ -169,13 +169,13 @@ function replayHooks(printer: AuthorConsole, inspectPort: number | undefined): R
 /** Names the custom parts that may have made two runs of one trial differ; undefined if the runs agree. */
 export function differenceInRerun(scenario: TrialScenario, first: RunRecord, second: RunRecord): string | undefined {
   const hasSameEvents = first.fingerprint === second.fingerprint;
-  const isSuspect = ({ kind, name }: PartOrigin) => {
+  const isSuspect = ({ kind, name }: PluginOrigin) => {
     if (kind !== 'figure' && kind !== 'check') return !hasSameEvents;
     const result = ({ figures, checks }: RunRecord) =>
       kind === 'figure' ? figures[name] : checks.find(({ id }) => id === name);
     return hasSameEvents && !isDeepStrictEqual(result(first), result(second));
   };
-  const suspects = customParts(scenario).filter(isSuspect);
+  const suspects = pluginsOf(scenario).filter(isSuspect);
   if (hasSameEvents && suspects.length === 0) return undefined;
   const names = suspects.map(({ kind, name }) => `${kind} "${name}"`).join(', ') || 'custom code';
   return `${names}: gave another result when the trial was run again; accepted: the same from the same seed, so keep all state inside create`;

@@ -1,7 +1,7 @@
 import { sumSimple } from 'simple-statistics';
 import { describe, expect, it } from 'vitest';
 import { answerComparison } from '../../../reports/compare/answer.ts';
-import { scorecard } from '../../../reports/compare/statistics/scorecard.ts';
+import { buildScorecard } from '../../../reports/compare/statistics/scorecard.ts';
 import { findHarms } from '../../../reports/compare/topics/causes/harm.ts';
 import { syntheticComparison } from '../../../reports/testdata/synthetic.ts';
 import { recordSchema } from '../../record/schema.ts';
@@ -29,10 +29,10 @@ async function explain(changes: Partial<ScenarioInput>) {
   const record = await runTrial(trialOf(variantOf(scenario, 'only'), 1));
   const made = syntheticComparison({ variants: ['only'], seeds: 1, dataNodes: 3, buckets: 2, calm: true });
   const comparison = { ...made.comparison, scenario: scenario.name };
-  const { card, leads } = answerComparison({ comparison, records: [record] });
+  const { scorecard, leads } = answerComparison({ comparison, records: [record] });
   const lead = leads.find(({ kind }) => kind === 'causes');
   const notices = leads.find(({ kind }) => kind === 'safeguards')?.notices ?? [];
-  const [harm] = findHarms([record], card);
+  const [harm] = findHarms([record], scorecard);
   const [all] = record.operations;
   expect(recordSchema.safeParse(record).error).toBeUndefined();
   const lost = record.harmed?.find(({ figure }) => figure === 'availability')?.requests ?? 0;
@@ -81,9 +81,9 @@ describe('a missed objective', () => {
       await longTrialOf('heal-a-terabyte.yaml', { duration: '4s', 'traffic.keys.count': 40, slo }),
     );
     const { comparison } = syntheticComparison({ variants: [record.variant.name], seeds: 1, dataNodes: 3, buckets: 2 });
-    const card = scorecard({ ...comparison, scenario: record.scenario.name }, [record]);
-    expect(card.slos.map(({ failedSeeds }) => failedSeeds.length)).toEqual([1, 1, 1]);
-    expect(findHarms([record], card).map(({ figure }) => figure)).toEqual(['getP99Ms']);
+    const scorecard = buildScorecard({ ...comparison, scenario: record.scenario.name }, [record]);
+    expect(scorecard.slos.map(({ failedSeeds }) => failedSeeds.length)).toEqual([1, 1, 1]);
+    expect(findHarms([record], scorecard).map(({ figure }) => figure)).toEqual(['getP99Ms']);
   });
 
   it('names the gateway for which requests waited', async () => {

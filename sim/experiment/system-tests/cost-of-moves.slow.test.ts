@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { z } from 'zod';
 import { placementTarget } from '../../algorithms/rebalancers/placement-target.ts';
 import type { Rebalancer } from '../../algorithms/rebalancers/rebalancer.ts';
-import { Holdings } from '../../algorithms/rebalancers/shared/balance.ts';
+import { BytesPerNode } from '../../algorithms/rebalancers/shared/balance.ts';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import type { ScenarioInput } from '../schema/scenario-schema.ts';
 import { runTrial } from '../trial.ts';
@@ -77,7 +77,7 @@ it('gives no time to balance while moves are held back', async () => {
   const figures = await joinUnder((view) => {
     const moves = followPlacement(view);
     if (moves.length > 0 || view.nodes.length < 9) return moves;
-    const holdings = new Holdings(view);
+    const holdings = new BytesPerNode(view);
     const [to = ''] = view.nodes.map(({ id }) => id).sort((a, b) => holdings.relative(a) - holdings.relative(b));
     const others = view.partitions.filter(({ replicas, joining }) => joining.length === 0 && !replicas.includes(to));
     return others.map(({ number, replicas: [from = ''] }) => ({ partition: number, from, to, cause: 'load', why: '' }));

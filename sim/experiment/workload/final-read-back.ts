@@ -1,6 +1,6 @@
 import type { CircuitBreakerConfig } from '../../store/gateway/health/config.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { type ReadBack, readBack } from './stock.ts';
+import { type ReadBack, readBack } from './bulk-requests.ts';
 
 /** Keys that are still unread after this time count as unanswered. */
 const LIMIT_MS = 3_600_000;

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { FieldError, UserError } from '../../errors.ts';
 import { bootOf, type Component, componentOf } from '../../experiment/cluster/components.ts';
-import { withCustomClusterParts } from '../../experiment/custom/load-parts.ts';
+import { withCustomClusterParts } from '../../experiment/custom/load-plugins.ts';
 import { withNumbers } from '../../experiment/scenario/file/quantities.ts';
 import { clusterCode } from '../../experiment/schema/cluster-code.ts';
 import { scenarioSchema } from '../../experiment/schema/scenario-schema.ts';
@@ -112,7 +112,7 @@ export async function componentFor<Wanted extends Role>(
   } catch (error) {
     if (!(error instanceof FieldError)) throw error;
     // A cluster file has at its top what a scenario has under `cluster`.
-    throw new FieldError(error.mistakes.map(({ path, problem }) => ({ path: path.slice(1), problem })));
+    throw new FieldError(error.issues.map(({ path, problem }) => ({ path: path.slice(1), problem })));
   }
 }
 
@@ -130,13 +130,13 @@ export function checkFixed(stored: ClusterConfig, next: ClusterConfig): void {
     return { partitions, replication, writeQuorum, placement, metadata: members, settings: { metadata } };
   };
   const fixed = FIXED_SETTINGS.map((path) => `settings.metadata.${path}`);
-  const mistakes = differences(relevant(stored), relevant(next))
+  const issues = differences(relevant(stored), relevant(next))
     .filter(({ path }) => !path.startsWith('settings.') || isAmong(path, fixed))
     .map(
       ({ path, before, after }) =>
         `${path}: found ${shown(after)}; accepted: ${shown(before)}, with which the cluster was created`,
     );
-  if (mistakes.length > 0) throw new UserError(mistakes.join('\n'));
+  if (issues.length > 0) throw new UserError(issues.join('\n'));
 }
 
 export function shown(value: unknown): string {

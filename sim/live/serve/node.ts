@@ -1,7 +1,7 @@
 import { EventEmitter, once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../errors.ts';
-import { PartFailure } from '../../experiment/custom/part-failure.ts';
+import { PluginError } from '../../experiment/custom/plugin-error.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { Address } from '../host/connection.ts';
 import { LiveHost } from '../host/host.ts';
@@ -11,7 +11,7 @@ import { addressIn, type ClusterConfig, type NodeConfig } from './config.ts';
 import { claimFolder, lockFolder } from './folders.ts';
 import { MetadataLink, POLL_MS } from './metadata-link.ts';
 import { AccessLog } from './monitoring/access-log.ts';
-import { answeringProbes, type ProcessState } from './monitoring/survey.ts';
+import { answeringProbes, type ProcessState } from './monitoring/query-cluster.ts';
 import { loadNativeChecksum } from './native-checksum.ts';
 import { type Child, type Parent, runChild } from './node-process.ts';
 import { Notices } from './notices.ts';
@@ -91,7 +91,7 @@ async function runNode(start: NodeStart, parent: Parent<NodeReport>): Promise<Ch
     },
   });
   process.on('uncaughtException', (error) =>
-    host.abort(error instanceof PartFailure ? error.message : (error.stack ?? String(error))),
+    host.abort(error instanceof PluginError ? error.message : (error.stack ?? String(error))),
   );
   const role = await ROLES[current.node.role](current.node, current.config, {
     host,

@@ -22,7 +22,7 @@ import { localNodes, type Machine, readMachine, type ServeOptions } from './mach
 import { MetadataLink, POLL_MS, type Stored } from './metadata-link.ts';
 import { createAccessLog } from './monitoring/access-log.ts';
 import { MetricsServer } from './monitoring/metrics-server.ts';
-import { surveyCluster } from './monitoring/survey.ts';
+import { queryCluster } from './monitoring/query-cluster.ts';
 import { type Log, portsOf, Supervisor } from './supervisor.ts';
 import { Warnings } from './warnings.ts';
 
@@ -81,7 +81,7 @@ class Server {
     this.#supervisor = new Supervisor(log);
     this.#link = new MetadataLink('serve', withRole(this.#config, 'metadata'), machine.secret);
     const monitored = {
-      survey: () => surveyCluster(this.#config, machine.secret),
+      survey: () => queryCluster(this.#config, machine.secret),
       local: () => localNodes(this.#machine, this.#config).map(({ name }) => name),
     };
     this.#metrics = new MetricsServer(monitored, this.#log);

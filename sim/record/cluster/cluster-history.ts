@@ -7,7 +7,7 @@ import type { Buckets } from '../buckets.ts';
 import { LateRace } from '../moves/late-race.ts';
 import type { MoveTimeline, Transfer } from '../moves/timeline.ts';
 import { roundTime } from '../round.ts';
-import { type Decision, OPERATOR, type RunRecord } from '../schema.ts';
+import { type DecisionRecord, OPERATOR, type RunRecord } from '../schema.ts';
 import { CappedList } from './capped-list.ts';
 import { crowdingBetween } from './crowding.ts';
 import { Durability } from './durability.ts';
@@ -30,7 +30,7 @@ export class ClusterHistory {
   readonly truth = new ReplicaTruth();
   readonly lateRace: LateRace;
   readonly #durability: Durability;
-  readonly #decisions = new CappedList<Decision>(2_000);
+  readonly #decisions = new CappedList<DecisionRecord>(2_000);
   readonly #leaders = new CappedList<{ atMs: number; node: NodeId; untilMs?: number }>(2_000);
   readonly #epochs = new CappedList<RunRecord['epochs'][number]>(2_000);
   /** The times at which nodes joined, left, stopped or came back. */

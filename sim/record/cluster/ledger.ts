@@ -2,8 +2,8 @@ import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { Buckets } from '../buckets.ts';
+import { exactOrLowerBound, type FigureValue } from '../figure-value.ts';
 import { BEFORE_A_RACE } from '../moves/late-race.ts';
-import { exactOrLowerBound, type Reading } from '../reading.ts';
 import { roundTime, roundValue } from '../round.ts';
 import { type LedgerEntry, MOVE_CAUSES, type MoveCause, type RunRecord } from '../schema.ts';
 import { CappedList } from './capped-list.ts';
@@ -60,7 +60,7 @@ export class Ledger {
       if (move.entry.endMs === roundTime(nowMs)) this.#recordImbalanceChange(move, nowMs);
   }
 
-  repairBytesRead(lowerBoundReason: string | undefined, hasRaced: boolean): Reading {
+  repairBytesRead(lowerBoundReason: string | undefined, hasRaced: boolean): FigureValue {
     const { inTraffic, later } = this.#repairReads;
     return hasRaced
       ? exactOrLowerBound(inTraffic, BEFORE_A_RACE)

@@ -1,7 +1,7 @@
 import type { PartitionEntry } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
 import type { Buckets } from '../buckets.ts';
-import { type HoldingsSample, holdingsOf, MAX_HOLDINGS_SAMPLES } from '../moves/holdings.ts';
+import { MAX_OWNERSHIP_SAMPLES, type OwnershipSample, ownershipSeriesOf } from '../moves/ownership.ts';
 import type { MoveTimeline } from '../moves/timeline.ts';
 import type { RunRecord } from '../schema.ts';
 import type { ClusterHistory } from './cluster-history.ts';
@@ -9,7 +9,7 @@ import type { GaugeSource } from './gauges.ts';
 import { ownedPeakToMean } from './imbalance.ts';
 import type { TrackedNode } from './node-table.ts';
 
-interface Sample extends HoldingsSample, Pick<MoveTimeline, 'bytesByDueMs'> {}
+interface Sample extends OwnershipSample, Pick<MoveTimeline, 'bytesByDueMs'> {}
 
 /**
  * Samples the data that the cluster map assigns to each node. Disk usage would not show moves: it also grows with
@@ -41,7 +41,7 @@ export class OwnedData {
 
   closeBucket(index: number, nowMs: number): void {
     const { count } = this.#buckets;
-    const isDue = (index + 1) % Math.ceil(count / MAX_HOLDINGS_SAMPLES) === 0 || index + 1 === count;
+    const isDue = (index + 1) % Math.ceil(count / MAX_OWNERSHIP_SAMPLES) === 0 || index + 1 === count;
     if (!isDue || this.#gauges.partitionBytes === undefined) return;
     const { partitions } = this.#history;
     const bytesByDueMs = new Map(this.#timeline.bytesByDueMs);
@@ -54,7 +54,7 @@ export class OwnedData {
     if (this.#samples.length === 0) return {};
     const nodes = this.#nodes.map(({ info }) => ({ id: info.id }));
     const leftBytes = this.#samples.map((sample) => Math.round(this.#bytesLeftAt(sample)));
-    return { holdings: { ...holdingsOf(nodes, this.#samples, this.#timeline), leftBytes } };
+    return { holdings: { ...ownershipSeriesOf(nodes, this.#samples, this.#timeline), leftBytes } };
   }
 
   #holdings(partitions: readonly PartitionEntry[]) {

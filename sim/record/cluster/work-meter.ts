@@ -1,4 +1,4 @@
-import { exactOrAbsent } from '../reading.ts';
+import { exactOrAbsent } from '../figure-value.ts';
 import { type Figure, type RunRecord, WORK_COUNTS } from '../schema.ts';
 import type { GaugeSource } from './gauges.ts';
 import type { NodeInfo } from './node-table.ts';

@@ -1,7 +1,7 @@
 import { sumSimple } from 'simple-statistics';
 import type { Buckets } from '../buckets.ts';
+import { absent, exact, exactOrLowerBound, type FigureValue, OUTLASTS_TRAFFIC } from '../figure-value.ts';
 import type { EndedOperation } from '../operations.ts';
-import { absent, exact, exactOrLowerBound, OUTLASTS_TRAFFIC, type Reading } from '../reading.ts';
 import type { RunRecord } from '../schema.ts';
 import { GroupCounter } from './group-counter.ts';
 import { Outages, outageLengthMs } from './outages.ts';
@@ -17,9 +17,9 @@ interface Run extends WrittenLimits, Pick<RunRecord['scenario'], 'warmupMs' | 'd
   readonly disturbedAtMs: number | null;
 }
 
-export interface HarmReadings {
-  readonly harmedRequests: Reading;
-  readonly outageMs: Reading;
+export interface HarmValues {
+  readonly harmedRequests: FigureValue;
+  readonly outageMs: FigureValue;
 }
 
 /** Measures what an incident did to the clients, in figures that calm time before or after it does not change. */
@@ -62,7 +62,7 @@ export class ClientHarm {
    *
    * @param unanswered - Its requests that never ended, which count as lost.
    */
-  readings(unanswered: number, load?: string): HarmReadings {
+  readings(unanswered: number, load?: string): HarmValues {
     const loads = load === undefined ? [...this.#groups.keys()] : [load];
     const groups = loads.flatMap((name) => [...(this.#groups.get(name)?.values() ?? [])]);
     const harmed = unanswered + sumSimple(groups.map((group) => group.harmed));

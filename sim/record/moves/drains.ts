@@ -1,19 +1,19 @@
 import type { ClusterMap, PartitionEntry } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
-import { absent, exactOrLowerBound, type Reading } from '../reading.ts';
+import { absent, exactOrLowerBound, type FigureValue } from '../figure-value.ts';
 import type { FaultRecord } from '../schema.ts';
 
-export type StruckFault = Pick<FaultRecord, 'kind' | 'startMs' | 'endMs'> & { readonly targets: readonly NodeId[] };
+export type InjectedFault = Pick<FaultRecord, 'kind' | 'startMs' | 'endMs'> & { readonly targets: readonly NodeId[] };
 
 /** Times each drain, from the operator's order until the node owns no partition. */
 export class Drains {
-  readonly #faults: () => readonly StruckFault[];
+  readonly #faults: () => readonly InjectedFault[];
   /** By drained node: the times at which it became empty. */
   readonly #emptiedMs = new Map<NodeId, number[]>();
   /** By node that is leaving: a partition that it owns, or -1. Looking there first spares a search in most maps. */
   readonly #lastOwned = new Map<NodeId, number>();
 
-  constructor(faults: () => readonly StruckFault[]) {
+  constructor(faults: () => readonly InjectedFault[]) {
     this.#faults = faults;
   }
 
@@ -28,7 +28,7 @@ export class Drains {
    * The longest drain. After `untilMs` no clients competed with it, so later time does not count. A drain that was
    * taken back unfinished would have taken at least as long as it ran.
    */
-  longest(untilMs: number, whyUnfinished = 'a drained node still owned data when the traffic ended'): Reading {
+  longest(untilMs: number, whyUnfinished = 'a drained node still owned data when the traffic ended'): FigureValue {
     const drains = this.#faults()
       .filter(({ kind }) => kind === 'drain' || kind === 'leave')
       .flatMap(({ targets, startMs, endMs: cancelledMs }) =>

@@ -12,7 +12,7 @@ export const firstDivergenceSchema = z.strictObject({
 });
 
 /** Response times in the recorded log and in the simulated cluster, both at the log's pace. */
-export const resemblanceSchema = z.strictObject({
+export const logAgreementSchema = z.strictObject({
   variant: z.string().describe('the variant that the logged cluster is assumed to run'),
   command: z.string().describe('the run that was compared with the log'),
   covers: z.string().describe('the part of a request that the logged times cover'),
@@ -139,7 +139,7 @@ export const comparisonSchema = z.strictObject({
     .array(z.strictObject({ path: z.string(), message: z.string(), notice: notice.optional() }))
     .default([])
     .describe('settings that are valid but probably unintended'),
-  resemblance: resemblanceSchema.optional().describe('present if the traffic is a log with latencies'),
+  resemblance: logAgreementSchema.optional().describe('present if the traffic is a log with latencies'),
   replay: replaySchema.optional().describe('absent where the traffic is not one recorded trace'),
   sweep: sweepSchema.optional().describe('which value of a swept setting each variant has'),
   backends: loggedBackendsSchema.optional().describe('written by compare backends'),
@@ -186,4 +186,4 @@ export const comparisonSchema = z.strictObject({
     .describe('present in the output of one shard; numbers count from 1'),
 });
 export type Comparison = z.infer<typeof comparisonSchema>;
-export type Resemblance = z.infer<typeof resemblanceSchema>;
+export type LogAgreement = z.infer<typeof logAgreementSchema>;

@@ -75,4 +75,4 @@ export const refusedMovesSchema = z.strictObject({
 
 export type RefusedMoves = z.infer<typeof refusedMovesSchema>;
 export type FaultRecord = z.infer<typeof faultSchema>;
-export type Decision = z.infer<typeof decisionSchema>;
+export type DecisionRecord = z.infer<typeof decisionSchema>;

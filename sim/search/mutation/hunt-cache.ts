@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { writeWhole } from '../../files.ts';
+import { writeAtomically } from '../../files.ts';
 import type { Mutant } from '../../mutants/mutant.ts';
 import { drawTrial } from '../fuzz-trial.ts';
 import { type Hunt, type HuntLimits, huntSchema } from './hunt.ts';
@@ -43,7 +43,7 @@ export class HuntCache {
 
   async save(mutant: Mutant, limits: HuntLimits, hunt: Hunt): Promise<void> {
     this.#entries = { ...this.#entries, [mutant.id]: { digest: await this.#digest(mutant, limits), hunt } };
-    await writeWhole(this.#path, JSON.stringify(this.#entries, null, 1));
+    await writeAtomically(this.#path, JSON.stringify(this.#entries, null, 1));
   }
 
   async #digest(mutant: Mutant, { firstSeed }: HuntLimits): Promise<string> {

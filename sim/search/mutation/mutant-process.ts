@@ -10,7 +10,7 @@ import type { Failure } from '../judge.ts';
 const failureSchema = z.object({ check: z.string(), kind: z.enum(['correctness', 'liveness']), detail: z.string() });
 export const failuresSchema = z.array(failureSchema);
 /** The output of `child.ts`. */
-const answerSchema = z.union([z.object({ failures: failuresSchema }), z.object({ mistake: z.string() })]);
+const answerSchema = z.union([z.object({ failures: failuresSchema }), z.object({ userError: z.string() })]);
 
 interface Running {
   readonly child: ChildProcessByStdio<Writable, Readable, Readable>;

@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { writeWhole } from '../../files.ts';
+import { writeAtomically } from '../../files.ts';
 import type { Mutant } from '../../mutants/mutant.ts';
 import type { Hunt, HuntLimits } from './hunt.ts';
 import { formatTrialSize } from './hunt.ts';
@@ -59,5 +59,5 @@ export async function writeTable(path: string, table: string, begin = BEGIN): Pr
   const from = text.indexOf(begin);
   const to = text.indexOf(END, from);
   if (from < 0 || to < 0) throw new Error(`${path}: found no place for the results, accepted: ${begin} … ${END}`);
-  await writeWhole(path, `${text.slice(0, from)}${begin}\n\n${table}\n\n${text.slice(to)}`);
+  await writeAtomically(path, `${text.slice(0, from)}${begin}\n\n${table}\n\n${text.slice(to)}`);
 }

@@ -176,6 +176,6 @@ describe('faults take effect, say so, and end', () => {
     const { kernel, injector } = cluster([{ kind: 'pause', target: 'role:data', atMs: 300_000 }]);
     kernel.run(100);
     expect(injector.windows()).toEqual([]);
-    expect(injector.unstruck()).toEqual(['pause role:data at 5 min']);
+    expect(injector.notInjected()).toEqual(['pause role:data at 5 min']);
   });
 });

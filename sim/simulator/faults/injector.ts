@@ -24,7 +24,7 @@ export interface FaultWindow {
 }
 
 /** The nodes that a fault struck, by the field that selects them, such as `target` or `other`. */
-export interface StruckNodes {
+export interface ResolvedTargets {
   /** The fault's position in the script. */
   readonly position: number;
   readonly groups: Readonly<Record<string, readonly NodeId[]>>;
@@ -33,9 +33,9 @@ export interface StruckNodes {
 /** How a replay departs from the script. Every fault keeps its position, and so its random stream. */
 export interface ScriptChanges {
   /** The positions of the faults that never strike. */
-  readonly muted?: readonly number[];
+  readonly omitted?: readonly number[];
   /** Nodes that take the place of those that the faults' selectors would choose. */
-  readonly pinned?: readonly StruckNodes[];
+  readonly pinned?: readonly ResolvedTargets[];
 }
 
 export interface FaultInjectorOptions extends ScriptChanges {
@@ -54,14 +54,14 @@ const LIFT = 1;
  */
 export class FaultInjector {
   readonly #faults: ScheduledFault[];
-  readonly #muted: ReadonlySet<number>;
+  readonly #omitted: ReadonlySet<number>;
 
   /** @throws Error if a fault has an unknown kind, wrong fields, or a target that can match nothing. */
   constructor(world: World, registry: FaultRegistry, faults: readonly FaultSpec[], options: FaultInjectorOptions = {}) {
     const targets = new Targets(world, options.dynamic);
     const pinned = new Map(options.pinned?.map(({ position, groups }) => [position, groups]));
     let active = 0;
-    this.#muted = new Set(options.muted);
+    this.#omitted = new Set(options.omitted);
     this.#faults = faults.map((spec, index) => {
       const where = `faults[${index}] (${spec.kind})`;
       const bound = explain(where, () => registry.get(spec.kind).bind(spec));
@@ -80,7 +80,7 @@ export class FaultInjector {
    * called once, before the run.
    */
   arm(originMs = 0): void {
-    for (const [position, fault] of this.#faults.entries()) if (!this.#muted.has(position)) fault.arm(originMs);
+    for (const [position, fault] of this.#faults.entries()) if (!this.#omitted.has(position)) fault.arm(originMs);
   }
 
   /** The scheduled faults, in the scenario's time. An end of null means the end of the run. */
@@ -93,12 +93,12 @@ export class FaultInjector {
     return this.#faults.flatMap((fault) => fault.window() ?? []);
   }
 
-  struckNodes(): StruckNodes[] {
+  resolvedTargets(): ResolvedTargets[] {
     return this.#faults.map(({ groups }, position) => ({ position, groups }));
   }
 
   /** Lines of the faults that have not struck: the run was too short for them. */
-  unstruck(): string[] {
+  notInjected(): string[] {
     return this.#faults.filter((fault) => fault.window() === undefined).map((fault) => fault.line());
   }
 }
@@ -108,7 +108,7 @@ class ScheduledFault implements EventHandler {
   readonly atMs: number;
   /** The nodes that each selector stood for when the fault struck. */
   readonly groups: Record<string, readonly NodeId[]> = {};
-  readonly #pinned: StruckNodes['groups'];
+  readonly #pinned: ResolvedTargets['groups'];
   readonly #world: World;
   readonly #targets: Targets;
   readonly #bound: BoundFault;

@@ -5,7 +5,7 @@ import type { PassiveHealth } from '../passive-health.ts';
 import type { Stepwise } from '../stripes/stepwise.ts';
 import type { AttemptCounters, Attempts } from './attempts.ts';
 import type { PooledBackend } from './health/backend-pool.ts';
-import type { Director } from './health/director.ts';
+import type { ReplicaSelector } from './health/replica-selector.ts';
 import type { StragglerReporter } from './health/straggler-reporter.ts';
 import type { MapSource } from './map-refresh.ts';
 
@@ -13,7 +13,7 @@ import type { MapSource } from './map-refresh.ts';
 export interface GatewayContext extends AttemptCounters, MapSource {
   readonly balancer: Balancer;
   nextPickId: number;
-  readonly director: Director;
+  readonly replicaSelector: ReplicaSelector;
   readonly health: PassiveHealth<PooledBackend>;
   readonly attempts: Attempts;
   readonly stragglers: StragglerReporter;

@@ -19,11 +19,11 @@ import { Attempts } from './attempts.ts';
 import { type GatewayConfig, inForce } from './config.ts';
 import type { GatewayContext } from './context.ts';
 import { BackendPool, type PooledBackend } from './health/backend-pool.ts';
-import { Director } from './health/director.ts';
 import { BackendGuard } from './health/guard.ts';
 import { HealthReporter } from './health/health-reporter.ts';
 import { LoadProber } from './health/load-prober.ts';
 import type { SwitchedOff } from './health/policy.ts';
+import { ReplicaSelector } from './health/replica-selector.ts';
 import { StragglerReporter } from './health/straggler-reporter.ts';
 import { createLayers } from './layers.ts';
 import type { MapRefresh } from './map-refresh.ts';
@@ -65,7 +65,7 @@ export class Gateway implements GatewayContext, Service, MapListener, GatewayVie
   readonly balancer: Balancer;
   /** The id of the balancer's next pick. */
   nextPickId = 0;
-  readonly director: Director;
+  readonly replicaSelector: ReplicaSelector;
   readonly budget: RetryBudget;
   readonly health: PassiveHealth<PooledBackend>;
   readonly guard: BackendGuard;
@@ -114,7 +114,7 @@ export class Gateway implements GatewayContext, Service, MapListener, GatewayVie
     });
     this.#pool = new BackendPool(this.balancer, config.healthChecks);
     this.#prober = new LoadProber(host, this.#pool, this.balancer);
-    this.director = new Director(this.#pool);
+    this.replicaSelector = new ReplicaSelector(this.#pool);
     this.budget = createRetryBudget(config.retryBudget, host.clock);
     this.health = new PassiveHealth(config.passiveHealth);
     this.guard = new BackendGuard(host, this.#pool, this.health, this.metrics, config);
@@ -149,7 +149,7 @@ export class Gateway implements GatewayContext, Service, MapListener, GatewayVie
       );
     this.code = codeIn(map);
     this.#pool.update(map);
-    this.director.update(map);
+    this.replicaSelector.update(map);
     this.guard.update();
     this.#reportMap(map);
     if (!this.#serving) {
@@ -169,7 +169,7 @@ export class Gateway implements GatewayContext, Service, MapListener, GatewayVie
   }
 
   onRequest(message: Message, exchange: Exchange): void {
-    if (!isValidGatewayRequest(message) || !this.director.has(message.block.partition)) {
+    if (!isValidGatewayRequest(message) || !this.replicaSelector.has(message.block.partition)) {
       const reply: GatewayReply = { kind: 'gateway.error', error: 'bad-request', attempts: 0, epoch: this.epoch };
       this.metrics.onAnswer(reply);
       exchange.reply(reply);

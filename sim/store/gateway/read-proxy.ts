@@ -9,7 +9,7 @@ import type { AttemptPurpose } from './attempts.ts';
 import type { GatewayContext } from './context.ts';
 import { isFault, meaningOf } from './errors.ts';
 import type { PooledBackend } from './health/backend-pool.ts';
-import type { Route } from './health/director.ts';
+import type { Route } from './health/replica-selector.ts';
 import type { QueuedRequest } from './health/request-queue.ts';
 import { type MapAwaiter, MapRefresh } from './map-refresh.ts';
 import type { RequestContext } from './request-context.ts';
@@ -179,7 +179,7 @@ export class ReadProxy
   }
 
   #route(): Route {
-    return this.#gateway.director.route(this.partition);
+    return this.#gateway.replicaSelector.route(this.partition);
   }
 
   /** What is left of the caller's time, less what the answer needs to reach it. */

@@ -7,7 +7,7 @@ import { type BlockRef, shardOf } from '../model.ts';
 import type { Shards } from '../stripes/stripe.ts';
 import type { GatewayContext } from './context.ts';
 import type { PooledBackend } from './health/backend-pool.ts';
-import type { Route } from './health/director.ts';
+import type { Route } from './health/replica-selector.ts';
 import { type MapAwaiter, MapRefresh } from './map-refresh.ts';
 import type { RequestContext } from './request-context.ts';
 import { ShardCall, type ShardHandler } from './shard-call.ts';
@@ -70,7 +70,7 @@ export class StripeRead implements ShardHandler, MapAwaiter, TimerHandler, PickR
     this.keyHash = hashKey(this.key);
     this.partition = wanted.block.partition;
     this.#startedMs = gateway.host.clock.nowMs();
-    this.#route = gateway.director.route(this.partition);
+    this.#route = gateway.replicaSelector.route(this.partition);
     this.#firstEpoch = gateway.epoch;
     const { extra } = gateway.config.shardReads;
     this.#goal = extra === 0 ? wanted.positions.length : gateway.code.dataShards + extra;
@@ -123,7 +123,7 @@ export class StripeRead implements ShardHandler, MapAwaiter, TimerHandler, PickR
   }
 
   onNewerMap(): void {
-    this.#route = this.#gateway.director.route(this.partition);
+    this.#route = this.#gateway.replicaSelector.route(this.partition);
     this.#tried = this.#route.replicas.filter((_, position) => this.#shards.has(position));
     this.#error = 'absent';
     this.#advance();

@@ -9,8 +9,8 @@ import type { AttemptPurpose } from './attempts.ts';
 import type { GatewayContext } from './context.ts';
 import { isFault, meaningOf } from './errors.ts';
 import type { PooledBackend } from './health/backend-pool.ts';
-import type { Route } from './health/director.ts';
 import type { WriteAdmission } from './health/guard.ts';
+import type { Route } from './health/replica-selector.ts';
 import { type MapAwaiter, MapRefresh } from './map-refresh.ts';
 import type { RequestContext } from './request-context.ts';
 import type { Verdict } from './traffic-window.ts';
@@ -135,13 +135,13 @@ export class WriteFanout implements CallHandler, AbortHandler, MapAwaiter, Attem
   #send(): void {
     const gateway = this.#gateway;
     const { host, config, budget } = gateway;
-    const route = gateway.director.route(this.partition);
+    const route = gateway.replicaSelector.route(this.partition);
     const { writers, voters } = route;
     const remainingMs = this.#remainingMs();
     const admission = gateway.guard.admitWrite(route, config.writeQuorum, this.isRetry);
-    const obstacle = remainingMs <= 0 ? 'timeout' : this.#obstacle(route, admission);
-    if (obstacle !== undefined) {
-      this.#refuse(obstacle);
+    const blocker = remainingMs <= 0 ? 'timeout' : this.#blocker(route, admission);
+    if (blocker !== undefined) {
+      this.#refuse(blocker);
       return;
     }
     if (!this.isRetry) budget.earn?.();
@@ -192,14 +192,14 @@ export class WriteFanout implements CallHandler, AbortHandler, MapAwaiter, Attem
   #shardFor(node: NodeId): DataRequest | undefined {
     if (this.#shards === undefined) return undefined;
     const { key, block, requestBytes = block.sizeBytes } = this.#request;
-    const position = this.#gateway.director.positionOf(this.partition, node);
+    const position = this.#gateway.replicaSelector.positionOf(this.partition, node);
     const body = this.#shards[position];
     if (body === undefined) throw new Error(`the map gives ${node} no shard of partition ${this.partition}`);
     return { kind: 'block.add', key, block: shardOf(block, position), epoch: this.#gateway.epoch, body, requestBytes };
   }
 
   /** Why it can't reach its quorum, as far as is known before it is sent. */
-  #obstacle({ voters, full }: Route, admission: WriteAdmission): GatewayError | undefined {
+  #blocker({ voters, full }: Route, admission: WriteAdmission): GatewayError | undefined {
     const { writeQuorum } = this.#gateway.config;
     if (voters < writeQuorum) return voters + full < writeQuorum ? 'unavailable' : 'no-space';
     return admission === 'overloaded' ? 'overloaded' : undefined;

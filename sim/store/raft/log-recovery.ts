@@ -5,10 +5,10 @@ import { decodeFrame, snapshotTexts } from './log-frame.ts';
 interface RecoveringLog {
   onSnapshot(revision: number, records: readonly string[]): void;
   onEntry(revision: number, text: string, checksum: number): void;
-  onRecovered(found: Recovered): void;
+  onRecovered(found: RecoveredLog): void;
 }
 
-export interface Recovered {
+export interface RecoveredLog {
   /** The file to append to. */
   readonly file: string;
   readonly lengthBytes: number;

@@ -3,7 +3,7 @@ import type { StoreEvent } from '../events.ts';
 import { freeBytesOf } from '../free-space.ts';
 import { singleFiles } from './log-files.ts';
 import { FrameWriter, snapshotFrames } from './log-frame.ts';
-import { LogRecovery, type Recovered } from './log-recovery.ts';
+import { LogRecovery, type RecoveredLog } from './log-recovery.ts';
 import type { LogObserver, ProposalHandler, ReadHandler, ReplicatedLog, StateMachine } from './replicated-log.ts';
 
 const tagAppend = 1;
@@ -112,7 +112,7 @@ export class SingleNodeLog<Command, Result> implements ReplicatedLog<Command, Re
     this.#reportApplied(checksum);
   }
 
-  onRecovered(found: Recovered): void {
+  onRecovered(found: RecoveredLog): void {
     this.#file = found.file;
     this.#fileBytes = found.lengthBytes;
     this.#snapshotBytes = found.snapshotBytes;

@@ -5,11 +5,11 @@ import { measurementOf } from '../../../reports/gate/measurement.ts';
 import { codeOf } from '../../algorithms/codes/code.ts';
 import { firstSeeds } from '../../experiment/runner/batch-plan.ts';
 import { loadScenario } from '../../experiment/scenario/load.ts';
-import { withScratchFolder, writeWhole } from '../../files.ts';
+import { withScratchFolder, writeAtomically } from '../../files.ts';
 import type { RunRecord } from '../../record/schema.ts';
-import { diskTableCsv } from '../../search/laws/draw.ts';
-import { checkAtLeast, checkEqual, checkSame, type Law, type Subject } from '../../search/laws/law.ts';
-import { checkSameFigures } from '../../search/laws/of-twins.ts';
+import { diskTableCsv } from '../../search/properties/draw.ts';
+import { checkSameFigures } from '../../search/properties/metamorphic.ts';
+import { checkAtLeast, checkEqual, checkSame, type Property, type Subject } from '../../search/properties/property.ts';
 import { planCapacity } from '../capacity/plan.ts';
 import { searchCapacity } from '../capacity/search.ts';
 import { assessDurability } from '../durability/durability.ts';
@@ -25,7 +25,7 @@ const EQUAL_DISKS = new Array<number>(8).fill(4);
  * Laws that the answers of comparisons and studies must obey. Each needs many runs, so only a few drawn scenarios are
  * checked against it.
  */
-export const LAWS_OF_ANSWERS: readonly Law[] = [
+export const PROPERTIES_OF_ANSWERS: readonly Property[] = [
   {
     name: 'answers',
     share: 0.015,
@@ -62,7 +62,7 @@ export const LAWS_OF_ANSWERS: readonly Law[] = [
       const point = records.find(
         ({ seed, variant }) => seed === subject.record.seed && variant.name.endsWith(`=${value}`),
       );
-      const alone = await subject.twin({ [path]: value });
+      const alone = await subject.followUp({ [path]: value });
       return [
         ...inconsistencies(statementForRecords(records, records[0]?.variant.name ?? '', axis).answer, records),
         ...(point === undefined ? ['the sweep lacks a value'] : checkSameFigures({ record: point }, alone)),
@@ -160,7 +160,7 @@ function inconsistencies({ kind, best, sentence }: Decision & { sentence: string
 
 async function withFiles<T>(files: Readonly<Record<string, string>>, use: (root: string) => Promise<T>): Promise<T> {
   return withScratchFolder('audit', async (root) => {
-    for (const [name, text] of Object.entries(files)) await writeWhole(join(root, name), text, { sync: false });
+    for (const [name, text] of Object.entries(files)) await writeAtomically(join(root, name), text, { sync: false });
     return use(root);
   });
 }

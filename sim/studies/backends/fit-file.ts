@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { basename, resolve } from 'node:path';
 import { Document, isScalar, visit } from 'yaml';
 import { UserError } from '../../errors.ts';
-import { writeWhole } from '../../files.ts';
+import { writeAtomically } from '../../files.ts';
 
 const FILE_HEADER = `# Each data node is a backend: queueDepth is its slots, and seek its service time.
 # For one backend fewer, add the fault { kind: disable, target: data-1, at: 0 }.
@@ -29,9 +29,9 @@ export async function writeFit(path: string, scenario: object, arrivals: string)
       map.flow = map.items.every(({ value }) => isScalar(value));
     },
   });
-  await writeWhole(trace, arrivals);
+  await writeAtomically(trace, arrivals);
   const body = `\n${document.toString({ lineWidth: 0 })}`;
-  await writeWhole(path, `${FILE_HEADER}${DIGEST_PREFIX}${digestOf(body)}\n${body}`);
+  await writeAtomically(path, `${FILE_HEADER}${DIGEST_PREFIX}${digestOf(body)}\n${body}`);
 }
 
 /** @throws UserError if saving a fit at this path would overwrite a file that the user wrote or edited */

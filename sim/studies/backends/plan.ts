@@ -1,14 +1,14 @@
 import { join, resolve } from 'node:path';
 import { forecastPolicies } from '../../../reports/compare/backends/forecasts.ts';
 import { isForecastVoid } from '../../../reports/compare/backends/voiding.ts';
-import { scorecard } from '../../../reports/compare/statistics/scorecard.ts';
+import { buildScorecard } from '../../../reports/compare/statistics/scorecard.ts';
 import { UserError } from '../../errors.ts';
 import { scenarioNames } from '../../experiment/scenario/file/find.ts';
-import type { SessionOptions } from '../compare/options.ts';
+import type { ComparisonOptions } from '../compare/options.ts';
 import { namedVariants } from '../compare/options.ts';
-import { type PlannedSession, planSession } from '../compare/plan.ts';
+import { type ComparisonPlan, planComparison } from '../compare/plan.ts';
 import { refuseRemedies } from '../compare/remediable.ts';
-import type { SessionTrials } from '../compare/run.ts';
+import type { ComparisonTrials } from '../compare/run.ts';
 import { defaultPolicy } from './defaults.ts';
 import { fitBackends } from './fit/fit.ts';
 import { isAnswered } from './fit/visits.ts';
@@ -19,7 +19,7 @@ import { type Diagnosis, diagnose, type Findings, looksLikeRoundRobin, mergeFind
 import { summarizeStretch, summaryOf } from './summary.ts';
 import { resolveCurrentPolicy, resolveVariantName, variantsOf } from './variants.ts';
 
-export interface BackendsOptions extends SessionOptions, LogOptions {
+export interface BackendsOptions extends ComparisonOptions, LogOptions {
   /** The file to which the fitted scenario is saved. */
   readonly save?: string;
 }
@@ -65,8 +65,8 @@ export async function asksForBackends(
 export async function planBackends(
   root: string,
   options: BackendsOptions,
-  run: (session: PlannedSession, out: string) => Promise<SessionTrials>,
-): Promise<PlannedSession | undefined> {
+  run: (planned: ComparisonPlan, out: string) => Promise<ComparisonTrials>,
+): Promise<ComparisonPlan | undefined> {
   if (options.remedies) refuseRemedies('backends');
   const trace = checkOptionsAndGetLogPath(options);
   if (options.save !== undefined) await checkSavePath(root, options.save);
@@ -85,20 +85,20 @@ export async function planBackends(
   const worst = diagnosisOf(log);
   const usual = usualLog && diagnosisOf(usualLog);
   const findings = mergeFindings(worst, usual);
-  const { session, fit, file } = await planStretch(root, worst, findings, { ...options, current });
+  const { planned, fit, file } = await planStretch(root, worst, findings, { ...options, current });
   const backends = summaryOf(worst.log, fit, file, findings, assumed ? [assumed.notice] : []);
-  if (usual === undefined) return { ...session, backends };
+  if (usual === undefined) return { ...planned, backends };
 
   const { save, shard, ...shared } = options;
   const other = await planStretch(root, usual, findings, { ...shared, current });
-  const { comparison, records, complete } = await run(other.session, join(options.out, 'fits', 'usual'));
+  const { comparison, records, complete } = await run(other.planned, join(options.out, 'fits', 'usual'));
   if (!complete) return undefined;
   const stretch = summarizeStretch(usual.log, other.fit, other.file);
   // A policy that served no request has no latency, so its forecast is left out.
-  const forecasts = forecastPolicies(stretch, scorecard(comparison, records), records).filter(
+  const forecasts = forecastPolicies(stretch, buildScorecard(comparison, records), records).filter(
     (each) => each.getP99Ms >= 0,
   );
-  return { ...session, backends: { ...backends, whole: log.whole, usual: { ...stretch, forecasts } } };
+  return { ...planned, backends: { ...backends, whole: log.whole, usual: { ...stretch, forecasts } } };
 }
 
 async function planStretch(
@@ -111,7 +111,7 @@ async function planStretch(
   const named = namedVariants(options);
   const fit = fitBackends(log, current, turns);
   const all = variantsOf(root, log.proxy, fit, { ...options, variants: named ?? [] });
-  // An unknown variant name is kept, so that planSession reports it.
+  // An unknown variant name is kept, so that planComparison reports it.
   const isPlayed = (name: string) => name === current || !(name in all && isForecastVoid(name, findings));
   const variants = Object.fromEntries(Object.entries(all).filter(([name]) => isPlayed(name)));
   const scenario = { ...scenarioOf(fit), variants };
@@ -119,7 +119,7 @@ async function planStretch(
   // The file is named by its content, so that the commands in an earlier report still repeat that report's trials.
   const file = join(out, 'fits', `${digestOf(JSON.stringify(scenario) + arrivals)}.yaml`);
   await writeFit(resolve(root, file), scenario, arrivals);
-  const session = await planSession(root, file, {
+  const planned = await planComparison(root, file, {
     set,
     slo,
     cache,
@@ -130,7 +130,7 @@ async function planStretch(
   });
   if (save !== undefined) await writeFit(resolve(root, save), scenario, arrivals);
   // The warnings and the replay summary are dropped: they describe a generated scenario, which the user never wrote.
-  return { session: { ...session, warnings: [], replay: undefined }, fit, file: save ?? file };
+  return { planned: { ...planned, warnings: [], replay: undefined }, fit, file: save ?? file };
 }
 
 /** Refuses the options that `compare backends` does not support, and returns the path of the log. */

@@ -6,7 +6,7 @@ import { overrides } from '../../experiment/scenario/file/override.ts';
 import { parseValue } from '../../experiment/scenario/file/set-path.ts';
 import { isObject } from '../../input/fields.ts';
 import { didYouMean } from '../../names.ts';
-import type { SessionOptions } from '../compare/options.ts';
+import type { ComparisonOptions } from '../compare/options.ts';
 import type { Fit } from './fit/fit.ts';
 import type { ProxyName } from './log/proxied-request.ts';
 import { PROXIES, parsePolicyName } from './proxies.ts';
@@ -42,7 +42,7 @@ export function variantsOf(
     balancers: list = '',
     variants: named = [],
     current,
-  }: Pick<SessionOptions, 'balancers'> & { readonly variants?: readonly string[]; readonly current: string },
+  }: Pick<ComparisonOptions, 'balancers'> & { readonly variants?: readonly string[]; readonly current: string },
 ): Readonly<Record<string, unknown>> {
   const servers = Object.fromEntries(backends.map(({ name }, i) => [backendNodeId(i), name]));
   // nginx's balancers lower the weight of a backend only for failures that the proxy counts.

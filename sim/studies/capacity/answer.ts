@@ -11,9 +11,9 @@ import {
 } from '../../../reports/answer/format.ts';
 import { firstThatFits } from '../../../reports/answer/headline.ts';
 import { type Line, line, named, namedList } from '../../../reports/answer/lines.ts';
+import { namePool, resourcesAre } from '../../../reports/answer/messages/resources.ts';
 import { setupLine } from '../../../reports/answer/setup.ts';
 import type { Study, StudyRanking } from '../../../reports/answer/study.ts';
-import { namePool, resourcesAre } from '../../../reports/answer/wording/resources.ts';
 import { legendColumns, quantitativeField, variantColour } from '../../../reports/charts/parts/layers.ts';
 import { notice } from '../../notices/notice.ts';
 import { type Growth, isCloseToLeader, monthsUntilFull, type ObjectiveReading } from './estimate.ts';

@@ -10,7 +10,7 @@ const variants = ['random', 'round-robin', 'power-of-two'];
 const set = [parseOverride('duration=6s')];
 const options = { variants, set, cache: false, out: '', slo: [{ figure: 'getP99Ms', limit: 50 }] } as const;
 const planned = await planCapacity(process.cwd(), 'web-day', options);
-const plan = { ...planned, scenarioAt: async (level: number) => ({ ...planned.session.loaded, file: String(level) }) };
+const plan = { ...planned, scenarioAt: async (level: number) => ({ ...planned.planned.loaded, file: String(level) }) };
 
 type Limits = Record<string, readonly number[]>;
 

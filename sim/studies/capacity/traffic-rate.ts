@@ -5,7 +5,7 @@ import type { Scenario } from '../../experiment/schema/scenario-schema.ts';
 import { trafficOf } from '../../experiment/trial.ts';
 import { Kernel } from '../../simulator/kernel/kernel.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
-import type { SessionOptions } from '../compare/options.ts';
+import type { ComparisonOptions } from '../compare/options.ts';
 
 /** The request rate of a scenario's traffic, in requests a second. */
 export interface TrafficRate {
@@ -36,7 +36,7 @@ export function optionsForMeanRate(
   { traffic }: Scenario,
   { statedRate, meanRate }: TrafficRate,
   perS: number,
-): Pick<SessionOptions, 'set' | 'rate'> {
+): Pick<ComparisonOptions, 'set' | 'rate'> {
   const set = ratesIn(traffic, 'traffic')
     .filter(({ path }) => path !== 'traffic.rate')
     .flatMap(({ path, rate }) => overrides('study', { [path]: (rate * perS) / meanRate }));

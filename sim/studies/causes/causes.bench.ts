@@ -4,8 +4,8 @@ import { listCauses } from '../../../reports/compare/answer.ts';
 import { ScratchFolder } from '../../files.ts';
 import type { RandomStream } from '../../host.ts';
 import { SeededStream } from '../../simulator/kernel/random-stream.ts';
-import { planSession } from '../compare/plan.ts';
-import { runSessionBatch } from '../compare/run.ts';
+import { planComparison } from '../compare/plan.ts';
+import { runComparisonTrials } from '../compare/run.ts';
 import { measureCauses } from './study.ts';
 
 type Entry = { readonly kind: string } & Readonly<Record<string, unknown>>;
@@ -76,9 +76,9 @@ export async function runCausesBench(): Promise<string> {
 async function causesOf(root: string, file: string, seed: number): Promise<string> {
   const options = { set: [], seeds: [seed], jobs: 1, cache: false as const, out: 'out' };
   const { signal } = new AbortController();
-  const session = await planSession(root, file, options);
-  const trials = await runSessionBatch(root, session, options, { onStart() {}, onTrial() {} }, signal);
-  const causes = listCauses(await measureCauses({ root, ...session, jobs: 1 }, trials, signal));
+  const planned = await planComparison(root, file, options);
+  const trials = await runComparisonTrials(root, planned, options, { onStart() {}, onTrial() {} }, signal);
+  const causes = listCauses(await measureCauses({ root, ...planned, jobs: 1 }, trials, signal));
   return causes === null ? 'nothing was harmed' : [...new Set(causes.map(({ entry }) => entry))].join();
 }
 

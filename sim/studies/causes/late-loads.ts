@@ -20,7 +20,7 @@ type Run = Pick<ProbeRecord, 'sent'>;
 type Figure = Pick<CauseFinding, 'figure' | 'limitMs'>;
 
 /** Plays the trial with the entries at these paths muted; undefined if that fails. */
-type Play = (muted: readonly string[]) => Promise<Run | undefined>;
+type Play = (omitted: readonly string[]) => Promise<Run | undefined>;
 
 /**
  * Finds whether a late load does harm or only suffers it. Muting a load removes its requests, so the fall of a figure
@@ -41,13 +41,16 @@ export async function judgeLateLoad(
       ? { entry, role: 'harms-others', with: others(from).harmed, without: others(to).harmed }
       : undefined;
 
-  const without = (isMuted: (suspect: Suspect) => boolean) =>
-    script.some(isMuted) ? play(script.filter(isMuted).map(({ path }) => path)) : real;
+  const without = (isOmitted: (suspect: Suspect) => boolean) =>
+    script.some(isOmitted) ? play(script.filter(isOmitted).map(({ path }) => path)) : real;
   // The load's phases are entries of their own.
   const isPhase = ({ needs }: Suspect) => needs.includes(entry);
-  const [plain, muted] = await Promise.all([without(isPhase), without((each) => isPhase(each) || each.path === entry)]);
-  if (plain === undefined || muted === undefined) return undefined;
-  const gain = gainOfOthers(plain, muted);
+  const [plain, omitted] = await Promise.all([
+    without(isPhase),
+    without((each) => isPhase(each) || each.path === entry),
+  ]);
+  if (plain === undefined || omitted === undefined) return undefined;
+  const gain = gainOfOthers(plain, omitted);
   if (gain !== undefined) return gain;
 
   // A fault can hide what the others gain, and they may be too few, or on other nodes, to feel an overload.
@@ -55,7 +58,7 @@ export async function judgeLateLoad(
   if (alone === undefined || none === undefined) return undefined;
   if (isOwnDoing(own(alone), own(real), others(none)))
     return { entry, role: 'harms-itself', with: own(alone).harmed, without: 0 };
-  const unchanged = { with: others(plain).harmed, without: others(muted).harmed };
+  const unchanged = { with: others(plain).harmed, without: others(omitted).harmed };
   return gainOfOthers(alone, none) ?? { entry, role: 'suffers', ...unchanged };
 }
 

@@ -9,7 +9,7 @@ export interface Suspect {
 }
 
 /** The harm of the trial with the entries at these paths muted, or why that replay failed. */
-export type Measure = (muted: readonly string[]) => Promise<MeasuredHarm | { readonly failure: string }>;
+export type Measure = (omitted: readonly string[]) => Promise<MeasuredHarm | { readonly failure: string }>;
 
 export type RankedEffect = EntryEffect & Fall;
 
@@ -76,7 +76,7 @@ export class Round {
   }
 
   /** Mutes a group with its dependents. What muting only the dependents achieves is not the group's doing. */
-  async mute(group: readonly Suspect[]): Promise<RankedEffect> {
+  async omit(group: readonly Suspect[]): Promise<RankedEffect> {
     const dependents = this.#dependents(group);
     const [all, withGroup, without] = await Promise.all([
       this.harmWithout([]),
@@ -93,8 +93,8 @@ export class Round {
 
   /** Plays a group with no other entry but those that it needs, whose own harm is not the group's. */
   async playAlone(group: readonly Suspect[]): Promise<RankedEffect> {
-    const muted = this.#others(group).filter(({ path }) => !group.some(({ needs }) => needs.includes(path)));
-    const [alone, without] = await Promise.all([this.harmWithout(muted), this.harmWithout([...group, ...muted])]);
+    const omitted = this.#others(group).filter(({ path }) => !group.some(({ needs }) => needs.includes(path)));
+    const [alone, without] = await Promise.all([this.harmWithout(omitted), this.harmWithout([...group, ...omitted])]);
     const tested = { ...this.#tested(group, []), isAlone: true as const };
     if ('failure' in alone) return unproven(tested, alone);
     if ('failure' in without) return unproven(tested, without);
@@ -103,10 +103,10 @@ export class Round {
 
   async harmWithout(group: readonly Suspect[]): ReturnType<Measure> {
     const { script, real, measure, played } = this.#search;
-    const muted = pathsOf(script.filter((entry) => group.includes(entry) || this.#found.includes(entry.path)));
-    if (muted.length === 0) return real;
-    played.add(muted.join());
-    return measure(muted);
+    const omitted = pathsOf(script.filter((entry) => group.includes(entry) || this.#found.includes(entry.path)));
+    if (omitted.length === 0) return real;
+    played.add(omitted.join());
+    return measure(omitted);
   }
 
   #tested(group: readonly Suspect[], dependents: readonly Suspect[]) {

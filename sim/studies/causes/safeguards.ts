@@ -36,12 +36,12 @@ export async function liftSafeguards(
 ): Promise<LiftedSafeguard[]> {
   const variant = record.variant.name;
   const subject = { ...plan, variants: [variant], seeds: [record.seed] };
-  const muting = { muted: [], phases: [], pinned: pinsOf(resolveVariant(plan.loaded, variant), record) };
+  const ablation = { omitted: [], phases: [], pinned: pinsOf(resolveVariant(plan.loaded, variant), record) };
   const real = lossesOf(record);
   const lift = async (kinds: Kind[]): Promise<LiftedSafeguard[]> => {
     const set = kinds.flatMap((kind) => setArguments(plan.loaded, variant, LIFTED_BY[kind]));
     try {
-      const replays = await probe(await withSetArguments(subject, set), [], muting);
+      const replays = await probe(await withSetArguments(subject, set), [], ablation);
       return replays
         .map(lossesOf)
         .map((without) => ({ variant, kinds, role: judgeFall(real, without, real).role, with: real, without }));

@@ -15,8 +15,8 @@ async function play(changes: Partial<ScenarioInput>) {
   const variant = variantOf(smallScenario({ cluster: CLUSTER, traffic: LOAD, ...changes }), 'only');
   const trial = trialOf(variant, 1);
   const record = await runTrial(trial);
-  const replay = (muted: number[], pinned = pinsOf(variant, record)) =>
-    runProbe({ ...trial, muting: { muted, phases: [], pinned } }, []);
+  const replay = (omitted: number[], pinned = pinsOf(variant, record)) =>
+    runProbe({ ...trial, ablation: { omitted, phases: [], pinned } }, []);
   return { variant, trial, record, replay };
 }
 
@@ -53,8 +53,8 @@ describe('a replay', () => {
   it('mutes a phase of one load, and leaves the other load as it is', async () => {
     const phases = [{ kind: 'step', at: '1s', rateFactor: 3 }] as const;
     const { trial, record } = await play({ traffic: { loads: { web: LOAD, sale: { ...LOAD, phases: [...phases] } } } });
-    const muting = { muted: [], phases: [{ load: 'sale', position: 0 }], pinned: [] };
-    const { figures } = await runProbe({ ...trial, muting }, []);
+    const ablation = { omitted: [], phases: [{ load: 'sale', position: 0 }], pinned: [] };
+    const { figures } = await runProbe({ ...trial, ablation }, []);
     expect(figures['web.goodputPerS']).toEqual(record.figures['web.goodputPerS']);
     expect(figures['sale.goodputPerS']?.value).toBeLessThan(0.6 * (record.figures['sale.goodputPerS']?.value ?? 0));
   });
@@ -92,9 +92,9 @@ describe('the entries of a script', () => {
     );
     const variant = resolveVariant(await loadScenario(scratch.path, 'log.json', []), 'only');
     expect(entriesOf(variant, await runTrial(trialOf(variant, 1)))).toMatchObject([
-      { path: 'faults[0]', muted: [0] },
-      { path: 'faults[1]', muted: [1, 2], kind: 'failure-log', of: ['outages.csv'] },
-      { path: 'faults[2]', muted: [3] },
+      { path: 'faults[0]', omitted: [0] },
+      { path: 'faults[1]', omitted: [1, 2], kind: 'failure-log', of: ['outages.csv'] },
+      { path: 'faults[2]', omitted: [3] },
     ]);
   });
 });
@@ -104,7 +104,7 @@ it('has an entry for a load that begins late, and leaves it out of a replay', as
   const entries = entriesOf(variant, record);
   expect(entries).toMatchObject([{ path: 'traffic.loads.backup', kind: 'load', atMs: 1_000 }]);
   expect(record.scenario.trafficPhases).toMatchObject([{ load: 'backup', startMs: 1_000 }]);
-  const muting = { muted: [], pinned: [], phases: entries.flatMap(({ phases }) => phases) };
-  const { figures } = await runProbe({ ...trial, muting }, []);
+  const ablation = { omitted: [], pinned: [], phases: entries.flatMap(({ phases }) => phases) };
+  const { figures } = await runProbe({ ...trial, ablation }, []);
   expect(figures['goodputPerS']?.value).toBe(record.figures['web.goodputPerS']?.value);
 });

@@ -11,9 +11,9 @@ async function search(
   const suspects = script.map((entry) => (typeof entry === 'string' ? { path: entry, needs: [] } : entry));
   const replays = new Set<string>();
   const real = { value: null, harmed: harmOf(() => 1) ?? 0, allowed };
-  const { verdict, effects } = await attributeHarm(suspects, real, async (muted) => {
-    replays.add(muted.join());
-    const harmed = harmOf((path) => Number(!muted.includes(path)));
+  const { verdict, effects } = await attributeHarm(suspects, real, async (omitted) => {
+    replays.add(omitted.join());
+    const harmed = harmOf((path) => Number(!omitted.includes(path)));
     return harmed === undefined ? { failure: 'it threw' } : { value: null, harmed, allowed };
   });
   const withRole = (wanted: string) => effects.flatMap(({ role, entries }) => (role === wanted ? entries : []));

@@ -26,7 +26,7 @@ export async function attributeHarm(
   for (let found = effects.filter(isCause); found.length > 0; ) {
     round = round.after(found);
     if (!(await hidesHarm(round, effects, real))) break;
-    const later = round.isAffordable ? (await findCauses(round, real)).effects : [await round.mute(round.suspects)];
+    const later = round.isAffordable ? (await findCauses(round, real)).effects : [await round.omit(round.suspects)];
     effects = withLaterEffects(effects, later);
     found = later.filter(isCause);
   }
@@ -38,26 +38,26 @@ export async function attributeHarm(
  * Mutes each suspect in turn. If none matters by itself, all are muted; if the harm then goes, each is played alone.
  */
 async function findCauses(round: Round, real: MeasuredHarm): Promise<RankedAttribution> {
-  const muted = await round.narrow((group) => round.mute(group));
-  if (muted.some(isCause)) {
-    const needed = muted.filter((effect) => isCause(effect) && effect.share >= NEARLY_ALL);
-    return { verdict: needed.length > 1 ? 'together' : 'caused', effects: muted };
+  const omitted = await round.narrow((group) => round.omit(group));
+  if (omitted.some(isCause)) {
+    const needed = omitted.filter((effect) => isCause(effect) && effect.share >= NEARLY_ALL);
+    return { verdict: needed.length > 1 ? 'together' : 'caused', effects: omitted };
   }
   const [all, none] = await Promise.all([round.harmWithout([]), round.harmWithout(round.suspects)]);
-  if ('failure' in all || 'failure' in none) return { verdict: 'unproven', effects: muted };
-  const [decisive, rival] = muted.filter(({ share, without }) => share >= CAUSE_SHARE && isWithinObjective(without));
+  if ('failure' in all || 'failure' in none) return { verdict: 'unproven', effects: omitted };
+  const [decisive, rival] = omitted.filter(({ share, without }) => share >= CAUSE_SHARE && isWithinObjective(without));
   // A small fall may be chance, but not if this one entry decides whether the objective is met.
   if (decisive?.entries.length === 1 && rival === undefined && isWithinObjective(none))
-    return { verdict: 'caused', effects: muted.with(muted.indexOf(decisive), { ...decisive, role: 'cause' }) };
+    return { verdict: 'caused', effects: omitted.with(omitted.indexOf(decisive), { ...decisive, role: 'cause' }) };
   const { role: roleOfAll } = judgeFall(all, none, real, true);
-  if (roleOfAll === 'unproven') return { verdict: 'too-few', effects: muted };
-  if (roleOfAll !== 'cause' && round.isFirst) return { verdict: 'load', effects: muted };
+  if (roleOfAll === 'unproven') return { verdict: 'too-few', effects: omitted };
+  if (roleOfAll !== 'cause' && round.isFirst) return { verdict: 'load', effects: omitted };
   const alone = await round.narrow((group) => round.playAlone(group));
   if (alone.some(({ role }) => role === roleOfAll)) return { verdict: 'each-alone', effects: alone };
-  if (alone.some(({ failure }) => failure !== undefined)) return { verdict: 'unproven', effects: muted };
-  if ([...muted, ...alone].some(({ share }) => share >= CAUSE_SHARE)) return { verdict: 'too-few', effects: muted };
+  if (alone.some(({ failure }) => failure !== undefined)) return { verdict: 'unproven', effects: omitted };
+  if ([...omitted, ...alone].some(({ share }) => share >= CAUSE_SHARE)) return { verdict: 'too-few', effects: omitted };
   // The entries do the harm between them, so none of them has been shown to be harmless.
-  const effects = muted.map((each): RankedEffect => (each.role === 'harmless' ? { ...each, role: 'minor' } : each));
+  const effects = omitted.map((each): RankedEffect => (each.role === 'harmless' ? { ...each, role: 'minor' } : each));
   return { verdict: 'spread', effects };
 }
 

@@ -1,6 +1,6 @@
 import { causeSubject, curveOf } from '../../../reports/charts/data/curves.ts';
 import { chooseHarmedTrial, type HarmedTrial, harmedRequests, lostFigureOf } from '../../../reports/compare/answer.ts';
-import { scorecard } from '../../../reports/compare/statistics/scorecard.ts';
+import { buildScorecard } from '../../../reports/compare/statistics/scorecard.ts';
 import { messageOf } from '../../errors.ts';
 import type { ProbeRecord } from '../../experiment/observation/probe.ts';
 import type { BatchPlan, BatchSubject } from '../../experiment/runner/batch-plan.ts';
@@ -32,7 +32,7 @@ export interface Finished {
 export type ReplayPlan = Pick<BatchPlan, 'root' | 'reference' | 'loaded' | 'jobs' | 'cache'>;
 
 /** Plays the trial with the entries at these paths muted. */
-type Replay = (muted: readonly string[]) => Promise<ProbeRecord | { readonly failure: string }>;
+type Replay = (omitted: readonly string[]) => Promise<ProbeRecord | { readonly failure: string }>;
 
 /**
  * Replays a harmed trial of a comparison without each entry of its script. Returns the comparison with the findings,
@@ -49,7 +49,7 @@ export async function measureCauses(
   // The faults of `compare backends` are fitted to a log, and no script that the user wrote.
   const isExplainable = comparison.backends === undefined && comparison.interrupted === undefined;
   if (!isExplainable || records.every(({ harmed }) => harmed === undefined)) return comparison;
-  const harmed = chooseHarmedTrial({ comparison, records, card: scorecard(comparison, records) });
+  const harmed = chooseHarmedTrial({ comparison, records, scorecard: buildScorecard(comparison, records) });
   if (harmed === undefined) return comparison;
   const { record } = harmed;
   const trial = { variant: record.variant.name, seed: record.seed, fingerprint: record.fingerprint };
@@ -88,7 +88,7 @@ function replayer(
     try {
       if (hasUnrecordedTargets(variant)) control ??= probe(subject, []);
       const [replay] = await probe(subject, [], {
-        muted: chosen.flatMap(({ muted }) => muted),
+        omitted: chosen.flatMap(({ omitted }) => omitted),
         phases: chosen.flatMap(({ phases }) => phases),
         pinned: (await control)?.[0]?.struck ?? pinsOf(variant, record),
       });
@@ -111,7 +111,7 @@ async function judgeLateLoads(
   script: readonly Entry[],
   replay: Replay,
 ): Promise<LateLoad[]> {
-  const play = (muted: readonly string[]) => replay(muted).then((run) => ('failure' in run ? undefined : run));
+  const play = (omitted: readonly string[]) => replay(omitted).then((run) => ('failure' in run ? undefined : run));
   const judged = script
     .filter(({ kind }) => kind === 'load')
     .map(({ path, of: [load = ''] }) => judgeLateLoad({ path, load }, script, figure, record, play));
@@ -133,8 +133,8 @@ async function explainFigure(
     return limitMs === null ? harm : { ...harm, harmed: harm.harmed + Math.max(0, lost(run) - lost(record)) };
   };
   const real = harmOf(record);
-  const { verdict, effects } = await attributeHarm(entries, real, async (muted) => {
-    const played = await replay(muted);
+  const { verdict, effects } = await attributeHarm(entries, real, async (omitted) => {
+    const played = await replay(omitted);
     return 'failure' in played ? played : harmOf(played);
   });
   const finding = { figure, limitMs, real, verdict, effects, ...(lateLoads.length > 0 && { lateLoads }) };
@@ -146,8 +146,8 @@ async function explainFigure(
   // Where causes hide each other, the harm goes only without all of them.
   const isMasked = hasCause && causes.some(({ alsoMuted }) => alsoMuted !== undefined);
   const leftOut = (isMasked ? causes : [first]).flatMap((cause) => [...cause.entries, ...cause.dependents]);
-  const muted = hasCause ? paths.filter((path) => leftOut.includes(path)) : paths;
-  const shown = await replay(muted);
+  const omitted = hasCause ? paths.filter((path) => leftOut.includes(path)) : paths;
+  const shown = await replay(omitted);
   if ('failure' in shown) return finding;
   const { durationMs, warmupMs } = record.scenario;
   const requestsPerS = roundValue((1_000 * (shown.operations[0]?.requests ?? 0)) / (durationMs - warmupMs));
@@ -159,6 +159,6 @@ async function explainFigure(
     ...(!hasCause && { withoutAll: { ...harmOf(shown), requestsPerS } }),
     curve: curveOf(replayed, causeSubject(figure, limitMs, isBySending)),
     ...(isBySending && { isBySending }),
-    ...(isMasked && { curveWithout: muted }),
+    ...(isMasked && { curveWithout: omitted }),
   };
 }

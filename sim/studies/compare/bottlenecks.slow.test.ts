@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { wordNotice } from '../../../reports/answer/notices.ts';
+import { formatNotice } from '../../../reports/answer/notices.ts';
 import { answerComparison, findBusiest, findHotPlaces } from '../../../reports/compare/answer.ts';
-import { filmOf } from '../../../reports/page/motion/film.ts';
+import { animationOf } from '../../../reports/page/motion/run-animation.ts';
 import { choosePageParts } from '../../../reports/page/parts.ts';
 import { busiestOf, demandOf, demandWithPeaks } from '../../experiment/demand/demand.ts';
 import { fittingPace } from '../../experiment/demand/trace-pace.ts';
@@ -107,7 +107,7 @@ describe('a planted bottleneck', () => {
       const mix = { 'traffic.mix': { [op]: 1 } };
       const { variant, record, answer, where } = await play(plant, mix);
       expect(where).toMatch(words);
-      expect(answer.card.fitness.fit).toEqual([]);
+      expect(answer.scorecard.fitness.fit).toEqual([]);
       expect(answer.bottlenecks).toMatchObject([{ role, resource }]);
       expect(findHotPlaces(record)[0]).toMatchObject({ resource });
       expect(findBusiest(record)).toMatchObject({ role, resource });
@@ -115,7 +115,7 @@ describe('a planted bottleneck', () => {
       expect(busiestOf(pools)).toMatchObject({ role, resource });
 
       const cured = await play(plant, mix, cure);
-      expect([cured.answer.card.fitness.fit, cured.answer.bottlenecks]).toEqual([['only'], []]);
+      expect([cured.answer.scorecard.fitness.fit, cured.answer.bottlenecks]).toEqual([['only'], []]);
       expect(cured.record.figures['availability']?.value).toBe(1);
     });
 });
@@ -151,9 +151,9 @@ it('shows full links in the picture and the heatmap, and tries faster ones', asy
 
 it('counts links against the frames of a picture', async () => {
   const { record } = await play(links(11e6, 9, 2, 9), { 'slo.allP99Ms.max': 30 });
-  const { nodes, frames } = filmOf(record, { films: 1 });
+  const { nodes, frames } = animationOf(record, { films: 1 });
   const films = Math.floor(16_000 / (frames * 9));
-  const coarse = filmOf(record, { films }).nodes.at(-1)?.busyPercent ?? [];
+  const coarse = animationOf(record, { films }).nodes.at(-1)?.busyPercent ?? [];
   expect(nodes).toHaveLength(11);
   expect(coarse.filter((share, i) => share !== coarse[i - (i % 2)])).toEqual([]);
 });
@@ -195,7 +195,7 @@ it.each([
 it('gives the p99 of puts for an incident under writes', async () => {
   const faults = [{ kind: 'delay', target: 'gateway-1', byMs: 200, at: '1s', duration: '1s' }];
   const { answer } = await play({ faults, 'traffic.mix': { put: 1 }, slo: { putP99Ms: { max: 100 } } });
-  expect(answer.card.rows.find(({ figure }) => figure === 'incidentP99Ms')?.label).toMatch(/^Put/);
+  expect(answer.scorecard.rows.find(({ figure }) => figure === 'incidentP99Ms')?.label).toMatch(/^Put/);
 });
 
 it('names a full link without any objective, in a closed loop', async () => {
@@ -301,7 +301,7 @@ describe('defaults that limit a run', () => {
     expect([set.map(([path]) => path), others]).toEqual([paths, []]);
     const lifted = Object.fromEntries(set.map(([path, value]) => [path, Number(value) || value]));
     expect(await noticesOf(written, lifted)).toEqual([]);
-    expect((await play(large, written, lifted)).answer.card.fitness.fit).toEqual(['only']);
+    expect((await play(large, written, lifted)).answer.scorecard.fitness.fit).toEqual(['only']);
   });
 
   it('are in the setup only then', async () => {
@@ -312,7 +312,7 @@ describe('defaults that limit a run', () => {
   it('are found in a late peak', async () => {
     const phases = [{ kind: 'step', rateFactor: 5, at: '20s', duration: '2s' }];
     const late = { duration: '22s', 'traffic.rate': 5_000, 'traffic.sizes': 250_000, 'traffic.phases': phases };
-    expect((await noticesOf(late)).map(wordNotice).join()).toMatch(/250 % of the gateways’ links .* busiest second/);
+    expect((await noticesOf(late)).map(formatNotice).join()).toMatch(/250 % of the gateways’ links .* busiest second/);
   });
 
   it('leave out what the variants vary', async () => {
@@ -321,7 +321,7 @@ describe('defaults that limit a run', () => {
   });
 
   it('are an overload once they are written', async () => {
-    expect((await noticesOf(links(1.25e9, 24, 2, 3))).map(wordNotice)).toEqual([
+    expect((await noticesOf(links(1.25e9, 24, 2, 3))).map(formatNotice)).toEqual([
       expect.stringMatching(/^the gateways’ links would have to be busy for 2\d0 %.* raise cluster.network.bandw/),
     ]);
   });

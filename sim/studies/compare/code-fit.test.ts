@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { parseOverride } from '../../experiment/scenario/file/override.ts';
 import { HOME } from '../../installation.ts';
-import type { SessionOptions } from './options.ts';
-import { loadSession } from './plan.ts';
+import type { ComparisonOptions } from './options.ts';
+import { loadWithOptions } from './plan.ts';
 
-const load = (reference: string, options: Partial<SessionOptions> = {}) =>
-  loadSession(HOME, reference, { code: ['4+2'], set: [], cache: false, out: '', ...options });
+const load = (reference: string, options: Partial<ComparisonOptions> = {}) =>
+  loadWithOptions(HOME, reference, { code: ['4+2'], set: [], cache: false, out: '', ...options });
 
 it.each([
   [{}, 38, 1],

@@ -1,6 +1,6 @@
 import { parseCode } from '../../algorithms/codes/code.ts';
 import { listNames } from '../../experiment/scenario/file/algorithm-list.ts';
-import { needsCopies } from '../../experiment/scenario/file/code-mistakes.ts';
+import { needsCopies } from '../../experiment/scenario/file/code-issues.ts';
 import { findScenario, isShipped } from '../../experiment/scenario/file/find.ts';
 import { isAt, type Override, overrides } from '../../experiment/scenario/file/override.ts';
 import { valueAt } from '../../experiment/scenario/file/set-path.ts';
@@ -8,7 +8,7 @@ import { loadScenario, resolveVariant } from '../../experiment/scenario/load.ts'
 import { type LoadedScenario, selectableNames } from '../../experiment/scenario/loaded-scenario.ts';
 import type { Warning } from '../../experiment/warning.ts';
 import { warning } from '../../experiment/warning.ts';
-import { namedVariants, type SessionOptions } from './options.ts';
+import { type ComparisonOptions, namedVariants } from './options.ts';
 
 interface ScenarioAdaptation {
   readonly sets: readonly Override[];
@@ -24,7 +24,7 @@ const UNCHANGED: ScenarioAdaptation = { sets: [], warnings: [] };
 export async function adaptScenarioToCodes(
   root: string,
   reference: string,
-  options: SessionOptions,
+  options: ComparisonOptions,
 ): Promise<ScenarioAdaptation> {
   const dataShards = Math.max(1, ...(options.code ?? []).map((name) => parseCode(name)?.dataShards ?? 1));
   if (dataShards === 1 || !isShipped(await findScenario(root, reference))) return UNCHANGED;
@@ -37,7 +37,7 @@ export async function adaptScenarioToCodes(
 
 function lowerRateForCode(
   { scenario: { traffic, variants } }: LoadedScenario,
-  options: SessionOptions,
+  options: ComparisonOptions,
   dataShards: number,
 ): ScenarioAdaptation {
   const paths = [
@@ -54,7 +54,7 @@ function lowerRateForCode(
   return { sets: overrides('--code', { 'traffic.rate': rate }), warnings: [lowered] };
 }
 
-function dropVariantsNeedingCopies(loaded: LoadedScenario, options: SessionOptions): ScenarioAdaptation {
+function dropVariantsNeedingCopies(loaded: LoadedScenario, options: ComparisonOptions): ScenarioAdaptation {
   const { variants, baseline, predictions = [] } = loaded.scenario;
   const areReplaced = options.code?.length !== 1 || listNames.some((list) => options[list] !== undefined);
   if (areReplaced || options.set.some((set) => isAt(set, 'variants', 'cluster.rebalancer'))) return UNCHANGED;

@@ -3,7 +3,7 @@ import { settingText } from '../../experiment/scenario/file/set-path.ts';
 import { scenarioSchema } from '../../experiment/schema/scenario-schema.ts';
 import { loggedTimes } from '../../record/operations.ts';
 import { fitHardware } from './hardware-fit.ts';
-import { compareTimes } from './resemblance-times.ts';
+import { compareTimes } from './log-agreement-times.ts';
 
 const { cluster } = scenarioSchema.parse({
   name: 'x',

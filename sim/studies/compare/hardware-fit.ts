@@ -4,11 +4,11 @@ import type { Override } from '../../experiment/scenario/file/override.ts';
 import { settingText } from '../../experiment/scenario/file/set-path.ts';
 import type { ClusterSpec } from '../../experiment/schema/scenario-schema.ts';
 import { exp, ln } from '../../math.ts';
-import type { Resemblance } from '../../record/schema.ts';
+import type { LogAgreement } from '../../record/schema.ts';
 import { meanOf, withMean } from '../../simulator/queueing/sampler.ts';
-import { type ComparedTime, largestLogRatio, MAX_LATENCY_RATIO } from './resemblance-times.ts';
+import { type ComparedTime, largestLogRatio, MAX_LATENCY_RATIO } from './log-agreement-times.ts';
 
-type HardwareFit = Resemblance['remedies'][number];
+type HardwareFit = LogAgreement['remedies'][number];
 
 /** Reruns the simulation with one more `--set`, and compares its latencies with the log's. */
 export type TrySetting = (set: Override) => Promise<readonly ComparedTime[]>;

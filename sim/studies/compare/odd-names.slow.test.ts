@@ -5,8 +5,8 @@ import { resolveVariant } from '../../experiment/scenario/load.ts';
 import { HOME } from '../../installation.ts';
 import { joinNames, splitNames } from '../../names.ts';
 import { setArguments } from '../changed-variant.ts';
-import type { SessionOptions } from './options.ts';
-import { planSession } from './plan.ts';
+import type { ComparisonOptions } from './options.ts';
+import { planComparison } from './plan.ts';
 
 const LOAD = { rate: 20, keys: { count: 10 }, sizes: '4kb' };
 
@@ -18,8 +18,8 @@ describe.each(['rate=5', '3 copies, random', 'v1.5', 'a = 0.5, b: "it\'s"', 'etc
       baseline: name,
       traffic: { loads: { v1: LOAD, [name]: LOAD } },
     });
-    const plan = (set: readonly string[], options: Partial<SessionOptions> = {}) =>
-      planSession(HOME, 'sim/testdata/two-variants.ts', {
+    const plan = (set: readonly string[], options: Partial<ComparisonOptions> = {}) =>
+      planComparison(HOME, 'sim/testdata/two-variants.ts', {
         cache: false,
         out: '',
         set: [...named, ...set.map(parseOverride)],

@@ -7,7 +7,7 @@ import type { TraceOptions } from '../trace-options.ts';
 import type { AskedObjectives } from './objectives.ts';
 
 /** What to compare and how to run it. Each field is the option of `evenkeel compare` with that name. */
-export interface SessionOptions
+export interface ComparisonOptions
   extends TraceOptions,
     FileOptions,
     Readonly<Partial<Record<(typeof listNames)[number], string>>> {
@@ -56,7 +56,7 @@ interface FileOptions {
  * Turns the command's options, except those for traffic, into scenario overrides. `--set` comes last, since it may
  * refer to settings that the others create.
  */
-export function overridesOf(options: SessionOptions): readonly Override[] {
+export function overridesOf(options: ComparisonOptions): readonly Override[] {
   const { cluster, failures, machine, backfillRate, code = [], set } = options;
   const listed = (text: string | undefined) => text && parseValue(text);
   return [
@@ -95,7 +95,7 @@ function settingsToReplayOutages(file: string) {
 
 /** The variants that the options name; undefined if they leave the choice to the scenario. */
 export function namedVariants(
-  { variants }: Pick<SessionOptions, 'variants'>,
+  { variants }: Pick<ComparisonOptions, 'variants'>,
   known: readonly string[] = [],
 ): readonly string[] | undefined {
   return typeof variants === 'string' ? splitNames(variants, known) : variants;

@@ -2,13 +2,13 @@ import { expect, it } from 'vitest';
 import { overrides } from '../../experiment/scenario/file/override.ts';
 import { HOME } from '../../installation.ts';
 import { parseObjectives } from './objectives.ts';
-import type { SessionOptions } from './options.ts';
-import { loadSession, planSession } from './plan.ts';
+import type { ComparisonOptions } from './options.ts';
+import { loadWithOptions, planComparison } from './plan.ts';
 
 const USUAL = { set: [], cache: false, out: '', variants: ['random'] } as const;
 
 it("puts the objectives of --slo on the right side, beside the scenario's", async () => {
-  const load = (text: string) => loadSession(HOME, 'web-day', { ...USUAL, slo: parseObjectives(text) });
+  const load = (text: string) => loadWithOptions(HOME, 'web-day', { ...USUAL, slo: parseObjectives(text) });
   expect((await load('getP99Ms=1s,goodputPerS=5,bytesMoved>1kb,worstAvailability=90%')).scenario.slo).toEqual({
     availability: { min: 0.999 },
     getP99Ms: { max: 1_000 },
@@ -20,10 +20,10 @@ it("puts the objectives of --slo on the right side, beside the scenario's", asyn
   await expect(load('getP99=5')).rejects.toThrow('--slo: slo: unknown field getP99; write `getP99Ms');
 });
 
-it.each<[Partial<SessionOptions>, string[]]>([
+it.each<[Partial<ComparisonOptions>, string[]]>([
   [{}, ['cluster', 'faults']],
   [{ set: overrides('--set', { question: 'cluster.import=a', faults: [] }) }, ['cluster']],
 ])("knows which parts of a shipped scenario are not the user's: %j", async (options, borrowed) => {
   const trace = 'scenarios/examples/nginx.log.gz';
-  expect((await planSession(HOME, 'web-day', { ...USUAL, trace, ...options })).replay).toMatchObject({ borrowed });
+  expect((await planComparison(HOME, 'web-day', { ...USUAL, trace, ...options })).replay).toMatchObject({ borrowed });
 });

@@ -1,4 +1,4 @@
-import { wordWarnings } from '../../../reports/answer/warnings.ts';
+import { formatWarnings } from '../../../reports/answer/warnings.ts';
 import { notice } from '../../notices/notice.ts';
 import { readComparison, recordOfTrial } from '../../record/comparison-file.ts';
 import type { Comparison, RemedySearch, Replays, RunRecord } from '../../record/schema.ts';
@@ -23,7 +23,7 @@ export async function openResult(folder: string): Promise<StoredResult> {
     .filter((trial) => trial.fingerprint !== recordOfTrial(records, trial)?.fingerprint)
     .map(({ file }) => file);
   const voiding = notice('foreign-records', 'voids', { files, command: comparison.command });
-  const warnings = wordWarnings(files.length === 0 ? [] : [{ path: 'trials', notice: voiding }]);
+  const warnings = formatWarnings(files.length === 0 ? [] : [{ path: 'trials', notice: voiding }]);
   return {
     comparison: { ...comparison, warnings: [...warnings, ...comparison.warnings] },
     records,
@@ -40,7 +40,7 @@ function withoutForeignReplays(comparison: Comparison, records: readonly RunReco
   const { variant, seed } = foreign;
   const path = foreign === causes ? 'causes' : 'remedies';
   const note = { path, notice: notice('foreign-replays', 'decisive', { variant, seed }) };
-  return { ...rest, warnings: [...wordWarnings([note]), ...rest.warnings] };
+  return { ...rest, warnings: [...formatWarnings([note]), ...rest.warnings] };
 }
 
 function belongTo(replays: Replays | RemedySearch, { trials }: Comparison, records: readonly RunRecord[]): boolean {

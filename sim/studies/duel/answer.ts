@@ -1,8 +1,8 @@
 import { counted, formatValue, inSentence, NO_SAMPLE, shorten } from '../../../reports/answer/format.ts';
 import { firstThatFits, MAX_HEADLINE } from '../../../reports/answer/headline.ts';
 import { line, named } from '../../../reports/answer/lines.ts';
+import { describeIngredients } from '../../../reports/answer/messages/duel.ts';
 import type { KeyFigure, Study } from '../../../reports/answer/study.ts';
-import { describeIngredients } from '../../../reports/answer/wording/duel.ts';
 import { formatEffectSize } from '../../../reports/compare/answer.ts';
 import { failsMoreRequests } from '../../../reports/compare/statistics/margins.ts';
 import type { PairedDifference } from '../../../reports/compare/statistics/paired.ts';
@@ -12,7 +12,7 @@ import type { Objection } from '../../notices/duel.ts';
 import { type Notice, notice } from '../../notices/notice.ts';
 import type { Figure } from '../../record/schema.ts';
 import { duelChart } from './picture.ts';
-import type { DuelFigures, Standing, WorstCase } from './verdict.ts';
+import type { DuelFigures, DuelScore, WorstCase } from './verdict.ts';
 
 type Compared = DuelFigures['figure'];
 
@@ -132,7 +132,7 @@ function answerOf({ worst, figure, cases, violation }: DuelFigures): Pick<Study,
   };
 }
 
-function formatMean({ mean, atLeast }: Standing, { unit }: Compared): string {
+function formatMean({ mean, atLeast }: DuelScore, { unit }: Compared): string {
   return formatValue(mean, unit, atLeast);
 }
 

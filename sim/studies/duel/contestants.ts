@@ -2,7 +2,7 @@ import { isAbsolute, relative, resolve } from 'node:path';
 import { balancers } from '../../algorithms/balancers/registry.ts';
 import { placements } from '../../algorithms/placements/registry.ts';
 import { rebalancers } from '../../algorithms/rebalancers/registry.ts';
-import { isPath } from '../../experiment/custom/load-parts.ts';
+import { isPath } from '../../experiment/custom/load-plugins.ts';
 import { importPart } from '../../experiment/custom/part-file.ts';
 import { oneAlgorithm } from '../../experiment/scenario/file/algorithm-list.ts';
 import { type Family, families, type ScenarioInput } from '../../experiment/schema/scenario-schema.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { families } from '../../experiment/schema/scenario-schema.ts';
-import { Draws } from '../../search/draws.ts';
 import { resolveTrial } from '../../search/fuzz-trial.ts';
+import { RandomChoices } from '../../search/random-choices.ts';
 import { drawCase, scenarioOf } from './cases.ts';
 import { contestantsOf, familyOf } from './contestants.ts';
 import { duel, type Outcome, type Pair } from './duel.ts';
@@ -54,7 +54,7 @@ describe('the search of a duel', () => {
   });
 
   it.each(families)('draws valid scenarios for a %s', (family) => {
-    const draws = new Draws(1, family);
+    const draws = new RandomChoices(1, family);
     for (let i = 0; i < 15; i++) {
       const input = { ...scenarioOf(family, drawCase(draws, family)), variants: { all: {} } };
       expect(() => resolveTrial({ seed: 1, mode: 'all', input })).not.toThrow();

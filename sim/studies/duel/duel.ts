@@ -3,7 +3,7 @@ import { firstSeeds } from '../../experiment/runner/batch-plan.ts';
 import type { Family } from '../../experiment/schema/scenario-schema.ts';
 import { ln } from '../../math.ts';
 import type { Figure } from '../../record/schema.ts';
-import { Draws } from '../../search/draws.ts';
+import { RandomChoices } from '../../search/random-choices.ts';
 import { chunkRemovals, type Reducer, shrink } from '../../search/shrink.ts';
 import { type Case, caseKey, drawCase, mutateCase, singleIngredientCases } from './cases.ts';
 
@@ -82,7 +82,7 @@ const INGREDIENT_REDUCER: Reducer<Case> = {
 export async function duel(plan: DuelPlan, playOnce: Play, onStage: (text: string) => void): Promise<DuelResult> {
   const { family, cases } = plan;
   const play = memoizePlay(playOnce);
-  const draws = new Draws(plan.seed, 'duel');
+  const draws = new RandomChoices(plan.seed, 'duel');
   const tried = new Map<string, Case>([['', []]]);
   const add = (count: number, draw: () => Case) => {
     const wanted = Math.min(cases, tried.size + count);

@@ -1,6 +1,6 @@
 import { completed, isDefinition, parseOptions } from '../../algorithms/algorithm.ts';
-import { placementAmbient } from '../../experiment/custom/ambient.ts';
 import { CallWatch } from '../../experiment/custom/call-watch.ts';
+import { placementGlobals } from '../../experiment/custom/deterministic-globals.ts';
 import { withoutNondeterminism } from '../../experiment/custom/forbidden.ts';
 import { CALL_LIMIT_MS } from '../../experiment/custom/hang-watch.ts';
 import { runWatched } from '../../experiment/custom/main-thread-watch.ts';
@@ -24,7 +24,7 @@ export async function familyOfFile(file: string): Promise<Family | undefined> {
     if (!isDefinition<unknown, object>(given)) return undefined;
     const definition = completed(given);
     const options = parseOptions('placement', definition, {});
-    const watch = new CallWatch('placement', given.name, placementAmbient(NODES));
+    const watch = new CallWatch('placement', given.name, placementGlobals(NODES));
     const create = () => watch.run('create', () => definition.create(NODES, options));
     const built = withoutNondeterminism(() => runWatched(create, CALL_LIMIT_MS));
     if ('overrun' in built || 'pick' in built.result) return undefined;

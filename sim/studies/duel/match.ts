@@ -1,8 +1,8 @@
 import { join, resolve } from 'node:path';
 import { stringify } from 'yaml';
-import { describeIngredients } from '../../../reports/answer/wording/duel.ts';
+import { describeIngredients } from '../../../reports/answer/messages/duel.ts';
 import { UserError } from '../../errors.ts';
-import { isPath } from '../../experiment/custom/load-parts.ts';
+import { isPath } from '../../experiment/custom/load-plugins.ts';
 import { quoted } from '../../experiment/runner/command.ts';
 import { placeOf } from '../../experiment/scenario/file/find.ts';
 import type { Family, ScenarioInput } from '../../experiment/schema/scenario-schema.ts';
@@ -15,7 +15,7 @@ import { BASES, type Case, DEFAULT_CASES, scenarioOf } from './cases.ts';
 import { type Contestant, contestantsOf, familyOf, slugOf, variantsOf } from './contestants.ts';
 import { duel, type Finding, forBothSides, type Outcome, type Pair, type Play } from './duel.ts';
 import { ContestantFailure, type RunScenario, withScenarioRunner } from './trials.ts';
-import { type DuelFigures, judgeCase, standingOf } from './verdict.ts';
+import { type DuelFigures, duelScoreOf, judgeCase } from './verdict.ts';
 import { WorstCaseTracker, type WorstSoFar } from './worst-case-tracker.ts';
 
 export interface MatchOptions {
@@ -165,7 +165,7 @@ function casePlayer({ family, pair, figure }: Match, run: RunScenario, violation
 
 function judgeSide({ pair, figure }: Match, side: 0 | 1, outcomes: readonly Pair<Outcome>[]) {
   const standing = (of: 0 | 1) =>
-    standingOf(
+    duelScoreOf(
       pair[of].variant,
       outcomes.map((each) => each[of]),
     );

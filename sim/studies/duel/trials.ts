@@ -5,7 +5,7 @@ import { isUserError } from '../../errors.ts';
 import { type RunTrials, withTrialRunner } from '../../experiment/runner/trial-runner.ts';
 import { loadScenario } from '../../experiment/scenario/load.ts';
 import type { ScenarioInput } from '../../experiment/schema/scenario-schema.ts';
-import { ScratchFolder, writeWhole } from '../../files.ts';
+import { ScratchFolder, writeAtomically } from '../../files.ts';
 import type { RunRecord } from '../../record/schema.ts';
 
 /** Runs all variants of a scenario on one seed, and gives their records. */
@@ -42,7 +42,7 @@ export async function withScenarioRunner<T>(
     await turns[turn - jobs - 1];
     // Workers load a scenario from its file, since algorithms are code and can't be sent.
     const reference = join(scratch.path, `${turn}.json`);
-    await writeWhole(reference, JSON.stringify(input), { sync: false });
+    await writeAtomically(reference, JSON.stringify(input), { sync: false });
     const loaded = { ...(await loadScenario(root, reference, [], 'duel')), file: reference };
     const subject = { root, reference, loaded, variants: Object.keys(input.variants), seeds: [seed] };
     return run(subject, { runTwice: turn === 0 || seed === 1 }).catch((error: unknown) => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { around } from './testdata/standings.ts';
+import { around } from './testdata/scores.ts';
 import { judgeCase } from './verdict.ts';
 
 describe('the verdict of a duel', () => {

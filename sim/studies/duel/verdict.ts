@@ -1,4 +1,4 @@
-import { describeObjection } from '../../../reports/answer/wording/duel.ts';
+import { describeObjection } from '../../../reports/answer/messages/duel.ts';
 import { failsMoreRequests } from '../../../reports/compare/statistics/margins.ts';
 import {
   type PairedDifference,
@@ -17,13 +17,13 @@ interface Trial {
 }
 
 /** One contestant's results in one case, over the confirmation seeds. */
-export type Standing = ReturnType<typeof standingOf>;
+export type DuelScore = ReturnType<typeof duelScoreOf>;
 
 /** Whether `subject` does worse than `opponent` in one case. */
 export interface CaseVerdict {
   readonly confirmed: boolean;
-  readonly subject: Standing;
-  readonly opponent: Standing;
+  readonly subject: DuelScore;
+  readonly opponent: DuelScore;
   /** The difference of the subject's figure from the opponent's. */
   readonly difference: PairedDifference | null;
   /** Why the loss is not confirmed; null if it is. `reason` gives the same in words. */
@@ -31,7 +31,7 @@ export interface CaseVerdict {
   readonly reason: string | null;
 }
 
-export function standingOf(variant: string, trials: readonly Trial[]) {
+export function duelScoreOf(variant: string, trials: readonly Trial[]) {
   const values = trials.map(({ figure }) => figure.value);
   return {
     variant,
@@ -47,7 +47,7 @@ export function standingOf(variant: string, trials: readonly Trial[]) {
  * Applies the significance test of `compare`, one-sided. That halves its error rate, so the two findings of a duel
  * together stay within {@link ALPHA}.
  */
-export function judgeCase(subject: Standing, opponent: Standing, better: Figure['better']): CaseVerdict {
+export function judgeCase(subject: DuelScore, opponent: DuelScore, better: Figure['better']): CaseVerdict {
   const difference = pairedDifference(opponent.values, subject.values);
   const findObjection = (): Objection | null => {
     if (difference === null || difference.pairs < subject.values.length) return 'no-samples';

@@ -11,7 +11,7 @@ import {
 } from '../../../reports/answer/format.ts';
 import { type Line, line } from '../../../reports/answer/lines.ts';
 import type { Study } from '../../../reports/answer/study.ts';
-import type { DurabilityResult, Row } from './durability.ts';
+import type { DurabilityAssessment, Row } from './durability.ts';
 import { assumptionNotes, formatDriveAge, methodNotes, noticesOf } from './notes.ts';
 import { riskChart } from './picture.ts';
 
@@ -24,12 +24,12 @@ const MIN_SIGNIFICANT_FACTOR = 2;
 const MIN_OPPOSING_FACTOR = 10;
 
 type Risk = Pick<Row, 'probability' | 'low' | 'high'>;
-type Pool = DurabilityResult['pools'][number];
+type Pool = DurabilityAssessment['pools'][number];
 type NamedRisk = Omit<Pool, 'dataShare'>;
 
 /** Words the result of `evenkeel durability`. `replay` is the command that plays one data loss in the store. */
 export function durabilityStudy(
-  result: DurabilityResult,
+  result: DurabilityAssessment,
   file: string | undefined,
   command: string,
   replay: string,
@@ -85,12 +85,12 @@ export function durabilityStudy(
   };
 }
 
-function labelledDesigns({ durability, pools }: DurabilityResult) {
+function labelledDesigns({ durability, pools }: DurabilityAssessment) {
   return durability.map((row) => ({ ...row, name: designLabel(row, durability[0], pools) }));
 }
 
 /** One row for each design. If the cluster has several pools, up to `maxPools` of them follow the base design. */
-function designAndPoolRows(result: DurabilityResult, maxPools: number): readonly NamedRisk[] {
+function designAndPoolRows(result: DurabilityAssessment, maxPools: number): readonly NamedRisk[] {
   const pools = result.pools.map((pool) => ({
     ...pool,
     name: `· ${shorten(pool.name, 24)}: ${formatRedundancy(pool)}`,
@@ -125,7 +125,7 @@ function causesTable(rows: readonly NamedRisk[]) {
   };
 }
 
-function describeRiskByLog({ durability: [base], atLogRate }: DurabilityResult): Line[] {
+function describeRiskByLog({ durability: [base], atLogRate }: DurabilityAssessment): Line[] {
   if (atLogRate === null) return [];
   const ratio = probabilityOrBound(atLogRate) / probabilityOrBound(base);
   // An upper bound shows only that the risk is lower.
@@ -136,7 +136,7 @@ function describeRiskByLog({ durability: [base], atLogRate }: DurabilityResult):
     : [];
 }
 
-function describeMainCause({ durability: [base], pools: [worst, second], assumptions }: DurabilityResult): string {
+function describeMainCause({ durability: [base], pools: [worst, second], assumptions }: DurabilityAssessment): string {
   const whole = assumptions.cluster.datacenter ? 'datacenter' : 'cluster, which has one zone';
   const events = base.causeEvents.map(({ name, scope, count }) => {
     const where = scope === 'zone' && base.zones === 1 ? ` (the whole ${whole})` : '';

@@ -1,10 +1,10 @@
 import { sumSimple } from 'simple-statistics';
 import { groupBy } from '../../collections.ts';
 import type { RandomStream } from '../../host.ts';
+import type { FailureSource } from './failure-source.ts';
 import { fatalSets, nodesAt, type SetFamily } from './fatal-sets.ts';
-import { type Hazard, layoutsOf, type Model, type Strike, YEAR_MS } from './model.ts';
+import { type FailureEvent, type Hazard, layoutsOf, type Model, YEAR_MS } from './model.ts';
 import { weightedDraw } from './statistics.ts';
-import type { StrikeSource } from './strike-source.ts';
 
 /** The events of one hazard that contribute to a data loss. */
 export interface CauseEvent extends Pick<Hazard, 'name' | 'scope' | 'assumedShare'> {
@@ -18,12 +18,12 @@ export interface Cause {
   /** The exact mean number of such losses in a year, counted as `YearSimulator.simulateYear` counts them. */
   readonly perYear: number;
   /** Draws the failure events of one such loss, in order of time. */
-  draw(random: RandomStream): readonly Strike[];
+  draw(random: RandomStream): readonly FailureEvent[];
 }
 
 /** The replicas that one event destroys, by their position in the replica set. */
 interface EventVictims {
-  readonly source: StrikeSource;
+  readonly source: FailureSource;
   readonly positions: readonly number[];
 }
 
@@ -37,7 +37,7 @@ interface LossPattern {
 }
 
 /** Lists every combination of failure events that can lose data. */
-export function causesOf(model: Model, sources: readonly StrikeSource[]): readonly Cause[] {
+export function causesOf(model: Model, sources: readonly FailureSource[]): readonly Cause[] {
   const families = layoutsOf(model).flatMap((layout) => fatalSets(layout, model.nodes));
   const yearsOf = (part: EventVictims) => repairMsOf(part, model.repairMs) / YEAR_MS;
   const ways = families.flatMap((sets) => {
@@ -56,7 +56,7 @@ export function causesOf(model: Model, sources: readonly StrikeSource[]): readon
       events: countEventsByHazard(group[0]?.parts ?? [], sources),
       perYear: sumSimple(group.map(({ perYear }) => perYear)),
       draw: (random) =>
-        drawStrikes(
+        drawFailures(
           weightedDraw(group, ({ perYear }) => perYear, random),
           model.repairMs,
           random,
@@ -71,7 +71,7 @@ export function causesOf(model: Model, sources: readonly StrikeSource[]): readon
  */
 function divideAmongEvents(
   replicas: number,
-  sources: readonly StrikeSource[],
+  sources: readonly FailureSource[],
   isPossible: (part: EventVictims) => boolean,
 ): readonly (readonly EventVictims[])[] {
   if (replicas === 0) return [[]];
@@ -90,7 +90,7 @@ function repairMsOf({ source }: EventVictims, repairMs: number): number {
   return repairMs + (source.hazard.delayMs ?? 0);
 }
 
-function countEventsByHazard(parts: readonly EventVictims[], sources: readonly StrikeSource[]): CauseEvent[] {
+function countEventsByHazard(parts: readonly EventVictims[], sources: readonly FailureSource[]): CauseEvent[] {
   return sources.flatMap((source) => {
     const { name, scope, assumedShare } = source.hazard;
     const count = parts.filter((part) => part.source === source).length;
@@ -102,7 +102,7 @@ function causeName(events: readonly CauseEvent[]): string {
   return events.map(({ name, count }) => (count > 1 ? `${count} × ${name}` : name)).join(' + ');
 }
 
-function drawStrikes({ sets, parts }: LossPattern, repairMs: number, random: RandomStream): readonly Strike[] {
+function drawFailures({ sets, parts }: LossPattern, repairMs: number, random: RandomStream): readonly FailureEvent[] {
   const set = sets.pick(random);
   const lossMs = random.next() * YEAR_MS;
   const last = weightedDraw(parts, (part) => 1 / repairMsOf(part, repairMs), random);

@@ -11,7 +11,7 @@ import { UserError } from '../../errors.ts';
 import { layOut } from '../../experiment/cluster/components.ts';
 import { layOutDevices } from '../../experiment/cluster/layout.ts';
 import { withFreshPrograms } from '../../experiment/custom/fresh-programs.ts';
-import { withCustomParts } from '../../experiment/custom/load-parts.ts';
+import { withCustomParts } from '../../experiment/custom/load-plugins.ts';
 import { settingsOf } from '../../experiment/scenario/file/algorithm-list.ts';
 import { overrides } from '../../experiment/scenario/file/override.ts';
 import { parseValue } from '../../experiment/scenario/file/set-path.ts';

@@ -23,9 +23,9 @@ import type { Question } from './question.ts';
 import { storeLayout } from './store-layout.ts';
 import { afrAtAge } from './survival.ts';
 
-export type DurabilityResult = Awaited<ReturnType<typeof assessDurability>>['result'];
+export type DurabilityAssessment = Awaited<ReturnType<typeof assessDurability>>['result'];
 /** A design and its risk. `probability` and `low` are null where only an upper bound is known. */
-export type Row = DurabilityResult['durability'][0];
+export type Row = DurabilityAssessment['durability'][0];
 
 /** Up to this many pools each get the full number of simulated years. More pools divide that budget among them. */
 const MAX_FULLY_SAMPLED_POOLS = 4;

@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import type { Failure } from '../../experiment/faults/failure.ts';
 import { FAILURE_FORMATS } from '../../experiment/faults/formats.ts';
 import { uniformHardware } from './designs.ts';
+import { FailureSource } from './failure-source.ts';
 import { countClosePairs, fitLog, logHazards, upperBoundFit } from './log-fit.ts';
 import { DAY_MS, YEAR_MS } from './model.ts';
-import { StrikeSource } from './strike-source.ts';
 
 function outage(node: string, day: number, days: number | null = null, cause = ''): Failure {
   return { node, startMs: day * DAY_MS, endMs: days === null ? null : (day + days) * DAY_MS, cause };
@@ -50,7 +50,7 @@ describe('the fit of a log', () => {
   it('lets each outage of a burst destroy data by its own chance', () => {
     const fit = fitLog([outage('a', 0), outage('b', 0), outage('c', 0)], { machines: 3, period: YEAR_MS, share: 0.1 });
     const sources = logHazards(fit, 'host', 3).map(
-      (hazard) => new StrikeSource(hazard, uniformHardware(3, 1, 1).nodes),
+      (hazard) => new FailureSource(hazard, uniformHardware(3, 1, 1).nodes),
     );
     const rates = [[0], [0, 1], [0, 1, 2]].map((nodes) => sumSimple(sources.map((source) => source.rateOf(nodes))));
     expect(rates).toEqual([0.1, 0.01, 0.001].map((rate) => expect.closeTo(rate, 9)));
@@ -64,7 +64,7 @@ describe('the fit of a log', () => {
     expect(fit).toMatchObject({ singles: 2, bursts: [{ size: 3, count: 1 }] });
     const { nodes } = uniformHardware(count, 3, 1);
     expect(
-      sumSimple(logHazards(fit, 'host', count).map((hazard) => new StrikeSource(hazard, nodes).rateOf([0]))),
+      sumSimple(logHazards(fit, 'host', count).map((hazard) => new FailureSource(hazard, nodes).rateOf([0]))),
     ).toBeCloseTo(0.1, 9);
   });
 

@@ -11,7 +11,7 @@ export const LEVELS = ['node', 'host', 'rack', 'zone', 'cluster'] as const;
 export type Level = (typeof LEVELS)[number];
 
 /** How often an event strikes a domain, and what it destroys there. */
-export type Severity = { readonly perYear: number } & (
+export type HazardEffect = { readonly perYear: number } & (
   | /** Each unit of the domain is destroyed independently with this chance. */ { readonly share: number }
   | /** Exactly `size` units are destroyed, chosen among `among` units that include the domain's own. */ {
       readonly size: number;
@@ -25,7 +25,7 @@ export interface Hazard {
   readonly scope: Level;
   /** The unit that an event destroys as a whole. */
   readonly unit: 'node' | 'host';
-  readonly severities: readonly Severity[];
+  readonly severities: readonly HazardEffect[];
   /**
    * The time that repairs of this hazard take beyond the model's repair time, as when the store waits for an operator.
    */
@@ -85,7 +85,7 @@ export function distinctAmong(scatter: Scatter, size: number, draws: number): nu
 }
 
 /** One event of a hazard. */
-export interface Strike {
+export interface FailureEvent {
   readonly atMs: number;
   readonly cause: string;
   readonly delayMs: number;

@@ -9,10 +9,10 @@ import {
 } from '../../../reports/answer/format.ts';
 import { exp } from '../../math.ts';
 import { type Notice, notice } from '../../notices/notice.ts';
-import type { DurabilityResult, Row } from './durability.ts';
+import type { DurabilityAssessment, Row } from './durability.ts';
 import { DAY_MS } from './model.ts';
 
-type Assumptions = DurabilityResult['assumptions'];
+type Assumptions = DurabilityAssessment['assumptions'];
 type Log = NonNullable<Assumptions['log']>;
 
 const MACHINES_FROM = {
@@ -24,7 +24,7 @@ const MACHINES_FROM = {
 /**
  * The notices on assumptions that may change the decision. Notices from reading the input files are added elsewhere.
  */
-export function noticesOf({ durability: [base], atLogRate, refused, assumptions }: DurabilityResult): Notice[] {
+export function noticesOf({ durability: [base], atLogRate, refused, assumptions }: DurabilityAssessment): Notice[] {
   const { log, hostLog, drives } = assumptions;
   const logs = [log, hostLog].filter((each) => each !== null);
   const lostIn = (some: readonly Log[]) => sumSimple(some.map((each) => each.share * each.destructive));
@@ -51,7 +51,7 @@ export function noticesOf({ durability: [base], atLogRate, refused, assumptions 
 }
 
 /** Notes for the report on how the user's files and options were interpreted. */
-export function assumptionNotes({ durability, assumptions }: DurabilityResult): readonly string[] {
+export function assumptionNotes({ durability, assumptions }: DurabilityAssessment): readonly string[] {
   const { log, hostLog, survival } = assumptions;
   return [
     ...new Set([log, hostLog].flatMap((each) => (each ? logNotes(each, hostLog !== null) : []))),
@@ -60,7 +60,7 @@ export function assumptionNotes({ durability, assumptions }: DurabilityResult): 
   ];
 }
 
-export function methodNotes({ durability: [base], assumptions }: DurabilityResult): readonly string[] {
+export function methodNotes({ durability: [base], assumptions }: DurabilityAssessment): readonly string[] {
   const { log, survival, years, outages } = assumptions;
   const covered = [
     `the sampling error of about ${formatNumber(years)} simulated years a design (--years)`,

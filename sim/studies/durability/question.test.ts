@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { wordNotice } from '../../../reports/answer/notices.ts';
+import { formatNotice } from '../../../reports/answer/notices.ts';
 import { type DurabilityOptions, questionOf } from './question.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'evenkeel-classes-'));
@@ -18,7 +18,7 @@ const ask = (options: DurabilityOptions) =>
 it('takes the device class that holds most, with a caution on the others', async () => {
   const { base, notices } = await ask({});
   expect(base.hardware.nodes).toHaveLength(8);
-  expect(notices.map(wordNotice)).toContainEqual(expect.stringMatching(/^only class hdd .*--class.*ssd/i));
+  expect(notices.map(formatNotice)).toContainEqual(expect.stringMatching(/^only class hdd .*--class.*ssd/i));
 });
 
 it('charges a class with its own failures, over the period of the whole log', async () => {

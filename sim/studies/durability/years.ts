@@ -1,13 +1,21 @@
 import { sumSimple } from 'simple-statistics';
 import type { RandomStream } from '../../host.ts';
-import { fatalFailures, type Layout, layoutsOf, longestRepairMs, type Model, type Strike, YEAR_MS } from './model.ts';
+import { FailureSource } from './failure-source.ts';
+import {
+  type FailureEvent,
+  fatalFailures,
+  type Layout,
+  layoutsOf,
+  longestRepairMs,
+  type Model,
+  YEAR_MS,
+} from './model.ts';
 import { ScatteredLosses } from './scattered-losses.ts';
 import { weightedDraw } from './statistics.ts';
-import { StrikeSource } from './strike-source.ts';
 
 /** Simulates years of failures and repairs, without requests. */
 export class YearSimulator {
-  readonly sources: readonly StrikeSource[];
+  readonly sources: readonly FailureSource[];
   readonly #model: Model;
   readonly #random: RandomStream;
   readonly #pools: readonly LossCounter[];
@@ -18,7 +26,7 @@ export class YearSimulator {
   constructor(model: Model, random: RandomStream) {
     this.#model = model;
     this.#random = random;
-    this.sources = model.hazards.map((hazard) => new StrikeSource(hazard, model.nodes));
+    this.sources = model.hazards.map((hazard) => new FailureSource(hazard, model.nodes));
     this.#open = new Int32Array(model.nodes.length);
     this.#scattered = model.scatter && new ScatteredLosses(model.scatter, fatalFailures(model));
     this.#pools = model.scatter ? [] : layoutsOf(model).map((layout) => new LossCounter(layout, this.#open));
@@ -47,14 +55,14 @@ export class YearSimulator {
    * @param planted - Failure events in addition to the random ones, in order of time.
    * @param enough - The simulation stops at this number of losses.
    */
-  simulateYear(planted: readonly Strike[], enough = Number.POSITIVE_INFINITY): number {
+  simulateYear(planted: readonly FailureEvent[], enough = Number.POSITIVE_INFINITY): number {
     const { repairMs } = this.#model;
     for (const pool of this.#pools) pool.lost.clear();
     this.#scattered?.clear();
     const open = this.#open.fill(0);
     const repairs: { readonly node: number; readonly endMs: number }[] = [];
     let losses = 0;
-    for (const { atMs, delayMs, nodes } of this.#drawStrikes(planted)) {
+    for (const { atMs, delayMs, nodes } of this.#drawFailures(planted)) {
       for (let done = repairs[0]; done !== undefined && done.endMs < atMs; done = repairs[0]) {
         open[done.node] = (open[done.node] ?? 0) - 1;
         repairs.shift();
@@ -76,7 +84,7 @@ export class YearSimulator {
    * Draws a year's failure events. They begin one repair time early, since a cluster may enter the year with repairs
    * open.
    */
-  *#drawStrikes(planted: readonly Strike[]): Generator<Strike> {
+  *#drawFailures(planted: readonly FailureEvent[]): Generator<FailureEvent> {
     const random = this.#random;
     const gapMs = YEAR_MS / sumSimple(this.sources.map(({ perYear }) => perYear));
     const waiting = [...planted];

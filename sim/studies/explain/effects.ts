@@ -2,7 +2,7 @@ import { sum } from 'simple-statistics';
 import type { Code } from '../../algorithms/codes/code.ts';
 import { domainLimitOf } from '../../algorithms/codes/domain-limit.ts';
 import { withinLimit } from '../../algorithms/placements/shared/within-limit.ts';
-import { Holdings } from '../../algorithms/rebalancers/shared/balance.ts';
+import { BytesPerNode } from '../../algorithms/rebalancers/shared/balance.ts';
 import { ownersOf } from '../../algorithms/rebalancers/shared/layout.ts';
 import type { PlacementCall, PlanCall } from '../../experiment/replay/findings.ts';
 import type { NodeId } from '../../host.ts';
@@ -20,8 +20,8 @@ export function effectOfPlan({ view, moves }: PlanCall) {
     ({ id }) => [id],
     ({ perS }) => perS,
   );
-  const now = new Holdings(view);
-  const then = new Holdings(view);
+  const now = new BytesPerNode(view);
+  const then = new BytesPerNode(view);
   then.predict(moves);
   return view.nodes.map((node) => ({
     ...node,

@@ -5,10 +5,10 @@ import type { RebalancePartition } from '../../algorithms/rebalancers/rebalancer
 import { risingMoves } from '../../algorithms/rebalancers/shared/rising-moves.ts';
 import { UserError } from '../../errors.ts';
 import { withSeededLayout } from '../../experiment/cluster/seeded-layout.ts';
-import { customParts } from '../../experiment/custom/parts.ts';
+import { pluginsOf } from '../../experiment/custom/plugins.ts';
 import type { Moment, PlacementCall, PlanCall } from '../../experiment/replay/findings.ts';
 import type { ClusterSpec, Family } from '../../experiment/schema/scenario-schema.ts';
-import { writeWhole } from '../../files.ts';
+import { writeAtomically } from '../../files.ts';
 import type { ReplayedTrial } from './explain.ts';
 import { formatMoment } from './words/screen.ts';
 
@@ -28,7 +28,7 @@ export function prepareTestSaver(root: string, written: string, { variant, seed 
   if (!/\.(test|spec)\.m?[jt]s$/.test(file))
     refuseToSave(`found '${written}'; accepted: a name that vitest runs, such as moment.test.ts`);
   if (existsSync(file)) refuseToSave(`${written} exists; accepted: a new file`);
-  const origin = customParts(scenario).find(({ kind }) => kind === family);
+  const origin = pluginsOf(scenario).find(({ kind }) => kind === family);
   if (origin !== undefined && origin.label === origin.name)
     refuseToSave(
       `the ${family} stands in the scenario, where a test cannot import it; accepted: one that is named by its path`,
@@ -63,7 +63,7 @@ export function prepareTestSaver(root: string, written: string, { variant, seed 
       '',
       isTyped ? body : body.replace(/^(function \w+\(\)): \S+/m, '$1'),
     ];
-    await writeWhole(file, `${lines.join('\n')}\n`);
+    await writeAtomically(file, `${lines.join('\n')}\n`);
   };
 }
 

@@ -40,14 +40,14 @@ export async function playRevision(
   for (const run of runs) {
     const { scenario } = run.measurement;
     note(`${scenario} by the code of ${tree.commit}`);
-    const { loaded } = run.session;
+    const { loaded } = run.planned;
     const own = relative(root, resolve(root, loaded.file));
     const known = findBaseScenario(earlier, { name: scenario, file: own });
     // A user's scenario may have had another file at that revision. evenkeel's checkout copies today's file instead.
     const file = isCheckout(root) ? own : (known?.file ?? own);
-    const session = { ...run.session, loaded: { ...loaded, file } };
+    const planned = { ...run.planned, loaded: { ...loaded, file } };
     try {
-      const base = await measureBase(root, tree, session, options.jobs);
+      const base = await measureBase(root, tree, planned, options.jobs);
       played.push({ run, file, measurement: base?.measurement, records: base?.records ?? [] });
     } catch (error) {
       if (!(error instanceof UserError) || tree.interrupt.aborted) throw error;

@@ -13,7 +13,7 @@ import { ALL_COSTS, isCost, type JudgedTrait } from '../../../reports/gate/resul
 import type { MeasuredStart, MeasuredTrait } from '../../../reports/traits/grade.ts';
 import { groupBy } from '../../collections.ts';
 import { UserError } from '../../errors.ts';
-import { isLoaded } from '../../experiment/custom/parts.ts';
+import { isLoaded } from '../../experiment/custom/plugins.ts';
 import { type Config, readConfig } from '../../experiment/scenario/file/config.ts';
 import { resolveVariant } from '../../experiment/scenario/load.ts';
 import { type Family, families } from '../../experiment/schema/scenario-schema.ts';
@@ -64,9 +64,9 @@ export interface TraitFindings {
 }
 
 /** @throws UserError if the configuration names a trait that does not exist */
-export async function planTraits(root: string, { sessions }: Suite, { note, interrupt }: Runner): Promise<TraitPlan> {
+export async function planTraits(root: string, { plans }: Suite, { note, interrupt }: Runner): Promise<TraitPlan> {
   const { traits } = await readConfig(root);
-  const uses = sessions.flatMap(({ loaded, variants }) =>
+  const uses = plans.flatMap(({ loaded, variants }) =>
     variants.flatMap((variant) =>
       families.flatMap((family) => {
         const { name: part, options } = resolveVariant(loaded, variant).scenario.cluster[family];

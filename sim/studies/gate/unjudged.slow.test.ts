@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { withScratchFolder, writeWhole } from '../../files.ts';
+import { withScratchFolder, writeAtomically } from '../../files.ts';
 import { planSuite } from './suite.ts';
 import { baseScenarios, describeRemoved } from './unjudged.ts';
 
@@ -13,7 +13,7 @@ const SHORT = {
 function removedBetween(before: object, now: object) {
   return withScratchFolder('unjudged', async (root) => {
     const write = (fields: object) =>
-      writeWhole(join(root, 'suite/short.json'), JSON.stringify({ ...SHORT, ...fields }), { sync: false });
+      writeAtomically(join(root, 'suite/short.json'), JSON.stringify({ ...SHORT, ...fields }), { sync: false });
     await write(before);
     const base = await baseScenarios({ root, commit: '', interrupt: new AbortController().signal }, 'suite');
     await write(now);

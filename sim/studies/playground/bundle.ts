@@ -8,10 +8,10 @@ import { build } from '../../bundler.ts';
 import { mapValues } from '../../collections.ts';
 import { messageOf } from '../../errors.ts';
 import { externalInputOf } from '../../experiment/runner/program.ts';
-import { isReplaceable, writeWhole } from '../../files.ts';
+import { isReplaceable, writeAtomically } from '../../files.ts';
 import { isPackaged, programFolder } from '../../installation.ts';
 import { PACKED_SOURCES, sourceFolder, sourceResolution } from '../../packed-sources.ts';
-import type { Obstacle } from './obstacle.ts';
+import type { UnsupportedReason } from './unsupported.ts';
 
 /** The playground's entry points. The npm package ships them as sources, so it needs no second, prebuilt simulator. */
 export const PLAYGROUND_SOURCES = {
@@ -59,7 +59,7 @@ async function loadOrBuildBundle(cache: string | undefined): Promise<Bundle> {
     const bundle = await buildSharedBundle();
     // A failed write needs no warning: the trials already gave one. A user's file of this name is left alone.
     if (isReplaceable(file, 'bundle of a playground'))
-      await writeWhole(file, JSON.stringify({ key, ...bundle }), { sync: false }).catch(() => {});
+      await writeAtomically(file, JSON.stringify({ key, ...bundle }), { sync: false }).catch(() => {});
     return bundle;
   }
 }
@@ -92,7 +92,10 @@ export interface CustomCode {
 const UNPORTABLE = /\bMath\.(a?(sin|cos|tan)h?|atan2|cbrt|exp|expm1|hypot|log(1p|2|10)?|pow)\b|\*\*|\blocaleCompare\b/g;
 
 /** Bundles the user's custom algorithms for a browser, with all their imports except evenkeel itself. */
-export async function bundleCustomCode(files: readonly string[], root: string): Promise<CustomCode | Obstacle> {
+export async function bundleCustomCode(
+  files: readonly string[],
+  root: string,
+): Promise<CustomCode | UnsupportedReason> {
   const declared = (code: string) => `function customCode(module, require) {\n${code}\n}`;
   if (files.length === 0) return { script: declared(''), unportable: [] };
   const imports = files.map((file, i) => `import * as part${i} from ${JSON.stringify(file)};`);

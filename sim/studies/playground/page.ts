@@ -1,5 +1,5 @@
 import { formatList, formatSome, shorten } from '../../../reports/answer/format.ts';
-import { wordNotice } from '../../../reports/answer/notices.ts';
+import { formatNotice } from '../../../reports/answer/notices.ts';
 import { gzipBase64 } from '../../../reports/page/document/bundle.ts';
 import { scriptedPage } from '../../../reports/page/document/scripted-page.ts';
 import { topBar } from '../../../reports/page/document/top-bar.ts';
@@ -9,13 +9,13 @@ import { scaledToOutages, speedUpNotices } from '../../experiment/faults/scaled-
 import type { Scenario } from '../../experiment/schema/scenario-schema.ts';
 import type { Bundle, CustomCode } from './bundle.ts';
 import { renderForm } from './form.ts';
-import { describeObstacle } from './obstacle.ts';
 import type { Plan } from './plan.ts';
+import { describeUnsupported } from './unsupported.ts';
 
 export async function playgroundPage(scenario: Scenario, plan: Plan, bundle: Bundle, custom: CustomCode) {
   const { config } = plan;
   // If a failure log is sped up, the repair of faults that the reader adds is sped up too, so the page warns of it.
-  const outages = speedUpNotices(scaledToOutages(scenario, [])).map(wordNotice);
+  const outages = speedUpNotices(scaledToOutages(scenario, [])).map(formatNotice);
   const links = html`<a href="report.html">Report</a><a href="#" aria-current="true">Playground</a>`;
   const body = html`${topBar(links)}<main><p class="eyebrow"><b>${config.name}</b> · the simulator runs in this page</p>
 <h1>${scenario.question}</h1>
@@ -44,6 +44,6 @@ function* pageWarnings({ leftOut }: Plan, { unportable }: CustomCode): Generator
   if (unportable.length > 0)
     yield `Custom code uses ${formatList(unportable)}, so its runs here may differ from those in Node. ` +
       'The functions that evenkeel exports, such as ln, exp and pow, give the same results everywhere';
-  for (const [why, members] of groupBy(leftOut, ({ obstacle }) => describeObstacle(obstacle)))
+  for (const [why, members] of groupBy(leftOut, ({ unsupported }) => describeUnsupported(unsupported)))
     yield `This page leaves out ${formatSome(members.map(({ variant }) => variant))}: ${why}`;
 }

@@ -1,18 +1,18 @@
 import { dirname, join, relative, sep } from 'node:path';
 import { mapValues } from '../../collections.ts';
-import { isPlain } from '../../experiment/custom/load-parts.ts';
-import { isLoaded, type PartOrigin } from '../../experiment/custom/parts.ts';
+import { isPlain } from '../../experiment/custom/load-plugins.ts';
+import { isLoaded, type PluginOrigin } from '../../experiment/custom/plugins.ts';
 import type { CustomPartInfo } from './model/config.ts';
 
 /** Gives each custom part of a scenario a path, by which YAML can name it. */
 export class PartFiles {
   /** The loaded custom parts, by their path from the project's root. */
-  readonly parts = new Map<string, { readonly origin: PartOrigin }>();
+  readonly parts = new Map<string, { readonly origin: PluginOrigin }>();
   /**
    * The modules to write, as text by file name. Each re-exports a part that is defined inline in a TypeScript scenario.
    */
   readonly extracts = new Map<string, string>();
-  readonly #files = new Map<PartOrigin, string>();
+  readonly #files = new Map<PluginOrigin, string>();
   readonly #root: string;
   readonly #folder: string;
 
@@ -38,7 +38,7 @@ export class PartFiles {
       : value;
   }
 
-  #pathOf(part: { readonly origin: PartOrigin }, steps: readonly string[]): string {
+  #pathOf(part: { readonly origin: PluginOrigin }, steps: readonly string[]): string {
     const { origin } = part;
     const hasOwnFile = origin.label !== origin.name;
     const file = this.#files.get(origin) ?? (hasOwnFile ? origin.file : this.#extract(part, steps));
@@ -48,7 +48,7 @@ export class PartFiles {
     return path;
   }
 
-  #extract(part: { readonly origin: PartOrigin }, steps: readonly string[]): string {
+  #extract(part: { readonly origin: PluginOrigin }, steps: readonly string[]): string {
     const file = join(this.#folder, `playground-part-${this.extracts.size + 1}.mjs`);
     const text = `// A part of a scenario, for the YAML that the playground copies.
 import scenario from ${JSON.stringify(relativeImportPath(dirname(file), part.origin.file))};

@@ -16,9 +16,9 @@ import { loadProfile } from '../../traffic/profile/profile-file.ts';
 import { loadsByPath } from '../../traffic/schema.ts';
 import type { Choice, PlaygroundConfig, Timing } from './model/config.ts';
 import { toYaml, trialInputKey, variantResolver, type WrittenScenario, withValue } from './model/written.ts';
-import { type Obstacle, obstacleIn } from './obstacle.ts';
 import { PartFiles } from './part-files.ts';
 import { sortByPurpose } from './purposes.ts';
+import { findUnsupportedReason, type UnsupportedReason } from './unsupported.ts';
 
 const SHIPPED = { balancer: balancers, placement: placements, rebalancer: rebalancers };
 
@@ -36,17 +36,17 @@ export interface Question {
 export interface Plan {
   readonly config: PlaygroundConfig;
   readonly files: PartFiles;
-  readonly leftOut: readonly { readonly variant: string; readonly obstacle: Obstacle }[];
+  readonly leftOut: readonly { readonly variant: string; readonly unsupported: UnsupportedReason }[];
 }
 
 /** Gathers the data that a playground page needs to run these variants. */
-export async function planPlayground(question: Question): Promise<Plan | Obstacle> {
+export async function planPlayground(question: Question): Promise<Plan | UnsupportedReason> {
   const { root, folder, loaded, variants, seed, figure } = question;
   const compared = variants.map((name) => resolveVariant(loaded, name));
-  const [scout] = compared.flatMap((variant) => variant.scout ?? []);
-  const needed = scout === undefined ? compared : [scout, ...compared];
-  const [obstacle] = needed.flatMap((variant) => obstacleIn(variant) ?? []);
-  if (obstacle !== undefined) return obstacle;
+  const [pilot] = compared.flatMap((variant) => variant.pilot ?? []);
+  const needed = pilot === undefined ? compared : [pilot, ...compared];
+  const [unsupported] = needed.flatMap((variant) => findUnsupportedReason(variant) ?? []);
+  if (unsupported !== undefined) return unsupported;
 
   const files = new PartFiles(root, folder);
   const written = toWrittenScenario(loaded, needed, files);
@@ -56,12 +56,14 @@ export async function planPlayground(question: Question): Promise<Plan | Obstacl
   const yaml = toYaml(written);
   const readBack = variantResolver(yaml, files.parts);
   const leftOut = compared.flatMap((variant): Plan['leftOut'] => {
-    if (variant.defect ?? variant.scout?.defect) return [{ variant: variant.name, obstacle: { kind: 'defect' } }];
-    return survivesYamlRoundTrip(variant, readBack) ? [] : [{ variant: variant.name, obstacle: { kind: 'not-yaml' } }];
+    if (variant.defect ?? variant.pilot?.defect) return [{ variant: variant.name, unsupported: { kind: 'defect' } }];
+    return survivesYamlRoundTrip(variant, readBack)
+      ? []
+      : [{ variant: variant.name, unsupported: { kind: 'not-yaml' } }];
   });
   const offered = variants.filter((name) => !leftOut.some(({ variant }) => variant === name));
   const [first] = offered;
-  if (first === undefined) return leftOut[0]?.obstacle ?? { kind: 'no-trial' };
+  if (first === undefined) return leftOut[0]?.unsupported ?? { kind: 'no-trial' };
   const others = shippedAlgorithmChoices(first).filter(({ name }) => !(name in written.variants));
   const config: PlaygroundConfig = {
     name: written.name,
@@ -69,7 +71,7 @@ export async function planPlayground(question: Question): Promise<Plan | Obstacl
     profiles: await profilesOf(needed, root),
     parts: files.partInfos,
     choices: [...offered.map((name) => ({ name, shellWord: quoted(name), variant: name })), ...others],
-    scout: scout?.name,
+    pilot: pilot?.name,
     hasImportedBytes: needed.some(({ scenario }) => importedBytes(scenario.cluster) > 0),
     initialEdits: { sides: offered.slice(0, 2), seed, loadFactor: 1, faults: [] },
     timing: timingOf(compared.filter(({ name }) => offered.includes(name))),

@@ -2,15 +2,15 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { filmOf } from '../../../reports/page/motion/film.ts';
 import { busiestMovesMs } from '../../../reports/page/motion/moments.ts';
+import { animationOf } from '../../../reports/page/motion/run-animation.ts';
 import { syntheticRecord } from '../../../reports/testdata/synthetic.ts';
 import { isLongRun } from '../../experiment/real-size.ts';
 import { overrides } from '../../experiment/scenario/file/override.ts';
 import { loadScenario, resolveVariant } from '../../experiment/scenario/load.ts';
 import { runTrial, trafficOf } from '../../experiment/trial.ts';
 import { HOME } from '../../installation.ts';
-import type { Footage } from '../../record/schema.ts';
+import type { PartialRecord } from '../../record/schema.ts';
 import { bundleCustomCode } from './bundle.ts';
 import type { Edits } from './model/config.ts';
 import { editedScenarioOf } from './model/edit.ts';
@@ -113,7 +113,7 @@ it('says how long a run must be to hold a repair, and that run holds it', async 
   expect(summarizeRuns([short], faults).warnings[0]).toContain(`set Duration to ${neededMs / 1_000} s`);
   const long = await played(neededMs);
   expect(durationForMoves([long])).toBeUndefined();
-  expect(busiestMovesMs([filmOf(long)], 2_000)).toBeGreaterThan(15_000);
+  expect(busiestMovesMs([animationOf(long)], 2_000)).toBeGreaterThan(15_000);
 });
 
 it('sends footage while a first trial plays, which is the beginning of its record and changes nothing', async () => {
@@ -121,16 +121,16 @@ it('sends footage while a first trial plays, which is the beginning of its recor
   if ('kind' in plan) throw new Error(plan.kind);
   const { config } = plan;
   const message: WorkerMessage[] = [];
-  const request = { config, edits: config.initialEdits, side: 'random', wantsFootage: true };
+  const request = { config, edits: config.initialEdits, side: 'random', wantsPartialRecords: true };
   await runSide(request, [], (each) => message.push(structuredClone(each)));
   const record = message.find((each) => each.kind === 'done')?.record;
-  const early = message.find((each) => each.kind === 'footage' && each.untilMs >= 1_000);
-  if (record === undefined || early?.kind !== 'footage') throw new Error('no record, or no footage');
-  const busy = ({ nodes, buckets }: Footage) =>
+  const early = message.find((each) => each.kind === 'partial-record' && each.untilMs >= 1_000);
+  if (record === undefined || early?.kind !== 'partial-record') throw new Error('no record, or no footage');
+  const busy = ({ nodes, buckets }: PartialRecord) =>
     nodes.map(({ series }) => series.utilisation.slice(0, Math.floor(900 / buckets.widthMs)));
   expect(early.untilMs).toBeLessThan(1_500);
-  expect(busy(early.footage).flat().some(Boolean)).toBe(true);
-  expect(busy(early.footage)).toEqual(busy(record));
+  expect(busy(early.partialRecord).flat().some(Boolean)).toBe(true);
+  expect(busy(early.partialRecord)).toEqual(busy(record));
   const { after } = await copied('web-day', SMALL, { sides: ['random'] });
   expect(record.figures).toEqual((await runTrial({ root: HOME, variant: after, seed: 1, command: '' })).figures);
 });
@@ -158,7 +158,7 @@ it.each([
 });
 
 it('leaves out a variant with a planted defect', async () => {
-  expect((await planned('lost-registrations')).plan).toMatchObject({ leftOut: [{ obstacle: { kind: 'defect' } }] });
+  expect((await planned('lost-registrations')).plan).toMatchObject({ leftOut: [{ unsupported: { kind: 'defect' } }] });
 });
 
 it('leaves out a variant that YAML would change', async () => {
@@ -167,7 +167,7 @@ it('leaves out a variant that YAML would change', async () => {
   const scenario = { ...loaded.scenario, variants: { ...variants, random: { set: {} } } };
   const changed = { ...loaded, scenario, raw: { ...Object(loaded.raw), variants } };
   const plan = await planPlayground({ root: HOME, folder, loaded: changed, variants: Object.keys(variants), seed: 1 });
-  expect(plan).toMatchObject({ leftOut: [{ variant: 'reset', obstacle: { kind: 'not-yaml' } }] });
+  expect(plan).toMatchObject({ leftOut: [{ variant: 'reset', unsupported: { kind: 'not-yaml' } }] });
 });
 
 it.each([

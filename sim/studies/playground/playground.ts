@@ -4,27 +4,29 @@ import { chooseRival } from '../../../reports/page/pair.ts';
 import { PLAYGROUND } from '../../../reports/page/playground-link.ts';
 import type { PageFile } from '../../experiment/runner/staged-folder.ts';
 import { writeOwn } from '../../files.ts';
-import type { SessionOptions } from '../compare/options.ts';
-import type { PlannedSession } from '../compare/plan.ts';
-import { type SessionTrials, trialLimits } from '../compare/run.ts';
+import type { ComparisonOptions } from '../compare/options.ts';
+import type { ComparisonPlan } from '../compare/plan.ts';
+import { type ComparisonTrials, trialLimits } from '../compare/run.ts';
 import { bundleCustomCode, sharedBundle } from './bundle.ts';
-import type { Obstacle } from './obstacle.ts';
 import { playgroundPage } from './page.ts';
 import { planPlayground } from './plan.ts';
+import type { UnsupportedReason } from './unsupported.ts';
 
 /** Returns the files of a comparison's playground, or the reason why there is none. */
 export async function buildPlayground(
   root: string,
-  { loaded }: Pick<PlannedSession, 'loaded'>,
-  trials: SessionTrials,
-  options: Pick<SessionOptions, 'cache'>,
-): Promise<PageFile[] | Obstacle> {
+  { loaded }: Pick<ComparisonPlan, 'loaded'>,
+  trials: ComparisonTrials,
+  options: Pick<ComparisonOptions, 'cache'>,
+): Promise<PageFile[] | UnsupportedReason> {
   const { folder, comparison, records } = trials;
   if (comparison.backends !== undefined) return { kind: 'log' };
   const [seed] = comparison.seeds;
   if (records.length === 0 || seed === undefined) return { kind: 'no-trial' };
-  const { card, decision } = answerComparison(trials);
-  const variants = [...new Set([card.baseline, chooseRival(card, decision) ?? card.baseline, ...card.variants])];
+  const { scorecard, decision } = answerComparison(trials);
+  const variants = [
+    ...new Set([scorecard.baseline, chooseRival(scorecard, decision) ?? scorecard.baseline, ...scorecard.variants]),
+  ];
   const plan = await planPlayground({ root, folder, loaded, variants, seed, figure: decision.figure });
   if ('kind' in plan) return plan;
   const { extracts } = plan.files;

@@ -1,12 +1,12 @@
 import { answerComparison, chooseUnmetVariant } from '../../../reports/compare/answer.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import type { Finished, ReplayPlan } from '../causes/study.ts';
-import type { PlannedSession } from '../compare/plan.ts';
+import type { ComparisonPlan } from '../compare/plan.ts';
 import { distanceOf, isMissed, type Objective } from './judge.ts';
 
 /** A variant that misses its objectives. */
 export interface Problem {
-  readonly plan: ReplayPlan & Pick<PlannedSession, 'fittedTimeScale'>;
+  readonly plan: ReplayPlan & Pick<ComparisonPlan, 'fittedTimeScale'>;
   readonly variant: string;
   /** Its trials in the comparison. */
   readonly records: readonly RunRecord[];

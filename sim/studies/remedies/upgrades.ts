@@ -1,4 +1,4 @@
-import { ROLE_NOUNS } from '../../../reports/answer/wording/resources.ts';
+import { ROLE_NOUNS } from '../../../reports/answer/messages/resources.ts';
 import { machineOf } from '../../experiment/cluster/machines.ts';
 import { usualLinkGbps } from '../../experiment/demand/limiting-defaults.ts';
 import type { ClusterSpec } from '../../experiment/schema/scenario-schema.ts';

@@ -6,8 +6,8 @@ import { describeTraitValue, exampleOf, formatTraitValue } from '../../../report
 import {
   gradedStarts,
   type MeasuredTrait,
-  type Standing,
-  standingOf,
+  type TraitVerdict,
+  traitVerdictOf,
   worstStart,
 } from '../../../reports/traits/grade.ts';
 import { highest } from '../../algorithms/traits/trait.ts';
@@ -21,8 +21,8 @@ import { bestAt, type GroupSummary, groupsOf, type Weakness, weaknessesOf } from
 /** The smallest growth reported as a memory leak: well above the few kB by which two measurements differ. */
 const MIN_LEAK_BYTES = 32_000;
 
-function countTraits({ traits }: ExaminedAlgorithm, ...standings: Standing[]): number {
-  return traits.filter((trait) => standings.includes(standingOf(trait))).length;
+function countTraits({ traits }: ExaminedAlgorithm, ...standings: TraitVerdict[]): number {
+  return traits.filter((trait) => standings.includes(traitVerdictOf(trait))).length;
 }
 
 /** Two costs on the large cluster: the time of the most frequent call, and the memory held. */
@@ -141,7 +141,7 @@ function traitRows(trait: MeasuredTrait, others: readonly ExaminedAlgorithm[]): 
   const value = worstStart(trait)?.value ?? null;
   const best = bestAt(trait, others);
   const leader = best?.grade === 'badly' ? undefined : best;
-  const title = [`  ${trait.name}`, standingOf(trait), shorten(leader?.name ?? (best ? 'none has it' : ''), 25)];
+  const title = [`  ${trait.name}`, traitVerdictOf(trait), shorten(leader?.name ?? (best ? 'none has it' : ''), 25)];
   if (value === null) return [title];
   const theirs = leader ? formatTraitValue(leader.value, trait.scale.unit) : '';
   return [title, [`    ${describeTraitValue(value, trait.scale)}`, '', theirs]];
@@ -173,7 +173,8 @@ function answerForAllAlgorithms(algorithms: readonly ExaminedAlgorithm[]) {
   const counts = `well on the most traits: ${most} of ${first.traits.length}`;
   const lacked = first.traits.filter(
     (trait, at) =>
-      standingOf(trait) !== 'does not apply' && ranked.every(({ traits }) => standingOf(itemAt(traits, at)) !== 'well'),
+      traitVerdictOf(trait) !== 'does not apply' &&
+      ranked.every(({ traits }) => traitVerdictOf(itemAt(traits, at)) !== 'well'),
   );
   const names = lacked.map(({ name }) => `"${name}"`);
   const rows = ranked.map((each) => [

@@ -1,5 +1,5 @@
 import { UserError } from '../../errors.ts';
-import { isPath } from '../../experiment/custom/load-parts.ts';
+import { isPath } from '../../experiment/custom/load-plugins.ts';
 import { importPart } from '../../experiment/custom/part-file.ts';
 import { algorithmsIn, oneAlgorithm } from '../../experiment/scenario/file/algorithm-list.ts';
 import { type Family, families } from '../../experiment/schema/scenario-schema.ts';

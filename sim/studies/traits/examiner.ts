@@ -2,7 +2,7 @@ import { setFlagsFromString } from 'node:v8';
 import type { MeasuredTrait } from '../../../reports/traits/grade.ts';
 import { itemAt } from '../../collections.ts';
 import { messageOf } from '../../errors.ts';
-import { createPulse } from '../../experiment/custom/call-watch.ts';
+import { createWatchdogState } from '../../experiment/custom/call-watch.ts';
 import { CALL_LIMIT_MS, watchForHang } from '../../experiment/custom/hang-watch.ts';
 import { measuredV8Flags } from '../../experiment/platform.ts';
 import { WorkerPool } from '../../experiment/runner/worker-pool.ts';
@@ -22,7 +22,7 @@ const MAX_HANGS = 2;
 export class Examiner {
   readonly #interrupt: AbortSignal;
   #thread: Promise<WorkerPool<Task, Reply<unknown>>> | undefined;
-  #pulse = createPulse();
+  #watchdogState = createWatchdogState();
   #lostThreads = 0;
 
   constructor(interrupt: AbortSignal) {
@@ -57,7 +57,7 @@ export class Examiner {
   async stop(): Promise<void> {
     const thread = this.#thread;
     this.#thread = undefined;
-    this.#pulse = createPulse();
+    this.#watchdogState = createWatchdogState();
     await (await thread)?.destroy();
   }
 
@@ -67,13 +67,13 @@ export class Examiner {
     const thread = await this.#thread;
     let hang: string | undefined;
     const stop = () => void this.stop();
-    const endWatch = watchForHang(this.#pulse, CALL_LIMIT_MS, (call, overrun) => {
+    const endWatch = watchForHang(this.#watchdogState, CALL_LIMIT_MS, (call, overrun) => {
       hang = `${call} did not return within ${formatOverrun(overrun)}`;
       stop();
     });
     this.#interrupt.addEventListener('abort', stop);
     try {
-      return (await thread.run({ source, question, pulse: this.#pulse })) as Reply<Answer>;
+      return (await thread.run({ source, question, watchdogState: this.#watchdogState })) as Reply<Answer>;
     } catch (error) {
       this.#interrupt.throwIfAborted();
       this.#lostThreads++;

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { standingOf } from '../../../reports/traits/grade.ts';
+import { traitVerdictOf } from '../../../reports/traits/grade.ts';
 import { programAlgorithm } from '../../conformance.ts';
 import { BUGS, judgeOne, measureOne } from './testdata/bugs.ts';
 
@@ -11,5 +11,5 @@ it('catches a bug in a program', () => {
   const trait = 'idle backends get equal shares';
   const before = measureOne('balancer', healthy, trait);
   expect(judgeOne(before, measureOne('balancer', faulty, trait))).toBe('regressed');
-  expect(standingOf(before)).toBe('well');
+  expect(traitVerdictOf(before)).toBe('well');
 });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { standingOf } from '../../../reports/traits/grade.ts';
+import { traitVerdictOf } from '../../../reports/traits/grade.ts';
 import type { BalancerDefinition } from '../../algorithms/balancers/balancer.ts';
 import { primaryFirst } from '../../algorithms/balancers/primary-first.ts';
 import { itemAt } from '../../collections.ts';
@@ -19,7 +19,7 @@ it.each([
   ['rebalancer', 'none', 'zones are honoured in a drain', 'does not apply'],
   ['rebalancer', 'none', 'it finishes when no layout is even', 'does not apply'],
 ] as const)('says of the %s %s and "%s": %s', (family, algorithm, trait, standing) => {
-  expect(standingOf(measureOne(family, algorithm, trait))).toBe(standing);
+  expect(traitVerdictOf(measureOne(family, algorithm, trait))).toBe(standing);
 });
 
 it('leads with a flaw that is attempted, and gives programs the grades that have a sample', () => {

@@ -1,4 +1,4 @@
-import { type GradedStart, type MeasuredTrait, standingOf, worstStart } from '../../../reports/traits/grade.ts';
+import { type GradedStart, type MeasuredTrait, traitVerdictOf, worstStart } from '../../../reports/traits/grade.ts';
 import { groupBy } from '../../collections.ts';
 import type { ExaminedAlgorithm } from './study.ts';
 
@@ -15,8 +15,8 @@ export interface Weakness {
 export function weaknessesOf(own: ExaminedAlgorithm, others: readonly ExaminedAlgorithm[]): Weakness[] {
   const weighed = own.traits.flatMap((trait, at) => {
     const start = worstStart(trait);
-    if (start === undefined || start.grade === 'well' || standingOf(trait) === 'not attempted') return [];
-    const better = others.filter(({ traits }) => traits[at] && standingOf(traits[at]) === 'well');
+    if (start === undefined || start.grade === 'well' || traitVerdictOf(trait) === 'not attempted') return [];
+    const better = others.filter(({ traits }) => traits[at] && traitVerdictOf(traits[at]) === 'well');
     const share = better.length / Math.max(1, others.length);
     const isOptional = trait.scale.isOptional || start.grade === 'fails';
     return { trait, start, weight: (start.grade === 'partly' ? 1 : 2) * (share + (isOptional ? 0.01 : 0.5)) };
@@ -51,7 +51,7 @@ export function groupsOf({ traits: all }: ExaminedAlgorithm): GroupSummary[] {
     title,
     traits,
     isAttempted: traits.every(({ isAttempted }) => isAttempted),
-    applying: traits.filter((trait) => standingOf(trait) !== 'does not apply').length,
-    well: traits.filter((trait) => standingOf(trait) === 'well').length,
+    applying: traits.filter((trait) => traitVerdictOf(trait) !== 'does not apply').length,
+    well: traits.filter((trait) => traitVerdictOf(trait) === 'well').length,
   }));
 }

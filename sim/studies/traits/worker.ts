@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import type { MeasuredTrait } from '../../../reports/traits/grade.ts';
 import { messageOf } from '../../errors.ts';
-import { publishPulseTo } from '../../experiment/custom/call-watch.ts';
+import { publishWatchdogStateTo } from '../../experiment/custom/call-watch.ts';
 import { forbidNondeterminism } from '../../experiment/custom/forbidden.ts';
-import { withCustomClusterParts } from '../../experiment/custom/load-parts.ts';
-import { isLoaded } from '../../experiment/custom/parts.ts';
+import { withCustomClusterParts } from '../../experiment/custom/load-plugins.ts';
+import { isLoaded } from '../../experiment/custom/plugins.ts';
 import { loadScenario, resolveVariant } from '../../experiment/scenario/load.ts';
 import type { Family } from '../../experiment/schema/scenario-schema.ts';
 import { costSampler } from './cost-sampler.ts';
@@ -22,7 +22,7 @@ export type Question = { readonly trait: number } | { readonly cost: string } | 
 export interface Task {
   readonly source: Source;
   readonly question: Question;
-  readonly pulse: Int32Array<SharedArrayBuffer>;
+  readonly watchdogState: Int32Array<SharedArrayBuffer>;
 }
 
 export type Kind = 'shipped' | 'module' | 'program';
@@ -39,10 +39,10 @@ interface Loaded {
 const loaded = new Map<string, Loaded>();
 
 /** Entry point of the threads that measure traits and costs. */
-export default async function answerTask({ source, question, pulse }: Task): Promise<Reply<unknown>> {
+export default async function answerTask({ source, question, watchdogState }: Task): Promise<Reply<unknown>> {
   forbidNondeterminism();
   silenceConsole();
-  publishPulseTo(pulse);
+  publishWatchdogStateTo(watchdogState);
   try {
     const key = JSON.stringify(source);
     const algorithm = loaded.get(key) ?? (await loadAlgorithm(source));

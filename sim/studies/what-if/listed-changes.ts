@@ -22,7 +22,7 @@ export function resolveChanges(listed: readonly Device[], question: Question, sc
   const gone = (scope.state?.gone ?? [])
     .filter((name) => domains.every((domain) => domain.name !== name))
     .flatMap((name) => ['disk', 'host'].map((type) => ({ type, name, devices: [] })));
-  const fated = (wanted: Device['fate']) => listed.filter(({ fate }) => fate === wanted);
+  const fated = (wanted: Device['targetState']) => listed.filter(({ targetState }) => targetState === wanted);
   const named = (flag: string, targets: readonly string[]) =>
     targets.flatMap((target) => findTarget(flag, target, [...gone, ...domains]).devices);
   const factors = new Map([
@@ -58,7 +58,7 @@ export function resolveChanges(listed: readonly Device[], question: Question, sc
 }
 
 export function isDraining({ devices }: Topology, { drain }: Question): boolean {
-  return drain !== undefined || devices.some(({ fate }) => fate === 'drained');
+  return drain !== undefined || devices.some(({ targetState }) => targetState === 'drained');
 }
 
 /** @throws UserError for a change that names disks outside the one class that is computed */
@@ -124,7 +124,7 @@ function newDevices(domains: ReturnType<typeof domainsOf>, { add = [] }: Questio
       usedBytes: undefined,
       otherBytes: undefined,
       token: undefined,
-      fate: undefined,
+      targetState: undefined,
       isJoining: true,
     })),
   );

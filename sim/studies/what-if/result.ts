@@ -151,7 +151,7 @@ interface Outcome extends Totals, ReturnType<typeof fitOf> {
 }
 
 /** Why a store's rule has no place for all copies. */
-export type Refusal =
+export type PlacementFailure =
   | { readonly tooFew: 'nodes' | 'zones'; readonly found: number; readonly needed: number }
   | { readonly tooFew: 'nodes-in-zones'; readonly zones: number };
 
@@ -169,7 +169,7 @@ export type Undecided =
   | { readonly about: 'weights' };
 
 /** A listing as it was read. Sizes are null where it gives none. */
-export interface Reading {
+export interface ParsedListing {
   readonly format: string;
   readonly summary: string;
   /** Set if the result's figures are those at the end of what is under way. */
@@ -197,12 +197,12 @@ export interface WhatIf extends Omit<Outcome, 'fits'> {
   readonly isEstimate?: true;
   /** Set if the store is known to move more than the end state needs. */
   readonly isLowerBound?: true;
-  readonly refusal?: Refusal;
+  readonly refusal?: PlacementFailure;
   /** For Garage: what the nodes can hold until the first is full, all copies counted. */
   readonly usableBytes?: number;
   readonly usableBytesBefore?: number;
   /** Set for a listing about which no change was asked. */
-  readonly reading?: Reading;
+  readonly reading?: ParsedListing;
   /**
    * Set for a disk listing: the storage system, its fill limit, and the number of seeds of which this outcome is the
    * worst.

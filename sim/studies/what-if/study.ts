@@ -13,7 +13,7 @@ import { replaceScripts } from './plan/script-files.ts';
 import { blameErrorsOn, type OnStage, type Question } from './question.ts';
 import { whatIfStudy } from './words/answer.ts';
 import { eachLossStudy } from './words/each-loss.ts';
-import { readingStudy } from './words/reading.ts';
+import { describeParsedListing } from './words/parsed-listing.ts';
 
 const EACH = 'each:';
 
@@ -62,7 +62,7 @@ async function answerQuestion(question: Question, root: string, command: string,
   };
   const worded = (scripts: readonly string[]) =>
     result.reading
-      ? readingStudy(result, result.reading, question, command)
+      ? describeParsedListing(result, result.reading, question, command)
       : whatIfStudy(result, question, command, scripts);
   return { result, scripts: assessed.scripts, worded };
 }

@@ -1,7 +1,7 @@
 import { sumOf } from '../../collections.ts';
 import type { Placed } from '../domains.ts';
 import type { Level } from '../systems.ts';
-import { type Holdings, racksOf, withData } from './holders.ts';
+import { type ListedOwnership, racksOf, withData } from './holders.ts';
 
 /** How many copies of one partition a store lets a failure domain hold. */
 export interface CopyBounds {
@@ -19,7 +19,7 @@ export const PLANNED_COPIES: CopyBounds = {
 };
 
 /** Elasticsearch's allocation awareness lets a zone have its even number of copies, rounded up. */
-export function awareness({ holders, width }: Holdings, levels: readonly Level[]): CopyBounds {
+export function awareness({ holders, width }: ListedOwnership, levels: readonly Level[]): CopyBounds {
   const zones = new Set(withData(holders).map(({ zone }) => zone)).size;
   return { of: (level) => (levels.includes(level) ? upTo(Math.ceil(width / zones), zones, width) : undefined) };
 }
@@ -28,7 +28,7 @@ export function awareness({ holders, width }: Holdings, levels: readonly Level[]
  * HDFS puts a block's second copy into another rack than the first, the third beside the second, and any further one
  * anywhere (`BlockPlacementPolicyDefault`). The shards of a code are spread evenly over the racks.
  */
-export function rackAwareness({ holders, width, isStriped }: Holdings): CopyBounds {
+export function rackAwareness({ holders, width, isStriped }: ListedOwnership): CopyBounds {
   const nodes = withData(holders);
   const racks = racksOf(nodes);
   const inRack = upTo(mostInRack(nodes, width, isStriped), racks.length, width);

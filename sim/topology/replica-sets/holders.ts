@@ -9,7 +9,7 @@ export interface Holder extends Placed, Pick<Device, 'name' | 'tokens' | 'token'
 }
 
 /** What a listing says about where data lies. Sets name a node by its position in `holders`. */
-export interface Holdings {
+export interface ListedOwnership {
   readonly holders: readonly Holder[];
   /** The number of copies or shards of a partition. */
   readonly width: number;

@@ -2,7 +2,7 @@ import seedrandom from 'seedrandom';
 import { sumOf } from '../../collections.ts';
 import type { Balancing, Level } from '../systems.ts';
 import { awareness, PLANNED_COPIES, rackAwareness } from './bounds.ts';
-import { type Holder, type Holdings, type ReplicaSet, withData } from './holders.ts';
+import { type Holder, type ListedOwnership, type ReplicaSet, withData } from './holders.ts';
 import { Scatter } from './scatter.ts';
 import { hasListedTokens, tokenRing } from './token-ring.ts';
 import { zoneFlow } from './zone-flow.ts';
@@ -27,7 +27,7 @@ export interface Layouts {
 const SAMPLE = { size: 100_000, least: 4, most: 100 };
 
 /** @param levels - The failure domains that the store keeps apart. */
-export function replicaSetsOf(balancing: Balancing, levels: readonly Level[], listed: Holdings): ReplicaSets {
+export function replicaSetsOf(balancing: Balancing, levels: readonly Level[], listed: ListedOwnership): ReplicaSets {
   const nodes = withData(listed.holders);
   const holdings = { ...listed, width: Math.min(listed.width, nodes.length) };
   switch (balancing.kind) {
@@ -60,7 +60,7 @@ interface LayoutRule {
 }
 
 function layoutsOf(
-  { holders, width, partitions }: Holdings,
+  { holders, width, partitions }: ListedOwnership,
   { level, spread, size, isListed = false }: LayoutRule,
   layOut: (random: () => number) => readonly ReplicaSet[],
 ): Layouts {

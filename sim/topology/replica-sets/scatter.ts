@@ -1,7 +1,7 @@
 import { expm1, log1p } from '../../math.ts';
 import type { CopyBounds } from './bounds.ts';
 import { fitTilts } from './fit-tilts.ts';
-import { type Holdings, withData } from './holders.ts';
+import { type ListedOwnership, withData } from './holders.ts';
 import {
   addProduct,
   type Branch,
@@ -28,7 +28,7 @@ export class Scatter {
   readonly #parents = new Map<Branch, Branch>();
   readonly #leaves = new Map<number, Branch>();
 
-  constructor({ holders, width, partitions }: Holdings, bounds: CopyBounds) {
+  constructor({ holders, width, partitions }: ListedOwnership, bounds: CopyBounds) {
     const nodes = withData(holders);
     const terms: Term[] = bounds.hasPair ? ['all', 'apart'] : ['all'];
     const tree = setTree(nodes, width, bounds);

@@ -1,5 +1,5 @@
 import { sumOf } from '../../collections.ts';
-import { type Holder, type Holdings, type ReplicaSet, withData } from './holders.ts';
+import { type Holder, type ListedOwnership, type ReplicaSet, withData } from './holders.ts';
 
 /** Cassandra's ring: a replica set for each token range, in the order of the tokens, with the token's node first. */
 
@@ -25,7 +25,7 @@ export function drawTokens({ tokens = 1 }: Holder, node: number, random: () => n
 }
 
 /** The listed ring, or else a random one whose ranges are stretched until the nodes own what the listing says. */
-export function tokenRing({ holders, width }: Holdings, random: () => number): readonly ReplicaSet[] {
+export function tokenRing({ holders, width }: ListedOwnership, random: () => number): readonly ReplicaSet[] {
   if (hasListedTokens(holders)) {
     const tokens = withData(holders).map(({ node, token = 0 }) => ({ node, at: token }));
     return rangesOf(tokens, holders, width);

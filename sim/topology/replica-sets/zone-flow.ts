@@ -1,14 +1,14 @@
 import { shuffleInPlace } from 'simple-statistics';
 import { groupBy } from '../../collections.ts';
 import { FlowNode, maxFlowShortfall } from '../max-flow.ts';
-import { type Holdings, type ReplicaSet, withData } from './holders.ts';
+import { type ListedOwnership, type ReplicaSet, withData } from './holders.ts';
 
 /**
  * A layout as Garage computes its first: a maximum flow along shuffled arcs, in which `spread` copies of a partition go
  * to different zones and the others to any. Those fill the first zone that they try, so copies share a zone far more
  * often than by chance. Source: `generate_flow_graph` in Garage's src/rpc/layout/version.rs.
  */
-export function zoneFlow({ holders, width, partitions }: Holdings, spread: number, random: () => number) {
+export function zoneFlow({ holders, width, partitions }: ListedOwnership, spread: number, random: () => number) {
   const source = new FlowNode();
   const sink = new FlowNode();
   const stores = new Map(withData(holders).map((holder) => [new FlowNode(), holder]));

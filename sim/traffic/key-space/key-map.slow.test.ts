@@ -2,8 +2,8 @@ import { sum } from 'simple-statistics';
 import { describe, expect, it } from 'vitest';
 import { mixPair } from '../hash.ts';
 import { ZipfPopularity } from '../models/zipf.ts';
+import { previewStream } from '../preview-stream.ts';
 import type { Operation } from '../request.ts';
-import { surveyStream } from '../survey-stream.ts';
 import { keyMapOf } from './key-map.ts';
 import { KeySample } from './key-sample.ts';
 
@@ -47,7 +47,7 @@ describe('the key map', () => {
   });
 
   const zipf = new ZipfPopularity(5_000, 0.6);
-  const stream = surveyStream('keys');
+  const stream = previewStream('keys');
   it.each<[string, Log]>([
     ['random names', noise],
     ['a few equal keys', (i) => ['get', `k${i % 8}`]],

@@ -1,6 +1,6 @@
 import type { ReadOptions } from '../trace/read-trace.ts';
 import { scanTrace } from '../trace/scan-trace.ts';
-import { surveyTrace } from '../trace/survey-trace.ts';
+import { summariseTrace } from '../trace/summarise-trace.ts';
 import { TrafficError } from '../traffic-error.ts';
 import { keyMapOf } from './key-map.ts';
 import { KeySample } from './key-sample.ts';
@@ -13,7 +13,7 @@ import { KeySample } from './key-sample.ts';
  */
 export async function mapTrace(path: string, options: ReadOptions = {}) {
   const { fromMs = -Infinity, untilMs = Infinity } = options;
-  const originMs = fromMs > 0 || untilMs < Infinity ? (await surveyTrace(path, options)).startMs : undefined;
+  const originMs = fromMs > 0 || untilMs < Infinity ? (await summariseTrace(path, options)).startMs : undefined;
   const sample = new KeySample();
   let startMs = Infinity;
   let lastMs = -Infinity;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { wordNotice } from '../../../reports/answer/notices.ts';
+import { formatNotice } from '../../../reports/answer/notices.ts';
 import type { TraceRecord } from './format.ts';
 import { formatOf } from './registry.ts';
 
@@ -11,7 +11,7 @@ function read(...lines: readonly string[]) {
   return {
     name: format?.name,
     records: [...records, ...(parser?.rest?.() ?? [])],
-    notes: parser?.notices?.().map(wordNotice) ?? [],
+    notes: parser?.notices?.().map(formatNotice) ?? [],
   };
 }
 

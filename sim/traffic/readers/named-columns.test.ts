@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { wordNotice } from '../../../reports/answer/notices.ts';
+import { formatNotice } from '../../../reports/answer/notices.ts';
 import type { TimeUnit } from '../../input/moments.ts';
 import { formatOf } from './registry.ts';
 
@@ -8,7 +8,7 @@ function read(text: string, unit?: TimeUnit) {
   const format = formatOf(lines, undefined, unit);
   const parser = format?.parser();
   const records = lines.flatMap((line) => parser?.parse(line) ?? []);
-  return { ...format, records, notes: parser?.notices?.().map(wordNotice) ?? [] };
+  return { ...format, records, notes: parser?.notices?.().map(formatNotice) ?? [] };
 }
 
 const noon = Date.UTC(2024, 4, 13, 12);

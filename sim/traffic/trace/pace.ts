@@ -4,8 +4,8 @@ import { TrafficError } from '../traffic-error.ts';
 import { msFromStart } from './log-clock.ts';
 import { measuredPart, neededUntilMs } from './measured-part.ts';
 import { scanOptionsOf } from './scan-trace.ts';
-import { busiestStretch, type Stretch, type TraceSurvey } from './survey-trace.ts';
-import { surveyTraceOnce } from './trace-cache.ts';
+import { busiestStretch, type Stretch, type TraceSummary } from './summarise-trace.ts';
+import { summariseTraceOnce } from './trace-cache.ts';
 
 /** Which part of a trace is replayed, how fast, and how many times: the same fields as in a scenario. */
 export interface Pace {
@@ -34,13 +34,13 @@ interface CountedLog {
 
 /** Predicts the load of a replay at any speed, for a given duration. */
 export class TracePacing {
-  readonly #part: TraceSurvey;
+  readonly #part: TraceSummary;
   readonly #bounds: Bounds;
   readonly #playedMs: number;
   /** The whole log; set only if its first part warms caches. */
   readonly #splitLog: CountedLog | undefined;
 
-  private constructor(part: TraceSurvey, bounds: Bounds, playedMs: number, splitLog: CountedLog | undefined) {
+  private constructor(part: TraceSummary, bounds: Bounds, playedMs: number, splitLog: CountedLog | undefined) {
     this.#splitLog = splitLog;
     this.#part = part;
     this.#bounds = bounds;
@@ -55,7 +55,7 @@ export class TracePacing {
    */
   static async of(spec: TraceSpec, playedMs: number, root?: string, warmsCaches = false): Promise<TracePacing> {
     const { trace: path, from, until } = spec;
-    const survey = await surveyTraceOnce(path, scanOptionsOf(spec, root));
+    const survey = await summariseTraceOnce(path, scanOptionsOf(spec, root));
     const recording = { path, root, startMs: survey.startMs, durationMs: survey.durationMs, date: survey.date };
     const fromMs = from === undefined ? 0 : await msFromStart('traffic.from', from, recording);
     const untilMs = until === undefined ? survey.durationMs : await msFromStart('traffic.until', until, recording);
@@ -134,7 +134,7 @@ export class TracePacing {
 }
 
 /** A bin that is cut counts in proportion. */
-function countedLog({ count, durationMs, rate: { binMs, fromMs, requests } }: TraceSurvey): CountedLog {
+function countedLog({ count, durationMs, rate: { binMs, fromMs, requests } }: TraceSummary): CountedLog {
   const before = new Float64Array(requests.length + 1);
   for (const [bin, each] of requests.entries()) before[bin + 1] = (before[bin] ?? 0) + each;
   return {
@@ -153,7 +153,7 @@ function formatMoment(moment: number | string): string {
 }
 
 /** The survey of a part of the trace. A bin that is cut counts in proportion. */
-function partOf(survey: TraceSurvey, fromMs: number, untilMs: number): TraceSurvey {
+function partOf(survey: TraceSummary, fromMs: number, untilMs: number): TraceSummary {
   if (fromMs <= 0 && untilMs >= survey.durationMs) return survey;
   const { binMs, fromMs: binsFromMs, requests } = survey.rate;
   const first = Math.floor((fromMs - binsFromMs) / binMs);

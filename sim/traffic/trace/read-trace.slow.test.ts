@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { wordNotice } from '../../../reports/answer/notices.ts';
+import { formatNotice } from '../../../reports/answer/notices.ts';
 import { TrafficError } from '../traffic-error.ts';
 import { readTrace } from './read-trace.ts';
 import type { Trace } from './trace.ts';
@@ -197,7 +197,7 @@ describe('a trace file', () => {
     expect((await readTrace(file(known))).origin.notices).toEqual([]);
     const path = file(known + log('PUT /b', '200 0'));
     const note = /size of 1 of 2 objects: 4096 B are assumed.*--unknown-size/;
-    expect((await readTrace(path)).origin.notices.map(wordNotice)).toEqual([expect.stringMatching(note)]);
+    expect((await readTrace(path)).origin.notices.map(formatNotice)).toEqual([expect.stringMatching(note)]);
     expect((await readTrace(path, { unknownSizeBytes: 5 })).origin.notices).toEqual([]);
   });
 

@@ -11,7 +11,7 @@ import { type FileDigest, readLines } from '../readers/shared/lines.ts';
 import { isMessage } from '../readers/shared/messages.ts';
 import type { TraceSpec } from '../schema.ts';
 import { TrafficError } from '../traffic-error.ts';
-import { type ReadShare, readings } from './reading.ts';
+import { type ReadShare, readProgress } from './read-progress.ts';
 import { withStorableKey } from './storable.ts';
 import type { TraceOrigin } from './trace.ts';
 
@@ -69,7 +69,7 @@ export async function scanTrace(
     recordBytesOf: (start) => scan.begin(start),
     onProgress: (share) => {
       options.onProgress?.(share);
-      readings.publish(share satisfies ReadShare);
+      readProgress.publish(share satisfies ReadShare);
     },
   });
   try {
@@ -80,7 +80,7 @@ export async function scanTrace(
     }
   } finally {
     await lines.return({ bytes: 0, sha256: '' });
-    readings.publish(undefined satisfies ReadShare);
+    readProgress.publish(undefined satisfies ReadShare);
   }
 }
 

@@ -3,7 +3,7 @@ import { operations } from '../request.ts';
 import type { TraceSpec } from '../schema.ts';
 import { measuredPart, neededUntilMs } from './measured-part.ts';
 import type { Pace } from './pace.ts';
-import type { TraceSurvey } from './survey-trace.ts';
+import type { TraceSummary } from './summarise-trace.ts';
 import type { Trace } from './trace.ts';
 import { countBefore, TracePlan } from './trace-plan.ts';
 
@@ -21,7 +21,7 @@ const MAX_WARMING_REQUESTS = 300_000;
  *
  * @param survey - Not needed if the replay begins with the log.
  */
-export function stretchToRead(pace: Pace, limitMs: number, survey: TraceSurvey | undefined) {
+export function stretchToRead(pace: Pace, limitMs: number, survey: TraceSummary | undefined) {
   const { from, until = Infinity, timeScale, loops } = pace;
   const playedMs = Math.min(until - from, limitMs * timeScale);
   const affordableMs = survey === undefined ? 0 : (MAX_WARMING_REQUESTS * survey.durationMs) / survey.count / loops;

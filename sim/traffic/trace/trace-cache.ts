@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
 import { readTrace } from './read-trace.ts';
 import type { ScanOptions } from './scan-trace.ts';
-import { surveyTrace } from './survey-trace.ts';
+import { summariseTrace } from './summarise-trace.ts';
 import type { Trace } from './trace.ts';
 
 const MAX_CACHED_FILES = 2;
@@ -20,8 +20,8 @@ const MAX_SENT_REQUESTS = 1_000_000;
  */
 export const readTraceOnce = cachedReader('trace', readTrace, toSendable);
 
-/** Like `surveyTrace`, but surveys an unchanged file only once. */
-export const surveyTraceOnce = cachedReader('survey', surveyTrace, (survey) => survey);
+/** Like `summariseTrace`, but surveys an unchanged file only once. */
+export const summariseTraceOnce = cachedReader('survey', summariseTrace, (survey) => survey);
 
 /** The key table is outside V8's heap, so only its texts can be sent to another thread. */
 function toSendable(trace: Trace): Trace | undefined {

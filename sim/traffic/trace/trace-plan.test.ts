@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { wordNotice } from '../../../reports/answer/notices.ts';
+import { formatNotice } from '../../../reports/answer/notices.ts';
 import type { TraceSpec } from '../schema.ts';
 import { drain, testStreams } from '../testdata/traffic.ts';
 import { withoutRanges } from './ranges.ts';
@@ -53,7 +53,7 @@ describe('objects larger than the store may hold', () => {
     const plan = planOf({ largest: 2e6 }, 1_000, large);
     expect([...plan.keySpace]).toEqual([{ key: 'a', sizeBytes: 2e6 }]);
     expect(drain(plan.source(testStreams('a'))).map(({ sizeBytes }) => sizeBytes)).toEqual(Array(10).fill(2e6));
-    expect(plan.notices.map(wordNotice)).toEqual([
+    expect(plan.notices.map(formatNotice)).toEqual([
       expect.stringMatching(/^objects larger than 2 MB, 1 of 1, are reduced to that size/),
     ]);
     expect(planOf({ largest: 2e6 }).notices).toEqual([]);

@@ -13,7 +13,7 @@ import {
   limitOf,
   MIN_CALM_REQUESTS,
   MIN_REQUESTS,
-  type Run,
+  type RequestHistory,
   type Scope,
   type SlowLimit,
   splitByVariant,
@@ -50,7 +50,7 @@ export interface TrialHarm {
 }
 
 /** Null if no request was harmed, and for older records. */
-export function findIncident(runs: readonly Run[], limits = findSlowLimits(runs)): Incident | null {
+export function findIncident(runs: readonly RequestHistory[], limits = findSlowLimits(runs)): Incident | null {
   if (runs.some(({ sent }) => sent === undefined)) return null;
   const spans = splitByVariant(runs).flatMap((own) => harmedSpan(own, limits) ?? []);
   if (spans.length === 0) return null;
@@ -64,7 +64,10 @@ export function findIncident(runs: readonly Run[], limits = findSlowLimits(runs)
 }
 
 /** From a variant's first lost request or spell of slow ones to its last, over all its seeds. */
-function harmedSpan(runs: readonly Run[], limits: readonly SlowLimit[]): Incident['spans'][number] | undefined {
+function harmedSpan(
+  runs: readonly RequestHistory[],
+  limits: readonly SlowLimit[],
+): Incident['spans'][number] | undefined {
   const [first] = runs;
   if (first === undefined) return undefined;
   const { widthMs, count } = first.buckets;
@@ -116,7 +119,7 @@ function endsOfSpells(surplus: readonly number[], least: number): number[] {
  * Splits a group's requests into those that give its calm rate, and those that are judged against it. A trial without
  * any disturbance is all calm, unless `slowAbove` asks for the count.
  */
-function splitAtDisturbance(run: Run, group: RequestGroup, limits: readonly SlowLimit[]) {
+function splitAtDisturbance(run: RequestHistory, group: RequestGroup, limits: readonly SlowLimit[]) {
   const limit = limitOf(group, limits);
   const before = outcomesOf(group.before, limit);
   const after = outcomesOf(group.after, limit);
@@ -126,7 +129,7 @@ function splitAtDisturbance(run: Run, group: RequestGroup, limits: readonly Slow
   return hasCalm ? { calm: before, judged: after } : { calm: addOutcomes([]), judged: addOutcomes([before, after]) };
 }
 
-export function measureHarm(run: Run, incident: Incident): TrialHarm {
+export function measureHarm(run: RequestHistory, incident: Incident): TrialHarm {
   const { groups = [], unanswered = [] } = run.sent ?? {};
   const { limits } = incident;
   const later = bucketsAfter(run, incident);
@@ -151,13 +154,13 @@ function outcomesIn(group: RequestGroup, buckets: readonly number[], limits: rea
   return addOutcomes(buckets.map((bucket) => outcomesOf(tallyAt(group, bucket), limit)));
 }
 
-export function talliesIn(run: Run, buckets: readonly number[], scope: Scope): RequestTally[] {
+export function talliesIn(run: RequestHistory, buckets: readonly number[], scope: Scope): RequestTally[] {
   return groupsOf([run], scope).flatMap((group) => buckets.map((bucket) => tallyAt(group, bucket)));
 }
 
 /** A quantile of the requests that were sent in some buckets, to the two digits that bins allow; null with too few. */
 export function quantileInMs(
-  run: Run,
+  run: RequestHistory,
   buckets: readonly number[],
   scope: Scope,
   quantile: number,
@@ -173,12 +176,12 @@ export function quantileInMs(
 }
 
 /** The indexes of the time buckets that begin after a span. */
-export function bucketsAfter(run: Run, { toMs }: TimeSpan): number[] {
+export function bucketsAfter(run: RequestHistory, { toMs }: TimeSpan): number[] {
   return bucketsOf(run, { fromMs: Math.ceil(toMs / run.buckets.widthMs) * run.buckets.widthMs, toMs: Infinity });
 }
 
 /** The indexes of the time buckets that a span touches. */
-export function bucketsOf({ buckets: { widthMs, count } }: Run, { fromMs, toMs }: TimeSpan): number[] {
+export function bucketsOf({ buckets: { widthMs, count } }: RequestHistory, { fromMs, toMs }: TimeSpan): number[] {
   const first = Math.floor(fromMs / widthMs);
   return Array.from({ length: Math.min(count, Math.ceil(toMs / widthMs)) - first }, (_, i) => first + i);
 }

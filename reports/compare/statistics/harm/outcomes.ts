@@ -1,5 +1,5 @@
 import { countLatencies, type RequestGroup, type RequestTally } from '../../../../sim/record/schema.ts';
-import { countSlow, limitOf, type Run, type SlowLimit } from './slow-limits.ts';
+import { countSlow, limitOf, type RequestHistory, type SlowLimit } from './slow-limits.ts';
 
 const READS = ['get', 'head', 'list'];
 
@@ -34,7 +34,7 @@ export function tallyAt({ series }: RequestGroup, bucket: number): RequestTally 
 }
 
 /** The outcomes of the requests that were sent in each time bucket. An older record goes by their answers. */
-export function outcomesByBucket({ sent, operations }: Run, limits: readonly SlowLimit[] = []): Outcomes[] {
+export function outcomesByBucket({ sent, operations }: RequestHistory, limits: readonly SlowLimit[] = []): Outcomes[] {
   if (sent === undefined) {
     const { requests = [], failed = [], unknown = [] } = operations.find(({ op }) => op === 'all')?.series ?? {};
     return requests.map((all, i) => {
@@ -52,7 +52,7 @@ export function outcomesByBucket({ sent, operations }: Run, limits: readonly Slo
 }
 
 /** Whether requests were lost, of one load or by default of any, and all of them are known to be writes. */
-export function doOnlyWritesFail(runs: readonly Run[], load = ''): boolean {
+export function doOnlyWritesFail(runs: readonly RequestHistory[], load = ''): boolean {
   if (runs.some(({ sent }) => sent === undefined || sent.unanswered.some((lost) => lost > 0))) return false;
   const failing = runs
     .flatMap(({ sent }) => sent?.groups ?? [])

@@ -131,7 +131,7 @@ export function findingsOfReplays(measured: CauseFinding, replays: Replays, tria
 }
 
 /** `the addition of data-7, and so without the drain of data-7`: all that one replay left out. */
-export function nameMuted({ entries, dependents, alsoMuted = [] }: EntryEffect, replays: Replays): string {
+export function nameOmitted({ entries, dependents, alsoMuted = [] }: EntryEffect, replays: Replays): string {
   const names = nameEntries([...entries, ...alsoMuted], replays);
   return dependents.length === 0 ? names : `${names}, and so without ${nameEntries(dependents, replays)}`;
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { CauseFinding, EntryEffect, Replays } from '../../../../sim/record/schema.ts';
 import { lineOf } from '../../../answer/findings.ts';
 import { comparing, type Values } from '../../../testdata/comparing.ts';
-import { scorecard } from '../../statistics/scorecard.ts';
+import { buildScorecard } from '../../statistics/scorecard.ts';
 import { findingsOfReplays } from './cause-findings.ts';
 import { areHarmless, listCauses } from './measured.ts';
 import { chooseHarmedTrial } from './subject.ts';
@@ -15,7 +15,7 @@ function compared(getP99Ms: Values) {
     operations: [],
     harmed: (record.figures['getP99Ms']?.value ?? 0) > 100 ? [{ figure: 'getP99Ms', requests: 50, causes: [] }] : [],
   }));
-  return { comparison: made.comparison, records, card: scorecard(made.comparison, records) };
+  return { comparison: made.comparison, records, scorecard: buildScorecard(made.comparison, records) };
 }
 
 describe('the trial to explain', () => {

@@ -1,6 +1,6 @@
 import type { Replays, ScriptEntry } from '../../../../sim/record/schema.ts';
 import { formatMs, shorten } from '../../../answer/format.ts';
-import { nameFault, nameKindOfPhase } from '../../../answer/wording/script.ts';
+import { nameFault, nameKindOfPhase } from '../../../answer/messages/script.ts';
 
 const GROUPS: Readonly<Record<string, string>> = {
   all: 'all servers and clients',

@@ -2,7 +2,7 @@ import { type Notice, notice } from '../../../../sim/notices/notice.ts';
 import type { Compared } from '../topic.ts';
 
 /** Names the safeguard that lost the most requests, if a replay without it has shown that. */
-export function blameSafeguard({ comparison: { causes: replays }, records, card }: Compared): Notice[] {
+export function blameSafeguard({ comparison: { causes: replays }, records, scorecard }: Compared): Notice[] {
   const [lifted] = (replays?.safeguards ?? [])
     .filter(({ role }) => role === 'cause')
     .sort((a, b) => a.without.harmed - b.without.harmed);
@@ -10,8 +10,8 @@ export function blameSafeguard({ comparison: { causes: replays }, records, card 
   const acted = record?.interventions?.find(({ kind }) => kind === lifted?.kinds[0]);
   if (lifted === undefined || record === undefined || acted === undefined) return [];
   const proof = {
-    variants: card.variants.length > 1 ? [lifted.variant] : [],
-    seed: card.seeds.length > 1 ? record.seed : null,
+    variants: scorecard.variants.length > 1 ? [lifted.variant] : [],
+    seed: scorecard.seeds.length > 1 ? record.seed : null,
     lifted: lifted.kinds,
     lost: lifted.with.harmed,
     lostWithout: lifted.without.harmed,

@@ -14,12 +14,12 @@ export interface Strain extends TimeSpan, Pick<SloOutcome, 'label' | 'unit'> {
   readonly value: number;
 }
 
-export function findStrain(runs: readonly RunRecord[], card: Scorecard, harmed: TimeSpan): Strain | undefined {
-  const met = card.slos.filter((slo) => slo.variant === runs[0]?.variant.name && isMetOnEverySeed(slo));
+export function findStrain(runs: readonly RunRecord[], scorecard: Scorecard, harmed: TimeSpan): Strain | undefined {
+  const met = scorecard.slos.filter((slo) => slo.variant === runs[0]?.variant.name && isMetOnEverySeed(slo));
   const [ofLatency] = met.flatMap(({ figure, variant, label, unit, max }) => {
-    const stressedMs = (name: string) => meanOfFigure(card, underStress(figure), name);
+    const stressedMs = (name: string) => meanOfFigure(scorecard, underStress(figure), name);
     const value = stressedMs(variant);
-    const isAvoidable = card.fitness.fit.some((rival) => (stressedMs(rival) ?? Infinity) <= (max ?? 0));
+    const isAvoidable = scorecard.fitness.fit.some((rival) => (stressedMs(rival) ?? Infinity) <= (max ?? 0));
     return value !== null && max !== null && value > (isAvoidable ? 1 : MIN_MISS_RATIO) * max
       ? { ...harmed, label, unit, limit: max, value }
       : [];

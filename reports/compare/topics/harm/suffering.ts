@@ -35,9 +35,9 @@ export interface LongOutage {
 /** Undefined if the variant harmed too few requests to speak of. */
 export function findSuffering(
   variant: string,
-  { comparison, records, card, decision }: Compared,
+  { comparison, records, scorecard, decision }: Compared,
 ): Suffering | undefined {
-  const { incident } = card.harm;
+  const { incident } = scorecard.harm;
   const spells = incident?.spans.find((each) => each.variant === variant);
   if (incident === null || spells === undefined) return undefined;
   const runs = arrangeTrials(comparison, records).ran(variant);
@@ -46,7 +46,7 @@ export function findSuffering(
   const slow = Math.round(mean(harms.map((harm) => harm.slow)));
   const isMany = lost + slow >= MIN_AMOUNT.harmed;
   // A few long waits can decide a comparison.
-  const isDeciding = slow > 0 && decision.figure === card.harm.names.time && variant === decision.front?.against;
+  const isDeciding = slow > 0 && decision.figure === scorecard.harm.names.time && variant === decision.front?.against;
   if (lost === 0 && !isMany && !isDeciding) return undefined;
   const sentIn = (time: TimeSpan) => addOutcomes(runs.map((run) => measureHarm(run, { ...incident, ...time }).sent));
   // The counts are of the whole incident, so its times apply if many slow requests lie outside the variant's spells.
@@ -63,7 +63,7 @@ export function findSuffering(
     lostShare: sent.lost / countRequests(sent),
     slowShare: sent.slow / countRequests(sent),
     limits: incident.limits,
-    strain: isMany ? findStrain(runs, card, { fromMs: span.fromMs, toMs: span.toMs }) : undefined,
+    strain: isMany ? findStrain(runs, scorecard, { fromMs: span.fromMs, toMs: span.toMs }) : undefined,
   };
 }
 
@@ -81,7 +81,7 @@ export function findLongOutage(variant: string, { comparison, records }: Compare
 
 /** A single variant without objectives asks what happens, and an outage is then the answer. */
 export function findHeadlineOutage(compared: Compared): LongOutage | undefined {
-  const { variants, slos, baseline } = compared.card;
+  const { variants, slos, baseline } = compared.scorecard;
   const isOpen = variants.length === 1 && slos.length === 0 && compared.records[0]?.scenario.answeredBy === undefined;
   return isOpen ? findLongOutage(baseline, compared) : undefined;
 }

@@ -2,7 +2,6 @@ import { mean, sum } from 'simple-statistics';
 import { groupBy } from '../../../../sim/collections.ts';
 import {
   type BucketSpan,
-  type Footage,
   type HarmCause,
   type HarmSpan,
   isQuestion,
@@ -10,12 +9,13 @@ import {
   MIN_HARMFUL_BUSY,
   markedSpans,
   meanBusy,
+  type PartialRecord,
   type ResourceRecord,
   type RunRecord,
   SATURATED_BUSY,
 } from '../../../../sim/record/schema.ts';
-import type { HotSpan } from '../../../answer/wording/hotspot.ts';
-import type { Owned } from '../../../answer/wording/resources.ts';
+import type { HotSpan } from '../../../answer/messages/hotspot.ts';
+import type { Owned } from '../../../answer/messages/resources.ts';
 import { spanOfEpisodes } from './groups.ts';
 
 /** The one account of what was full in a run. The answer, the page, `capacity` and `--remedies` all quote it. */
@@ -51,7 +51,7 @@ const MIN_FULL_MS = 1_000;
 const MIN_SHARE_OF_WORST = { time: 0.5, busy: 0.7 };
 
 /** The full resources of a run, those with the most busy time first. */
-export function findBottlenecks(record: Footage): Bottleneck[] {
+export function findBottlenecks(record: PartialRecord): Bottleneck[] {
   const { buckets, scenario } = record;
   const measured = bucketsOf(record);
   const length = Math.ceil(windowMs(record) / buckets.widthMs);
@@ -80,7 +80,7 @@ export function findBottlenecks(record: Footage): Bottleneck[] {
 }
 
 /** The bottlenecks that harmed requests, or lasted. */
-export function findNotableBottlenecks(record: Footage): Bottleneck[] {
+export function findNotableBottlenecks(record: PartialRecord): Bottleneck[] {
   const symptoms = (record.harmed ?? []).flatMap(({ causes }) => causes);
   return findBottlenecks(record).filter(
     (each) => isLasting(each, record) || symptoms.some((symptom) => explainsSymptom(each, symptom, record)),
@@ -88,7 +88,7 @@ export function findNotableBottlenecks(record: Footage): Bottleneck[] {
 }
 
 /** The busiest resources in a span, or else after warm-up, however much room they have left. */
-export function findBusiest(record: Footage, span?: HarmSpan): BusyResources | undefined {
+export function findBusiest(record: PartialRecord, span?: HarmSpan): BusyResources | undefined {
   const found = poolsOf(record).flatMap((pool) => {
     const scored = pool.map((resource) => ({ resource, score: meanBusy(resource, bucketsOf(record, span)) }));
     const busy = worstOwners(scored, MIN_SHARE_OF_WORST.busy);
@@ -100,12 +100,12 @@ export function findBusiest(record: Footage, span?: HarmSpan): BusyResources | u
 }
 
 /** Whether a bottleneck limits a run even if no request is known to have suffered, as in a closed loop. */
-export function isLasting({ busyShare, fullMs, isMostlySyncing }: Bottleneck, record: Footage): boolean {
+export function isLasting({ busyShare, fullMs, isMostlySyncing }: Bottleneck, record: PartialRecord): boolean {
   return !isMostlySyncing && busyShare > SATURATED_BUSY && fullMs >= 1.5 * windowMs(record);
 }
 
 /** Whether the requests of a symptom had to pass a bottleneck while it was full. */
-export function explainsSymptom(bottleneck: Bottleneck, symptom: HarmCause, record: Footage): boolean {
+export function explainsSymptom(bottleneck: Bottleneck, symptom: HarmCause, record: PartialRecord): boolean {
   // A fault is the likelier reason, unless the resource had no room at all.
   const hasRoom = bottleneck.isMostlySyncing || bottleneck.busyShare <= SATURATED_BUSY;
   if (hasRoom && faultsDuring(symptom, record).length > 0) return false;
@@ -113,7 +113,7 @@ export function explainsSymptom(bottleneck: Bottleneck, symptom: HarmCause, reco
 }
 
 /** Whether these resources can have held up the requests of a symptom. */
-export function isOnTheWay(busy: BusyResources, symptom: HarmCause, record: Footage): boolean {
+export function isOnTheWay(busy: BusyResources, symptom: HarmCause, record: PartialRecord): boolean {
   if (symptom.how === 'down' || symptom.how === 'no-space') return false;
   // Data nodes whose heartbeats metadata cannot answer go out of service.
   if (busy.role === 'metadata') return symptom.role === 'metadata' || symptom.how === 'no-replica';
@@ -131,7 +131,7 @@ export function isOnTheWay(busy: BusyResources, symptom: HarmCause, record: Foot
   return first.length > 1 && first.every(({ id }) => busy.nodes.includes(id));
 }
 
-export function bucketsOf({ buckets, scenario }: Footage, span?: HarmSpan): BucketSpan {
+export function bucketsOf({ buckets, scenario }: PartialRecord, span?: HarmSpan): BucketSpan {
   const { fromMs = scenario.warmupMs, toMs = scenario.durationMs } = span ?? {};
   return { from: Math.ceil(fromMs / buckets.widthMs), to: Math.min(buckets.count, Math.ceil(toMs / buckets.widthMs)) };
 }
@@ -142,11 +142,11 @@ function withoutSyncing<Each extends BusyResources>(all: Each[]): Each[] {
   return others.some(({ busyShare }) => busyShare >= MIN_HARMFUL_BUSY) ? others : all;
 }
 
-function faultsDuring({ fromMs, toMs }: HarmSpan, { faults }: Footage) {
+function faultsDuring({ fromMs, toMs }: HarmSpan, { faults }: PartialRecord) {
   return faults.filter((fault) => !isQuestion(fault) && fault.startMs <= toMs && (fault.endMs ?? Infinity) >= fromMs);
 }
 
-function windowMs({ scenario: { durationMs, warmupMs } }: Footage): number {
+function windowMs({ scenario: { durationMs, warmupMs } }: PartialRecord): number {
   return Math.min(MIN_FULL_MS, (durationMs - warmupMs) / 2);
 }
 
@@ -159,7 +159,7 @@ function isFullDuring({ periods }: Bottleneck, { fromMs, toMs }: HarmSpan): bool
   return 2 * fullMs > toMs - fromMs || (isFullAt(fromMs) && isFullAt(toMs));
 }
 
-function poolsOf({ resources = [] }: Footage): ResourceRecord[][] {
+function poolsOf({ resources = [] }: PartialRecord): ResourceRecord[][] {
   return [...groupBy(resources, ({ resource, role }) => `${resource} ${role}`).values()];
 }
 
@@ -190,7 +190,7 @@ function worstOwners<Each extends Scored>(all: readonly Each[], minShare: number
   return [...groupBy(near, ({ resource }) => resource.nodes[0]).values()].flatMap(([worse]) => worse ?? []);
 }
 
-function ownersOf({ resource, role, owners }: ResourceRecord, chosen: readonly Scored[], { faults }: Footage) {
+function ownersOf({ resource, role, owners }: ResourceRecord, chosen: readonly Scored[], { faults }: PartialRecord) {
   const nodes = chosen.flatMap((each) => each.resource.nodes);
   const throttled = faults.flatMap(({ kind, targets }) => (kind === 'bandwidth-limit' ? targets : []));
   return {

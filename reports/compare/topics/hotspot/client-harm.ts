@@ -17,16 +17,16 @@ export type ClientHarm = {
 /** Lost requests come before slow ones. Undefined if few requests fail, and none is slower than an objective allows. */
 export function findClientHarm(
   { variant, untreated, remedies }: HotspotFinding,
-  { card, decision }: Compared,
+  { scorecard, decision }: Compared,
 ): ClientHarm | undefined {
   const { split } = decision;
   const met = split?.missed.includes(variant) ? split.met : [];
   if (failsMoreRequests(1 - untreated.failedShare, 1)) {
     const tried = remedies?.tried.map((remedy) => remedy.variant) ?? [];
-    const losingNone = tried.filter((name) => meanOfFigure(card, 'availability', name) === 1);
+    const losingNone = tried.filter((name) => meanOfFigure(scorecard, 'availability', name) === 1);
     return { kind: 'lost', variant, met, share: untreated.failedShare, losingNone };
   }
-  const objective = card.slos.find(
+  const objective = scorecard.slos.find(
     (slo) => slo.variant === variant && slo.failedSeeds.length > 0 && isFeltByClients(slo.figure),
   );
   return objective && { kind: 'missed', variant, met, objective };

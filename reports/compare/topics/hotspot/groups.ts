@@ -1,7 +1,7 @@
 import { sum } from 'simple-statistics';
 import { meanOf } from '../../../../sim/collections.ts';
 import type { HarmSpan, Hotspot, HotspotCause, RunRecord } from '../../../../sim/record/schema.ts';
-import type { HotLoad, HotSpan } from '../../../answer/wording/hotspot.ts';
+import type { HotLoad, HotSpan } from '../../../answer/messages/hotspot.ts';
 
 /** The hotspots of one cause in a run. The answer's lines and the page's table both quote these values. */
 export interface HotspotGroup {

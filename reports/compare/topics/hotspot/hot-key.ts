@@ -7,7 +7,7 @@ import {
   NodeResources,
   type RunRecord,
 } from '../../../../sim/record/schema.ts';
-import type { HotLoad } from '../../../answer/wording/hotspot.ts';
+import type { HotLoad } from '../../../answer/messages/hotspot.ts';
 import { bucketsOf } from './bottlenecks.ts';
 import { groupHotspots, loadOfGroup } from './groups.ts';
 

@@ -3,7 +3,7 @@ import type { Hotspot, RunRecord } from '../../../../sim/record/schema.ts';
 import { comparing } from '../../../testdata/comparing.ts';
 import { answerComparison } from '../../answer.ts';
 import { withDecision } from '../../decision/compared.ts';
-import { scorecard } from '../../statistics/scorecard.ts';
+import { buildScorecard } from '../../statistics/scorecard.ts';
 import { findHotspot } from './hotspot.ts';
 import { summariseHotspot } from './topic.ts';
 
@@ -45,7 +45,7 @@ function compared(baseline: Partial<RunRecord>) {
     variant: { ...record.variant, settings: SETTINGS[record.variant.name] ?? {} },
     ...(record.variant.name === 'plain' && baseline),
   }));
-  return withDecision({ comparison, records, card: scorecard(comparison, records) });
+  return withDecision({ comparison, records, scorecard: buildScorecard(comparison, records) });
 }
 
 it('groups the nodes of one range, and tells remedies from luck and from other traffic', () => {

@@ -1,7 +1,7 @@
 import { sum } from 'simple-statistics';
 import { meanOf } from '../../../../sim/collections.ts';
 import type { Hotspot, HotspotCause, KeyPattern, RunRecord } from '../../../../sim/record/schema.ts';
-import type { HotSpan } from '../../../answer/wording/hotspot.ts';
+import type { HotSpan } from '../../../answer/messages/hotspot.ts';
 import { groupHotspots, keyRangesOverlap } from './groups.ts';
 
 /** The most harmful hot node of a run, and the others that are hot for the same cause. */

@@ -6,7 +6,7 @@ import { comparing } from '../../../testdata/comparing.ts';
 import { answerComparison } from '../../answer.ts';
 import { withDecision } from '../../decision/compared.ts';
 import { decide } from '../../decision/decide.ts';
-import { scorecard } from '../../statistics/scorecard.ts';
+import { buildScorecard } from '../../statistics/scorecard.ts';
 import { findHotspot } from './hotspot.ts';
 import { summariseHotspot } from './topic.ts';
 
@@ -42,7 +42,7 @@ function compared(variants: Record<string, Played>, measuresMoves = true) {
   const bytesMoved = Object.fromEntries(Object.keys(variants).map((name) => [name, [0, 0, 0]]));
   const { comparison, records: bare } = comparing({ getP99Ms, ...(measuresMoves && { bytesMoved }) }, { warmupMs: 0 });
   const records = bare.map((record) => withHeat(record, variants[record.variant.name] ?? HOT));
-  return withDecision({ comparison, records, card: scorecard(comparison, records) });
+  return withDecision({ comparison, records, scorecard: buildScorecard(comparison, records) });
 }
 
 const HOT: Played = { p99Ms: 90, hot: [600, 600] };
@@ -79,12 +79,12 @@ it.each<[string, Record<string, Played>, string]>([
   ['it has the lower load', { today: at(20), doubled: at(90, MORE), cache: at(40, { ...MORE, a: 'b' }) }, 'cache'],
   ['only loads are compared', { doubled: HOT, today: at(20, LESS) }, 'today'],
 ])('recommends less load only if no remedy is tried: %s', (_, variants, best) => {
-  expect(decide(compared(variants).card).best).toEqual([best]);
+  expect(decide(compared(variants).scorecard).best).toEqual([best]);
 });
 
 it('names no winner for beating a higher load', () => {
-  const { card } = compared({ today: at(20), doubled: at(90, MORE), cache: at(20, { a: 'b' }) });
-  expect(decide(card).kind).toBe('undecided');
+  const { scorecard } = compared({ today: at(20), doubled: at(90, MORE), cache: at(20, { a: 'b' }) });
+  expect(decide(scorecard).kind).toBe('undecided');
 });
 
 it('does not blame a remedy for failing more requests than fail under less load', () => {
@@ -98,13 +98,13 @@ it('does not blame a remedy for failing more requests than fail under less load'
   );
   const settings: Record<string, object> = { today: LESS, cache: { a: 'b' } };
   const runs = records.map((record) => withHeat(record, at(0, settings[record.variant.name])));
-  expect(decide(scorecard(comparison, runs))).toMatchObject({ best: ['cache'], caveats: [] });
+  expect(decide(buildScorecard(comparison, runs))).toMatchObject({ best: ['cache'], caveats: [] });
 });
 
 it('names no remedy that is no better, and doubts one from a single seed', () => {
   const { comparison, records } = compared({ none: HOT, other: { ...HOT, p99Ms: 30, settings: { a: 'b' } } });
   const one = { comparison: { ...comparison, seeds: [1] }, records: records.filter(({ seed }) => seed === 1) };
-  expect(findHotspot(withDecision({ ...one, card: scorecard(one.comparison, one.records) }))).toMatchObject({
+  expect(findHotspot(withDecision({ ...one, scorecard: buildScorecard(one.comparison, one.records) }))).toMatchObject({
     remedy: { variant: 'other' },
     isRemedySignificant: false,
   });
@@ -142,8 +142,8 @@ it('leaves the headline to the decision if the nodes of the key are idle, or a r
   expect(summariseHotspot(compared({ none: idle, other: { ...idle, p99Ms: 30 } }))).toMatchObject({
     findings: [],
   });
-  const { card, ...ranking } = compared({ mine: HOT, a: at(30), b: at(40) });
-  expect(summariseHotspot({ ...ranking, card: { ...card, asksForOwn: true } })?.role).toBeUndefined();
+  const { scorecard, ...ranking } = compared({ mine: HOT, a: at(30), b: at(40) });
+  expect(summariseHotspot({ ...ranking, scorecard: { ...scorecard, asksForOwn: true } })?.role).toBeUndefined();
 });
 
 it('opens with the harm to clients, and with lost requests before slow ones', () => {
@@ -154,7 +154,8 @@ it('opens with the harm to clients, and with lost requests before slow ones', ()
       const figure = { label: 'Availability', unit: 'fraction', better: 'higher', value } as const;
       return { ...record, scenario: { ...record.scenario, slo }, figures: { ...record.figures, availability: figure } };
     });
-    return summariseHotspot(withDecision({ comparison, records: runs, card: scorecard(comparison, runs) }))?.facts;
+    return summariseHotspot(withDecision({ comparison, records: runs, scorecard: buildScorecard(comparison, runs) }))
+      ?.facts;
   };
   const slo = [{ figure: 'getP99Ms', max: 50 }];
   expect(harmWith(0.8, slo)).toMatchObject({ clientHarm: { kind: 'lost', met: ['cache'], losingNone: ['cache'] } });

@@ -1,7 +1,7 @@
 import { isLatency, type Overload, type RunRecord } from '../../../../sim/record/schema.ts';
-import { MIN_OVERLOAD_SHARE } from '../../../answer/wording/hotspot.ts';
+import { MIN_OVERLOAD_SHARE } from '../../../answer/messages/hotspot.ts';
+import { differingSettings } from '../../statistics/reference-variants.ts';
 import { meanOfFigure, type Scorecard } from '../../statistics/scorecard.ts';
-import { differingSettings } from '../../statistics/yardsticks.ts';
 
 /** The settings that change the nodes, or the work that they are given. */
 const DEMAND_SETTINGS = /^(traffic|faults|cluster\.(data|replication|code))\b/;
@@ -16,12 +16,14 @@ const MIN_HARMED = 10;
  */
 export function findLongestOverload(
   runs: readonly RunRecord[],
-  card: Scorecard,
+  scorecard: Scorecard,
 ): (Overload & { readonly variants: readonly string[] }) | null {
   const overloadsOf = (run: RunRecord) =>
     (run.overloads ?? [])
       .filter(({ endMs, harm }) => endMs > run.scenario.warmupMs && harm.requests >= MIN_HARMED)
-      .filter(({ busyShare }) => busyShare >= MIN_OVERLOAD_SHARE || !runs.some((other) => copes(other, run, card)));
+      .filter(
+        ({ busyShare }) => busyShare >= MIN_OVERLOAD_SHARE || !runs.some((other) => copes(other, run, scorecard)),
+      );
   const overloaded = runs.filter((run) => overloadsOf(run).length > 0);
   const [longest] = overloaded
     .slice(0, 1)
@@ -33,13 +35,13 @@ export function findLongestOverload(
 /**
  * Whether a run serves its clients well on the nodes, and with the work, of the busy run. It may be that run itself.
  */
-function copes(run: RunRecord, busy: RunRecord, card: Scorecard): boolean {
+function copes(run: RunRecord, busy: RunRecord, scorecard: Scorecard): boolean {
   if (differingSettings(run, busy).some((path) => DEMAND_SETTINGS.test(path))) return false;
-  const meansOf = (figure: string) => [run, busy].map(({ variant }) => meanOfFigure(card, figure, variant.name));
+  const meansOf = (figure: string) => [run, busy].map(({ variant }) => meanOfFigure(scorecard, figure, variant.name));
   const [served, servedIfBusy] = meansOf('availability');
   if ((served ?? 1) < (servedIfBusy ?? 1)) return false;
-  if (card.slos.some(({ figure }) => isLatency(figure))) return card.fitness.fit.includes(run.variant.name);
-  const [ours, theirs] = meansOf(`${card.operation}P99Ms`);
+  if (scorecard.slos.some(({ figure }) => isLatency(figure))) return scorecard.fitness.fit.includes(run.variant.name);
+  const [ours, theirs] = meansOf(`${scorecard.operation}P99Ms`);
   return (
     ours != null &&
     theirs != null &&

@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import { NO_SAMPLE } from '../../../answer/format.ts';
-import { wordNotice } from '../../../answer/notices.ts';
+import { formatNotice } from '../../../answer/notices.ts';
 import { comparing } from '../../../testdata/comparing.ts';
 import { longRecord } from '../../../testdata/long-record.ts';
 import { answerComparison } from '../../answer.ts';
 import { decide } from '../../decision/decide.ts';
 import { pickWorstRun } from '../../statistics/long-runs.ts';
-import { scorecard } from '../../statistics/scorecard.ts';
+import { buildScorecard } from '../../statistics/scorecard.ts';
 import { findRefusedMoves, refusalNotice } from '../refusals.ts';
 import { describeOutageTotals } from './outages.ts';
 import {
   describeAssumptions,
+  describeBlocker,
   describeBottlenecks,
   describeDiskFill,
-  describeObstacle,
   describeOutcome,
   describeSaturation,
 } from './sentences.ts';
@@ -130,7 +130,7 @@ describe('the answer of a long run', () => {
     });
     const answer = (a: typeof healed.longRun, b = a) => {
       const long = records.map((record) => ({ ...record, longRun: record.variant.name === 'a' ? a : b }));
-      return decide(scorecard(comparison, long));
+      return decide(buildScorecard(comparison, long));
     };
     expect(answer(ending(0.85)).best).toEqual(['a']);
     expect(answer(ending(0.95))).toMatchObject({ kind: 'nearest', best: [], leaders: ['a'] });
@@ -140,7 +140,7 @@ describe('the answer of a long run', () => {
 
   it('does not blame the rebalancer for a plan that was kept', () => {
     const refused = { ...healed, refusals: [{ rule: 'a rule', count: 1, firstAtMs: 0 }] };
-    expect(findRefusedMoves([refused]).map((found) => wordNotice(refusalNotice(found, 'detail')))).toEqual([
+    expect(findRefusedMoves([refused]).map((found) => formatNotice(refusalNotice(found, 'detail')))).toEqual([
       expect.stringContaining('out of date'),
     ]);
   });
@@ -171,7 +171,7 @@ describe('the answer of a long run', () => {
   it('names the limit where it does not fit', () => {
     const { obstacle } = stuck.longRun;
     expect(describeOutcome(stuck)).toBe('With host store4 (2 disks) drained, it does not fit: 2.4 TB moved, 4 TB left');
-    expect(obstacle && describeObstacle(obstacle, stuck.longRun)).toContain('107 % full, above Ceph’s backfill-full');
+    expect(obstacle && describeBlocker(obstacle, stuck.longRun)).toContain('107 % full, above Ceph’s backfill-full');
     expect(describeDiskFill(stuck.longRun)[0]).not.toContain('fits');
   });
 

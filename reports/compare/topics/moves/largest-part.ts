@@ -5,11 +5,11 @@ import type { LargestPart } from './time-words.ts';
 /** @param parts - Those of one repair, in place of the parts of all the variant's moves. */
 export function findLargestPart(
   variant: string,
-  { records, card }: Compared,
+  { records, scorecard }: Compared,
   parts?: readonly TimePart[],
 ): LargestPart | undefined {
   const timeOf = (name: string) => meanMoveTime(records.filter((record) => record.variant.name === name));
   const part = (parts ?? timeOf(variant)?.parts)?.[0];
-  const throttled = card.variants.filter((name) => isThrottled(timeOf(name)));
-  return part && { part, throttled: card.variants.length === 1 && throttled.length === 1 ? null : throttled };
+  const throttled = scorecard.variants.filter((name) => isThrottled(timeOf(name)));
+  return part && { part, throttled: scorecard.variants.length === 1 && throttled.length === 1 ? null : throttled };
 }

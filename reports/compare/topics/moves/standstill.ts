@@ -22,13 +22,13 @@ const finding = defineFindings({
 });
 
 /** The recorded reason of each variant that moved nothing, or whose moves still wait. */
-export function summariseStandstills({ records, card, seed }: Compared): Topic | undefined {
-  const findings = card.variants.flatMap((variant): Finding | [] => {
+export function summariseStandstills({ records, scorecard, seed }: Compared): Topic | undefined {
+  const findings = scorecard.variants.flatMap((variant): Finding | [] => {
     const runs = records.filter((record) => record.variant.name === variant);
     const run = runs.find((record) => record.seed === seed) ?? runs[0];
     // The provisos report work that is stuck.
     if (run === undefined || run.workLeft?.kind === 'stuck') return [];
-    const trial = trialOf(card, variant, run.seed);
+    const trial = trialOf(scorecard, variant, run.seed);
     const { kind, waitsFor } = run.workLeft ?? {};
     const isIdle = runs.every(hasDoneNothing);
     if (waitsFor !== undefined && (kind === 'due' || (kind === 'planned' && isIdle)))

@@ -9,7 +9,7 @@ import {
 import { defineFindings, nameTrial, type Trial } from '../../../answer/findings.ts';
 import { counted, formatList, formatNumber, formatPercent, formatValue, inSentence } from '../../../answer/format.ts';
 import { named, pasteable } from '../../../answer/lines.ts';
-import { ROLE_NOUNS } from '../../../answer/wording/resources.ts';
+import { ROLE_NOUNS } from '../../../answer/messages/resources.ts';
 
 /** The labels and units of figures, by name. */
 type Terms = RunRecord['figures'];

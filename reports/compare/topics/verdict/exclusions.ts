@@ -16,8 +16,12 @@ import {
 } from '../../statistics/scorecard.ts';
 
 /** Explains the first variant that only calm time keeps within an objective, and the first that beats a leader here. */
-export function explainPassedOver(row: ScorecardRow, { front, ruledOut = [] }: Decision, card: Scorecard): string[] {
-  const order = rankVariants(row, card.variants);
+export function explainPassedOver(
+  row: ScorecardRow,
+  { front, ruledOut = [] }: Decision,
+  scorecard: Scorecard,
+): string[] {
+  const order = rankVariants(row, scorecard.variants);
   const last = rankVariants(row, front?.leaders ?? []).at(-1) ?? '';
   const isAhead = ({ variant }: Exclusion) =>
     order.indexOf(variant) < order.indexOf(last) &&
@@ -31,23 +35,26 @@ export function explainPassedOver(row: ScorecardRow, { front, ruledOut = [] }: D
     .filter((each) => each !== undefined)
     .map((each) =>
       each.reason === 'calm-time' && each.figure === row.figure && each.variant === front?.against
-        ? `that is ${UNDER_STRESS}; with ${named(each.variant)}, ${describeWholeRun(each.variant, row.figure, card)}`
-        : `with ${named(each.variant)}, ${describeExclusion(each, card)}`,
+        ? `that is ${UNDER_STRESS}; with ${named(each.variant)}, ${describeWholeRun(each.variant, row.figure, scorecard)}`
+        : `with ${named(each.variant)}, ${describeExclusion(each, scorecard)}`,
     );
 }
 
 /** Why a variant is out, as a clause that follows its name. */
-export function describeExclusion({ variant, reason, figure, rival, isClear }: Exclusion, card: Scorecard): string {
-  const row = rowOf(card, figure);
+export function describeExclusion(
+  { variant, reason, figure, rival, isClear }: Exclusion,
+  scorecard: Scorecard,
+): string {
+  const row = rowOf(scorecard, figure);
   if (reason === 'yardstick') return 'it runs under another load, for reference';
-  if (reason === 'unfit' || row === undefined) return describeRequirement(variant, card);
+  if (reason === 'unfit' || row === undefined) return describeRequirement(variant, scorecard);
   const subject = asSubject(row.label, row.unit);
   const ours = formatMean(cellOf(row, variant), row.unit);
   const theirs = `against ${formatMean(cellOf(row, rival), row.unit)} with ${named(rival ?? '')}`;
   const against = `${theirs}${isClear ? '' : ', which may be chance'}`;
   switch (reason) {
     case 'calm-time':
-      return `${describeWholeRun(variant, row.figure, card)}, but ${ours} ${UNDER_STRESS}, ${against}`;
+      return `${describeWholeRun(variant, row.figure, scorecard)}, but ${ours} ${UNDER_STRESS}, ${against}`;
     case 'fast-by-failing':
       return `more requests fail, and ${subject} leaves those out`;
     case 'sent-more':
@@ -63,17 +70,21 @@ export function describeExclusion({ variant, reason, figure, rival, isClear }: E
 }
 
 /** A variant's latency over the whole run, given the figure of that latency under stress. */
-function describeWholeRun(variant: string, stressed: string, card: Scorecard): string {
-  const slo = card.slos.find((each) => each.variant === variant && underStress(each.figure) === stressed);
-  const row = rowOf(card, slo?.figure);
+function describeWholeRun(variant: string, stressed: string, scorecard: Scorecard): string {
+  const slo = scorecard.slos.find((each) => each.variant === variant && underStress(each.figure) === stressed);
+  const row = rowOf(scorecard, slo?.figure);
   if (slo === undefined || row === undefined) return '';
   const mean = formatMean(cellOf(row, variant), row.unit);
   return `${inSentence(row.label)} is ${mean} over the whole run and within your ${formatValue(slo.max, row.unit)}`;
 }
 
-function describeRequirement(variant: string, card: Scorecard): string {
-  const { why = '', missed = [], failedShare = 1 } = card.fitness.unfit.find((each) => each.variant === variant) ?? {};
-  const labels = missed.map((figure) => inSentence(rowOf(card, figure)?.label ?? figure));
+function describeRequirement(variant: string, scorecard: Scorecard): string {
+  const {
+    why = '',
+    missed = [],
+    failedShare = 1,
+  } = scorecard.fitness.unfit.find((each) => each.variant === variant) ?? {};
+  const labels = missed.map((figure) => inSentence(rowOf(scorecard, figure)?.label ?? figure));
   const failure = labels.length > 0 ? `missed your limit on ${formatList(labels)}` : why;
   return `it ${failure}${failedShare < 1 ? ', on some seeds' : ''}`;
 }

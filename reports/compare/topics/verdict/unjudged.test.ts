@@ -45,11 +45,11 @@ it('rules nobody out if no variant has a sample', () => {
 
 it('rules out a variant that alone has no sample, without calling that a miss', () => {
   const answer = answerOf({ getP99Ms: { a: SLOW, b: FAST }, putP99Ms: { a: SLOW, b: NONE } });
-  expect(answer.card.fitness.unfit).toMatchObject([{ variant: 'b', why: 'gave no sample for an objective' }]);
+  expect(answer.scorecard.fitness.unfit).toMatchObject([{ variant: 'b', why: 'gave no sample for an objective' }]);
   expect(answer.open).toMatchObject([{ variants: ['b'], isOfAll: false, seeds: null }]);
 });
 
 it('takes a goal without a sample for unfinished, if a rival has one', () => {
   const input = comparing({ timeToBalanceMs: { a: SLOW, b: NONE } }, { answeredBy: ['timeToBalanceMs'] });
-  expect(answerComparison(input).card.fitness.unfit).toMatchObject([{ variant: 'b', why: 'did not finish' }]);
+  expect(answerComparison(input).scorecard.fitness.unfit).toMatchObject([{ variant: 'b', why: 'did not finish' }]);
 });

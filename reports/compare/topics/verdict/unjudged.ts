@@ -1,12 +1,12 @@
 import { groupBy } from '../../../../sim/collections.ts';
 import { type Notice, notice } from '../../../../sim/notices/notice.ts';
 import { defineFindings, type Finding } from '../../../answer/findings.ts';
-import { wordNotice } from '../../../answer/notices.ts';
+import { formatNotice } from '../../../answer/notices.ts';
 import { isUnjudged, sloKey } from '../../statistics/failures.ts';
 import type { Compared } from '../topic.ts';
 
 const finding = defineFindings({
-  unjudged: { label: 'doubt', word: (notices: readonly Notice[]) => notices.map(wordNotice).join('; ') },
+  unjudged: { label: 'doubt', word: (notices: readonly Notice[]) => notices.map(formatNotice).join('; ') },
 });
 
 interface Unjudged {
@@ -20,21 +20,21 @@ interface Unjudged {
  * The objectives that are neither met nor missed, each with the run's reason. Those of the leading variants share one
  * line, since notes can be crowded out.
  */
-export function findUnjudgedObjectives({ card, decision, shortlist }: Compared): Unjudged {
-  const groups = groupBy(card.slos.filter(isUnjudged), sloKey).values();
+export function findUnjudgedObjectives({ scorecard, decision, shortlist }: Compared): Unjudged {
+  const groups = groupBy(scorecard.slos.filter(isUnjudged), sloKey).values();
   const notices = [...groups].flatMap((same) => {
     if (!same[0]?.whyUnjudged) return [];
     const variants = same.map(({ variant }) => variant);
-    const seeds = card.seeds.filter((seed) => same.some(({ unjudgedSeeds }) => unjudgedSeeds.includes(seed)));
+    const seeds = scorecard.seeds.filter((seed) => same.some(({ unjudgedSeeds }) => unjudgedSeeds.includes(seed)));
     return notice('objective-open', variants.some((each) => shortlist.includes(each)) ? 'decisive' : 'detail', {
       label: same[0].label,
       why: same[0].whyUnjudged,
       variants,
-      isOfAll: variants.length === card.variants.length,
+      isOfAll: variants.length === scorecard.variants.length,
       seeds: same.some(({ metSeeds }) => metSeeds > 0) ? seeds : null,
     });
   });
-  const leaders = decision.front?.leaders ?? card.variants;
+  const leaders = decision.front?.leaders ?? scorecard.variants;
   const inLine = notices.filter(({ facts }) => facts.variants.some((variant) => leaders.includes(variant)));
   return { notices, inLine, findings: inLine.length === 0 ? [] : [finding('unjudged', inLine)] };
 }

@@ -3,10 +3,10 @@ import {
   type Bar,
   equalWeights,
   highest,
-  type Reading,
   rotated,
   sharedRun,
   type TraitGroup,
+  type TraitResult,
   trait,
 } from '../../traits/trait.ts';
 import { type BalancerSubject, Pool, type PoolSettings, picksDiffer, type Server } from './pool.ts';
@@ -69,7 +69,7 @@ function compareSpell(
   healthy: Shares,
   situation: string,
   measure: (counts: Counts) => number,
-): Reading | undefined {
+): TraitResult | undefined {
   const { got, fair } = faulty.of(id);
   const usual = healthy.of(id).got;
   if (usual === 0) return undefined;

@@ -2,9 +2,9 @@ import {
   type Bar,
   equalWeights,
   highest,
-  type Reading,
   type Scale,
   type TraitGroup,
+  type TraitResult,
   times,
   trait,
 } from '../../traits/trait.ts';
@@ -44,7 +44,7 @@ interface Change {
 }
 
 function keeps(name: string, weights: readonly number[], change: (pool: Pool) => Change) {
-  return trait<BalancerSubject>(name, MOVED, (subject, seed): Reading => {
+  return trait<BalancerSubject>(name, MOVED, (subject, seed): TraitResult => {
     const pool = new Pool(subject, seed, weights);
     const before = ownersOf(pool, seed);
     const held = pool.servers.map(

@@ -6,9 +6,9 @@ import {
   equalWeights,
   highest,
   optional,
-  type Reading,
   type Scale,
   type TraitGroup,
+  type TraitResult,
   times,
   trait,
 } from '../../traits/trait.ts';
@@ -16,7 +16,7 @@ import { type BalancerSubject, Pool, picksDiffer, type Sent } from './pool.ts';
 import { MISPLACED, WAITING } from './scales.ts';
 import { COLD } from './starts.ts';
 
-function waiting(pool: Pool, sent: readonly Sent[], situation: string): Reading {
+function waiting(pool: Pool, sent: readonly Sent[], situation: string): TraitResult {
   const meanMs = (some: readonly Sent[]) => sumOf(some, ({ latencyMs }) => latencyMs) / Math.max(1, some.length);
   const bars = pool.servers.map((each): Bar => [each.id, meanMs(sent.filter(({ server }) => server === each))]);
   const [id, worstMs] = highest(bars, (bar) => bar[1]);
@@ -29,7 +29,7 @@ function waiting(pool: Pool, sent: readonly Sent[], situation: string): Reading 
 }
 
 /** The part of the requests that were picked wrongly. */
-function wrongPicks(pool: Pool, sent: readonly Sent[], wrong: readonly Sent[], where: string): Reading {
+function wrongPicks(pool: Pool, sent: readonly Sent[], wrong: readonly Sent[], where: string): TraitResult {
   const bars = pool.servers.map((each): Bar => [each.id, wrong.filter(({ server }) => server === each).length]);
   return {
     value: wrong.length / sent.length,

@@ -23,7 +23,7 @@ export class PartitionHashes {
 }
 
 /** A key's sequence of bounded hashes, for algorithms that rehash. */
-export interface Draws {
+export interface HashSequence {
   /** The first one, 0 to `bound` − 1. */
   first(bound: number): number;
   /** The next one, after the previous one hit the removed `bucket`. */

@@ -95,7 +95,7 @@ function wantedReplicas(tree: TierTree, weighted: Float64Array, replicas: number
   const walk = (tier: Tier, replicanths: number): void => {
     wanted[tier.index] = replicanths;
     if (tier.children.length === 0) return;
-    const placed = pour(tier.children, replicanths, weighted, even);
+    const placed = waterFill(tier.children, replicanths, weighted, even);
     tier.children.forEach((child, n) => {
       walk(child, placed[n] ?? 0);
     });
@@ -105,7 +105,12 @@ function wantedReplicas(tree: TierTree, weighted: Float64Array, replicas: number
 }
 
 /** Pours replicas into sibling tiers by weight, repeatedly over those that still have room, until all are placed. */
-function pour(siblings: readonly Tier[], replicanths: number, weighted: Float64Array, even: Float64Array): number[] {
+function waterFill(
+  siblings: readonly Tier[],
+  replicanths: number,
+  weighted: Float64Array,
+  even: Float64Array,
+): number[] {
   const placed = siblings.map(() => 0);
   const least = siblings.map(({ index }) => Math.floor(even[index] ?? 0));
   const most = siblings.map(({ index }) => Math.ceil(even[index] ?? 0));

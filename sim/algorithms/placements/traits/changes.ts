@@ -4,10 +4,10 @@ import {
   equalWeights,
   NAMINGS,
   optional,
-  type Reading,
   type Scale,
   sharedRun,
   type TraitGroup,
+  type TraitResult,
   trait,
 } from '../../traits/trait.ts';
 import type { PlacementNode } from '../placement.ts';
@@ -25,7 +25,7 @@ const STRAY: Scale = {
 };
 
 /** The replicas that moved beyond those that the changed node gained or lost. */
-function stray(before: Layout, after: Layout, situation: string, changed = ''): Reading {
+function stray(before: Layout, after: Layout, situation: string, changed = ''): TraitResult {
   const needed = Math.abs(heldBy(after.sets, changed) - heldBy(before.sets, changed));
   const needless = arrivals(before.sets, after.sets) - needed;
   const { count } = after.shares();

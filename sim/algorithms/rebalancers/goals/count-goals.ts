@@ -1,14 +1,14 @@
 import type { Attempts, Goal } from './attempts.ts';
 import type { Cluster, Member, Replica } from './cluster.ts';
-import { countsAround, type Limits } from './limits.ts';
-import { give, ranked, type Scale, take } from './transfers.ts';
+import { countsAround, type GoalLimits } from './limits.ts';
+import { type BalanceMetric, give, ranked, take } from './transfers.ts';
 
 /**
  * Each node has about as many replicas as the others. The smallest ones move.
  *
  * Source: `ReplicaDistributionGoal`.
  */
-export function replicaDistribution(cluster: Cluster, { replicaBalance }: Limits): Goal {
+export function replicaDistribution(cluster: Cluster, { replicaBalance }: GoalLimits): Goal {
   const count = ({ replicas }: Member) => replicas.size;
   const counts = new Counts(cluster, count, countsAround(cluster.mean(count), replicaBalance));
   const smallest = (member: Member) => ranked(cluster.movable(member), ({ load }) => load.disk);
@@ -29,7 +29,7 @@ export function replicaDistribution(cluster: Cluster, { replicaBalance }: Limits
  *
  * Source: `LeaderReplicaDistributionGoal`.
  */
-export function leaderDistribution(cluster: Cluster, { leaderBalance }: Limits): Goal {
+export function leaderDistribution(cluster: Cluster, { leaderBalance }: GoalLimits): Goal {
   const count = ({ leaders }: Member) => leaders;
   const counts = new Counts(cluster, count, countsAround(cluster.mean(count), leaderBalance));
   const ledBy = (member: Member) => cluster.movable(member).filter(({ leads }) => leads);
@@ -69,7 +69,7 @@ const mostGap = 40;
  * Source: `TopicReplicaDistributionGoal`. As there, a node that has never had any of a topic is not given any for being
  * under the limit.
  */
-export function topicDistribution(cluster: Cluster, { topicBalance: factor }: Limits): Goal {
+export function topicDistribution(cluster: Cluster, { topicBalance: factor }: GoalLimits): Goal {
   const topics = new Map<number, Counts>();
   for (const { topic } of cluster.partitions) {
     if (topics.has(topic)) continue;
@@ -111,7 +111,7 @@ function topicBounds(mean: number, factor: number): readonly [number, number] {
 }
 
 /** How many of something each node should have, and how to get there by moving replicas. */
-class Counts implements Scale {
+class Counts implements BalanceMetric {
   readonly of: (member: Member) => number;
   readonly #cluster: Cluster;
   readonly #least: number;

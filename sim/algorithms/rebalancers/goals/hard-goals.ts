@@ -1,6 +1,6 @@
 import { type Attempts, flowOf, type Goal } from './attempts.ts';
 import { type Cluster, type Member, ofLeaders, type Replica, type Resource } from './cluster.ts';
-import type { Limits } from './limits.ts';
+import type { GoalLimits } from './limits.ts';
 import { ranked } from './transfers.ts';
 
 /**
@@ -30,7 +30,7 @@ export function zonesApart(cluster: Cluster): Goal {
  *
  * Source: `MinTopicLeadersPerBrokerGoal`, with all topics.
  */
-export function topicLeaders(cluster: Cluster, { minTopicLeaders: least }: Limits): Goal {
+export function topicLeaders(cluster: Cluster, { minTopicLeaders: least }: GoalLimits): Goal {
   const maySpare = ({ leads, member, partition }: Replica) => !leads || member.ofTopic(partition.topic).leaders > least;
 
   /** Promotes the node's own replicas first, then moves leaders from the nodes with the most. */
@@ -74,7 +74,7 @@ export function topicLeaders(cluster: Cluster, { minTopicLeaders: least }: Limit
  *
  * Source: `ReplicaCapacityGoal`.
  */
-export function replicaCapacity(cluster: Cluster, { maxReplicasPerNode }: Limits): Goal {
+export function replicaCapacity(cluster: Cluster, { maxReplicasPerNode }: GoalLimits): Goal {
   const emptiestFirst = (a: Member, b: Member) => a.replicas.size - b.replicas.size || a.order - b.order;
   const isOver = ({ replicas }: Member) => replicas.size > maxReplicasPerNode;
   return {

@@ -20,7 +20,7 @@ export const limits = {
   leaderBalance: soft('the number of leaders on a node'),
 };
 
-export type Limits = { readonly [name in keyof typeof limits]: z.output<(typeof limits)[name]> };
+export type GoalLimits = { readonly [name in keyof typeof limits]: z.output<(typeof limits)[name]> };
 
 /**
  * A plan aims at this share of the allowed distance from the mean, so that the next change does not trigger another

@@ -1,13 +1,13 @@
 import type { Action, Goal } from './attempts.ts';
 import type { Cluster, Member } from './cluster.ts';
-import type { Limits } from './limits.ts';
+import type { GoalLimits } from './limits.ts';
 
 /**
  * A node could serve all reads of what it holds, if it came to lead all of it.
  *
  * Source: `PotentialNwOutGoal`.
  */
-export function potentialOut(cluster: Cluster, { maxReadBytesPerS }: Limits): Goal {
+export function potentialOut(cluster: Cluster, { maxReadBytesPerS }: GoalLimits): Goal {
   const limitOf = ({ capacity }: Member) => (maxReadBytesPerS || Number.POSITIVE_INFINITY) * capacity.networkOut;
   const fits = (action: Action, limit: (member: Member) => number) => {
     const { kind, replica, from, to } = action;
@@ -42,7 +42,7 @@ export function potentialOut(cluster: Cluster, { maxReadBytesPerS }: Limits): Go
  * Source: `LeaderBytesInDistributionGoal`. As there, the mean knows no capacities, the margin is not applied, and
  * leaders are tried in the order of partitions, because the original looks up its sort key under a wrong name.
  */
-export function leaderInflow(cluster: Cluster, { servedBalance }: Limits): Goal {
+export function leaderInflow(cluster: Cluster, { servedBalance }: GoalLimits): Goal {
   const most = cluster.mean(({ ledIn }) => ledIn) * servedBalance;
   const isOver = (member: Member) => member.ledIn > most;
   return {

@@ -2,7 +2,7 @@ import { Attempts, type Goal, type Rules } from './attempts.ts';
 import type { Cluster, Replica, Resource } from './cluster.ts';
 import { leaderDistribution, replicaDistribution, topicDistribution } from './count-goals.ts';
 import { capacity, replicaCapacity, topicLeaders, zonesApart } from './hard-goals.ts';
-import type { Limits } from './limits.ts';
+import type { GoalLimits } from './limits.ts';
 import { leaderInflow, potentialOut } from './network-goals.ts';
 import { UsageDistribution } from './usage-distribution.ts';
 
@@ -10,15 +10,15 @@ interface Entry {
   readonly purpose: 'load' | 'heat';
   /** The goal applies only if clients read from leaders. */
   readonly ofLeaders?: true;
-  create(cluster: Cluster, limits: Limits): Goal;
+  create(cluster: Cluster, limits: GoalLimits): Goal;
 }
 
 /** A limit of 0 means no limit. */
-function capacityOf(resource: Resource, limit: keyof Limits): Entry['create'] {
+function capacityOf(resource: Resource, limit: keyof GoalLimits): Entry['create'] {
   return (cluster, limits) => capacity(cluster, resource, limits[limit] || Number.POSITIVE_INFINITY);
 }
 
-function distributionOf(resource: Resource, factor: keyof Limits): Entry['create'] {
+function distributionOf(resource: Resource, factor: keyof GoalLimits): Entry['create'] {
   return (cluster, limits) => new UsageDistribution(cluster, resource, limits[factor]);
 }
 
@@ -45,7 +45,7 @@ export const goalsInOrder = {
 export type GoalName = keyof typeof goalsInOrder;
 
 /** The goals in order of priority, with their thresholds. */
-export interface GoalSettings extends Limits {
+export interface GoalSettings extends GoalLimits {
   readonly goals: readonly GoalName[];
   readonly leastPerS: number;
 }

@@ -2,7 +2,7 @@ import type { Attempts } from './attempts.ts';
 import type { Cluster, Member, Replica } from './cluster.ts';
 
 /** Compares nodes by the quantity that a goal balances. */
-export interface Scale {
+export interface BalanceMetric {
   of(member: Member): number;
   hasRoom(member: Member): boolean;
   hasSpare(member: Member): boolean;
@@ -18,7 +18,7 @@ export interface Scale {
  */
 export function give(
   cluster: Cluster,
-  scale: Scale,
+  scale: BalanceMetric,
   replicas: readonly Replica[],
   attempt: (replica: Replica, takers: readonly Member[]) => Member | undefined,
   isEnough: () => boolean,
@@ -43,7 +43,7 @@ export function give(
  */
 export function take(
   cluster: Cluster,
-  scale: Scale,
+  scale: BalanceMetric,
   replicasOf: (giver: Member) => readonly Replica[],
   attempt: (replica: Replica) => Member | undefined,
   isEnough: () => boolean,

@@ -1,7 +1,7 @@
 import { type Action, type Attempts, flowOf, type Goal } from './attempts.ts';
 import { type Cluster, type Member, ofLeaders, type Replica, type Resource } from './cluster.ts';
 import { around } from './limits.ts';
-import { exchange, give, ranked, type Scale, take } from './transfers.ts';
+import { type BalanceMetric, exchange, give, ranked, take } from './transfers.ts';
 
 /**
  * Keeps each node's utilisation of a resource near the mean. A node over the limit hands over leaders, then gives
@@ -15,7 +15,7 @@ export class UsageDistribution implements Goal {
   /** Load by capacity. */
   readonly #lower: number;
   readonly #upper: number;
-  readonly #scale: Scale;
+  readonly #scale: BalanceMetric;
 
   constructor(cluster: Cluster, resource: Resource, factor: number) {
     this.#cluster = cluster;

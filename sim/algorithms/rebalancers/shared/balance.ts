@@ -62,7 +62,7 @@ export abstract class Distribution {
 }
 
 /** Bytes of replicas on each node. While there are none, partitions are counted. */
-export class Holdings extends Distribution {
+export class BytesPerNode extends Distribution {
   readonly #sizes: readonly number[];
 
   constructor(view: RebalanceView) {
@@ -129,7 +129,7 @@ export class Heat extends Distribution {
 
 /** The balance of bytes now and after `moves`. */
 export function predictBalance(view: RebalanceView, moves: readonly PlannedMove[]): Prediction {
-  return new Holdings(view).predict(moves);
+  return new BytesPerNode(view).predict(moves);
 }
 
 /** The balance of requests now and after `moves`. */

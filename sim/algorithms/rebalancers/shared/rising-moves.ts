@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../host.ts';
 import type { PlannedMove, RebalanceView } from '../rebalancer.ts';
-import { Holdings, type Prediction, predictBalance, predictHeat } from './balance.ts';
+import { BytesPerNode, type Prediction, predictBalance, predictHeat } from './balance.ts';
 
 const tolerance = 1e-9;
 
@@ -43,7 +43,7 @@ function addFilling(
   rising: Map<PlannedMove, string>,
 ): void {
   if (!rises(prediction)) return;
-  const holdings = new Holdings(view);
+  const holdings = new BytesPerNode(view);
   for (const move of plan) {
     if (followsPlacement(view, move)) {
       holdings.carryOut(move);

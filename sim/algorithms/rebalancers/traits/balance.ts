@@ -1,12 +1,12 @@
 import { sumOf } from '../../../collections.ts';
 import { Shares } from '../../traits/shares.ts';
-import { highest, optional, type Reading, type Scale, type TraitGroup, trait } from '../../traits/trait.ts';
+import { highest, optional, type Scale, type TraitGroup, type TraitResult, trait } from '../../traits/trait.ts';
 import type { Course, RebalancerSubject } from './course.ts';
 import * as scenes from './scenes.ts';
 import { AT_REST } from './starts.ts';
 
 export type Played = (subject: RebalancerSubject, seed: number) => Course;
-type Read = (course: Course) => Reading | undefined;
+type Read = (course: Course) => TraitResult | undefined;
 
 /** A trait that reads one scene. */
 export function reads(name: string, scale: Scale, scene: Played, read: Read) {
@@ -35,7 +35,7 @@ const OFF_SHARE: Scale = {
   poor: 0.45,
 };
 
-function offShare(course: Course, situation: string, ids = [course.idAt(0)]): Reading {
+function offShare(course: Course, situation: string, ids = [course.idAt(0)]): TraitResult {
   const shares = course.shares();
   const error = (id: string) => Math.abs(shares.of(id).got / shares.of(id).fair - 1);
   const worst = highest(ids, error);
@@ -47,7 +47,7 @@ function evens(name: string, scene: Played, situation: string, scale = MISPLACED
 }
 
 /** The nodes but the first, with what they hold shared among them. */
-function amongOthers(course: Course, state: string): Reading {
+function amongOthers(course: Course, state: string): TraitResult {
   const others = course.shares().nodes.slice(1);
   const fair = sumOf(others, ({ got }) => got) / others.length;
   const nodes = others.map((node) => ({ ...node, fair }));

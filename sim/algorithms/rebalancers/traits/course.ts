@@ -1,7 +1,7 @@
 import { itemAt, sumOf } from '../../../collections.ts';
 import { compareIds } from '../../placements/shared/hash-ring.ts';
 import { Shares } from '../../traits/shares.ts';
-import { type Bar, type Reading, type Started, sharedRun } from '../../traits/trait.ts';
+import { type Bar, type Started, sharedRun, type TraitResult } from '../../traits/trait.ts';
 import type { PlannedMove, RebalancePartition, Rebalancer, RebalanceView } from '../rebalancer.ts';
 import { fairShares } from '../shared/fair-shares.ts';
 import { risingMoves } from '../shared/rising-moves.ts';
@@ -11,7 +11,7 @@ import { GB, REPLICATION, type RebalancerStart, type Scene, viewOf } from './sce
 export type RebalancerSubject = Started<() => Rebalancer, RebalancerStart>;
 
 /** A move, and the view in which it was planned. */
-export interface Step extends PlannedMove {
+export interface MoveWithView extends PlannedMove {
   readonly view: RebalanceView;
 }
 
@@ -27,16 +27,16 @@ const HYSTERESIS_MS = 60_000;
 export class Course {
   readonly first: RebalanceView;
   readonly views: RebalanceView[] = [];
-  readonly moves: Step[] = [];
-  readonly planned: Step[] = [];
-  readonly refused: Step[] = [];
+  readonly moves: MoveWithView[] = [];
+  readonly planned: MoveWithView[] = [];
+  readonly refused: MoveWithView[] = [];
   last: RebalanceView;
   hasEnded = false;
 
   constructor(rebalancer: Rebalancer, first: RebalanceView) {
     this.first = first;
     this.last = first;
-    for (let open: readonly Step[] = []; !this.hasEnded && this.views.length < MAX_ROUNDS; )
+    for (let open: readonly MoveWithView[] = []; !this.hasEnded && this.views.length < MAX_ROUNDS; )
       open = this.#playRound(rebalancer, open);
   }
 
@@ -63,18 +63,22 @@ export class Course {
     );
   }
 
-  bytesOf(moves: readonly Step[]): number {
+  bytesOf(moves: readonly MoveWithView[]): number {
     return sumOf(moves, (move) => partitionOf(move).bytes);
   }
 
   /** A value of the caller's, with the nodes to which these moves go as its picture. */
-  reading(value: number, example: string, moves: readonly Step[]): Reading {
+  reading(value: number, example: string, moves: readonly MoveWithView[]): TraitResult {
     const bars = this.first.nodes.map(({ id }): Bar => [id, moves.filter(({ to }) => to === id).length]);
     return { value, example, picture: { of: 'such moves to each node', bars } };
   }
 
   /** The part of `all` moves that break a rule; undefined if there are no moves. */
-  breaches(all: readonly Step[], what: string, breaks: (move: Step, at: number) => boolean): Reading | undefined {
+  breaches(
+    all: readonly MoveWithView[],
+    what: string,
+    breaks: (move: MoveWithView, at: number) => boolean,
+  ): TraitResult | undefined {
     if (all.length === 0) return undefined;
     const wrong = all.filter(breaks);
     const [one] = wrong;
@@ -84,14 +88,14 @@ export class Course {
   }
 
   /** Returns the moves that it began. */
-  #playRound(rebalancer: Rebalancer, open: readonly Step[]): readonly Step[] {
+  #playRound(rebalancer: Rebalancer, open: readonly MoveWithView[]): readonly MoveWithView[] {
     const view = this.last;
     const inOrder = { ...view, nodes: view.nodes.toSorted(compareIds) };
     const plan = rebalancer.plan(inOrder).map((move) => ({ ...move, view }));
     const rising = risingMoves(view, plan);
     const wanted = plan.filter((move) => !rising.has(move));
     const busy = new Set(open.map(({ partition }) => partition));
-    const begun: Step[] = [];
+    const begun: MoveWithView[] = [];
     for (const move of wanted) {
       if (begun.length === MAX_MOVES_A_ROUND || busy.has(move.partition) || (move.notBeforeMs ?? 0) > view.nowMs)
         continue;
@@ -110,7 +114,7 @@ export class Course {
 }
 
 /** The moves that were open have ended, and those that were begun are open. */
-function nextView(view: RebalanceView, begun: readonly Step[]): RebalanceView {
+function nextView(view: RebalanceView, begun: readonly MoveWithView[]): RebalanceView {
   const nowMs = view.nowMs + ROUND_MS;
   const begunOf = new Map(begun.map((move) => [move.partition, move]));
   const partitions = view.partitions.map((partition): RebalancePartition => {
@@ -131,7 +135,7 @@ function nextView(view: RebalanceView, begun: readonly Step[]): RebalanceView {
   return { ...view, nowMs, partitions };
 }
 
-export function partitionOf({ view, partition }: Step): RebalancePartition {
+export function partitionOf({ view, partition }: MoveWithView): RebalancePartition {
   return itemAt(view.partitions, partition);
 }
 

@@ -1,5 +1,5 @@
 import { sumOf } from '../../../collections.ts';
-import { highest, optional, type Reading, type Scale, type TraitGroup } from '../../traits/trait.ts';
+import { highest, optional, type Scale, type TraitGroup, type TraitResult } from '../../traits/trait.ts';
 import { type Played, reads, readsWork } from './balance.ts';
 import { type Course, MAX_ROUNDS, partitionOf, type RebalancerSubject } from './course.ts';
 import { GB } from './scene.ts';
@@ -37,7 +37,7 @@ function gainedBytes({ first, last }: Course): number {
   );
 }
 
-function needlessMoves(course: Course, situation: string, neededBytes: number): Reading {
+function needlessMoves(course: Course, situation: string, neededBytes: number): TraitResult {
   const moved = course.bytesOf(course.moves);
   const found = `it moved ${Math.round(moved / GB)} GB where ${Math.round(neededBytes / GB)} GB would do`;
   return course.reading(Math.max(0, moved - neededBytes) / allBytes(course), `${situation}, ${found}`, course.moves);

@@ -3,7 +3,7 @@ import { distinctDomains } from '../../placements/shared/replica-sets.ts';
 import { type Bar, highest, optional, type Scale, type TraitGroup } from '../../traits/trait.ts';
 import { zonesOf } from '../shared/test-cluster.ts';
 import { type Played, reads, readsWork } from './balance.ts';
-import { partitionOf, type RebalancerSubject, type Step } from './course.ts';
+import { type MoveWithView, partitionOf, type RebalancerSubject } from './course.ts';
 import { breaches } from './effort.ts';
 import { GB } from './scene.ts';
 import * as scenes from './scenes.ts';
@@ -28,7 +28,7 @@ function empties(name: string, scene: Played) {
   });
 }
 
-function narrows(move: Step): boolean {
+function narrows(move: MoveWithView): boolean {
   const { replicas } = partitionOf(move);
   const domainsOf = (ids: readonly string[]) => distinctDomains(move.view.nodes.filter(({ id }) => ids.includes(id)));
   const before = domainsOf(replicas);
@@ -82,7 +82,7 @@ export const DRAINS: TraitGroup<RebalancerSubject> = {
       { ...breaches('are for balance during a drain'), allowance: 0.05, good: 0.1, poor: 0.4 },
       scenes.drainWhileSkewed,
       (course) => {
-        const isDrain = ({ from }: Step) => from === course.idAt(0);
+        const isDrain = ({ from }: MoveWithView) => from === course.idAt(0);
         const untilEmpty = course.moves.slice(0, course.moves.findLastIndex(isDrain) + 1);
         return course.breaches(untilEmpty, 'before the end of the drain were for balance', (move) => !isDrain(move));
       },

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
-import { writeWhole } from '../../../files.ts';
+import { writeAtomically } from '../../../files.ts';
 import { repositoryOf, workflow, workflowFile } from './init-workflow.ts';
 
 it.each(['the "new" store', 'true', 'a: #b', '1.10'])('writes and finds the workflow of %s', async (name) => {
@@ -11,7 +11,7 @@ it.each(['the "new" store', 'true', 'a: #b', '1.10'])('writes and finds the work
   onTestFinished(() => rmSync(root, { recursive: true }));
   const repository = { ...(await repositoryOf(root)), project: name, branch: name };
   const file = workflowFile(root, repository);
-  await writeWhole(join(root, file), workflow(repository));
+  await writeAtomically(join(root, file), workflow(repository));
   expect(parse(workflow(repository))).toMatchObject({
     on: { push: { branches: [name] } },
     jobs: { gate: { defaults: { run: { 'working-directory': name } } } },

@@ -6,7 +6,7 @@ import pc from 'picocolors';
 import { UserError } from '../../../errors.ts';
 import { CONFIG_FILES } from '../../../experiment/scenario/file/config.ts';
 import { type Family, families } from '../../../experiment/schema/scenario-schema.ts';
-import { writeWhole } from '../../../files.ts';
+import { writeAtomically } from '../../../files.ts';
 import { commandLine, HOME, isCheckout, MANUAL } from '../../../installation.ts';
 import { foldersUpTo, type PackageManager, textOf } from '../../../studies/gate/revision/package-manager.ts';
 import { algorithmFiles, LANGUAGES, type Language } from './init-algorithm.ts';
@@ -51,7 +51,7 @@ async function init(root: string, chosen: readonly Family[], language: Language)
   const done: string[] = [];
   for (const [file, text] of Object.entries(files)) {
     const exists = existsSync(join(root, file));
-    if (!exists) await writeWhole(join(root, file), text);
+    if (!exists) await writeAtomically(join(root, file), text);
     if (!exists && text.startsWith('#!')) await chmod(join(root, file), 0o755);
     done.push(`${exists ? 'kept ' : 'wrote'} ${file}`);
   }
@@ -108,6 +108,6 @@ async function addToGitignore(file: string): Promise<readonly string[]> {
   const text = textOf(file);
   const bare = (line: string) => line.trim().replace(/^\/|\/$/g, '');
   const missing = IGNORED.filter((line) => !text.split('\n').map(bare).includes(bare(line)));
-  if (missing.length > 0) await writeWhole(file, `${text.replace(/[^\n]$/, '$&\n')}${missing.join('\n')}\n`);
+  if (missing.length > 0) await writeAtomically(file, `${text.replace(/[^\n]$/, '$&\n')}${missing.join('\n')}\n`);
   return missing;
 }

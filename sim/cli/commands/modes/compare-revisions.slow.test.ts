@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { scorecard } from '../../../../reports/compare/statistics/scorecard.ts';
+import { buildScorecard } from '../../../../reports/compare/statistics/scorecard.ts';
 import { renderReport } from '../../../../reports/page/report.ts';
 import { syntheticComparison } from '../../../../reports/testdata/synthetic.ts';
 import { asVariants } from './compare-revisions.ts';
@@ -15,7 +15,7 @@ it('compares one variant at two revisions, and shows their first divergence', as
     revisions: { variant: 'p2c', base: 'abc', parting: { seed: 2, event, decision: '' } },
     command: (seeds) => `again ${seeds.join(',')}`,
   });
-  const { baseline, variants, parting } = scorecard(joined.comparison, joined.records);
+  const { baseline, variants, parting } = buildScorecard(joined.comparison, joined.records);
   expect([baseline, variants]).toEqual(['main', ['main', 'here']]);
   expect(parting).toBe(`On seed 2, here diverges from main ${event}`);
   const page = await renderReport(joined);

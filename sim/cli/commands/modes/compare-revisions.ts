@@ -7,15 +7,15 @@ import { readComparison } from '../../../record/comparison-file.ts';
 import { checkRecord, RecordError } from '../../../record/read.ts';
 import type { Comparison, RunRecord } from '../../../record/schema.ts';
 import { recordFileName } from '../../../record/write.ts';
-import type { PlannedSession } from '../../../studies/compare/plan.ts';
-import { type SessionResult, writeReports } from '../../../studies/compare/run.ts';
+import type { ComparisonPlan } from '../../../studies/compare/plan.ts';
+import { type ComparisonResult, writeReports } from '../../../studies/compare/run.ts';
 import { findFirstDivergence } from '../../../studies/gate/first-divergence.ts';
 import { installChangedPackages } from '../../../studies/gate/revision/base-install.ts';
 import { runBase } from '../../../studies/gate/revision/base-revision.ts';
 import { shareCache, type Worktree, withWorktree } from '../../../studies/gate/revision/worktree.ts';
 import { interruptible } from '../../interrupt.ts';
 import type { RunOptions } from '../../options.ts';
-import { runTrials } from '../../session.ts';
+import { runTrials } from '../../run-comparison.ts';
 
 /**
  * Runs one variant of a scenario with the working tree and with another revision, and writes one report with both as
@@ -27,24 +27,24 @@ import { runTrials } from '../../session.ts';
 export async function compareRevisions(
   root: string,
   revision: string,
-  planned: PlannedSession,
+  requested: ComparisonPlan,
   options: RunOptions,
-): Promise<SessionResult | undefined> {
-  const variant = chooseVariant(planned, options);
-  const session = { ...planned, variants: [variant] };
-  const { reference, loaded } = session;
+): Promise<ComparisonResult | undefined> {
+  const variant = chooseVariant(requested, options);
+  const planned = { ...requested, variants: [variant] };
+  const { reference, loaded } = planned;
   const name = `${loaded.scenario.name}-revisions`;
   (await StagedFolder.claim(resolve(root, options.out), name)).drop();
   const compareWith = async (tree: Worktree) => {
-    const here = await runTrials(root, session, { ...options, out: join(tree.root, 'reports/out/here') });
+    const here = await runTrials(root, planned, { ...options, out: join(tree.root, 'reports/out/here') });
     if (!here.complete) return undefined;
     const note = (text: string) => {
       if (options.quiet !== true && options.json !== true) process.stderr.write(`${text}\n`);
     };
-    await installChangedPackages(root, tree, [{ session, trials: here }], note);
+    await installChangedPackages(root, tree, [{ planned, trials: here }], note);
     if (options.cache !== false) await shareCache(root, tree, options.cache);
     note(`${loaded.scenario.name} by the code of ${tree.commit}`);
-    const there = await baseRecords(root, tree, session, options);
+    const there = await baseRecords(root, tree, planned, options);
     const diverged = here.records.find(
       (own) => there.find(({ seed }) => seed === own.seed)?.fingerprint !== own.fingerprint,
     );
@@ -71,7 +71,7 @@ export async function compareRevisions(
 /**
  * The requested variant, or the scenario's baseline. Several variants at two revisions would be two comparisons in one.
  */
-function chooseVariant({ loaded, variants }: PlannedSession, options: RunOptions): string {
+function chooseVariant({ loaded, variants }: ComparisonPlan, options: RunOptions): string {
   const { baseline, name } = loaded.scenario;
   const [first = ''] = variants;
   if (options.variants !== undefined && variants.length > 1)
@@ -87,10 +87,10 @@ function chooseVariant({ loaded, variants }: PlannedSession, options: RunOptions
 async function baseRecords(
   root: string,
   tree: Worktree,
-  session: PlannedSession,
+  planned: ComparisonPlan,
   { jobs }: RunOptions,
 ): Promise<readonly RunRecord[]> {
-  const folder = await runBase(root, tree, session, jobs, session.variants[0]);
+  const folder = await runBase(root, tree, planned, jobs, planned.variants[0]);
   try {
     return (await readComparison(folder)).records;
   } catch (error) {

@@ -1,6 +1,6 @@
 import { type Command, Option } from 'commander';
 import { type Family, families } from '../../../experiment/schema/scenario-schema.ts';
-import type { PlannedSession } from '../../../studies/compare/plan.ts';
+import type { ComparisonPlan } from '../../../studies/compare/plan.ts';
 import { chooseTrial, explain, familyUnderTest } from '../../../studies/explain/explain.ts';
 import { prepareTestSaver } from '../../../studies/explain/saved-test.ts';
 import { describeMoment } from '../../../studies/explain/words/moment.ts';
@@ -41,8 +41,8 @@ export function withReplayOptions(command: Command): Command {
     );
 }
 
-export async function replay(root: string, session: PlannedSession, options: ReplayOptions): Promise<void> {
-  const subject = chooseTrial(session);
+export async function replay(root: string, planned: ComparisonPlan, options: ReplayOptions): Promise<void> {
+  const subject = chooseTrial(planned);
   const { variant, seed } = subject;
   const { at: atMs, algorithm: family = familyUnderTest(variant), saveTest, json = false } = options;
   const save = saveTest === undefined ? undefined : prepareTestSaver(root, saveTest, subject, family);

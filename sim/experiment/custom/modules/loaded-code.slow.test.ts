@@ -1,12 +1,12 @@
 import { execFileSync } from 'node:child_process';
 import { basename, join } from 'node:path';
 import { expect, it } from 'vitest';
-import { withScratchFolder, writeWhole } from '../../../files.ts';
+import { withScratchFolder, writeAtomically } from '../../../files.ts';
 import { HOME, TYPESCRIPT_LOADERS } from '../../../installation.ts';
 import { loadedCode } from './loaded-code.ts';
 
 async function write(folder: string, files: Readonly<Record<string, string>>): Promise<void> {
-  for (const [file, text] of Object.entries(files)) await writeWhole(join(folder, file), text, { sync: false });
+  for (const [file, text] of Object.entries(files)) await writeAtomically(join(folder, file), text, { sync: false });
 }
 
 it.each(['module', 'commonjs'])('hashes the files that really run in a %s project, and no others', (type) =>

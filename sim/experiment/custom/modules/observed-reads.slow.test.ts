@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { withScratchFolder, writeWhole } from '../../../files.ts';
+import { withScratchFolder, writeAtomically } from '../../../files.ts';
 import type { ObservedRead } from './observed-reads.ts';
 
 /** The observer cannot be removed, so it gets a process of its own. */
@@ -16,7 +16,7 @@ const OBSERVE = `
 function readsOf(name: string, code: string): Promise<ObservedRead[]> {
   return withScratchFolder('reads', async (folder) => {
     const file = join(folder, name);
-    await writeWhole(file, `module.exports = () => { ${code} };`);
+    await writeAtomically(file, `module.exports = () => { ${code} };`);
     const words = ['--import=tsx', '--input-type=module', '-e', OBSERVE, file];
     return JSON.parse(execFileSync(process.execPath, words, { encoding: 'utf8' }));
   });

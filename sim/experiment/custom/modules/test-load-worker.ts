@@ -1,7 +1,7 @@
 import nodeCrypto from 'node:crypto';
 import { syncBuiltinESMExports } from 'node:module';
 import { parentPort, workerData } from 'node:worker_threads';
-import { replaceProperty } from '../ambient.ts';
+import { replaceProperty } from '../deterministic-globals.ts';
 import { isInstalled, loadingModule } from './call-stack.ts';
 import { importDirectly } from './import-directly.ts';
 import { type ObservedImport, observedImports } from './observed-imports.ts';

@@ -4,7 +4,7 @@ import { seededStream } from '../../../algorithms/balancers/shared/seeded-stream
 import { needsPosix } from '../../../testdata/posix.ts';
 import { balancerProgram, programFolder, survivorsOf } from '../../../testdata/programs.ts';
 import { timeLimit } from '../../watchdog/time-budget.ts';
-import { withCustomParts } from '../load-parts.ts';
+import { withCustomParts } from '../load-plugins.ts';
 import { definitionOf } from './definitions.ts';
 import { Program } from './program.ts';
 import { isProgram, readProgram } from './program-file.ts';

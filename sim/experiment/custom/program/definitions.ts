@@ -11,7 +11,7 @@ import { checkEqualWeights, unequalWeights } from '../../../algorithms/placement
 import { checkCount } from '../../../algorithms/placements/shared/spread.ts';
 import type { Rebalancer, RebalancerDefinition } from '../../../algorithms/rebalancers/rebalancer.ts';
 import type { Family } from '../../schema/scenario-schema.ts';
-import { PartFailure } from '../part-failure.ts';
+import { PluginError } from '../plugin-error.ts';
 import type { Program } from './program.ts';
 import type { Description } from './protocol.ts';
 
@@ -79,13 +79,13 @@ export function optionSchema({ options = {}, equalWeights }: Description): z.Zod
 /**
  * Validates the options and fills in the program's defaults.
  *
- * @throws PartFailure if the program is of another family, or lacks one of the options
+ * @throws PluginError if the program is of another family, or lacks one of the options
  */
 function parseProgramOptions(program: Program, options: unknown): Options {
   const { family, name } = program;
   const description = program.describe();
   if (description.family !== family)
-    throw new PartFailure(
+    throw new PluginError(
       family,
       name,
       `the program describes itself as a ${description.family}; accepted: a ${family}`,
@@ -93,7 +93,7 @@ function parseProgramOptions(program: Program, options: unknown): Options {
   try {
     return parseOptions(family, { name, options: optionSchema(description) }, options);
   } catch (error) {
-    throw error instanceof AlgorithmError ? new PartFailure(family, name, error.problem) : error;
+    throw error instanceof AlgorithmError ? new PluginError(family, name, error.problem) : error;
   }
 }
 
@@ -139,7 +139,7 @@ function balancerOf(program: Program, context: BalancerContext, options: Options
   };
 }
 
-/** The backend that a program's answer names. @throws PartFailure if it is not among `among` */
+/** The backend that a program's answer names. @throws PluginError if it is not among `among` */
 function findBackend(program: Program, field: string, id: string, among: readonly Backend[]): Backend {
   const found = among.find((backend) => backend.id === id);
   if (found !== undefined) return found;

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { ScratchFolder } from '../../../files.ts';
 import { processTreeMeter } from '../../watchdog/processor-time.ts';
 import { type Overrun, TimeBudget, type TimeLimit, tickMsOf } from '../../watchdog/time-budget.ts';
-import { beatPulse } from '../call-watch.ts';
+import { kickWatchdog } from '../call-watch.ts';
 import { ENDED, KEEPER, TICK, TICK_MS } from './keeper.ts';
 
 /** A line of the program's output, or the reason why no line arrived. */
@@ -127,7 +127,7 @@ export class Pipe {
       text = text.replaceAll(TICK, '').replaceAll(ENDED, '');
       // Ticks that have piled up count as one: they passed before this call, or while evenkeel was suspended.
       this.#waitedMs += TICK_MS;
-      beatPulse();
+      kickWatchdog();
       this.#readErrors();
     }
     this.#output += text;

@@ -7,7 +7,7 @@ import { timeLimit } from '../../watchdog/time-budget.ts';
 import type { ProgramHandle } from '../fresh-programs.ts';
 import { CALL_LIMIT_MS } from '../hang-watch.ts';
 import { isDebugged } from '../inspector.ts';
-import { PartFailure } from '../part-failure.ts';
+import { PluginError } from '../plugin-error.ts';
 import { AnswerLog } from './answer-log.ts';
 import { describeFault, type Fault } from './fault.ts';
 import { Pipe } from './pipe.ts';
@@ -55,7 +55,7 @@ export class Program implements ProgramHandle {
    * A timeout or nondeterministic answer, which is thrown again on every later call. Some callers catch failures and
    * try other input; they must neither wait again nor hide the nondeterminism.
    */
-  #permanentFailure: PartFailure | undefined;
+  #permanentFailure: PluginError | undefined;
 
   constructor(family: Family, file: string, limits = LIMITS) {
     // The prefix `./` keeps a binary's name apart from the names of shipped algorithms.
@@ -77,7 +77,7 @@ export class Program implements ProgramHandle {
     try {
       this.#peeked.description = this.describe();
     } catch (error) {
-      if (!(error instanceof PartFailure)) throw error;
+      if (!(error instanceof PluginError)) throw error;
     }
     this.stop();
     return this.#peeked.description;
@@ -109,7 +109,7 @@ export class Program implements ProgramHandle {
     this.#open().notices += formatCall(`"call":"${call}"`, fields);
   }
 
-  /** Sends a call and waits for the answer. @throws PartFailure, after ending the process */
+  /** Sends a call and waits for the answer. @throws PluginError, after ending the process */
   ask<Name extends Question>(call: Name, fields: CallFields<Name>): Answer<Name> {
     const session = this.#open();
     const id = session.questions++;
@@ -133,11 +133,11 @@ export class Program implements ProgramHandle {
   }
 
   /** Ends the process after a protocol violation in its last call, and returns the error to throw. */
-  failure(fault: Fault): PartFailure {
+  failure(fault: Fault): PluginError {
     const { pipe, sent, errors: earlier } = this.#open();
     this.#session = undefined;
     const errors = pipe.takeErrors() || earlier;
-    const failure = new PartFailure(
+    const failure = new PluginError(
       this.family,
       this.name,
       describeFault(fault, { sent, errors, ending: pipe.close(0) }),

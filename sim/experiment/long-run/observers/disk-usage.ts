@@ -1,7 +1,12 @@
 import { evenness } from '../../../record/cluster/evenness.ts';
-import { type HoldingsSample, holdingsOf, MAX_HOLDINGS_SAMPLES, netChange } from '../../../record/moves/holdings.ts';
+import {
+  MAX_OWNERSHIP_SAMPLES,
+  netChange,
+  type OwnershipSample,
+  ownershipSeriesOf,
+} from '../../../record/moves/ownership.ts';
 import type { MoveTimeline } from '../../../record/moves/timeline.ts';
-import type { Holdings, NodeState } from '../../../record/schema.ts';
+import type { NodeState, OwnershipSeries } from '../../../record/schema.ts';
 import { isMember } from '../../../store/metadata/state/node-table.ts';
 import type { MetadataState } from '../../../store/metadata/state/state.ts';
 import type { ModelNode } from '../model/model-node.ts';
@@ -11,7 +16,7 @@ export class DiskUsage {
   readonly #nodes: readonly ModelNode[];
   readonly #state: MetadataState;
   readonly #firstBytes: readonly number[];
-  #samples: HoldingsSample[] = [];
+  #samples: OwnershipSample[] = [];
   #everyMs: number;
 
   constructor(nodes: Iterable<ModelNode>, state: MetadataState, firstIntervalMs: number) {
@@ -23,11 +28,11 @@ export class DiskUsage {
 
   /** Takes the samples that are due before `nowMs`. Call it before anything changes at that time. */
   advanceTo(nowMs: number): void {
-    while (nowMs > MAX_HOLDINGS_SAMPLES * this.#everyMs) {
+    while (nowMs > MAX_OWNERSHIP_SAMPLES * this.#everyMs) {
       this.#everyMs *= 2;
       this.#samples = this.#samples.filter((_, i) => i % 2 === 0);
     }
-    let sample: HoldingsSample | undefined;
+    let sample: OwnershipSample | undefined;
     for (let atMs = this.#samples.length * this.#everyMs; atMs < nowMs; atMs += this.#everyMs) {
       sample ??= this.#sample(atMs);
       this.#samples.push({ ...sample, atMs });
@@ -35,12 +40,16 @@ export class DiskUsage {
   }
 
   /** The samples before `endMs`, and the final state as that of `endMs`. */
-  finish(endMs: number, timeline: MoveTimeline): Holdings {
+  finish(endMs: number, timeline: MoveTimeline): OwnershipSeries {
     const disks = this.#nodes.map(({ disk }) => ({ id: disk.id, capacityBytes: disk.spec.capacityBytes }));
-    return holdingsOf(disks, [...this.#samples.filter(({ atMs }) => atMs < endMs), this.#sample(endMs)], timeline);
+    return ownershipSeriesOf(
+      disks,
+      [...this.#samples.filter(({ atMs }) => atMs < endMs), this.#sample(endMs)],
+      timeline,
+    );
   }
 
-  #sample(atMs: number): HoldingsSample {
+  #sample(atMs: number): OwnershipSample {
     const nodes = this.#nodes.map((node, i) => {
       const state = this.#stateOf(node);
       const usedBytes = state === 'up' || state === 'draining' ? node.usedBytes : 0;

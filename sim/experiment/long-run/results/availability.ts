@@ -1,4 +1,4 @@
-import { absent, type Reading } from '../../../record/reading.ts';
+import { absent, type FigureValue } from '../../../record/figure-value.ts';
 import { roundValue } from '../../../record/round.ts';
 import type { RunRecord } from '../../../record/schema.ts';
 import type { LongRun } from '../long-run.ts';
@@ -27,7 +27,7 @@ function reachableShare({ redundancy, busiest }: LongRun, load: string | undefin
 export function availabilityOf(run: LongRun, { before, during, after, staged }: Windows) {
   const { servedMs } = run;
   const disturbed = run.disturbed.totalMs(0, servedMs) / servedMs;
-  const readings: Record<string, Reading> = { worstAvailability: absent('no operation was measured') };
+  const readings: Record<string, FigureValue> = { worstAvailability: absent('no operation was measured') };
   const afterwards: Record<string, number> = {};
   const isDegraded = run.redundancy.underReplicated.partitions.size > 0;
   for (const [load, outages] of run.redundancy.outages) {

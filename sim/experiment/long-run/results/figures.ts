@@ -1,6 +1,6 @@
 import { sum } from 'simple-statistics';
+import { exact, exactOrAbsent, exactOrLowerBound, type FigureValue } from '../../../record/figure-value.ts';
 import { moveFigures } from '../../../record/moves/figures.ts';
-import { exact, exactOrAbsent, exactOrLowerBound, type Reading } from '../../../record/reading.ts';
 import { type LongRunRecord, NEARLY_FULL } from '../../../record/schema.ts';
 import type { LongRun } from '../long-run.ts';
 import type { ModelNode } from '../model/model-node.ts';
@@ -20,7 +20,7 @@ export function longRunValues(run: LongRun, { obstacle, endMs, disks, assumed }:
   const isDegraded = underReplicated.partitions.size > 0;
   const whyDegraded = isDegraded ? workLeft?.why : undefined;
   const untilMs = Math.max(endMs, servedMs);
-  const secondsIn = (spell: typeof lost): Reading => {
+  const secondsIn = (spell: typeof lost): FigureValue => {
     const seconds = sum(spell.lengthsMs(servedMs)) / 1_000;
     return spell.partitions.size > 0
       ? { ...exactOrLowerBound(seconds, 'it never ends'), isEndless: true }

@@ -2,9 +2,9 @@ import { sum } from 'simple-statistics';
 import { createRebalancer } from '../../../algorithms/rebalancers/registry.ts';
 import type { NodeId } from '../../../host.ts';
 import { roundValue } from '../../../record/round.ts';
-import type { LongRunRecord, Obstacle, WorkLeft } from '../../../record/schema.ts';
+import type { Blocker, LongRunRecord, WorkLeft } from '../../../record/schema.ts';
 import { isMember } from '../../../store/metadata/state/node-table.ts';
-import { standingRefusal, TOO_FEW_REPLICAS } from '../../observation/work-left.ts';
+import { persistentRefusal, TOO_FEW_REPLICAS } from '../../observation/work-left.ts';
 import type { LongRun } from '../long-run.ts';
 
 export type Leftover = Pick<LongRunRecord, 'leftBytes' | 'obstacle' | 'offTarget'>;
@@ -27,11 +27,11 @@ export function leftoverOf(run: LongRun): Leftover {
     : 0;
   const leftBytes = Math.max((redundancy.missing + undrained) * start.replicaBytes, shortBytes);
   const [unregistered] = run.cluster.refusals.values();
-  const refusal = standingRefusal(run.script.faults.windows(), state.map)?.refused ?? unregistered;
+  const refusal = persistentRefusal(run.script.faults.windows(), state.map)?.refused ?? unregistered;
   const found = { leftBytes, offTarget: awaiting?.length ?? 0 };
   if (run.isEndless) return { ...found, obstacle: { kind: 'endless' } };
   if (refusal !== undefined) return { ...found, obstacle: { kind: 'refused', why: refusal } };
-  return leftBytes === 0 ? found : { ...found, obstacle: obstacleTo(run, awaiting) };
+  return leftBytes === 0 ? found : { ...found, obstacle: blockerOf(run, awaiting) };
 }
 
 const WHY_STUCK = {
@@ -42,7 +42,7 @@ const WHY_STUCK = {
 };
 
 /** Converts a long run's obstacle into the description of unfinished work that all records use. */
-export function workLeftOf({ redundancy }: LongRun, obstacle: Obstacle | undefined): WorkLeft | undefined {
+export function workLeftOf({ redundancy }: LongRun, obstacle: Blocker | undefined): WorkLeft | undefined {
   if (obstacle !== undefined)
     return { kind: 'stuck', cause: obstacle.kind, why: 'why' in obstacle ? obstacle.why : WHY_STUCK[obstacle.kind] };
   return redundancy.unavailable.partitions.size > 0 ? TOO_FEW_REPLICAS : undefined;
@@ -54,10 +54,10 @@ export function workLeftOf({ redundancy }: LongRun, obstacle: Obstacle | undefin
  * @param awaiting - The nodes that still lack a replica that the placement gives them, if the rebalancer follows the
  * placement.
  */
-function obstacleTo(
+function blockerOf(
   { metadata, cluster, redundancy, start }: LongRun,
   awaiting: readonly NodeId[] | undefined,
-): Obstacle {
+): Blocker {
   const { state, planner, leader } = metadata;
   const { capacity, partitions, replication, transfers } = leader.settings;
   const isRepair = redundancy.missing > 0;

@@ -40,8 +40,8 @@ export function checkLimitedFigures(place: string, raw: unknown): void {
   };
   const labels = figureLabels(keysAt('traffic.loads'));
   const paths = ['slo', 'gate', ...keysAt('variants').map((name) => `variants.${name}.expect.figures`)];
-  const mistakes = paths.flatMap((path) => unknownFigures(`${place}: ${path}`, keysAt(path), labels));
-  if (mistakes.length > 0) throw new UserError(mistakes.join('\n'));
+  const issues = paths.flatMap((path) => unknownFigures(`${place}: ${path}`, keysAt(path), labels));
+  if (issues.length > 0) throw new UserError(issues.join('\n'));
 }
 
 /**
@@ -53,9 +53,9 @@ export function unknownFigures(place: string, found: readonly string[], labels: 
   return found.flatMap((name) => {
     if (labels.has(name)) return [];
     const [best, ...others] = similarFigures(name, labels).map((each) => `'${each}' (${labels.get(each)})`);
-    const mistake = `${place}: found '${name}', which is no figure`;
-    if (best === undefined) return [`${mistake}; accepted: ${USUAL_FIGURES}`];
-    return [`${mistake}; did you mean ${best}?${others.length === 0 ? '' : ` Also accepted: ${others.join(', ')}`}`];
+    const issue = `${place}: found '${name}', which is no figure`;
+    if (best === undefined) return [`${issue}; accepted: ${USUAL_FIGURES}`];
+    return [`${issue}; did you mean ${best}?${others.length === 0 ? '' : ` Also accepted: ${others.join(', ')}`}`];
   });
 }
 

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { isDefinition } from '../../../algorithms/algorithm.ts';
 import { messageOf, UserError } from '../../../errors.ts';
-import { isFormatFile } from '../../custom/load-parts.ts';
+import { isFormatFile } from '../../custom/load-plugins.ts';
 import { importData, inputFiles, mayExportDefault } from '../../custom/modules/import-module.ts';
 import { isText, placeOf } from './find.ts';
 import { ScenarioText } from './scenario-text.ts';

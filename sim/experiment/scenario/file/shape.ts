@@ -1,5 +1,5 @@
 import type { Mutant } from '../../../mutants/mutant.ts';
-import { customParts } from '../../custom/parts.ts';
+import { pluginsOf } from '../../custom/plugins.ts';
 import type { ClusterSpec, TrialScenario } from '../../schema/scenario-schema.ts';
 
 /**
@@ -13,7 +13,7 @@ export function resultInputsOf(scenario: TrialScenario, defect: Mutant | undefin
   const step =
     outages?.repairTime === undefined ? undefined : [outages.timeScale, outages.repairTime, outages.copySpeed];
   // Custom log formats are added by their hash, since the traffic holds only their paths.
-  const formats = customParts(scenario).flatMap(({ kind, label }) => (kind === 'log format' ? [label] : []));
+  const formats = pluginsOf(scenario).flatMap(({ kind, label }) => (kind === 'log format' ? [label] : []));
   // Undefined fields do not change the digest.
   const custom = { figures, checks: checks.custom, formats: formats.length === 0 ? undefined : formats };
   return { cluster, traffic, faults, duration, warmup, convergeWithin, step, defect: defect?.edits, ...custom };

@@ -111,10 +111,10 @@ describe('validation across fields', () => {
       { violates: ['I5', 'I6-fencin'] },
       /^variants\.only\.expect\.violates: found 'I6-fencin'; accepted: I1, .*, did you mean 'I6-fencing'\?$/,
     ],
-  ])('%s = %j', (path, value, mistake) => {
+  ])('%s = %j', (path, value, issue) => {
     const reported = complaint(path, value).replace('UserError: here.ts: ', '');
-    if (typeof mistake === 'string') expect(reported).toBe(mistake);
-    else expect(reported).toMatch(mistake);
+    if (typeof issue === 'string') expect(reported).toBe(issue);
+    else expect(reported).toMatch(issue);
   });
 
   it('gives one line for each mistake', () => {

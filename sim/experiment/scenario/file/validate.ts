@@ -23,12 +23,12 @@ import { clientConfigSchema } from '../../../store/client/config.ts';
 import { MAX_PARTITIONS, metadataConfigSchema } from '../../../store/metadata/config.ts';
 import { loadsByPath } from '../../../traffic/schema.ts';
 import { faultSpecs } from '../../faults/faults.ts';
-import { isLongRun, realSizeMistakes } from '../../real-size.ts';
+import { isLongRun, realSizeIssues } from '../../real-size.ts';
 import { clusterCode } from '../../schema/cluster-code.ts';
 import type { CustomCheck, CustomFigure } from '../../schema/custom-parts.ts';
 import { placesNewData } from '../../schema/new-data.ts';
 import { dataNodeIds, type Scenario } from '../../schema/scenario-schema.ts';
-import { codeMistakes } from './code-mistakes.ts';
+import { codeIssues } from './code-issues.ts';
 import { unknownFigures } from './figure-names.ts';
 
 /**
@@ -37,27 +37,27 @@ import { unknownFigures } from './figure-names.ts';
  * @throws UserError with one line a mistake: place, path, found, accepted.
  */
 export function checkScenario(place: string, scenario: Scenario): void {
-  const mistakes = [
-    ...clusterMistakes(scenario),
-    ...uploadMistakes(scenario),
-    ...keyLayoutMistakes(scenario),
-    ...newDataMistakes(scenario),
-    ...servingMistakes(scenario),
-    ...algorithmMistakes(scenario),
-    ...customMistakes('figure', 'figures', scenario.figures, () => RESERVED_FIGURES),
-    ...customMistakes('check', 'checks.custom', scenario.checks.custom, checkIds),
-    ...timeMistakes(scenario),
-    ...lateLoadMistakes(scenario),
-    ...realSizeMistakes(scenario),
-    ...faultMistakes(scenario),
-    ...variantMistakes(scenario),
+  const issues = [
+    ...clusterIssues(scenario),
+    ...uploadIssues(scenario),
+    ...keyLayoutIssues(scenario),
+    ...newDataIssues(scenario),
+    ...servingIssues(scenario),
+    ...algorithmIssues(scenario),
+    ...customIssues('figure', 'figures', scenario.figures, () => RESERVED_FIGURES),
+    ...customIssues('check', 'checks.custom', scenario.checks.custom, checkIds),
+    ...timeIssues(scenario),
+    ...lateLoadIssues(scenario),
+    ...realSizeIssues(scenario),
+    ...faultIssues(scenario),
+    ...variantIssues(scenario),
     ...unknownMeasures(scenario),
     ...harmWithoutLimit(scenario),
   ];
-  if (mistakes.length > 0) throw new UserError(mistakes.map((mistake) => `${place}: ${mistake}`).join('\n'));
+  if (issues.length > 0) throw new UserError(issues.map((issue) => `${place}: ${issue}`).join('\n'));
 }
 
-function clusterMistakes({ cluster, ...rest }: Scenario): string[] {
+function clusterIssues({ cluster, ...rest }: Scenario): string[] {
   const { partitions, data, zones } = cluster;
   const dropped = data.overrides[`data-${data.count + data.standby + 1}`]?.name;
   // A scenario fitted to a proxy's log names every backend in its faults and its hash, so none may be dropped.
@@ -66,37 +66,37 @@ function clusterMistakes({ cluster, ...rest }: Scenario): string[] {
       `cluster.data.count: found ${data.count}; accepted: all ${Object.keys(data.overrides).length} backends. ` +
         `To take one out, add the fault ${JSON.stringify({ kind: 'disable', target: dropped, at: 0 })}`,
     ];
-  const mistakes = redundancyMistakes(cluster);
+  const issues = redundancyIssues(cluster);
   if (!Number.isInteger(log2(partitions)) || partitions > MAX_PARTITIONS)
-    mistakes.push(`cluster.partitions: found ${partitions}; accepted: a power of two up to ${MAX_PARTITIONS}`);
+    issues.push(`cluster.partitions: found ${partitions}; accepted: a power of two up to ${MAX_PARTITIONS}`);
   if (new Set(zones).size !== zones.length)
-    mistakes.push(`cluster.zones: found a name twice in ${zones.join(', ')}; accepted: distinct names`);
+    issues.push(`cluster.zones: found a name twice in ${zones.join(', ')}; accepted: distinct names`);
   const nodes = dataNodeIds({ cluster, ...rest });
   for (const [id, override] of Object.entries(data.overrides)) {
     if (!nodes.includes(id))
-      mistakes.push(
+      issues.push(
         `cluster.data.overrides: found '${id}'; accepted: data-1 to data-${nodes.length}${didYouMean(id, nodes)}`,
       );
     // A node on standby may open a new zone.
     if (override.zone !== undefined && nodes.indexOf(id) < data.count)
-      mistakes.push(...unknownNames(`cluster.data.overrides.${id}.zone`, [override.zone], zones));
+      issues.push(...unknownNames(`cluster.data.overrides.${id}.zone`, [override.zone], zones));
   }
-  return mistakes;
+  return issues;
 }
 
-function redundancyMistakes(cluster: Scenario['cluster']): string[] {
+function redundancyIssues(cluster: Scenario['cluster']): string[] {
   const { code, replication, writeQuorum, data } = cluster;
-  if (code !== undefined) return Array.from(codeMistakes(cluster, data.count), (mistake) => `cluster.${mistake}`);
-  const mistakes: string[] = [];
+  if (code !== undefined) return Array.from(codeIssues(cluster, data.count), (issue) => `cluster.${issue}`);
+  const issues: string[] = [];
   if (replication > data.count)
-    mistakes.push(`cluster.replication: found ${replication}; accepted: at most cluster.data.count, ${data.count}`);
+    issues.push(`cluster.replication: found ${replication}; accepted: at most cluster.data.count, ${data.count}`);
   if (writeQuorum > replication)
-    mistakes.push(`cluster.writeQuorum: found ${writeQuorum}; accepted: at most cluster.replication, ${replication}`);
-  return mistakes;
+    issues.push(`cluster.writeQuorum: found ${writeQuorum}; accepted: at most cluster.replication, ${replication}`);
+  return issues;
 }
 
 /** Unreferenced blocks are deleted after a grace period, so a longer upload could never commit. */
-function uploadMistakes({ cluster: { settings } }: Scenario): string[] {
+function uploadIssues({ cluster: { settings } }: Scenario): string[] {
   const deadline = clientConfigSchema.shape.deadlineMs.safeParse(settings.client['deadlineMs']);
   const orphans = metadataConfigSchema.shape.orphans.safeParse(settings.metadata['orphans']);
   // Invalid settings are reported when the component is built.
@@ -105,7 +105,7 @@ function uploadMistakes({ cluster: { settings } }: Scenario): string[] {
   return [`cluster.settings.client.deadlineMs: found ${deadline.data}; accepted: ${accepted}`];
 }
 
-function* newDataMistakes(scenario: Scenario): Generator<string> {
+function* newDataIssues(scenario: Scenario): Generator<string> {
   if (!placesNewData(scenario.cluster)) return;
   if (isLongRun(scenario))
     yield 'cluster.client.newData: found in a long run, which writes no single blocks; accepted: cluster.stored: none';
@@ -114,7 +114,7 @@ function* newDataMistakes(scenario: Scenario): Generator<string> {
       'accepted: cluster.keyLayout: hashed';
 }
 
-function* keyLayoutMistakes(scenario: Scenario): Generator<string> {
+function* keyLayoutIssues(scenario: Scenario): Generator<string> {
   if (scenario.cluster.keyLayout !== 'ordered') return;
   if (isLongRun(scenario))
     yield 'cluster.keyLayout: found ordered in a long run; accepted: hashed, or cluster.stored: none';
@@ -125,7 +125,7 @@ function* keyLayoutMistakes(scenario: Scenario): Generator<string> {
   }
 }
 
-function* servingMistakes({ cluster, traffic }: Scenario): Generator<string> {
+function* servingIssues({ cluster, traffic }: Scenario): Generator<string> {
   const { clients, code, settings } = cluster;
   const loads = loadsByPath(traffic).length;
   if (clients.byLoad && clients.count < loads)
@@ -135,7 +135,7 @@ function* servingMistakes({ cluster, traffic }: Scenario): Generator<string> {
 }
 
 /** Checks the scenario's algorithms even if every variant overrides them. */
-function algorithmMistakes({ cluster: { balancer, placement, rebalancer, replication } }: Scenario): string[] {
+function algorithmIssues({ cluster: { balancer, placement, rebalancer, replication } }: Scenario): string[] {
   const chosen = <C, I>(
     family: string,
     registry: AlgorithmRegistry<C, I>,
@@ -148,7 +148,7 @@ function algorithmMistakes({ cluster: { balancer, placement, rebalancer, replica
     ...chosen('balancer', balancers, balancer),
     ...chosen('placement', placements, placement),
     ...chosen('rebalancer', rebalancers, rebalancer),
-    ...choiceMistakes(balancer, replication),
+    ...choiceIssues(balancer, replication),
   ];
 }
 
@@ -169,7 +169,7 @@ function namesOf(measures: Measures = []): string[] {
   return measures.map(({ name }) => (typeof name === 'string' ? name : name.name));
 }
 
-function customMistakes(kind: string, path: string, measures: Measures, shipped: () => readonly string[]): string[] {
+function customIssues(kind: string, path: string, measures: Measures, shipped: () => readonly string[]): string[] {
   return (measures ?? []).flatMap(({ name: definition, options }, i) => {
     if (typeof definition === 'string')
       return [`${path}.${i}: found '${definition}'; accepted: the path of a file, such as ./my-${kind}.ts`];
@@ -182,7 +182,7 @@ function customMistakes(kind: string, path: string, measures: Measures, shipped:
 }
 
 /** A balancer cannot sample more choices than there are replicas. */
-function choiceMistakes({ name, options }: Scenario['cluster']['balancer'], replication: number): string[] {
+function choiceIssues({ name, options }: Scenario['cluster']['balancer'], replication: number): string[] {
   const option = name === powerOfD.name ? 'd' : name === powerOfTwo.name ? 'choices' : undefined;
   const choices = option === undefined ? undefined : options[option];
   if (typeof choices !== 'number' || choices <= replication) return [];
@@ -191,11 +191,11 @@ function choiceMistakes({ name, options }: Scenario['cluster']['balancer'], repl
   ];
 }
 
-function timeMistakes({ warmup, duration }: Scenario): string[] {
+function timeIssues({ warmup, duration }: Scenario): string[] {
   return warmup < duration ? [] : [`warmup: found ${warmup} ms; accepted: less than duration, ${duration} ms`];
 }
 
-function* lateLoadMistakes(scenario: Scenario): Generator<string> {
+function* lateLoadIssues(scenario: Scenario): Generator<string> {
   for (const [path, { at = 0 }] of loadsByPath(scenario.traffic)) {
     if (at > 0 && isLongRun(scenario)) yield `${path}.at: found in a long run; accepted: 0, or cluster.stored: none`;
     else if (at >= scenario.duration)
@@ -203,7 +203,7 @@ function* lateLoadMistakes(scenario: Scenario): Generator<string> {
   }
 }
 
-function faultMistakes(scenario: Scenario): string[] {
+function faultIssues(scenario: Scenario): string[] {
   const { faults, duration } = scenario;
   try {
     return faultSpecs(faults).flatMap(({ atMs }, position) =>
@@ -217,7 +217,7 @@ function faultMistakes(scenario: Scenario): string[] {
   }
 }
 
-function variantMistakes({ baseline, variants }: Scenario): string[] {
+function variantIssues({ baseline, variants }: Scenario): string[] {
   const known = MUTANTS.map(({ id }) => id);
   const defects = Object.entries(variants).flatMap(([name, { defect }]) =>
     defect === undefined ? [] : unknownNames(`variants.${name}.defect`, [defect], known),

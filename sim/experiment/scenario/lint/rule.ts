@@ -4,7 +4,7 @@ import type { Demand } from '../../demand/demand.ts';
 import type { Scenario } from '../../schema/scenario-schema.ts';
 import type { Warning } from '../../warning.ts';
 import type { ResolvedVariant } from '../loaded-scenario.ts';
-import type { RangeSurvey } from './range-survey.ts';
+import type { RangeTraffic } from './range-traffic.ts';
 import type { Sends } from './sent-requests.ts';
 
 /** A variant with its estimated load. */
@@ -19,7 +19,7 @@ export interface LintedVariant extends ResolvedVariant {
   /** Whether the first part of a log warms the caches. */
   readonly hasSplitLog: boolean;
   /** How the traffic falls on key ranges; set only if keys are ordered. */
-  readonly ranges?: RangeSurvey | undefined;
+  readonly ranges?: RangeTraffic | undefined;
   /** How the trace is replayed; set only if the traffic is a single recorded trace. */
   readonly replay?: Comparison['replay'];
   /** Assumptions that were made in reading the variant's recorded traffic. */

@@ -2,7 +2,7 @@ import type { Backend } from '../../../algorithms/balancers/balancer.ts';
 import { createBalancer } from '../../../algorithms/balancers/registry.ts';
 import { hashKey } from '../../../algorithms/hashes/hash.ts';
 import { Kernel } from '../../../simulator/kernel/kernel.ts';
-import { installAmbient } from '../../custom/ambient.ts';
+import { installDeterministicGlobals } from '../../custom/deterministic-globals.ts';
 import { withFreshPrograms } from '../../custom/fresh-programs.ts';
 import type { ClusterSpec } from '../../schema/scenario-schema.ts';
 import { warning } from '../../warning.ts';
@@ -27,7 +27,7 @@ export const slowStartWithoutWeight: Rule = (_scenario, variants) =>
 
 /** Whether the picks stay the same when a node's weight drops to a tenth. */
 function ignoresWeight(balancer: ClusterSpec['balancer']): boolean {
-  if (typeof balancer.name !== 'string') installAmbient();
+  if (typeof balancer.name !== 'string') installDeterministicGlobals();
   try {
     return withFreshPrograms({ balancer }, () => pickSequence(balancer, 1) === pickSequence(balancer, 0.1));
   } catch {

@@ -1,4 +1,4 @@
-import { allSettings, type Setting } from './settings.ts';
+import { allSettings, type SettingDescription } from './settings.ts';
 
 const INTRODUCTION = `# Settings
 
@@ -37,7 +37,7 @@ const SECTIONS = {
 /** The text of `sim/docs/reference/settings.md`. */
 export function settingsPage(): string {
   const settings = allSettings();
-  const sectionOf = ({ path }: Setting) => Object.keys(SECTIONS).findLast((start) => path.startsWith(start));
+  const sectionOf = ({ path }: SettingDescription) => Object.keys(SECTIONS).findLast((start) => path.startsWith(start));
   const sections = Object.entries(SECTIONS).map(([start, title]) => {
     const rows = settings.filter((setting) => sectionOf(setting) === start).map(rowOf);
     return `## ${title}\n\n| path | unit | default | meaning |\n| --- | --- | --- | --- |\n${rows.join('')}`;
@@ -45,7 +45,7 @@ export function settingsPage(): string {
   return [INTRODUCTION, ...sections].join('\n');
 }
 
-function rowOf({ path, of, unit, byDefault, meaning }: Setting): string {
+function rowOf({ path, of, unit, byDefault, meaning }: SettingDescription): string {
   const cells = [`\`${path}\`${of && ` (${of})`}`, unit, byDefault, meaning];
   return `| ${cells.map((cell) => cell.replace(/[|<]/g, '\\$&')).join(' | ')} |\n`;
 }

@@ -7,7 +7,7 @@ import { alternativesOf, definitionOf, definitionsOf, discriminatorOf, isSchema,
 import { endsIn, SETTING_WORDS, usualWordsFor } from './usual-words.ts';
 
 /** A field of a scenario, or a group of fields. */
-export interface Setting {
+export interface SettingDescription {
   /** The setting's path as `--set` takes it. `*` stands for any name, or any position in a list. */
   readonly path: string;
   /** The algorithms, kinds or forms of traffic that have this setting; '' for all. */
@@ -49,7 +49,7 @@ const UNITS_OF_NAMES: readonly (readonly [RegExp, string])[] = [[/([pP]erS(econd
 const MAX_LISTED_VALUES = 10;
 
 /** Every setting, read from the same schemas that check a scenario. */
-export function allSettings(): readonly Setting[] {
+export function allSettings(): readonly SettingDescription[] {
   const root = scenarioJsonSchema();
   const hardware = hardwareDefaults();
 
@@ -60,7 +60,7 @@ export function allSettings(): readonly Setting[] {
     return [schema, ...[target, ...alternativesOf(schema)].filter(isSchema).flatMap(expandSchema)];
   }
 
-  function* settingsOf(schema: Schema, path: string, of: string, isRequired: boolean): Generator<Setting> {
+  function* settingsOf(schema: Schema, path: string, of: string, isRequired: boolean): Generator<SettingDescription> {
     const layers = expandSchema(schema);
     const home = layers.map((layer) => CANONICAL_PATHS[definitionOf(layer)]).find((each) => each !== undefined) ?? path;
     const fields = home === path ? layers.flatMap((layer) => [...fieldsOf(layer, path)]) : [];
@@ -94,7 +94,7 @@ export function allSettings(): readonly Setting[] {
 }
 
 /** The settings that have all these words in their path, algorithm or description, after those that they stand for. */
-export function findSettings(words: readonly string[]): readonly Setting[] {
+export function findSettings(words: readonly string[]): readonly SettingDescription[] {
   const settings = allSettings();
   const usual = usualWordsFor(words.join(' '), SETTING_WORDS)
     .flatMap(({ means }) => means)
@@ -106,8 +106,8 @@ export function findSettings(words: readonly string[]): readonly Setting[] {
 }
 
 /** Merges identical settings that several alternatives share into one row. */
-function mergeDuplicates(settings: readonly Setting[]): readonly Setting[] {
-  const byContent = new Map<string, Setting>();
+function mergeDuplicates(settings: readonly SettingDescription[]): readonly SettingDescription[] {
+  const byContent = new Map<string, SettingDescription>();
   for (const setting of settings) {
     if (setting !== settings.find(({ path, of }) => path === setting.path && of === setting.of)) continue;
     // Options are not merged, so that each stays listed under its algorithm.

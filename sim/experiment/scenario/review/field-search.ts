@@ -9,7 +9,7 @@ import {
 import { hasAll, isSameName, isSameSpelling, misspelt, rankedByWords, wordsOf } from '../reference/words.ts';
 import { isVariant } from './draft.ts';
 import { fits } from './forms.ts';
-import type { Match } from './mistake.ts';
+import type { Match } from './issue.ts';
 import {
   choicesOf,
   dotted,
@@ -45,23 +45,23 @@ interface Found {
 }
 
 /** A setting that a name may stand for. */
-export interface Reading extends Place {
+export interface SettingMatch extends Place {
   readonly match: Match;
   readonly remark?: string | undefined;
 }
 
 /** The settings that the name may mean and that take the value, if any. */
-export function meantSettings(search: Search): Reading[] {
+export function meantSettings(search: Search): SettingMatch[] {
   return likeliestReadings(search, (place) => fits({ ...place, value: search.value }));
 }
 
-function likeliestReadings(search: Search, isPossible: (place: Place) => boolean): Reading[] {
+function likeliestReadings(search: Search, isPossible: (place: Place) => boolean): SettingMatch[] {
   const { name, value, group, siblings, settings } = search;
   // A word such as `share` means something else in each group.
   const isCommon = usualWordsFor(name, FIELD_WORDS).length > 0;
   const isForeign = ({ path }: Place) => isCommon && !isWithin(group, path.slice(0, -1));
   const named = (places: readonly Place[], match: Match = 'name') =>
-    places.filter(isPossible).map((place): Reading => ({ ...place, match: isForeign(place) ? 'similar' : match }));
+    places.filter(isPossible).map((place): SettingMatch => ({ ...place, match: isForeign(place) ? 'similar' : match }));
   const usual = (matches: readonly WordMatch[], places: readonly Place[]) =>
     usualReadings(matches, (match) => placesOf(match, places, search).filter(isPossible));
   const related = settings.filter((place) => isRelated(place, group));
@@ -95,7 +95,7 @@ function likeliestReadings(search: Search, isPossible: (place: Place) => boolean
 }
 
 /** The settings of all entries that explain most of the name. */
-function usualReadings(matches: readonly WordMatch[], placesFor: (match: WordMatch) => Place[]): Reading[] {
+function usualReadings(matches: readonly WordMatch[], placesFor: (match: WordMatch) => Place[]): SettingMatch[] {
   const isPlain = ({ rest }: WordMatch, place: Place) =>
     rest.every((word) => [...FILLERS, ...wordsOf(dotted(place.path))].includes(word));
   const found = matches

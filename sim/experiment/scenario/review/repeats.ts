@@ -15,11 +15,11 @@ interface Reported {
 }
 
 /** Reports a mistake that several faults, phases, loads or variants share only once, and says where else it is. */
-export function withoutRepeats<T extends Reported>(mistakes: readonly T[], scenario: unknown): T[] {
+export function withoutRepeats<T extends Reported>(issues: readonly T[], scenario: unknown): T[] {
   const names = namesWithSeparators(scenario);
   const kindOf = ({ message, problem }: T) => withEntriesMasked(problem ?? message.replace(FOUND, ''), names);
   const placeOf = ({ message }: T) => message.split(': ').find((part) => !part.startsWith('--'));
-  return [...groupBy(mistakes, kindOf).values()].flatMap((same) => {
+  return [...groupBy(issues, kindOf).values()].flatMap((same) => {
     const [here = [], ...elsewhere] = groupBy(same, placeOf).values();
     const others = elsewhere.flatMap((each) => each.slice(0, 1).map(placeOf));
     const more = others.length > MAX_NAMED ? ` and ${others.length - MAX_NAMED} more` : '';

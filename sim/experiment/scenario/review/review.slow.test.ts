@@ -9,7 +9,7 @@ import { scenarioFiles } from '../file/find.ts';
 import { checkSetup, loadScenario } from '../load.ts';
 import { allSettings, findSettings } from '../reference/settings.ts';
 import { CHOICE_WORDS, endsIn, SETTING_WORDS } from '../reference/usual-words.ts';
-import { firstMisnomers } from './misnomers.ts';
+import { firstNameIssues } from './name-issues.ts';
 import { review } from './review.ts';
 import { findChoices } from './unknown-choices.ts';
 
@@ -19,7 +19,7 @@ const TRAFFIC = 'traffic: { rate: 100, keys: { count: 50 } }';
 const folder = await mkdtemp(join(tmpdir(), 'evenkeel-review-'));
 afterAll(() => rm(folder, { recursive: true }));
 
-const misnomerIn = (line: string) => firstMisnomers({ ...parse(`${CLUSTER}\n${TRAFFIC}`), ...parse(line) })[0];
+const nameIssueIn = (line: string) => firstNameIssues({ ...parse(`${CLUSTER}\n${TRAFFIC}`), ...parse(line) })[0];
 
 async function errorsOf(...lines: string[]): Promise<string[]> {
   await writeFile(join(folder, 'a.yaml'), lines.join('\n'));
@@ -63,7 +63,7 @@ describe('an unknown name', () => {
     ['slo: { get: { p99: 5ms } }', 'slo/getP99Ms', '5ms'],
     ['sweep: { replicas: [2, 3] }', 'sweep/cluster.replication', [2, 3]],
   ])('in `%s` is corrected at %s', (line, path, value) => {
-    expect(misnomerIn(line)?.corrections[0]).toMatchObject({ path: path.split('/'), value });
+    expect(nameIssueIn(line)?.corrections[0]).toMatchObject({ path: path.split('/'), value });
   });
 
   it.each([
@@ -78,18 +78,18 @@ describe('an unknown name', () => {
     'cluster: { timeout: 5mb }',
     'constructor: 1',
   ])('in `%s` gets no correction, which would change the question', (line) => {
-    expect(misnomerIn(line)).toMatchObject({ kind: 'unknown-field', corrections: [] });
+    expect(nameIssueIn(line)).toMatchObject({ kind: 'unknown-field', corrections: [] });
   });
 
   it('gets near settings, also by their descriptions', () => {
-    expect(misnomerIn('stampede: 1')?.nearest).toMatchObject([{ name: 'cluster.data.cacheCoalescesMisses' }]);
-    expect(misnomerIn('cacheTtl: 1')?.nearest?.[0]?.name).toBe('cluster.data.cacheBytes');
-    expect(misnomerIn('diskType: 1')?.nearest).toHaveLength(4);
+    expect(nameIssueIn('stampede: 1')?.nearest).toMatchObject([{ name: 'cluster.data.cacheCoalescesMisses' }]);
+    expect(nameIssueIn('cacheTtl: 1')?.nearest?.[0]?.name).toBe('cluster.data.cacheBytes');
+    expect(nameIssueIn('diskType: 1')?.nearest).toHaveLength(4);
   });
 
   it.each(['scenarios', 'scenarios/incidents', 'scenarios/gate'])('is found nowhere in %s', async (shipped) => {
     for (const file of await scenarioFiles(join(ROOT, shipped)))
-      expect.soft(firstMisnomers((await import(join(ROOT, shipped, file))).default), file).toEqual([]);
+      expect.soft(firstNameIssues((await import(join(ROOT, shipped, file))).default), file).toEqual([]);
   });
 });
 

@@ -2,13 +2,13 @@ import { isDefinition } from '../../../algorithms/algorithm.ts';
 import { mapValues } from '../../../collections.ts';
 import { isUserError } from '../../../errors.ts';
 import { isObject } from '../../../input/fields.ts';
-import { isPlain } from '../../custom/load-parts.ts';
+import { isPlain } from '../../custom/load-plugins.ts';
 import { Budget } from './budget.ts';
 import { Draft, withValue } from './draft.ts';
-import { firstMisnomers } from './misnomers.ts';
-import { isGuess, type Misnomer, type Mistake, type Refusal } from './mistake.ts';
+import { isGuess, type NameIssue, type ValidationIssue, type ValueIssue } from './issue.ts';
+import { firstNameIssues } from './name-issues.ts';
 import { dotted, isWithin, type Path } from './outline.ts';
-import { isConsequence, messagesOf, refusalOf } from './refusals.ts';
+import { isConsequence, messagesOf, valueIssueOf } from './value-issues.ts';
 
 /**
  * Finds all independent mistakes of a scenario that the loader has refused. It corrects the names in a draft, then
@@ -23,17 +23,17 @@ export interface Refused {
 }
 
 /** A mistake, with the place at which the user wrote it. Its own path is that after the corrections before it. */
-export type Finding = Mistake & { readonly written: Path };
+export type Finding = ValidationIssue & { readonly written: Path };
 
 /** @throws Error if the scenario needs more work than the budget allows */
 export async function review(refused: Refused): Promise<Finding[]> {
   const draft = new Draft(refused.scenario);
   const budget = new Budget();
-  const misnomers = correctNames(draft, budget);
-  const findings: Finding[] = [...misnomers];
+  const nameIssues = correctNames(draft, budget);
+  const findings: Finding[] = [...nameIssues];
   // The draft goes on with the first of several candidates, and the others may need other fields.
-  const guessed = misnomers.flatMap(({ corrections: [first, second] }) => (first && second ? [first.path] : []));
-  const isMissedByGuess = ({ path }: Refusal) =>
+  const guessed = nameIssues.flatMap(({ corrections: [first, second] }) => (first && second ? [first.path] : []));
+  const isMissedByGuess = ({ path }: ValueIssue) =>
     draft.at(path) === undefined && guessed.some((each) => isWithin(path, each));
   for (;;) {
     const before = draft.value;
@@ -48,19 +48,19 @@ export async function review(refused: Refused): Promise<Finding[]> {
   }
 }
 
-function correctNames(draft: Draft, budget: Budget): (Finding & Misnomer)[] {
-  const findings: (Finding & Misnomer)[] = [];
+function correctNames(draft: Draft, budget: Budget): (Finding & NameIssue)[] {
+  const findings: (Finding & NameIssue)[] = [];
   const cleared = new Set<unknown>();
   for (;;) {
-    const misnomers = firstMisnomers(draft.value, budget, cleared);
-    if (misnomers.length === 0) break;
-    for (const misnomer of misnomers) {
+    const nameIssues = firstNameIssues(draft.value, budget, cleared);
+    if (nameIssues.length === 0) break;
+    for (const nameIssue of nameIssues) {
       const {
         path,
         corrections: [correction],
-      } = misnomer;
+      } = nameIssue;
       budget.spend('pass an entry', findings.length);
-      const finding = { ...misnomer, written: draft.originOf(path) };
+      const finding = { ...nameIssue, written: draft.originOf(path) };
       if (isGuess(finding) || !findings.some((earlier) => isSameAdvice(earlier, finding))) findings.push(finding);
       if (correction === undefined) draft.setAside(path);
       else draft.correct(path, correction.path, correction.value);
@@ -74,7 +74,7 @@ function correctNames(draft: Draft, budget: Budget): (Finding & Misnomer)[] {
 }
 
 /** Whether later corrections have moved all of a corrected value on, so that it never belonged there. */
-function isSuperseded({ corrections: [first] }: Misnomer, later: readonly Misnomer[], draft: Draft): boolean {
+function isSuperseded({ corrections: [first] }: NameIssue, later: readonly NameIssue[], draft: Draft): boolean {
   if (first === undefined) return false;
   const isEmptied = draft.at(first.path) === undefined;
   return later
@@ -83,8 +83,8 @@ function isSuperseded({ corrections: [first] }: Misnomer, later: readonly Misnom
 }
 
 /** A value that is corrected twice needs one line, since that shows the final result. */
-function isSameAdvice(a: Finding & Misnomer, b: Finding & Misnomer): boolean {
-  const placesOf = ({ corrections }: Misnomer) => JSON.stringify(corrections.map(({ path }) => path));
+function isSameAdvice(a: Finding & NameIssue, b: Finding & NameIssue): boolean {
+  const placesOf = ({ corrections }: NameIssue) => JSON.stringify(corrections.map(({ path }) => path));
   return isWithin(a.written, b.written) && isWithin(b.written, a.written) && placesOf(a) === placesOf(b);
 }
 
@@ -93,10 +93,10 @@ function isSameAdvice(a: Finding & Misnomer, b: Finding & Misnomer): boolean {
  * variants, those that have lines of their own are left out.
  */
 function withLaterCorrections(
-  finding: Finding & Misnomer,
-  later: readonly Misnomer[],
+  finding: Finding & NameIssue,
+  later: readonly NameIssue[],
   draft: Draft,
-): Finding & Misnomer {
+): Finding & NameIssue {
   const [first, ...others] = finding.corrections;
   if (first === undefined || draft.gaps.some((gap) => isWithin(first.path, gap))) return finding;
   const hasGuess = later.some(
@@ -109,15 +109,15 @@ function withLaterCorrections(
   return { ...finding, corrections: [{ ...first, value, isRevised: value !== first.value }, ...others] };
 }
 
-async function refusalsOf(draft: Draft, refused: Refused, budget: Budget): Promise<Refusal[]> {
+async function refusalsOf(draft: Draft, refused: Refused, budget: Budget): Promise<ValueIssue[]> {
   const isSwept = draft.at(['sweep']) !== undefined;
   const lines = await errorsOf(isSwept ? withValue(draft.value, ['sweep'], undefined) : draft.value, refused, budget);
   if (lines.length === 0 && isSwept)
     return (await errorsOf(draft.value, refused, budget)).map((line) => ({
-      ...refusalOf(line, draft),
+      ...valueIssueOf(line, draft),
       path: ['sweep'],
     }));
-  const refusals = lines.map((line) => refusalOf(line, draft));
+  const refusals = lines.map((line) => valueIssueOf(line, draft));
   // A failure log becomes many faults, so the checks miscount those after it.
   const log = [draft.at(['faults'])].flat().findIndex((fault) => Object(fault).kind === 'failure-log');
   if (log < 0 || !refusals.some(({ path: [list, position] }) => list === 'faults' && Number(position) > log))

@@ -3,9 +3,9 @@ import { families } from '../../schema/scenario-schema.ts';
 import { CHOICE_WORDS, usualWordsIn } from '../reference/usual-words.ts';
 import { hasAll, isSameName, misspelt, rankedByWords, wordsOf } from '../reference/words.ts';
 import { settingAt } from './draft.ts';
-import { matchOf, type Reading, type Search } from './field-search.ts';
+import { matchOf, type Search, type SettingMatch } from './field-search.ts';
 import { fits } from './forms.ts';
-import type { Correction, Match, Misnomer } from './mistake.ts';
+import type { Correction, Match, NameIssue } from './issue.ts';
 import {
   type Choice,
   childOf,
@@ -37,7 +37,7 @@ type Meant = Choice & {
 };
 
 /** Explains the name of an algorithm or a kind that its place does not have. */
-export function unknownChoice(top: Top, place: Place, found: string): Misnomer {
+export function unknownChoice(top: Top, place: Place, found: string): NameIssue {
   const { path, value } = place;
   const choices = choicesOf(place.schema);
   const settings = settingsBelow(top);
@@ -126,7 +126,7 @@ export function meantChoices(found: string, choices: readonly Choice[]): Meant[]
 }
 
 /** Reads a field as a kind or an algorithm, as in `zipf: 1.2`. Returns the free settings that have it, filled in. */
-export function choicesNamedBy({ name, value, group, settings }: Search): Reading[] {
+export function choicesNamedBy({ name, value, group, settings }: Search): SettingMatch[] {
   const free = settings.filter((place) => place.value === undefined && isWithin(place.path, group));
   return free.flatMap((place) =>
     meantChoices(name, choicesOf(place.schema))

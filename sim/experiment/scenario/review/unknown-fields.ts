@@ -2,9 +2,9 @@ import { isObject } from '../../../input/fields.ts';
 import { parseByteSize, splitSize } from '../../../units.ts';
 import { families } from '../../schema/scenario-schema.ts';
 import { valueAt } from '../file/set-path.ts';
-import { meantSettings, nearestSettings, type Reading, type Search } from './field-search.ts';
+import { meantSettings, nearestSettings, type Search, type SettingMatch } from './field-search.ts';
 import { inRightForm } from './forms.ts';
-import type { Correction, Misnomer } from './mistake.ts';
+import type { Correction, NameIssue } from './issue.ts';
 import {
   choiceAt,
   choicesOf,
@@ -24,7 +24,7 @@ import { choicesNamedBy } from './unknown-choices.ts';
 const OF_VARIANT = [...families, 'code'].map((name) => `cluster.${name}`);
 
 /** Explains a field that its group does not have. An unknown group is explained field by field, if any is known. */
-export function unknownField(top: Top, group: Place, name: string, value: unknown): Misnomer[] {
+export function unknownField(top: Top, group: Place, name: string, value: unknown): NameIssue[] {
   const siblings = fieldsOf(group).filter((field) => nameOf(field) !== '$schema');
   const settings = searchedSettings(top, group);
   const choice = choiceAt(group);
@@ -35,7 +35,7 @@ export function unknownField(top: Top, group: Place, name: string, value: unknow
     owner: choice?.summary ? { name: choice.name, meaning: choice.summary } : undefined,
   } as const;
 
-  const explain = (steps: Path, value: unknown): Misnomer[] => {
+  const explain = (steps: Path, value: unknown): NameIssue[] => {
     const path = [...group.path, ...steps];
     const sample = group.path[0] === 'sweep' && Array.isArray(value) ? value[0] : value;
     const search: Search = { name: dotted(steps), value: sample, group: group.path, siblings, settings };
@@ -95,7 +95,7 @@ function valueFor(place: Place, top: Top, from: Path, written: unknown): unknown
   return `${Number((nodes * Number(count)).toPrecision(6))}${unit}`;
 }
 
-function correctionTo(place: Reading, from: Path, written: unknown): Correction {
+function correctionTo(place: SettingMatch, from: Path, written: unknown): Correction {
   const about = { meaning: meaningOf(place), match: place.match };
   if (from[0] === 'sweep') return { ...about, path: ['sweep', dotted(place.path)], value: written };
   const value = inRightForm({ ...place, value: written });

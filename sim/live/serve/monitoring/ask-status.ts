@@ -1,12 +1,12 @@
 import { UserError } from '../../../errors.ts';
 import { readContact, type ServeOptions } from '../machine.ts';
+import { queryCluster } from './query-cluster.ts';
 import { type ClusterStatus, statusOf } from './status.ts';
-import { surveyCluster } from './survey.ts';
 
 /** The status of the cluster that a file describes. @throws UserError if it runs, but does not tell this caller. */
 export async function askStatus(options: ServeOptions): Promise<ClusterStatus> {
   const { config, secret } = await readContact(options);
-  const survey = await surveyCluster(config, secret);
+  const survey = await queryCluster(config, secret);
   const answers = Array.from(survey.processes.values(), ({ kind }) => kind);
   if (survey.state === undefined && answers.includes('rejected') && !answers.includes('process.state'))
     throw new UserError(

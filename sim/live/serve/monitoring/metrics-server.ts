@@ -3,11 +3,11 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import { messageOf } from '../../../errors.ts';
 import { type Address, hostAndPort } from '../../host/connection.ts';
 import { metricsOf } from './metrics.ts';
+import type { ClusterSnapshot } from './query-cluster.ts';
 import { statusOf } from './status.ts';
-import type { Survey } from './survey.ts';
 
 interface Monitored {
-  survey(): Promise<Survey>;
+  survey(): Promise<ClusterSnapshot>;
   /** The names of this machine's nodes. */
   local(): readonly string[];
 }
@@ -24,7 +24,7 @@ export class MetricsServer {
   #place: string | undefined;
   #notice = '';
   /** Requests that arrive during a survey share it. */
-  #survey: Promise<Survey> | undefined;
+  #survey: Promise<ClusterSnapshot> | undefined;
 
   constructor(monitored: Monitored, log: (line: string) => void) {
     this.#monitored = monitored;

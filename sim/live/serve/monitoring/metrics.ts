@@ -1,13 +1,13 @@
 import { AggregatorRegistry, Gauge } from 'prom-client';
+import type { ClusterSnapshot } from './query-cluster.ts';
 import { type NodeState, statusOf } from './status.ts';
-import type { Survey } from './survey.ts';
 
 /**
  * A survey for Prometheus. What is unknown has no sample.
  *
  * @param local - Only the requests of these nodes are included, so that a sum over machines counts each once.
  */
-export function metricsOf(survey: Survey, local: readonly string[]) {
+export function metricsOf(survey: ClusterSnapshot, local: readonly string[]) {
   const status = statusOf(survey);
   const registry = AggregatorRegistry.aggregate(
     local.map((name) => {

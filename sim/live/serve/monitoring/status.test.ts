@@ -9,13 +9,13 @@ import type { AdminState, NodeStatus } from '../../../store/messages/admin.ts';
 import { configOf, parseClusterFile } from '../cluster-file.ts';
 import { Warnings } from '../warnings.ts';
 import { metricsOf } from './metrics.ts';
+import type { ClusterSnapshot, Probed } from './query-cluster.ts';
 import { statusOf } from './status.ts';
-import type { Probed, Survey } from './survey.ts';
 
 const config = configOf(parseClusterFile({ dataNodes: 5, gateways: 2, code: '2+2', partitions: 8 }), '127.0.0.1');
 
 /** `last` is what metadata says of data-5. */
-function survey(last: Partial<NodeStatus> = {}, silent = /^$/, changes: Partial<AdminState> = {}): Survey {
+function survey(last: Partial<NodeStatus> = {}, silent = /^$/, changes: Partial<AdminState> = {}): ClusterSnapshot {
   const well = { liveness: 'up', membership: 'active', gray: false, fullness: 'ok', reasons: [], next: '' };
   const nodes = [1, 2, 3, 4, 5].map((n) => ({ node: `data-${n}`, ...well, ...(n === 5 && last) }));
   const state = {
@@ -55,7 +55,7 @@ it.each([
 });
 
 /** One partition, with an owner in each of these zones. */
-function placedIn(zones: string, dataShards: number, epoch = 1): Survey {
+function placedIn(zones: string, dataShards: number, epoch = 1): ClusterSnapshot {
   const nodes = [...zones].map((zone, n) => ({ id: `data-${n}`, zone, rack: '1', host: `host-${n}` }));
   const partitions = [{ replicas: nodes.map(({ id }) => id) }];
   const map = { epoch, replication: zones.length, dataShards, nodes, partitions };

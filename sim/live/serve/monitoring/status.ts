@@ -5,7 +5,7 @@ import type { TransferStatus } from '../../../store/messages/admin.ts';
 import { type NodeConfig, withRole } from '../config.ts';
 import { type FatalLoss, fatalLossIn } from './fatal-loss.ts';
 import { type HotKey, hottest } from './hot-keys.ts';
-import type { Survey } from './survey.ts';
+import type { ClusterSnapshot } from './query-cluster.ts';
 
 /** Judges a survey. The result is what `status --json` prints; null stands for what nobody could say. */
 
@@ -59,7 +59,7 @@ export type Problem =
 const MAX_HOT_KEYS = 10;
 const FATAL: readonly Problem['kind'][] = ['no-leader', 'no-map', 'none-up', 'older-metadata'];
 
-export function statusOf(survey: Survey): ClusterStatus {
+export function statusOf(survey: ClusterSnapshot): ClusterStatus {
   const { config, state, processes } = survey;
   // Halted metadata knows only the past.
   const current = state?.nodesAhead?.length ? undefined : state;
@@ -87,7 +87,7 @@ export function statusOf(survey: Survey): ClusterStatus {
   };
 }
 
-function nodeStates({ config, state, processes }: Survey): NodeState[] {
+function nodeStates({ config, state, processes }: ClusterSnapshot): NodeState[] {
   const held = new Map<string, number>();
   for (const { replicas } of state?.map.partitions ?? [])
     for (const name of replicas) held.set(name, (held.get(name) ?? 0) + 1);
@@ -112,7 +112,11 @@ function nodeStates({ config, state, processes }: Survey): NodeState[] {
 }
 
 /** The worst first. Moves, joins and drains are no problem. */
-function* problemsOf({ state }: Survey, nodes: readonly NodeState[], fatalLoss: FatalLoss | null): Generator<Problem> {
+function* problemsOf(
+  { state }: ClusterSnapshot,
+  nodes: readonly NodeState[],
+  fatalLoss: FatalLoss | null,
+): Generator<Problem> {
   // Metadata of an earlier release lacks the field.
   if (state?.nodesAhead?.length) return yield { kind: 'older-metadata', nodesAhead: state.nodesAhead };
   if (state === undefined) yield { kind: 'no-leader' };

@@ -7,7 +7,7 @@ import { type ClusterConfig, componentFor, withRole } from '../config.ts';
 import { checkOwner, lockFolder } from '../folders.ts';
 import { readContact, type ServeOptions } from '../machine.ts';
 import { MetadataLink } from '../metadata-link.ts';
-import { surveyCluster } from '../monitoring/survey.ts';
+import { queryCluster } from '../monitoring/query-cluster.ts';
 import { keepCopy, type MemberFolder, makeSoleVoter, readMember } from './member-folder.ts';
 
 export interface RecoverOptions extends ServeOptions {
@@ -35,7 +35,7 @@ type Contact = Awaited<ReturnType<typeof readContact>>;
 /** Finds the way on for metadata that is older than the data, or has lost its majority. @throws UserError */
 export async function recover(options: RecoverOptions): Promise<Recovery> {
   const contact = await readContact(options);
-  const { state, config, processes } = await surveyCluster(contact.config, contact.secret);
+  const { state, config, processes } = await queryCluster(contact.config, contact.secret);
   if (state !== undefined) {
     const { objects, nodesAhead = [] } = state;
     if (nodesAhead.length === 0) return { kind: 'needless', because: 'serves' };

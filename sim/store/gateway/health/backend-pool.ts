@@ -8,7 +8,7 @@ import { TrafficWindow } from '../traffic-window.ts';
  * What the map says of a data node as a source of reads: `healthy` (up and not gray), `degraded` (suspect or gray: read
  * only where no healthy one can be), `down` (the last resort, because a failure detector may be wrong).
  */
-export type Standing = 'healthy' | 'degraded' | 'down';
+export type BackendHealth = 'healthy' | 'degraded' | 'down';
 
 /** Bits of {@link PooledBackend.exclusions}: why a policy of this gateway leaves the backend out. */
 export const EJECTED = 1;
@@ -25,7 +25,7 @@ export class PooledBackend implements Backend, PeerHealth {
   inFlight = 0;
   /** Retries among the requests in flight. */
   retriesInFlight = 0;
-  standing: Standing;
+  standing: BackendHealth;
   /** If it is degraded: whether for a gray failure, and not as a suspect. */
   isGray = false;
   /** Why it is left out, as bits; 0 if it is not. */
@@ -124,7 +124,7 @@ export class BackendPool {
   }
 }
 
-function standingOf({ liveness, gray }: MapNode): Standing {
+function standingOf({ liveness, gray }: MapNode): BackendHealth {
   if (liveness === 'down') return 'down';
   return liveness === 'suspect' || gray ? 'degraded' : 'healthy';
 }

@@ -2,12 +2,12 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { PassiveHealth, passiveHealthSchema } from '../../passive-health.ts';
 import { nodeOf } from '../../testdata/policy-rig.ts';
-import { CIRCUIT_OPEN, EJECTED, PooledBackend, type Standing } from './backend-pool.ts';
-import type { Route } from './director.ts';
+import { type BackendHealth, CIRCUIT_OPEN, EJECTED, PooledBackend } from './backend-pool.ts';
+import type { Route } from './replica-selector.ts';
 import { Selection } from './selection.ts';
 
 interface State {
-  readonly standing: Standing;
+  readonly standing: BackendHealth;
   readonly exclusions: number;
   readonly fails: number;
   readonly inFlight: number;
@@ -17,7 +17,7 @@ const SOUND: State = { standing: 'healthy', exclusions: 0, fails: 0, inFlight: 0
 
 function routeOf(states: readonly State[]): Route {
   const replicas = states.map((state, i) => Object.assign(new PooledBackend(nodeOf(`data-${i + 1}`)), state));
-  const of = (standing: Standing) => replicas.filter((backend) => backend.standing === standing);
+  const of = (standing: BackendHealth) => replicas.filter((backend) => backend.standing === standing);
   return {
     healthy: of('healthy'),
     degraded: of('degraded'),
@@ -88,7 +88,7 @@ describe('the selection', () => {
 
   it('always gives untried replicas, and some as long as one circuit among them is not open', () => {
     const state = fc.record({
-      standing: fc.constantFrom<Standing>('healthy', 'degraded', 'down'),
+      standing: fc.constantFrom<BackendHealth>('healthy', 'degraded', 'down'),
       exclusions: fc.constantFrom(0, EJECTED, CIRCUIT_OPEN),
       fails: fc.nat(2),
       inFlight: fc.constant(0),

@@ -1,7 +1,7 @@
 import type { PassiveHealth } from '../../passive-health.ts';
 import { CIRCUIT_OPEN, type PooledBackend } from './backend-pool.ts';
 import type { BackendLimitsConfig } from './config.ts';
-import type { Route } from './director.ts';
+import type { Route } from './replica-selector.ts';
 
 const NONE: readonly PooledBackend[] = [];
 

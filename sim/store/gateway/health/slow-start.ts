@@ -1,6 +1,6 @@
 import type { TimerHandler } from '../../../host.ts';
 import { exp, ln } from '../../../math.ts';
-import type { PooledBackend, Standing } from './backend-pool.ts';
+import type { BackendHealth, PooledBackend } from './backend-pool.ts';
 import type { SlowStartConfig } from './config.ts';
 import type { BackendPolicy, PolicyContext } from './policy.ts';
 
@@ -20,7 +20,7 @@ export class SlowStart implements BackendPolicy, TimerHandler {
   readonly #context: PolicyContext;
   readonly #config: SlowStartConfig;
   /** Standings by the last map; empty before the first, whose backends start together and need no ramp. */
-  #standings = new Map<PooledBackend, Standing>();
+  #standings = new Map<PooledBackend, BackendHealth>();
   /** The start time of each backend that is ramping up. */
   readonly #starts = new Map<PooledBackend, number>();
   #ticking = false;

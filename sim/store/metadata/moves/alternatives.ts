@@ -1,5 +1,5 @@
 import type { PlannedMove, RebalanceNode, RebalanceView } from '../../../algorithms/rebalancers/rebalancer.ts';
-import { type Distribution, Heat, Holdings } from '../../../algorithms/rebalancers/shared/balance.ts';
+import { BytesPerNode, type Distribution, Heat } from '../../../algorithms/rebalancers/shared/balance.ts';
 import type { NodeId } from '../../../host.ts';
 import type { StoreEvent } from '../../events.ts';
 
@@ -75,7 +75,7 @@ export class Alternatives {
   }
 
   #stored(): Outcome {
-    this.#bytes ??= this.#carryOut(new Holdings(this.#view));
+    this.#bytes ??= this.#carryOut(new BytesPerNode(this.#view));
     return this.#bytes;
   }
 

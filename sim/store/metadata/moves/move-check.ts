@@ -6,13 +6,13 @@ import type { Leader } from '../leader/leader.ts';
 import type { Partition } from '../state/partition.ts';
 import type { MetadataState } from '../state/state.ts';
 import type { Reservations } from './reservations.ts';
-import { type Refusal, refused } from './verdict.ts';
+import { type MoveRejection, refused } from './verdict.ts';
 
 /**
  * Why a planned move must not begin; undefined if it may. Plans come from custom algorithms as well, so every condition
  * is checked.
  */
-export function refusalOf(leader: Leader, move: PlannedMove, reservations: Reservations): Refusal | undefined {
+export function refusalOf(leader: Leader, move: PlannedMove, reservations: Reservations): MoveRejection | undefined {
   const { state, usage } = leader;
   const partition = state.partition(move.partition);
   if (partition === undefined) return refused('possible', `partition ${move.partition} does not exist`);

@@ -22,7 +22,7 @@ export const TIMERS_OF_RULES: Readonly<Record<string, PlannerWait>> = {
   [MOVE_RULES.dropped]: 'dropGraceMs',
 };
 
-export interface Refusal {
+export interface MoveRejection {
   readonly kind: 'refused';
   readonly rule: string;
   /** How this move breaks the rule. */
@@ -30,9 +30,9 @@ export interface Refusal {
 }
 
 /** What metadata does with a planned move. */
-export type Verdict = Refusal | { readonly kind: 'waits'; readonly why: string } | { readonly kind: 'started' };
+export type Verdict = MoveRejection | { readonly kind: 'waits'; readonly why: string } | { readonly kind: 'started' };
 
-export function refused(rule: keyof typeof MOVE_RULES, why: string): Refusal {
+export function refused(rule: keyof typeof MOVE_RULES, why: string): MoveRejection {
   return { kind: 'refused', rule: MOVE_RULES[rule], why };
 }
 

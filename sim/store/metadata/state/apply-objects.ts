@@ -41,8 +41,8 @@ export function applyLoad(state: MetadataState, { objects }: CommandOf<'objects.
       stripe === undefined ? { id, partition, sizeBytes, checksum } : { id, partition, sizeBytes, checksum, stripe },
     );
     const upload = { blocks, acked: rows.map((row) => row[4]) };
-    const obstacle = state.objects.get(key) ?? conflictInBlocks(state, upload) ?? faultInBlocks(state, upload);
-    if (obstacle === undefined) {
+    const blocker = state.objects.get(key) ?? conflictInBlocks(state, upload) ?? faultInBlocks(state, upload);
+    if (blocker === undefined) {
       addBlocks(state, upload);
       state.objects.set({ key, generation, sizeBytes: bytesIn(blocks), blocks, attributes: undefined }, state.timeMs);
     } else refusedKeys.push(key);

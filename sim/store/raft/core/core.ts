@@ -10,7 +10,7 @@ import {
   type Snapshot,
 } from './entry.ts';
 import { Follower } from './follower.ts';
-import { Leader, type Refusal } from './leader.ts';
+import { Leader, type ProposalError } from './leader.ts';
 import { Member, type MemberStart, type ReadableAt, type RoleName, type Roles, type SnapshotSource } from './member.ts';
 import type { RaftMessage } from './messages.ts';
 import type { Progress } from './progress.ts';
@@ -129,7 +129,7 @@ export class RaftCore {
   }
 
   /** Returns the index of the new entry, or the reason for refusing it. */
-  propose(payload: Payload): number | Refusal {
+  propose(payload: Payload): number | ProposalError {
     return this.#leader()?.propose(payload) ?? 'not-leader';
   }
 

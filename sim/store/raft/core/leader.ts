@@ -6,7 +6,7 @@ import { Progress } from './progress.ts';
 import { committedIndex, voteResult } from './quorum.ts';
 import { ReadRounds } from './read-rounds.ts';
 
-export type Refusal = 'not-leader' | 'transferring' | 'membership-changing';
+export type ProposalError = 'not-leader' | 'transferring' | 'membership-changing';
 
 /** Appends proposals, brings every member to the same log, and commits what a majority has. */
 export class Leader implements Role {
@@ -47,7 +47,7 @@ export class Leader implements Role {
   }
 
   /** Returns the index of the new entry, or the reason for refusing it. */
-  propose(payload: Payload): number | Refusal {
+  propose(payload: Payload): number | ProposalError {
     const { log, isVoter } = this.#member;
     if (!isVoter) return 'not-leader';
     if (this.#transferee !== undefined) return 'transferring';

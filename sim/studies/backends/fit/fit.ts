@@ -2,7 +2,7 @@ import { isWithin, type Period } from '../log/period.ts';
 import { clockErrorMs, durationOf, type ProxyLog } from '../log/read-log.ts';
 import { type FailurePeriod, findIdlePeriods, findOutagesAndErrors } from './failures.ts';
 import { inferProxyRules, type ProxyRules } from './rules.ts';
-import { fitServiceTime, type ServiceTime, type Spell, slowSpells } from './service-time.ts';
+import { findSlowPeriods, fitServiceTime, type ServiceTime, type SlowPeriod } from './service-time.ts';
 import { inferSlots, splitWaitAndService } from './slots.ts';
 import { isAnswered, type Visit, visitsByBackend } from './visits.ts';
 import { inferWeights } from './weights.ts';
@@ -16,7 +16,7 @@ export interface BackendFit {
   readonly hasQueued: boolean;
   readonly service: ServiceTime;
   /** The periods in which the backend was slower than its peers, and by how much. */
-  readonly slow: readonly Spell[];
+  readonly slow: readonly SlowPeriod[];
   readonly outages: readonly FailurePeriod[];
   readonly errors: readonly FailurePeriod[];
   /**
@@ -75,7 +75,7 @@ export function fitBackends(log: ProxyLog, policy: string, turns = log.requests)
     const peers = seen.map((peer) => peer.services).filter((each) => each !== services && each.length > 0);
     const hasAnswered = services.length > 0;
     const service = fitServiceTime(hasAnswered ? services : (peers[0] ?? []), durationMs);
-    const slow = hasAnswered ? slowSpells(service, services, peers, durationMs) : [];
+    const slow = hasAnswered ? findSlowPeriods(service, services, peers, durationMs) : [];
     return {
       ...backend,
       weight: weights?.[i] ?? 1,
@@ -91,7 +91,7 @@ export function fitBackends(log: ProxyLog, policy: string, turns = log.requests)
 /**
  * Drops the time-outs in a slow backend's queue. The replay produces those itself, and another policy may avoid them.
  */
-function withoutQueueTimeouts(visits: readonly Visit[], slow: readonly Spell[]): readonly Visit[] {
+function withoutQueueTimeouts(visits: readonly Visit[], slow: readonly SlowPeriod[]): readonly Visit[] {
   let isSlow = false;
   return visits.filter(({ outcome, atMs }) => {
     if (outcome === 'answered') isSlow = slow.some((spell) => isWithin(spell, atMs));

@@ -6,7 +6,7 @@ import { changePoints } from './change-points.ts';
 import type { Service } from './slots.ts';
 
 /** A period in which service takes `factor` times as long. */
-export interface Spell extends Period {
+export interface SlowPeriod extends Period {
   readonly factor: number;
 }
 
@@ -14,7 +14,7 @@ export interface ServiceTime {
   /** The mean service time outside slow periods. `percentiles` describes the same times. */
   readonly meanMs: number;
   readonly percentiles: Readonly<Record<string, number>>;
-  readonly spells: readonly Spell[];
+  readonly spells: readonly SlowPeriod[];
 }
 
 /** Logs round to whole milliseconds, so a logged 0 is taken as this service time. */
@@ -77,12 +77,12 @@ function percentilesOf(times: number[]): Readonly<Record<string, number>> {
 /**
  * Finds the periods in which a backend was slower than its peers. A slowdown of all backends at once does not count.
  */
-export function slowSpells(
+export function findSlowPeriods(
   own: ServiceTime,
   services: readonly Service[],
   peers: readonly (readonly Service[])[],
   endMs: number,
-): readonly Spell[] {
+): readonly SlowPeriod[] {
   const edges = [...new Set([0, ...own.spells.flatMap(({ fromMs, untilMs }) => [fromMs, untilMs])])];
   const relative = edges.flatMap((fromMs, i) => {
     const untilMs = Math.min(edges[i + 1] ?? endMs, endMs);
@@ -122,8 +122,8 @@ export function periodsWhenAllWereSlow(all: readonly ServiceTime[]): readonly Pe
 }
 
 /** Keeps the slow periods that are worth reporting, and merges adjacent ones. */
-function significantSpells(spells: readonly Spell[]): readonly Spell[] {
-  const slow: Spell[] = [];
+function significantSpells(spells: readonly SlowPeriod[]): readonly SlowPeriod[] {
+  const slow: SlowPeriod[] = [];
   for (const spell of spells.filter(({ factor }) => factor >= MIN_SLOW_FACTOR)) {
     const before = slow.at(-1)?.untilMs === spell.fromMs ? slow.pop() : undefined;
     slow.push(before === undefined ? spell : mergeSpells(before, spell));
@@ -141,8 +141,8 @@ function meanTimesWithin(services: readonly Service[], { fromMs, untilMs }: Peri
   };
 }
 
-function mergeSpells(first: Spell, second: Spell): Spell {
-  const area = ({ fromMs, untilMs, factor }: Spell) => factor * (untilMs - fromMs);
+function mergeSpells(first: SlowPeriod, second: SlowPeriod): SlowPeriod {
+  const area = ({ fromMs, untilMs, factor }: SlowPeriod) => factor * (untilMs - fromMs);
   const fromMs = first.fromMs;
   const untilMs = second.untilMs;
   return { fromMs, untilMs, factor: (area(first) + area(second)) / (untilMs - fromMs) };

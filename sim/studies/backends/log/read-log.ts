@@ -5,14 +5,14 @@ import type { Notice, NoticeKind } from '../../../notices/notice.ts';
 import type { LoggedRequest } from '../../../traffic/readers/logged-request.ts';
 import { msFromStart, zoneOf } from '../../../traffic/trace/log-clock.ts';
 import { type ScanOptions, scanTrace } from '../../../traffic/trace/scan-trace.ts';
-import { surveyTrace } from '../../../traffic/trace/survey-trace.ts';
+import { summariseTrace } from '../../../traffic/trace/summarise-trace.ts';
 import type { TraceOptions } from '../../trace-options.ts';
 import { proxyEntryReader } from './entry-reader.ts';
 import { isWithin, type Period } from './period.ts';
 import { Pools } from './pools.ts';
 import { isWebSocket, type ProxiedRequest, type ProxyEntry, type ProxyName } from './proxied-request.ts';
+import { type RequestRow, RequestTable, toRequestRow } from './request-table.ts';
 import { chooseStretches } from './stretches.ts';
-import { Survey, type SurveyedRequest, toSurveyedRequest } from './survey.ts';
 
 /** The requests that a proxy passed to one pool of backends, in a log or a stretch of it. */
 export interface ProxyLog {
@@ -116,14 +116,14 @@ function scanProxyEntries(
 /** The first pass over a log. The survey's rows start after the `skipped` rows that lie before `--from`. */
 async function surveyLog(path: string, options: LogOptions & ScanOptions) {
   const part = await selectedPeriod(path, options);
-  const survey = new Survey();
+  const survey = new RequestTable();
   const pools = new Pools();
   let skipped: number | undefined;
   let others = 0;
   const { origin } = await scanProxyEntries(path, options, (row, { timeMs, host, target }, read) => {
     const entry = read();
     if (entry === undefined) others += Number(isWithin(part, timeMs));
-    const request = entry && toSurveyedRequest(entry);
+    const request = entry && toRequestRow(entry);
     if (entry === undefined || request === undefined || !belongsToPeriod(part, request)) return;
     skipped ??= row;
     if (row - skipped < MAX_REQUESTS) survey.set(row - skipped, request, pools.add(entry, host, target));
@@ -148,7 +148,7 @@ async function surveyLog(path: string, options: LogOptions & ScanOptions) {
 /**
  * Requests are assigned to a period by arrival. Going by the time of logging would drop a period's slowest requests.
  */
-function belongsToPeriod(period: Period, { atMs, tookMs, ending }: Omit<SurveyedRequest, 'member'>): boolean {
+function belongsToPeriod(period: Period, { atMs, tookMs, ending }: Omit<RequestRow, 'member'>): boolean {
   return ending === 'socket' ? atMs < period.untilMs && atMs + tookMs >= period.fromMs : isWithin(period, atMs);
 }
 
@@ -166,7 +166,7 @@ function withArrivalTimes(lines: readonly Line[], zoneMs: number) {
 
 async function selectedPeriod(path: string, { from, until, ...options }: TraceOptions & ScanOptions) {
   if (from === undefined && until === undefined) return { fromMs: -Infinity, untilMs: Infinity };
-  const recording = { path, root: options.root, ...(await surveyTrace(path, options)) };
+  const recording = { path, root: options.root, ...(await summariseTrace(path, options)) };
   const fromMs = await msFromStart('--from', from ?? 0, recording);
   const untilMs = await msFromStart('--until', until ?? Infinity, recording);
   return {

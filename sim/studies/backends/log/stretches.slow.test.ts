@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { mixPair, toUnit } from '../../../traffic/hash.ts';
+import type { RequestRow } from './request-table.ts';
 import { chooseStretches } from './stretches.ts';
-import type { SurveyedRequest } from './survey.ts';
 
 /** 20 requests a second on four backends. A crawler gets only 404s from 500 to 900 s. */
-function stretches(seconds: number, [fromS, untilS]: readonly [number, number], trouble: Partial<SurveyedRequest>) {
+function stretches(seconds: number, [fromS, untilS]: readonly [number, number], trouble: Partial<RequestRow>) {
   const requests = Array.from(
     { length: 20 * seconds },
-    (_, i): SurveyedRequest => ({
+    (_, i): RequestRow => ({
       atMs: 50 * i,
       member: i % 4,
       tookMs: 50 + 100 * toUnit(mixPair(1, i)),
@@ -20,7 +20,7 @@ function stretches(seconds: number, [fromS, untilS]: readonly [number, number], 
 
 it('a short log is one stretch', () => expect(stretches(1_000, [0, 0], {})).toHaveLength(1));
 
-it.each<[[number, number], Partial<SurveyedRequest>]>([
+it.each<[[number, number], Partial<RequestRow>]>([
   [[3_000, 3_030], { tookMs: 900 }],
   [[3_000, 3_030], { ending: 'failed' }],
   [[3_000, 3_030], { ending: 'refused', tookMs: 1 }],

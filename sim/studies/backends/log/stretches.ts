@@ -4,7 +4,7 @@ import { log2 } from '../../../math.ts';
 import { Column } from '../../../traffic/trace/column.ts';
 import { firstWhere } from '../../../traffic/trace/sorted-order.ts';
 import type { Period } from './period.ts';
-import type { SurveyedRequest } from './survey.ts';
+import type { RequestRow } from './request-table.ts';
 
 /** A stretch holds about a minute's requests, within these bounds. Every trial replays a whole stretch. */
 const MIN_REQUESTS = 12_000;
@@ -19,7 +19,7 @@ const ERROR_SCORE = 5;
 const RETRY_SCORE = 1;
 
 /** Chooses the parts of a log to replay: all of a short log, or else its worst stretch and a typical one. */
-export function chooseStretches(requests: () => Iterable<SurveyedRequest>) {
+export function chooseStretches(requests: () => Iterable<RequestRow>) {
   const column = new Column(Float64Array);
   const sample: number[] = [];
   for (const { atMs, tookMs } of requests()) {
@@ -43,7 +43,7 @@ export function chooseStretches(requests: () => Iterable<SurveyedRequest>) {
 }
 
 function scoreBlocks(
-  requests: Iterable<SurveyedRequest>,
+  requests: Iterable<RequestRow>,
   starts: readonly number[],
   slowMs: number,
   quickMs: number,

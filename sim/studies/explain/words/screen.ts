@@ -18,8 +18,8 @@ export function fitToLine(text: string): string {
   return flat.length > MAX_COLUMNS ? `${flat.slice(0, MAX_COLUMNS - 1)}…` : flat;
 }
 
-export function trialHeading({ session, variant, seed }: ReplayedTrial): string {
-  const others = session.variants.filter((name) => name !== variant.name);
+export function trialHeading({ planned, variant, seed }: ReplayedTrial): string {
+  const others = planned.variants.filter((name) => name !== variant.name);
   const hint = others.length === 0 ? '' : ` (--variant for ${formatSome(others, 5)})`;
   return fitToLine(`${variant.scenario.name}, variant ${variant.name}, seed ${seed}${hint}`);
 }

@@ -4,16 +4,16 @@ import { join } from 'node:path';
 import { type Measurement, measuredTrialSchema, measurementOf } from '../../../../reports/gate/measurement.ts';
 import { WorkerPool } from '../../../experiment/runner/worker-pool.ts';
 import { resolveVariant } from '../../../experiment/scenario/load.ts';
-import { writeWhole } from '../../../files.ts';
+import { writeAtomically } from '../../../files.ts';
 import { mutantProgram } from '../../../mutants/mutate.ts';
-import type { PlannedSession } from '../../compare/plan.ts';
+import type { ComparisonPlan } from '../../compare/plan.ts';
 import type { Change } from './changes.ts';
 import type { CopyTask } from './worker.ts';
 
 /** Scenarios to measure in one copy of the project, with an optional change. */
 export interface CopyOrder {
   readonly change: Change | undefined;
-  readonly sessions: readonly PlannedSession[];
+  readonly plans: readonly ComparisonPlan[];
 }
 
 export interface CopyOptions {
@@ -55,7 +55,7 @@ export async function measureCopies(
 
 async function measureCopy(
   root: string,
-  { change, sessions }: CopyOrder,
+  { change, plans }: CopyOrder,
   onMeasured: CopyOptions['onMeasured'],
   stop: AbortSignal,
 ): Promise<readonly Measurement[]> {
@@ -65,7 +65,7 @@ async function measureCopy(
   stop.addEventListener('abort', () => thread.destroy());
   const measurements: Measurement[] = [];
   try {
-    for (const { reference, loaded, variants, seeds } of sessions) {
+    for (const { reference, loaded, variants, seeds } of plans) {
       stop.throwIfAborted();
       let cached = 0;
       const trials = seeds.flatMap((seed) =>
@@ -79,7 +79,7 @@ async function measureCopy(
             return measuredTrialSchema.parse(JSON.parse(known));
           }
           const trial = measuredTrialSchema.parse(await thread.run({ root, reference, variant, seed }));
-          await writeWhole(file, JSON.stringify(trial));
+          await writeAtomically(file, JSON.stringify(trial));
           return trial;
         }),
       );

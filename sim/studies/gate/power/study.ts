@@ -22,8 +22,8 @@ export async function measurePower(
   note: Runner['note'],
 ) {
   const parts =
-    plan.sessions.length * (1 + HARMLESS.length) +
-    REGRESSIONS.filter(({ scenario }) => findSession(plan, scenario) !== undefined).length;
+    plan.plans.length * (1 + HARMLESS.length) +
+    REGRESSIONS.filter(({ scenario }) => findPlan(plan, scenario) !== undefined).length;
   const startedMs = performance.now();
   let measured = 0;
   let cachedTrials = 0;
@@ -42,10 +42,10 @@ export async function measurePower(
 }
 
 /** Measures the suite on the unchanged code, and once with each harmless change. */
-async function harmlessBuilds(root: string, { sessions }: Suite, copying: CopyOptions): Promise<readonly Builds[]> {
-  const orders = [undefined, ...HARMLESS].map((change) => ({ change, sessions }));
+async function harmlessBuilds(root: string, { plans }: Suite, copying: CopyOptions): Promise<readonly Builds[]> {
+  const orders = [undefined, ...HARMLESS].map((change) => ({ change, plans }));
   const measured = await measureCopies(root, orders, copying);
-  return sessions.map(({ loaded }, i) => ({
+  return plans.map(({ loaded }, i) => ({
     builds: measured.flatMap((build) => build.slice(i, i + 1)),
     policies: loaded.scenario.gate,
   }));
@@ -57,15 +57,15 @@ async function harmlessBuilds(root: string, { sessions }: Suite, copying: CopyOp
  */
 async function plantedRegressions(
   root: string,
-  { sessions }: Suite,
+  { plans }: Suite,
   suite: readonly Builds[],
   copying: CopyOptions,
 ): Promise<readonly PlantedRegression[]> {
   const wanted = REGRESSIONS.flatMap((change) => {
-    const session = findSession({ sessions }, change.scenario);
+    const planned = findPlan({ plans }, change.scenario);
     const plain = suite.map(({ builds: [first] }) => first).find((build) => build?.scenario === change.scenario);
-    if (session === undefined || plain === undefined) return [];
-    return [{ change, plain, sessions: [{ ...session, variants: [change.variant] }] }];
+    if (planned === undefined || plain === undefined) return [];
+    return [{ change, plain, plans: [{ ...planned, variants: [change.variant] }] }];
   });
   const measured = await measureCopies(root, wanted, copying);
   return wanted.map(({ change: { description, variant, figure }, plain }, i) => {
@@ -74,6 +74,6 @@ async function plantedRegressions(
   });
 }
 
-function findSession({ sessions }: Pick<Suite, 'sessions'>, scenario: string): Suite['sessions'][number] | undefined {
-  return sessions.find(({ loaded }) => loaded.scenario.name === scenario);
+function findPlan({ plans }: Pick<Suite, 'plans'>, scenario: string): Suite['plans'][number] | undefined {
+  return plans.find(({ loaded }) => loaded.scenario.name === scenario);
 }

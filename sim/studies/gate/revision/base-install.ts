@@ -7,12 +7,12 @@ import { formatList } from '../../../../reports/answer/format.ts';
 import { messageOf, UserError } from '../../../errors.ts';
 import { loadedFiles } from '../../../experiment/custom/modules/loaded-code.ts';
 import { testLoad } from '../../../experiment/custom/modules/test-load.ts';
-import { customParts } from '../../../experiment/custom/parts.ts';
+import { pluginsOf } from '../../../experiment/custom/plugins.ts';
 import { resolveVariant } from '../../../experiment/scenario/load.ts';
-import { makeFolder, ScratchFolder, writeWhole } from '../../../files.ts';
+import { makeFolder, ScratchFolder, writeAtomically } from '../../../files.ts';
 import { isCheckout } from '../../../installation.ts';
-import type { PlannedSession } from '../../compare/plan.ts';
-import type { SessionTrials } from '../../compare/run.ts';
+import type { ComparisonPlan } from '../../compare/plan.ts';
+import type { ComparisonTrials } from '../../compare/run.ts';
 import { linkPackages } from './base-packages.ts';
 import { changedPackages, hasOtherManifests, patchesIn, type Trees } from './changed-packages.ts';
 import { git } from './git.ts';
@@ -26,15 +26,15 @@ const run = promisify(execFile);
 const IS_PNP = process.versions['pnp'] !== undefined;
 
 /** A scenario that has run in the working tree. */
-export interface PlayedSession {
-  readonly session: PlannedSession;
-  readonly trials: SessionTrials;
+export interface PlayedComparison {
+  readonly planned: ComparisonPlan;
+  readonly trials: ComparisonTrials;
 }
 
 /** The entry files of the custom code of these scenarios, and all files that it has loaded. */
-export async function customFilesOf(played: readonly PlayedSession[]) {
-  const parts = played.flatMap(({ session: { loaded, variants } }) =>
-    variants.flatMap((variant) => customParts(resolveVariant(loaded, variant).scenario)),
+export async function customFilesOf(played: readonly PlayedComparison[]) {
+  const parts = played.flatMap(({ planned: { loaded, variants } }) =>
+    variants.flatMap((variant) => pluginsOf(resolveVariant(loaded, variant).scenario)),
   );
   const entries = [...new Set(parts.flatMap(({ file, program }) => (program ? [] : file)))];
   const modules = new Set([...(await loadedFiles(entries)), ...parts.map(({ file }) => file)]);
@@ -55,7 +55,7 @@ export async function customFilesOf(played: readonly PlayedSession[]) {
 export async function installChangedPackages(
   root: string,
   tree: Worktree,
-  played: readonly PlayedSession[],
+  played: readonly PlayedComparison[],
   note: (text: string) => void,
 ): Promise<void> {
   if (isCheckout(root)) return;
@@ -113,7 +113,7 @@ async function copyArchives({ folder }: Lock, { root, here, there }: Trees): Pro
   const files = archivesOf(folder).flatMap((path) => origins.map((origin) => join(origin, path)));
   for (const file of files.filter(existsSync)) {
     const copy = join(there, relative(here, file));
-    if (!existsSync(copy)) await writeWhole(copy, await readFile(file), { sync: false });
+    if (!existsSync(copy)) await writeAtomically(copy, await readFile(file), { sync: false });
   }
 }
 

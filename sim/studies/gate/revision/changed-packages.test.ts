@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { withScratchFolder, writeWhole } from '../../../files.ts';
+import { withScratchFolder, writeAtomically } from '../../../files.ts';
 import { changedPackages } from './changed-packages.ts';
 
 type Versions = Readonly<Record<string, string>>;
@@ -34,9 +34,9 @@ describe.each(FORMATS)('a lock file of %s', (_format, file, write) => {
     withScratchFolder('packages', async (folder) => {
       const trees = { root: join(folder, 'here/app'), here: join(folder, 'here'), there: join(folder, 'there') };
       const installed = join(trees.here, 'node_modules/@team/ring');
-      await writeWhole(join(installed, 'package.json'), '{ "version": "1.1.0" }', { sync: false });
-      await writeWhole(join(trees.here, file), write(now), { sync: false });
-      await writeWhole(join(trees.there, file), write(then), { sync: false });
+      await writeAtomically(join(installed, 'package.json'), '{ "version": "1.1.0" }', { sync: false });
+      await writeAtomically(join(trees.here, file), write(now), { sync: false });
+      await writeAtomically(join(trees.there, file), write(then), { sync: false });
       return changedPackages(trees, [join(trees.root, 'mine.ts'), join(installed, 'lib/a.js')]).map(({ name }) => name);
     });
 

@@ -1,6 +1,6 @@
 import type { Baseline } from '../../../../reports/gate/baseline.ts';
 import { type CountedSteps, judgeStepCounts, judgeStoredSteps } from '../../../../reports/gate/judge/steps.ts';
-import type { GateResult, JudgedFigure } from '../../../../reports/gate/result.ts';
+import type { GateReport, JudgedFigure } from '../../../../reports/gate/result.ts';
 import { messageOf } from '../../../errors.ts';
 import { isCheckout } from '../../../installation.ts';
 import type { Worktree } from '../revision/worktree.ts';
@@ -38,7 +38,7 @@ export async function stepsAgainstRevision(
   suite: Suite,
   runner: Runner,
   renewed: ReadonlyMap<string, Baseline> = new Map(),
-): Promise<Pick<GateResult, 'figures' | 'notes'> & { readonly ofRenewed: JudgedFigure[] }> {
+): Promise<Pick<GateReport, 'figures' | 'notes'> & { readonly ofRenewed: JudgedFigure[] }> {
   const now = await countOwnSteps(root, suite, runner);
   if (now.length === 0) return { figures: [], notes: [], ofRenewed: [] };
   try {
@@ -59,8 +59,8 @@ export async function stepsAgainstRevision(
   }
 }
 
-function stepTrialsOf({ sessions }: Suite): StepTrial[] {
-  return sessions.flatMap(({ loaded, variants }) =>
+function stepTrialsOf({ plans }: Suite): StepTrial[] {
+  return plans.flatMap(({ loaded, variants }) =>
     variants
       .filter((variant) => COUNTED_VARIANTS.get(loaded.scenario.name)?.includes(variant))
       .map((variant) => ({ loaded, variant, past: PAST[loaded.scenario.name]?.[variant] })),

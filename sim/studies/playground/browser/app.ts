@@ -1,14 +1,14 @@
 import { findIncident } from '../../../../reports/compare/statistics/harm/incident.ts';
 import { busiestMovesMs, openingShot } from '../../../../reports/page/motion/moments.ts';
 import { withUserNodeNames } from '../../../../reports/page/node-names.ts';
-import type { Footage, RunRecord } from '../../../record/schema.ts';
+import type { PartialRecord, RunRecord } from '../../../record/schema.ts';
 import './without-eval.ts';
 import { readPackedBlock } from '../../../../reports/page/browser/payload.ts';
 import { Player, type Selection } from '../../../../reports/page/browser/player.ts';
 import { BLUE, PAIR_COLOURS } from '../../../../reports/page/colours.ts';
 import { html } from '../../../../reports/page/html.ts';
-import { type Film, filmOf } from '../../../../reports/page/motion/film.ts';
-import type { Reel } from '../../../../reports/page/motion/scene.ts';
+import { animationOf, type RunAnimation } from '../../../../reports/page/motion/run-animation.ts';
+import type { AnimationPanel } from '../../../../reports/page/motion/scene.ts';
 import type { Edits, PlaygroundConfig } from '../model/config.ts';
 import { durationForMoves, isMachineLoss } from '../model/repair.ts';
 import type { TrialState, WorkerMessage } from '../model/simulator.ts';
@@ -38,10 +38,10 @@ class Playground {
   });
   #trials = new Map<string, TrialState>();
   /** The runs that the player shows. `#films` holds their animations. */
-  #records: readonly Footage[] = [];
-  #films: readonly Film[] = [];
+  #records: readonly PartialRecord[] = [];
+  #films: readonly RunAnimation[] = [];
   /** The partial recording of each side, shown while the first trials are still running. */
-  readonly #footage = new Map<string, { readonly footage: Footage; readonly untilMs: number }>();
+  readonly #partialRecord = new Map<string, { readonly partialRecord: PartialRecord; readonly untilMs: number }>();
   #hasResults = false;
   #isPressed = false;
   /** True while the picture still shows a run from before the latest edit. */
@@ -79,13 +79,13 @@ class Playground {
     const edits = this.#form.read();
     this.#trials = new Map(edits?.sides.map((side) => [side, { kind: 'running', activity: 'starting' }]));
     this.#isStale = this.#films.length > 0;
-    this.#footage.clear();
+    this.#partialRecord.clear();
     this.#copyBox.show(undefined);
     this.#showTrials();
     if (edits === undefined) return;
-    const wantsFootage = !this.#hasResults;
+    const wantsPartialRecords = !this.#hasResults;
     for (const [i, side] of edits.sides.entries())
-      this.#workers[i]?.run({ config: this.#config, edits, side, wantsFootage }, (message) =>
+      this.#workers[i]?.run({ config: this.#config, edits, side, wantsPartialRecords }, (message) =>
         this.#onMessage(edits, side, message),
       );
   }
@@ -100,12 +100,12 @@ class Playground {
 
   #onMessage(edits: Edits, side: string, message: WorkerMessage): void {
     if (message.kind === 'copy') return this.#copyBox.show(message.copy);
-    if (message.kind === 'footage') return this.#showFootage(side, message);
+    if (message.kind === 'partial-record') return this.#showPartialRecord(side, message);
     this.#trials.set(side, message);
     if (!this.#isRunning && this.#lengthenForRepair()) return this.run();
     if (!this.#isRunning) this.#showResults(edits);
     else if (message.kind === 'done' && !this.#hasResults)
-      this.#showFootage(side, { footage: message.record, untilMs: Infinity });
+      this.#showPartialRecord(side, { partialRecord: message.record, untilMs: Infinity });
     this.#showTrials();
   }
 
@@ -132,12 +132,12 @@ class Playground {
   }
 
   /** Shows the first trials while they run. The player follows the slower side until the reader picks a time. */
-  #showFootage(side: string, message: { readonly footage: Footage; readonly untilMs: number }): void {
-    this.#footage.set(side, message);
+  #showPartialRecord(side: string, message: { readonly partialRecord: PartialRecord; readonly untilMs: number }): void {
+    this.#partialRecord.set(side, message);
     if (this.#isPressed) return;
-    const sides = [...this.#trials.keys()].flatMap((each) => this.#footage.get(each) ?? []);
-    this.#records = sides.map(({ footage }) => footage);
-    this.#films = this.#records.map((footage) => filmOf(footage, { figure: this.#config.figure }));
+    const sides = [...this.#trials.keys()].flatMap((each) => this.#partialRecord.get(each) ?? []);
+    this.#records = sides.map(({ partialRecord }) => partialRecord);
+    this.#films = this.#records.map((partialRecord) => animationOf(partialRecord, { figure: this.#config.figure }));
     const ends = this.#films.map(
       ({ durationMs, frameMs }, i) => Math.min(durationMs, sides[i]?.untilMs ?? 0) - frameMs,
     );
@@ -146,7 +146,7 @@ class Playground {
     this.#isStale = false;
   }
 
-  get #reels(): Reel[] {
+  get #reels(): AnimationPanel[] {
     return this.#films.map((film) => ({ film, role: '', colour: this.#colourOf(film.variant) }));
   }
 
@@ -156,7 +156,7 @@ class Playground {
     const { figure } = this.#config;
     this.#records = records;
     const incident = findIncident(records);
-    this.#films = records.map((record) => filmOf(withUserNodeNames(record), { figure, incident }));
+    this.#films = records.map((record) => animationOf(withUserNodeNames(record), { figure, incident }));
     const { subject, atMs } = this.#keepsPlayerTime ? this.#player.shot : openingShot(this.#films, figure);
     const repairMs = this.#repair && busiestMovesMs(this.#films, this.#nextMs);
     this.#player.show(

@@ -1,4 +1,4 @@
-import type { PartOrigin } from '../../../experiment/custom/parts.ts';
+import type { PluginOrigin } from '../../../experiment/custom/plugins.ts';
 import type { Family } from '../../../experiment/schema/scenario-schema.ts';
 import type { Profile } from '../../../traffic/profile/schema.ts';
 
@@ -11,7 +11,7 @@ export interface PlaygroundConfig {
   readonly parts: readonly CustomPartInfo[];
   readonly choices: readonly Choice[];
   /** The variant whose run decided, in the comparison, which nodes the fault target `hottest` stands for. */
-  readonly scout: string | undefined;
+  readonly pilot: string | undefined;
   /** True if the cluster has imported data, so that a drain would start a long run, which the page cannot play. */
   readonly hasImportedBytes: boolean;
   readonly initialEdits: Edits;
@@ -31,7 +31,7 @@ export interface Timing {
 }
 
 /** Describes a custom algorithm or other custom part. `file` is the path by which the YAML refers to it. */
-export interface CustomPartInfo extends Pick<PartOrigin, 'kind' | 'name' | 'file' | 'label'> {
+export interface CustomPartInfo extends Pick<PluginOrigin, 'kind' | 'name' | 'file' | 'label'> {
   readonly namesNodes: boolean;
 }
 

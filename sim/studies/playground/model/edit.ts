@@ -38,7 +38,7 @@ function applyEdits(config: PlaygroundConfig, choices: readonly Choice[], edits:
     if (algorithm === undefined) return isAsWritten ? { ...own, expect } : own;
     return withValue({ ...own, [algorithm.family]: undefined }, `cluster.${algorithm.family}`, algorithm.name);
   };
-  const kept = config.scout === undefined ? choices : [{ name: config.scout, variant: config.scout }, ...choices];
+  const kept = config.pilot === undefined ? choices : [{ name: config.pilot, variant: config.pilot }, ...choices];
   let scenario: WrittenScenario = {
     ...original,
     // The copy needs a new name, or running it would overwrite the original report and this page.

@@ -12,9 +12,9 @@ const FAILURE_DETECTION_MS = 5_000;
 /** The figures of the displayed runs, with the answer and the warnings that a report would give. */
 export function summarizeRuns(records: readonly RunRecord[], added: readonly AddedFault[]) {
   const comparison = comparisonOf(records);
-  const { headline, lines, card, notices, notes, details } = answerComparison({ comparison, records });
+  const { headline, lines, scorecard, notices, notes, details } = answerComparison({ comparison, records });
   const inLines = notices.filter((each) => !notes.includes(each) && !details.includes(each)).map(noticeKey);
-  const rows = card.rows.filter(isRowShown);
+  const rows = scorecard.rows.filter(isRowShown);
   // Caveats are produced only for figures that the scenario asks for, so all displayed figures count as asked for.
   const answeredBy = rows.map(({ figure }) => figure);
   const asked = records.map((record) => ({ ...record, scenario: { ...record.scenario, answeredBy } }));

@@ -1,11 +1,11 @@
 import { LRUCache } from 'lru-cache';
 import { isDefinition } from '../../../algorithms/algorithm.ts';
 import { messageOf } from '../../../errors.ts';
-import { guardedPart } from '../../../experiment/custom/parts.ts';
+import { guardedPlugin } from '../../../experiment/custom/plugins.ts';
 import type { TrialActivity } from '../../../experiment/observation/activity.ts';
 import type { TrialWatcher } from '../../../experiment/observation/watcher.ts';
 import { runTrialOn } from '../../../experiment/play.ts';
-import type { Footage, RunRecord } from '../../../record/schema.ts';
+import type { PartialRecord, RunRecord } from '../../../record/schema.ts';
 import type { Recordings } from '../../../traffic/plan-traffic.ts';
 import { type CustomPartInfo, type Edits, findProfile, type PlaygroundConfig } from './config.ts';
 import { type EditedScenario, editedScenarioOf } from './edit.ts';
@@ -17,7 +17,7 @@ export interface TrialRequest {
   readonly edits: Edits;
   readonly side: string;
   /** True if the page has no picture yet, and so wants partial recordings while the trial runs. */
-  readonly wantsFootage: boolean;
+  readonly wantsPartialRecords: boolean;
 }
 
 export type TrialState =
@@ -29,7 +29,7 @@ export type TrialState =
 export type WorkerMessage =
   | TrialState
   | { readonly kind: 'copy'; readonly copy: EditedScenario }
-  | { readonly kind: 'footage'; readonly footage: Footage; readonly untilMs: number };
+  | { readonly kind: 'partial-record'; readonly partialRecord: PartialRecord; readonly untilMs: number };
 
 /** The exports of each custom part's module, in the order of the config's `parts`. */
 export type CustomModules = readonly Readonly<Record<string, unknown>>[];
@@ -65,22 +65,27 @@ export async function runSide(
 }
 
 /** Partial recordings are costly to copy to the page, so one is sent only each time the run advances by this share. */
-const FOOTAGE_INTERVAL_SHARE = 0.04;
+const PARTIAL_RECORD_INTERVAL_SHARE = 0.04;
 
-function progressWatcher({ wantsFootage }: TrialRequest, send: (message: WorkerMessage) => void): TrialWatcher {
-  let footage: (() => Footage | undefined) | undefined;
+function progressWatcher({ wantsPartialRecords }: TrialRequest, send: (message: WorkerMessage) => void): TrialWatcher {
+  let partialRecord: (() => PartialRecord | undefined) | undefined;
   let sentShare = 0;
   return {
     onStage(stage, state) {
-      if (stage === 'filled' && wantsFootage) footage = state.footage;
+      if (stage === 'filled' && wantsPartialRecords) partialRecord = state.partialRecord;
     },
     onProgress(activity, share) {
       send({ kind: 'running', activity, share });
-      if (activity !== 'playing the traffic' || share === undefined || share < sentShare + FOOTAGE_INTERVAL_SHARE)
+      if (
+        activity !== 'playing the traffic' ||
+        share === undefined ||
+        share < sentShare + PARTIAL_RECORD_INTERVAL_SHARE
+      )
         return;
       sentShare = share;
-      const soFar = footage?.();
-      if (soFar !== undefined) send({ kind: 'footage', footage: soFar, untilMs: share * soFar.scenario.durationMs });
+      const soFar = partialRecord?.();
+      if (soFar !== undefined)
+        send({ kind: 'partial-record', partialRecord: soFar, untilMs: share * soFar.scenario.durationMs });
     },
   };
 }
@@ -90,7 +95,7 @@ function loadCustomPart({ namesNodes, ...origin }: CustomPartInfo, module: Custo
   const main = Object(module['default']);
   const definition = [main, main.default, ...Object.values(module), ...Object.values(main)].find(isDefinition);
   if (definition === undefined) throw new Error(`${origin.file} exports no definition in a browser`);
-  return { ...guardedPart(definition, origin), ...(namesNodes && { namesNodes }) };
+  return { ...guardedPlugin(definition, origin), ...(namesNodes && { namesNodes }) };
 }
 
 function recordingsOf(config: PlaygroundConfig): Recordings {

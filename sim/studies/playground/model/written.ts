@@ -2,7 +2,7 @@ import { parse, stringify } from 'yaml';
 import { mapValues } from '../../../collections.ts';
 import { isAt } from '../../../experiment/scenario/file/override.ts';
 import type { ResolvedVariant } from '../../../experiment/scenario/loaded-scenario.ts';
-import { parseScenario, parseVariant, withScout } from '../../../experiment/scenario/variant.ts';
+import { parseScenario, parseVariant, withPilot } from '../../../experiment/scenario/variant.ts';
 import type { ScenarioInput } from '../../../experiment/schema/scenario-schema.ts';
 import { isObject } from '../../../input/fields.ts';
 
@@ -35,13 +35,13 @@ export function variantResolver(yaml: string, parts: PartsByPath): (name: string
     known.set(name, variant);
     return variant;
   };
-  return (name) => withScout(loaded, name, variantOf);
+  return (name) => withPilot(loaded, name, variantOf);
 }
 
 /** A cache key that is equal for two variants only if their trials would run identically. */
-export function trialInputKey({ scenario, defect, scout }: ResolvedVariant): string {
+export function trialInputKey({ scenario, defect, pilot }: ResolvedVariant): string {
   const { name, predictions, ...played } = scenario;
-  return JSON.stringify([played, defect?.id, scout && trialInputKey(scout)]);
+  return JSON.stringify([played, defect?.id, pilot && trialInputKey(pilot)]);
 }
 
 /** Returns the variant with `value` set at `path`, replacing whatever the variant set at or below that path. */

@@ -3,7 +3,7 @@ import { withoutWeight } from '../../../topology/ceph/osd-map/edits.ts';
 import { isAtLeast } from '../../../topology/ceph/osd-map/osd-map.ts';
 import { withEntriesOf } from '../../../topology/ceph/osd-map/pg-mapping.ts';
 import { withGrowth } from '../growth.ts';
-import { type Cluster, remappedPgs } from '../pgs/cluster.ts';
+import { type CephCluster, remappedPgs } from '../pgs/cluster.ts';
 import { type LoadedCluster, loadCluster } from '../pgs/load.ts';
 import { allMoves, alreadyHoldsShard, isLost, isTooFull } from '../pgs/moves.ts';
 import { outcomeOf } from '../pgs/outcome.ts';
@@ -82,7 +82,7 @@ function pendingBackfillTotals({ dumped: { pgs, map } }: LoadedCluster) {
  * The data that moves when drained disks are later removed. They keep their CRUSH weight until then, so removal lowers
  * their host's weight, and shards move again.
  */
-function movesAfterLaterRemoval(cluster: Cluster, drain: readonly string[]) {
+function movesAfterLaterRemoval(cluster: CephCluster, drain: readonly string[]) {
   const drained = withEntriesOf(cluster.map, cluster.pgs);
   const map = withoutWeight(
     drained,

@@ -1,7 +1,7 @@
 import { rjenkins3 } from '../../../algorithms/placements/crush/rjenkins.ts';
 import { groupBy } from '../../../collections.ts';
 import { type Flow, fairRates, type Load, type Resource } from '../../../simulator/flows/fair-rates.ts';
-import type { Cluster, Disk, Pg } from '../pgs/cluster.ts';
+import type { CephCluster, Disk, Pg } from '../pgs/cluster.ts';
 import { type Move, upDisks } from '../pgs/moves.ts';
 import type { Rates } from '../question.ts';
 import type { Bottleneck } from '../result.ts';
@@ -42,7 +42,7 @@ interface Backfill extends Flow<Channel> {
  *
  * @returns the duration of the median run, and the backfills that start at once; undefined if no data moves
  */
-export function playBackfill(moves: readonly Move[], disks: Cluster['disks'], rates: Rates) {
+export function playBackfill(moves: readonly Move[], disks: CephCluster['disks'], rates: Rates) {
   const channels = new Channels(rates);
   const byPg = groupBy(
     moves.filter(({ bytes }) => bytes > 0),
@@ -119,7 +119,7 @@ function advanceBackfills(running: readonly Backfill[]): number {
  * Works out which disks and links a PG's backfill uses. The primary sends every shard: its own copy, or an
  * erasure-coded shard that it fetches or rebuilds from k others.
  */
-function backfillOf(pg: Pg, moves: readonly Move[], disks: Cluster['disks'], channels: Channels): Backfill {
+function backfillOf(pg: Pg, moves: readonly Move[], disks: CephCluster['disks'], channels: Channels): Backfill {
   const holders = upDisks(pg.before, disks);
   const primary = actingPrimaryOf(pg, holders);
   if (primary === undefined) throw new RangeError(`PG ${pg.id} is lost and cannot move`);

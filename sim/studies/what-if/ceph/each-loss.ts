@@ -1,7 +1,7 @@
 import { withLost } from '../../../topology/ceph/osd-map/edits.ts';
 import { mapPg, withEntriesOf } from '../../../topology/ceph/osd-map/pg-mapping.ts';
 import { PoolRule } from '../../../topology/ceph/osd-map/pool-rule.ts';
-import type { Cluster } from '../pgs/cluster.ts';
+import type { CephCluster } from '../pgs/cluster.ts';
 import { loadCluster } from '../pgs/load.ts';
 import { outcomeOf } from '../pgs/outcome.ts';
 import { osdsOf, targetsIn } from '../pgs/targets.ts';
@@ -73,7 +73,7 @@ function worstFirst(a: Loss, b: Loss): number {
  * Marks OSDs as lost, and remaps only the PGs that used them. PGs under a multi-step rule are always remapped, since
  * such a rule may choose OSDs that its result does not show.
  */
-export function withoutDisks(cluster: Cluster, lost: ReadonlySet<number>): Cluster {
+export function withoutDisks(cluster: CephCluster, lost: ReadonlySet<number>): CephCluster {
   const map = withLost(cluster.map, [...lost]);
   const rules = new Map<number, PoolRule>();
   const isGone = (osd: number) => lost.has(osd);

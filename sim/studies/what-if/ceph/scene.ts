@@ -4,7 +4,7 @@ import { UserError } from '../../../errors.ts';
 import { MAX_PARTITIONS } from '../../../store/metadata/config.ts';
 import { nextPowerOfTwo, stableMod } from '../../../topology/ceph/osd-map/pg-mapping.ts';
 import type { LatencyScene } from '../latency.ts';
-import type { Cluster, Pg } from '../pgs/cluster.ts';
+import type { CephCluster, Pg } from '../pgs/cluster.ts';
 import type { Move } from '../pgs/moves.ts';
 import type { Rates } from '../question.ts';
 import { totalsOf } from '../result.ts';
@@ -16,7 +16,7 @@ import { playBackfill } from './backfill.ts';
  * nothing moves.
  */
 export function latencySceneOf(
-  { disks, pgs }: Cluster,
+  { disks, pgs }: CephCluster,
   moves: readonly Move[],
   rates: Rates,
 ): LatencyScene | undefined {

@@ -1,16 +1,16 @@
 import { groupBy } from '../../../collections.ts';
 import { withEntriesOf } from '../../../topology/ceph/osd-map/pg-mapping.ts';
 import type { HostLoss, SettledCluster } from '../growth.ts';
-import { type Cluster, inService } from '../pgs/cluster.ts';
+import { type CephCluster, inService } from '../pgs/cluster.ts';
 import { Fills } from '../pgs/fills.ts';
 import { allMoves, healthOf, isLost } from '../pgs/moves.ts';
 import { outcomeOf } from '../pgs/outcome.ts';
 import { withoutDisks } from './each-loss.ts';
 
 /** Lets all moves finish, and then finds the host whose loss fits worst when Ceph remaps its PGs. */
-export function settleCeph(cluster: Cluster, onProgress: (share: number) => void): SettledCluster {
+export function settleCeph(cluster: CephCluster, onProgress: (share: number) => void): SettledCluster {
   const fills = new Fills(cluster, allMoves(cluster));
-  const arrived: Cluster = {
+  const arrived: CephCluster = {
     ...cluster,
     map: withEntriesOf(cluster.map, cluster.pgs),
     pgs: cluster.pgs.filter((pg) => !isLost(pg, cluster.disks)).map((pg) => ({ ...pg, before: pg.osds })),

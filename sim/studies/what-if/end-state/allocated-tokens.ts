@@ -3,7 +3,7 @@ import { sumOf } from '../../../collections.ts';
 import { racksOf, withData } from '../../../topology/replica-sets/holders.ts';
 import { ownership, randomRing } from '../../../topology/replica-sets/token-ring.ts';
 import { type Cluster, type Member, partitionsOf, remainingTree } from './cluster.ts';
-import { type Bounds, EPSILON, pour, type Shares } from './pour.ts';
+import { type Bounds, EPSILON, type Shares, waterFill } from './water-fill.ts';
 
 /** Cassandra can choose a new node's tokens for even load: `allocate_tokens_for_local_replication_factor`. */
 
@@ -36,7 +36,8 @@ export function withEvenJoiners(cluster: Cluster, without: Shares<Member>): Shar
   const tree = remainingTree(cluster);
   const room = partitionsOf(cluster);
   const perRack = Math.max(1, code.width - tree.children.length + 1) * room;
-  const sharesBy = (claimOf: Bounds<Member>['claimOf']) => pour(tree, replicas, { claimOf, ceilingOf: () => perRack });
+  const sharesBy = (claimOf: Bounds<Member>['claimOf']) =>
+    waterFill(tree, replicas, { claimOf, ceilingOf: () => perRack });
   const even = sharesBy(({ weight }) => ({ weight, keeps: 0, room }));
   return sharesBy((member) => {
     const share = even.get(member) ?? 0;

@@ -3,7 +3,7 @@ import { mostInRack } from '../../../topology/replica-sets/bounds.ts';
 import { racksOf } from '../../../topology/replica-sets/holders.ts';
 import { branchesOf, type Polynomial } from '../../../topology/replica-sets/set-tree.ts';
 import { type Cluster, type Member, partitionsOf } from './cluster.ts';
-import type { Shares } from './pour.ts';
+import type { Shares } from './water-fill.ts';
 
 interface Rack {
   readonly staying: readonly Member[];
@@ -30,8 +30,8 @@ export function blockTargets(cluster: Cluster): Shares<Member> {
   const branches = sets.kind === 'scatter' ? branchesOf(sets.root).filter(({ level }) => level === 'rack') : [];
   const weights = new Map(branches.map(({ holders: [first], weights }) => [members[first?.node ?? 0], weights.all]));
   const racks = racksOf(members).map((own) => ({
-    staying: own.filter(({ fate }) => fate === 'stays'),
-    leaving: own.filter(({ fate }) => fate !== 'stays'),
+    staying: own.filter(({ targetState }) => targetState === 'stays'),
+    leaving: own.filter(({ targetState }) => targetState !== 'stays'),
     held: heldBy(own),
     weights: own.flatMap((member) => weights.get(member) ?? []),
   }));
@@ -58,7 +58,8 @@ function betweenTwoRacks(home: Rack, racks: readonly Rack[], width: number): rea
   const others = racks.filter((rack) => rack !== home && rack.held > 0);
   const weightOf = (own: number, other: Rack) => own * (home.weights[own] ?? 0) * (other.weights[width - own] ?? 0);
   const perWeight = heldBy(leaving) / sumOf(others, (other) => weightOf(1, other) + weightOf(2, other));
-  const sentFromHome = sumOf(leaving, ({ held, fate }) => held * (fate === 'lost' ? 1 / 2 : 2 / 3)) / heldBy(leaving);
+  const sentFromHome =
+    sumOf(leaving, ({ held, targetState }) => held * (targetState === 'lost' ? 1 / 2 : 2 / 3)) / heldBy(leaving);
   const heldByNeighbours = Math.max(1, home.held - heldBy(leaving) / leaving.length);
   const lacksBlock = ({ held }: Member) => 1 - held / heldByNeighbours;
   const atHome = sentFromHome * Math.min(1, sumOf(staying, lacksBlock));

@@ -6,8 +6,8 @@ import { type Holder, racksOf } from '../../../topology/replica-sets/holders.ts'
 import { type ReplicaSets, replicaSetsOf } from '../../../topology/replica-sets/replica-sets.ts';
 import type { CopyElsewhere } from '../../../topology/state.ts';
 import type { Balancing, System } from '../../../topology/systems.ts';
-import type { Refusal } from '../result.ts';
-import type { Shares } from './pour.ts';
+import type { PlacementFailure } from '../result.ts';
+import type { Shares } from './water-fill.ts';
 
 /** A listed disk or node before the change, and what the change does to it. */
 export interface Member extends Holder {
@@ -18,7 +18,7 @@ export interface Member extends Holder {
   readonly limit: number;
   readonly storedBytes: number;
   readonly otherBytes: number;
-  readonly fate: 'stays' | 'drained' | 'lost';
+  readonly targetState: 'stays' | 'drained' | 'lost';
   /** Set if it is no disk, but stands for copies that are missing. */
   readonly isUnlisted?: true;
 }
@@ -60,7 +60,7 @@ export interface Placement {
   readonly shares?: Shares<Member>;
   readonly usableWeight?: number;
   /** Why the rule has no place for all copies. Those without one stay on the leaving members. */
-  readonly refusal?: Refusal;
+  readonly refusal?: PlacementFailure;
 }
 
 /** Not a whole number if Elasticsearch's indices differ in their copies. */
@@ -70,7 +70,7 @@ export function partitionsOf({ replicas, code }: Pick<Cluster, 'replicas' | 'cod
 
 /** The tree of the members that stay. */
 export function remainingTree(cluster: Cluster): Domain<Member> {
-  const staying = cluster.members.filter(({ fate }) => fate === 'stays');
+  const staying = cluster.members.filter(({ targetState }) => targetState === 'stays');
   return treeByRule(cluster, staying);
 }
 

@@ -36,7 +36,8 @@ function gainedBytes(member: Member, { ends, shardBytes }: EndState): number {
 /** A replica is sent by the member that gives it up, or by the holders of its partition in other failure domains. */
 function bytesSentBy(cluster: Cluster, end: EndState): ReadonlyMap<Member, number> {
   const { members, levels, code } = cluster;
-  const readableOn = (some: readonly Member[]) => sumOf(some, ({ held, fate }) => (fate === 'lost' ? 0 : held));
+  const readableOn = (some: readonly Member[]) =>
+    sumOf(some, ({ held, targetState }) => (targetState === 'lost' ? 0 : held));
   const readable = readableOn(members);
   const groups = withOneCopy(domainTree(members, levels, code.width), partitionsOf(cluster)).map(({ disks }) => {
     const elsewhere = readable - readableOn(disks);
@@ -66,8 +67,8 @@ function withOneCopy(domain: Domain<Member>, partitions: number): readonly Domai
 }
 
 /** The share of the replicas that a member gives up which it sends itself. */
-function ownShare({ sender, code }: Cluster, { fate, held }: Member, replicasElsewhere: number): number {
-  if (fate === 'lost' || held === 0) return 0;
+function ownShare({ sender, code }: Cluster, { targetState, held }: Member, replicasElsewhere: number): number {
+  if (targetState === 'lost' || held === 0) return 0;
   if (sender === 'former-owner' || code.striped || replicasElsewhere === 0) return 1;
   return sender === 'primary' ? 1 / code.width : held / (held + replicasElsewhere);
 }

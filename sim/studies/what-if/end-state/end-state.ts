@@ -1,15 +1,15 @@
 import { median } from 'simple-statistics';
 import { sumOf } from '../../../collections.ts';
 import { domainTree } from '../../../topology/domains.ts';
-import type { Refusal } from '../result.ts';
+import type { PlacementFailure } from '../result.ts';
 import { type Cluster, type Member, type Placement, partitionsOf, replicaBytesOn } from './cluster.ts';
 import { placeEvenCounts } from './even-counts.ts';
 import { type Losses, lossesOf } from './health.ts';
 import { placeLargestPartitions } from './largest-partitions.ts';
 import { levelFills } from './level-fills.ts';
-import { type Shares, wholeShares } from './pour.ts';
 import { placeRandomBlocks } from './random-blocks.ts';
 import { placeOnRings } from './token-ring.ts';
+import { type Shares, wholeShares } from './water-fill.ts';
 import { placeByWeightThenSpread } from './weight-then-spread.ts';
 
 /** Where a change ends. What moves is the sum of the members' gains, which is the least that any store can move. */
@@ -22,7 +22,7 @@ export interface EndState extends Losses {
   /** The part of the members' weights that the store can use, if it works that out. */
   readonly usableWeight?: number | undefined;
   /** Set if the rule has no place for all copies. */
-  readonly refusal?: Refusal;
+  readonly refusal?: PlacementFailure;
 }
 
 const MAX_ROUNDS = 5;
@@ -55,13 +55,13 @@ export function endStateOf(cluster: Cluster): EndState {
 
 export function peakFillOf({ ends }: EndState): number {
   let peak = 0;
-  for (const [{ fate, otherBytes, capacityBytes }, { storedBytes }] of ends)
-    if (fate === 'stays') peak = Math.max(peak, (storedBytes + otherBytes) / capacityBytes);
+  for (const [{ targetState, otherBytes, capacityBytes }, { storedBytes }] of ends)
+    if (targetState === 'stays') peak = Math.max(peak, (storedBytes + otherBytes) / capacityBytes);
   return peak;
 }
 
 function endByRule(cluster: Cluster, rule: Rule, losses: Losses, goal: number | undefined): EndState {
-  const leaving = cluster.members.filter(({ fate }) => fate !== 'stays');
+  const leaving = cluster.members.filter(({ targetState }) => targetState !== 'stays');
   const { health, survivingShare } = losses;
   const endWith = (arrivingBytes: number): EndState => {
     const { shares, refusal, usableWeight } = rule(arrivingBytes);
@@ -87,7 +87,7 @@ function endByRule(cluster: Cluster, rule: Rule, losses: Losses, goal: number | 
 
 function rulesOf(cluster: Cluster): readonly Rule[] {
   const { balancing, members, code } = cluster;
-  const found = members.filter(({ fate }) => fate === 'stays').length;
+  const found = members.filter(({ targetState }) => targetState === 'stays').length;
   const tooFewNodes: Placement | undefined =
     found < code.width ? { refusal: { tooFew: 'nodes', found, needed: code.width } } : undefined;
   switch (balancing.kind) {
@@ -115,7 +115,7 @@ function moveTo({ members }: Cluster, counts: Shares<Member>, survivingShare: nu
   const givers = members.filter((member) => gainOf(member) < 0);
   const bytesGivenBy = (giver: Member) => -gainOf(giver) * replicaBytesOn([giver]);
   const shards = sumOf(givers, (giver) => -gainOf(giver));
-  const bytes = sumOf(givers, (giver) => bytesGivenBy(giver) * (giver.fate === 'lost' ? survivingShare : 1));
+  const bytes = sumOf(givers, (giver) => bytesGivenBy(giver) * (giver.targetState === 'lost' ? survivingShare : 1));
   const shardBytes = Math.round(bytes / Math.max(1, shards));
   const ends = members.map((member) => {
     const gain = gainOf(member);

@@ -10,7 +10,7 @@ import {
   remainingTree,
   replicasAt,
 } from './cluster.ts';
-import { type Bounds, lowestEnough, pour, roomIn, type Shares } from './pour.ts';
+import { type Bounds, lowestEnough, roomIn, type Shares, waterFill } from './water-fill.ts';
 
 /** Indices differ in their copies, so a zone may hold this much more than awareness allows for the stated number. */
 const MAX_ZONE_EXCESS = 1.1;
@@ -26,7 +26,7 @@ export function placeEvenCounts(cluster: Cluster, watermarks: Watermarks, arrivi
   const tree = remainingTree(cluster);
   const whole = domainTree(members, cluster.levels, cluster.code.width);
   // An excluded node still counts for awareness, and a lost one does not.
-  const zones = new Set(members.filter(({ fate }) => fate !== 'lost').map(({ zone }) => zone)).size;
+  const zones = new Set(members.filter(({ targetState }) => targetState !== 'lost').map(({ zone }) => zone)).size;
   const perZone = mostInZone(cluster, zones);
   const held = heldByZone(members);
   const perNode = Math.ceil(partitionsOf(cluster));
@@ -48,16 +48,18 @@ export function placeEvenCounts(cluster: Cluster, watermarks: Watermarks, arrivi
   const fitting = roomIn(tree, boundsAt(0));
   if (fitting === replicas) {
     const isEnough = (stuck: number) => roomIn(tree, boundsAt(0, undefined, stuck)) === replicas;
-    return { shares: pour(tree, replicas, boundsAt(0, undefined, isEnough(0) ? 0 : lowestEnough(0, 1, isEnough))) };
+    return {
+      shares: waterFill(tree, replicas, boundsAt(0, undefined, isEnough(0) ? 0 : lowestEnough(0, 1, isEnough))),
+    };
   }
-  const below = pour(tree, fitting, boundsAt(0));
+  const below = waterFill(tree, fitting, boundsAt(0));
   const boundless = boundlessFill(cluster, arrivingBytes);
   const placeable = roomIn(tree, boundsAt(boundless));
   const holdsAll = (beyondLimit: number) => roomIn(tree, boundsAt(beyondLimit)) >= placeable;
-  const shares = pour(tree, placeable, boundsAt(lowestEnough(0, boundless, holdsAll), below));
+  const shares = waterFill(tree, placeable, boundsAt(lowestEnough(0, boundless, holdsAll), below));
   if (placeable === replicas) return { shares };
   // Each shard is allocated by itself, so those that have a place move, and only the others stay behind.
-  const withStranded = pour(whole, replicas, {
+  const withStranded = waterFill(whole, replicas, {
     ...boundsAt(0),
     claimOf: (member) => ({ weight: 1, keeps: shares.get(member) ?? 0, room: shares.get(member) ?? member.held }),
   });

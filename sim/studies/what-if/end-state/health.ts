@@ -2,7 +2,7 @@ import { sumOf } from '../../../collections.ts';
 import { type Overlap, overlapWith } from '../../../topology/replica-sets/overlap.ts';
 import type { Health, Undecided, UnseenCopies } from '../result.ts';
 import { type Cluster, type Member, partitionsOf } from './cluster.ts';
-import { EPSILON } from './pour.ts';
+import { EPSILON } from './water-fill.ts';
 
 /** A harm counts as certain if this share of the layouts that fit the listing have it. */
 const MIN_SURE_CHANCE = 0.99;
@@ -21,7 +21,7 @@ export interface Losses {
 /** How the lost members harm the partitions. Where the listing hides the layout, counts are means, rounded up. */
 export function lossesOf(cluster: Cluster): Losses {
   const { code, writeQuorum, copyElsewhere } = cluster;
-  const { width, losing } = overlapOf(cluster, ({ fate }) => fate === 'lost');
+  const { width, losing } = overlapOf(cluster, ({ targetState }) => targetState === 'lost');
   const fatal = Math.max(1, width - code.dataShards + 1);
   const lost = copyElsewhere === 'whole' ? NO_OVERLAP : losing(fatal);
   const stopped = losing(Math.max(1, width - writeQuorum + 1));
@@ -54,7 +54,7 @@ export function lossesOf(cluster: Cluster): Losses {
 function unseenCopies(cluster: Cluster, lost: Overlap, fatal: number): UnseenCopies | undefined {
   if (cluster.copyElsewhere === 'unknown' && lost.isPossible) return 'elsewhere';
   if (cluster.mostMissing === 0) return undefined;
-  const { losing } = overlapOf(cluster, ({ fate, isUnlisted }) => fate === 'lost' && !isUnlisted);
+  const { losing } = overlapOf(cluster, ({ targetState, isUnlisted }) => targetState === 'lost' && !isUnlisted);
   const isLostAnyway = losing(fatal).chance >= MIN_SURE_CHANCE;
   return !isLostAnyway && losing(Math.max(1, fatal - cluster.mostMissing)).isPossible ? 'missing' : undefined;
 }

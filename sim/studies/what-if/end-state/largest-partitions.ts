@@ -1,6 +1,6 @@
 import { sumOf } from '../../../collections.ts';
 import { type Cluster, type Member, type Placement, partitionsOf, remainingTree } from './cluster.ts';
-import { type Bounds, lowestEnough, pour, roomIn } from './pour.ts';
+import { type Bounds, lowestEnough, roomIn, waterFill } from './water-fill.ts';
 
 /**
  * Garage's rule: partitions are as large as the nodes allow, and among such layouts the nearest to the old one is
@@ -28,5 +28,8 @@ export function placeLargestPartitions(cluster: Cluster, zoneRedundancy: number 
   };
   const leastWeight = tree.disks.reduce((least, { weight }) => Math.min(least, weight), Infinity);
   const partitionsPerWeight = lowestEnough(0, (partitions + 1) / leastWeight, holdsAll);
-  return { shares: pour(tree, replicas, boundsAt(partitionsPerWeight)), usableWeight: replicas / partitionsPerWeight };
+  return {
+    shares: waterFill(tree, replicas, boundsAt(partitionsPerWeight)),
+    usableWeight: replicas / partitionsPerWeight,
+  };
 }

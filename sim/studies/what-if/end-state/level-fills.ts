@@ -1,6 +1,6 @@
 import { sumOf } from '../../../collections.ts';
 import { boundlessFill, type Cluster, type Member, partitionsOf, remainingTree, replicasAt } from './cluster.ts';
-import { type Bounds, EPSILON, lowestEnough, pour, roomIn, type Shares } from './pour.ts';
+import { type Bounds, EPSILON, lowestEnough, roomIn, type Shares, waterFill } from './water-fill.ts';
 
 /**
  * Takes replicas off the fullest members until these are at the goal, or as near as they get. No failure domain gets
@@ -20,5 +20,9 @@ export function levelFills(cluster: Cluster, counts: Shares<Member>, goal: numbe
       Math.max(Math.ceil(Math.ceil(evenCopies - EPSILON) * partitions), sumOf(disks, countOn)),
   });
   const holdsAll = (fill: number) => roomIn(tree, boundsAt(fill)) >= cluster.replicas;
-  return pour(tree, cluster.replicas, boundsAt(lowestEnough(goal, boundlessFill(cluster, arrivingBytes), holdsAll)));
+  return waterFill(
+    tree,
+    cluster.replicas,
+    boundsAt(lowestEnough(goal, boundlessFill(cluster, arrivingBytes), holdsAll)),
+  );
 }

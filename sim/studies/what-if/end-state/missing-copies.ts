@@ -20,7 +20,7 @@ export function holdersOfMissing(cluster: Cluster, missing: MissingCopies | unde
     const storedBytes = held * replicaBytesOn(members);
     const name = `missing copies ${i + 1}`;
     const sizes = { held, storedBytes, otherBytes: 0, capacityBytes: Math.max(1, storedBytes), limit: 1, weight: 1 };
-    return { ...place, ...sizes, name, host: name, fate: 'lost', isUnlisted: true };
+    return { ...place, ...sizes, name, host: name, targetState: 'lost', isUnlisted: true };
   });
 }
 

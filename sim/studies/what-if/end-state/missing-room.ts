@@ -1,7 +1,7 @@
 import { sumOf } from '../../../collections.ts';
 import type { Domain } from '../../../topology/domains.ts';
 import type { DiskFill } from '../result.ts';
-import { EPSILON, roomIn } from './pour.ts';
+import { EPSILON, roomIn } from './water-fill.ts';
 
 interface Data {
   /** The store's bytes, all shards counted. */

@@ -10,7 +10,7 @@ import {
   remainingTree,
   replicasAt,
 } from './cluster.ts';
-import { type Bounds, EPSILON, lowestEnough, pour, roomIn, type Shares } from './pour.ts';
+import { type Bounds, EPSILON, lowestEnough, roomIn, type Shares, waterFill } from './water-fill.ts';
 
 /** A node that is nobody's first choice still takes what the others have no room for. */
 const LAST_CHOICE = 1e-6;
@@ -39,7 +39,7 @@ export function placeRandomBlocks(cluster: Cluster, arrivingBytes: number): Plac
     ceilingOf: ({ evenCopies, disks }) => Math.max(0, evenCopies * blocks - sumOf(disks, keptBy)),
   });
   const holdsAll = (fill: number) => roomIn(tree, boundsAt(fill)) >= moving - EPSILON;
-  const gains = pour(tree, moving, boundsAt(lowestEnough(1, boundlessFill(cluster, arrivingBytes), holdsAll)));
+  const gains = waterFill(tree, moving, boundsAt(lowestEnough(1, boundlessFill(cluster, arrivingBytes), holdsAll)));
   return { shares: new Map(Array.from(gains, ([member, gain]) => [member, keptBy(member) + gain])) };
 }
 
@@ -59,7 +59,7 @@ export function newBlockShares(cluster: Cluster): Shares<Member> {
     );
     for (const member of rack) weights.set(member, width - remoteCopies + remoteCopies * fromOthers);
   }
-  return pour(tree, 1, {
+  return waterFill(tree, 1, {
     claimOf: (member) => ({ weight: weights.get(member) ?? 1, keeps: 0, room: 1 / width }),
     ceilingOf: ({ evenCopies }) => evenCopies / width,
   });

@@ -21,7 +21,7 @@ const MAX_HOSTS_ON_DRAWN_RINGS = 12;
 export function fillsOf({ balancing }: Cluster, { ends, shardBytes }: EndState): DiskFill[] {
   const disks = [...ends].filter(([{ isUnlisted }]) => !isUnlisted);
   return disks.map(([member, end]) => {
-    const { name, host, capacityBytes, storedBytes, otherBytes, limit, fate } = member;
+    const { name, host, capacityBytes, storedBytes, otherBytes, limit, targetState } = member;
     const percentOf = (bytes: number) => (100 * bytes) / capacityBytes;
     const isOver = end.storedBytes + otherBytes > limit * capacityBytes;
     const isAdmitted =
@@ -31,7 +31,7 @@ export function fillsOf({ balancing }: Cluster, { ends, shardBytes }: EndState):
       host,
       group: '',
       capacityBytes,
-      isIn: fate === 'stays',
+      isIn: targetState === 'stays',
       percentBefore: percentOf(storedBytes + otherBytes),
       percent: percentOf(end.storedBytes + otherBytes),
       limitPercent: 100 * limit,
@@ -43,7 +43,9 @@ export function fillsOf({ balancing }: Cluster, { ends, shardBytes }: EndState):
 
 /** Lets the moves finish, and then finds the host whose loss fits worst. */
 export function settleByRule(cluster: Cluster, end: EndState): SettledCluster {
-  const members = [...end.ends].flatMap(([member, held]) => (member.fate === 'stays' ? { ...member, ...held } : []));
+  const members = [...end.ends].flatMap(([member, held]) =>
+    member.targetState === 'stays' ? { ...member, ...held } : [],
+  );
   const hosts = [...groupBy(members, ({ host }) => host)];
   const bytesOn = (own: readonly Member[]) => sumOf(own, ({ storedBytes }) => storedBytes);
   const isDrawn = cluster.balancing.kind === 'token-ring' && !hasListedTokens(members);
@@ -79,7 +81,7 @@ function unplaced(host: string): HostLoss {
 
 function lossOf(host: string, cluster: Cluster): HostLoss {
   const members = cluster.members.map(
-    (member): Member => (member.host === host ? { ...member, fate: 'lost' } : member),
+    (member): Member => (member.host === host ? { ...member, targetState: 'lost' } : member),
   );
   const end = endStateOf({ ...cluster, members });
   if (end.refusal) return unplaced(host);

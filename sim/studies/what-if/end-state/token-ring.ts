@@ -10,7 +10,7 @@ import {
 } from '../../../topology/replica-sets/token-ring.ts';
 import { hasAllocatedTokens, withEvenJoiners } from './allocated-tokens.ts';
 import type { Cluster, Member, Placement } from './cluster.ts';
-import type { Shares } from './pour.ts';
+import type { Shares } from './water-fill.ts';
 
 /** The tokens of nodes that join a listed ring are drawn this often. */
 const JOIN_DRAWS = 50;
@@ -23,7 +23,8 @@ export function placeOnRings(cluster: Cluster): readonly Placement[] {
   const { members } = cluster;
   const sets = cluster.sets();
   const isJoined = members.some(isNew);
-  if (sets.kind !== 'layouts' || (!isJoined && members.every(({ fate }) => fate === 'stays'))) return [{}];
+  if (sets.kind !== 'layouts' || (!isJoined && members.every(({ targetState }) => targetState === 'stays')))
+    return [{}];
   if (isJoined && hasAllocatedTokens(cluster))
     return sets.sample().map((ring) => ({ shares: withEvenJoiners(cluster, placeOnRing(cluster, ring, [])) }));
   const rings = sets.isListed && isJoined ? Array.from({ length: JOIN_DRAWS }, sets.sample).flat() : sets.sample();
@@ -40,8 +41,8 @@ export function placeOnRings(cluster: Cluster): readonly Placement[] {
   });
 }
 
-function isNew({ held, fate }: Member): boolean {
-  return held === 0 && fate === 'stays';
+function isNew({ held, targetState }: Member): boolean {
+  return held === 0 && targetState === 'stays';
 }
 
 function placeOnRing(cluster: Cluster, ring: readonly ReplicaSet[], joining: readonly Token[]): Shares<Member> {
@@ -50,16 +51,16 @@ function placeOnRing(cluster: Cluster, ring: readonly ReplicaSet[], joining: rea
   const owned = ownership(ring, members.length);
   const gives = ownership(given, members.length);
   const takes = ownership(taken, members.length);
-  const kept = members.map(({ held, fate }, node) =>
-    fate === 'stays' && held > 0 ? held * (1 - (gives[node] ?? 0) / (owned[node] || 1)) : 0,
+  const kept = members.map(({ held, targetState }, node) =>
+    targetState === 'stays' && held > 0 ? held * (1 - (gives[node] ?? 0) / (owned[node] || 1)) : 0,
   );
   const moving = cluster.replicas - sumOf(kept, (count) => count);
   const allTaken = takes.reduce((sum, share) => sum + share, 0);
-  const staying = members.filter(({ fate }) => fate === 'stays').length;
+  const staying = members.filter(({ targetState }) => targetState === 'stays').length;
   // If no range survives, the replicas that move are empty, and may lie anywhere.
   const partOf = (node: number) => (allTaken > 0 ? (takes[node] ?? 0) / allTaken : 1 / staying);
   const shares = members.map((member, node) => [member, (kept[node] ?? 0) + moving * partOf(node)] as const);
-  return new Map(shares.filter(([{ fate }]) => fate === 'stays'));
+  return new Map(shares.filter(([{ targetState }]) => targetState === 'stays'));
 }
 
 /** For each stretch between two old or new tokens, the nodes that give it up, and those that get its data. */
@@ -70,7 +71,7 @@ function handovers({ members, code, copyElsewhere }: Cluster, ring: readonly Rep
     return { node, at };
   });
   const all = [...listed, ...joining].sort((a, b) => a.at - b.at);
-  const remaining = all.filter(({ node }) => members[node]?.fate === 'stays');
+  const remaining = all.filter(({ node }) => members[node]?.targetState === 'stays');
   const replicasAt = replicasOn(remaining, members, code.width);
   const given: ReplicaSet[] = [];
   const taken: ReplicaSet[] = [];
@@ -83,7 +84,7 @@ function handovers({ members, code, copyElsewhere }: Cluster, ring: readonly Rep
     if (after.every((node) => before.includes(node))) continue;
     const share = rangeBefore(all, position);
     given.push({ nodes: before.filter((node) => !after.includes(node)), share });
-    if (copyElsewhere === 'whole' || before.some((node) => members[node]?.fate !== 'lost'))
+    if (copyElsewhere === 'whole' || before.some((node) => members[node]?.targetState !== 'lost'))
       taken.push({ nodes: after.filter((node) => !before.includes(node)), share });
   }
   return { given, taken };

@@ -1,7 +1,7 @@
 import { sumOf } from '../../../collections.ts';
 import type { Domain } from '../../../topology/domains.ts';
 import { type Cluster, type Member, type Placement, partitionsOf, remainingTree } from './cluster.ts';
-import { EPSILON, lowestEnough, pour, type Shares } from './pour.ts';
+import { EPSILON, lowestEnough, type Shares, waterFill } from './water-fill.ts';
 
 /**
  * Swift's rule: shares by weight, shifted towards an even spread as far as the overload allows. Source: the replica
@@ -10,7 +10,7 @@ import { EPSILON, lowestEnough, pour, type Shares } from './pour.ts';
 export function placeByWeightThenSpread(cluster: Cluster, overload: number): Placement {
   const partitions = partitionsOf(cluster);
   const tree = remainingTree(cluster);
-  const weighted = pour(tree, cluster.replicas, {
+  const weighted = waterFill(tree, cluster.replicas, {
     claimOf: ({ weight }) => ({ weight, keeps: 0, room: partitions }),
     ceilingOf: () => Infinity,
   });

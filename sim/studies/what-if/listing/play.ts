@@ -1,6 +1,6 @@
 import { mean } from 'simple-statistics';
 import { formatPercent } from '../../../../reports/answer/format.ts';
-import { describeObstacle } from '../../../../reports/compare/answer.ts';
+import { describeBlocker } from '../../../../reports/compare/answer.ts';
 import { UserError } from '../../../errors.ts';
 import { usualSpeed } from '../../../experiment/cluster/imported-system.ts';
 import { LongRun } from '../../../experiment/long-run/long-run.ts';
@@ -10,7 +10,7 @@ import type { Start } from '../../../experiment/long-run/start/start.ts';
 import { DEFAULT_SEEDS } from '../../../experiment/schema/scenario-schema.ts';
 import { trafficOf } from '../../../experiment/trial.ts';
 import { crowdingBetween } from '../../../record/cluster/crowding.ts';
-import type { LongRunRecord, Obstacle } from '../../../record/schema.ts';
+import type { Blocker, LongRunRecord } from '../../../record/schema.ts';
 import { domainTree } from '../../../topology/domains.ts';
 import type { Topology } from '../../../topology/read.ts';
 import { limitOn, SYSTEMS, type System } from '../../../topology/systems.ts';
@@ -169,7 +169,7 @@ function outcomeOf(
     ...fit,
     ...(assumed.listing?.isRoomAssumed && fit.fits && { fits: null }),
     ...(obstacle &&
-      !isDone && { fits: false, unfinished: { leftBytes, why: explainObstacle(obstacle, summary, fit, question) } }),
+      !isDone && { fits: false, unfinished: { leftBytes, why: explainBlocker(obstacle, summary, fit, question) } }),
     pools: [{ name: poolLabel(run), ...totals }],
     health,
     plan: null,
@@ -215,8 +215,8 @@ function withBalanceGoal(start: Start, { balance, reweight }: Question): Start {
   return withFullestFirst(start, balance === true ? 0 : 100 * balance);
 }
 
-function explainObstacle(obstacle: Obstacle, summary: LongRunRecord, fit: Fit, { balance }: Question): string {
-  if (obstacle.kind !== 'space') return describeObstacle(obstacle, summary);
+function explainBlocker(obstacle: Blocker, summary: LongRunRecord, fit: Fit, { balance }: Question): string {
+  if (obstacle.kind !== 'space') return describeBlocker(obstacle, summary);
   const { neededFill } = obstacle;
   const limit = fit.limitPercent / 100;
   const advice = neededFill < limit && fit.bytesMissing === 0 && !balance ? ': try --balance' : '';

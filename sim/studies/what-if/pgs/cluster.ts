@@ -29,7 +29,7 @@ export interface Pg extends MappedPg {
 }
 
 /** A cluster whose map has changed and whose data has not moved yet. */
-export interface Cluster {
+export interface CephCluster {
   readonly map: OsdMap;
   readonly disks: ReadonlyMap<number, Disk>;
   readonly pgs: readonly Pg[];
@@ -37,7 +37,7 @@ export interface Cluster {
   readonly limit: number;
 }
 
-export function inService({ disks }: Pick<Cluster, 'disks'>): Disk[] {
+export function inService({ disks }: Pick<CephCluster, 'disks'>): Disk[] {
   return [...disks.values()].filter(({ isIn }) => isIn);
 }
 
@@ -74,11 +74,11 @@ export function disksOf(
     map: before,
     pgs,
     partialBytes,
-  }: Pick<Cluster, 'map' | 'pgs'> & { readonly partialBytes: ReadonlyMap<number, number> },
+  }: Pick<CephCluster, 'map' | 'pgs'> & { readonly partialBytes: ReadonlyMap<number, number> },
   after: OsdMap,
   usage: Dumps['osdDf'],
   newCapacityOf: (osd: number) => number | undefined,
-): Cluster['disks'] {
+): CephCluster['disks'] {
   const old = locationsIn(before.crush);
   const now = locationsIn(after.crush);
   const bytesPerWeight = medianBytesPerWeight(before, usage);

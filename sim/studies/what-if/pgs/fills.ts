@@ -1,4 +1,4 @@
-import { type Cluster, type Disk, inService } from './cluster.ts';
+import { type CephCluster, type Disk, inService } from './cluster.ts';
 import { type Move, movesOf, staysUndersized } from './moves.ts';
 
 /** How full each disk is as shards move, as a share of 1. */
@@ -6,9 +6,9 @@ export class Fills {
   /** Used bytes by OSD id. This is an array because sorting by it is the planner's inner loop. */
   readonly #usedBytes: number[] = [];
   readonly #inService: readonly Disk[];
-  readonly #disks: Cluster['disks'];
+  readonly #disks: CephCluster['disks'];
 
-  constructor({ disks, pgs }: Cluster, moves: readonly Move[] = []) {
+  constructor({ disks, pgs }: CephCluster, moves: readonly Move[] = []) {
     this.#disks = disks;
     this.#inService = inService({ disks });
     // A move adds its whole shard, so what is copied already must not count twice.

@@ -3,7 +3,7 @@ import { UserError } from '../../../errors.ts';
 import { type Dumps, readChangedDumps, readDumps } from '../../../topology/ceph/osd-map/dumps.ts';
 import { blameErrorsOn, type Question } from '../question.ts';
 import { changedMap } from './changed-map.ts';
-import { type Cluster, disksOf, inService, remappedPgs } from './cluster.ts';
+import { type CephCluster, disksOf, inService, remappedPgs } from './cluster.ts';
 import { dumpedPgs } from './dumped-pgs.ts';
 import { dumpNotices } from './notices.ts';
 
@@ -25,7 +25,7 @@ export async function loadCluster(question: Question, root: string) {
     throw new UserError('the change leaves no disk in service; accepted: a part of the cluster');
   const pgs = await inAfter(() => remappedPgs(dumped.pgs, dumped.map, map));
   const osdDump = { ...(after.osdDump ?? dumps.osdDump), fsid: dumps.osdDump.fsid };
-  const cluster: Cluster = { map, disks, pgs, limit: question.limit ?? osdDump.backfillfull_ratio };
+  const cluster: CephCluster = { map, disks, pgs, limit: question.limit ?? osdDump.backfillfull_ratio };
   return {
     cluster,
     dumped,

@@ -1,5 +1,5 @@
 import type { Health } from '../result.ts';
-import type { Cluster, Disk, Pg } from './cluster.ts';
+import type { CephCluster, Disk, Pg } from './cluster.ts';
 
 export interface Move {
   readonly pg: Pg;
@@ -16,11 +16,11 @@ export function alreadyHoldsShard({ pool, before }: Pg, position: number, osd: n
   return pool.isErasureCoded ? before[position] === osd : before.includes(osd);
 }
 
-export function upDisks(osds: readonly number[], disks: Cluster['disks']): readonly Disk[] {
+export function upDisks(osds: readonly number[], disks: CephCluster['disks']): readonly Disk[] {
   return osds.flatMap((osd) => disks.get(osd) ?? []).filter(({ isUp }) => isUp);
 }
 
-function liveShards({ before }: Pg, disks: Cluster['disks']): number {
+function liveShards({ before }: Pg, disks: CephCluster['disks']): number {
   return before.reduce((count, osd) => count + (disks.get(osd)?.isUp ? 1 : 0), 0);
 }
 
@@ -33,7 +33,7 @@ export function isTooFull({ state }: Pg): boolean {
   return state.includes('backfill_toofull');
 }
 
-export function isLost(pg: Pg, disks: Cluster['disks']): boolean {
+export function isLost(pg: Pg, disks: CephCluster['disks']): boolean {
   return liveShards(pg, disks) < pg.pool.dataShards;
 }
 
@@ -41,12 +41,12 @@ export function isLost(pg: Pg, disks: Cluster['disks']): boolean {
  * Whether a PG ends with too few live OSDs. It then never becomes clean, so Ceph keeps its old shards beside the new
  * ones.
  */
-export function staysUndersized({ osds, pool }: Pg, disks: Cluster['disks']): boolean {
+export function staysUndersized({ osds, pool }: Pg, disks: CephCluster['disks']): boolean {
   return osds.length < pool.size || osds.some((osd) => !disks.get(osd)?.isUp);
 }
 
 /** The moves that take a PG to its new OSDs. A shard for which no new OSD was found stays where it is. */
-export function movesOf(pg: Pg, disks: Cluster['disks']): readonly Move[] {
+export function movesOf(pg: Pg, disks: CephCluster['disks']): readonly Move[] {
   const { pool, rule, before, osds } = pg;
   if (osds.every((osd, position) => osd === before[position]) || isLost(pg, disks)) return [];
   let current = before;
@@ -66,11 +66,11 @@ export function movesOf(pg: Pg, disks: Cluster['disks']): readonly Move[] {
   });
 }
 
-export function allMoves({ pgs, disks }: Cluster): readonly Move[] {
+export function allMoves({ pgs, disks }: CephCluster): readonly Move[] {
   return pgs.flatMap((pg) => movesOf(pg, disks));
 }
 
-export function healthOf({ pgs, disks }: Cluster): Health {
+export function healthOf({ pgs, disks }: CephCluster): Health {
   const alive = pgs.filter((pg) => !isLost(pg, disks));
   return {
     degraded: alive.filter(

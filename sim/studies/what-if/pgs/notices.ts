@@ -5,7 +5,7 @@ import type { Dumps } from '../../../topology/ceph/osd-map/dumps.ts';
 import { isMerging, osdName } from '../../../topology/ceph/osd-map/osd-map.ts';
 import { isStretched } from '../../../topology/ceph/pools.ts';
 import { countNotices } from '../result.ts';
-import { type Cluster, inService } from './cluster.ts';
+import { type CephCluster, inService } from './cluster.ts';
 import { type Dumped, upOsds } from './dumped-pgs.ts';
 import { isRecovering } from './moves.ts';
 
@@ -19,7 +19,7 @@ const MIN_STRAY_DATA_SHARE = 0.015;
 const LOCAL_CODES = ['lrc', 'shec', 'clay'];
 
 /** Notices on where the dumps contradict each other, or contradict an assumption of the answer. */
-export function dumpNotices(dumps: Dumps, dumped: Dumped, changed: Cluster): readonly Notice[] {
+export function dumpNotices(dumps: Dumps, dumped: Dumped, changed: CephCluster): readonly Notice[] {
   const { crushDump, osdDf, pgDump } = dumps;
   const { map, pgs, mappedOtherwise } = dumped;
   const isUnlisted = (osd: number) => map.osds.has(osd) && !osdDf.get(osd)?.capacityBytes;
@@ -81,7 +81,7 @@ function oldCopyNotices({ osdDf }: Dumps, { map, pgs }: Dumped): readonly Notice
   return [notice('old-copies', 'decisive', facts)];
 }
 
-function poolNotices({ osdDump }: Dumps, { map }: Cluster): readonly Notice[] {
+function poolNotices({ osdDump }: Dumps, { map }: CephCluster): readonly Notice[] {
   return map.pools.flatMap((pool) => {
     const old = osdDump.pools.find((each) => each.pool === pool.id);
     if (old === undefined) return [];

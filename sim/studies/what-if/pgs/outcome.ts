@@ -1,11 +1,11 @@
 import { type DiskFill, fitOf, totalsOf } from '../result.ts';
-import type { Cluster } from './cluster.ts';
+import type { CephCluster } from './cluster.ts';
 import { Fills } from './fills.ts';
 import { allMoves, healthOf } from './moves.ts';
 import { bytesMissing } from './room.ts';
 
 /** The cluster's fills and health once all shards have moved. */
-export function outcomeOf(cluster: Cluster, moves = allMoves(cluster)) {
+export function outcomeOf(cluster: CephCluster, moves = allMoves(cluster)) {
   const fills = new Fills(cluster, moves);
   const health = healthOf(cluster);
   const disks = Array.from(cluster.disks.values(), (disk): DiskFill => {

@@ -2,7 +2,7 @@ import { sumSimple } from 'simple-statistics';
 import { groupBy } from '../../../collections.ts';
 import { type Block, placesIn } from '../../../topology/ceph/osd-map/pool-rule.ts';
 import { FlowNode, maxFlowShortfall } from '../../../topology/max-flow.ts';
-import { type Cluster, type Disk, inService, type Pg } from './cluster.ts';
+import { type CephCluster, type Disk, inService, type Pg } from './cluster.ts';
 import { Fills } from './fills.ts';
 import { isLost, isTooFull, type Move } from './moves.ts';
 
@@ -11,7 +11,7 @@ import { isLost, isTooFull, type Move } from './moves.ts';
  * each pool flows through its failure domains to the disks, and a domain takes no more shards of a PG than the rule
  * allows. Shards count as divisible, so the result is a lower bound.
  */
-export function bytesMissing(cluster: Cluster, end: Fills): number {
+export function bytesMissing(cluster: CephCluster, end: Fills): number {
   const { disks, pgs, limit } = cluster;
   const source = new FlowNode();
   const sink = new FlowNode();
@@ -59,7 +59,7 @@ export function bytesMissing(cluster: Cluster, end: Fills): number {
  * reserves more than a shard's size, so a PG that it has already refused stays blocked until one of its targets gets
  * emptier.
  */
-export function countBlockedPgs(cluster: Cluster, moves: readonly Move[], dumped: readonly Pg[]): number {
+export function countBlockedPgs(cluster: CephCluster, moves: readonly Move[], dumped: readonly Pg[]): number {
   const fills = new Fills(cluster);
   const start = new Fills(cluster);
   const refused = new Map(dumped.filter(isTooFull).map(({ id, osds }) => [id, osds.join()]));

@@ -1,6 +1,6 @@
 import { sumSimple } from 'simple-statistics';
 import { pairsFor, withUpmap } from '../../../topology/ceph/osd-map/pg-mapping.ts';
-import type { Cluster, Disk, Pg } from '../pgs/cluster.ts';
+import type { CephCluster, Disk, Pg } from '../pgs/cluster.ts';
 import { Fills } from '../pgs/fills.ts';
 import { allMoves, alreadyHoldsShard } from '../pgs/moves.ts';
 import { canMoveSingly } from './move-order.ts';
@@ -31,7 +31,7 @@ interface Step {
  * A pool is full when its fullest disk is, so each percentage point taken off that disk frees a point on its whole
  * group of disks. Without a goal, the plan ends where further moves would copy more bytes than they free.
  */
-export function balanceCluster(cluster: Cluster, scope: Scope): Cluster {
+export function balanceCluster(cluster: CephCluster, scope: Scope): CephCluster {
   const { goal } = scope;
   const planner = new Planner(cluster, scope);
   planner.avoidShardSwaps([...scope.disks]);
@@ -63,12 +63,12 @@ function diskGroupsOf({ pgs, disks }: Scope): Disk[][] {
 
 class Planner {
   readonly fills: Fills;
-  readonly #cluster: Cluster;
+  readonly #cluster: CephCluster;
   readonly #shardsOf = new Map<Pg, readonly Shard[]>();
   readonly #shardsOn: ReadonlyMap<number, Set<Shard>>;
   #bytesLeft: number;
 
-  constructor(cluster: Cluster, { pgs, maxBytes }: Scope) {
+  constructor(cluster: CephCluster, { pgs, maxBytes }: Scope) {
     const { disks } = cluster;
     this.#bytesLeft = maxBytes;
     this.#cluster = cluster;

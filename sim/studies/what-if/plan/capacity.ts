@@ -1,14 +1,14 @@
 import { sumSimple } from 'simple-statistics';
 import { groupBy } from '../../../collections.ts';
 import { hashShare } from '../../../topology/ceph/osd-map/pg-mapping.ts';
-import type { Cluster } from '../pgs/cluster.ts';
+import type { CephCluster } from '../pgs/cluster.ts';
 import type { Fills } from '../pgs/fills.ts';
 import type { PoolCapacity } from '../result.ts';
 
 type Share = readonly [osd: number, share: number];
 
 /** How much more each pool can store before a disk reaches the full ratio, if no other pool grows. Keyed by pool id. */
-export function capacitiesOf({ pgs, disks }: Cluster, fills: Fills, fullRatio: number): Map<number, PoolCapacity> {
+export function capacitiesOf({ pgs, disks }: CephCluster, fills: Fills, fullRatio: number): Map<number, PoolCapacity> {
   const untilFull = (shares: readonly Share[]) => {
     const limits = [...groupBy(shares, ([osd]) => disks.get(osd))].flatMap(([disk, own]) =>
       disk?.isIn ? ((fullRatio - fills.of(disk)) * disk.capacityBytes) / sumSimple(own.map(([, share]) => share)) : [],

@@ -1,6 +1,6 @@
 import { noItem } from '../../../algorithms/placements/crush/crush-map.ts';
 import { groupBy } from '../../../collections.ts';
-import type { Cluster, Disk, Pg } from '../pgs/cluster.ts';
+import type { CephCluster, Disk, Pg } from '../pgs/cluster.ts';
 import { Fills } from '../pgs/fills.ts';
 import { allMoves, type Move, movesOf } from '../pgs/moves.ts';
 
@@ -36,7 +36,7 @@ class MoveProgress {
 /**
  * Whether a PG's moves can be made one at a time without breaking its CRUSH rule. Two shards that swap hosts cannot.
  */
-export function canMoveSingly(pg: Pg, disks: Cluster['disks']): boolean {
+export function canMoveSingly(pg: Pg, disks: CephCluster['disks']): boolean {
   const progress = new MoveProgress();
   const open = new Set(movesOf(pg, disks));
   for (;;) {
@@ -51,7 +51,7 @@ export function canMoveSingly(pg: Pg, disks: Cluster['disks']): boolean {
  * Orders the moves so that each keeps the CRUSH rule and finds room, and the fullest disk is relieved as early as
  * possible. If a PG's moves cannot be made one at a time, they stay together.
  */
-export function orderedMoves(cluster: Cluster): readonly Move[] {
+export function orderedMoves(cluster: CephCluster): readonly Move[] {
   const moves = allMoves(cluster);
   const fills = new Fills(cluster);
   const final = new Fills(cluster, moves);

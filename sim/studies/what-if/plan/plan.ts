@@ -1,6 +1,6 @@
 import { notice } from '../../../notices/notice.ts';
 import { isAtLeast } from '../../../topology/ceph/osd-map/osd-map.ts';
-import type { Cluster } from '../pgs/cluster.ts';
+import type { CephCluster } from '../pgs/cluster.ts';
 import { Fills } from '../pgs/fills.ts';
 import type { LoadedCluster } from '../pgs/load.ts';
 import { allMoves, type Move } from '../pgs/moves.ts';
@@ -71,7 +71,7 @@ function commandsAroundScripts({ osdDump, change }: LoadedCluster): Plan['comman
   };
 }
 
-function peakFillCurve(cluster: Cluster, moves: readonly Move[]): Plan['curve'] {
+function peakFillCurve(cluster: CephCluster, moves: readonly Move[]): Plan['curve'] {
   const fills = new Fills(cluster);
   const stride = Math.ceil(moves.length / MAX_CURVE_POINTS);
   const curve = [{ bytes: 0, percent: 100 * fills.peak() }];

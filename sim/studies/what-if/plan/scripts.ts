@@ -1,6 +1,6 @@
 import { type OsdMap, osdName } from '../../../topology/ceph/osd-map/osd-map.ts';
 import { withEntriesOf } from '../../../topology/ceph/osd-map/pg-mapping.ts';
-import type { Cluster, Pg } from '../pgs/cluster.ts';
+import type { CephCluster, Pg } from '../pgs/cluster.ts';
 import type { LoadedCluster } from '../pgs/load.ts';
 import { COMPARE_FACTS, crushFacts, fact, PRINT_FACTS, poolFacts, weightFacts } from './facts.ts';
 
@@ -17,7 +17,11 @@ expect() { { printf '%s\n--\n' "$facts"; cat; } | LC_ALL=C awk '${COMPARE_FACTS}
  * Generates plan.sh and undo.sh. Each checks the cluster, changes its upmap entries, and checks that the monitor kept
  * them.
  */
-export function upmapScripts(loaded: LoadedCluster, cluster: Cluster, remapped: readonly Pg[]): Record<string, string> {
+export function upmapScripts(
+  loaded: LoadedCluster,
+  cluster: CephCluster,
+  remapped: readonly Pg[],
+): Record<string, string> {
   const planned = withEntriesOf(cluster.map, cluster.pgs);
   return { 'plan.sh': planScript(loaded, planned, remapped), 'undo.sh': undoScript(loaded, planned, remapped) };
 }

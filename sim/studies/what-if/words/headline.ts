@@ -13,7 +13,7 @@ import {
 import { firstThatFits } from '../../../../reports/answer/headline.ts';
 import { type Line, line } from '../../../../reports/answer/lines.ts';
 import type { Question } from '../question.ts';
-import { type DiskFill, fullestFirst, hasFills, isOverLimit, type Refusal, type WhatIf } from '../result.ts';
+import { type DiskFill, fullestFirst, hasFills, isOverLimit, type PlacementFailure, type WhatIf } from '../result.ts';
 import { growthFindings } from './growth.ts';
 import { describeListedState } from './listed-state.ts';
 import {
@@ -250,7 +250,7 @@ function explainWhyNoFit(result: WhatIf, question: Question): string {
   return `${isEstimate ? 'a disk' : over.name} reaches ${fill}, above ${limit}`;
 }
 
-function describeRefusal(refusal: Refusal): string {
+function describeRefusal(refusal: PlacementFailure): string {
   if (refusal.tooFew === 'nodes-in-zones') return `too few nodes remain to spread copies over ${refusal.zones} zones`;
   const { tooFew, found, needed } = refusal;
   return tooFew === 'zones'

@@ -1,16 +1,16 @@
 import type { CrushBucket } from '../../../algorithms/placements/crush/crush-map.ts';
 import { InputError } from '../../../input/input-error.ts';
 import { pow } from '../../../math.ts';
-import { type Bucket, type Crush, FULL_WEIGHT, fixedWeight, type OsdMap, type Pool } from './osd-map.ts';
+import { type Crush, FULL_WEIGHT, fixedWeight, type OsdMap, type OsdMapBucket, type Pool } from './osd-map.ts';
 
 /** The key of the weight set that serves every pool without one of its own. */
 export const COMPAT = '-1';
 
 /** Builds the CRUSH tree below a dumped bucket, with the weight sets of one pool. @throws InputError */
-export function treeOf(top: Bucket, { crush, oldStraws }: OsdMap, pool: Pool): CrushBucket {
+export function treeOf(top: OsdMapBucket, { crush, oldStraws }: OsdMap, pool: Pool): CrushBucket {
   const buckets = new Map(crush.buckets.map((bucket) => [bucket.id, bucket]));
   const args = new Map((crush.choose_args[pool.id] ?? crush.choose_args[COMPAT])?.map((arg) => [arg.bucket_id, arg]));
-  const build = (bucket: Bucket): CrushBucket => {
+  const build = (bucket: OsdMapBucket): CrushBucket => {
     const { id, name, type_id: type, alg, hash } = bucket;
     if (!['straw', 'straw2'].includes(alg) || hash !== 'rjenkins1')
       throw new InputError(
@@ -35,7 +35,7 @@ export function treeOf(top: Bucket, { crush, oldStraws }: OsdMap, pool: Pool): C
 
 /** The buckets whose straws depend on whether they last changed before or after `straw_calc_version` was raised. */
 export function ambiguousStraws({ buckets, tunables }: Crush): readonly number[] {
-  const differs = (bucket: Bucket) =>
+  const differs = (bucket: OsdMapBucket) =>
     strawsOf(bucket, 0).join() !== strawsOf(bucket, tunables.straw_calc_version).join();
   return buckets.filter((bucket) => bucket.alg === 'straw' && differs(bucket)).map(({ id }) => id);
 }
@@ -46,7 +46,7 @@ export function ambiguousStraws({ buckets, tunables }: Crush): readonly number[]
  *
  * Source: Ceph, `crush_calc_straw`.
  */
-function strawsOf({ items }: Bucket, version: number): Uint32Array {
+function strawsOf({ items }: OsdMapBucket, version: number): Uint32Array {
   const weights = items.map(({ weight }) => weight);
   const rising = [...new Set(weights)].filter((weight) => weight > 0).sort((a, b) => a - b);
   const rivalsAt = (weight: number) =>

@@ -1,6 +1,14 @@
 import { isDeepStrictEqual } from 'node:util';
 import { sumSimple } from 'simple-statistics';
-import { type Bucket, type Crush, FULL_WEIGHT, fixedWeight, type OsdMap, type Pool, realName } from './osd-map.ts';
+import {
+  type Crush,
+  FULL_WEIGHT,
+  fixedWeight,
+  type OsdMap,
+  type OsdMapBucket,
+  type Pool,
+  realName,
+} from './osd-map.ts';
 
 /** Changes the map as `ceph osd reweight` does. A factor of 0 marks the OSDs out. */
 export function withReweight(map: OsdMap, osds: readonly number[], factor: number): OsdMap {
@@ -57,7 +65,7 @@ export function withSplitsDone(map: OsdMap): OsdMap {
  *
  * @returns The new map, and for each new OSD the OSD that it copies.
  */
-export function withHostLike(map: OsdMap, model: Bucket, parent: Bucket, name: string) {
+export function withHostLike(map: OsdMap, model: OsdMapBucket, parent: OsdMapBucket, name: string) {
   const crush = structuredClone(map.crush);
   const takenOsds = new Set([...map.osds.keys(), ...crush.buckets.flatMap(({ items }) => items.map(({ id }) => id))]);
   const copies = new Map(model.items.map(({ id }) => [id, allocateId(takenOsds, 0, 1)]));
@@ -73,7 +81,7 @@ export function withHostLike(map: OsdMap, model: Bucket, parent: Bucket, name: s
 }
 
 /** Adds an empty bucket of the same type as `model` below `parent`. */
-export function withEmptyBucket(map: OsdMap, model: Bucket, parent: Bucket, name: string): OsdMap {
+export function withEmptyBucket(map: OsdMap, model: OsdMapBucket, parent: OsdMapBucket, name: string): OsdMap {
   const crush = structuredClone(map.crush);
   addBucketLike(crush, model, parent, name, () => []);
   return withCrush(map, crush);
@@ -82,10 +90,10 @@ export function withEmptyBucket(map: OsdMap, model: Bucket, parent: Bucket, name
 /** Adds a bucket, and one for each of the model's device classes. */
 function addBucketLike(
   crush: Crush,
-  model: Bucket,
-  parent: Bucket,
+  model: OsdMapBucket,
+  parent: OsdMapBucket,
   name: string,
-  itemsFor: (bucket: Bucket) => Bucket['items'],
+  itemsFor: (bucket: OsdMapBucket) => OsdMapBucket['items'],
 ): void {
   const takenBuckets = new Set(crush.buckets.map(({ id }) => id));
   const shadows = crush.buckets.filter((bucket) => bucket.id !== model.id && realName(bucket) === model.name);
@@ -112,7 +120,7 @@ function allocateId(taken: Set<number>, first: number, step: number): number {
   return id;
 }
 
-function weightOf(items: Bucket['items']): number {
+function weightOf(items: OsdMapBucket['items']): number {
   return sumSimple(items.map(({ weight }) => weight));
 }
 

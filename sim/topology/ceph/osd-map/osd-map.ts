@@ -10,7 +10,7 @@ const HASHPSPOOL = 1;
 
 type DumpedPool = Dumps['osdDump']['pools'][number];
 export type Crush = Dumps['crushDump'];
-export type Bucket = Crush['buckets'][number];
+export type OsdMapBucket = Crush['buckets'][number];
 
 export interface Pool {
   readonly id: number;
@@ -103,7 +103,7 @@ function dataShardsOf(pool: DumpedPool, { erasure_code_profiles }: Dumps['osdDum
 function requireTree({ buckets, choose_args }: Crush): void {
   const byId = new Map(buckets.map((bucket) => [bucket.id, bucket]));
   if (byId.size < buckets.length) throw new InputError('has two buckets with one id; accepted: distinct ids');
-  const visit = (bucket: Bucket, above: readonly Bucket[]) => {
+  const visit = (bucket: OsdMapBucket, above: readonly OsdMapBucket[]) => {
     if (above.includes(bucket)) throw new InputError(`has the bucket ${bucket.name} within itself; accepted: a tree`);
     for (const { id } of bucket.items) {
       const child = byId.get(id);
@@ -142,11 +142,11 @@ export function osdName(osd: number): string {
 }
 
 /** Ceph keeps a shadow of each bucket for each device class, named like `host1~ssd`. */
-export function realName({ name }: Bucket): string {
+export function realName({ name }: OsdMapBucket): string {
   return name.replace(/~.*/, '');
 }
 
-export function realBuckets({ buckets }: Crush): readonly Bucket[] {
+export function realBuckets({ buckets }: Crush): readonly OsdMapBucket[] {
   return buckets.filter((bucket) => bucket.name === realName(bucket));
 }
 
@@ -154,14 +154,14 @@ export interface Location {
   /** The CRUSH weight. */
   readonly weight: number;
   /** The buckets above the OSD, from the top down. */
-  readonly path: readonly Bucket[];
+  readonly path: readonly OsdMapBucket[];
 }
 
 /** The OSDs below these buckets; by default below all roots. */
 export function locationsIn(crush: Crush, tops = rootsOf(crush)): ReadonlyMap<number, Location> {
   const byId = new Map(crush.buckets.map((bucket) => [bucket.id, bucket]));
   const locations = new Map<number, Location>();
-  const visit = (bucket: Bucket, path: readonly Bucket[]) => {
+  const visit = (bucket: OsdMapBucket, path: readonly OsdMapBucket[]) => {
     for (const { id, weight } of bucket.items) {
       const child = byId.get(id);
       if (child) visit(child, [...path, child]);
@@ -172,7 +172,7 @@ export function locationsIn(crush: Crush, tops = rootsOf(crush)): ReadonlyMap<nu
   return locations;
 }
 
-function rootsOf(crush: Crush): readonly Bucket[] {
+function rootsOf(crush: Crush): readonly OsdMapBucket[] {
   const children = new Set(crush.buckets.flatMap(({ items }) => items.map(({ id }) => id)));
   return realBuckets(crush).filter(({ id }) => !children.has(id));
 }

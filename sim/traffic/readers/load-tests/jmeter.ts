@@ -7,7 +7,7 @@ import type { TraceFormat } from '../format.ts';
 import { LoggedRequest } from '../logged-request.ts';
 import { accessLog, type LineReader } from '../shared/access-log.ts';
 import { NULL_MARKER } from '../shared/named-rows.ts';
-import { AT_THE_CLIENT, Results, type Row, tableLayout } from './results.ts';
+import { AT_THE_CLIENT, type CellLookup, Results, tableLayout } from './results.ts';
 
 /** JMeter's results (JTL) as CSV: https://jmeter.apache.org/usermanual/listeners.html#csvlogformat. */
 export const jmeter: TraceFormat = {
@@ -141,7 +141,7 @@ class JmeterReader implements LineReader {
   }
 
   /** Undefined for a transaction, which sums up other rows, and for a sampler that sends no HTTP request. */
-  #sampleOf(row: Row<Column>): Sample | undefined {
+  #sampleOf(row: CellLookup<Column>): Sample | undefined {
     const results = this.#results;
     const request = new LoggedRequest();
     request.timeMs = results.timeMs(row);

@@ -4,7 +4,7 @@ import type { Notice } from '../../../notices/notice.ts';
 import type { MeanSizes, TraceFormat } from '../format.ts';
 import { LoggedRequest } from '../logged-request.ts';
 import { accessLog, type LineReader } from '../shared/access-log.ts';
-import { AT_THE_CLIENT, jsonLayout, Results, type Row, tableLayout } from './results.ts';
+import { AT_THE_CLIENT, type CellLookup, jsonLayout, Results, tableLayout } from './results.ts';
 
 /** `k6 run --out json` and `--out csv`: https://grafana.com/docs/k6/latest/results-output/real-time/json. */
 export const k6: TraceFormat = {
@@ -58,7 +58,7 @@ const FIRST_REDIRECT = 300;
 class K6Reader implements LineReader {
   readonly gridMs: number;
   readonly quotedBetween: string | undefined;
-  readonly #read: (line: string) => Row<Column> | undefined;
+  readonly #read: (line: string) => CellLookup<Column> | undefined;
   readonly #results: Results<Column>;
   /** The latest request, which waits for the end of its iteration. */
   #held: LoggedRequest | undefined;
@@ -115,7 +115,7 @@ class K6Reader implements LineReader {
   }
 
   /** Holds this request, and gives up the one before. */
-  #onRequest(row: Row<Column>, request: LoggedRequest): boolean {
+  #onRequest(row: CellLookup<Column>, request: LoggedRequest): boolean {
     const next = new LoggedRequest();
     const endMs = this.#results.timeMs(row);
     next.tookMs = this.#results.number(row, 'value');
@@ -133,7 +133,7 @@ class K6Reader implements LineReader {
     return isComplete;
   }
 
-  #onIterationEnd(row: Row<Column>, request: LoggedRequest): boolean {
+  #onIterationEnd(row: CellLookup<Column>, request: LoggedRequest): boolean {
     const startMs = this.#results.timeMs(row) - this.#results.number(row, 'value');
     const isAlone = this.gridMs === 0 && this.#earlierEndMs < startMs && startMs < this.#endMs;
     const { sent, received } = this.#iteration;

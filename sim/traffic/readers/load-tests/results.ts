@@ -16,11 +16,11 @@ import { NULL_MARKER } from '../shared/named-rows.ts';
 export const AT_THE_CLIENT = 'at the client, from the request to the last byte received';
 
 /** The cells of a line by their columns; '' if the line has none. */
-export type Row<Column extends string> = (column: Column) => string;
+export type CellLookup<Column extends string> = (column: Column) => string;
 
 interface Layout<Column extends string> {
   /** Undefined for a line that is no row, such as a header. */
-  read(line: string): Row<Column> | undefined;
+  read(line: string): CellLookup<Column> | undefined;
   title(column: Column): string | undefined;
   /** Undefined for JSON. */
   readonly separator?: string;
@@ -60,7 +60,7 @@ export function tableLayout<Column extends string>(
 /** Parses the cells of results, whose first lines show how times and numbers are written. */
 export class Results<Column extends string> {
   readonly #layout: Layout<Column | 'time'>;
-  readonly #samples: readonly Row<Column | 'time'>[];
+  readonly #samples: readonly CellLookup<Column | 'time'>[];
   readonly #unit: TimeUnit | undefined;
   readonly #clock = new LogClock();
   readonly #numbers = new Map<Column, (text: string) => number>();
@@ -76,7 +76,7 @@ export class Results<Column extends string> {
     this.gridMs = gridOf(ms, this.#cellsOf('time'));
   }
 
-  timeMs(row: Row<'time'>): number {
+  timeMs(row: CellLookup<'time'>): number {
     const text = row('time');
     const ms = this.#clock.iso(text, 0, text.length);
     if (!Number.isNaN(ms)) return ms;
@@ -86,7 +86,7 @@ export class Results<Column extends string> {
   }
 
   /** A number from 0; -1 if the cell has no value. */
-  number(row: Row<Column>, column: Column): number {
+  number(row: CellLookup<Column>, column: Column): number {
     const text = row(column);
     if (NULL_MARKER.test(text)) return -1;
     const read = this.#numbers.get(column) ?? numbersLike(this.#cellsOf(column), this.#layout.separator);
@@ -97,7 +97,7 @@ export class Results<Column extends string> {
   }
 
   /** Parses a cell as the field of `fields.ts` that has its column's name. */
-  take(row: Row<Column>, column: Column & ('method' | 'url' | 'status'), request: LoggedRequest): void {
+  take(row: CellLookup<Column>, column: Column & ('method' | 'url' | 'status'), request: LoggedRequest): void {
     const field = fieldNamed(column);
     // Python writes the status 200 as 200.0 if the column has gaps.
     const text = column === 'url' ? row(column) : row(column).toUpperCase().replace(/\.0+$/, '');

@@ -4,7 +4,7 @@ import { msPer } from '../../../units.ts';
 import { BadField } from '../format.ts';
 import { accessLog, type LineReader } from '../shared/access-log.ts';
 import { fieldNamed } from '../shared/fields.ts';
-import { AT_THE_CLIENT, jsonLayout, Results, type Row, tableLayout } from './results.ts';
+import { AT_THE_CLIENT, type CellLookup, jsonLayout, Results, tableLayout } from './results.ts';
 
 /** `vegeta encode`, as JSON or as CSV, which has no header: lib/results.go of https://github.com/tsenart/vegeta. */
 export const vegeta = accessLog({
@@ -71,7 +71,7 @@ function vegetaReader(first: readonly string[], unit: TimeUnit | undefined): Lin
 }
 
 /** In CSV, the answer's headers are lines in base64. */
-function encodedHeaders(row: Row<'headers'>) {
+function encodedHeaders(row: CellLookup<'headers'>) {
   const lines = Buffer.from(row('headers'), 'base64').toString('latin1');
   return {
     length: /^Content-Length: (\d+)/im.exec(lines)?.[1] ?? '',

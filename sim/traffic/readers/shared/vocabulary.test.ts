@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { wordNotice } from '../../../../reports/answer/notices.ts';
+import { formatNotice } from '../../../../reports/answer/notices.ts';
 import { checkKey } from '../../../store/client/validate.ts';
 import { scanTrace } from '../../trace/scan-trace.ts';
 import type { TraceRecord } from '../format.ts';
@@ -19,7 +19,7 @@ async function read(lines: readonly Line[], format?: string) {
   );
   const records: TraceRecord[] = [];
   const { origin } = await scanTrace('log', { root, format }, (record) => records.push(record));
-  return { records, notes: origin.notices.map(wordNotice).join('\n') };
+  return { records, notes: origin.notices.map(formatNotice).join('\n') };
 }
 
 const time = '2024-05-13T12:00:00Z';

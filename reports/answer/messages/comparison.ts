@@ -1,0 +1,130 @@
+import type { ChanceLevel, ComparisonFacts, WhyIdentical } from '../../../sim/notices/comparison.ts';
+import {
+  counted,
+  formatBytes,
+  formatList,
+  formatMs,
+  formatName,
+  formatNames,
+  formatNumber,
+  formatPercent,
+  formatSeeds,
+  formatSome,
+  inSentence,
+  quantileName,
+  shorten,
+} from '../format.ts';
+import type { Messages } from './messages.ts';
+import { describeValidityWarning } from './validity-warning.ts';
+
+const BY_CHANCE = 'Chance alone gives a request imbalance of';
+
+export const COMPARISON_MESSAGES: Messages<ComparisonFacts> = {
+  'unlike-log': ({ isSure, times, options }) => {
+    const apart = times.map(
+      ({ op, quantile, loggedMs, simulatedMs }) =>
+        `${op} ${quantileName(quantile)} is ${formatMs(loggedMs)} in your log and ${formatMs(simulatedMs)} here`,
+    );
+    const remedy = options.length === 0 ? '' : `. ${options.join(' or ')} brings them together`;
+    const chance = isSure ? '' : ', which may be noise';
+    return `This answer may not hold for your cluster: ${formatList(apart.slice(0, 2))}${chance}${remedy}`;
+  },
+  'stand-in-data': ({ simulatedBytes, realBytes, why, hasOutages }) =>
+    `${formatBytes(simulatedBytes)} stood in for your ${formatBytes(realBytes)}, because ${why}: ` +
+    'data moved and times to repair or balance are not those of your cluster' +
+    (hasOutages ? '. For those, give the same files to compare outages' : ''),
+  borrowed: ({ parts, isOfBalancers }) => {
+    const what =
+      parts.length > 1 ? 'Cluster and faults are' : parts[0] === 'cluster' ? 'The cluster is' : 'The faults are';
+    const hint = isOfBalancers ? '. For your own backends: compare backends --trace LOG' : '';
+    return `${what} the demo's, not yours${hint}`;
+  },
+  'may-be-chance': ({ seeds, enoughSeeds }) =>
+    `${counted(seeds, 'seed')} cannot rule out chance: --seeds ${enoughSeeds}`,
+  proviso: describeValidityWarning,
+  misfit: ({ variants }) => `The data does not fit under ${formatNames(variants)}`,
+  'switched-off': ({ variant, policy, why }) =>
+    `${variant === policy ? policy : `${variant}: ${policy}`} switched itself off: ${why}`,
+  'expected-violation': ({ variant, check, seeds, detail }) =>
+    `${formatName(variant)} violates ${check} on ${formatSeeds(seeds)}, as expected: ${shorten(detail, 200)}`,
+  identical: ({ variants: [first = '', ...twins], reasons = [], onSeed }) => {
+    const found = `${formatNames(twins)} ran exactly as ${formatName(first)}${onSeed === undefined ? '' : ` for clients (seed ${onSeed})`}`;
+    const [reason] = reasons;
+    if (reason === undefined) return found;
+    return `${found}: ${twins.length > 1 ? `under ${formatName(reason.variant)}, ` : ''}${describeWhyIdentical(reason)}`;
+  },
+  'ends-before-moves': () =>
+    'The traffic ended before any repair or move had arrived, so latencies do not show their cost. Try a longer ' +
+    'duration: metadata waits replaceAfterMs before it replaces a node, and settleMs before it rebalances',
+  'outlasts-traffic': ({ variants }) =>
+    `Repair or rebalancing outlasted the traffic under ${formatNames(variants)}, ` +
+    'so latencies do not show its whole cost',
+  'stopped-short': ({ variants }) =>
+    `Rebalancing stopped short under ${formatNames(variants)}: it came to rest before every node had its share`,
+  overloaded: ({
+    hasColdCaches,
+    variants: [first, ...others],
+    busyShare,
+    isSaturated,
+    startMs,
+    endMs,
+    tenant,
+    seed,
+  }) => {
+    const whose = first === undefined ? '' : ` under ${formatName(first)}`;
+    const state = (isSaturated ? 'overloaded' : 'near its limit') + whose;
+    const by = tenant === null ? '' : `, mostly by the tenant ${shorten(tenant)}`;
+    const when = `from ${formatMs(startMs)} to ${formatMs(endMs)}${seed === null ? '' : ` (seed ${seed})`}`;
+    const also = others.length === 0 ? '' : `; also under ${formatNames(others, 4)}`;
+    const cause = hasColdCaches ? ', from cold caches' : '';
+    return `The cluster is ${state}${cause}${by}: data nodes average ${formatPercent(busyShare)} busy ${when}${also}`;
+  },
+  'shares-follow-speed': ({ ratio }) =>
+    'Request imbalance sets each node’s requests against its speed: ' +
+    `the fastest node’s fair share is ${formatNumber(ratio, 2)} times the slowest’s, so equal counts are uneven`,
+  'evenness-not-compared': ({ variants, hasObjective }) =>
+    `The evenness of requests is not compared for ${formatNames(variants)}, where time buckets have too few requests ` +
+    'per node' +
+    (hasObjective
+      ? '. Its objective is judged over the whole run there, which is easier to meet, so it chooses no winner'
+      : '') +
+    '. Busy time imbalance is measured alike for all',
+  'chance-favours': ({ low, high }) =>
+    `${BY_CHANCE} ${formatChanceLevel(low)} but ${formatChanceLevel(high)}, so this figure may favour ${formatName(low.variant)}`,
+  'chance-is-high': ({ level, variant }) =>
+    variant === null
+      ? `${BY_CHANCE} about ${formatNumber(level, 2)} at this duration and rate`
+      : `${BY_CHANCE} ${formatChanceLevel({ level, variant })}`,
+  'evenness-over-whole-run': () =>
+    'The evenness of requests is measured over the whole run, since time buckets have too few requests per node',
+  'objective-open': ({ label, variants, why, isOfAll, seeds }) =>
+    `your objective on ${inSentence(label)} is not judged${isOfAll ? '' : ` with ${formatNames(variants)}`}` +
+    `${seeds ? ` on ${formatSeeds(seeds)}` : ''}: ${why}`,
+  'objective-missed': ({ objective, variants }) => `The objective ${objective} is missed by ${formatNames(variants)}`,
+  'moves-refused': ({ variant, seed, total, count, rule, isLongRun }) => {
+    const share = count === total ? '' : `, ${formatNumber(count)} of them by one rule`;
+    const kept = isLongRun ? '. A long run keeps plans, so a move may only have gone out of date' : '';
+    return `Metadata refused ${counted(total, 'move')} of ${formatName(variant)} on seed ${seed}${share}: ${rule}${kept}`;
+  },
+  'stopped-early': ({ variants, seeds, allSeeds }) =>
+    `Stopped after ${seeds} of ${allSeeds} seeds, with means over those only: ${formatNames(variants)}`,
+};
+
+export function describeWhyIdentical(reason: WhyIdentical): string {
+  switch (reason.kind) {
+    case 'rebalancer':
+      return `at ${formatMs(reason.atMs)} its rebalancer chose to ${reason.chose} (${shorten(reason.why, 160)})`;
+    case 'no-transfers':
+      return 'no data was transferred, so the limits of transfers never applied';
+    case 'same-picks':
+      return 'its balancer never picked another replica';
+    case 'no-effect':
+      return reason.settings.length === 0
+        ? 'the settings are the same'
+        : `${formatSome(reason.settings, 4)} changed no decision in this scenario`;
+  }
+}
+
+function formatChanceLevel({ level, variant }: ChanceLevel): string {
+  return `${formatNumber(level)} under ${formatName(variant)}`;
+}

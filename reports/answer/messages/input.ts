@@ -1,0 +1,217 @@
+import type { InputFacts, RequestDoubt } from '../../../sim/notices/input.ts';
+import { percent } from '../../../sim/units.ts';
+import { formatBytes } from '../format.ts';
+import type { Messages } from './messages.ts';
+
+const MAX_NAMES = 6;
+const MAX_FIELDS = 12;
+const MAX_NAME_LENGTH = 120;
+
+const REQUESTS: Readonly<Record<RequestDoubt, string>> = {
+  probe: 'health probes and admin calls are left out',
+  refused: 'refused writes are left out',
+  nameless: 'deletes of many keys that name none are left out',
+  other: 'requests that are no get, put, head, delete or list of objects are left out',
+  cached: 'cache hits are played as if they had reached the store',
+  unforwarded: 'requests that the proxy passed to no server are played as if they had reached the store',
+  pool: 'all pools behind the proxy are played as one store; requests to further pools',
+  version: 'requests for one version of an object are played on the object itself',
+  unserved: 'reads that failed or were redirected are played as if they had been served',
+  partial: 'writes at an offset are played as puts that replace the object',
+  site: 'the same path at another host counts as another object; requests to further hosts',
+};
+
+const LEFT_OUT: Readonly<Record<InputFacts['nodes-left-out']['why'], string>> = {
+  'no-disk': 'left out, since they report no disk',
+  dead: 'left out, since they are dead or decommissioned',
+  left: 'left out, since they have left the cluster',
+  'no-bucket': 'left out with their data, since they are in no bucket',
+  'no-weight': 'left out with their partitions, since their weight is 0',
+};
+
+/** The wording of notices about input files. Those that can overturn an answer about loss, repair or fit come first. */
+export const INPUT_MESSAGES: Messages<InputFacts> = {
+  'listing-cut-short': ({ found, announced, of }) => `the file lists only ${found} of its ${announced} ${of}`,
+  'bucket-lacks-disks': messagesWithNames('disks may be missing, by the weight of their bucket'),
+  'hosts-unnamed': () => 'the file names no hosts, so each disk counts as one; ceph osd df tree names them',
+  'disks-as-healthy': ({ disks }) => `simulated as healthy: ${formatDiskStates(disks)}`,
+  'disks-left-out': ({ disks, haveData }) =>
+    `left out${haveData ? ' with their data' : ''}: ${formatDiskStates(disks)}`,
+  'disks-repeated': messagesWithNames('listed twice, and counted twice'),
+  'disks-shared': ({ groups, isSure }) =>
+    (isSure
+      ? 'these report the same disk, so each gets a part of it: '
+      : 'these may share one disk, which counts once for each: ') +
+    formatInputNames(groups.map((names) => names.join(' + '))),
+  'classes-at-risk': ({ taken, setting, others }) =>
+    `only class ${withoutControlCharacters(taken)} is simulated (${setting}); these may fare worse: ` +
+    formatInputNames(others.map(({ name, fill }) => (fill > 0 ? `${name} (${formatWholePercent(fill)} full)` : name))),
+  'stretch-mode': () =>
+    'the cluster is in stretch mode, which is not modelled: a PG needs disks in several sites, and Ceph lowers ' +
+    'min_size when a site is lost, so which PGs serve and what is rebuilt may differ',
+  'pools-recoded': ({ code, pools }) =>
+    `all data counts as ${codeName(code)}, also these pools: ` +
+    formatInputNames(
+      pools.map(
+        ({ name, code, share }) =>
+          `${name} (${codeName(code)}${share === null ? '' : `, ${formatWholePercent(share)} of it`})`,
+      ),
+    ),
+  'pools-spread-less': ({ level, names }) =>
+    `a run keeps shards in different ${level}s, which the rules of these pools do not: ${formatInputNames(names)}`,
+  'listing-lacks': ({ what, source, defaultCopies = 3 }) =>
+    what === 'copies'
+      ? `the listing lacks the number of copies${source ? ` (see ${source})` : ''}; ` +
+        `unless it is ${defaultCopies}, give it by --code`
+      : 'the listing has no zones. With allocation awareness, shards stay in their zone and may not fit there: save ' +
+        `the output of ${source} in the listing’s folder`,
+  'zones-from-attribute': ({ file, attribute }) =>
+    `zones are the attribute ${withoutControlCharacters(attribute)} in ${withoutControlCharacters(file)}`,
+  'no-zone-attribute': ({ file }) =>
+    `no attribute in ${withoutControlCharacters(file)} divides the nodes into zones or racks, so allocation ` +
+    'awareness is taken to be off; if yours has another name, rename it there to zone',
+  'copies-unlisted': () => 'the file gives no number of copies; Elasticsearch keeps two by default, which is --code 2',
+  'copies-from-ownership': ({ copies }) =>
+    `the listed ownership adds up to ${codeName(String(copies))}; --code gives that of another keyspace`,
+  'copies-not-whole': () => 'the effective ownership adds up to no whole number of copies; give them by --code',
+  'copies-by-datacenter': ({ total, datacenters }) =>
+    `ownership shows the copies of each datacenter (${formatInputNames(datacenters.map((at) => `${at.copies} in ${at.name}`))}), ` +
+    `but a run spreads all ${total} by itself`,
+  'ring-replicas-unused': ({ replicas }) =>
+    `the ring's ${replicas} replicas are not used; give copies or k+m by --code`,
+  'several-datacenters': () => 'a run moves data between datacenters, which Cassandra does not; list one alone',
+  'backfill-left-out': () => 'the backfill that is under way is left out',
+  'flags-ignored': ({ names }) => `data moves as if ${formatInputNames(names)} were not set`,
+  'blocks-damaged': ({ counts }) =>
+    `a run starts with all blocks whole, unlike the report: ${formatInputNames(counts.map((of) => `${of.what} (${of.count})`))}`,
+  'shard-moves-left-out': ({ state, count }) => `the moves of ${state} shards (${count}) are left out`,
+  'nodes-without-shards': messagesWithNames('these hold no shard and may be excluded, but take data in a run'),
+  'ring-unbalanced': ({ balance }) => `the ring's balance is ${balance}, but a run places partitions by weight`,
+  'ring-dispersed': ({ dispersion }) => `the ring's dispersion is ${dispersion}, but a run keeps all replicas apart`,
+  'zone-redundancy-unused': ({ zones }) =>
+    `a run spreads copies over all zones, whatever the zone redundancy: ${zones}`,
+  'hosts-without-place': ({ level, names }) => `these have no ${level}, and so share one: ${formatInputNames(names)}`,
+  'hosts-as-one': messagesWithNames('each read as one host'),
+  'hosts-over-capacity': messagesWithNames('these use more than their capacity'),
+  'shares-as-percent': ({ title }) =>
+    `no disk is over 1 % full by ${withoutControlCharacters(title)}; if 0.8 means 80 %, write 80`,
+
+  'alerts-as-outages': ({ names }) => `these count as outages, though they may be mere alerts: ${formatQuoted(names)}`,
+  'alerts-left-out': ({ names }) => `alerts that are not outages are left out: ${formatQuoted(names)}`,
+  'states-as-outages': ({ title, names }) =>
+    `lines count as outages whatever their ${withoutControlCharacters(title)}: ${formatInputNames(names)}`,
+  'outages-unended': (facts) => `lost for good, since ${explainMissingEnd(facts)}: ${formatInputNames(facts.names)}`,
+  'disks-stand-in': () => 'the cluster has none of the log’s names, so single disks stand in for its machines',
+  'return-with-data': messagesWithNames('these return with their data, though their cause says that it was gone'),
+  'dates-as-ms': ({ example }) => `times such as ${example} are read as ms; if they are dates, write 2024-05-13 08:15`,
+  'outages-without-hour': messagesWithNames(
+    'without a time of day, outages of one day begin together, or last no time',
+  ),
+  'end-against-duration': messagesWithNames('end and duration disagree, and the end counts'),
+  'times-as-utc': ({ bare, shifted }) =>
+    `times without an offset are read as UTC: ${formatQuoted([bare])}, beside ${formatQuoted([shifted])}`,
+  'machines-as-one': ({ names }) => `each read as one machine; commas separate several: ${formatQuoted(names)}`,
+  'ends-without-start': messagesWithNames('ends without a start are left out'),
+
+  'nodes-left-out': ({ why, names }) => `${LEFT_OUT[why]}: ${formatInputNames(names)}`,
+  'nodes-without-load': messagesWithNames('these report no load, and count as empty'),
+  'roots-left-out': ({ names }) =>
+    `these roots are left out: ${formatInputNames(names.map((name) => name || 'buckets without one'))}`,
+  'classes-left-out': ({ taken, disks, setting }) =>
+    `class ${withoutControlCharacters(taken)} is taken; the others are left out, with ${disks} of the disks (${setting})`,
+  'staged-layout': ({ isRead }) => `the staged changes are ${isRead ? 'read as the layout' : 'left out'}`,
+  'shards-unequal': ({ leastBytes, mostBytes }) =>
+    `the listed shard counts are not used: a node's shards average ${formatBytes(leastBytes)} to ` +
+    `${formatBytes(mostBytes)}, but a run makes all equal, so balancing by count evens out bytes here and would not ` +
+    'in your cluster',
+  'columns-unused': ({ names }) => `these columns are not used: ${formatInputNames(names, MAX_FIELDS)}`,
+  'column-unreadable': ({ error }) => `a column is not used: ${withoutControlCharacters(error)}`,
+  'free-without-capacity': ({ title }) => `not used without a capacity: ${withoutControlCharacters(title)}`,
+  'summer-time': ({ zone }) => `times in the zone '${zone}' are an hour off across a change to or from summer time`,
+  'crush-rules-unused': () => 'the CRUSH rules are not used; a folder of dumps says which pool has which',
+  'affinity-unused': messagesWithNames('the primary affinity is not used'),
+  'nodes-renumbered': ({ nodes }) =>
+    `the simulation numbers nodes without gaps: ${formatInputNames(nodes.map(({ name, id }) => `${name} is ${id}`))}`,
+
+  'time-unit-assumed': ({ unit }) => `times are assumed to be ${unit} from the start; --time-unit changes it`,
+  'format-by-numbers': () => 'the format was recognised by numbers alone; --format names another',
+  'gets-assumed': () => 'every request is assumed to be a get, because no column is named operation, op or method',
+  'labels-as-keys': () =>
+    'the results have no URL column, so each label counts as one key, which may make it hot; save them with ' +
+    '-Jjmeter.save.saveservice.url=true',
+  'methods-assumed': ({ gets, puts, bytes }) =>
+    `JMeter logs no method, so requests are taken for gets (${gets}), or for puts (${puts}) if they sent over ` +
+    `${bytes} B or got status 201; a label such as "PUT photo" names the method`,
+  'urls-grouped': ({ count, example }) =>
+    `requests that k6 logged under a name in place of their URL are left out: ${count}, such as ` +
+    `${formatQuoted([example])}; run it without the tag name and without http.url`,
+  'weights-unread': ({ names }) =>
+    `each line counts as one request, whatever it has in ${formatInputNames(names, MAX_FIELDS)}`,
+  'sizes-assumed': ({ objects, of, bytes, putBytes }) =>
+    `no line has the size of ${objects === of ? 'an object' : `${objects} of ${of} objects`}: ` +
+    (putBytes === undefined
+      ? `${bytes} B are assumed, or the largest range`
+      : `${putBytes} B are assumed for those that are written, and ${bytes} B for any other`) +
+    '; --unknown-size changes it',
+  'requests-differ': ({ how, count, played, examples }) =>
+    `${REQUESTS[how]}: ${count}${how === 'unserved' || how === 'cached' ? ` of ${played} requests` : ''}` +
+    (examples.length > 0 ? `, such as ${formatInputNames(examples)}` : ''),
+  'objects-reduced': ({ objects, of, bytes }) =>
+    `objects larger than ${bytes / 1e6} MB, ${objects} of ${of}, are reduced to that size, because a node must read ` +
+    'each in one piece before the timeout; --set traffic.largest=SIZE changes it',
+  'lines-malformed': ({ count }) => `malformed lines are left out: ${count}`,
+  'last-line-cut': ({ line }) => `the last line, ${line}, is cut short and was left out`,
+  'lines-without-request': ({ count, example }) =>
+    example === null
+      ? `lines without a request for an object are left out: ${count}`
+      : `lines that are no requests are left out: ${count}, such as ${withoutControlCharacters(example)}`,
+  'duration-assumed': () =>
+    'the number at the end of a line is assumed to be its duration in µs, as %D; ' +
+    "--format with the server's own log format identifies it",
+  'duration-unit-assumed': ({ unit }) =>
+    `durations are whole numbers, and are read as ${unit} by their size; duration_format string names the unit`,
+  'duration-without-unit': ({ title }) =>
+    withoutControlCharacters(`${title} has no unit and is not read; name it ${title}_ms or ${title}_s`),
+  'fields-unread': ({ names, samples }) =>
+    'these fields are not read: ' +
+    formatInputNames([...names, ...samples.map((text) => `one such as ${JSON.stringify(text)}`)], MAX_FIELDS),
+  'keys-renamed': ({ count }) =>
+    `requests whose key is empty, no Unicode or over 1,024 bytes get a distinct key that the store takes: ${count}`,
+};
+
+function messagesWithNames(what: string) {
+  return ({ names }: { readonly names: readonly string[] }) => `${what}: ${formatInputNames(names)}`;
+}
+
+function formatInputNames(names: readonly string[], most = MAX_NAMES): string {
+  const shown = names.slice(0, most).map((name) => withoutControlCharacters(name).slice(0, MAX_NAME_LENGTH));
+  return `${shown.join(', ')}${names.length > most ? ` and ${names.length - most} more` : ''}`;
+}
+
+function formatQuoted(texts: readonly string[]): string {
+  return formatInputNames(texts.map((text) => `'${text}'`));
+}
+
+/** Notices quote the user's file, and a terminal would obey control characters in the quoted text. */
+function withoutControlCharacters(text: string): string {
+  return text.replace(/\p{C}/gu, ' ');
+}
+
+function formatDiskStates(disks: InputFacts['disks-as-healthy']['disks']): string {
+  return formatInputNames(disks.map(({ name, state }) => `${name} (${state ?? 'weight 0'})`));
+}
+
+function explainMissingEnd(facts: InputFacts['outages-unended']): string {
+  if (facts.despite === 'state')
+    return `they have no end, though their ${withoutControlCharacters(facts.title)} says otherwise`;
+  if (facts.despite === 'cause') return 'they have no end, though their cause is a passing one';
+  return 'an outage has no end, though they fail again later';
+}
+
+function formatWholePercent(share: number): string {
+  return percent(share, { decimals: 0 });
+}
+
+function codeName(code: string): string {
+  return code.includes('+') ? `code ${code}` : `${code} ${code === '1' ? 'copy' : 'copies'}`;
+}

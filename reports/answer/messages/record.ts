@@ -1,0 +1,53 @@
+import type { RecordFacts } from '../../../sim/notices/record.ts';
+import { formatMs } from '../../../sim/units.ts';
+import { formatPercent } from '../format.ts';
+import type { Messages } from './messages.ts';
+import { describeExposure } from './scenario.ts';
+
+const NOT_KEPT = { hotspots: 'hotspot episodes', spans: 'spans of reduced redundancy', epochs: 'epochs' };
+
+export const RECORD_MESSAGES: Messages<RecordFacts> = {
+  'foreign-records': ({ files: [first, ...others], command }) => [
+    'No answer: the folder holds records of another run',
+    `${first}${others.length > 0 ? ` and ${others.length} more do` : ' does'} not fit comparison.json; run it again: ${command}`,
+  ],
+  'foreign-replays': ({ variant, seed }) =>
+    `The replays are left out: they belong to another run of variant ${variant}, seed ${seed}`,
+  'closed-loop': () =>
+    'Closed loop: users wait for each answer, and ask for less while the store is slow. ' +
+    'Latencies leave out what others would have waited then (coordinated omission)',
+  'never-struck': ({ fault }) => `This fault never struck: ${fault}`,
+  'outages-sped-up': ({ timeScale, replacedMs, loggedRepairMs }) => {
+    const both = (ms: number) => `${formatMs(ms)} (${formatMs(ms * timeScale)} of the log)`;
+    const copied =
+      loggedRepairMs === null
+        ? 'repairs run at their real speed'
+        : loggedRepairMs === 0
+          ? 'nothing is copied'
+          : `what it held copied in ${both(loggedRepairMs / timeScale)}, or as fast as disks can`;
+    return [
+      `One second stands for ${formatMs(1_000 * timeScale)} of the failure log: ` +
+        `a machine that stays down is replaced after ${both(replacedMs)}, and ${copied}`,
+      'Requests are not sped up: their latencies and availability are those around failures, not those of the whole log',
+    ];
+  },
+  'choices-unmet': ({ blocks, unmet, short, trial }) => {
+    const where = trial === undefined ? '' : ` (${trial.variant}, seed ${trial.seed})`;
+    const found = `For ${formatPercent(unmet / blocks)} of the new blocks, no partition had the nodes that the policy chose${where}`;
+    if (short === undefined) return found;
+    const setting = short.got === 0 ? 'cluster.rebalancer and cluster.partitions' : 'cluster.partitions';
+    const shares = `${formatPercent(short.got / blocks)} of the blocks in place of ${formatPercent(short.chosen / blocks)}`;
+    return [found, `So ${short.node} got ${shares}; see ${setting}`];
+  },
+  'bulk-fill': () => 'The store was filled in bulk, so balancers and caches saw no puts before time 0',
+  unanswered: ({ requests, cause }) =>
+    `${requests} requests were never answered and count as unknown: ` +
+    (cause === 'client-ended' ? "their client's process ended" : 'they were still open when the run was over'),
+  'after-last-bucket': ({ operations }) =>
+    `Operations that ended after the last time bucket, in the totals but not in the series: ${operations}`,
+  'not-kept': ({ what, count }) => `The run had ${count} more ${NOT_KEPT[what]} than the record keeps`,
+  'blocks-lost': ({ blocks, isRetracted }) =>
+    `Blocks reported as lost${isRetracted ? ' until a replaced node returned with them' : ''}: ${blocks}`,
+  'blocks-corrupt': ({ blocks, foundBy }) => `Corrupt blocks found by ${foundBy}: ${blocks}`,
+  exposed: (exposure) => `As placed at the end, ${describeExposure(exposure)}`,
+};

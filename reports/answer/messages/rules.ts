@@ -1,0 +1,52 @@
+import type { RuleFacts } from '../../../sim/notices/cluster.ts';
+import { formatBytes, formatMs, formatPercent } from '../format.ts';
+import type { Messages } from './messages.ts';
+
+export const RULE_MESSAGES: Messages<RuleFacts> = {
+  'no-capacities': ({ assumedBytes }) =>
+    (assumedBytes === null
+      ? 'The file gives no capacities, so bytes and times are as if there were room, and it may not fit'
+      : `The file lacks capacities, so fill assumes disks of ${formatBytes(assumedBytes)}`) +
+    '. Give the size of a disk: --capacity 4TB in what-if, or cluster.import.capacity',
+  'large-node': ({ bytes }) =>
+    `A node of ${formatBytes(bytes)} copies at the rate of one hard disk; give its own by --backfill-rate`,
+  'store-rule': (facts) => `${describeStoreRule(facts)} (${facts.source ?? 'assumed'})`,
+};
+
+const BEYOND_GUARD = {
+  nobody: 'So some of your outages are not repaired',
+  operator: 'This assumes that an operator marks these disks out at once',
+  'late-operator': 'Such a repair is taken to wait a day for an operator',
+};
+
+function describeStoreRule(facts: RuleFacts['store-rule']): string {
+  const store = facts.system || 'The store';
+  switch (facts.rule) {
+    case 'limit':
+      return facts.maxFreeBytes === undefined
+        ? `${store} fills no disk beyond ${formatPercent(facts.fill, 3)}`
+        : `${store} fills a disk beyond ${formatPercent(facts.fill)} while ${formatBytes(facts.maxFreeBytes, 1024)} ` +
+            `stay free. OpenSearch and older releases do not: what-if takes --limit ${100 * facts.fill}%`;
+    case 'wait': {
+      const { diskMs, hostMs, isByOperator } = facts;
+      const operator = `once an operator says so, which is taken to be after ${formatMs(hostMs)}`;
+      if (!isByOperator) return `${store} begins a repair after ${formatMs(diskMs)}`;
+      return diskMs === hostMs
+        ? `${store} repairs only ${operator}`
+        : `${store} replicates an unmounted drive unasked, but a whole host only ${operator}`;
+    }
+    case 'guard':
+      return (
+        `${store} marks no whole rack out by itself, and no disk while less than ` +
+        `${formatPercent(facts.minInShare)} are in. ${BEYOND_GUARD[facts.by]}`
+      );
+    case 'quorum':
+      return `${store} takes writes with ${facts.needed} of ${facts.copies} copies`;
+    case 'sender':
+      return `In ${store} a leaving node sends all its data itself`;
+    case 'primary':
+      return `In ${store} the primary sends every copy, so a leaving node sends the shards of which it is the primary`;
+    case 'rate':
+      return `${store} throttles a node to ${formatBytes(facts.bytesPerS)}/s by default; --backfill-rate sets yours`;
+  }
+}

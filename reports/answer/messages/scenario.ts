@@ -1,0 +1,150 @@
+import { settingOf } from '../../../sim/notices/resources.ts';
+import type { Exposure, Resizing, ScenarioFacts } from '../../../sim/notices/scenario.ts';
+import { percent, settingWord } from '../../../sim/units.ts';
+import { formatList, formatNumber } from '../format.ts';
+import type { Messages } from './messages.ts';
+import { describeDefaultsOf, namePool } from './resources.ts';
+
+/** A lower peak is only the chance of steady traffic. */
+const MIN_PEAK_TO_MEAN = 1.25;
+
+export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {
+  'binary-size': ({ reading, others }) =>
+    `${reading}; a plain number, such as 4e12, is bytes` +
+    (others.length === 0 ? '' : `. The same holds for ${others.length} more, such as ${others[0]}`),
+  'sub-second-duration': ({ durationMs }) =>
+    `the run lasts ${durationMs} ms: a plain number is milliseconds; write '${durationMs}s' for seconds`,
+  'no-blocks': () => 'no request reads or writes a block: data nodes have nothing to do',
+  idle: ({ busyShare, rate }) =>
+    `data nodes are busy for ${formatRoughPercent(busyShare)} of the busiest second: no request queues, so all balancers ` +
+    `perform alike; 50 % takes about ${Math.round(0.5 / busyShare)} times as many requests${rateOption(rate)}`,
+  'limiting-defaults': ({ pools, defaults, set, rate }) => {
+    const isPeak = pools.some(({ mean, peak }) => peak > MIN_PEAK_TO_MEAN * mean);
+    const traffic =
+      rate === undefined ? 'the traffic needs' : `${formatNumber(Number(rate.toPrecision(3)))} requests/s need`;
+    const limit = pools.some(({ peak }) => peak > 1) ? 'limit' : 'may limit';
+    const needs = pools.map((pool) => `${formatRoughPercent(isPeak ? pool.peak : pool.mean)} of ${namePool(pool)}`);
+    return (
+      `defaults ${limit} this run (${formatList(describeDefaultsOf(pools, defaults))}): ` +
+      `${traffic} ${formatList(needs)}${isPeak ? ' in its busiest second' : ''}; ` +
+      `for ample headroom, use ${set.map((each) => `--set ${each}`).join(' ')}`
+    );
+  },
+  overload: (facts) =>
+    `${nameBusy(facts)} would have to be busy for ${formatRoughPercent(facts.busyShare)} of the time, ` +
+    `however evenly it is spread: under every variant queues grow until requests time out; ${suggestLessLoad(facts)}`,
+  'no-reserve': (facts) =>
+    `data nodes are busy for ${formatRoughPercent(facts.busyShare)} of the time, however evenly it is spread: ` +
+    `when one fails, the others can't take over its share; ${suggestLessLoad(facts)}`,
+  'slowed-down': (facts) =>
+    `at its recorded pace, ${Math.round(facts.recordedPerS)} requests/s, the trace would keep ${nameBusy(facts)} ` +
+    `busy for ${formatRoughPercent(facts.busyShare)} of the time; ` +
+    `it takes ${facts.pool ? `a higher ${settingOf(facts.pool)}` : `more nodes${nodesOption(facts.nodes)}`}`,
+  overfull: ({ storedShare, nodes }) =>
+    `the objects of the trace take ${formatRoughPercent(storedShare)} of the disks, with their redundancy; ` +
+    `it takes larger ones (cluster.data.disk.capacity), or more nodes${nodesOption(nodes)}`,
+  'trace-ends-early': ({ playedMs, durationMs, loops }) =>
+    `the trace is over after ${Number((playedMs / 1_000).toPrecision(3))} s of ${durationMs / 1_000} s, and the ` +
+    `cluster is idle afterwards; play it ${loops} times (--set traffic.loops=${loops}), or slower`,
+  'few-requests': ({ requests, times }) =>
+    `the played part has few requests (${Math.round(requests)}) and is played ${Math.round(times)} times over: ` +
+    'a few objects decide the result; use a longer log',
+  'mixed-fill': ({ byClients, inBulk }) =>
+    `the store is filled by the clients for ${byClients}, but in bulk for ${inBulk}, ` +
+    'so their balancers and rebalancers start differently; use --set fill=clients',
+  'fill-as-heat': ({ variant, puts }) =>
+    `the rebalancer of ${variant} takes the ${puts} puts that fill the store for load, and may move data for them; ` +
+    'use --set fill=bulk',
+  'fault-in-warmup': ({ fault, isOver, warmupMs }) =>
+    `${fault} ${isOver ? 'ends' : 'strikes'} within the warm-up: ` +
+    `no figure shows ${isOver ? 'it' : 'the state before it'}; let it strike after ${warmupMs} ms`,
+  'unused-standby': ({ fault }) => `standby nodes are never started; add ${fault} to faults, or leave them out`,
+  'added-node-runs': ({ node, firstStandby }) =>
+    `${node} runs from the start, so add-nodes can't add it; ` +
+    `set cluster.data.standby, and add ${firstStandby} or later`,
+  'many-requests': ({ requests, shorterMs, canRunLong }) =>
+    `a trial plays about ${formatNumber(requests / 1e6)} million requests, which takes long to compute; ` +
+    `shorten it with --set duration=${settingWord(shorterMs, 'time')} and keep any faults within that time` +
+    (canRunLong ? ', or set cluster.stored, which moves your data for hours and samples the requests' : ''),
+  'few-partitions': ({ nodes, partitions, replicas, enough }) =>
+    `${nodes} data nodes share ${partitions} partitions, ${Number(replicas.toPrecision(2))} replicas a node: ` +
+    `the load is uneven under any balancer; use --set cluster.partitions=${enough}`,
+  'objective-unreachable': ({ cause, limit, bound, op }) => {
+    const why = {
+      'above-max': `${limit} is above max, ${bound}`,
+      disk: `${limit} ms is less than the ${bound} ms that the disk alone takes for a ${op}`,
+      peak: `the peak can't be below the mean, which is 1, and ${limit} is`,
+      availability: `${limit} is more than all requests, which is 1`,
+      demand: `${limit}/s is more than clients ask for, about ${Math.round(bound)}/s`,
+    }[cause];
+    return `${why}; the objective is missed whatever happens`;
+  },
+  'objective-unsampled': ({ op, needed, expected }) =>
+    `the objective takes at least ${needed} ${op}s after warm-up, and about ${Math.round(expected)} are expected: ` +
+    `it can't be judged; run longer, or ask for more`,
+  'equal-variants': ({ other }) =>
+    `a variant is identical to ${other}: its settings change nothing; set something else, or leave one out`,
+  'slow-start-without-weight': ({ balancer }) =>
+    `${balancer} ignores weight, which is all that slow start changes: a node that comes back gets its full load ` +
+    'at once; smooth-weighted-round-robin goes by weight',
+  'too-few-domains': describeExposure,
+  'balancers-of-shards': () =>
+    'balancers will hardly differ: a get reads its data shards, and a balancer picks only substitutes',
+  'keys-hashed': () =>
+    'keys are hashed, so sequential names make no hotspot and a key salt has no effect; ' +
+    'for a store of ranges use --set cluster.keyLayout=ordered --set cluster.placement=ranges',
+  'load-sweeps-ranges': ({ variant }) =>
+    `the load of ${variant} sweeps through one range after the other, so its hotspot moves and averages out in the ` +
+    'imbalance; judge it by latency',
+  'only-touched-keys': ({ keys }) =>
+    `ranges are cut from the ${keys} stored keys that the log touches; if your store holds more, ` +
+    'a hot range lies on fewer nodes there, and is hotter',
+  'blocks-together': () =>
+    'the blocks of a large object lie in the range of its key; a store that spreads them has cooler nodes',
+  'too-few-parts': ({ variant, parts, share }) =>
+    `a range of ${variant} splits into ${parts} at most, and one part keeps ${percent(share)} ` +
+    'of the requests; use the placement ranges with a greater length, and as many times the partitions',
+  'split-unfinished': ({ variant, splitMs }) =>
+    `a split takes about ${splitMs / 1_000} s, one holdMs for each replica, so ${variant} is measured before ` +
+    'it can finish; use a warmup at least that long',
+  'shared-processes': ({ variant }) =>
+    `max-per-client limits client processes, and the loads of ${variant} share theirs, so one load's excess gets ` +
+    'the others refused; use --set cluster.clients.byLoad=true',
+  'unnoticed-restart': ({ fault, suspectAfterMs }) =>
+    `a node that is back from its ${fault} within suspectAfterMs, ${suspectAfterMs}, keeps its primaries`,
+  'one-seed': () => 'one seed cannot show a significant difference, so no variant can win; use 5 or more',
+  'slow-rebalancers': ({ names, nodes, partitions }) =>
+    `"all" leaves out ${names.join(' and ')}: too slow for ${nodes} nodes and ${partitions} partitions; ` +
+    `to wait anyway, use --rebalancers all,${names.join()}`,
+  'rate-lowered-for-code': ({ from, to, dataShards }) =>
+    `the rate is lowered from ${from} to ${to} requests a second, because it is sized for copies ` +
+    `and a get reads ${dataShards} shards; set yours with --rate`,
+  'variants-need-copies': ({ variants }) =>
+    `--code leaves out ${variants.join(', ')}: no rebalancer can spread the reads of a shard`,
+};
+
+export function describeExposure({ code, width, parityShards, level }: Exposure): string {
+  const fewest = Math.ceil(width / parityShards);
+  const needed = `${fewest} ${level}s with at most ${parityShards} of its ${width} shards each`;
+  return `${code} does not survive the loss of a ${level}: a stripe would have to span ${needed}`;
+}
+
+function formatRoughPercent(share: number): string {
+  return percent(share, { digits: 2 });
+}
+
+function nameBusy({ pool }: Resizing): string {
+  return pool === undefined ? 'data nodes' : namePool(pool);
+}
+
+function suggestLessLoad({ rate, nodes, pool }: Resizing): string {
+  return `ask for less${rateOption(rate)}, or ${pool ? `raise ${settingOf(pool)}` : `add nodes${nodesOption(nodes)}`}`;
+}
+
+function rateOption(rate: number | null): string {
+  return rate === null ? '' : ` (--rate ${rate})`;
+}
+
+function nodesOption(nodes: number | null): string {
+  return nodes === null ? '' : ` (--set cluster.data.count=${nodes})`;
+}

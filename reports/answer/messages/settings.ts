@@ -1,0 +1,45 @@
+import { suggestion } from '../../../sim/names.ts';
+import type { SettingFacts, SettingNeed } from '../../../sim/notices/settings.ts';
+import { formatExactMs } from '../../../sim/units.ts';
+import { formatBytes, formatSome } from '../format.ts';
+import type { Messages } from './messages.ts';
+
+const UNMET: Record<SettingNeed, string> = {
+  gets: 'acts only on get requests, and this traffic has no gets',
+  reads: 'acts only on get and head requests, and this traffic has neither',
+  puts: 'acts only on put requests, and this traffic has no puts',
+  'cacheable-gets': 'serves no get request: each is larger than the cache, or than cacheMaxObjectBytes',
+  'figure-of-gets': 'acts only on get requests, and the answer goes by the latency of puts',
+  'second-replica': 'cannot get past a slow data node, since each block has only one replica',
+  'read-cache': 'does nothing without a read cache: set cluster.data.cacheBytes',
+  'erasure-code': 'does nothing without an erasure code: set cluster.code',
+};
+
+export const SETTING_MESSAGES: Messages<SettingFacts> = {
+  'backfill-beyond-disk': ({ backfillRate, diskBytesPerS }) =>
+    `a disk with a bandwidth of ${formatBytes(diskBytesPerS)}/s cannot reach the backfill rate of ` +
+    `${formatBytes(backfillRate)}/s; if yours are faster, set cluster.data.disk.bandwidthPerS`,
+  'disks-from-backfill': ({ diskBytesPerS, differs }) =>
+    `to reach the backfill rate, your disks are assumed to have a bandwidth of ${differs ? 'up to ' : ''}` +
+    `${formatBytes(diskBytesPerS)}/s, which also lowers latency${differs ? ' in the faster variants' : ''}; ` +
+    'give the real one as cluster.data.disk.bandwidthPerS',
+  'replaced-by-variant': ({ setting, option, by, variants }) => {
+    const names = `the ${variants.length === 1 ? 'variant' : 'variants'} ${formatSome(variants, 3)}`;
+    const given = option === '--set' ? `--set ${setting}` : (option ?? `the scenario's ${setting}`);
+    if (by === setting) return `${given} is replaced by ${names}, whose own ${by} counts`;
+    return `${given} is replaced by ${names}, whose ${by} counts as a whole; to keep it, set single fields there`;
+  },
+  'replaced-by-option': ({ setting, option, by }) =>
+    `--set ${setting} is replaced by ${option === 'sweep' ? 'the sweep of' : 'the later --set'} ${by}`,
+  'replaced-by-setting': ({ setting, by, variants }) =>
+    `${setting} is replaced by ${by} under ${formatSome(variants, 3)}; give only one of the two`,
+  'setting-cannot-act': ({ setting, need }) => `${setting} ${UNMET[need]}`,
+  'unknown-cost': ({ kind, nearest, kinds }) =>
+    `these nodes get no message of the kind ${kind}, so its cost is ignored; ` +
+    `the kinds of request are ${kinds.join(', ')}${suggestion(nearest ?? undefined, ';')}`,
+  'timers-follow': ({ timers, variant }) => {
+    const values = timers.map(({ name, ms }) => `${name} ${formatExactMs(ms)}`).join(', ');
+    if (variant === null) return `unwritten timers follow the written ones: ${values}`;
+    return `the variants also differ in unwritten timers, which follow the written ones: ${variant} has ${values}`;
+  },
+};

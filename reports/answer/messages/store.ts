@@ -1,0 +1,123 @@
+import type { Lifted, Safeguard, StoreFacts, Under } from '../../../sim/notices/store.ts';
+import {
+  counted,
+  formatList,
+  formatMs,
+  formatName,
+  formatNumber,
+  formatPercent,
+  formatSome,
+  shorten,
+} from '../format.ts';
+import type { Messages } from './messages.ts';
+
+const GATEWAY = 'cluster.settings.gateway';
+
+const AVOIDED = {
+  suspect: {
+    did: (nodes: string) => `metadata took ${nodes} for suspect`,
+    setting: 'healthChecks=false shows the run without this safeguard',
+  },
+  gray: {
+    did: (nodes: string) => `metadata took ${nodes} for gray`,
+    setting: 'healthChecks=false shows the run without this safeguard',
+  },
+  'passive-health': {
+    did: (nodes: string) => `gateways left out ${nodes} after failed attempts`,
+    setting: 'passiveHealth.failTimeoutMs says for how long',
+  },
+  ejected: { did: (nodes: string) => `gateways ejected ${nodes}`, setting: 'outlierEjection governs that' },
+  'circuit-open': {
+    did: (nodes: string) => `gateways opened the circuit of ${nodes}`,
+    setting: 'circuitBreaker governs that',
+  },
+};
+
+const SAFEGUARDS: Readonly<Record<Safeguard, { name: string; setting: string }>> = {
+  'gateway-budget': { name: 'the retry budget of gateways', setting: `${GATEWAY}.retryBudget` },
+  'client-budget': { name: 'the retry budget of clients', setting: 'cluster.settings.client.retryBudget' },
+  'all-out': { name: 'passive health', setting: `${GATEWAY}.passiveHealth.maxFails` },
+};
+
+export const STORE_MESSAGES: Messages<StoreFacts> = {
+  'balancers-of-writes': ({ hasReads }) =>
+    'Balancers pick only for reads: a write goes to all replicas of its partition. ' +
+    (hasReads
+      ? 'So they change the figures of puts only through the load of reads'
+      : 'This traffic has no gets, so all balancers run alike') +
+    '; for requests that any node may take, use gets, with as many replicas as nodes',
+  'sole-metadata-struck': ({ domains, variants }) => [
+    withVariantsAndSeed(
+      { variants, seed: null },
+      `the fault on ${formatSome(domains, 4)} also strikes the only metadata member, which stands there by default`,
+    ),
+    'For a replicated one: --set cluster.metadata.count=3',
+  ],
+  'gateways-spared': ({ domains, variants }) => [
+    withVariantsAndSeed(
+      { variants, seed: null },
+      `the fault on ${formatSome(domains, 4)} strikes no gateway, since by default they stand elsewhere`,
+    ),
+    'To place one there, set cluster.gateways.count or cluster.gateways.racks',
+  ],
+  'reads-avoided': ({ reason, nodes, moreNodes, span, ...under }) => {
+    const { did, setting } = AVOIDED[reason];
+    const them = nodes.length + moreNodes === 1 ? 'it' : 'them';
+    const until = span?.toMs == null ? ' on' : ` to ${formatMs(span.toMs)}`;
+    const when = span === null ? '' : ` from ${formatMs(span.fromMs)}${until}`;
+    return [
+      withVariantsAndSeed(under, `${did(formatNodeNames(nodes, moreNodes))}, and reads avoided ${them}${when}`),
+      `${GATEWAY}.${setting}`,
+    ];
+  },
+  'replicas-kept-apart': ({ level, domain, weightShare, replicaShare, ...under }) => [
+    withVariantsAndSeed(
+      { ...under, seed: null },
+      `the store keeps replicas apart, which overrides the weights: ${level} ${shorten(domain)} has ` +
+        `${formatPercent(weightShare)} of the weight and gets ${formatPercent(replicaShare)} of the data`,
+    ),
+    `To let weight decide, give all nodes the same ${level} (cluster.${level === 'zone' ? 'zones' : 'data.overrides'})`,
+  ],
+  'all-left-out': ({ fromMs, ...proof }) =>
+    withProof(`passive health left out every replica, first at ${formatMs(fromMs)}`, proof),
+  'errors-ignored': ({ errors, nodes, moreNodes, ...under }) => [
+    withVariantsAndSeed(
+      under,
+      `passiveHealth ignored ${counted(errors, 'error answer')} of ${formatNodeNames(nodes, moreNodes)}`,
+    ),
+    `To count them, set ${GATEWAY}.passiveHealth.countErrors=true; whenAllOut=fail adds nginx's 502 while all are down`,
+  ],
+  'tried-anyway': ({ reads, ...under }) => [
+    withVariantsAndSeed(
+      under,
+      `${counted(reads, 'read')} went to a replica that passiveHealth had left out, since no other remained`,
+    ),
+    `nginx answers 502 instead; for that, set ${GATEWAY}.passiveHealth.whenAllOut=fail`,
+  ],
+  'retries-denied': ({ role, retries, ...proof }) =>
+    withProof(`the retry budget of ${role}s denied ${formatNumber(retries, 12)} retries`, proof),
+};
+
+export function nameSafeguards(kinds: readonly Safeguard[]): string {
+  return formatList(kinds.map((kind) => SAFEGUARDS[kind].name));
+}
+
+function withProof(action: string, { lifted, lost, lostWithout, ...under }: Lifted): [string, string] {
+  const others = lifted.length > 1 ? ` and ${nameSafeguards(lifted.slice(1))}` : '';
+  const proof = `without it${others}, lost requests fall from ${formatNumber(lost, 12)} to ${formatNumber(lostWithout, 12)}`;
+  const settings = formatList(lifted.map((kind) => SAFEGUARDS[kind].setting));
+  return [withVariantsAndSeed(under, `${action}; ${proof}`), `${settings} ${others ? 'govern' : 'governs'} that`];
+}
+
+function formatNodeNames(nodes: readonly string[], more: number): string {
+  return formatList([...nodes.map((name) => shorten(name, 24)), ...(more > 0 ? [`${more} more`] : [])]);
+}
+
+function withVariantsAndSeed({ variants, seed }: Under, finding: string): string {
+  const names = formatSome(
+    variants.map((name) => formatName(name)),
+    4,
+  );
+  const sentence = variants.length > 0 ? `Under ${names}, ${finding}` : finding;
+  return seed === null ? sentence : `${sentence} (seed ${seed})`;
+}

@@ -1,0 +1,67 @@
+import type { ComparisonFacts } from '../../../sim/notices/comparison.ts';
+import {
+  capitalised,
+  counted,
+  formatBytes,
+  formatList,
+  formatMs,
+  formatName,
+  formatSome,
+  inSentence,
+  shorten,
+} from '../format.ts';
+
+export function describeValidityWarning(proviso: ComparisonFacts['proviso']): string {
+  const { variant, variants, seed, allVariants, allSeeds } = proviso;
+  const names = (some: readonly string[]) =>
+    formatSome(
+      some.map((name) => formatName(name)),
+      5,
+    );
+  const under = variants.length === allVariants ? '' : ` under ${names(variants)}`;
+  const run = [allVariants > 1 && `variant ${formatName(variant)}`, allSeeds > 1 && `seed ${seed}`].filter(Boolean);
+  const alike = variants.length > 1 ? `; likewise ${under === '' ? 'the others' : names(variants.slice(1))}` : '';
+  const example = run.length === 0 ? '' : ` (${run.join(', ')}${alike})`;
+  switch (proviso.kind) {
+    case 'stuck':
+      if (proviso.isRefusal) return `${capitalised(shorten(proviso.why, 320))}${example}`;
+      return `Repair or rebalancing never finishes${example}: ${shorten(proviso.why, 320)}`;
+    case 'copying':
+      return (
+        `Repair or rebalancing was unfinished when the run ended${example}: ` +
+        `${shorten(proviso.why, 320)}. Raise convergeWithin to see its end`
+      );
+    case 'refused':
+      return `Metadata refused "${shorten(proviso.order, 80)}"${example}: ${shorten(proviso.why, 320)}`;
+    case 'crowded': {
+      const { partitions, most, before, level, isFatal } = proviso;
+      const where = `${level === 'host' ? 'on' : 'in'} one ${level}`;
+      const harm = isFatal ? `, so the loss of that ${level} would lose data` : '';
+      const found = `${counted(partitions, 'partition')} ended with too many replicas ${where}`;
+      return `${found}: up to ${most}, against ${before} at the start${harm}${example}`;
+    }
+    case 'steps': {
+      const [total, copying, longest] = [proviso.totalMs, proviso.copyingMs, proviso.longestMs].map(formatMs);
+      const span = `${total} from the first change to the end, ${copying} of it copying`;
+      return `Data moves in several steps${example}: ${span}; the longest step takes ${longest}`;
+    }
+    case 'without-fault':
+      return `Of ${formatBytes(proviso.allBytes)} moved, no fault caused ${formatBytes(proviso.bytes)}${example}`;
+    case 'bound':
+    case 'absent': {
+      const where = proviso.isExample ? ` (${run.join(', ')})` : '';
+      const what = `${proviso.kind === 'bound' ? 'Only a lower bound' : 'No sample'} of`;
+      return `${what} ${formatList(proviso.labels.map(inSentence))}${under}: ${shorten(proviso.why, 320)}${where}`;
+    }
+    case 'scouted':
+      return `"hottest" is the busiest node under ${formatName(proviso.scout)}, and may be less busy${under}`;
+    case 'other-targets': {
+      const theirs = `"${shorten(proviso.rivalLine, 80)}" under ${formatName(proviso.rival)}`;
+      return `Faults strike different nodes: "${shorten(proviso.line, 80)}"${example}, but ${theirs}`;
+    }
+    case 'other-length': {
+      const lengths = `${formatMs(proviso.longestMs)} in place of ${formatMs(proviso.ms)}${example}`;
+      return `The table compares availability over the longest run of each seed: ${lengths}`;
+    }
+  }
+}

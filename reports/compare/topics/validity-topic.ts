@@ -1,0 +1,60 @@
+import type { ComparisonFacts } from '../../../sim/notices/comparison.ts';
+import { notice } from '../../../sim/notices/notice.ts';
+import { defineFindings, nameTrial } from '../../answer/findings.ts';
+import { shorten } from '../../answer/format.ts';
+import { namedList } from '../../answer/lines.ts';
+import { lacksRoom, longRunRecords } from '../statistics/long-runs.ts';
+import type { Compared, Topic } from './topic.ts';
+import { findValidityWarnings, type ValidityWarning } from './validity-warnings.ts';
+
+type Urgent = Extract<ComparisonFacts['proviso'], { kind: 'stuck' | 'refused' }>;
+
+/** The kinds of proviso that explain a figure, but cannot change the decision. */
+const MINOR_KINDS: readonly ValidityWarning['kind'][] = ['steps', 'other-length'];
+
+const finding = defineFindings({
+  unfinished: {
+    label: 'alarm',
+    word: (proviso: Urgent) => {
+      const { variants, allVariants } = proviso;
+      const whose = variants.length === allVariants ? '' : ` with ${namedList(variants, 'and', 52)}`;
+      if (proviso.kind === 'refused') return `metadata refused an order of the scenario${whose}`;
+      return `${proviso.isRefusal ? 'the drain' : 'repair or rebalancing'} never finishes${whose}`;
+    },
+  },
+  obstacle: {
+    label: 'alarm',
+    section: 'more-on-moves',
+    word: (proviso: Urgent) => {
+      const { why, variant, seed, allVariants, allSeeds } = proviso;
+      const order = proviso.kind === 'refused' ? `"${shorten(proviso.order, 80)}" is refused: ` : '';
+      const trial = { variant: allVariants > 1 ? variant : null, seed: allSeeds > 1 ? seed : null };
+      return [order + shorten(why, 320), nameTrial(trial)];
+    },
+  },
+});
+
+/** Reports the provisos: as an alarm if the usual answer would mislead, and otherwise as notices. */
+export function summariseValidityWarnings({ records, scorecard, seed, shortlist, featuredLongRun }: Compared): Topic[] {
+  const isMisfitOfAll = featuredLongRun !== undefined && longRunRecords(records).every(lacksRoom);
+  const isOfLongRun = ({ kind, variants }: ValidityWarning) =>
+    (kind === 'stuck' && isMisfitOfAll) ||
+    (['stuck', 'steps', 'without-fault'].includes(kind) &&
+      variants.every((variant) => variant === featuredLongRun?.variant.name));
+  const all = findValidityWarnings(records, scorecard, seed).filter((proviso) => !isOfLongRun(proviso));
+  const noticeOf = ({ isUrgent, ...proviso }: ValidityWarning) => {
+    const matters =
+      isUrgent || (!MINOR_KINDS.includes(proviso.kind) && proviso.variants.some((each) => shortlist.includes(each)));
+    const facts = { ...proviso, allVariants: scorecard.variants.length, allSeeds: scorecard.seeds.length };
+    return notice('proviso', matters ? 'decisive' : 'detail', facts);
+  };
+  return [true, false].flatMap((isUrgent): Topic | [] => {
+    const provisos = all.filter((proviso) => proviso.isUrgent === isUrgent);
+    const notices = provisos.map(noticeOf);
+    const first = notices[0]?.facts;
+    if (first === undefined) return [];
+    const topic = { kind: 'provisos', findings: [], notices, facts: { provisos } };
+    if (!isUrgent || (first.kind !== 'stuck' && first.kind !== 'refused')) return topic;
+    return { ...topic, role: 'alarm', verdict: finding('unfinished', first), findings: [finding('obstacle', first)] };
+  });
+}

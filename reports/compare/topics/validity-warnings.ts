@@ -1,0 +1,175 @@
+import { groupBy } from '../../../sim/collections.ts';
+import type { FailedAssumption } from '../../../sim/notices/comparison.ts';
+import { isAbout, isRefusedDeparture, type RunRecord } from '../../../sim/record/schema.ts';
+import { findDecidingRow } from '../decision/deciding-figure.ts';
+import { longestRunMs } from '../statistics/long-runs.ts';
+import { movesInSeveralSteps } from '../statistics/rebalancing.ts';
+import type { Scorecard } from '../statistics/scorecard.ts';
+
+/**
+ * A reason why figures may not mean what they seem to, such as a stuck repair: one example run, and all affected
+ * variants.
+ */
+export type ValidityWarning = FailedAssumption & {
+  readonly variant: string;
+  readonly seed: number;
+  readonly variants: readonly string[];
+  /** Whether the answer would mislead without this proviso. */
+  readonly isUrgent: boolean;
+  /** Set if other runs give a different reason, so that this run's reason is only an example. */
+  readonly isExample?: true;
+};
+
+/** Findings with the same kind and the same `cause` are merged into one proviso. */
+type FindingWithCause = FailedAssumption & { readonly cause?: string | undefined };
+
+/** Moves that no fault caused are reported only above this share of all moved bytes. */
+const MIN_SHARE = 0.1;
+
+/** @param seed - The seed to take examples from, where it has any. */
+export function findValidityWarnings(
+  records: readonly RunRecord[],
+  scorecard: Scorecard,
+  seed?: number,
+): ValidityWarning[] {
+  const shown = scorecard.rows.filter(({ headline }) => headline !== null).map(({ figure }) => figure);
+  // A comparison counts the harmed requests itself, where records have no limit for them.
+  const isCounted = (figure: string) => figure === 'harmedRequests' && scorecard.harm.figures.includes(figure);
+  const asked = shown
+    .filter((figure) => !isCounted(figure))
+    .filter((figure) => scorecard.fitness.asked.includes(figure) || figure === findDecidingRow(scorecard)?.figure);
+  const ran = scorecard.variants.flatMap((name) => records.filter(({ variant }) => variant.name === name));
+  const found = ran.flatMap((record) => {
+    const rival =
+      ran.find(({ seed, variant }) => seed === record.seed && variant.name === scorecard.baseline) ?? record;
+    const findings: FindingWithCause[][] = [
+      clusterFindings(record),
+      moveFindings(record, shown),
+      inexactFigureFindings(record, asked),
+      unequalFaultFindings(record, rival),
+      shown.includes('availability') ? runLengthFindings(record, ran) : [],
+    ];
+    return findings.flat().map((finding) => ({ ...finding, variant: record.variant.name, seed: record.seed }));
+  });
+  const asksForMoves = scorecard.fitness.asked.some((figure) => isAbout(figure, 'moves', 'redundancy'));
+  const isAnyRefused = ran.some(({ faults }) => faults.some(isRefusedDeparture));
+  return [...groupBy(found, ({ kind, cause }) => `${kind} ${cause}`).values()].flatMap(
+    (group): ValidityWarning | [] => {
+      const example = group.find((each) => each.seed === seed) ?? group[0];
+      if (example === undefined) return [];
+      const { cause, ...first } = example;
+      const variants = [...new Set([first, ...group].map(({ variant }) => variant))];
+      const isOfSome = variants.length < scorecard.variants.length;
+      const isUrgent =
+        first.kind === 'refused' || (first.kind === 'stuck' && (asksForMoves || isAnyRefused || isOfSome));
+      const reasons = new Set(group.map((each) => 'why' in each && each.why));
+      return { ...first, variants, isUrgent, ...(reasons.size > 1 && { isExample: true }) };
+    },
+  );
+}
+
+function clusterFindings({ workLeft, faults, crowding = [] }: RunRecord): FindingWithCause[] {
+  const refusal = workLeft?.cause === 'refused' && faults.some(isRefusedDeparture) && ({ isRefusal: true } as const);
+  const found: FindingWithCause[] = [];
+  if (workLeft?.kind === 'stuck') found.push({ kind: 'stuck', cause: workLeft.cause, why: workLeft.why, ...refusal });
+  else if (workLeft?.isCopying) found.push({ kind: 'copying', why: workLeft.why });
+  for (const fault of faults) {
+    // A node's refused departure is already reported as the reason why the work is stuck.
+    const isReported = workLeft?.kind === 'stuck' && isRefusedDeparture(fault);
+    if (fault.refused !== undefined && !isReported)
+      found.push({ kind: 'refused', cause: fault.kind, order: fault.line, why: fault.refused });
+  }
+  // If a zone has only one rack, report its crowding once, for the zone.
+  const zone = crowding.find(({ level }) => level === 'zone');
+  const distinct = crowding.filter(({ level, partitions }) => level !== 'rack' || partitions !== zone?.partitions);
+  return [...found, ...distinct.map((each) => ({ kind: 'crowded', cause: each.level, ...each }) as const)];
+}
+
+function moveFindings(record: RunRecord, shown: readonly string[]): FailedAssumption[] {
+  const read = (name: string) => record.figures[name]?.value;
+  const found: FailedAssumption[] = [];
+  const totalMs = read('timeToBalanceMs');
+  const longestMs = read('balanceLongestStepMs');
+  const copyingMs = read('balanceCopyingMs');
+  if (
+    shown.includes('timeToBalanceMs') &&
+    totalMs != null &&
+    longestMs != null &&
+    copyingMs != null &&
+    movesInSeveralSteps(record)
+  )
+    found.push({ kind: 'steps', totalMs, longestMs, copyingMs });
+  const bytes = read('bytesMovedWithoutFault');
+  const allBytes = read('bytesMoved');
+  const hasFaults = (record.longRun?.events ?? record.faults).length > 0;
+  if (hasFaults && shown.includes('bytesMoved') && bytes != null && allBytes != null && bytes > MIN_SHARE * allBytes)
+    found.push({ kind: 'without-fault', bytes, allBytes });
+  return found;
+}
+
+function inexactFigureFindings({ figures, workLeft }: RunRecord, shown: readonly string[]): FindingWithCause[] {
+  const reportedReason = workLeft?.kind === 'stuck' || workLeft?.isCopying ? workLeft.why : undefined;
+  const inexact = shown
+    .flatMap((name) => (figures[name] ? { ...figures[name], name } : []))
+    .filter(({ why }) => why !== undefined && why !== reportedReason);
+  return Array.from(
+    groupBy(inexact, ({ why = '' }) => why),
+    ([why, those]) => ({
+      kind: those[0]?.atLeast ? 'bound' : 'absent',
+      cause: those.map(({ name }) => name).join(),
+      why,
+      labels: those.map(({ label }) => label),
+    }),
+  );
+}
+
+function unequalFaultFindings(record: RunRecord, other: RunRecord): FailedAssumption[] {
+  const found: FailedAssumption[] = [];
+  const rival = other.variant.name;
+  const { hottestFrom, settings } = record.variant;
+  const changes = (paths: RegExp) =>
+    Object.keys({ ...settings, ...other.variant.settings }).some((path) => paths.test(path));
+  // The node that was hottest under one variant need not be hot under another placement or other traffic.
+  if (hottestFrom !== undefined && changes(/^cluster\.(placement|partitions|data\.count|code|replication)|^traffic/))
+    found.push({ kind: 'scouted', scout: hottestFrom });
+  const isOwnScript = changes(/^faults|^cluster\.stored/);
+  const ours = faultsWithTargets(record);
+  const theirs = faultsWithTargets(other);
+  const written = Object.values({ ...other.variant.settings, ...settings }).join();
+  for (const [i, strike] of ours.entries()) {
+    if (theirs.some(({ id }) => id === strike.id)) continue;
+    // A variant may target other nodes on purpose. Targets that its settings do not name were chosen by role or at
+    // random.
+    const isDrawn = strike.targets.length > 0 && !strike.targets.some((target) => written.includes(target));
+    const twin = isOwnScript ? theirs.find(({ when }) => isDrawn && when === strike.when) : theirs[i];
+    if (twin !== undefined)
+      return [...found, { kind: 'other-targets', line: strike.line, rival, rivalLine: twin.line }];
+  }
+  return found;
+}
+
+function runLengthFindings({ seed, longRun, figures }: RunRecord, records: readonly RunRecord[]): FailedAssumption[] {
+  if (longRun?.servedMs === undefined || figures['availability']?.value === 1) return [];
+  const ms = longRun.servedMs;
+  const longestMs = longestRunMs(seed, records);
+  return ms < longestMs ? [{ kind: 'other-length', ms, longestMs }] : [];
+}
+
+/**
+ * The faults of a run, with the nodes that they struck. Empty for the long runs of older records, which name no nodes.
+ */
+function faultsWithTargets({ faults, longRun }: RunRecord) {
+  return (
+    longRun?.events.flatMap(({ what, fault }) =>
+      // Leave `targets` empty: settings use the user's disk names, so there is no telling which targets were chosen at
+      // random.
+      fault ? { line: what, id: `${fault.kind} ${fault.targets}`, when: '', targets: [] } : [],
+    ) ??
+    faults.map(({ line, kind, startMs, targets }) => ({
+      line,
+      id: `${kind} ${targets}`,
+      when: `${kind} ${startMs}`,
+      targets,
+    }))
+  );
+}

@@ -1,0 +1,114 @@
+import { describe, expect, it } from 'vitest';
+import type { RunRecord } from '../../../sim/record/schema.ts';
+import { longRecord } from '../../testdata/long-record.ts';
+import { syntheticRecord } from '../../testdata/synthetic.ts';
+import { asProxyRecord } from '../proxy.ts';
+import { type Column, columnChart, held } from './columns.ts';
+import { columnsAt } from './data-panel.ts';
+import { openingShot } from './moments.ts';
+import { animationOf } from './run-animation.ts';
+import { clusterPlayerHtml } from './stage.ts';
+
+function dataOf(record: RunRecord) {
+  const { data } = animationOf(record);
+  if (data === null) throw new Error('the film has no data');
+  return data;
+}
+
+describe('the film of the data', () => {
+  const older = syntheticRecord('p2c', 1, { buckets: 2, dataNodes: 3, durationMs: 2_000 });
+  const node = (id: string, gained: number) => ({
+    id,
+    keptBytes: [100, 100 + Math.min(0, gained)],
+    gainedBytes: [0, Math.max(0, gained)],
+    givenBytes: [0, Math.max(0, -gained)],
+    fairBytes: [100, 100],
+    state: [1, 1],
+  });
+  const holdings = {
+    atMs: [1_000, 2_000],
+    nodes: [node('data-1', 40), node('data-2', -40), node('data-3', 0)],
+    peakToMean: [1, 1.4],
+    leftBytes: [40, 0],
+    lastByteMs: 1_500,
+  };
+
+  it('shows the recorded holdings by zone, and when the moves were done', () => {
+    const data = dataOf({ ...older, holdings });
+    expect(columnsAt(data, 1).map(({ group, facts }) => `${group}: ${facts}`)).toEqual([
+      'zone-a: holds 140 B, gained 40 B, fair share 100 B',
+      'zone-b: holds 60 B, gave up 40 B, fair share 100 B',
+      'zone-c: holds 100 B, fair share 100 B',
+    ]);
+    expect(data).toMatchObject({ imbalance: [1, 1.4], leftBytes: [40, 0], ending: { kind: 'done', atMs: 1_500 } });
+  });
+
+  it('calls moves done only if they ended within the run and left nothing', () => {
+    const endings = [
+      { holdings: { ...holdings, lastByteMs: null } },
+      { holdings: { ...holdings, lastByteMs: 2_001 } },
+      { holdings, workLeft: { kind: 'stuck', why: '' } } as const,
+    ].map((change) => dataOf({ ...older, ...change }).ending.kind);
+    expect(endings).toEqual(['none', 'cut-short', 'unfinished']);
+  });
+
+  it('falls back to disk usage in an older record, and says so', () => {
+    const [first] = columnsAt(dataOf(older), 1);
+    expect((first && held(first)) ?? 0).toBeCloseTo(older.nodes[0]?.series.storedBytes[1] ?? 0, -8);
+    const reels = [{ film: animationOf(older), role: '' }];
+    expect(clusterPlayerHtml(reels, { subject: 'data', atMs: 0 }).text).toContain('disk usage imbalance');
+  });
+
+  it('leaves no bytes to move before their fault in an older record', () => {
+    const record = syntheticRecord('p2c', 1, { buckets: 6, dataNodes: 3, durationMs: 6_000 });
+    const crash = { kind: 'crash', line: '', targets: ['data-1'], endMs: null, effects: 1 };
+    const faults = [1_500, 4_500].map((startMs) => ({ ...crash, startMs }));
+    const ledger = { ...record.ledger, flows: [], movedBytes: { repair: [0, 0, 10, 0, 0, 30] } };
+    expect(dataOf({ ...record, faults, ledger }).leftBytes).toEqual([0, 10, 0, 0, 30, 0]);
+  });
+
+  it('is not offered for the backends of a proxy', () => {
+    const film = animationOf(asProxyRecord({ ...older, holdings }));
+    expect(openingShot([film], 'bytesMoved').subject).toBe('load');
+    expect(clusterPlayerHtml([{ film, role: '' }], { subject: 'load', atMs: 0 }).text).not.toContain('data-subject');
+  });
+
+  it('plays a long run from the fills before it to those after it, and an older one with its end only', async () => {
+    const record = await longRecord('heal-a-terabyte.yaml', 'random', 1);
+    const { disks, holdings: _, ...rest } = record.longRun;
+    const fillsAt = (data: ReturnType<typeof dataOf>, frame: number) =>
+      Object.fromEntries(columnsAt(data, frame).map((column) => [column.id, held(column)]));
+    const expected = (when: 'before' | 'after') =>
+      Object.fromEntries(disks.map((disk) => [disk.id, expect.closeTo(disk[when] ?? 0, 2)]));
+    const data = dataOf(record);
+    const last = data.leftBytes.length - 1;
+    const totals = [0.25, 0.5, 0.75, 1].map((share) =>
+      Object.values(fillsAt(data, Math.floor(share * last))).reduce((sum, fill) => sum + fill),
+    );
+    expect(new Set(totals).size).toBe(4);
+    expect(totals).toEqual(totals.toSorted((a, b) => a - b));
+    expect(fillsAt(data, last)).toEqual(expected('after'));
+    expect(Object.fromEntries(columnsAt(data, last).map(({ id, kept, given }) => [id, kept + given]))).toEqual(
+      expected('before'),
+    );
+    expect(fillsAt(dataOf({ ...record, longRun: { ...rest, disks } }), 0)).toEqual(expected('after'));
+  });
+});
+
+it.each([
+  [3, 3, 3],
+  [24, 24, 24],
+  [300, 300, 102],
+  [3_000, 375, 96],
+])('draws %i nodes as %i columns, among them the fullest, with %i tooltips', (count, bars, tooltips) => {
+  const columns = Array.from({ length: count }, (_, i): Column => {
+    const id = `data-${i}`;
+    const group = `zone ${Math.floor((3 * i) / count)}`;
+    return { id, name: id, group, facts: '', kept: i === 1 ? 0.95 : 0.5, gained: 0, given: 0 };
+  });
+  const scale = { top: 1, ticks: [], limit: 0.9 };
+  const { text } = columnChart(columns, { label: '', scale, widthPx: 400, heightPx: 100 });
+  const countIn = (kind: string) => new RegExp(`class="${kind}" d="([^"]*)`).exec(text)?.[1]?.match(/M/g)?.length;
+  expect([countIn('kept'), countIn('over'), text.match(/<title>/g)?.length]).toEqual([bars, 1, tooltips]);
+  expect(text.match(/>zone \d</g)).toHaveLength(3);
+});

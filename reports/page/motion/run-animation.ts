@@ -1,0 +1,209 @@
+import {
+  type FaultRecord,
+  isBusyNode,
+  isQuestion,
+  type NodeRecord,
+  type PartialRecord,
+} from '../../../sim/record/schema.ts';
+import { shorten } from '../../answer/format.ts';
+import { describeCause, formatKey } from '../../answer/messages/hotspot.ts';
+import { nameFault, nameKindOfFault } from '../../answer/messages/script.ts';
+import { type Bins, binsFor, fillGapsWithZero, MAX_STEPS, maxPerBin, meanPerBin } from '../../charts/data/bins.ts';
+import { stateSpans } from '../../charts/data/heat-rows.ts';
+import { busierDirection } from '../../charts/data/link-series.ts';
+import { trafficPhaseLabel } from '../../charts/data/names.ts';
+import { findNotableBottlenecks } from '../../compare/answer.ts';
+import type { Incident } from '../../compare/statistics/harm/incident.ts';
+import { type MainOperation, mainOperationOf } from '../../compare/statistics/main-operation.ts';
+import { clientSeries } from './client-series.ts';
+import { type Clip, firstMoves } from './clip.ts';
+import { dataAnimationOf } from './data-animation.ts';
+import { arrangeTiles } from './tiles.ts';
+
+const MIN_FRAMES = 25;
+/** Limits for all films of a page together, which keep the page small. */
+const MAX_IN_PAGE = { nodeFrames: 16_000, moves: 6_000, decisions: 1_800, nodesWithKeys: 144 };
+/** Nodes of the other roles are drawn only if one of them has a fault, is deposed, or reaches this utilisation. */
+const MIN_NOTABLE_BUSY = 0.8;
+
+const NONE = { entries: [], omitted: 0 };
+
+/**
+ * A film is one run, reduced for the animated cluster picture. It is plain JSON with one value for each frame.
+ */
+export type RunAnimation = ReturnType<typeof animationOf>;
+
+interface AnimationOptions {
+  /** The number of films on the page. Frames and lists are reduced so that all films fit. */
+  readonly films?: number;
+  /** The deciding figure. The film shows the latency of that figure's operation, or else that of `operation`. */
+  readonly figure?: string;
+  readonly operation?: MainOperation;
+  /** That of all the runs that are compared, so that their films call the same requests slow. */
+  readonly incident?: Incident | null;
+}
+
+/** Reduces a record to a film. */
+export function animationOf(
+  record: PartialRecord,
+  { films = 2, figure = '', incident = null, operation = mainOperationOf([record]) }: AnimationOptions = {},
+) {
+  const { scenario, buckets, ledger = NONE, hotspots = [], decisions: log = NONE, longRun } = record;
+  const most = (what: keyof typeof MAX_IN_PAGE) => Math.floor(MAX_IN_PAGE[what] / films);
+  const nodes = nodesToDraw(record);
+  const links = fullLinks(record);
+  const maxFrames = Math.max(
+    MIN_FRAMES,
+    Math.min(MAX_STEPS, Math.floor(most('nodeFrames') / (nodes.length + links.length))),
+  );
+  const bins = binsFor(buckets.count, MAX_STEPS);
+  const nodeBins = binsFor(bins.count, maxFrames);
+  const indexes = new Map(nodes.map(({ id }, i) => [id, i]));
+  const indexOf = (id: string) => indexes.get(id) ?? -1;
+  const spanOf = ({ startMs, endMs }: { startMs: number; endMs: number | null }) => ({
+    startMs: Math.round(startMs),
+    endMs: Math.round(endMs ?? scenario.durationMs),
+  });
+  // A long run's decisions are timed from the start of the whole run, so they do not fit the film of its short window.
+  const decisions = longRun === undefined ? log.entries.slice(0, most('decisions')) : [];
+  const clip: Clip = {
+    durationMs: scenario.durationMs,
+    frames: bins.count,
+    frameMs: bins.merged * buckets.widthMs,
+    clients: clientSeries(record, figure, bins, incident, operation),
+    faults: record.faults
+      .filter((fault) => !isQuestion(fault))
+      .map((fault) => ({ ...spanOf(fault), ...describeFault(fault, nodes) })),
+    phases: (scenario.trafficPhases ?? []).map((phase) => ({ ...spanOf(phase), label: trafficPhaseLabel(phase) })),
+    ...firstMoves(ledger, most('moves'), scenario.durationMs),
+    movedBytesPerS: movedBytesPerS(record, bins),
+    degraded: fillGapsWithZero(maxPerBin(record.durability?.underReplicated ?? [], bins)),
+    unavailable: fillGapsWithZero(maxPerBin(record.durability?.unavailable ?? [], bins)),
+    lost: fillGapsWithZero(maxPerBin(record.durability?.lost ?? [], bins)),
+  };
+  return {
+    ...clip,
+    variant: record.variant.name,
+    seed: record.seed,
+    command: record.command,
+    /** Whether the replay command accepts `--at`. */
+    canStop: true,
+    /** For a long run, the point in the whole run at which the filmed window was taken. */
+    windowAtMs: longRun?.windowAtMs ?? null,
+    isBySending: record.sent !== undefined,
+    warmupMs: scenario.warmupMs,
+    /** Full links have tiles as nodes do, and follow them in this list. */
+    nodes: [
+      ...nodes.map((node) => nodeSeries(node, bins, nodeBins)),
+      ...links.map((link) => linkSeries(link, bins, nodeBins)),
+    ],
+    ...arrangeTiles(nodes, links),
+    leaders: leadersOf(record, nodes),
+    states: stateSpans(nodes, bins),
+    data: dataAnimationOf(record, clip, { frames: maxFrames, moves: most('moves') }),
+    hotspots: hotspots
+      .filter(isBusyNode)
+      .map((spot) => ({ ...spanOf(spot), node: indexOf(spot.id), cause: spot.cause ? describeCause(spot.cause) : '' })),
+    decisions: decisions.map(({ atMs, by, subject, chose, why }) => ({
+      atMs: Math.round(atMs),
+      nodes: `${subject} ${chose}`.split(/,? /).flatMap((word) => indexes.get(word) ?? []),
+      text: shorten(`${by}, ${subject}: ${chose}; ${why}`, 200),
+    })),
+    /** The time after which decisions were left out of the film; null if the film has all decisions. */
+    decisionsUntilMs: log.entries.length + log.omitted > decisions.length ? (decisions.at(-1)?.atMs ?? 0) : null,
+    keys: busiestKeysByWindow(record, most('nodesWithKeys')),
+  };
+}
+
+function describeFault(fault: FaultRecord, drawn: readonly NodeRecord[]) {
+  const refused = fault.refused === undefined ? '' : ', refused';
+  const struck = drawn.filter(({ id }) => fault.targets.includes(id));
+  const targets = fault.targets.map((target) => struck.find(({ id }) => id === target)?.name ?? target);
+  return {
+    kind: `${nameKindOfFault(fault.kind)}${refused}`,
+    label: `${nameFault({ ...fault, targets })}${refused}`,
+    line: shorten(fault.line, 160),
+    nodes: struck.map(({ id }) => id),
+  };
+}
+
+/** Among many nodes a value lasts for several frames, which keeps the page small and the clock the same. */
+function meansByFrame(values: readonly number[], bins: Bins, { count, merged }: Bins): number[] {
+  const coarse = meanPerBin(values, { count, merged: merged * bins.merged });
+  return Array.from({ length: bins.count }, (_, frame) => coarse[Math.floor(frame / merged)] ?? 0);
+}
+
+function nodeSeries({ id, name = id, role, series }: NodeRecord, bins: Bins, coarse: Bins) {
+  return {
+    id,
+    name,
+    role,
+    busyPercent: meansByFrame(series.utilisation, bins, coarse).map((share) => Math.round(100 * share)),
+    queue: meansByFrame(series.queueMean, bins, coarse).map(Math.round),
+  };
+}
+
+function linkSeries({ name, role, directions }: ReturnType<typeof fullLinks>[number], bins: Bins, coarse: Bins) {
+  const shares = busierDirection(directions, bins.count, (values) => meansByFrame(values, bins, coarse));
+  return {
+    id: `${role} of ${name}`,
+    name,
+    role,
+    busyPercent: shares.map((share) => Math.round(100 * share)),
+    queue: [],
+  };
+}
+
+function fullLinks(record: PartialRecord) {
+  const { resources = [] } = record;
+  return findNotableBottlenecks(record).flatMap(({ resource: role, names }) => {
+    if (role !== 'link' && role !== 'uplink') return [];
+    return names.map((name) => ({
+      name,
+      role,
+      directions: resources.filter(({ resource, owner }) => resource === role && owner === name),
+    }));
+  });
+}
+
+/** The rate at which data moves in each frame, summed over all causes. */
+function movedBytesPerS({ ledger, buckets }: PartialRecord, bins: Bins): number[] {
+  const byCause = Object.values<readonly number[]>(ledger?.movedBytes ?? {}).map((bytes) => meanPerBin(bytes, bins));
+  return Array.from({ length: bins.count }, (_, frame) =>
+    Math.round((1_000 * byCause.reduce((sum, bytes) => sum + (bytes[frame] ?? 0), 0)) / buckets.widthMs),
+  );
+}
+
+/** The elections, if the picture has several members of metadata. */
+function leadersOf({ leaders = [] }: PartialRecord, drawn: readonly NodeRecord[]) {
+  return drawn.filter(({ role }) => role === 'metadata').length > 1 ? leaders : [];
+}
+
+function nodesToDraw({ nodes, faults, leaders = [] }: PartialRecord): NodeRecord[] {
+  const deposed = leaders.slice(0, -1).map(({ node }) => node);
+  const struck = new Set([...faults.flatMap(({ targets }) => targets), ...deposed]);
+  const isNotable = ({ id, role, series }: NodeRecord) =>
+    (struck.has(id) && role !== 'client') || series.utilisation.some((share) => share >= MIN_NOTABLE_BUSY);
+  const roles = new Set(nodes.filter(isNotable).map(({ role }) => role));
+  return nodes.filter(({ role }) => role === 'data' || roles.has(role));
+}
+
+/**
+ * The busiest keys in each time window, for at most `most` nodes. Hot nodes come first, then the busiest other nodes.
+ */
+function busiestKeysByWindow({ heat = [], hotspots = [] }: PartialRecord, most: number) {
+  const hot = new Set(hotspots.map(({ id }) => id));
+  return heat.map(({ startMs, endMs, nodes }) => ({
+    startMs,
+    endMs,
+    isWhole: nodes.length <= most,
+    nodes: nodes
+      .toSorted((a, b) => Number(hot.has(b.id)) - Number(hot.has(a.id)) || b.requests - a.requests)
+      .slice(0, most)
+      .map(({ id, requests, keys }) => ({
+        id,
+        requests,
+        keys: keys.map(({ key, requests }) => [formatKey(key), requests] as const),
+      })),
+  }));
+}

@@ -1,0 +1,137 @@
+import { join } from 'node:path';
+import pc from 'picocolors';
+import { earlyWarnings } from '../../reports/answer/warnings.ts';
+import { describeReplay } from '../../reports/compare/statistics/load.ts';
+import { bullet } from '../../reports/export/terminal.ts';
+import { PLAYGROUND } from '../../reports/page/playground-link.ts';
+import { wasPlayed } from '../record/schema.ts';
+import { measureCauses, type ReplayPlan } from '../studies/causes/study.ts';
+import type { ComparisonPlan } from '../studies/compare/plan.ts';
+import {
+  type ComparisonResult,
+  type ComparisonTrials,
+  runComparisonTrials,
+  trialLimits,
+  writeReports,
+} from '../studies/compare/run.ts';
+import { describeUnsupported, type UnsupportedReason } from '../studies/playground/unsupported.ts';
+import { outcomeOf, setExitCode } from './failure.ts';
+import { interruptible } from './interrupt.ts';
+import type { RunOptions } from './options.ts';
+import { progressLines, progressOf } from './output/progress.ts';
+import { whilePreparingPages } from './prepare-pages.ts';
+
+export interface PlaygroundOption {
+  readonly playground?: boolean;
+}
+
+/** Runs what was planned, with progress, and writes the report. An interrupt keeps the finished trials. */
+export async function runComparison(
+  root: string,
+  planned: ComparisonPlan,
+  options: RunOptions & PlaygroundOption,
+): Promise<ComparisonResult> {
+  const plan = { root, ...planned, ...trialLimits(root, options) };
+  const trials = await whilePreparingPages(
+    runTrials(root, planned, options, earlyWarnings(planned.warnings))
+      .then((played) => (options.causes ? withCauses(plan, played, options) : played))
+      .then((played) => (options.remedies && played.complete ? withRemedies(plan, played, options) : played)),
+    options.playground ? trialLimits(root, options) : undefined,
+  );
+  const playground = options.playground
+    ? await (await import('../studies/playground/playground.ts')).buildPlayground(root, planned, trials, options)
+    : undefined;
+  if (Array.isArray(playground)) {
+    const report = await writeReports(root, trials, options, playground);
+    return { ...trials, report, playground: join(trials.folder, PLAYGROUND) };
+  }
+  if (playground !== undefined) sayNoPlayground(playground);
+  return { ...trials, report: await writeReports(root, trials, options) };
+}
+
+/** Replays a harmed trial to find its causes. */
+export function withCauses(
+  plan: ReplayPlan,
+  trials: ComparisonTrials,
+  options: Pick<RunOptions, 'quiet' | 'json'>,
+): Promise<ComparisonTrials> {
+  const say = progressLines(trials.comparison.scenario, options);
+  return withFindings(trials, 'no cause was measured', (interrupt) =>
+    measureCauses(plan, trials, interrupt, ({ variant, seed }) =>
+      say(`replaying ${variant}, seed ${seed}, to find what harmed its requests`),
+    ),
+  );
+}
+
+async function withRemedies(
+  plan: ReplayPlan,
+  trials: ComparisonTrials,
+  options: RunOptions,
+): Promise<ComparisonTrials> {
+  const { findRemedies } = await import('../studies/remedies/study.ts');
+  const say = progressLines(trials.comparison.scenario, options);
+  return withFindings(trials, 'the search for a remedy did not finish', (interrupt) =>
+    findRemedies(plan, trials, interrupt, {
+      onSkip: () => say('no search for a remedy, since a variant misses no objective'),
+      onStart: ({ variant, seed, budget }) => say(`trying up to ${budget} changes on ${variant}, seed ${seed}`),
+      onTried: (change, count) => {
+        const words = change.changes.join(' and ');
+        const verdict = change.rejection === null ? 'confirmed' : 'no remedy';
+        say(wasPlayed(change) ? `${count}. ${words}: ${verdict}` : `${words}: could not be played`);
+      },
+    }),
+  );
+}
+
+/** Adds the findings of a study to a comparison. An interrupt leaves the comparison as it is. */
+function withFindings(
+  trials: ComparisonTrials,
+  ifInterrupted: string,
+  study: (interrupt: AbortSignal) => Promise<ComparisonTrials['comparison']>,
+): Promise<ComparisonTrials> {
+  return interruptible(async (interrupt) => {
+    try {
+      return { ...trials, comparison: await study(interrupt) };
+    } catch (error) {
+      if (!interrupt.aborted) throw error;
+      process.stderr.write(`${pc.yellow('interrupted')}: all trials are kept, but ${ifInterrupted}\n`);
+      setExitCode({ isInterrupted: true });
+      return { ...trials, complete: false };
+    }
+  });
+}
+
+export function sayNoPlayground(unsupported: UnsupportedReason): void {
+  process.stderr.write(`no playground: ${describeUnsupported(unsupported)}\n`);
+}
+
+/** Runs a session's trials and writes their records, but no report. */
+export async function runTrials(
+  root: string,
+  planned: ComparisonPlan,
+  options: Pick<RunOptions, 'out' | 'jobs' | 'cache' | 'shard' | 'quiet' | 'json'>,
+  warnings = planned.warnings,
+): Promise<ComparisonTrials> {
+  const isSilent = options.quiet === true || options.json === true;
+  const say = progressLines(planned.loaded.scenario.name, options);
+  if (planned.loaded.clusterReading !== undefined) say(planned.loaded.clusterReading);
+  if (planned.replay !== undefined) say(describeReplay(planned.replay));
+  // With `--json`, warnings are part of the result.
+  for (const { path, message } of options.json === true ? [] : warnings)
+    process.stderr.write(`${bullet(`${planned.loaded.file}: ${path}: ${message}`, pc.yellow('warning'))}\n`);
+  for (const text of planned.loaded.scenario.outages?.played ?? []) say(text);
+  return interruptible(async (interrupt) => {
+    const progress = progressOf(planned.loaded.scenario.name, isSilent);
+    const result = await runComparisonTrials(root, planned, options, progress, interrupt);
+    const { trials, interrupted } = result.comparison;
+    if (interrupted !== undefined) {
+      const share = `${trials.length} of ${interrupted.planned}`;
+      process.stderr.write(`${pc.yellow('interrupted')}: ${share} trials are finished and kept\n`);
+    }
+    for (const { variant, seed, failure } of result.comparison.failures) {
+      process.stderr.write(`${pc.red('failed')}: variant ${variant}, seed ${seed}: ${failure}; it is left out\n`);
+    }
+    setExitCode(outcomeOf(result));
+    return result;
+  });
+}

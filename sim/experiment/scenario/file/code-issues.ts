@@ -1,0 +1,42 @@
+import { AlgorithmError } from '../../../algorithms/algorithm.ts';
+import { createRebalancer, rebalancers } from '../../../algorithms/rebalancers/registry.ts';
+import { programIn } from '../../custom/fresh-programs.ts';
+import { clusterCode } from '../../schema/cluster-code.ts';
+import type { ClusterSpec } from '../../schema/scenario-schema.ts';
+
+type Coded = Pick<ClusterSpec, 'code' | 'replication' | 'writeQuorum' | 'rebalancer'>;
+
+/** Lists the cluster settings that conflict with its erasure code. Each line begins with the name of the field. */
+export function* codeIssues(cluster: Coded, dataNodes: number): Generator<string, void> {
+  const { writeQuorum, rebalancer } = cluster;
+  const { name, striped, dataShards, width } = clusterCode(cluster);
+  if (width > dataNodes) {
+    const accepted = `at most ${dataNodes} shards or copies, one for each data node`;
+    yield `code: found ${name}, which needs ${width} data nodes; accepted: ${accepted}`;
+  }
+  const minQuorum = striped ? dataShards + 1 : 1;
+  if (writeQuorum < minQuorum || writeQuorum > width)
+    yield `writeQuorum: found ${writeQuorum}; accepted with code ${name}: ${minQuorum} to ${width}`;
+  if (striped && needsCopies(rebalancer)) {
+    const title = typeof rebalancer.name === 'string' ? rebalancer.name : rebalancer.name.name;
+    const cause = 'which chooses the copies that serve reads, and no shard can serve one alone';
+    yield `rebalancer: found ${title}, ${cause}; accepted with code ${name}: ${shardRebalancers().join(', ')}`;
+  }
+}
+
+/** The shipped rebalancers that work under an erasure code. */
+export function shardRebalancers(): string[] {
+  return [...rebalancers.keys()].filter((name) => !needsCopies({ name, options: {} }));
+}
+
+export function needsCopies({ name, options }: Coded['rebalancer']): boolean {
+  const program = programIn({ name });
+  if (program !== undefined) return program.peek()?.methods?.includes('serve') === true;
+  try {
+    return createRebalancer(name, options).serve !== undefined;
+  } catch (error) {
+    // Unknown names and options are reported by another check.
+    if (error instanceof AlgorithmError) return false;
+    throw error;
+  }
+}

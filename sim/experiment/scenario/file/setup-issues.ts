@@ -1,0 +1,58 @@
+import { messageOf, UserError } from '../../../errors.ts';
+import { Targets } from '../../../simulator/faults/targets.ts';
+import { Kernel } from '../../../simulator/kernel/kernel.ts';
+import { World } from '../../../simulator/world.ts';
+import { type ClusterNode, componentOf, layOut } from '../../cluster/components.ts';
+import { LiveRoles } from '../../cluster/live-roles.ts';
+import { machineOf } from '../../cluster/machines.ts';
+import { faultSpecs, validatingRegistry } from '../../faults/faults.ts';
+import type { TrialScenario } from '../../schema/scenario-schema.ts';
+
+/**
+ * The mistakes that show once the nodes are laid out: in the store's settings, and in the targets of faults. Each line
+ * begins with its path. No component starts, so no custom code runs.
+ */
+export function setupIssues(scenario: TrialScenario): string[] {
+  return orRefusal(() => {
+    const nodes = layOut(scenario.cluster);
+    const oneOfEachRole = new Map(nodes.map((node) => [node.role, node])).values();
+    const ofSettings = [...oneOfEachRole].flatMap((node) =>
+      orRefusal(() => {
+        componentOf(node, nodes, scenario.cluster);
+        return [];
+      }),
+    );
+    return [...ofSettings, ...targetIssues(scenario, nodes)];
+  });
+}
+
+function orRefusal(findIssues: () => string[]): string[] {
+  try {
+    return findIssues();
+  } catch (error) {
+    if (error instanceof UserError) return error.message.split('\n');
+    throw error;
+  }
+}
+
+function* targetIssues({ cluster, faults }: TrialScenario, nodes: readonly ClusterNode[]): Generator<string> {
+  if (faults.length === 0) return;
+  const { latency, bandwidthPerS } = cluster.network;
+  const world = new World(new Kernel('targets'), { latency, bandwidthBytesPerS: bandwidthPerS, lossRate: 0 }, () => {});
+  for (const { id, role, zone, rack } of nodes)
+    world.addNode({ id, role, zone, rack, host: cluster.data.overrides[id]?.host ?? id, ...machineOf(role) }, () => {});
+  const targets = new Targets(world, new LiveRoles());
+  for (const [position, spec] of faultSpecs(faults).entries()) {
+    const { selectors, acceptedTargets } = validatingRegistry().get(spec.kind).bind(spec);
+    const groups = [['target', spec.target ?? []] as const, ...selectors];
+    for (const [field, selector] of groups.flatMap(([name, group]) =>
+      [group].flat().map((part) => [name, part] as const),
+    )) {
+      try {
+        targets.check(selector, [], acceptedTargets);
+      } catch (error) {
+        yield `faults.${position}.${field}: ${messageOf(error)}`;
+      }
+    }
+  }
+}

@@ -1,0 +1,60 @@
+import { sumSimple } from 'simple-statistics';
+import { orderedLayout } from '../../../algorithms/key-layout.ts';
+import type { TrafficPlan } from '../../../traffic/plan.ts';
+import { previewStream } from '../../../traffic/preview-stream.ts';
+import type { TrafficSource } from '../../../traffic/request.ts';
+import { cutKeySpace, rangeLengthOf } from '../../cluster/key-ranges.ts';
+import type { ClusterSpec } from '../../schema/scenario-schema.ts';
+
+/**
+ * A load counts as a scan if consecutive requests hit the same range this much more often than by chance, as a share of
+ * all requests.
+ */
+const MIN_SCAN_EXCESS = 0.5;
+const MIN_REQUESTS = 100;
+
+/** How the traffic falls on ordered keys. */
+export interface RangeTraffic {
+  /** Share of the requests for the busiest partition that could be cut further. */
+  readonly divisibleShare: number;
+  /** Whether the gets or puts of a load visit one range after the other. */
+  readonly isScan: boolean;
+  readonly largestBytes: number;
+}
+
+/** Measures how the traffic falls on key ranges; undefined for hashed keys. */
+export function measureRangeTraffic(cluster: ClusterSpec, plan: TrafficPlan): RangeTraffic | undefined {
+  if (cluster.keyLayout !== 'ordered') return undefined;
+  const partitions = cutKeySpace(cluster, plan);
+  const layout = orderedLayout(partitions);
+  const length = rangeLengthOf(cluster);
+  const rangeOf = (key: string) => Math.floor(layout(key, cluster.partitions) / length);
+  const surveys = ['get', 'put'].flatMap((op) =>
+    plan.loads(previewStream).map(({ source }) => surveyLoad(source, op, rangeOf)),
+  );
+  const busiest = partitions.reduce((most, each) => (each.isDivisible ? Math.max(most, each.requests) : most), 0);
+  return {
+    divisibleShare: busiest / Math.max(1, sumSimple(partitions.map(({ requests }) => requests))),
+    isScan: surveys.some(({ isScan }) => isScan),
+    largestBytes: Math.max(...surveys.map(({ largestBytes }) => largestBytes)),
+  };
+}
+
+function surveyLoad(source: TrafficSource, op: string, rangeOf: (key: string) => number) {
+  const counts = new Map<number, number>();
+  let requests = 0;
+  let stays = 0;
+  let before = -1;
+  let largestBytes = 0;
+  for (let request = source.next(); request !== undefined; request = source.next()) {
+    if (request.op !== op) continue;
+    const range = rangeOf(request.key);
+    counts.set(range, (counts.get(range) ?? 0) + 1);
+    requests++;
+    if (range === before) stays++;
+    before = range;
+    largestBytes = Math.max(largestBytes, request.sizeBytes);
+  }
+  const byChance = sumSimple(Array.from(counts.values(), (count) => (count * count) / requests));
+  return { largestBytes, isScan: requests >= MIN_REQUESTS && stays - byChance > MIN_SCAN_EXCESS * requests };
+}

@@ -1,0 +1,170 @@
+import { stringify } from 'yaml';
+import { mapValues } from '../../../collections.ts';
+import { isObject, show } from '../../../input/fields.ts';
+import { commandLine } from '../../../installation.ts';
+import { isAt, type Override } from '../file/override.ts';
+import type { WrittenScenario } from '../file/read.ts';
+import { settingText } from '../file/set-path.ts';
+import { isVariant, settingAt } from './draft.ts';
+import { type Correction, isGuess, type NameIssue, type Neighbour } from './issue.ts';
+import { dotted, type Path, sharedSteps } from './outline.ts';
+import { withoutRepeats } from './repeats.ts';
+import type { Finding } from './review.ts';
+import { messagesOf } from './value-issues.ts';
+
+/** A longer list of names is left to the reference. */
+const MAX_LISTED = 10;
+/** Of a longer value only the outer levels are shown. What is wrong within has its own lines. */
+const MAX_VALUE_LENGTH = 110;
+
+const HOMES: Readonly<Record<string, string>> = { phases: 'phase of traffic', faults: 'fault' };
+
+/** One line for each mistake, in the order of the file. */
+export function formatFindings(
+  findings: readonly Finding[],
+  { file, raw, text }: WrittenScenario,
+  overrides: readonly Override[],
+): string {
+  const lines = findings.map((finding) => {
+    const path = dotted(finding.written);
+    const isUnknown = finding.kind === 'unknown-field';
+    const override = overrides.findLast((each) => isAt({ path }, each.path) || (isUnknown && isAt(each, path)));
+    const offset = override ? undefined : text?.offsetOf(finding.written);
+    const place = offset === undefined ? '' : text?.placeAt(offset);
+    const message = finding.kind === 'refused' ? finding.message : formatNameIssue(finding, override);
+    const problem = finding.kind === 'refused' ? undefined : problemAndPlaces(finding);
+    return { offset: offset ?? Number.MAX_SAFE_INTEGER, place, message, problem };
+  });
+  lines.sort((a, b) => a.offset - b.offset);
+  return withoutRepeats(lines, raw)
+    .map(({ place, message }) => `${file}${place}: ${message}`)
+    .join('\n');
+}
+
+/** The loader's own error, for a scenario that the review cannot explain. */
+export function formatLoaderError(error: Error, { file, raw }: WrittenScenario): string {
+  if (!error.message.startsWith(`${file}: `)) return error.message;
+  const lines = messagesOf(error, file).map((message) => ({ message }));
+  return withoutRepeats(lines, raw)
+    .map(({ message }) => `${file}: ${message}`)
+    .join('\n');
+}
+
+/** One wrong name is two mistakes if it needs different corrections, as in two kinds of fault. */
+function problemAndPlaces(nameIssue: NameIssue): string {
+  const owner = 'owner' in nameIssue && nameIssue.corrections.length === 0 ? nameIssue.owner?.name : '';
+  const places = nameIssue.corrections.map(({ path, value, changes, isRevised }) => [
+    dotted(path),
+    isRevised && flowOf(changes ?? shortened(value)),
+  ]);
+  return [formatProblem(nameIssue), ...places.flat(), owner].join(': ');
+}
+
+function formatNameIssue(nameIssue: NameIssue, override: Override | undefined): string {
+  const { corrections, remark } = nameIssue;
+  const isSure = !isGuess(nameIssue);
+  const offers = corrections.map((each) =>
+    withMeaning({
+      name: (override?.origin === '--set' && asOption(each)) || asYaml(each, groupOf(nameIssue)),
+      meaning: isSure && each.match === 'name' ? '' : meaningOfValue(each),
+    }),
+  );
+  const offer = `${isSure ? 'write' : 'you may mean'} ${offers.join(', or ')}`;
+  const advice = offers.length > 0 ? [offer, remark] : formatAlternatives(nameIssue);
+  const source = override === undefined || override.origin === 'study' ? '' : `${override.origin}: `;
+  return source + [formatProblem(nameIssue), ...advice].filter(Boolean).join('; ');
+}
+
+/** A setting with a few fixed values may explain each in a clause of its own. */
+function meaningOfValue({ meaning = '', value }: Correction): string {
+  return meaning.split('; ').find((clause) => typeof value === 'string' && clause.startsWith(`${value}: `)) ?? meaning;
+}
+
+function groupOf(nameIssue: NameIssue): Path {
+  return ('group' in nameIssue && nameIssue.group) || nameIssue.path.slice(0, -1);
+}
+
+function formatProblem(nameIssue: NameIssue): string {
+  const { path } = nameIssue;
+  switch (nameIssue.kind) {
+    case 'unknown-field':
+      return `${dotted(groupOf(nameIssue)) || 'scenario'}: unknown field ${dotted(path.slice(groupOf(nameIssue).length))}`;
+    case 'unknown-choice':
+      return `${dotted(path)}: unknown ${subjectAt(path)} ${show(nameIssue.found)}`;
+    case 'misplaced-choice':
+      return `${dotted(path)}: ${show(nameIssue.found)} is a ${HOMES[nameIssue.home] ?? nameIssue.home}`;
+    case 'wrong-form':
+      return `${dotted(path)}: found ${Array.isArray(nameIssue.found) ? 'a list' : show(nameIssue.found)}`;
+  }
+}
+
+/** What is left to say where no correction is known. */
+function formatAlternatives(nameIssue: NameIssue): (string | undefined)[] {
+  if (!('accepted' in nameIssue)) return [];
+  const { kind, nearest = [], accepted, remark } = nameIssue;
+  const isListed = accepted.length > 0 && accepted.length <= MAX_LISTED;
+  const list = isListed ? accepted.join(', ') : referenceFor(nameIssue);
+  const offers = nearest.map(withMeaning).join(', ');
+  if (kind === 'unknown-choice') return [isListed || offers === '' ? `accepted: ${list}` : `nearest: ${offers}`];
+  const verdict = remark ?? (nameIssue.isNamed ? undefined : 'evenkeel has no setting of that name');
+  if (nameIssue.owner !== undefined) return [verdict, `accepted by ${withMeaning(nameIssue.owner)}: ${list}`];
+  if (offers === '') return [verdict, `accepted: ${list}`];
+  if (isVariant(groupOf(nameIssue))) return [verdict, `nearest, as paths under set: ${offers}`];
+  return [verdict, isListed && !nameIssue.isNamed ? `accepted: ${list}` : undefined, `nearest: ${offers}`];
+}
+
+function referenceFor({ kind, path }: NameIssue): string {
+  if (kind === 'unknown-field') return `those of \`${commandLine('list settings')}\``;
+  if (subjectAt(path) === 'fault kind')
+    return 'crash, slow-disk, isolate and the others in sim/docs/reference/faults.md';
+  return `a file of your own, or one of \`${commandLine('list algorithms')}\``;
+}
+
+function subjectAt(path: Path): string {
+  const setting = settingAt(path);
+  return /^faults\.\d+$/.test(setting)
+    ? 'fault kind'
+    : (/\b(balancer|placement|rebalancer)$/.exec(setting)?.[0] ?? 'kind');
+}
+
+function withMeaning({ name, meaning, fields = [] }: Neighbour): string {
+  const title = fields.length === 0 ? name : `${name}: { ${fields.slice(0, MAX_LISTED).join(', ')} }`;
+  const [gist = ''] = meaning.split(/; |\.( |$)/);
+  return gist === '' ? title : `${title} (${gist.replace(/^[A-Z](?=[a-z]* )/, (letter) => letter.toLowerCase())})`;
+}
+
+/** Undefined for a value that a shell would need in quotes. */
+function asOption({ path, value, changes }: Correction): string | undefined {
+  // A group would replace the scenario's own, so its fields are set one by one, unless it names a new kind.
+  const group = changes ?? (isObject(value) && !('kind' in value) ? value : {});
+  const fields = Object.entries(group).map(([name, inner]) => ({ path: dotted([...path, name]), value: inner }));
+  const settings = fields.length > 0 ? fields : [{ path: dotted(path), value }];
+  const options = settings.map((setting) => `--set ${settingText(setting)}`).join(' ');
+  return settings.every((setting) => /^[\w.=:/+{}-]+$/.test(settingText(setting))) ? `\`${options}\`` : undefined;
+}
+
+/** The correction as YAML within the mistake's group, or else with the group in which it belongs. */
+function asYaml({ path, value, changes }: Correction, group: Path): string {
+  const withoutBraces = (fields: unknown) => `\`${flowOf(fields).slice(2, -2)}\``;
+  if (changes !== undefined) return withoutBraces(changes);
+  // Every scenario has these two, and YAML refuses a key that comes twice.
+  const existing = Math.max(sharedSteps(path, group), ['cluster', 'traffic'].includes(path[0] ?? '') ? 1 : 0);
+  const home = path.slice(0, Math.min(existing, path.length - 1));
+  const nest = (inner: unknown, step: string) => (/^\d+$/.test(step) ? [inner] : { [step]: inner });
+  const yaml = withoutBraces(path.slice(home.length).reduceRight(nest, shortened(value)));
+  if (dotted(home) === dotted(group)) return yaml;
+  return `${yaml} ${home.length === 0 ? 'at the top' : `under ${dotted(home)}`} instead`;
+}
+
+function shortened(value: unknown): unknown {
+  const cut = (part: unknown, depth: number): unknown => {
+    if (typeof part === 'function' || (typeof part === 'object' && depth === 0)) return '…';
+    if (Array.isArray(part)) return part.map((item) => cut(item, depth - 1));
+    return isObject(part) ? mapValues(part, (inner) => cut(inner, depth - 1)) : part;
+  };
+  return [4, 2, 1].map((depth) => cut(value, depth)).find((each) => flowOf(each).length <= MAX_VALUE_LENGTH) ?? '…';
+}
+
+function flowOf(value: unknown): string {
+  return stringify(value ?? null, { collectionStyle: 'flow', lineWidth: 0 }).trim();
+}

@@ -1,0 +1,155 @@
+import { isDefinition } from '../../../algorithms/algorithm.ts';
+import { isObject } from '../../../input/fields.ts';
+import { figureLabels } from '../../../record/loads.ts';
+import { isPath, isPlain } from '../../custom/load-plugins.ts';
+import { valueAt } from '../file/set-path.ts';
+import { isSameName } from '../reference/words.ts';
+import { Budget } from './budget.ts';
+import { withValue } from './draft.ts';
+import { inRightForm } from './forms.ts';
+import type { NameIssue } from './issue.ts';
+import {
+  childOf,
+  choiceAt,
+  choicesOf,
+  dotted,
+  fieldsOf,
+  groupAt,
+  nameOf,
+  type Place,
+  stepsOf,
+  type Top,
+  topOf,
+} from './outline.ts';
+import { meantChoices, unknownChoice } from './unknown-choices.ts';
+import { unknownField } from './unknown-fields.ts';
+
+/** The loader accepts the simulator's name for a fault's duration, which the schema does not advertise. */
+const UNLISTED_FIELD = /\bfaults\.\d+\.durationMs$/;
+
+/** What other tools call the field that names a kind or an algorithm. */
+const TAGS = ['kind', 'name', 'type', 'action'];
+
+/**
+ * The first unknown name or wrong form in a scenario; several for an unknown group. Its correction may change what the
+ * rest means, so the search ends there.
+ */
+export function firstNameIssues(
+  scenario: unknown,
+  budget = new Budget(),
+  cleared = new Set<unknown>(),
+): readonly NameIssue[] {
+  const top = { ...topOf(scenario), budget, cleared };
+  const [first = []] = isObject(scenario) ? nameIssuesAt(top, top) : [];
+  return first;
+}
+
+function* nameIssuesAt(top: Top, place: Place, parent: Place = top): Generator<NameIssue[]> {
+  const { path, value } = place;
+  if (value === undefined || isDefinition(value)) return;
+  top.budget.spend('visit a value');
+  const reformed = inRightForm(place);
+  if (!Object.is(reformed, value))
+    yield [{ kind: 'wrong-form', path, found: value, corrections: [{ path, value: reformed }] }];
+  if (choicesOf(place.schema).length > 0 && choiceAt(place) === undefined) yield* choiceNameIssues(top, place, parent);
+  if (!isPlain(value)) return;
+  if (Array.isArray(value)) return yield* entryNameIssues(top, place, value);
+  const isByPath = dotted(path) === 'sweep' || (path[0] === 'variants' && path[2] === 'set' && path.length === 3);
+  if (isByPath && isObject(value)) return yield* pathNameIssues(top, place, value);
+  if (dotted(path) === 'slo') yield* misspeltFigures(top, value);
+  const isClosed = isObject(value) && groupAt(place)?.additionalProperties === false;
+  for (const [name, inner] of isClosed ? Object.entries(value) : [])
+    if (childOf(place, name) === undefined && !UNLISTED_FIELD.test(dotted([...path, name])))
+      yield unknownField(top, place, name, inner);
+  // In the schema's order, cluster and traffic are corrected before the faults and variants that refer to them.
+  const children = isClosed ? fieldsOf(place) : Object.keys(value).flatMap((name) => childOf(place, name) ?? []);
+  for (const child of children) yield* nameIssuesAt(top, child, place);
+}
+
+/** The search ends at its first find, so an entry that it leaves behind has no mistake. */
+function* entryNameIssues(top: Top, list: Place, entries: readonly unknown[]): Generator<NameIssue[]> {
+  top.budget.spend('pass an entry', entries.length);
+  for (const [position, entry] of entries.entries()) {
+    const place = top.cleared.has(entry) ? undefined : childOf(list, String(position));
+    if (place === undefined) continue;
+    yield* nameIssuesAt(top, place, list);
+    if (isObject(entry)) top.cleared.add(entry);
+  }
+}
+
+function* choiceNameIssues(top: Top, place: Place, parent: Place): Generator<NameIssue[]> {
+  const { path, value } = place;
+  const choices = choicesOf(place.schema);
+  const tag = choices[0]?.tag ?? '';
+  const found = isObject(value) ? value[tag] : value;
+  // Beside kinds, a bare text is a time or a size. Beside algorithms, it may be a file.
+  if (typeof found === 'string' && (tag === 'name' ? !isPath(found) : isObject(value)))
+    yield [unknownChoice(top, place, found)];
+  if (found !== undefined || !isObject(value)) return;
+  const [field, name] =
+    Object.entries(value).find(
+      ([key, inner]) => typeof inner === 'string' && (TAGS.includes(key) || meantChoices(inner, choices).length > 0),
+    ) ?? [];
+  if (field !== undefined)
+    yield [
+      {
+        kind: 'unknown-field',
+        path: [...path, field],
+        accepted: [],
+        corrections: [{ path: [...path, tag], value: name }],
+      },
+    ];
+  if (tag !== 'name') return;
+  // Without a name, the fields may be settings of the store, as in `rebalancer: { bandwidth }`.
+  const parts = Object.entries(value).flatMap(([key, inner]) =>
+    unknownField(top, parent, `${nameOf(place)}.${key}`, inner).map((part) => ({
+      ...part,
+      path: [...path, key, ...part.path.slice(path.length)],
+    })),
+  );
+  if (parts.some(({ corrections }) => corrections.length > 0)) yield parts;
+}
+
+/** The loader suggests figures for other unknown names, since it also knows the custom ones. */
+function* misspeltFigures({ value: scenario, budget }: Top, slo: object): Generator<NameIssue[]> {
+  if (valueAt(scenario, 'figures') !== undefined) return;
+  const figures = [...figureLabels(Object.keys(Object(valueAt(scenario, 'traffic.loads')))).keys()];
+  for (const [name, limit] of Object.entries(slo).filter(([name]) => !figures.includes(name))) {
+    // The figures of a load or an operation may be written as a group.
+    const inner = isObject(limit) ? Object.entries(limit).map(([key, value]) => ({ steps: [name, key], value })) : [];
+    for (const { steps, value } of [{ steps: [name], value: limit }, ...inner]) {
+      budget.spend('compare with a name', figures.length);
+      const corrections = figures
+        .filter((figure) => isSameName(dotted(steps), figure))
+        .map((figure) => ({ path: ['slo', figure], value }));
+      if (corrections.length > 0)
+        yield [{ kind: 'unknown-field', path: ['slo', ...steps], group: ['slo'], accepted: [], corrections }];
+    }
+  }
+}
+
+/** The keys of `set` and `sweep` are paths from the top of the scenario. */
+function* pathNameIssues(top: Top, group: Place, values: Readonly<Record<string, unknown>>): Generator<NameIssue[]> {
+  const isSweep = nameOf(group) === 'sweep';
+  // One value may choose the form to which another belongs.
+  const applied = Object.entries(isSweep ? {} : values).reduce(
+    (all, [key, value]) => withValue(all, stepsOf(all, key), value),
+    top.value,
+  );
+  for (const [key, value] of Object.entries(values)) {
+    const place = follow(topOf(applied), stepsOf(applied, key));
+    if (place === undefined) yield unknownField(top, group, key, value);
+    else if (!isSweep) yield* nameIssuesAt(top, { ...place, path: [...group.path, key], value }, group);
+  }
+}
+
+/** The place at the end of a path. Below an algorithm or a kind, which variants may change, the loader decides. */
+function follow(place: Place, [step, ...rest]: readonly string[]): Place | undefined {
+  if (step === undefined) return place;
+  if (choicesOf(place.schema).length > 0 || dotted(place.path) === 'variants' || dotted(place.path) === 'slo')
+    return { ...place, schema: {} };
+  const child = childOf(place, step);
+  if (child === undefined) return undefined;
+  // A name that the user chooses may have dots, as the kinds under `costs` do.
+  return nameOf(child) === 'costs' ? { ...child, schema: {} } : follow(child, rest);
+}

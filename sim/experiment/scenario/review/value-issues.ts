@@ -1,0 +1,69 @@
+import { isObject } from '../../../input/fields.ts';
+import { firstPiece } from '../../../names.ts';
+import { isAt } from '../file/override.ts';
+import { type Draft, settingAt } from './draft.ts';
+import type { ValueIssue } from './issue.ts';
+import { isWithin, NAMED_GROUPS, type Path, stepsOf } from './outline.ts';
+
+/** Each check begins its message with a path, after the option that set the value. An unknown key comes next. */
+const PLACE = /^(?:(?:set \S+|--[\w-]+): )?([^\s:]*): (?:(?:unknown field |found ['"])([^'";,]+))?/;
+
+/** The settings that are checked against others: if those are set aside, a refusal says nothing about the user's. */
+const DEPENDENCIES: readonly (readonly [dependent: RegExp, basis: RegExp])[] = [
+  [
+    /^faults\.\d+\.(target|other)|^cluster\.(data$|data\.(count|overrides)|\w+\.racks|stored)/,
+    /^cluster(\.(import|zones|racksPerZone|(data|gateways|metadata|clients)(\.(count|standby|overrides.*))?))?$/,
+  ],
+  [/^cluster\.(replication|writeQuorum|balancer\.options)/, /^cluster(\.(replication|code))?$/],
+  [/^(slo|gate|answeredBy|predictions)\b|\.expect\./, /^(figures|checks(\.custom)?|traffic\.loads)$/],
+  [/^(baseline|predictions)/, /^variants$/],
+];
+
+/** The messages in the loader's error, without the file's name. A message may go on over several lines. */
+export function messagesOf(error: Error, file: string): string[] {
+  return `\n${error.message}`.split(`\n${file}: `).flatMap((message) => message.trim() || []);
+}
+
+/** Finds the place in the draft that a line of the loader's error is about. */
+export function valueIssueOf(message: string, draft: Draft): ValueIssue {
+  const names = Object.keys(Object(draft.at(['variants'])));
+  const variant = names.find((name) => message.startsWith(`variants.${name}: `));
+  const inner = variant === undefined ? undefined : readPlace(message.slice(`variants.${variant}: `.length), draft);
+  const { setting = '', key } = inner ?? readPlace(message, draft) ?? {};
+  const group =
+    variant !== undefined && inner ? placeInVariant(draft, variant, setting) : stepsOf(draft.value, setting);
+  const holder = draft.at(group);
+  const path = key !== undefined && isObject(holder) && Object.hasOwn(holder, key) ? [...group, key] : group;
+  return { kind: 'refused', path, setting, message };
+}
+
+/** The name of a variant or a load is matched first, since it may have spaces and colons. */
+function readPlace(message: string, draft: Draft): { setting: string; key: string | undefined } | undefined {
+  const entries = NAMED_GROUPS.filter((group) => message.startsWith(group)).flatMap((group) =>
+    Object.keys(Object(draft.at(group.split('.')))).map((name) => `${group}.${name}`),
+  );
+  const entry = entries.length > 0 ? firstPiece(message, '.: ', entries) : '';
+  const [, rest, key] = PLACE.exec(message.slice(entry.length)) ?? [];
+  return rest === undefined ? undefined : { setting: entry + rest, key };
+}
+
+/** Whether a refusal may only be due to a value that was set aside. */
+export function isConsequence({ path, setting }: ValueIssue, { gaps }: Draft): boolean {
+  return gaps.some((gap) => {
+    // The stand-in for a fault keeps the user's time and target.
+    const isKept = path.length > gap.length && /^faults\.\d+\.(at|target)$/.test(setting);
+    if (isWithin(gap, path) || (isWithin(path, gap) && !isKept)) return true;
+    if (gap[0] === 'variants' && gap.length > 1 && !isWithin(path, gap.slice(0, 2))) return false;
+    return DEPENDENCIES.some(([dependent, basis]) => dependent.test(setting) && basis.test(settingAt(gap)));
+  });
+}
+
+/** The field of a variant that gives a setting its value, or else the variant as a whole. */
+function placeInVariant(draft: Draft, name: string, setting: string): Path {
+  const variant = ['variants', name];
+  const keysAt = (path: Path) => Object.keys(Object(draft.at(path))).map((key) => [...path, key]);
+  const fields = [...keysAt(variant), ...keysAt([...variant, 'set'])];
+  const field = fields.findLast((each) => isAt({ path: setting }, settingAt(each)));
+  if (field === undefined) return fields.findLast((each) => isAt({ path: settingAt(each) }, setting)) ?? variant;
+  return [...field, ...stepsOf(draft.at(field), setting.slice(settingAt(field).length + 1))];
+}

@@ -1,0 +1,32 @@
+import { roundNullable } from './round.ts';
+import type { Figure, FigureDefinition } from './schema.ts';
+
+/**
+ * A run's measurement of a figure: an exact value, a lower bound, or no value. Bounds and missing values carry a
+ * reason.
+ */
+export type FigureValue = Omit<Figure, 'label' | 'unit' | 'better'>;
+
+export const OUTLASTS_TRAFFIC = 'it went on when the traffic ended';
+
+/** A figure as a record stores it. */
+export function storedFigure({ label, unit, better }: FigureDefinition, reading: FigureValue): Figure {
+  return { label, unit, better, ...reading };
+}
+
+export function exact(value: number): FigureValue {
+  return { value: roundNullable(value) };
+}
+
+/** Marks the value as a lower bound if `why` gives a reason. Without a reason the value is exact. */
+export function exactOrLowerBound(value: number, why: string | undefined): FigureValue {
+  return why === undefined ? exact(value) : { ...exact(value), atLeast: true, why };
+}
+
+export function absent(why: string): FigureValue {
+  return { value: null, why };
+}
+
+export function exactOrAbsent(value: number | null | undefined, whyAbsent: string): FigureValue {
+  return value === null || value === undefined ? absent(whyAbsent) : exact(value);
+}

@@ -1,0 +1,34 @@
+import type { ScenarioInput } from '../../experiment/schema/scenario-schema.ts';
+import type { FuzzTrial } from '../fuzz-trial.ts';
+import type { Failure, Verdict } from '../judge.ts';
+import { RandomChoices } from '../random-choices.ts';
+import type { Property, Run } from './property.ts';
+
+/** Plays one variant of a scenario with the trial's seed. */
+export type Play = (input: ScenarioInput, variant: string) => Promise<Run>;
+
+/**
+ * Checks a drawn scenario against the laws. Each violation comes with the scenario that reproduces it, including its
+ * twin variant.
+ */
+export async function audit({ seed, input }: FuzzTrial, properties: readonly Property[], play: Play): Promise<Verdict> {
+  const run = await play(input, 'drawn');
+  const failures: Failure[] = [];
+  const checks: Record<string, Verdict['checks'][string]> = {};
+  for (const { name, share = 1, judge } of properties) {
+    const draws = new RandomChoices(seed, name);
+    let shown = input;
+    const followUp = (set: Readonly<Record<string, unknown>>) => {
+      shown = { ...input, variants: { drawn: {}, followUp: { set } } };
+      return play(shown, 'twin');
+    };
+    const found = draws.flipCoin(share) ? await judge({ ...run, input, draws, followUp }) : undefined;
+    const detail = found?.filter(Boolean).slice(0, 3).join('; ');
+    checks[name] = detail === undefined ? 'not-judged' : detail === '' ? 'held' : 'violated';
+    if (detail) failures.push({ check: name, kind: 'correctness', detail, input: shown });
+  }
+  const faults: Record<string, number> = {};
+  for (const { kind } of run.scenario.faults) faults[kind] = (faults[kind] ?? 0) + 1;
+  const { operations, fingerprint } = run.record;
+  return { failures, checks, faults, fingerprint, requests: operations[0]?.requests ?? 0 };
+}

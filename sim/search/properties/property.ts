@@ -1,0 +1,91 @@
+import { resolveVariant } from '../../experiment/scenario/load.ts';
+import { type ScenarioInput, scenarioSchema, type TrialScenario } from '../../experiment/schema/scenario-schema.ts';
+import { runTrial } from '../../experiment/trial.ts';
+import type { FigureValue } from '../../record/figure-value.ts';
+import type { RunRecord } from '../../record/schema.ts';
+import type { RandomChoices } from '../random-choices.ts';
+import { type Truth, TruthWatcher } from './truth.ts';
+
+/** A finished trial, with its record and the independently observed truth. */
+export interface Run {
+  readonly scenario: TrialScenario;
+  readonly record: RunRecord;
+  readonly truth: Truth;
+}
+
+/** A drawn scenario under audit. */
+export interface Subject extends Run {
+  readonly input: ScenarioInput;
+  readonly draws: RandomChoices;
+  /** Plays the scenario again as a second variant, the twin, with these settings changed. */
+  followUp(set: Readonly<Record<string, unknown>>): Promise<Run>;
+}
+
+/**
+ * A law's result. Each string describes a violation, and `false` is a check that passed. Undefined means that the law
+ * does not apply.
+ */
+export type Findings = readonly (string | false)[] | undefined;
+
+export interface Property {
+  readonly name: string;
+  /** The share of drawn scenarios to which the law is applied. Laws that need extra runs set it to save time. */
+  readonly share?: number;
+  judge(subject: Subject): Findings | Promise<Findings>;
+}
+
+export async function playWithTruth(root: string, input: ScenarioInput, name: string, seed: number): Promise<Run> {
+  const scenario = scenarioSchema.parse(input);
+  const variant = resolveVariant({ file: scenario.name, scenario, raw: input, overrides: [] }, name);
+  const watcher = new TruthWatcher();
+  const record = await runTrial({ root, variant, seed, command: '' }, watcher);
+  return { scenario: variant.scenario, record, truth: watcher.truth };
+}
+
+/**
+ * Returns a figure's value and whether it is a bound. Its reason is hidden, so that no wording can excuse it from a
+ * law.
+ */
+export function figureValueOf({ record }: Pick<Run, 'record'>, name: string): Omit<FigureValue, 'why'> {
+  return record.figures[name] ?? { value: null };
+}
+
+/** Returns a figure's value, or NaN if it is absent, so that every comparison with it fails. */
+export function figureValue(run: Pick<Run, 'record'>, name: string): number {
+  return figureValueOf(run, name).value ?? Number.NaN;
+}
+
+export function isExact(run: Run, name: string): boolean {
+  return figureValueOf(run, name).value !== null && !figureValueOf(run, name).atLeast;
+}
+
+/** Records round values to six significant digits. */
+const ROUNDING_TOLERANCE = 2e-5;
+
+export function checkAtLeast(what: string, found: number, least: number, slack = 0): string | false {
+  return !(found >= least - ROUNDING_TOLERANCE * Math.abs(least) - slack) && `${what}: ${found} is less than ${least}`;
+}
+
+export function checkEqual(what: string, found: number, expected: number, slack = 0): string | false {
+  const isNear = Math.abs(found - expected) <= ROUNDING_TOLERANCE * Math.abs(expected) + slack;
+  return !isNear && `${what}: found ${found}, expected ${expected}`;
+}
+
+export function checkSame(what: string, one: unknown, other: unknown): string | false {
+  const a = JSON.stringify(one) ?? '';
+  const b = JSON.stringify(other) ?? '';
+  return a !== b && `${what}: ${a.slice(0, 200)} against ${b.slice(0, 200)}`;
+}
+
+/**
+ * Whether the run had writes, which reach new owners without a move and change the amount to move. A long run's data is
+ * constant.
+ */
+export function hasWrites({ record }: Run): boolean {
+  return record.longRun === undefined && record.operations.some(({ op }) => op === 'put');
+}
+
+/** Whether the rebalancer moves data only when the placement's choice changes. */
+export function followsPlacement({ scenario }: Run): boolean {
+  return scenario.cluster.rebalancer.name === 'placement-target';
+}
