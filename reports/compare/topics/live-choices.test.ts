@@ -51,6 +51,31 @@ it.each([
   expect(choices).toMatchObject([{ agreement: 'partial' }]);
 });
 
+it('names different winners if the best of each world loses in the other, although a third is close in both', () => {
+  const { choices } = findChoices(trialsOf('getP99Ms', { a: [[10, 100]], b: [[14, 14]], c: [[100, 10]] }));
+  expect(choices).toMatchObject([{ agreement: 'different' }]);
+});
+
+it('counts a round with an exact tie alike in any order of the variants', () => {
+  const a = [[0.5, 1]];
+  const b = [[1, 1]];
+  for (const variants of [
+    { a, b },
+    { b, a },
+  ])
+    expect(findChoices(trialsOf('availability', variants)).choices).toMatchObject([{ agreeingRounds: 0 }]);
+});
+
+it('ranks the other variants where one has no value', () => {
+  const { choices } = findChoices(trialsOf('bytesMoved', { none: [[null, null]], a: [[9, 9]], b: [[3, 3]] }));
+  expect(choices).toMatchObject([{ agreement: 'same', live: { winners: ['b'] } }]);
+});
+
+it('ignores a figure that no run has in both worlds', () => {
+  const trials = trialsOf('timeToFullRedundancyMs', { a: [[null, 80]], b: [[null, null]] });
+  expect(findChoices(trials)).toEqual({ choices: [], incomplete: [] });
+});
+
 it('counts the rounds in which the worlds agree', () => {
   const a = [9, 9, 2].map((live) => [9, live]);
   const b = [3, 3, 3].map((live) => [3, live]);
@@ -75,5 +100,5 @@ it.each([
   [['same', 'partial', 'different'], 'choose different winners on f2'],
 ])('the headline for %j', (agreements, verdict) => {
   const choices = agreements.map((agreement, i) => ({ agreement, label: `f${i}` }));
-  expect(summariseChoices(choices as never)).toBe(`Simulation and real processes ${verdict}`);
+  expect(summariseChoices(choices as never, [])).toBe(`Simulation and real processes ${verdict}`);
 });

@@ -11,7 +11,7 @@ interface Scale {
   readonly clearLead: number;
 }
 
-/** By chance alone, the latencies of two short live trials of one variant are up to 1.5 times apart. */
+/** Chance moves the latencies of short live runs most, so they need the largest lead. */
 const LATENCY: Scale = { unit: 'ratio', clearLead: 1.5 };
 const TIME: Scale = { unit: 'ratio', clearLead: 1.25 };
 const AMOUNT: Scale = { unit: 'ratio', clearLead: 1.1 };
@@ -34,6 +34,8 @@ const SCALES: Readonly<Record<string, Scale>> = {
 interface WorldRanking {
   /** The best variant and those that tie with it, the best first. */
   readonly winners: readonly string[];
+  /** The variants with exactly the best value. */
+  readonly best: readonly string[];
   /** Whether all variants tie. */
   readonly isTie: boolean;
   /** The lead of the best variant over the best of the losers. In a tie, it is the lead over the worst variant. */
@@ -45,13 +47,22 @@ export interface LiveChoice {
   readonly figure: string;
   readonly label: string;
   readonly unit: Scale['unit'];
-  /** With `partial`, the worlds share a winner, but one separates variants that tie in the other. */
+  /**
+   * With `different`, each world's best variant loses in the other. With `partial`, one world separates variants that
+   * tie in the other.
+   */
   readonly agreement: 'same' | 'partial' | 'different';
   readonly simulated: WorldRanking;
   readonly live: WorldRanking;
   readonly rounds: number;
-  /** The rounds in which both worlds had the same best variant, or each had one of their shared winners. */
+  /** The rounds in which both worlds had the same best variants, or each had one of their shared winners. */
   readonly agreeingRounds: number;
+}
+
+/** A figure that some variants lack in some runs, because they moved nothing or did not finish. They are not ranked. */
+export interface IncompleteFigure {
+  readonly label: string;
+  readonly variants: readonly string[];
 }
 
 interface Sample {
@@ -69,7 +80,7 @@ type World = 'simulated' | 'live';
  */
 export function findChoices(trials: LiveComparison['trials']) {
   const choices: LiveChoice[] = [];
-  const incomplete: { label: string; variants: string[] }[] = [];
+  const incomplete: IncompleteFigure[] = [];
   for (const [figure, scale] of Object.entries(SCALES)) {
     const label = trials.flatMap(({ figures }) => figures).find(({ id }) => id === figure)?.label;
     if (label === undefined) continue;
@@ -80,11 +91,11 @@ export function findChoices(trials: LiveComparison['trials']) {
       if (live === null || withoutDrift === null) lacking.add(variant);
       else samples.push({ variant, seed, simulated: withoutDrift, live });
     }
-    if (lacking.size > 0) {
-      incomplete.push({ label, variants: [...lacking] });
-      continue;
-    }
-    const compared = compareWorlds(samples, scale);
+    if (samples.length === 0) continue;
+    if (lacking.size > 0) incomplete.push({ label, variants: [...lacking] });
+    const complete = samples.filter(({ variant }) => !lacking.has(variant));
+    if (complete.length === 0) continue;
+    const compared = compareWorlds(complete, scale);
     if (!compared.simulated.isTie || !compared.live.isTie) choices.push({ figure, label, ...compared });
   }
   return { choices, incomplete };
@@ -95,16 +106,19 @@ function compareWorlds(samples: readonly Sample[], scale: Scale): Omit<LiveChoic
   const live = rank(samples, 'live', scale);
   const shared = simulated.winners.filter((variant) => live.winners.includes(variant));
   const isSame = shared.length === simulated.winners.length && shared.length === live.winners.length;
+  const bestLosesIn = ({ best }: WorldRanking, other: WorldRanking) => !best.some((one) => other.winners.includes(one));
+  const isReversed = bestLosesIn(simulated, live) && bestLosesIn(live, simulated);
   const rounds = [...groupBy(samples, ({ seed }) => seed).values()];
   const agreeing = rounds.filter((round) => {
-    const best = [rank(round, 'simulated', scale), rank(round, 'live', scale)].flatMap(
-      ({ winners }) => winners[0] ?? [],
-    );
-    return new Set(best).size === 1 || best.every((variant) => shared.includes(variant));
+    const inSimulation = rank(round, 'simulated', scale).best;
+    const inLiveRun = rank(round, 'live', scale).best;
+    const best = [...new Set([...inSimulation, ...inLiveRun])];
+    const areSame = best.length === inSimulation.length && best.length === inLiveRun.length;
+    return areSame || best.every((variant) => shared.includes(variant));
   });
   return {
     unit: scale.unit,
-    agreement: shared.length === 0 ? 'different' : isSame ? 'same' : 'partial',
+    agreement: isReversed ? 'different' : isSame ? 'same' : 'partial',
     simulated,
     live,
     rounds: rounds.length,
@@ -123,16 +137,19 @@ function rank(samples: readonly Sample[], world: World, { unit, clearLead }: Sca
   const ranked = means.map(({ variant, value }) => ({ variant, gap: gapOf(value) })).sort((a, b) => a.gap - b.gap);
   const winners = ranked.filter(({ gap }) => gap < clearLead).map(({ variant }) => variant);
   const lead = ranked[winners.length]?.gap ?? Math.max(...ranked.map(({ gap }) => gap));
-  return { winners, isTie: winners.length === ranked.length, lead };
+  const best = means.filter(({ value }) => gapOf(value) === ranked[0]?.gap).map(({ variant }) => variant);
+  return { winners, best, isTie: winners.length === ranked.length, lead };
 }
 
 /** The headline: whether the simulation leads to the same choice as real processes do. */
-export function summariseChoices(choices: readonly LiveChoice[]): string {
+export function summariseChoices(choices: readonly LiveChoice[], incomplete: readonly IncompleteFigure[]): string {
   const figuresWith = (wanted: LiveChoice['agreement']) =>
     choices.filter(({ agreement }) => agreement === wanted).map(({ label }) => inSentence(label));
   const different = figuresWith('different');
   const same = figuresWith('same');
   const subject = 'Simulation and real processes';
+  if (choices.length === 0 && incomplete.length > 0)
+    return `No winner can be named on ${formatList(incomplete.map(({ label }) => inSentence(label)))}`;
   if (choices.length === 0) return 'No figure separates the variants, in the simulation or on real processes';
   if (different.length > 0) return `${subject} choose different winners on ${formatList(different)}`;
   if (same.length === choices.length) return `${subject} choose the same winner on ${formatList(same)}`;
@@ -144,7 +161,8 @@ export function summariseChoices(choices: readonly LiveChoice[]): string {
 
 export function describeChoice(choice: LiveChoice): string {
   const { label, unit, agreement, simulated, live, rounds, agreeingRounds } = choice;
-  const lead = (ranking: WorldRanking) => formatLead(ranking.lead, unit);
+  const lead = ({ lead, winners, isTie }: WorldRanking) =>
+    `${winners.length > 1 && !isTie ? 'up to ' : ''}${formatLead(lead, unit)}`;
   const wins = ({ winners }: WorldRanking) => `${formatNames(winners)} ${winners.length === 1 ? 'wins' : 'win'}`;
   const outcome = (ranking: WorldRanking) =>
     ranking.isTie ? `the variants tie within ${lead(ranking)}` : `${wins(ranking)} by ${lead(ranking)}`;
@@ -153,7 +171,14 @@ export function describeChoice(choice: LiveChoice): string {
     partial: `${outcome(simulated)} in the simulation, and ${outcome(live)} live`,
     different: `the winner differs: ${outcome(simulated)} in the simulation, and ${outcome(live)} live`,
   }[agreement];
-  return `On ${inSentence(label)}, ${verdict}. The two agree in ${agreeingRounds} of ${counted(rounds, 'round')}`;
+  // In a tie, the best variant of a round is a matter of chance.
+  const ofRounds =
+    simulated.isTie || live.isTie ? '' : `. Both worlds agree in ${agreeingRounds} of ${counted(rounds, 'round')}`;
+  return `On ${inSentence(label)}, ${verdict}${ofRounds}`;
+}
+
+export function describeIncomplete({ label, variants }: IncompleteFigure): string {
+  return `On ${inSentence(label)}, the ranking leaves out ${formatNames(variants)}: some runs have no value`;
 }
 
 export function formatLead(lead: number, unit: Scale['unit']): string {

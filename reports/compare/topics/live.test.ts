@@ -39,7 +39,7 @@ describe('simulated beside live', () => {
     expect(liveSummary(played({ a: [9, 12], b: [3, 3] }))).toMatchObject({
       answer: 'Simulation and real processes choose the same winner on get p99',
       lines: [
-        'On get p99, b wins by 3 × in the simulation and by 4 × live. The two agree in 1 of 1 round',
+        'On get p99, b wins by 3 × in the simulation and by 4 × live. Both worlds agree in 1 of 1 round',
         'The simulation is within its target for 2 of 2 figures measured on real processes',
       ],
     });
@@ -52,7 +52,8 @@ describe('simulated beside live', () => {
 
   it.each<[Parameters<typeof played>[0], RegExp, RegExp]>([
     [{ x: [9, 1], y: [3, 3] }, /different winners on get p99$/, /differs: y wins by 3 × in the .* x wins by 3 × live/],
-    [{ x: [9, 3], y: [3, 3.3] }, /agree only in part on get p99$/, /y wins by 3 × .* tie within 1.1 × live/],
+    [{ x: [9, 3], y: [3, 3.3] }, /agree only in part on get p99$/, /y wins by 3 × .* tie within 1.1 × live$/],
+    [{ x: [10, 10], y: [12, 12], z: [40, 40] }, /same winner/, /x and y win by up to 4 ×/],
     [{ x: [7.8, 10.3], y: [7.9, 9] }, /^No figure separates/, /^No figure separates/],
   ])('words the choice of %j', (variants, answer, order) => {
     expect(liveSummary(played(variants))).toMatchObject({
@@ -62,9 +63,10 @@ describe('simulated beside live', () => {
   });
 
   it('says why a figure names no winner', () => {
-    expect(liveSummary(played({ x: [9, 9, null], y: [3, 3, 3] })).notes[0]).toBe(
-      'No winner is named on get p99, which has no value in some runs of x',
-    );
+    expect(liveSummary(played({ x: [9, 9, null], y: [3, 3, 3] }))).toMatchObject({
+      answer: 'No winner can be named on get p99',
+      order: 'On get p99, the ranking leaves out x: some runs have no value',
+    });
   });
 
   it('keeps its verdicts after steal time in the calibration, with a note', () => {

@@ -1,7 +1,7 @@
 import type { LiveComparison, LiveFigure } from '../../../sim/record/schema.ts';
-import { formatMs, formatNames, formatNumber, formatValue, inSentence, NO_SAMPLE } from '../../answer/format.ts';
+import { formatMs, formatNumber, formatValue, NO_SAMPLE } from '../../answer/format.ts';
 import { type Estimate, meanWithInterval, pairedDifference } from '../statistics/paired.ts';
-import { describeChoice, findChoices, summariseChoices } from './live-choices.ts';
+import { describeChoice, describeIncomplete, findChoices, summariseChoices } from './live-choices.ts';
 
 /** Compares simulated figures with those measured on real processes, in words for the terminal and the page. */
 
@@ -54,8 +54,8 @@ export function liveSummary({ trials, unjudged, machine, warmUpMs, stolenInCalib
     : `The simulation is not judged against the real processes: ${unjudged.join('; ')}`;
   const hasChoice = isJudged && variants.length > 1;
   const { choices, incomplete } = findChoices(hasChoice ? trials : []);
-  const answer = hasChoice ? summariseChoices(choices) : accuracy;
-  const ofChoices = choices.map(describeChoice);
+  const answer = hasChoice ? summariseChoices(choices, incomplete) : accuracy;
+  const ofChoices = [...choices.map(describeChoice), ...incomplete.map(describeIncomplete)];
   const rounds = trials.length / variants.length;
   const method = rounds === 1 ? 'One round' : `Means of ${rounds} rounds`;
   return {
@@ -67,10 +67,6 @@ export function liveSummary({ trials, unjudged, machine, warmUpMs, stolenInCalib
     order: hasChoice ? ofChoices.join('. ') || answer : null,
     tables,
     notes: [
-      ...incomplete.map(
-        ({ label, variants }) =>
-          `No winner is named on ${inSentence(label)}, which has no value in some runs of ${formatNames(variants)}`,
-      ),
       `${method} on ${machine}, after ${formatMs(warmUpMs)} of warm-up`,
       'The error is simulated minus live, with its 95 % interval over the rounds of this one calibration. ' +
         'A verdict is “uncertain” unless the whole interval supports it',
@@ -90,7 +86,7 @@ function describeAccuracy(rows: readonly LiveRow[]): string {
 export function describeStolenCalibration(cores: number): string {
   return (
     `The host of this virtual machine held back ${cores} cores in a run of the calibration. ` +
-    'The machine file corrects for that on average, so its p99 may be too high'
+    'The machine file corrects for that only on average, so simulated p99s may be too high'
   );
 }
 

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import Table from 'cli-table3';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import pc from 'picocolors';
-import { formatMs } from '../../../reports/answer/format.ts';
+import { formatMs, uncapitalised } from '../../../reports/answer/format.ts';
 import { describeStolenCalibration } from '../../../reports/compare/answer.ts';
 import { quoted } from '../../experiment/runner/command.ts';
 import type { MachineFile } from '../../experiment/scenario/file/machine-file.ts';
@@ -82,7 +82,8 @@ export async function writeCalibration(setup: LiveSetup, file: string, plan: Cal
   const { disturbed = [], stolenCores } = calibration.machine.measured ?? {};
   for (const reason of disturbed)
     process.stderr.write(`${pc.yellow('warning')} ${file}: its times may be too long, because ${reason}\n`);
-  if (stolenCores !== undefined) onProgress(describeStolenCalibration(stolenCores));
+  if (stolenCores !== undefined)
+    process.stderr.write(`${pc.yellow('warning')} ${file}: ${uncapitalised(describeStolenCalibration(stolenCores))}\n`);
   return calibration.machine;
 }
 
