@@ -11,14 +11,14 @@ const OUT_OF_WALL_TIME = 3;
 
 /** The source of the watching thread, which counts as `TimeBudget` does. Plain JavaScript needs no loaders to start. */
 const WATCHER = `
-  const { pulse, state, limit, tickMs } = require('node:worker_threads').workerData;
+  const { watchdogState, state, limit, tickMs } = require('node:worker_threads').workerData;
   let seen = -1;
   let usage = process.cpuUsage();
   let spent;
   setInterval(() => {
     const { user, system } = process.cpuUsage(usage);
     usage = process.cpuUsage();
-    const count = Atomics.load(pulse, ${COUNT_SLOT});
+    const count = Atomics.load(watchdogState, ${COUNT_SLOT});
     if (count !== seen || count % 2 === 0) {
       seen = count;
       spent = { processorMs: 0, wallMs: 0 };
