@@ -10,7 +10,7 @@ const EVENTS: Readonly<Record<string, FaultInput>> = {
   '10 hosts join': { kind: 'add-nodes', target: 'role:data', at: 0 },
 };
 
-/** One long run and one window for each event, on 1,000 disks in 100 hosts and 20 racks that hold 5 PB. */
+/** Times a long run and its busiest window for each of `EVENTS`, on 5 PB in 1,000 disks, 100 hosts and 20 racks. */
 export async function runLongRunBench(): Promise<string> {
   const lines: string[] = [];
   for (const [event, fault] of Object.entries(EVENTS)) {

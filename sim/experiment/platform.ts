@@ -1,7 +1,7 @@
 import nodePath from 'node:path';
 import { UserError } from '../errors.ts';
 
-/** Code that depends on the operating system or on the version of Node. */
+/** This module holds the code that depends on the operating system or on the version of Node. */
 
 const LAST_MEASURED_NODE = 26;
 

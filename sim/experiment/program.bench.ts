@@ -6,14 +6,14 @@ import { parseOverride } from './scenario/file/override.ts';
 import { loadScenario, resolveVariant } from './scenario/load.ts';
 import { runTrial } from './trial.ts';
 
-const TWIN = 'scenarios/examples/twins/fewest-open';
+const BALANCER = 'scenarios/examples/twins/fewest-open';
 
 /**
  * Compares the processor time of a trial that uses an external program, child processes included, with that of the same
  * algorithm in TypeScript. Needs Linux.
  */
 export async function runProgramBench(): Promise<string> {
-  const loaded = await loadScenario(HOME, 'web-day', [parseOverride(`balancers=${TWIN}.ts,${TWIN}.py`)]);
+  const loaded = await loadScenario(HOME, 'web-day', [parseOverride(`balancers=${BALANCER}.ts,${BALANCER}.py`)]);
   const bench = new Bench({
     now: processorMs,
     time: 0,
@@ -30,11 +30,11 @@ export async function runProgramBench(): Promise<string> {
       // A child process's time is counted only after the event loop has reaped the process.
       await setTimeout(50);
     });
-  const [twinMs = NaN, programMs = NaN] = (await bench.run()).map(({ result }) =>
+  const [typescriptMs = NaN, programMs = NaN] = (await bench.run()).map(({ result }) =>
     'latency' in result ? result.latency.p50 : NaN,
   );
-  if (fingerprints.size > 1) throw new Error('the twins took different courses');
-  return `TypeScript ${twinMs} ms, Python ${programMs} ms: ${(programMs / twinMs).toFixed(1)} ×`;
+  if (fingerprints.size > 1) throw new Error('the two implementations gave different fingerprints');
+  return `TypeScript ${typescriptMs} ms, Python ${programMs} ms: ${(programMs / typescriptMs).toFixed(1)} ×`;
 }
 
 /** Sums utime, stime, cutime and cstime of proc(5), which count in hundredths of a second. */

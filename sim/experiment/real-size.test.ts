@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { asksAboutMoves, importedBytes, isLongRun } from './real-size.ts';
+import { asksAboutDataMovement, importedBytes, isLongRun } from './real-size.ts';
 import { parseOverride } from './scenario/file/override.ts';
 import { loadScenario } from './scenario/load.ts';
 
@@ -9,5 +9,5 @@ it.each(['hot-spot', 'hot-key-doubles'])('keeps %s short on an import, with its 
   const { scenario } = await loadScenario(process.cwd(), name, [IMPORT].map(parseOverride));
   expect(importedBytes(scenario.cluster)).toBeGreaterThan(0);
   expect(isLongRun(scenario)).toBe(false);
-  expect(asksAboutMoves(scenario)).toBe(true);
+  expect(asksAboutDataMovement(scenario)).toBe(true);
 });

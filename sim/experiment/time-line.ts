@@ -75,7 +75,7 @@ type VerbsOfKinds = {
   readonly [K in Kind as CamelCase<K['kind']>]: (...args: FaultArguments<K>) => BuiltFault<K['duration']>;
 };
 
-/** One verb for each kind; `cut` is an alias of the network partition. */
+/** The builder's methods, one for each kind of fault; `cut` is an alias of the network partition. */
 export interface Verbs extends VerbsOfKinds {
   readonly cut: VerbsOfKinds['partition'];
 }

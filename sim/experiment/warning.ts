@@ -15,7 +15,7 @@ export function warningsAt(path: string, notices: readonly Notice[]): Warning[] 
   return notices.map((each) => ({ path, notice: each }));
 }
 
-/** A scenario in which a reference to a user's file has been expanded. */
+/** An unvalidated scenario after a reference to a user's file has been expanded, with the resulting warnings. */
 export interface Rewritten {
   readonly raw: unknown;
   readonly warnings: readonly Warning[];

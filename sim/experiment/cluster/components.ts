@@ -16,7 +16,7 @@ import type { ClusterSpec } from '../schema/scenario-schema.ts';
 import { type Machine, machineOf } from './machines.ts';
 import { parseSettings } from './settings.ts';
 
-/** Builds the nodes of a cluster and their configurations, for simulated and real processes alike. */
+/** A node of the cluster, with its role and location. Simulated and real processes share this description. */
 
 export interface ClusterNode {
   readonly id: NodeId;

@@ -14,11 +14,11 @@ import { type Import, importSchema } from '../schema/cluster-import.ts';
 import { scenarioSchema } from '../schema/scenario-schema.ts';
 import { type Rewritten, type Warning, warning, warningsAt } from '../warning.ts';
 import { targetsIn } from './fault-targets.ts';
-import { importedPartitions, lacksBytes, willRunLong } from './imported-size.ts';
+import { importedPartitions, lacksUsedBytesForLongRun, willBeLongRun } from './imported-size.ts';
 import { withSystemRules } from './imported-system.ts';
 import { layOutDevices } from './layout.ts';
 import type { ClusterSource } from './source.ts';
-import { withStandIns } from './stand-ins.ts';
+import { withSubstituteTargets } from './stand-ins.ts';
 
 const NOT_CRUSH = '. On evenkeel’s own placement; what-if follows Ceph’s';
 const NO_BYTES = warning('cluster.stored', 'no-used-bytes', {});
@@ -51,7 +51,7 @@ export async function withImportedCluster(
   try {
     const request = { raw, cluster, options, setPaths };
     const { topology, isLong } = await readTopology(path, request);
-    // A long run names the placement in its answer, so it needs no such remark.
+    // A long run names the placement in its answer, so it needs no remark that the placement is not Ceph's.
     const remark = topology.system.name === SYSTEMS.ceph.name && !isLong ? NOT_CRUSH : '';
     const reading = `${basename(name)}, ${describeTopology(topology)}${remark}`;
     const { devices, pools, settings } = topology;
@@ -87,7 +87,7 @@ function parseImport(wanted: unknown, where: string): Import {
   throw new UserError(issues.join('\n'));
 }
 
-/** Whether the command line supplies the cluster, so that the scenario was written for a different cluster. */
+/** Whether the command line supplies the cluster, which means that the scenario was written for a different one. */
 function isForOtherCluster({ setPaths }: ImportRequest): boolean {
   return setPaths.includes('cluster.import');
 }
@@ -105,7 +105,7 @@ function isRedundancyChosen(request: ImportRequest): boolean {
 async function readTopology(file: string, request: ImportRequest): Promise<{ topology: Topology; isLong: boolean }> {
   const choice = { ...request.options, hasCode: isRedundancyChosen(request) };
   const topology = await readCluster(file, choice);
-  const isLong = willRunLong(request.raw, topology);
+  const isLong = willBeLongRun(request.raw, topology);
   if (!isLong || deviceClassesOf(topology.devices).length <= 1) return { topology, isLong };
   const oneClass = { named: targetsIn(faultsIn(request.raw) ?? []), setting: 'cluster.import.class' };
   return { topology: await readCluster(file, { ...choice, oneClass }), isLong };
@@ -131,7 +131,7 @@ function rewriteScenario(topology: Topology, isLong: boolean, request: ImportReq
     warnings: [
       ...warningsAt('cluster.import', [...topology.notices, ...(withRules?.rules ?? [])]),
       ...(isGuessed ? [warning('cluster.import.capacity', 'no-capacities', { assumedBytes })] : []),
-      ...(lacksBytes(raw, topology) ? [NO_BYTES] : []),
+      ...(lacksUsedBytesForLongRun(raw, topology) ? [NO_BYTES] : []),
       ...clusterWarnings(topology.devices, replicas),
       ...warnings,
     ],
@@ -164,7 +164,7 @@ function listedSettings({ settings }: Topology, request: ImportRequest): object 
   // The file's write quorum holds only for the file's replication or code.
   const applies = (field: string) =>
     !isChosen(request, field) && (field === 'partitions' || !isRedundancyChosen(request));
-  // The default quorum stays unwritten, so that it follows the code of a variant.
+  // The default write quorum is left unset, so that it can follow a variant's erasure code or replication.
   const listed = { ...settings, ...(settings.writeQuorum === DEFAULT_WRITE_QUORUM && { writeQuorum: undefined }) };
   return Object.fromEntries(Object.entries(listed).filter(([field]) => applies(field)));
 }
@@ -199,7 +199,7 @@ function retargetFaults(count: number, raw: Fields, synthetic: Fields) {
   const before = z.object({ count: z.number(), standby: z.number().default(0) }).safeParse(synthetic).data;
   const written = faultsIn(raw);
   if (before === undefined || written === undefined) return { faults: {}, warnings: [] };
-  const { faults, warnings } = withStandIns(written, before, count);
+  const { faults, warnings } = withSubstituteTargets(written, before, count);
   return { faults: { faults }, warnings };
 }
 
@@ -220,7 +220,7 @@ function cappedReplicas(count: number, cluster: Fields): Replicas | undefined {
 }
 
 function isFillGuessed({ devices, system }: Topology, isLong: boolean): boolean {
-  // A long run fills every disk, so it needs all capacities. Only Ceph's weights conventionally give them, in TiB.
+  // A long run fills every disk, so it needs all capacities. Only Ceph's weights are capacities (in TiB) by convention.
   const areAllFilled = isLong && system.name !== SYSTEMS.ceph.name;
   return devices.some(
     ({ usedBytes, capacityBytes }) => (areAllFilled || usedBytes !== undefined) && capacityBytes === undefined,

@@ -36,7 +36,7 @@ export function targetsIn(faults: readonly Fault[]): readonly string[] {
   return names;
 }
 
-/** Selectors that mean the same in every cluster. */
+/** Matches the fault targets that are valid in every cluster, such as `data-3`, `role:data` or `leader`. */
 const GENERIC = new RegExp(
   `^(?:(?:data|gateway|metadata|client)-\\d+|all|zone|role|${new LiveRoles().names.join('|')})(?::|$)`,
 );

@@ -18,7 +18,11 @@ export class HottestNodes {
     this.#preset = preset;
   }
 
-  /** @param loads - The recent load of each running data node. */
+  /**
+   * Picks the hottest node for the next fault.
+   *
+   * @param loads - The recent load of each running data node.
+   */
   next(loads: ReadonlyMap<NodeId, number>): readonly NodeId[] {
     const preset = this.#preset[this.chosen.length];
     const [own] = [...loads].sort((a, b) => b[1] - a[1])[0] ?? [];

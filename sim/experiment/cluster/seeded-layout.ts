@@ -21,7 +21,7 @@ const MAX_LEADING_ZEROS = 128;
 const MAX_PROBED_PARTITIONS = 64;
 const NO_SALT: Salt = { ids: '', partitions: 0 };
 const LEVELS = ['zone', 'rack', 'host', 'id'] as const;
-/** These placements assign partitions round robin from partition 0, so their partition numbers are not salted. */
+/** The placements that assign partitions round robin from partition 0; their partition numbers are not salted. */
 const ROUND_ROBIN_PLACEMENTS = ['modulo', 'kafka', 'directory'];
 
 /**
@@ -47,7 +47,10 @@ export function withSeededLayout<Scenario extends { readonly cluster: ClusterSpe
   return { ...scenario, cluster: { ...cluster, placement: { ...cluster.placement, name } } };
 }
 
-/** Only trials do this: in a served cluster, other options than it began with would move its data. */
+/**
+ * Sizes the placement's default options for the cluster. Only trials do this, since changing the options of a live
+ * cluster would move its data.
+ */
 function withFittedPlacement(cluster: ClusterSpec, layout: number): ClusterSpec {
   const { placement, partitions, replication } = cluster;
   const fitted = fittedOptions(placement.name, { partitions, replicas: replication, layout });
@@ -95,7 +98,7 @@ function levelsVariedBy(salt: (layout: number) => Partial<Salt>, definition: Def
       return first !== last;
     });
   } catch {
-    // The placement fails on salted input, so it gets none. If it also fails on the real input, the trial reports that.
+    // A placement that fails on salted input gets no salt. If it also fails on the real input, the trial reports that.
     return [];
   }
 }

@@ -5,6 +5,6 @@ export interface ClusterSource {
   /** The size of a disk of mean weight, if the user gave it. */
   readonly capacity: number | undefined;
   readonly hasPools: boolean;
-  /** The redundancy that the file gives; '' if it gives none. */
+  /** The erasure code or number of replicas that the file gives; '' if it gives none. */
   readonly code: string;
 }

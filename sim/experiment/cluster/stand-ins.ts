@@ -11,16 +11,17 @@ export interface SyntheticNodes {
 type Faults = readonly Readonly<Record<string, unknown>>[];
 
 /**
- * If the imported cluster is this many times as large as the scenario's own, the traffic may hardly reach a given node.
+ * If the imported cluster is this many times as large as the scenario's own, a given node may get almost no traffic, so
+ * a fault that slows one node is retargeted to the hottest.
  */
 const MIN_GROWTH = 2;
 
 /**
- * The faults of a scenario whose data nodes were replaced by a real cluster of `count` nodes. Standby nodes still come
- * after all others. If a fault names a node that the cluster lacks, the last node that no fault names takes its place,
- * so that two faults do not strike the same node.
+ * Retargets the faults of a scenario whose data nodes were replaced by an imported cluster of `count` nodes. Standby
+ * nodes still come after all others. If a fault names a node that the cluster lacks, the last node that no fault names
+ * takes its place, so that two faults do not hit the same node.
  */
-export function withStandIns(
+export function withSubstituteTargets(
   faults: Faults,
   before: SyntheticNodes,
   count: number,

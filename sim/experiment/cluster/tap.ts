@@ -21,7 +21,7 @@ export interface Tap {
   client?(client: StoreClient): StoreClient;
 }
 
-/** The cluster with the layout of one seed, and with its algorithms wrapped by the tap. */
+/** Returns the cluster's specification with the placement salted for one seed, and the algorithms wrapped by `tap`. */
 export function tappedCluster(spec: ClusterSpec, seed: number, tap: Tap = {}): ClusterSpec {
   const { cluster } = withSeededLayout({ cluster: spec }, seed, tap.placement);
   const balancer = findAlgorithm('balancer', balancers, cluster.balancer.name);

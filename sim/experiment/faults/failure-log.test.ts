@@ -158,7 +158,7 @@ describe('failure-log among the faults of a scenario', () => {
     expect(formatOf('7,1000,2000,fan\n')).toBe('csv');
   });
 
-  it('is refused with the place of the mistake, what was found and what is accepted', async () => {
+  it('is refused with the place of the issue, what was found and what is accepted', async () => {
     await expect(expanded('x,0,5,\nx,soon,5,\n')).rejects.toThrow(
       "mine.ts: faults.1.file: log.csv:2: start: found 'soon'; accepted: a time such as 2024-05-13T08:15:00Z, or seconds since 1970",
     );

@@ -13,7 +13,8 @@ export interface Failure {
   /** The cause in the log's words; empty if the log gives none. */
   readonly cause: string;
   /**
-   * Starts of earlier outages of the machine, whose ends the log omits. They count for rates, but can't be replayed.
+   * The start times of the machine's earlier outages whose ends the log omits. They count towards failure rates, but
+   * cannot be replayed.
    */
   readonly earlierMs?: readonly number[];
 }
@@ -43,7 +44,7 @@ export function requireEndAfterStart(failure: Failure): Failure {
   throw new InputError('found an end before the start; accepted: one after it');
 }
 
-/** The crashes that a `failure-log` stands for: the scenario's faults from position `from` up to, but not `to`. */
+/** The crashes that a `failure-log` fault expanded into: the scenario's faults from `from` to `to`, exclusive. */
 export interface ExpandedLog {
   readonly file: string;
   readonly from: number;

@@ -1,7 +1,7 @@
 import { bisect } from '../../traffic/trace/pace.ts';
 import type { Outage } from './failure.ts';
 
-/** The time available for a log, in simulated ms. */
+/** The simulated time into which a failure log must fit, in ms. */
 export interface TimeBudget {
   readonly lengthMs: number;
   /** Time from power-on until a machine serves again. */
@@ -22,7 +22,7 @@ interface Transition {
   readonly outage: number;
   readonly returns: boolean;
   readonly atMs: number;
-  /** When the resulting repair or catch-up is complete. */
+  /** The time at which the repair or catch-up after this event is complete. */
   readonly settledMs: number;
 }
 

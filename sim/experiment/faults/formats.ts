@@ -6,7 +6,7 @@ import { type Failure, type FailureReader, requireEndAfterStart } from './failur
 import { outageTable } from './outage-table.ts';
 
 export const FAILURE_FORMATS = {
-  /** A table or JSON objects: one for each outage, or one for each start and each end. */
+  /** Reads a table or JSON objects, with one entry for each outage, or one for each start and each end. */
   csv: (text, warn?) => (hasJson(text) ? readAsTable(text, (csv) => outageTable(csv, warn)) : outageTable(text, warn)),
   /** Los Alamos National Laboratory, "Raw operational failure data", LA-UR-05-7318: 21 systems over ten years. */
   lanl: readLanl,

@@ -11,7 +11,15 @@ import { DAY_MS, MINUTE_MS, msPer, TIME_WORDS } from '../../units.ts';
 import { withoutAlerts } from './alerts.ts';
 import { type Failure, requireEndAfterStart, type Warn } from './failure.ts';
 import { machinesIn } from './machine-list.ts';
-import { checkStarts, goesDownAndUp, isDown, isUp, outagesOf, saysDown, withoutRepeats } from './state-changes.ts';
+import {
+  areDownAndUpEvents,
+  isDown,
+  isUp,
+  pairIntoOutages,
+  refuseAmbiguousStarts,
+  saysDown,
+  withoutRepeats,
+} from './state-changes.ts';
 
 const titles = (...lists: readonly string[]) => lists.flatMap((list) => list.split(', '));
 
@@ -33,7 +41,7 @@ const COLUMNS = {
     'end, end time, time end, ended, ended at, ends at, until, to, up, up since, restored at, resolved at, fixed at',
     'up at, recovery time, recovered at, resolved on, end date, outage end, closed at',
   ),
-  /** Columns with these titles hold times in some files, and yes or no in others. */
+  /** Titles of columns that hold an end time in some files, and yes or no in others. */
   ended: titles('resolved, recovered, restored, closed'),
   startDay: titles('start date, date, day'),
   endDay: titles('end date'),
@@ -47,7 +55,7 @@ const COLUMNS = {
     'notes, comments, short description, title, message, details, alert name, alert, issue, failure type',
     'trigger, check, service, alarm, alarm name',
   ),
-  /** The alert's name, in files that have both a name and a description. */
+  /** Titles of the column with the alert's name, in files that have both a name and a description. */
   alert: titles('alert name, alert, problem, trigger, check, service, alarm, alarm name'),
   severity: titles('severity, level, priority'),
 };
@@ -59,7 +67,7 @@ const IRRELEVANT = /^(?:id|no|number|ticket|user|owner|assignee|ack|acknowledged
 const NONE = /^(?:[-–—]+|n\/?a|null|\\n|none|nan|nat|open|ongoing|unknown|0001-01-01T.*)?$/i;
 const TIME_OF_DAY = /^\d\d?:\d\d(?::\d\d)?(?: ?[ap]m)?$/i;
 const TEMPORARY_CAUSE = /\b(?:reboot|restart|upgrade|update|patch|maintenance)/i;
-/** The spreadsheet day number of the year 2000. Smaller numbers are not taken for dates. */
+/** The spreadsheet day number of 1 January 2000. Smaller numbers are not taken for dates. */
 const MIN_DATE_NUMBER = 36_526;
 
 interface Line {
@@ -92,7 +100,7 @@ export function outageTable(text: string, warn: Warn = () => {}): Failure[] {
   const ignored = [...table.ignored, (end === 'end' && table.title('ended')) || []].flat();
   const events = rows.map(({ cell }) => cell('event'));
   // A duration does not give an outage's end if rows alternate between down and up, since monitors also list uptimes.
-  const hasEnds = columns[end] !== undefined || (columns.duration !== undefined && !goesDownAndUp(events));
+  const hasEnds = columns[end] !== undefined || (columns.duration !== undefined && !areDownAndUpEvents(events));
   if (!hasEnds && !events.some(isUp) && ignored.length > 0)
     throw new InputError(
       `has no column end or duration (found ${ignored.join(', ')}); ` +
@@ -114,10 +122,10 @@ export function outageTable(text: string, warn: Warn = () => {}): Failure[] {
   const spaced = lines.flatMap(({ failure: { node } }) => (/\s\D/.test(node) ? node : []));
   warn([...naming('machines-as-one', spaced, {}), ...clockNotices(lines, clock)]);
   if (hasEnds || columns.event === undefined) return wholeOutages(lines, table.title('event') ?? '', warn);
-  checkStarts(events);
+  refuseAmbiguousStarts(events);
   if (clock.isUnitAssumed && samples('start').some((time) => /[.,]/.test(time)))
     throw new InputError('has times without a unit; accepted: dates, Unix times, or whole ms from the start');
-  return outagesOf(
+  return pairIntoOutages(
     lines.map(({ row, failure }) => ({ ...failure, isDown: atLine(row.line, () => isDown(row.cell('event'))) })),
     warn,
   );

@@ -8,11 +8,18 @@ import type { Failure } from './failure.ts';
 import type { Replay } from './replay.ts';
 import type { FailureLog } from './schema.ts';
 
-/** The replay is said to skip quiet periods if the log is this many times as long as the time scale explains. */
+/**
+ * A replay's description mentions skipped quiet periods if the log is this many times as long as the time scale alone
+ * explains.
+ */
 const MIN_SKIP_RATIO = 1.1;
 
 /** Describes a replay, such as `outages.csv: 31 days of outages in 32 s, without quiet time; ceph-07 is data-1`. */
-export function replayText(file: string, { outages, loggedMs, timeScale, standIns }: Replay, endMs: number): string {
+export function describeLogReplay(
+  file: string,
+  { outages, loggedMs, timeScale, standIns }: Replay,
+  endMs: number,
+): string {
   const firstMs = outages[0]?.startMs ?? 0;
   const times = outages.flatMap((outage) => [outage.startMs, Math.min(outage.endMs, endMs)]);
   const lastMs = Math.max(firstMs, ...times.filter(Number.isFinite));
@@ -22,8 +29,8 @@ export function replayText(file: string, { outages, loggedMs, timeScale, standIn
 }
 
 /**
- * Warns of replay settings that are probably unintended. Unscaled repairs begin `replacedMs` after a loss. No repair is
- * faster than `copyMs`.
+ * Warns of replay settings that are probably unintended. `replacedMs` is the delay from a loss to an unscaled repair,
+ * and `copyMs` is the shortest possible repair.
  */
 export function replayWarnings(
   path: string,

@@ -56,7 +56,7 @@ describe('a log replayed on another cluster', () => {
     expect(times(replay(log, settings({ nodes: { y: 'gateway-1' } }), stage(['a'])))).toEqual([['gateway-1', 10, 20]]);
   });
 
-  it('strikes machines by their names, or those of their hosts, where the cluster has them', () => {
+  it('targets machines by their names, or those of their hosts, where the cluster has them', () => {
     const log = [
       failure('Ceph-07.example.net', 0, 5),
       failure('web-1', 1, 5),

@@ -2,7 +2,7 @@ import { type NamedNode, NodeNames } from '../../topology/node-names.ts';
 import type { Failure, Outage } from './failure.ts';
 import { fitOutages, type TimeBudget } from './fit.ts';
 import type { FailureLog } from './schema.ts';
-import { StandIns } from './stand-ins.ts';
+import { MachineMapping } from './stand-ins.ts';
 
 export interface Replay {
   /** The outages to play, in the scenario's time. */
@@ -11,11 +11,11 @@ export interface Replay {
   readonly loggedMs: number;
   /** The number of outages that would begin after the scenario's end. */
   readonly omitted: number;
-  /** The target of each logged machine that fails during the run. */
+  /** The fault target (a node or a host) for each logged machine that fails during the run. */
   readonly standIns: ReadonlyMap<string, string>;
   /** Logged machines that are missing from a cluster whose names otherwise match. */
   readonly unknown: ReadonlySet<string>;
-  /** Machines that fail as a whole, since the cluster does not have the disk that the log names. */
+  /** The machines that fail as a whole, since the cluster does not have the disk that the log names. */
   readonly widened: readonly string[];
   /** The logged failures that were mapped onto the cluster, sorted by start. */
   readonly failures: readonly Failure[];
@@ -30,9 +30,9 @@ export interface Replay {
 export interface ReplayTarget {
   /** The cluster's data nodes. */
   readonly nodes: readonly NamedNode[];
-  /** Outages that start later are dropped. */
+  /** The end of the replay; outages that start later are dropped. */
   readonly endMs: number;
-  /** The time available to a fitted log. */
+  /** The time available to a log with `timeScale: fit`. */
   readonly budget: TimeBudget & { readonly atMs: number };
 }
 
@@ -55,7 +55,7 @@ export function replay(failures: readonly Failure[], log: FailureLog, { nodes, e
     .map((failure) => narrowToDisk(failure, known))
     .sort((a, b) => a.startMs - b.startMs);
   const firstMs = wanted[0]?.startMs ?? 0;
-  const standIns = new StandIns(log.nodes, nodes, wanted);
+  const standIns = new MachineMapping(log.nodes, nodes, wanted);
   const chosen = wanted.filter(({ startMs }) => startMs >= firstMs + from && startMs < firstMs + until);
   const logged = mergeOverlapping(
     chosen.flatMap(({ node, startMs, endMs: fixedMs, cause }) => {

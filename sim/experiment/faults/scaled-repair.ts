@@ -16,7 +16,7 @@ const COPY_OVERHEAD_MS = 100;
  * to it, since with more the largest partition would finish late.
  */
 const MAX_OVERHEAD_SHARE = 0.1;
-/** Planner rounds per copied partition. Each copy waits for the next round to start. */
+/** The planner runs this many times during one partition's copy, because each copy waits for the next run to start. */
 const PLAN_ROUNDS_PER_COPY = 30;
 
 /**
@@ -40,7 +40,7 @@ export function scaledToOutages(scenario: TrialScenario, stored: Iterable<Stored
     ...scaledTimeouts(real, outages.timeScale),
     ...(copyMs > 0 && bytes > 0 ? scaledTransfers(cluster, real, bytes, copyMs) : {}),
   };
-  // At worst all machines that failed are lost, and copied one after the other.
+  // In the worst case, every failed machine is lost and their data is copied one machine after the other.
   const lost = Math.min(faults.length, cluster.data.count);
   return {
     ...scenario,
@@ -53,7 +53,7 @@ export function scaledToOutages(scenario: TrialScenario, stored: Iterable<Stored
 /** How many bytes per second all repairs together may copy, by the cluster's settings. */
 export function copySpeed(cluster: ClusterSpec): number {
   const { repairs = 0, perNode = 0, bytesPerSecond = 0 } = metadataSettings(cluster)?.transfers ?? {};
-  // Each repair occupies its target and k sources.
+  // Each repair occupies its target node and one source node per data shard.
   return Math.min(repairs, (perNode * cluster.data.count) / (1 + clusterCode(cluster).dataShards)) * bytesPerSecond;
 }
 

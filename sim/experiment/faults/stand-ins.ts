@@ -7,7 +7,7 @@ import type { FailureLog } from './schema.ts';
  * itself. If the cluster has none of the log's machines, they are assigned to its nodes round robin, in the order of
  * their first failure.
  */
-export class StandIns {
+export class MachineMapping {
   readonly assigned = new Map<string, string>();
   /** Logged machines for which the cluster has no node. */
   readonly unknown = new Set<string>();

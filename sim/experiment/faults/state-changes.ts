@@ -2,7 +2,7 @@ import { InputError } from '../../input/input-error.ts';
 import { naming } from '../../input/notices.ts';
 import type { Failure, Warn } from './failure.ts';
 
-/** A machine went down or came back, at `startMs`. */
+/** A logged event in which a machine went down or came back, at `startMs`. */
 interface StateChange extends Failure {
   readonly isDown: boolean;
 }
@@ -42,7 +42,7 @@ export function isDown(event: string): boolean {
  * Whether the rows are separate down and up events. In a list of whole outages, nearly all states are `resolved` or
  * `up`.
  */
-export function goesDownAndUp(events: readonly string[]): boolean {
+export function areDownAndUpEvents(events: readonly string[]): boolean {
   const downs = events.filter((event) => /^(?:down|start|offline)$/i.test(event)).length;
   const ups = events.filter((event) => /^(?:up|end|online)$/i.test(event)).length;
   return ups + downs === events.length && ups > 0 && ups <= 2 * downs;
@@ -54,7 +54,7 @@ export function goesDownAndUp(events: readonly string[]): boolean {
  *
  * @throws InputError
  */
-export function checkStarts(events: readonly string[]): void {
+export function refuseAmbiguousStarts(events: readonly string[]): void {
   const start = events.find((event) => /\bstart/.test(wordsOf(event)) && !DOWN.test(wordsOf(event)));
   if (start !== undefined && !events.some(isUp) && events.some((event) => DOWN.test(wordsOf(event))))
     throw new InputError(`has the event '${start}', which may begin or end an outage; accepted: down and up`);
@@ -72,7 +72,7 @@ export function withoutRepeats(failures: readonly Failure[]): Failure[] {
  * that names the cause of an open fault ends only that fault; any other end closes the outage. An end without a start
  * is ignored.
  */
-export function outagesOf(changes: readonly StateChange[], warn: Warn): Failure[] {
+export function pairIntoOutages(changes: readonly StateChange[], warn: Warn): Failure[] {
   const open = new Map<string, { readonly failure: Failure; readonly causes: Set<string> }>();
   const ended: Failure[] = [];
   const unstarted: string[] = [];

@@ -4,14 +4,14 @@ import { meanOf } from '../../simulator/queueing/sampler.ts';
 import type { World } from '../../simulator/world.ts';
 import { transferMs } from '../cluster/work.ts';
 
-/** A piece of hardware that a copy needs. */
+/** A disk, CPU or network link that a data transfer passes through. */
 export interface CopyDevice {
   readonly kind: Extract<CopyLimit, 'disk' | 'cpu' | 'link' | 'uplink'>;
-  /** Equal for all copies that share it. */
+  /** Identifies the device; equal for all transfers that share it. */
   readonly key: unknown;
-  /** For how long it has been fully busy so far, with any work. */
+  /** The total time for which the device has been fully busy so far, with any work. */
   busyMs(): number;
-  /** The least of that time that a block takes. */
+  /** The minimum time for which a block of this size occupies the device. */
   leastMs(bytes: number): number;
 }
 
@@ -19,7 +19,7 @@ export function devicesBetween(world: World, from: NodeId, to: NodeId): CopyDevi
   const links = world.fabric.links.between(world.node(from).place, world.node(to).place);
   return [
     ...devicesOf(world, from, meanOf(world.node(from).spec.disk.seekMs)),
-    // Writes can share a sync, so none is certain to pay for one.
+    // The receiver is charged no access time, because writes can share a sync.
     ...devicesOf(world, to, 0),
     ...(['link', 'uplink'] as const).flatMap((kind) =>
       links[kind].map(
@@ -34,7 +34,9 @@ export function devicesBetween(world: World, from: NodeId, to: NodeId): CopyDevi
   ];
 }
 
-/** A disk's accesses overlap up to its queue depth, but all bytes pass one channel. Either can be the limit. */
+/**
+ * A node's disk and CPU. The disk counts twice, since either its queue depth or its bandwidth can be the bottleneck.
+ */
 function devicesOf(world: World, id: NodeId, accessMs: number): CopyDevice[] {
   const { disk, cpu, spec } = world.node(id);
   const fullyBusyMs = ({ gauge }: typeof disk | typeof cpu) => {

@@ -12,19 +12,19 @@ import { type CopyDevice, devicesBetween } from './copy-devices.ts';
 
 type EventOf<Kind> = Extract<StoreEvent, { kind: Kind }>;
 
-/** A transfer that copies this share of what its rate allows is limited by that rate. */
+/** A transfer counts as rate-limited if it copies at least this share of the bytes that its rate allows. */
 const MIN_PACED_SHARE = 0.8;
-/** A device that is busy for this share of a transfer's time limits it. */
+/** A device counts as a transfer's bottleneck if it is busy for this share of the transfer's time. */
 const MIN_BUSY_SHARE = 0.7;
-/** Below this share of the configured rate, the latency limit has slowed a transfer. */
+/** A transfer counts as throttled by the latency limit if its rate is below this share of the configured rate. */
 const MIN_UNTHROTTLED_SHARE = 0.9;
 
-/** Integrals over the time from 0. Two of them give the part of a transfer. */
+/** Running totals since time 0. The difference between two snapshots gives the amounts for one transfer. */
 interface Progress {
   readonly atMs: number;
-  /** The bytes that one transfer was allowed to copy. */
+  /** The bytes that the rate limit has allowed a single transfer to copy. */
   readonly allowedBytes: number;
-  /** The time, divided by the number of transfers that were open in it. */
+  /** Elapsed time, with each interval divided by the number of transfers that were open during it. */
   readonly sharedMs: number;
   readonly sharedInTrafficMs: number;
 }
@@ -34,15 +34,15 @@ interface OpenCopy {
   readonly to: NodeId;
   readonly loss: Loss | undefined;
   readonly start: Progress;
-  /** By possible source: the devices on the way, and their busy times at the start. */
+  /** For each possible source node, the devices on the path to the receiver and their busy times at the start. */
   readonly paths: ReadonlyMap<NodeId, readonly { readonly device: CopyDevice; readonly busyMs: number }[]>;
   readonly sources: Set<NodeId>;
   lastByte: Progress;
   bytes: number;
 }
 
-/** Finds what limits each transfer of an ordinary trial: its rate, or else the busiest device on its way. */
-export class CopyWatch {
+/** Finds the bottleneck of each data transfer in an ordinary trial: its rate limit, or else its busiest device. */
+export class TransferBottlenecks {
   readonly #world: World;
   readonly #limits: MetadataSettings['transfers'];
   readonly #isAtBackfillRate: boolean;
@@ -50,7 +50,7 @@ export class CopyWatch {
   readonly #open = new Map<number, OpenCopy>();
   readonly #limitedMs = new Map<CopyLimit, number>();
   readonly #byLoss = new Map<Loss, Map<CopyLimit, number>>();
-  /** By device: the least time that its copies take. */
+  /** For each device, the minimum time that it needs for all blocks copied through it. */
   readonly #leastMs = new Map<unknown, number>();
   #now: Progress = { atMs: 0, allowedBytes: 0, sharedMs: 0, sharedInTrafficMs: 0 };
   #bytesPerSecond: number;
@@ -68,7 +68,7 @@ export class CopyWatch {
     this.#bytesPerSecond = bytesPerSecond;
   }
 
-  /** The recorder must have had the event already. */
+  /** Tracks the start, progress and end of transfers. The recorder must receive each event first. */
   onEvent(event: StoreEvent, map: ClusterMap | undefined, nowMs: number): void {
     if (event.kind === 'move-started') this.#begin(event, map, nowMs);
     else if (event.kind === 'copied') this.#onCopied(event, nowMs);
@@ -112,11 +112,11 @@ export class CopyWatch {
 
   #onCopied({ transferId, from, sizeBytes, readBytes }: EventOf<'copied'>, nowMs: number): void {
     const copy = this.#open.get(transferId);
-    // Bytes that no fault has moved extend no period, and their time is not divided.
+    // Only copies that a fault caused extend the timeline's current period; the time of others is not attributed.
     if (copy === undefined || this.#recorder.timeline.periods.at(-1)?.endMs !== nowMs) return;
     copy.lastByte = this.#advance(nowMs);
     copy.bytes += sizeBytes;
-    // A rebuilt shard names only one of its sources.
+    // The event for a rebuilt shard names only one of its sources, so all possible sources count.
     for (const source of readBytes === undefined ? [from] : copy.paths.keys()) copy.sources.add(source);
     if (nowMs > this.#recorder.trafficEndMs) return;
     for (const { device } of copy.paths.get(from) ?? []) addTo(this.#leastMs, device.key, device.leastMs(sizeBytes));

@@ -6,13 +6,13 @@ import type { StoreEvent } from '../../store/events.ts';
 import type { BlockAt } from '../../store/model.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 
-/** A disk that fails fewer of its reads still holds good copies, since a retry is likely to get them. */
+/** A disk counts as failing from this share of failed reads. Below it, a retry is likely to read a good copy. */
 const MIN_FAILED_SHARE = 0.5;
 
 interface WatchedBlock extends DamagedBlock {
   readonly damaged: Set<NodeId>;
   readonly spared: Set<NodeId>;
-  /** Whether an object refers to it. Garbage and uploads that are not committed yet are no data. */
+  /** Whether an object refers to the block. Garbage and uncommitted uploads do not count as data. */
   isLive: boolean;
 }
 
@@ -21,14 +21,16 @@ export class DamageWatch implements InjectedDamage {
   readonly failingDisks = new Map<NodeId, ReadFailure>();
   readonly #cluster: Cluster;
   readonly #onChange: (partition?: number) => void;
-  /** By partition and id. */
+  /** The blocks that have a damaged copy, by partition and block id. */
   readonly #blocks = new Map<number, Map<string, WatchedBlock>>();
-  /** The ended processes whose successors have no lease yet. Their indexes show where the blocks lie meanwhile. */
+  /** Each node's ended process, until its successor has a lease. Meanwhile its index locates the node's blocks. */
   readonly #ended = new Map<NodeId, DataNode>();
-  /** One fault may flip thousands of bits at once, so the places of a node's blocks are kept for that event. */
-  #survey: { node: NodeId; event: number; places: readonly (DiskPlace & BlockAt)[] } | undefined;
+  /**
+   * Caches the locations of one node's blocks for one kernel event, since a fault may flip thousands of bits at once.
+   */
+  #cachedPlaces: { node: NodeId; event: number; places: readonly (DiskPlace & BlockAt)[] } | undefined;
 
-  /** @param onChange - Gets the partition whose damage has changed, or none for a whole disk. */
+  /** @param onChange - Called with the partition whose damage has changed, or with none if a whole disk is affected. */
   constructor(cluster: Cluster, onChange: (partition?: number) => void) {
     this.#cluster = cluster;
     this.#onChange = onChange;
@@ -47,7 +49,11 @@ export class DamageWatch implements InjectedDamage {
     }
   }
 
-  /** @param hasLied - Whether the disk has reported syncs that it never made, so that the crash may cost blocks. */
+  /**
+   * Notes that a node's process has ended.
+   *
+   * @param hasLied - Whether the disk acknowledged syncs that it never made, so that the crash may lose blocks.
+   */
   onEnded(node: NodeId, hasLied: boolean): void {
     const process = this.#cluster.dataNodes.get(node);
     if (!process?.hasOpenedDisk) return;
@@ -55,7 +61,7 @@ export class DamageWatch implements InjectedDamage {
     if (hasLied) for (const block of process.inventory()) if (block.durable) this.#inspect(node, block);
   }
 
-  /** The node has another disk: an empty, an older or a foreign one. */
+  /** Notes that a node's disk was replaced by an empty, an older or a foreign disk. */
   onDiskReplaced(node: NodeId): void {
     for (const block of this.#all())
       if (!this.#isIntact(node, block) && block.spared.delete(node)) this.#onChange(block.partition);
@@ -72,7 +78,8 @@ export class DamageWatch implements InjectedDamage {
       this.#onChange(block.partition);
     } else if (event.kind === 'operation' && event.op !== 'get' && event.op !== 'head') this.#noteLiveBlocks();
     else if (event.kind === 'lease' && event.untilMs > 0) {
-      // A write may be committed without an answer, and a restart may find a good record in another place.
+      // Blocks are rechecked at each lease: a write may commit unanswered, and a restart may find a good record
+      // elsewhere.
       this.#noteLiveBlocks();
       if (!this.#ended.delete(node)) return;
       for (const block of this.#all()) if (this.#isIntact(node, block)) this.#inspect(node, block);
@@ -132,13 +139,13 @@ export class DamageWatch implements InjectedDamage {
 
   #placesOn(node: NodeId): readonly (DiskPlace & BlockAt)[] {
     const event = this.#cluster.world.kernel.eventCount;
-    if (this.#survey?.node === node && this.#survey.event === event) return this.#survey.places;
+    if (this.#cachedPlaces?.node === node && this.#cachedPlaces.event === event) return this.#cachedPlaces.places;
     const process = this.#processOf(node);
     const places = [...(process?.inventory() ?? [])].flatMap(({ partition, id }) => {
       const place = process?.locate({ partition, id });
       return place ? { ...place, partition, id } : [];
     });
-    this.#survey = { node, event, places };
+    this.#cachedPlaces = { node, event, places };
     return places;
   }
 

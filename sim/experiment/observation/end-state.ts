@@ -134,8 +134,8 @@ function nodeInventoriesOf({ world }: Cluster, inventories: readonly Inventory[]
     .map(({ node, blocks, unknown }) => ({ node, blocks, unknown, hasOrders: waiting.has(node) }));
 }
 
-/** Policies that currently have no effect, with the affected nodes; undefined if there are none. */
-export function switchedOffIn({ gatewayViews }: Pick<Cluster, 'gatewayViews'>): RunRecord['switchedOff'] {
+/** The gateway policies that currently have no effect, with the affected nodes; undefined if there are none. */
+export function switchedOffPolicies({ gatewayViews }: Pick<Cluster, 'gatewayViews'>): RunRecord['switchedOff'] {
   const found = new Map<string, { policy: string; why: string; nodes: string[] }>();
   for (const [node, processes] of gatewayViews) {
     for (const { policy, why } of processes.at(-1)?.switchedOff() ?? []) {

@@ -31,7 +31,7 @@ export class LeaderReports {
         if (event.inherited && !this.#isDeposed(node)) this.#catchUp(node, event.map, event.inherited);
         if (event.map.epoch > (this.#map?.epoch ?? 0)) this.#map = event.map;
         else if (event.inherited) return;
-        // A deposed leader's other maps pass, because the checks compare them with its successor's.
+        // A deposed leader's other maps are delivered, because the checks compare them with its successor's.
         break;
       case 'copied': {
         const open = this.#open.get(event.transferId);

@@ -2,12 +2,17 @@ import type { NodeId } from '../../host.ts';
 import { type Notice, notice } from '../../notices/notice.ts';
 import type { PlacedEvent } from '../../store/client/block-placer.ts';
 
-/** A node's shortfall matters from this share of the blocks that it was chosen for, if chance does not explain it. */
+/**
+ * A node is reported if it missed this share of the new blocks that it was chosen for, and more than chance explains.
+ */
 const MIN_SHORTFALL = 0.1;
 const MIN_DEVIATIONS = 3;
 
-/** Counts how often no partition had the nodes that the policy for new data chose, and which node lost most by it. */
-export class PolicyChoices {
+/**
+ * Counts the new blocks for which no partition had the nodes that the policy for new data chose, and finds the node
+ * that missed the most blocks.
+ */
+export class UnmetPlacementCounter {
   readonly #byNode = new Map<NodeId, { chosen: number; got: number }>();
   #blocks = 0;
   #unmet = 0;
@@ -17,7 +22,7 @@ export class PolicyChoices {
     if (wanted.some((id) => !replicas.includes(id))) this.#unmet++;
     for (const id of replicas) {
       const counts = this.#countsOf(id);
-      // A node that waited for its first partition was still joining.
+      // Choices made before a node's first block do not count, since the node was still joining.
       if (counts.got++ === 0) counts.chosen = 0;
     }
     for (const id of wanted) this.#countsOf(id).chosen++;

@@ -18,14 +18,17 @@ import { limitsOf } from './describe-trial.ts';
 import { DownClients } from './down-clients.ts';
 import { inTrueTime } from './true-time.ts';
 
-/** The reduced record that a probe leaves: only the clients' figures, and no checks. */
+/** The reduced record of a probe, which is a trial that measures only the clients' figures and runs no checks. */
 export interface ProbeRecord extends Pick<RunRecord, 'seed' | 'fingerprint' | 'operations' | 'figures' | 'checks'> {
   readonly variant: { readonly name: string };
   /** The number of requests that count against each figure, as in a full record. */
   readonly harmed?: readonly Omit<Harmed, 'causes'>[] | undefined;
-  /** Its series are those of a full record. A probe knows of no disturbance at which to split its tallies. */
+  /**
+   * Client outcomes by the time of sending, with the same series as a full record. A probe does not split its totals at
+   * the first disturbance.
+   */
   readonly sent?: RunRecord['sent'];
-  /** Absent where a full record serves as a probe's. */
+  /** The nodes that each fault hit; absent if a full record is used in place of a probe's. */
   readonly struck?: readonly ResolvedTargets[];
   /** The figure whose limit ended the probe early. All figures then cover only the time until then. */
   readonly stoppedBy?: string | undefined;
@@ -36,7 +39,8 @@ export interface ProbeStop {
   readonly figure: string;
   readonly share: number;
   /**
-   * If set, successful operations of this kind that take longer are bad. By default, all unsuccessful operations are.
+   * If set, successful operations of kind `op` that take longer than `overMs` count as bad. By default, unsuccessful
+   * operations count as bad.
    */
   readonly slow?: { readonly op: string; readonly overMs: number };
 }
@@ -131,7 +135,11 @@ export class Probe implements KernelObserver {
     return this.#stoppedBy !== undefined;
   }
 
-  /** @param traffic - Undefined if the probe ended early; its open requests then do not count as lost. */
+  /**
+   * Builds the probe's record.
+   *
+   * @param traffic - Undefined if the probe ended early; its open requests then do not count as lost.
+   */
   finish(fingerprint: string, struck: readonly ResolvedTargets[], traffic: TrafficDriver | undefined): ProbeRecord {
     const { seed, variant } = this.#trial;
     const { warmup: warmupMs, duration: durationMs } = variant.scenario;

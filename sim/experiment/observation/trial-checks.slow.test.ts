@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import { playTrial, runTrial, trafficOf } from '../trial.ts';
-import { withDeterminism } from './determinism-check.ts';
+import { withDeterminismCheck } from './determinism-check.ts';
 
 describe('the checks of a trial', () => {
   it('are all on, except determinism, and linearizability if switched off', async () => {
@@ -38,11 +38,11 @@ describe('I17 determinism', () => {
     const plan = await trafficOf(trial.root, trial.variant, trial.seed);
     const record = playTrial(trial, plan);
     const judge = (seed: number) =>
-      withDeterminism(record, { ...trial, seed }, plan, playTrial).checks.find(({ id }) => id === 'I17');
+      withDeterminismCheck(record, { ...trial, seed }, plan, playTrial).checks.find(({ id }) => id === 'I17');
     expect(judge(1)).toMatchObject({ verdict: 'held', evaluated: 3 });
     expect(judge(2)).toMatchObject({ verdict: 'violated', evaluated: 3 });
     expect(judge(2)?.detail).toContain('fingerprint of a second run: ');
-    const blinking = withDeterminism(record, trial, plan, (again, traffic, watcher) =>
+    const blinking = withDeterminismCheck(record, trial, plan, (again, traffic, watcher) =>
       playTrial(again, traffic, {
         onStage: (stage, state) => {
           watcher.onStage?.(stage, state);

@@ -16,12 +16,12 @@ export function inTrueTime(event: Operation, drift: DriftingClock | undefined, n
 }
 
 /** The lowest clock rate in a scenario, which lengthens timeouts. */
-export function slowestRate(faults: Scenario['faults']): number {
+export function slowestClockRate(faults: Scenario['faults']): number {
   return driftRates(faults).reduce((slowest, rate) => slowest * Math.min(1, rate), 1);
 }
 
 /** The highest clock rate in a scenario, which shortens timeouts. */
-export function fastestRate(faults: Scenario['faults']): number {
+export function fastestClockRate(faults: Scenario['faults']): number {
   return driftRates(faults).reduce((fastest, rate) => fastest * Math.max(1, rate), 1);
 }
 

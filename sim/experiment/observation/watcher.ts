@@ -18,13 +18,14 @@ export interface TrialState {
   readonly cluster: Cluster;
   /** The results of reading the keys back; empty before the stage `read-back`. */
   readonly readBack: readonly ReadBack[];
-  /** The time series so far, from the stage `filled` on. Reading them changes nothing. */
+  /** Returns the time series recorded so far, from the stage `filled` on. Calling it does not affect the trial. */
   readonly partialRecord?: () => PartialRecord | undefined;
 }
 
 /**
- * A part of a trial that has its own kernel and clock. An ordinary trial is one act. A long run plays its moves, then
- * its busiest window, and then its moves again if the latency limit throttles them; its record has the later moves.
+ * A part of a trial that has its own kernel and clock. An ordinary trial is one subrun. A long run simulates its data
+ * moves, then the requests of its busiest window, and then its moves again if the latency limit throttles them; its
+ * record has the later moves.
  */
 export interface Subrun {
   readonly name: 'trial' | 'moves' | 'window' | 'throttled moves';
@@ -37,14 +38,12 @@ export interface Subrun {
 export interface TrialWatcher {
   readonly tap?: Tap;
   /**
-   * Called when an act begins, and with undefined between acts, where algorithms run only to check settings and
+   * Called when a subrun begins, and with undefined between subruns, where algorithms run only to check settings and
    * results.
    */
   onSubrun?(subrun: Subrun | undefined): void;
   onStage?(stage: TrialStage, state: TrialState): void;
-  /**
-   * The older name of `onStage`, which all revisions know. The gate runs one revision's watcher in another revision.
-   */
+  /** An alias of `onStage` that all revisions know, since the gate runs one revision's watcher in another revision. */
   onStation?(stage: TrialStage, state: TrialState): void;
   /** Reports what the trial is doing. `share` is how much of the activity is done, if its length is known. */
   onProgress?(activity: TrialActivity, share?: number): void;

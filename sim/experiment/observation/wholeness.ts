@@ -3,7 +3,7 @@ import type { NodeId } from '../../host.ts';
 import type { World } from '../../simulator/world.ts';
 
 /** Tracks whether every partition has N complete replicas on running, reachable nodes, with no transfer open. */
-export class Wholeness {
+export class FullRedundancyTracker {
   readonly #world: World;
   readonly #lacksBlocks: (node: NodeId) => boolean;
   /** Nodes whose disk loss metadata has not reported yet. */
@@ -64,7 +64,7 @@ export class Wholeness {
     if (this.#corrupted.has(node)) this.#restartedCorrupted.add(node);
   }
 
-  /** Invalidates the cached answer. */
+  /** Invalidates the cached result of `holds`. */
   changed(): void {
     this.#verdict = undefined;
   }

@@ -50,7 +50,7 @@ class MomentPass extends Pass {
     readonly placement: CallLog<PlacementCall>;
     readonly rebalancer: CallLog<PlanCall>;
   };
-  /** The fingerprint of each act at the requested time, or at the act's end if that comes first. */
+  /** The fingerprint of each subrun at the requested time, or at the subrun's end if that comes first. */
   readonly marks: string[] = [];
   protected readonly tap: Tap = {
     placement: (definition, salt) => tappedPlacement(definition, salt, this.logs.placement),
@@ -64,7 +64,7 @@ class MomentPass extends Pass {
   };
   readonly #asked: Asked;
   readonly #first: MomentPass | undefined;
-  /** The latest act to which the requested time refers, and the time that it has reached. */
+  /** The latest subrun to which the requested time refers, and the time that it has reached. */
   #watched: { readonly subrun: Subrun; isMarked: boolean; reachedMs: number | null } | undefined;
 
   constructor(asked: Asked, first?: MomentPass, hooks: ReplayHooks = {}) {

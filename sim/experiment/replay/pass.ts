@@ -59,7 +59,7 @@ export abstract class Pass {
     return this;
   }
 
-  /** Called between acts, while `this.act` is still the act that is ending. */
+  /** Called between subruns, while `this.subrun` is still the subrun that is ending. */
   protected onSubrun?(next: Subrun | undefined): void;
 
   /** Called at each progress report, so that a subclass can {@link stop} the pass. */

@@ -8,13 +8,13 @@ import type { Subrun } from '../observation/watcher.ts';
 const MAX_HELD = 10;
 
 /**
- * Collects what custom code prints during one trial. The code also runs in probes, scouts and repetitions, so only
- * output from the trial's own acts is shown. Lines are posted to the main thread at once, because a worker's own
- * streams would wait until the trial yields.
+ * Collects what custom code prints during one trial. The code also runs in dry runs, pilot runs and repetitions, so
+ * only output from the trial's own subruns is shown. Lines are posted to the main thread at once, because a worker's
+ * own streams would wait until the trial yields.
  */
-export class AuthorConsole {
+export class PluginConsole {
   hasPrinted = false;
-  /** False while the trial is being repeated, so that nothing is printed twice. */
+  /** Whether output is shown; false while the trial is being repeated, so that nothing is printed twice. */
   isOn = true;
   #subrun: Subrun | undefined;
   /** The latest output of dry runs, which is shown only if the trial fails. */
@@ -55,7 +55,7 @@ export class AuthorConsole {
   }
 }
 
-let current: AuthorConsole | undefined;
+let current: PluginConsole | undefined;
 
 /**
  * Redirects `console` to the current trial's output. Call this once, before custom code is loaded, since a module may

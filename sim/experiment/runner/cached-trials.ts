@@ -5,7 +5,7 @@ import { writeAtomically } from '../../files.ts';
 import { isDebugged } from '../custom/inspector.ts';
 import type { LoadedScenario } from '../scenario/loaded-scenario.ts';
 import { TrialCache } from './trial-cache.ts';
-import { type KeyedTrials, keyTrials } from './trial-keys.ts';
+import { computeCacheKeys, type TrialCacheKeys } from './trial-keys.ts';
 import { reportOf, type TrialReport } from './trial-report.ts';
 import type { TrialTask } from './worker.ts';
 
@@ -20,11 +20,11 @@ export interface CachePlan {
 /** Looks up a batch's trials in the cache, and stores new ones. */
 export class CachedTrials {
   readonly #plan: CachePlan;
-  readonly #keyed: KeyedTrials;
+  readonly #keyed: TrialCacheKeys;
   readonly #cache: TrialCache;
   readonly #note: (text: string) => void;
 
-  private constructor(plan: CachePlan, keyed: KeyedTrials, note: (text: string) => void) {
+  private constructor(plan: CachePlan, keyed: TrialCacheKeys, note: (text: string) => void) {
     this.#plan = plan;
     this.#keyed = keyed;
     this.#cache = new TrialCache(plan.cache, note);
@@ -39,7 +39,7 @@ export class CachedTrials {
     // The cache is off under a debugger, since a cached trial would hit no breakpoint.
     if (isDebugged()) return undefined;
     try {
-      const keyed = await keyTrials(plan.root, plan.loaded, plan.variants);
+      const keyed = await computeCacheKeys(plan.root, plan.loaded, plan.variants);
       for (const [variant, what] of keyed.outside) note(describeUncached(variant, what));
       return new CachedTrials(plan, keyed, note);
     } catch (error) {
@@ -76,7 +76,7 @@ export class CachedTrials {
     const lasting = tasks.filter(({ variant, file }) => !uncached.has(variant) && silent.has(file));
     if (lasting.length === 0) return;
     const { root, loaded, variants } = this.#plan;
-    const now = await keyTrials(root, loaded, variants).catch(() => undefined);
+    const now = await computeCacheKeys(root, loaded, variants).catch(() => undefined);
     const entries = lasting
       .filter((task) => now?.keyOf(task) === this.#keyed.keyOf(task))
       .map(async (task) => {

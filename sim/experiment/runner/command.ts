@@ -7,7 +7,7 @@ import { type Setting, settingText } from '../scenario/file/set-path.ts';
 /**
  * The command line that runs the same trials again.
  *
- * @param scout - A variant on which these variants depend, and which must therefore stay in a list of algorithms.
+ * @param pilot - A variant on which these variants depend, and which must therefore stay in a list of algorithms.
  * @param known - All names that `--variants` takes.
  */
 export function reproductionCommand(
@@ -49,8 +49,8 @@ export function quoted(word: string): string {
 }
 
 /**
- * cmd.exe knows no single quotes, and PowerShell gives a meaning to a bare comma or `@`. A doubled quote keeps the rest
- * of the word quoted in both. Backslashes escape only before a quote.
+ * Quotes a word for both cmd.exe and PowerShell. cmd.exe has no single quotes, and PowerShell gives a meaning to a bare
+ * comma or `@`. A doubled quote keeps the rest of the word quoted in both. Backslashes escape only before a quote.
  */
 export function quotedForWindows(word: string): string {
   if (/^[\w./\\=:+-]+$/.test(word)) return word;

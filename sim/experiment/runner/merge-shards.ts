@@ -6,7 +6,7 @@ import { hasComparison, readComparison, readRecords } from '../../record/compari
 import type { Comparison, RunRecord } from '../../record/schema.ts';
 import { trialsOfShard } from '../../record/shard.ts';
 import { StagedFolder } from './staged-folder.ts';
-import { nothingMeasured, reportOf } from './trial-report.ts';
+import { emptyResultError, reportOf } from './trial-report.ts';
 
 /** A comparison merged from its shards, with the same bytes as if one machine had run it. */
 export interface Merged {
@@ -44,7 +44,7 @@ export async function mergeShards(folders: readonly string[], outDir: string): P
     const records = group.flatMap((part) => part.records);
     const why =
       records[0] &&
-      nothingMeasured(
+      emptyResultError(
         records.map((record) => reportOf(record, '')),
         records[0].scenario,
       );

@@ -7,7 +7,7 @@ import { build } from '../../bundler.ts';
 import { ScratchFolder, writeAtomically } from '../../files.ts';
 import { builtEntry, HOME } from '../../installation.ts';
 
-/** A module with all that it imports, as plain JavaScript. */
+/** A module bundled with all its imports into one JavaScript file. */
 export interface Program {
   /** A hash of the code that ignores comments, types and formatting. */
   readonly digest: string;
@@ -17,8 +17,8 @@ export interface Program {
 const programs = new Map<string, Promise<Program>>();
 
 /**
- * The program that threads run. A process that runs the sources bundles it once, so all its trials run the same code,
- * even if the project changes meanwhile.
+ * Returns the bundle that worker threads run. A process that runs from source bundles it once, so all its trials run
+ * the same code, even if the project changes meanwhile.
  *
  * @param entry - The module to start with, relative to evenkeel's folder.
  */

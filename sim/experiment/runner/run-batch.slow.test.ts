@@ -188,7 +188,7 @@ describe('a batch with a cache', () => {
 
 describe('the variants of a comparison', () => {
   /** The requests and faults of a trial, without their outcomes. */
-  async function inputsOf(name: string): Promise<{ asked: readonly string[]; struck: readonly string[] }> {
+  async function inputsOf(name: string): Promise<{ asked: readonly string[]; injected: readonly string[] }> {
     const loaded = await loadScenario(ROOT, REFERENCE, []);
     const asked: string[] = [];
     let originMs = Number.POSITIVE_INFINITY;
@@ -203,7 +203,7 @@ describe('the variants of a comparison', () => {
         asked.push(`${(startedMs - originMs).toFixed(6)} ms ${node} ${op} ${key}`);
       },
     });
-    return { asked: asked.sort(), struck: faults.map(({ line }) => line) };
+    return { asked: asked.sort(), injected: faults.map(({ line }) => line) };
   }
 
   it('see the same requests at the same times, and the same faults', async () => {
@@ -211,7 +211,7 @@ describe('the variants of a comparison', () => {
     const choices = await inputsOf('choices');
     expect(chance.asked.length).toBeGreaterThan(500);
     expect(choices.asked).toEqual(chance.asked);
-    expect(choices.struck).toEqual(chance.struck);
-    expect(chance.struck[0]).toMatch(/^crash data-\d \(1 at random of role:data\) at 500 ms/);
+    expect(choices.injected).toEqual(chance.injected);
+    expect(chance.injected[0]).toMatch(/^crash data-\d \(1 at random of role:data\) at 500 ms/);
   });
 });

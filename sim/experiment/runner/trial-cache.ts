@@ -14,7 +14,7 @@ export class TrialCache {
   readonly #maxBytes: number;
   readonly #warn: (text: string) => void;
 
-  /** Beyond `maxBytes`, the least recently used entries are evicted. */
+  /** @param maxBytes - The size beyond which the least recently used entries are evicted. */
   constructor(folder: string, warn: (text: string) => void, maxBytes = 512 * 1024 * 1024) {
     this.#folder = folder;
     this.#warn = warn;
@@ -47,7 +47,7 @@ export class TrialCache {
     }
   }
 
-  /** No fsync: the digest detects damage from a power loss. */
+  /** Writes an entry without fsync, since its digest detects damage from a power loss. */
   async #write(key: string, text: string): Promise<void> {
     await writeAtomically(this.#fileOf(key), await promisify(gzip)(withDigest(key, text)), { sync: false });
   }
@@ -58,7 +58,7 @@ export class TrialCache {
         .filter((name) => ENTRY_NAME.test(name))
         .map(async (name) => {
           const file = join(this.#folder, name);
-          // Another process may be evicting the same file.
+          // The file may be gone, because another process may be evicting it.
           const { size, mtimeMs } = (await stat(file).catch(() => undefined)) ?? { size: 0, mtimeMs: 0 };
           return { file, size, mtimeMs };
         }),

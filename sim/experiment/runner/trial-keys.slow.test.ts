@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { ROOT, smallScenario } from '../../testdata/trials.ts';
 import { loadScenario } from '../scenario/load.ts';
-import { keyTrials } from './trial-keys.ts';
+import { computeCacheKeys } from './trial-keys.ts';
 
 const ALGORITHM = `import { choice } from './choice.ts';
 export const first = { name: 'first', summary: 'The first.', source: 'a test', complexity: 'O(1)', weakness: 'All.',
@@ -36,7 +36,7 @@ async function keysOf({ scenario = {}, code = '' } = {}) {
   const text = JSON.stringify(smallScenario({ variants, ...scenario })).replaceAll('"CODE"', 'code');
   const file = join(await mkdtemp(join(folder, 'scenario-')), 'scenario.ts');
   await writeFile(file, `${code}\nexport default ${text};\n`);
-  const keyed = await keyTrials(ROOT, await loadScenario(ROOT, file, []), ['mine', 'classic']);
+  const keyed = await computeCacheKeys(ROOT, await loadScenario(ROOT, file, []), ['mine', 'classic']);
   const [mine, classic] = ['mine', 'classic'].map((variant) => keyed.keyOf({ ...TRIAL, variant }));
   return { ...keyed, mine, classic };
 }

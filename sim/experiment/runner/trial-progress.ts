@@ -1,6 +1,6 @@
 import { TRIAL_ACTIVITIES, type TrialActivity } from '../observation/activity.ts';
 
-/** How far a running trial is. */
+/** The progress of a running trial. */
 export interface TrialProgress {
   readonly variant: string;
   readonly seed: number;
@@ -11,7 +11,7 @@ export interface TrialProgress {
   readonly running: number;
 }
 
-/** The share has this many bits, so that it moves within seconds even in a trial of days. */
+/** The bits for the completed share of an activity: enough that it advances within seconds even in a trial of days. */
 const SHARE_BITS = 24;
 const WHOLE = (1 << SHARE_BITS) - 1;
 

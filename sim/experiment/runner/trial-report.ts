@@ -32,7 +32,7 @@ export function reportOf(record: ProbeRecord, file: string): TrialReport {
 }
 
 /** An error message if no trial of a comparison measured a request; otherwise undefined. */
-export function nothingMeasured(
+export function emptyResultError(
   trials: readonly Pick<TrialReport, 'requests'>[],
   { name, warmupMs, durationMs }: Pick<RunRecord['scenario'], 'name' | 'warmupMs' | 'durationMs'>,
 ): string | undefined {

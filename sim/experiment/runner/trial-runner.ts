@@ -31,8 +31,8 @@ export type RunProbes = (
 ) => Promise<readonly ProbeRecord[]>;
 
 /**
- * Gives a search functions with which it runs trials one at a time, choosing each from earlier results. They use
- * threads and cache as a batch does, but leave no files behind.
+ * Runs `search` with functions that run trials on demand, so that it can choose each from earlier results. The trials
+ * use threads and cache as a batch does, but leave no files behind.
  */
 export async function withTrialRunner<Result>(
   { jobs = availableParallelism(), cache }: Pick<BatchPlan, 'jobs' | 'cache'>,
@@ -41,7 +41,7 @@ export async function withTrialRunner<Result>(
 ): Promise<Result> {
   const scratch = new ScratchFolder('trials');
   let threads: Promise<TrialThreads> | undefined;
-  // The rounds that are still running, or that have left their threads unfit for another batch.
+  // Counts the rounds that are still running, or that have left their threads unfit for another batch.
   let unclean = 0;
   const end = new AbortController();
   const stop = AbortSignal.any([interrupt, end.signal]);
@@ -71,7 +71,7 @@ export async function withTrialRunner<Result>(
     return Promise.all(tasks.map(({ file }) => readOwnRecord<Played>(join(place.folder, file))));
   };
   const run: RunTrials = (subject, how = { runTwice: false }) => play(subject, (task) => ({ ...task, ...how }));
-  // The command is part of the cache's key, so a probe is never taken for a full trial.
+  // The command is part of the cache key, so a cached probe is never taken for a full trial.
   const probe: RunProbes = (subject, stops, ablation) => {
     const command = `probe ${JSON.stringify([stops, ablation])}`;
     return play(subject, (task) => ({ ...task, stops, ablation, runTwice: false, command }));

@@ -1,14 +1,14 @@
 import { measuredV8Flags } from '../platform.ts';
 
 /**
- * A thread starts with the heap that a trial needs, instead of growing it through many collections. `resourceLimits`
- * has no initial sizes; V8 reads these flags only when it makes a heap.
+ * V8 flags that start a thread with the heap that a trial needs, instead of growing it through many garbage
+ * collections. `resourceLimits` has no initial sizes; V8 reads these flags only when it creates a heap.
  */
 const INITIAL_HEAP = ['--min-semi-space-size=32', '--initial-old-space-size=160'];
 
 /**
- * Node 20 spends a quarter of a short comparison on compiling. With less inlining and no loop peeling it compiles less,
- * and trials run as fast. So does Node 22; later versions neither gain nor lose.
+ * V8 flags that reduce JIT compilation, on which Node 20 spends a quarter of a short comparison. With less inlining and
+ * no loop peeling, trials run as fast. Node 22 gains too; later versions neither gain nor lose.
  */
 const CHEAPER_COMPILER = [
   '--no-turbo-inline-array-builtins',
@@ -17,8 +17,8 @@ const CHEAPER_COMPILER = [
 ];
 
 /**
- * Trials already use every core, so helper threads for minor collections only add the cost of coordinating them. A heap
- * that V8 shrinks after a trial must grow again in the next.
+ * V8 flags that make garbage collection cheaper. Trials already use every core, so helper threads for minor collections
+ * only add coordination. A heap that V8 shrinks after a trial must grow again in the next.
  */
 const CHEAPER_COLLECTOR = ['--no-parallel-scavenge', '--no-memory-reducer'];
 

@@ -7,7 +7,7 @@ import { V8_FLAGS } from './v8-flags.ts';
 /** The entry point of trial workers. It imports all code that affects a record. */
 export const WORKER = 'sim/experiment/runner/worker-entry.mjs';
 
-/** A run makes much short-lived garbage: a larger nursery saves a quarter of its time. */
+/** The size of V8's young generation. A trial makes much short-lived garbage, so this saves a quarter of its time. */
 const YOUNG_GENERATION_MB = 64;
 
 /** A pool of threads, each of which runs one task at a time by calling a program's default export. */

@@ -23,7 +23,7 @@ import type { Override } from '../scenario/file/override.ts';
 import { loadScenario, resolveVariant } from '../scenario/load.ts';
 import type { TrialScenario } from '../schema/scenario-schema.ts';
 import { runProbe, runTrial } from '../trial.ts';
-import { AuthorConsole } from './author-console.ts';
+import { PluginConsole } from './author-console.ts';
 import { resolvedDigest } from './resolved-digest.ts';
 import { type ProgressCell, writeProgress } from './trial-progress.ts';
 import { reportOf, type TrialReport } from './trial-report.ts';
@@ -43,7 +43,7 @@ export interface TrialTask {
   readonly file: string;
   readonly command: string;
   readonly runsCustomCode: boolean;
-  /** Whether a thread saves work if it runs further variants of this seed. */
+  /** Whether the variants of one seed share cached results, so that one thread should run them all. */
   readonly sharesWork: boolean;
   /** Whether custom code is run twice, to check that it is deterministic. */
   readonly runTwice: boolean;
@@ -58,7 +58,7 @@ export interface TrialTask {
   readonly question?: Question;
   /** If set, the task is a probe, which ends at the first of these stop rules and writes a `ProbeRecord`. */
   readonly stops?: readonly ProbeStop[];
-  /** The entries of the script that a probe leaves out. */
+  /** The faults and traffic phases that a probe omits. */
   readonly ablation?: Ablation | undefined;
   /** The port at which the thread waits for a debugger. */
   readonly inspectPort?: number | undefined;
@@ -81,7 +81,7 @@ export interface TrialFailure {
 
 /** Entry point of a worker thread. */
 export default async function runTask(task: TrialTask): Promise<TrialOutcome> {
-  const printer = new AuthorConsole(task);
+  const printer = new PluginConsole(task);
   try {
     forbidNondeterminism();
     observeReads();
@@ -104,7 +104,7 @@ let loadedBatch: { readonly batchId: number; readonly scenario: ReturnType<typeo
 /** The fault-free windows of long runs, shared by the trials of one batch and seed. */
 let shared = { of: '', calmWindows: new Map<string, RunRecord['figures']>() };
 
-async function playTask(task: TrialTask, printer: AuthorConsole): Promise<TrialOutcome> {
+async function playTask(task: TrialTask, printer: PluginConsole): Promise<TrialOutcome> {
   if (loadedBatch?.batchId !== task.batchId)
     loadedBatch = { batchId: task.batchId, scenario: loadScenario(task.root, task.reference, task.overrides) };
   const loaded = await loadedBatch.scenario;
@@ -127,7 +127,7 @@ async function playTask(task: TrialTask, printer: AuthorConsole): Promise<TrialO
   if (inspectPort !== undefined) waitForDebugger(inspectPort);
   const printing: TrialWatcher = { ...watcher, onSubrun: (subrun) => printer.onSubrun(subrun) };
   if (task.stops !== undefined) {
-    // The trial that a replay repeats has printed already.
+    // A probe with an ablation repeats a trial that has already printed its output, so it prints nothing.
     printer.isOn = task.ablation === undefined;
     const probe = await runProbe({ ...trial, ...(task.ablation && { ablation: task.ablation }) }, task.stops, printing);
     await writeAtomically(join(task.folder, task.file), JSON.stringify(probe), { sync: false });
@@ -144,13 +144,13 @@ async function playTask(task: TrialTask, printer: AuthorConsole): Promise<TrialO
   return { ...reportOf(record, task.file), ...sideEffects(printer) };
 }
 
-/** What custom code did besides its work, which decides whether its trial may be cached. */
-function sideEffects({ hasPrinted }: AuthorConsole): Pick<TrialReport, 'hasPrinted' | 'reads' | 'imports'> {
+/** What custom code printed, read and imported, which decides whether its trial may be cached. */
+function sideEffects({ hasPrinted }: PluginConsole): Pick<TrialReport, 'hasPrinted' | 'reads' | 'imports'> {
   return { hasPrinted, reads: observedReads(), imports: observedImports() };
 }
 
 /** The hooks of a replay: custom code prints only during the requested calls, and a debugger stops in those calls. */
-function replayHooks(printer: AuthorConsole, inspectPort: number | undefined): ReplayHooks {
+function replayHooks(printer: PluginConsole, inspectPort: number | undefined): ReplayHooks {
   printer.isOn = false;
   return {
     ...(inspectPort !== undefined && { onFound: () => waitForDebugger(inspectPort) }),
@@ -166,7 +166,7 @@ function replayHooks(printer: AuthorConsole, inspectPort: number | undefined): R
   };
 }
 
-/** Names the custom parts that may have made two runs of one trial differ; undefined if the runs agree. */
+/** Names the plugins that may have made two runs of one trial differ; undefined if the runs agree. */
 export function differenceInRerun(scenario: TrialScenario, first: RunRecord, second: RunRecord): string | undefined {
   const hasSameEvents = first.fingerprint === second.fingerprint;
   const isSuspect = ({ kind, name }: PluginOrigin) => {

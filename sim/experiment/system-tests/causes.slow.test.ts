@@ -70,7 +70,7 @@ describe('a missed objective', () => {
     expect(cause).toMatchObject({ nodes: ['data-2'], span: { fromMs: expect.closeTo(5_200, -3) } });
   });
 
-  it('does not call two spells, at the start and at the end, the whole run', async () => {
+  it('does not call two periods, at the start and at the end, the whole run', async () => {
     const faults = ['1s', '7s'].map((at) => ({ kind: 'delay', target: 'data-2', byMs: 120, at, duration: '800ms' }));
     expect((await explain({ slo: FAST, faults })).cause?.span).toMatchObject({ hasPause: true });
   });
@@ -231,7 +231,7 @@ describe('an intervention of the store', () => {
 });
 
 describe('the answer names metadata', () => {
-  const strike = async (...faults: { kind: string; target: string | string[] }[]) => {
+  const inject = async (...faults: { kind: string; target: string | string[] }[]) => {
     const { metadata } = await explain({
       cluster: clusterWith({ metadata: { count: 3 } }),
       traffic: { ...TRAFFIC, rate: 20 },
@@ -242,18 +242,18 @@ describe('the answer names metadata', () => {
   };
 
   it('if most members are down', async () => {
-    expect((await strike({ kind: 'crash', target: ['metadata-1', 'metadata-2'] }))?.why).toEqual([
+    expect((await inject({ kind: 'crash', target: ['metadata-1', 'metadata-2'] }))?.why).toEqual([
       'metadata has no quorum from 1 s to 8 s: 2 of its 3 members are not running',
     ]);
   });
 
   it('if the members cannot reach each other', async () => {
-    const found = await strike({ kind: 'isolate', target: 'metadata-1' }, { kind: 'isolate', target: 'metadata-2' });
+    const found = await inject({ kind: 'isolate', target: 'metadata-1' }, { kind: 'isolate', target: 'metadata-2' });
     expect(found?.facts).toMatchObject({ lostQuorum: { stopped: [], members: 3 } });
   });
 
   it('for a running node that it takes for down, but not for a dead one or a lost member', async () => {
-    const found = await strike(
+    const found = await inject(
       { kind: 'isolate', target: 'data-1' },
       { kind: 'crash', target: ['data-2', 'metadata-3'] },
     );

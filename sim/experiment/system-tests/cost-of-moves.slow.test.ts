@@ -77,8 +77,10 @@ it('gives no time to balance while moves are held back', async () => {
   const figures = await joinUnder((view) => {
     const moves = followPlacement(view);
     if (moves.length > 0 || view.nodes.length < 9) return moves;
-    const holdings = new BytesPerNode(view);
-    const [to = ''] = view.nodes.map(({ id }) => id).sort((a, b) => holdings.relative(a) - holdings.relative(b));
+    const bytesPerNode = new BytesPerNode(view);
+    const [to = ''] = view.nodes
+      .map(({ id }) => id)
+      .sort((a, b) => bytesPerNode.relative(a) - bytesPerNode.relative(b));
     const others = view.partitions.filter(({ replicas, joining }) => joining.length === 0 && !replicas.includes(to));
     return others.map(({ number, replicas: [from = ''] }) => ({ partition: number, from, to, cause: 'load', why: '' }));
   });

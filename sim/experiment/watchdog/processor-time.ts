@@ -12,7 +12,10 @@ export function ownProcessMeter(): ProcessorMeter {
   });
 }
 
-/** Measures another process and its descendants. Node cannot, so this reads `/proc`, and gives 0 without one. */
+/**
+ * Measures another process and its descendants. Node has no API for that, so this reads `/proc`; without it, it gives
+ * 0.
+ */
 export function processTreeMeter(root: number | undefined): ProcessorMeter {
   return meterOf(() => {
     const all = existsSync('/proc/self/stat') ? readdirSync('/proc').flatMap(readProcess) : [];
@@ -40,11 +43,11 @@ function readProcess(name: string): { pid: number; parent: number; processorMs: 
   try {
     const stat = readFileSync(`/proc/${name}/stat`, 'latin1');
     const [_state, parent, ...rest] = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-    // User and system time, of the process and of its children that have ended.
+    // Sums the user and system time of the process and of its children that have ended.
     const ticks = rest.slice(9, 13).reduce((sum, field) => sum + Number(field), 0);
     return [{ pid: Number(name), parent: Number(parent), processorMs: ticks * CLOCK_TICK_MS }];
   } catch {
-    // The process has just ended.
+    // The process ended after `/proc` was listed.
     return [];
   }
 }

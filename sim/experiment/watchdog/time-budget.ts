@@ -1,11 +1,11 @@
 /** How long code may run before it counts as hung. */
 export interface TimeLimit {
   readonly processorMs: number;
-  /** Ends code that waits, and so uses no processor. */
+  /** The wall-clock limit, which catches code that is blocked and so uses no processor time. */
   readonly wallMs: number;
 }
 
-/** The part of a limit that was used up. */
+/** The time limit that was exceeded, and the clock that it applies to. */
 export interface Overrun {
   readonly clock: 'processor' | 'wall';
   readonly limitMs: number;
@@ -17,7 +17,7 @@ export function timeLimit(processorMs: number): TimeLimit {
   return { processorMs, wallMs: WALL_FACTOR * processorMs };
 }
 
-/** How often a watchdog looks at the code. */
+/** The interval at which a watchdog checks the watched code. */
 export function tickMsOf({ processorMs }: TimeLimit): number {
   return Math.min(1_000, processorMs / 4);
 }
@@ -38,7 +38,7 @@ export class TimeBudget {
 
   /** Charges one tick, and returns the limit that is now used up, if any. */
   charge(tickMs: number, processorMs: number): Overrun | undefined {
-    // What exceeds one core is the work of other threads, such as the compiler's.
+    // Processor time beyond one core's worth is the work of other threads, such as the compiler's, and is not charged.
     this.#processorMs += Math.min(processorMs, tickMs);
     this.#wallMs += tickMs;
     if (this.#processorMs >= this.#limit.processorMs) return { clock: 'processor', limitMs: this.#limit.processorMs };

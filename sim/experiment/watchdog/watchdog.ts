@@ -1,20 +1,24 @@
 import { ownProcessMeter, type ProcessorMeter, processTreeMeter } from './processor-time.ts';
 import { type Overrun, TimeBudget, type TimeLimit, tickMsOf } from './time-budget.ts';
 
-/** Detects hung code by its processor time, so that neither a busy machine nor Ctrl-Z counts against it. */
+/**
+ * A watchdog's limit and callbacks. Hangs are judged by processor time, so that neither a busy machine nor Ctrl-Z
+ * counts against the code.
+ */
 
 export interface Watch {
   readonly limit: TimeLimit;
-  /** Asked at each tick. If the code has made progress, its time starts again. */
+  /** Called at each tick. If the watched code has made progress, its time budget is reset. */
   hasProgressed?(): boolean;
-  /** Called at most once. */
+  /** Called at most once, when the watched code exceeds its time limit. */
   onHang(overrun: Overrun): void;
 }
 
 const busyThreads = new Set<Watch>();
 
 /**
- * Watches a worker thread. Node 20 cannot measure one thread, so the busy ones share the process's time equally.
+ * Watches a worker thread for hangs. Node 20 cannot measure one thread, so the process's processor time is divided
+ * equally among the busy threads.
  *
  * @returns A function that stops watching.
  */

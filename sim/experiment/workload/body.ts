@@ -4,13 +4,14 @@ import type { Body } from '../../host.ts';
 const MODEL_BYTES = 32;
 
 /**
- * A scale model of a body: `sizeBytes` declared, and at most {@link MODEL_BYTES} real bytes that follow from `stamp`.
+ * Builds a simulated object body that declares `sizeBytes`, but holds at most {@link MODEL_BYTES} real bytes, which are
+ * derived from `stamp`.
  */
-export function modelBody(sizeBytes: number, stamp: number): Body {
+export function syntheticBody(sizeBytes: number, stamp: number): Body {
   const bytes = new Uint8Array(Math.min(MODEL_BYTES, sizeBytes));
   let state = (stamp ^ 0x9e3779b9) >>> 0 || 1;
   for (let i = 0; i < bytes.length; i++) {
-    // xorshift32 (Marsaglia, 2003): only to make the bytes differ.
+    // xorshift32 (Marsaglia, 2003) is good enough, since the bytes only have to differ between bodies.
     state ^= state << 13;
     state ^= state >>> 17;
     state ^= state << 5;

@@ -12,7 +12,7 @@ import { atOnce } from '../../store/stripes/stepwise.ts';
 import { type Encoded, encode } from '../../store/stripes/stripe.ts';
 import type { StoredObject } from '../../traffic/request.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { modelBody } from './body.ts';
+import { syntheticBody } from './body.ts';
 
 /** The most objects in a batch, per data node. Much larger batches outlive V8's young generation, and are slower. */
 const BATCH_OBJECTS = 64;
@@ -145,7 +145,7 @@ interface Appends {
   open: number;
 }
 
-/** One object on its way into the store. */
+/** An object that the bulk fill is storing. */
 class ObjectLoad implements LoadedObject {
   readonly key: string;
   readonly sizeBytes: number;
@@ -155,7 +155,7 @@ class ObjectLoad implements LoadedObject {
   generation = 0;
 
   constructor({ key, sizeBytes }: StoredObject, stamp: number, client: StoreClient, map: ClusterMap, appends: Appends) {
-    const body = modelBody(sizeBytes, stamp);
+    const body = syntheticBody(sizeBytes, stamp);
     checkKey(key);
     checkBody(body);
     this.key = key;
@@ -172,7 +172,7 @@ class ObjectLoad implements LoadedObject {
   }
 }
 
-/** One block on its way to all nodes that a put would write to. */
+/** A block that the bulk fill is writing to all nodes that a put would write to. */
 class BlockLoad implements BlockToLoad {
   readonly id: string;
   readonly partition: number;

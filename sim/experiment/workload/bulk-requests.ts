@@ -2,15 +2,15 @@ import { UserError } from '../../errors.ts';
 import type { StoreClient } from '../../store/client/client.ts';
 import type { Outcome } from '../../store/client/outcome.ts';
 import type { StoredObject } from '../../traffic/request.ts';
-import { modelBody } from './body.ts';
+import { syntheticBody } from './body.ts';
 import { BulkRun } from './bulk.ts';
 
-/** Operations open at once per client. */
+/** The most operations that one client has open at once. */
 const WINDOW_PER_CLIENT = 16;
 
 /**
- * The tries per object of the fill. A put of 16 blocks takes 128 messages; if 2 % are lost and the client never
- * retries, only one put in 13 succeeds.
+ * The most attempts to put one object while filling the store. A put of 16 blocks takes 128 messages; if 2 % are lost
+ * and the client never retries, only one put in 13 succeeds.
  */
 const MAX_FILL_TRIES = 200;
 
@@ -18,7 +18,7 @@ const MAX_FILL_TRIES = 200;
 export function fillStore(
   clients: readonly StoreClient[],
   objects: Iterable<StoredObject>,
-  bodyOf = modelBody,
+  bodyOf = syntheticBody,
 ): BulkRun<StoredObject> {
   let stamp = 0;
   return new BulkRun(

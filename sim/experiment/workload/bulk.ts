@@ -2,7 +2,7 @@ import type { TimerHandler } from '../../host.ts';
 import type { StoreClient } from '../../store/client/client.ts';
 import type { Outcome, OutcomeHandler } from '../../store/client/outcome.ts';
 
-/** One operation of a bulk run: starts it on a client. */
+/** Starts the operation for one item of a bulk run on a client. */
 export type BulkStep<Item> = (client: StoreClient, item: Item, handler: OutcomeHandler, tag: number) => void;
 
 /**
@@ -88,7 +88,7 @@ export class BulkRun<Item> implements OutcomeHandler, TimerHandler {
     this.#fill();
   }
 
-  /** Stops, and returns the unfinished items. */
+  /** Stops the bulk run, and returns the unfinished items. */
   abandon(): Item[] {
     const left = [...this.#open.values()].map(({ item }) => item);
     for (let next = this.#items.next(); next.done !== true; next = this.#items.next()) left.push(next.value);
@@ -101,7 +101,7 @@ export class BulkRun<Item> implements OutcomeHandler, TimerHandler {
     this.#fill();
   }
 
-  /** Fills the window, retries first. */
+  /** Sends operations until the concurrency window is full, retries first. */
   #fill(): void {
     while (!this.#isAbandoned && this.#inFlight < this.#window) {
       const tag = this.#due.shift();

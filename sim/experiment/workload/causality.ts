@@ -73,8 +73,8 @@ export class Causality {
   }
 
   /**
-   * The span that `actor` works for. The current span does not count if it belongs to another request's state machine:
-   * a queued request is sent on by the request that made room for it.
+   * The span that `actor` works for. The current span does not count if it belongs to another request's state machine,
+   * because a queued request is dispatched by the request that freed its slot.
    */
   causeOf(actor: object): Span | undefined {
     for (const span of this.#owned) if (span.owner === actor) return span;

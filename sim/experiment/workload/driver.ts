@@ -6,8 +6,8 @@ import type { Outcome, OutcomeHandler } from '../../store/client/outcome.ts';
 import type { Condition } from '../../store/model.ts';
 import type { Load } from '../../traffic/plan.ts';
 import type { Operation, TrafficRequest } from '../../traffic/request.ts';
-import { modelBody } from './body.ts';
-import { forgettingAtFirstUse } from './first-uses.ts';
+import { syntheticBody } from './body.ts';
+import { firstUseEvictor } from './first-uses.ts';
 import type { Schedule } from './herd.ts';
 import { KnownGenerations } from './known-generations.ts';
 import { playLoad } from './load-player.ts';
@@ -48,7 +48,7 @@ export class TrafficDriver implements OutcomeHandler {
   readonly #originMs: number;
   readonly #listener: LoadListener;
   readonly #sampler: RequestSampler | undefined;
-  readonly #bodyOf: typeof modelBody;
+  readonly #bodyOf: typeof syntheticBody;
   /** The writes in flight, by request number. */
   readonly #openWrites = new Map<number, OpenWrite>();
   readonly #generations = new KnownGenerations();
@@ -65,7 +65,7 @@ export class TrafficDriver implements OutcomeHandler {
     originMs: number,
     listener: LoadListener = () => {},
     sampler?: RequestSampler,
-    bodyOf = modelBody,
+    bodyOf = syntheticBody,
   ) {
     this.#kernel = kernel;
     this.#clients = clients;
@@ -78,7 +78,7 @@ export class TrafficDriver implements OutcomeHandler {
 
   start(): void {
     for (const load of this.#loads) {
-      const forget = forgettingAtFirstUse(this.#clients, load);
+      const forget = firstUseEvictor(this.#clients, load);
       playLoad(this.#kernel, load, this.#originMs, (request, done) => {
         forget?.(request);
         this.#sampler?.sending(request);
@@ -102,8 +102,8 @@ export class TrafficDriver implements OutcomeHandler {
   }
 
   #send(request: TrafficRequest, { name: load, processes }: Load, done?: Done): void {
-    const { op, key, sizeBytes, client: session, detail } = request;
-    const client = this.#clients[processes?.[session % processes.length] ?? session % this.#clients.length];
+    const { op, key, sizeBytes, client: user, detail } = request;
+    const client = this.#clients[processes?.[user % processes.length] ?? user % this.#clients.length];
     if (client === undefined) throw new RangeError('traffic: no clients');
     if (detail?.multipart && sizeBytes > 0) return this.#upload(client, key, sizeBytes, load, done);
     this.sent += 1;
@@ -141,7 +141,8 @@ export class TrafficDriver implements OutcomeHandler {
   }
 
   /**
-   * The handler for the end of an operation: the driver itself, unless its load has a name or a caller waits for it.
+   * Returns the handler for an operation's outcome. The driver handles it itself, unless the load has a name or a
+   * caller waits for the outcome.
    */
   #handlerFor(load: string, op: Operation, key: string, done: Done | undefined): OutcomeHandler {
     if (load === '' && done === undefined) return this;

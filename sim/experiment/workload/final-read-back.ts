@@ -2,21 +2,21 @@ import type { CircuitBreakerConfig } from '../../store/gateway/health/config.ts'
 import type { Cluster } from '../cluster/cluster.ts';
 import { type ReadBack, readBack } from './bulk-requests.ts';
 
-/** Keys that are still unread after this time count as unanswered. */
+/** The time limit of the read-back. Keys that are still unread after it count as unanswered. */
 const LIMIT_MS = 3_600_000;
 /** A read-back in which no read succeeds for this long has stalled. */
 const STALL_MS = 60_000;
-/** The time that a node gets for one answer, in the passes after the first. */
+/** The timeouts for one node's answer in the read-back's second, third and fourth pass. */
 const PATIENCE_MS = [10_000, 100_000, 1_000_000];
 /** A caller waits this many times as long as the component that it calls, so that there is time for retries. */
 const CALLER_FACTOR = 4;
 
-/** Keeps the keys whose reads must be answered. */
+/** Filters keys down to those that are still reachable, so that reading them must succeed. */
 type WithinReach = (keys: readonly string[]) => string[];
 
 /**
- * Reads the keys back after a run. That judges the data, so no time-out of the scenario may fail it. Without any, a
- * dead node would hold a read for ever, so they are lengthened step by step for as long as reads fail.
+ * Reads the keys back after a run. The read-back checks the data, so the scenario's timeouts must not fail it. Without
+ * any timeout, a dead node would block a read for ever, so timeouts are lengthened step by step while reads fail.
  */
 export function finalReadBack(cluster: Cluster, keys: Iterable<string>, withinReach: WithinReach): ReadBack[] {
   const { kernel } = cluster.world;
@@ -37,20 +37,23 @@ export function finalReadBack(cluster: Cluster, keys: Iterable<string>, withinRe
     left = [...failed(), ...run.abandon()];
     if (nextMs === undefined || kernel.nowMs >= endMs || !needsPatience()) break;
     lengthenTimeouts(cluster, nextMs);
-    // A circuit that the shorter time-outs have opened refuses all reads until its pause is over.
+    // A circuit breaker that the shorter timeouts have opened refuses all reads, so its open period is waited out.
     const pauseMs = Math.max(0, ...circuitBreakersOf(cluster).map(({ openMs }) => openMs));
     if (pauseMs > 0) kernel.run(Math.min(endMs, kernel.nowMs + pauseMs));
   }
   const unread = left.filter((key) => !results.has(key));
   for (const key of unread) results.set(key, { key, found: undefined, error: 'timeout' });
-  // Keys that are out of reach may have used up the time of the others.
+  // Unreachable keys may have used up the time limit, so the reachable keys that are still unread get another try.
   const reachable = withinReach(unread);
   if (reachable.length > 0 && reachable.length < unread.length)
     for (const each of finalReadBack(cluster, reachable, withinReach)) results.set(each.key, each);
   return [...results.values()];
 }
 
-/** Changes the settings in place, since a reload would also clear a gateway's state, and so hide a fault in it. */
+/**
+ * Raises the timeouts of gateways and clients in place. A reload would clear a gateway's state, and so hide a bug in
+ * it.
+ */
 function lengthenTimeouts(cluster: Cluster, answerMs: number): void {
   for (const { config } of [...cluster.gatewayViews.values()].flat()) {
     config.attemptTimeoutMs = Math.max(config.attemptTimeoutMs, answerMs);

@@ -2,14 +2,15 @@ import type { StoreClient } from '../../store/client/client.ts';
 import type { Load } from '../../traffic/plan.ts';
 import type { TrafficRequest } from '../../traffic/request.ts';
 
-/** Keeps a request at the start of a pass from being rounded into the pass before. */
+/** A tolerance that keeps a request at the start of a pass over the log from being rounded into the previous pass. */
 const ROUNDING = 1e-9;
 
 /**
- * Returns a function that takes a key out of the clients' caches when a pass of a log first asks for it. The fill or an
- * earlier pass would otherwise make a hit of a key that is read once. Undefined without a log, or without caches.
+ * Returns a function that evicts a key from the clients' caches when a pass over a replayed log first requests it.
+ * Otherwise the fill or an earlier pass would turn the only read of a key into a cache hit. Returns undefined without a
+ * log or without caches.
  */
-export function forgettingAtFirstUse(clients: readonly StoreClient[], { passMs, startMs = 0 }: Load) {
+export function firstUseEvictor(clients: readonly StoreClient[], { passMs, startMs = 0 }: Load) {
   if (passMs === undefined || clients.every(({ cache }) => cache === undefined)) return undefined;
   const lastPasses = new Map<string, number>();
   return ({ key, atMs }: TrafficRequest): void => {

@@ -2,7 +2,7 @@ import { LRUCache } from 'lru-cache';
 import type { Outcome } from '../../store/client/outcome.ts';
 import type { Condition } from '../../store/model.ts';
 
-/** Only the most recently written keys are remembered. */
+/** Generations are remembered for this many of the most recently written keys. */
 const MAX_KEYS = 4_096;
 
 /**

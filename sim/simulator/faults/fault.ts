@@ -66,7 +66,7 @@ export interface FaultDefinition<
 export interface FaultSpec {
   readonly kind: string;
   readonly target?: TargetSelector | undefined;
-  /** When it strikes, in ms of virtual time. */
+  /** When the fault starts, in ms of virtual time. */
   readonly atMs: number;
   readonly durationMs?: number | undefined;
   readonly [param: string]: unknown;

@@ -172,7 +172,7 @@ describe('faults take effect, say so, and end', () => {
     expect(injector.windows()[0]?.effects).toBe(0);
   });
 
-  it('a fault beyond the end of the run has not struck', () => {
+  it('a fault beyond the end of the run is not injected', () => {
     const { kernel, injector } = cluster([{ kind: 'pause', target: 'role:data', atMs: 300_000 }]);
     kernel.run(100);
     expect(injector.windows()).toEqual([]);

@@ -23,7 +23,7 @@ export interface FaultWindow {
   readonly refused?: string;
 }
 
-/** The nodes that a fault struck, by the field that selects them, such as `target` or `other`. */
+/** The nodes that a fault hit, by the field that selects them, such as `target` or `other`. */
 export interface ResolvedTargets {
   /** The fault's position in the script. */
   readonly position: number;
@@ -32,20 +32,20 @@ export interface ResolvedTargets {
 
 /** How a replay departs from the script. Every fault keeps its position, and so its random stream. */
 export interface ScriptChanges {
-  /** The positions of the faults that never strike. */
+  /** The positions of the faults that are never injected. */
   readonly omitted?: readonly number[];
   /** Nodes that take the place of those that the faults' selectors would choose. */
   readonly pinned?: readonly ResolvedTargets[];
 }
 
 export interface FaultInjectorOptions extends ScriptChanges {
-  /** Roles such as `leader` that are filled at the moment of the strike. */
+  /** Roles such as `leader` that are resolved when a fault starts. */
   readonly dynamic?: DynamicTargets;
   /** Names of nodes that the scenario will add. */
   readonly futureNodes?: readonly NodeId[];
 }
 
-const STRIKE = 0;
+const INJECT = 0;
 const LIFT = 1;
 
 /**
@@ -88,7 +88,7 @@ export class FaultInjector {
     return this.#faults.map((fault) => fault.plan());
   }
 
-  /** All faults that have struck so far, in the order of the scenario. */
+  /** All faults that have been injected so far, in the order of the scenario. */
   windows(): FaultWindow[] {
     return this.#faults.flatMap((fault) => fault.window() ?? []);
   }
@@ -97,23 +97,23 @@ export class FaultInjector {
     return this.#faults.map(({ groups }, position) => ({ position, groups }));
   }
 
-  /** Lines of the faults that have not struck: the run was too short for them. */
+  /** Lines of the faults that were not injected: the run was too short for them. */
   notInjected(): string[] {
     return this.#faults.filter((fault) => fault.window() === undefined).map((fault) => fault.line());
   }
 }
 
-/** One fault of the scenario, from before it strikes to after it ended. */
+/** One fault of the scenario, from before it starts to after it ended. */
 class ScheduledFault implements EventHandler {
   readonly atMs: number;
-  /** The nodes that each selector stood for when the fault struck. */
+  /** The nodes that each selector stood for when the fault started. */
   readonly groups: Record<string, readonly NodeId[]> = {};
   readonly #pinned: ResolvedTargets['groups'];
   readonly #world: World;
   readonly #targets: Targets;
   readonly #bound: BoundFault;
   readonly #random: RandomStream;
-  #struck: readonly SimulatedNode[] | undefined;
+  #affected: readonly SimulatedNode[] | undefined;
   #active: ActiveFault | undefined;
   #endMs: number | null = null;
   #originMs = 0;
@@ -129,21 +129,21 @@ class ScheduledFault implements EventHandler {
 
   arm(originMs: number): void {
     this.#originMs = originMs;
-    this.#world.kernel.scheduleAt(originMs + this.atMs, this, STRIKE, undefined);
+    this.#world.kernel.scheduleAt(originMs + this.atMs, this, INJECT, undefined);
   }
 
   onEvent(op: number): void {
-    if (op === STRIKE) this.#strike();
+    if (op === INJECT) this.#inject();
     else this.#lift();
   }
 
   window(): FaultWindow | undefined {
-    if (this.#struck === undefined) return undefined;
+    if (this.#affected === undefined) return undefined;
     const refused = this.#active?.refusal?.();
     return {
       kind: this.#bound.spec.kind,
       line: this.line(),
-      targets: this.#struck.map((node) => node.id),
+      targets: this.#affected.map((node) => node.id),
       startMs: this.atMs,
       endMs: this.#endMs,
       effects: this.#active?.effects() ?? 0,
@@ -172,10 +172,10 @@ class ScheduledFault implements EventHandler {
     return this.#bound.describe(target === undefined ? '' : this.#readableTarget(targetText(target)));
   }
 
-  #strike(): void {
+  #inject(): void {
     const { spec, selectors } = this.#bound;
     const targets = spec.target === undefined ? [] : this.#choose('target', spec.target);
-    this.#struck = targets;
+    this.#affected = targets;
     const groups = new Map<string, readonly SimulatedNode[]>();
     for (const [field, selector] of selectors) groups.set(field, this.#choose(field, selector));
     // No node has the role at the moment, so the window shows no effect.
@@ -205,7 +205,7 @@ class ScheduledFault implements EventHandler {
 
   /** The nodes by name, where the scenario did not name them itself. */
   #readableTarget(selector: string): string {
-    const names = this.#struck?.map((node) => node.id).join(', ');
+    const names = this.#affected?.map((node) => node.id).join(', ');
     return names === undefined || names === '' || names === selector || names.length > 60
       ? selector
       : `${names} (${selector})`;

@@ -17,21 +17,21 @@ export const syncFailure = defineFault({
   describe: ({ target, params }) =>
     `${params.syncs === 1 ? 'failing sync' : `${params.syncs} failing syncs`} on ${target}`,
   start: ({ world, targets, params }) => {
-    const struck = targets.map((node) => {
+    const affected = targets.map((node) => {
       const overlay = new FailingSyncs(params.syncs);
       node.disk.overlays.add(overlay);
       return { node, overlay };
     });
     return {
       stop: () => {
-        for (const { node, overlay } of struck) node.disk.overlays.remove(overlay);
-        const failed = struck.filter(({ overlay }) => overlay.failed > 0);
+        for (const { node, overlay } of affected) node.disk.overlays.remove(overlay);
+        const failed = affected.filter(({ overlay }) => overlay.failed > 0);
         new Supervisor(
           world,
           failed.map(({ node }) => node),
         ).onEvent();
       },
-      effects: () => struck.reduce((sum, { overlay }) => sum + overlay.failed, 0),
+      effects: () => affected.reduce((sum, { overlay }) => sum + overlay.failed, 0),
     };
   },
 });

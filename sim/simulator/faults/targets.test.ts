@@ -5,20 +5,20 @@ import type { FaultInjectorOptions } from './injector.ts';
 import { Targets } from './targets.ts';
 
 describe('targets', () => {
-  const struck = (target: FaultSpec['target'], seed = 'targets', options: FaultInjectorOptions = {}) => {
+  const inject = (target: FaultSpec['target'], seed = 'targets', options: FaultInjectorOptions = {}) => {
     const { kernel, injector } = cluster([{ kind: 'pause', target, atMs: 10, durationMs: 10 }], seed, options);
     kernel.run(30);
     return injector.windows()[0];
   };
 
   it('are names, zones, racks, roles, all, and lists of them, each once', () => {
-    expect(struck('data-2')?.targets).toEqual(['data-2']);
-    expect(struck('zone:b')?.targets).toEqual(['data-2', 'data-4']);
-    expect(struck('rack:a/1')?.targets).toEqual(['beat-1', 'data-1', 'idle-1']);
-    expect(struck('role:data')?.targets).toEqual(['data-1', 'data-2', 'data-3', 'data-4']);
-    expect(struck(['data-4', 'zone:b', 'data-1'])?.targets).toEqual(['data-1', 'data-2', 'data-4']);
-    expect(struck('all')?.targets).toHaveLength(6);
-    expect(struck('zone:b')?.line).toBe('pause data-2, data-4 (zone:b) at 10 ms for 10 ms');
+    expect(inject('data-2')?.targets).toEqual(['data-2']);
+    expect(inject('zone:b')?.targets).toEqual(['data-2', 'data-4']);
+    expect(inject('rack:a/1')?.targets).toEqual(['beat-1', 'data-1', 'idle-1']);
+    expect(inject('role:data')?.targets).toEqual(['data-1', 'data-2', 'data-3', 'data-4']);
+    expect(inject(['data-4', 'zone:b', 'data-1'])?.targets).toEqual(['data-1', 'data-2', 'data-4']);
+    expect(inject('all')?.targets).toHaveLength(6);
+    expect(inject('zone:b')?.line).toBe('pause data-2, data-4 (zone:b) at 10 ms for 10 ms');
   });
 
   it('spare the clients as servers, and not as all', () => {
@@ -33,9 +33,9 @@ describe('targets', () => {
   it('at random are so many different ones, by the seed, whatever else happens', () => {
     const drawn = new Set<string>();
     for (let seed = 0; seed < 40; seed++) {
-      const first = struck({ random: 2, of: 'role:data' }, `${seed}`)?.targets ?? [];
+      const first = inject({ random: 2, of: 'role:data' }, `${seed}`)?.targets ?? [];
       expect(new Set(first).size).toBe(2);
-      expect(struck({ random: 2, of: 'role:data' }, `${seed}`)?.targets).toEqual(first);
+      expect(inject({ random: 2, of: 'role:data' }, `${seed}`)?.targets).toEqual(first);
       drawn.add(first.join());
     }
     expect(drawn.size, 'all six pairs of four').toBe(6);
@@ -54,17 +54,17 @@ describe('targets', () => {
 
   it('may be the nodes of one role that share a rack with another target', () => {
     const dynamic = { names: ['hottest'], resolve: () => ['data-1'] };
-    expect(struck('rack-of:hottest', 'd', { dynamic })?.targets).toEqual(['data-1']);
-    expect(struck('rack-of:data-2')?.targets).toEqual(struck('rack:b/1')?.targets);
+    expect(inject('rack-of:hottest', 'd', { dynamic })?.targets).toEqual(['data-1']);
+    expect(inject('rack-of:data-2')?.targets).toEqual(inject('rack:b/1')?.targets);
   });
 
-  it('that are dynamic are resolved when the fault strikes', () => {
+  it('that are dynamic are resolved when the fault starts', () => {
     const dynamic = { names: ['leader'], resolve: (selector: string) => (selector === 'leader:x' ? ['data-3'] : []) };
-    expect(struck('leader:x', 'd', { dynamic })).toMatchObject({
+    expect(inject('leader:x', 'd', { dynamic })).toMatchObject({
       targets: ['data-3'],
       line: 'pause data-3 (leader:x) at 10 ms for 10 ms',
     });
-    expect(struck('leader', 'd', { dynamic }), 'nobody leads: nothing happened').toMatchObject({
+    expect(inject('leader', 'd', { dynamic }), 'nobody leads: nothing happened').toMatchObject({
       targets: [],
       effects: 0,
     });

@@ -10,7 +10,7 @@ interface HeapEvent {
 }
 
 /**
- * The simplest correct kernel: a binary heap of objects. The oracle of the kernel's tests and the yardstick of its
+ * The simplest correct kernel: a binary heap of objects. The oracle of the kernel's tests and the baseline of its
  * benchmarks; too slow for anything else.
  */
 export class HeapKernel {

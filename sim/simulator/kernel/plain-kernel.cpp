@@ -1,4 +1,5 @@
-// The yardstick of kernel.bench.ts: the models of queueing-models.ts on std::priority_queue, without cancellation or fingerprint.
+// The baseline of kernel.bench.ts: the models of queueing-models.ts on std::priority_queue, without cancellation or
+// fingerprint.
 // Usage: plain-kernel QUEUES CUSTOMERS. Prints the processor seconds and the mean response time.
 #include <cstdio>
 #include <cstdlib>

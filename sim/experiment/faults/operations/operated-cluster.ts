@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../host.ts';
 import type { MetadataReply, MetadataRequest } from '../../../store/messages/metadata.ts';
-import type { Consoles } from './operator-orders.ts';
+import type { AdminClients } from './operator-orders.ts';
 
 export type StatusQuery = Extract<MetadataRequest, { kind: 'admin.status' | 'admin.plan' | 'admin.trace' }>;
 
@@ -8,7 +8,7 @@ export type StatusQuery = Extract<MetadataRequest, { kind: 'admin.status' | 'adm
  * The parts of a cluster that operations use. It is narrower than `Cluster`, because the types of scenarios depend on
  * it and must not pull in the whole store.
  */
-interface OperatedCluster extends Consoles {
+interface OperatedCluster extends AdminClients {
   readonly leader: { readonly view: { answer(query: StatusQuery): MetadataReply | undefined } } | undefined;
   readonly dataNodes: ReadonlyMap<
     NodeId,

@@ -6,7 +6,7 @@ const DEADLINE_MS = 10_000;
 const RETRY_MS = 1_000;
 const MAX_TRIES = 10;
 /**
- * An order that replaces an earlier order is repeated after this delay, when the earlier order can no longer be in
+ * An order that replaces an earlier order is repeated after this delay, by when the earlier order cannot still be in
  * flight.
  */
 const CONFIRM_MS = DEADLINE_MS + 5_000;
@@ -18,7 +18,7 @@ export interface Console {
 }
 
 /** The clients from which an operator may send orders. Running clients are preferred. */
-export interface Consoles {
+export interface AdminClients {
   readonly clients: readonly Console[];
   readonly livingClients: readonly Console[];
 }
@@ -39,7 +39,7 @@ interface Order {
 }
 
 /** The newest order on each subject, per cluster. Superseded orders are not retried. */
-const newest = new WeakMap<Consoles, Map<string, Order>>();
+const newest = new WeakMap<AdminClients, Map<string, Order>>();
 
 /**
  * Sends an operator's orders from the first running client. An unanswered order is retried unless a newer order has the
@@ -48,10 +48,10 @@ const newest = new WeakMap<Consoles, Map<string, Order>>();
 export class OperatorOrders implements MetadataHandler, TimerHandler {
   /** The number of orders that metadata has carried out. */
   accepted = 0;
-  readonly #cluster: Consoles | undefined;
+  readonly #cluster: AdminClients | undefined;
   readonly #orders: Order[] = [];
 
-  constructor(cluster: Consoles | undefined) {
+  constructor(cluster: AdminClients | undefined) {
     this.#cluster = cluster;
   }
 

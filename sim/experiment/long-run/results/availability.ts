@@ -27,7 +27,7 @@ function reachableShare({ redundancy, busiest }: LongRun, load: string | undefin
 export function availabilityOf(run: LongRun, { before, during, after, staged }: Windows) {
   const { servedMs } = run;
   const disturbed = run.disturbed.totalMs(0, servedMs) / servedMs;
-  const readings: Record<string, FigureValue> = { worstAvailability: absent('no operation was measured') };
+  const values: Record<string, FigureValue> = { worstAvailability: absent('no operation was measured') };
   const afterwards: Record<string, number> = {};
   const isDegraded = run.redundancy.underReplicated.partitions.size > 0;
   for (const [load, outages] of run.redundancy.outages) {
@@ -38,13 +38,13 @@ export function availabilityOf(run: LongRun, { before, during, after, staged }: 
     const reachable = reachableShare(staged, load);
     // The success rate among requests whose partitions were available, so that no failure counts twice.
     const succeeding = reachable === 0 ? usual : Math.min(1, busiest / roundValue(reachable));
-    readings[name] = roundedShare((1 - disturbed) * usual + (disturbed - outages.meanShare(servedMs)) * succeeding);
+    values[name] = roundedShare((1 - disturbed) * usual + (disturbed - outages.meanShare(servedMs)) * succeeding);
     const lasting = isDegraded ? (1 - outages.lastShare) * succeeding : (after[name]?.value ?? usual);
     afterwards[name] = roundedShare(lasting).value;
     if (load === undefined)
-      readings['worstAvailability'] = roundedShare(Math.min(usual, lasting, (1 - outages.peakShare) * succeeding));
+      values['worstAvailability'] = roundedShare(Math.min(usual, lasting, (1 - outages.peakShare) * succeeding));
   }
-  return { readings, afterwards };
+  return { values, afterwards };
 }
 
 /** Rounds an availability to twelve digits. The usual six would distort a minute's outage in a month. */

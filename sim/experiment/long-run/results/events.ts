@@ -30,18 +30,18 @@ export function eventsOf({ script, start: { disks } }: LongRun): LongRunRecord['
 }
 
 /** Names a set of disks by the hosts, racks or zones that they make up, or else by their own names or their number. */
-export function nameOfDisks(struck: readonly Disk[], all: readonly Disk[]): string {
-  const count = `${struck.length} disks`;
+export function nameOfDisks(affected: readonly Disk[], all: readonly Disk[]): string {
+  const count = `${affected.length} disks`;
   const domains = { host: ({ host }: Disk) => host, rack: rackName, zone: ({ zone }: Disk) => zone };
   const [whole] = Object.entries(domains)
     .flatMap(([level, domainOf]) => {
-      const names = [...new Set(struck.map(domainOf))];
-      const isWhole = all.every((disk) => !names.includes(domainOf(disk)) || disk.standby || struck.includes(disk));
-      return isWhole && names.length < struck.length && !names.includes('') ? { level, names } : [];
+      const names = [...new Set(affected.map(domainOf))];
+      const isWhole = all.every((disk) => !names.includes(domainOf(disk)) || disk.standby || affected.includes(disk));
+      return isWhole && names.length < affected.length && !names.includes('') ? { level, names } : [];
     })
     .sort((a, b) => a.names.length - b.names.length);
   if (whole === undefined)
-    return struck.length > MAX_NAMED || struck.length === 0 ? count : struck.map(({ name }) => name).join(', ');
+    return affected.length > MAX_NAMED || affected.length === 0 ? count : affected.map(({ name }) => name).join(', ');
   const { level, names } = whole;
   const labels = names.map((name) => (name.includes(level) ? name : `${level} ${name}`));
   return `${names.length > MAX_NAMED ? `${names.length} ${level}s` : labels.join(', ')} (${count})`;

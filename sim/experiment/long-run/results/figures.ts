@@ -20,9 +20,9 @@ export function longRunValues(run: LongRun, { obstacle, endMs, disks, assumed }:
   const isDegraded = underReplicated.partitions.size > 0;
   const whyDegraded = isDegraded ? workLeft?.why : undefined;
   const untilMs = Math.max(endMs, servedMs);
-  const secondsIn = (spell: typeof lost): FigureValue => {
-    const seconds = sum(spell.lengthsMs(servedMs)) / 1_000;
-    return spell.partitions.size > 0
+  const secondsIn = (periods: typeof lost): FigureValue => {
+    const seconds = sum(periods.lengthsMs(servedMs)) / 1_000;
+    return periods.partitions.size > 0
       ? { ...exactOrLowerBound(seconds, 'it never ends'), isEndless: true }
       : exact(seconds);
   };

@@ -41,10 +41,10 @@ const WHY_STUCK = {
   latency: 'no move begins while get p99 is over its limit',
 };
 
-/** Converts a long run's obstacle into the description of unfinished work that all records use. */
-export function workLeftOf({ redundancy }: LongRun, obstacle: Blocker | undefined): WorkLeft | undefined {
-  if (obstacle !== undefined)
-    return { kind: 'stuck', cause: obstacle.kind, why: 'why' in obstacle ? obstacle.why : WHY_STUCK[obstacle.kind] };
+/** Converts a long run's blocker into the description of unfinished work that all records use. */
+export function workLeftOf({ redundancy }: LongRun, blocker: Blocker | undefined): WorkLeft | undefined {
+  if (blocker !== undefined)
+    return { kind: 'stuck', cause: blocker.kind, why: 'why' in blocker ? blocker.why : WHY_STUCK[blocker.kind] };
   return redundancy.unavailable.partitions.size > 0 ? TOO_FEW_REPLICAS : undefined;
 }
 
@@ -83,6 +83,7 @@ function blockerOf(
   if (isRepair) return { kind: 'planner', why: 'no node can take the replicas' };
   const [move] = moves;
   if (move === undefined) return { kind: 'planner', why: whyNone?.why ?? 'the plan is empty' };
-  const fate = move.held === '' ? `is cancelled each time it begins as a ${move.cause}` : `is held back: ${move.held}`;
-  return { kind: 'planner', why: `the move of partition ${move.partition} from ${move.from} to ${move.to} ${fate}` };
+  const outcome =
+    move.held === '' ? `is cancelled each time it begins as a ${move.cause}` : `is held back: ${move.held}`;
+  return { kind: 'planner', why: `the move of partition ${move.partition} from ${move.from} to ${move.to} ${outcome}` };
 }

@@ -4,7 +4,7 @@ import type { ActiveFault, FaultContext } from '../fault.ts';
 import { type TargetSelector, targetSchema, targetText } from '../targets.ts';
 import { layOver } from './lay-over.ts';
 
-/** The field of faults that strike either all messages of their targets, or only those to and from some peers. */
+/** The field of faults that affect either all messages of their targets, or only those to and from some peers. */
 export const peers = targetSchema
   .optional()
   .describe('only messages between the targets and these nodes; by default all');
