@@ -14,14 +14,14 @@ beforeAll(() => {
   ];
 });
 
-function run(values: Record<string, number>, bytesInTraffic = 0, sent = 1_000): RunRecord {
+function run(values: Record<string, number | null>, bytesInTraffic = 0, sent = 1_000): RunRecord {
   const figures = mapValues(
     { getP99Ms: 50, availability: 1, ...values },
     (value) => ({ label: '', unit: 'ms', better: 'lower', value }) as const,
   );
   const harmed = Object.entries(values)
     .filter(([figure]) => figure.endsWith('availability'))
-    .map(([figure, share]) => ({ figure, requests: Math.round(sent * (1 - share)), causes: [] }));
+    .map(([figure, share]) => ({ figure, requests: Math.round(sent * (1 - (share ?? 1))), causes: [] }));
   return {
     ...record,
     operations: [],
@@ -79,6 +79,11 @@ it('ignores an objective that never has a sample, but not one that loses its sam
   const objectives = [FAST, { figure: 'putP99Ms', max: 100 }];
   expect(findRejection(run({}), run({}), objectives)).toBeNull();
   expect(findRejection(run({}), run({ putP99Ms: 500 }), objectives)?.kind).toBe('misses');
+});
+
+it('does not blame a change for the losses of a load that sent no request', () => {
+  const idle = run({ 'batch.getP99Ms': null, 'batch.availability': null });
+  expect(findRejection(idle, idle, [FAST, { ...FAST, figure: 'batch.getP99Ms' }])).toBeNull();
 });
 
 it.each([

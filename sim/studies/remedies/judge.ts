@@ -34,10 +34,11 @@ export function isMissed(run: Run, objective: Objective, untreated = run): boole
 export function findRejection(run: Run, untreated: RunRecord, objectives: readonly Objective[]): Rejection | null {
   const missed = objectives.find((objective) => isMissed(run, objective, untreated));
   if (missed !== undefined) return { kind: 'misses', seed: run.seed, ...changeOf(missed.figure, [untreated], [run]) };
+  // A load that sent no request has no availability, and has lost nothing.
   const lossy = objectives
     .flatMap(({ figure }) => (isLatency(figure) ? lostFigureOf(figure) : []))
     .find(
-      (figure) => !hasLossObjective(figure, objectives) && (run.figures[figure]?.value ?? 0) < IMPLIED_AVAILABILITY,
+      (figure) => !hasLossObjective(figure, objectives) && (run.figures[figure]?.value ?? 1) < IMPLIED_AVAILABILITY,
     );
   if (lossy !== undefined) return { kind: 'loses-requests', seed: run.seed, ...changeOf(lossy, [untreated], [run]) };
   return findDamage(run, untreated, objectives);
