@@ -1,3 +1,5 @@
+import { itemAt } from '../collections.ts';
+
 /** The non-empty buckets of a histogram with its parameters: plain data for records and messages. */
 export interface SparseHistogram {
   readonly subBucketBits: number;
@@ -196,7 +198,7 @@ export class Histogram {
       );
     }
     for (const [i, index] of sparse.index.entries()) {
-      const values = sparse.count[i] ?? 0;
+      const values = itemAt(sparse.count, i);
       if (!(Number.isInteger(index) && index >= 0 && index < this.#buckets.length)) {
         throw new RangeError(`histogram: index[${i}] is ${index}; 0 to ${this.#buckets.length - 1} is accepted`);
       }
@@ -205,7 +207,7 @@ export class Histogram {
       }
       if (values === 0) continue;
       const middle = this.#bucketMidpoint(index);
-      this.#buckets[index] = (this.#buckets[index] ?? 0) + values;
+      this.#buckets[index] = itemAt(this.#buckets, index) + values;
       this.#extendUsedRange(index, index);
       this.#count += values;
       this.#sum += middle * values;

@@ -1,7 +1,7 @@
 import { sumSimple } from 'simple-statistics';
 import type { ClusterMap, MapNode } from '../../algorithms/cluster-map.ts';
 import { DOMAIN_LEVELS, type DomainLevel } from '../../algorithms/codes/domain-limit.ts';
-import { groupBy } from '../../collections.ts';
+import { groupBy, itemAt } from '../../collections.ts';
 import { roundValue } from '../round.ts';
 import type { ForcedSpread } from '../schema.ts';
 
@@ -21,7 +21,7 @@ export function forcedSpreadIn({ nodes, partitions, replication }: ClusterMap): 
   let lacking = 0;
   let surplus = 0;
   for (const [i, { weightShare }] of domains.entries()) {
-    const own = least[i] ?? 0;
+    const own = itemAt(least, i);
     const most = domains.length >= replication ? 1 : replication - sumSimple(least) + own;
     lacking += Math.max(0, own / replication - weightShare);
     surplus += Math.max(0, weightShare - most / replication);

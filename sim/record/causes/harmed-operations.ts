@@ -1,4 +1,5 @@
 import { sumSimple } from 'simple-statistics';
+import { itemAt } from '../../collections.ts';
 import type { NodeId } from '../../host.ts';
 import type { Buckets } from '../buckets.ts';
 import type { WrittenLimits } from '../harm/slow-limit.ts';
@@ -145,7 +146,7 @@ export class HarmedOperations {
     const spanAt = (ids: readonly NodeId[]) => {
       const byBucket = this.#buckets.zeros();
       for (const id of ids)
-        for (const [bucket, count] of bucketsByNode.get(id) ?? []) byBucket[bucket] = (byBucket[bucket] ?? 0) + count;
+        for (const [bucket, count] of bucketsByNode.get(id) ?? []) byBucket[bucket] = itemAt(byBucket, bucket) + count;
       return this.#shortestSpan(byBucket);
     };
     const nodeSpans = nodes.map((_, i) => spanAt(nodes.slice(0, i + 1).map(({ id }) => id)));
@@ -159,7 +160,7 @@ export class HarmedOperations {
     let held = 0;
     for (const [last, count] of byBucket.entries()) {
       held += count;
-      while (held - (byBucket[from] ?? 0) >= wanted) held -= byBucket[from++] ?? 0;
+      while (held - itemAt(byBucket, from) >= wanted) held -= itemAt(byBucket, from++);
       if (held >= wanted && last + 1 - from < best.to - best.from) best = { from, to: last + 1 };
     }
     return {

@@ -1,4 +1,4 @@
-import { recordOf } from '../../collections.ts';
+import { itemAt, recordOf } from '../../collections.ts';
 import type { Buckets } from '../buckets.ts';
 import { roundTime } from '../round.ts';
 import type { RunRecord } from '../schema.ts';
@@ -78,7 +78,7 @@ export class Durability {
     if (index >= this.#buckets.count) return;
     for (const level of LEVELS) {
       const { series } = this.#levels[level];
-      series[index] = Math.max(series[index] ?? 0, this.#truth[level]);
+      series[index] = Math.max(itemAt(series, index), this.#truth[level]);
     }
   }
 

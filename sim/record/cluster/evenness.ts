@@ -1,3 +1,5 @@
+import { itemAt } from '../../collections.ts';
+
 /**
  * How evenly a load is spread over nodes of given weights. All measures are of load per weight, each node counted by
  * its weight.
@@ -37,7 +39,7 @@ export function evenness(loads: readonly { readonly load: number; readonly weigh
     below += share;
   }
   return {
-    peakToMean: sorted.at(-1)?.relative ?? 1,
+    peakToMean: itemAt(sorted, sorted.length - 1).relative,
     cov: Math.sqrt(Math.max(0, squares - 1)),
     jain: 1 / squares,
     gini: Math.max(0, 1 - lorenz),

@@ -1,5 +1,5 @@
 import type { PartitionEntry } from '../../algorithms/cluster-map.ts';
-import { recordOf } from '../../collections.ts';
+import { itemAt, recordOf } from '../../collections.ts';
 import type { Buckets } from '../buckets.ts';
 import { roundNullable } from '../round.ts';
 import type { RunRecord } from '../schema.ts';
@@ -34,7 +34,7 @@ export function ownedPeakToMean(
   for (let partition = 0; partition < partitions.length; partition++) {
     const bytes = gauges.partitionBytes(partition);
     if (bytes === 0) continue;
-    for (const node of partitions[partition]?.replicas ?? []) owned.set(node, (owned.get(node) ?? 0) + bytes);
+    for (const node of itemAt(partitions, partition).replicas) owned.set(node, (owned.get(node) ?? 0) + bytes);
   }
   return storedPeakToMean(nodes, { storedBytes: (node) => owned.get(node) ?? 0 });
 }

@@ -1,3 +1,4 @@
+import { itemAt } from '../../collections.ts';
 import type { TrackedNode } from './node-table.ts';
 
 /** Load of one node over a span of time. */
@@ -42,11 +43,11 @@ export class LoadSpan {
     const loads: NodeLoad[] = [];
     if (lengthMs <= 0) return loads;
     for (const [i, node] of this.#nodes.entries()) {
-      const liveShare = (node.liveMs(nowMs) - (this.#liveMs[i] ?? 0)) / lengthMs;
+      const liveShare = (node.liveMs(nowMs) - itemAt(this.#liveMs, i)) / lengthMs;
       if (liveShare < minLiveShare || liveShare <= 0) continue;
       loads.push({
         node,
-        requests: node.requests - (this.#requests[i] ?? 0),
+        requests: node.requests - itemAt(this.#requests, i),
         weight: node.loadWeight * Math.min(1, liveShare),
       });
     }

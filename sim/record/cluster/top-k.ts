@@ -1,3 +1,4 @@
+import { itemAt } from '../../collections.ts';
 import { byName } from '../../names.ts';
 
 /** One of the heaviest items of a stream. Its true weight is in `[weight − error, weight]`. */
@@ -64,9 +65,9 @@ export class TopK {
     const items: HeavyItem[] = [];
     for (let slot = 0; slot < this.#size; slot++) {
       items.push({
-        key: this.#keys[slot] ?? '',
-        weight: this.#weights[slot] ?? 0,
-        error: this.#errors[slot] ?? 0,
+        key: itemAt(this.#keys, slot),
+        weight: itemAt(this.#weights, slot),
+        error: itemAt(this.#errors, slot),
       });
     }
     items.sort((a, b) => b.weight - a.weight || byName(a.key, b.key));

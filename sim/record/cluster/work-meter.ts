@@ -1,3 +1,4 @@
+import { itemAt } from '../../collections.ts';
 import { exactOrAbsent } from '../figure-value.ts';
 import { type Figure, type RunRecord, WORK_COUNTS } from '../schema.ts';
 import type { GaugeSource } from './gauges.ts';
@@ -40,7 +41,7 @@ export class WorkMeter {
     if (first === undefined || last === undefined) return {};
     return Object.fromEntries(
       WORK_COUNTS.map(({ name, about }, i) => {
-        const total = (last[i] ?? 0) - (first[i] ?? 0);
+        const total = itemAt(last, i) - itemAt(first, i);
         const value = this.#operations === 0 ? null : total / this.#operations;
         return [name, { ...about, ...exactOrAbsent(value, 'no operation ended during the traffic') }];
       }),

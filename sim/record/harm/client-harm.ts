@@ -1,4 +1,5 @@
 import { sumSimple } from 'simple-statistics';
+import { itemAt } from '../../collections.ts';
 import type { Buckets } from '../buckets.ts';
 import { absent, exact, exactOrLowerBound, type FigureValue, OUTLASTS_TRAFFIC } from '../figure-value.ts';
 import type { EndedOperation } from '../operations.ts';
@@ -53,7 +54,7 @@ export class ClientHarm {
   /** Counts the requests that a stopped client has lost since the last tick. */
   onLostByClient(requests: number, nowMs: number): void {
     const bucket = this.#buckets.at(Math.ceil(nowMs) - 1);
-    this.#unanswered[bucket] = (this.#unanswered[bucket] ?? 0) + requests;
+    this.#unanswered[bucket] = itemAt(this.#unanswered, bucket) + requests;
     this.#outages.record(false, 0, nowMs, requests);
   }
 

@@ -1,4 +1,5 @@
 import { sumSimple } from 'simple-statistics';
+import { itemAt } from '../../collections.ts';
 
 /** The rule by which a load counts as a hotspot. */
 export interface HotRule {
@@ -67,7 +68,7 @@ export class HotTrack {
 
   /** True if no episode is open and no recent window is hot, so that the track can be dropped. */
   get isIdle(): boolean {
-    return this.#episode === null && !this.#loads.some((load, i) => this.#isHot(load, this.#fairShares[i] ?? 0));
+    return this.#episode === null && !this.#loads.some((_, i) => this.#isHotAt(i));
   }
 
   /**
@@ -99,7 +100,7 @@ export class HotTrack {
     const fair = sumSimple(this.#fairShares);
     const hotWindows = this.#loads.filter((_, i) => this.#isHotAt(i)).length;
     if (hotWindows < MIN_HOT_WINDOW_SHARE * windows || load <= factor * fair || !isSignificant(load, fair)) return;
-    const peaks = this.#loads.map((each, i) => this.#significantFactor(each, this.#fairShares[i] ?? 0));
+    const peaks = this.#loads.map((each, i) => this.#significantFactor(each, itemAt(this.#fairShares, i)));
     this.#episode = {
       startMs: Math.max(0, endMs - windows * windowMs),
       hotUntilMs: endMs,
@@ -138,7 +139,7 @@ export class HotTrack {
   }
 
   #isHotAt(i: number): boolean {
-    return this.#isHot(this.#loads[i] ?? 0, this.#fairShares[i] ?? 0);
+    return this.#isHot(itemAt(this.#loads, i), itemAt(this.#fairShares, i));
   }
 
   #isHot(load: number, fair: number): boolean {

@@ -1,5 +1,5 @@
 import { sumSimple } from 'simple-statistics';
-import { meanOf } from '../../collections.ts';
+import { itemAt, meanOf } from '../../collections.ts';
 import { byName } from '../../names.ts';
 import type { Compacted } from '../../store/background-work.ts';
 import type { StoreEvent } from '../../store/events.ts';
@@ -121,7 +121,7 @@ export class Hotspots {
   }
 
   #overloadOf(span: BucketSpan, nodes: readonly NodeRecord[], diagnosis: Diagnosis): Overload {
-    const shares = nodes.flatMap((node) => runningBuckets(node, span).map((i) => node.series.utilisation[i] ?? null));
+    const shares = nodes.flatMap((node) => runningBuckets(node, span).map((i) => itemAt(node.series.utilisation, i)));
     return {
       startMs: this.#buckets.startMs(span.from),
       endMs: Math.min(this.#scenario.durationMs, this.#buckets.startMs(span.to)),

@@ -1,3 +1,4 @@
+import { itemAt } from '../../collections.ts';
 import { byName } from '../../names.ts';
 import { CappedList } from '../cluster/capped-list.ts';
 import { LoadSpan, type NodeLoad } from '../cluster/load-span.ts';
@@ -134,14 +135,14 @@ export class OverShare {
 
   #closePartitions(fair: number, total: number, nowMs: number): void {
     for (const partition of this.#touched) {
-      const load = this.#counts[partition] ?? 0;
+      const load = itemAt(this.#counts, partition);
       if (load > this.#rule.factor * fair && !this.#partitions.has(partition)) {
         const subject = new HotSubject('partition', String(partition), this.#rule, partition);
         this.#partitions.set(partition, { subject, window: new TopK(MAX_TRACKED_KEYS) });
       }
     }
     for (const [partition, { subject }] of this.#partitions) {
-      this.#pushWindow(subject, this.#counts[partition] ?? 0, fair, total, nowMs);
+      this.#pushWindow(subject, itemAt(this.#counts, partition), fair, total, nowMs);
     }
   }
 

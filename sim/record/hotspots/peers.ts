@@ -1,4 +1,5 @@
 import { sumSimple } from 'simple-statistics';
+import { itemAt } from '../../collections.ts';
 import { type BucketSpan, NODE_STATES, type NodeRecord } from '../schema.ts';
 
 /** Returns a node's mean over a span, and the mean of the other data nodes, which is null if none of them ran. */
@@ -15,7 +16,7 @@ export function peerComparer(
   nodes: readonly NodeRecord[],
   seriesOf: (node: NodeRecord) => readonly number[],
 ): Comparer {
-  const runs = (node: NodeRecord, bucket: number) => Number(RUNNING.includes(node.series.state[bucket] ?? 0));
+  const runs = (node: NodeRecord, bucket: number) => Number(RUNNING.includes(itemAt(node.series.state, bucket)));
   const sums: number[] = [];
   const counts: number[] = [];
   for (const node of nodes) {
@@ -30,9 +31,11 @@ export function peerComparer(
     let others = 0;
     let count = 0;
     for (let i = span.from; i < span.to; i++) {
-      own += series[i] ?? 0;
-      others += (sums[i] ?? 0) - runs(node, i) * (series[i] ?? 0);
-      count += (counts[i] ?? 0) - runs(node, i);
+      const value = itemAt(series, i);
+      const running = runs(node, i);
+      own += value;
+      others += itemAt(sums, i) - running * value;
+      count += itemAt(counts, i) - running;
     }
     return { own: own / (span.to - span.from), peers: count === 0 ? null : Math.max(0, others) / count };
   };
@@ -40,6 +43,6 @@ export function peerComparer(
 
 export function runningBuckets({ series }: NodeRecord, { from, to }: BucketSpan): number[] {
   const running: number[] = [];
-  for (let i = from; i < to; i++) if (RUNNING.includes(series.state[i] ?? 0)) running.push(i);
+  for (let i = from; i < to; i++) if (RUNNING.includes(itemAt(series.state, i))) running.push(i);
   return running;
 }

@@ -1,4 +1,5 @@
 import { sum } from 'simple-statistics';
+import { itemAt } from '../../collections.ts';
 import { roundNullable, roundTime } from '../round.ts';
 import { NODE_STATES, type NodeState, type OwnershipSeries } from '../schema.ts';
 import type { MoveTimeline } from './timeline.ts';
@@ -32,13 +33,13 @@ export function ownershipSeriesOf(
   return {
     atMs: samples.map(({ atMs }) => roundTime(atMs)),
     nodes: nodes.map((node, i) => {
-      const own = samples.flatMap((sample) => sample.nodes[i] ?? []);
+      const own = samples.map((sample) => itemAt(sample.nodes, i));
       return {
         ...node,
         keptBytes: own.map(({ keptBytes }) => Math.round(keptBytes)),
         gainedBytes: own.map(({ gainedBytes }) => Math.round(gainedBytes)),
         givenBytes: own.map(({ givenBytes }) => Math.round(givenBytes)),
-        fairBytes: fair.map((shares) => Math.round(shares[i] ?? 0)),
+        fairBytes: fair.map((shares) => Math.round(itemAt(shares, i))),
         state: own.map(({ state }) => NODE_STATES.indexOf(state)),
       };
     }),
