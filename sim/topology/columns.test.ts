@@ -109,10 +109,10 @@ describe('what a listing holds beside its disks', () => {
     [['rack-of:b'], true],
     [[], true],
     [['a/sda', 'host:b'], false],
-  ])('includes the other classes that %j may strike: %s', (named, isStruck) => {
+  ])('includes the other classes that %j may target: %s', (named, isTargeted) => {
     const text = 'host,disk,class,size,used\na,sda,hdd,8TB,40%\na,sdb,ssd,1TB,82%\nb,sda,hdd,8TB,40%';
     const cautions = cautionsOf(readTopology(text, { oneClass: { named, setting: '' } }));
-    expect(cautions).toEqual(isStruck ? [expect.stringContaining('ssd (82 % full)')] : []);
+    expect(cautions).toEqual(isTargeted ? [expect.stringContaining('ssd (82 % full)')] : []);
   });
 
   it('keeps a question within the tier that it names', () => {

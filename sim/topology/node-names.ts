@@ -26,7 +26,7 @@ export class NodeNames {
     );
   }
 
-  /** The target of a fault that strikes this disk or host: `data-6` or `host:n2`. */
+  /** The target of a fault that hits this disk or host: `data-6` or `host:n2`. */
   targetOf(written: string): string | undefined {
     const name = written.toLowerCase();
     const bare = name.replace(/^\w+:\/\/([^/]*).*/, '$1').replace(/^([^:]*|\[.*\]):\d+$/, '$1');

@@ -130,10 +130,10 @@ function likeliestClasses(devices: readonly Device[], named: readonly string[]):
   const classed = devices.filter(({ deviceClass }) => deviceClass !== '');
   if (new Set(classed.map((device) => `${device.deviceClass} ${classesOf(device)}`)).size < 2) return [];
   const names = new Set(named.map((name) => name.replace(/^(?:host|disk|rack|zone|rack-of):/, '')));
-  const struck = classed.filter(({ name, host, rack, zone }) =>
+  const targeted = classed.filter(({ name, host, rack, zone }) =>
     [name, host, rack, zone, `${zone}/${rack}`].some((at) => names.has(at)),
   );
-  const asked = struck.length > 0 ? struck : classed;
+  const asked = targeted.length > 0 ? targeted : classed;
   const bytesIn = (name: string) =>
     sum(asked.map((each) => (isInClass(each, name) ? storedOn(each) || each.weight : 0)));
   const alike = groupBy(new Set(asked.flatMap(classesOf)), (name) =>

@@ -55,8 +55,8 @@ async function replay(spec: TraceSpec, limitMs: number, root: string | undefined
 async function replayRest(spec: TraceSpec, limitMs: number, root: string | undefined): Promise<LoadPlan> {
   const pace = await paceOf(spec, limitMs, root, true);
   const options = scanOptionsOf(spec, root);
-  const survey = pace.from > 0 ? await summariseTraceOnce(spec.trace, options) : undefined;
-  const stretch = stretchToRead(pace, limitMs, survey);
+  const summary = pace.from > 0 ? await summariseTraceOnce(spec.trace, options) : undefined;
+  const stretch = stretchToRead(pace, limitMs, summary);
   const trace = await readTraceOnce(spec.trace, { ...options, ...stretch });
   // Without a request in the part that was asked for, the plain replay says what is wrong.
   return splitTrace(trace, stretch.fromMs, { ...spec, ...pace }, limitMs) ?? replay(spec, limitMs, root);

@@ -14,7 +14,7 @@ export function withSalt(plan: LoadPlan, salt = 1): LoadPlan {
   if (salt === 1) return plan;
   const { durationMs, keyCount, closedLoop, replay, notices = [] } = plan;
   const roomBytes = MAX_KEY_BYTES - `${salt - 1}/`.length;
-  const { lists, keyBytes } = surveyListsAndKeys(plan.source(previewStream), roomBytes);
+  const { lists, keyBytes } = scanListsAndKeys(plan.source(previewStream), roomBytes);
   if (lists > 0 && closedLoop !== undefined)
     throw new TrafficError('traffic.salt: found a closed loop with lists; accepted: an open loop, or no lists');
   const prefixes = Array.from({ length: salt }, (_, i) => `${String(i).padStart(String(salt - 1).length, '0')}/`);
@@ -41,7 +41,7 @@ function saltKey(key: string, prefixes: readonly string[]): string {
   return [prefixes[seedOf(key) % prefixes.length], key].join('');
 }
 
-function surveyListsAndKeys(source: TrafficSource, roomBytes: number) {
+function scanListsAndKeys(source: TrafficSource, roomBytes: number) {
   let lists = 0;
   let keyBytes = 0;
   for (let request = source.next(); request !== undefined; request = source.next()) {

@@ -4,7 +4,7 @@ import { type DeterministicGlobals, swapGlobals } from './deterministic-globals.
 import { PluginError, type PluginKind } from './plugin-error.ts';
 import { withSmallestFile } from './smallest-file.ts';
 
-/** The methods of custom parts. */
+/** The methods of plugins. */
 export const calls = [
   'create',
   'update',
@@ -29,8 +29,8 @@ export const calls = [
 export type Call = (typeof calls)[number];
 
 /**
- * Indexes into the pulse, the memory that a worker shares with its watchdog. The pulse holds a counter of the outermost
- * calls' starts and ends, and the method of the innermost call.
+ * Indexes into the watchdog state, the memory that a worker shares with its watchdog. The state holds a counter of the
+ * outermost calls' starts and ends, and the method of the innermost call.
  */
 export const COUNT_SLOT = 0;
 const CALL_SLOT = 1;
@@ -74,7 +74,7 @@ export function kickWatchdog(): void {
   Atomics.add(watchdogState, COUNT_SLOT, 2);
 }
 
-/** Whether a method of a custom part is running. */
+/** Whether a method of a plugin is running. */
 export function isInCall(): boolean {
   return callers.length > 0;
 }
@@ -82,7 +82,7 @@ export function isInCall(): boolean {
 /**
  * Throws if custom code is running. The wrappers of forbidden globals call this.
  *
- * @throws Error if a custom part is running.
+ * @throws Error if a plugin is running.
  */
 export function refuseInCall(what: string): void {
   if (isInCall()) refuse(what);
@@ -131,7 +131,7 @@ function allowedAlternatives(kind: PluginKind): string {
   return 'Math.random for chance, Date.now or performance.now for time';
 }
 
-/** Runs the calls of one custom part under the watchdog. An exception or a forbidden global fails the variant. */
+/** Runs the calls of one plugin under the watchdog. An exception or a forbidden global fails the variant. */
 export class CallWatch {
   readonly #kind: PluginKind;
   readonly #name: string;
@@ -189,7 +189,7 @@ export class CallWatch {
     return this.failure(call, withSmallestFile(this.#kind, what), cause);
   }
 
-  /** Builds the custom part. @throws PluginError if the part lacks any of `methods`. */
+  /** Builds the plugin. @throws PluginError if the plugin lacks any of `methods`. */
   create<Instance extends object>(build: () => Instance, methods: readonly (keyof Instance & string)[]): Instance {
     const built = this.run('create', build);
     const has = (name: keyof Instance & string) => typeof built === 'object' && typeof built?.[name] === 'function';
@@ -200,7 +200,7 @@ export class CallWatch {
     throw this.wrongForm('create', `returned ${found}; accepted: an object with ${methods.join(', ')}`);
   }
 
-  /** Builds a part whose methods are all optional. @throws PluginError if it has none of them. */
+  /** Builds a plugin whose methods are all optional. @throws PluginError if it has none of them. */
   createAny<Instance extends object>(build: () => Instance, methods: readonly (keyof Instance & string)[]): Instance {
     const built = this.run('create', build);
     if (methods.some((name) => typeof built?.[name] === 'function')) return built;

@@ -35,7 +35,7 @@ function picking(draw: (context: Parameters<CustomBalancer['create']>[0]) => num
 const byGlobals = picking(() => Math.random() + performance.now() + (Date.now() - EPOCH_MS) / 7);
 
 describe('the globals of chance and time', () => {
-  it('answer from the ambient, and from the machine again after it has thrown', () => {
+  it('answer from the deterministic globals, and from the machine again after it has thrown', () => {
     const globals = { random: { next: () => 0.25 }, nowMs: () => 12.5 };
     const read = () => [
       Math.random(),
@@ -54,8 +54,8 @@ describe('the globals of chance and time', () => {
   it('are a balancer’s own stream and its gateway’s clock in a trial', async () => {
     const byContext = picking(({ random, nowMs }) => random.next() + nowMs() + Math.floor(nowMs()) / 7);
     const library = await play({ variants: { only: { balancer: byGlobals } } });
-    const twin = await play({ variants: { only: { balancer: byContext } } });
-    expect(library.fingerprint).toBe(twin.fingerprint);
+    const reference = await play({ variants: { only: { balancer: byContext } } });
+    expect(library.fingerprint).toBe(reference.fingerprint);
   });
 
   const drawing = completed<CustomPlacement>({

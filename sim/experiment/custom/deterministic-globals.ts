@@ -48,8 +48,8 @@ export function withGlobals<Result>(globals: DeterministicGlobals, work: () => R
 }
 
 /**
- * Runs asynchronous `work`, during which other code runs too. So `find` is asked at each use of a global whose ambient
- * applies; undefined selects the machine's.
+ * Runs asynchronous `work`, during which other code runs too. So `find` is called at each use of a global, to select
+ * the deterministic globals that apply; undefined selects the real ones.
  */
 export async function withGlobalsFor<Result>(
   find: () => DeterministicGlobals | undefined,
@@ -100,7 +100,7 @@ function activeGlobals(): DeterministicGlobals | undefined {
   return (isInstalled ? current : undefined) ?? finders.at(-1)?.();
 }
 
-/** Makes the globals of chance and time follow the active ambient. Returns a function that restores them. */
+/** Redirects the random and time globals to the active deterministic ones. Returns a function that restores them. */
 function replaceGlobals(): () => void {
   const { random } = Math;
   const { now } = Date;

@@ -4,7 +4,7 @@ import { installDeterministicGlobals, replaceProperty } from './deterministic-gl
 /** Functions that restore the replaced globals, to be called in reverse order. */
 const replaced: (() => void)[] = [];
 
-/** Wraps a function so that it throws while a custom part runs. */
+/** Wraps a function so that it throws while a plugin runs. */
 function forbidInCustomCode(holder: object, name: string, what: string): void {
   const original: unknown = Reflect.get(holder, name);
   if (typeof original !== 'function') throw new Error(`there is no ${what}`);
@@ -18,7 +18,7 @@ function forbidInCustomCode(holder: object, name: string, what: string): void {
 }
 
 /**
- * From now on, a custom part on this thread fails its variant if it uses timers, or randomness or a clock that has no
+ * From now on, a plugin on this thread fails its variant if it uses timers, or randomness or a clock that has no
  * deterministic replacement. All other code may use them. Worker threads call this before they load custom code.
  */
 export function forbidNondeterminism(): void {

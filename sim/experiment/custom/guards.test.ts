@@ -267,7 +267,7 @@ describe('a guarded rebalancer', () => {
   });
 });
 
-describe('a part that does not match its type', () => {
+describe('a plugin that does not match its type', () => {
   const created = (value: unknown) => {
     const custom = { ...about, create: () => value } as CustomRebalancer;
     return () => guardedRebalancer(completed(custom)).create(undefined, {});

@@ -3,11 +3,11 @@ import { watchThread } from '../watchdog/watchdog.ts';
 import { type Call, readWatchdogState } from './call-watch.ts';
 import { isDebugged } from './inspector.ts';
 
-/** The processor time that one call of a custom part may take. */
+/** The processor time that one call of a plugin may take. */
 export const CALL_LIMIT_MS = 10_000;
 
 /**
- * Watches a worker from another thread, and reports once if a call of a custom part exceeds the limit. Such a call
+ * Watches a worker from another thread, and reports once if a call of a plugin exceeds the limit. Such a call
  * blocks its thread, so nothing on that thread could report it.
  *
  * @returns A function that stops watching.

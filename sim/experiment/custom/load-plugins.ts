@@ -10,7 +10,7 @@ import { checkDefinition, importPart } from './part-file.ts';
 import type { PluginKind } from './plugin-error.ts';
 import { guardedPlugin, type PluginOrigin } from './plugins.ts';
 
-/** Where a scenario may name each kind of part. */
+/** Where a scenario may name each kind of plugin. */
 const PLACES: readonly (readonly [PluginKind, RegExp])[] = [
   ...families.map((family) => [family, new RegExp(`^(cluster|variant)\\.${family}(\\.name)?$`)] as const),
   ['figure', /^figures\.\d+(\.name)?$/],
@@ -20,7 +20,7 @@ const PLACES: readonly (readonly [PluginKind, RegExp])[] = [
 ];
 
 const MODULE = /\.[cm]?[jt]s$/;
-/** Names of shipped parts have neither dots nor slashes. */
+/** Names of shipped plugins have neither dots nor slashes. */
 export const MODULE_PATH = /\/|\.\w+$/;
 
 export function isPath(choice: string): boolean {
@@ -33,7 +33,7 @@ export function isFormatFile(format: string): boolean {
 }
 
 /**
- * Replaces each path of a custom part with its definition, and guards every definition.
+ * Replaces each path of a plugin with its definition, and guards every definition.
  *
  * @param file - The scenario's file. Paths are relative to it, or else to `root`.
  * @param place - The scenario's name in errors.
@@ -43,31 +43,31 @@ export function withCustomParts(raw: unknown, file: string, root: string, place:
   return partLoader(file, root, (path) => `${place}: ${path.join('.')}`)(raw, []);
 }
 
-/** Loads the custom parts of a file whose top level holds the fields that a scenario has under `cluster`. */
+/** Loads the plugins of a file whose top level holds the fields that a scenario has under `cluster`. */
 export function withCustomClusterParts(cluster: unknown, file: string, root: string): Promise<unknown> {
   return partLoader(file, root, (path) => path.slice(1).join('.'))(cluster, ['cluster']);
 }
 
 function partLoader(file: string, root: string, placeOf: (path: readonly string[]) => string) {
-  const partAt = async (kind: PluginKind, value: unknown, where: string): Promise<unknown> => {
+  const pluginAt = async (kind: PluginKind, value: unknown, where: string): Promise<unknown> => {
     if (kind === 'log format') return typeof value === 'string' ? logFormatOf(value, root, where) : value;
     if (isDefinition(value)) {
       if ('toJSON' in value) return value;
       checkDefinition(kind, value, where);
-      return asLoadedPart(value, { kind, name: value.name, file, label: value.name }, String(value.create));
+      return asLoadedPlugin(value, { kind, name: value.name, file, label: value.name }, String(value.create));
     }
     if (typeof value !== 'string' || !isPath(value)) return undefined;
     const beside = resolve(dirname(file), value);
     const found = [beside, resolve(root, value)].find(existsSync) ?? beside;
     const { definition, source, label, program } = await importPart(kind, found, value, where);
-    return asLoadedPart(definition, { kind, name: definition.name, file: found, label, program }, source);
+    return asLoadedPlugin(definition, { kind, name: definition.name, file: found, label, program }, source);
   };
   const withPartsLoaded = async (value: unknown, path: readonly string[]): Promise<unknown> => {
     const field = fieldAt(path);
     const [kind] = PLACES.find(([, pattern]) => pattern.test(field)) ?? [];
-    const part = kind && (await partAt(kind, value, placeOf(path).replace(/\.name$/, '')));
+    const plugin = kind && (await pluginAt(kind, value, placeOf(path).replace(/\.name$/, '')));
     // The gateway accepts a layer only in the form `{ name }`.
-    if (part !== undefined) return kind === 'layer' && !field.endsWith('.name') ? { name: part } : part;
+    if (plugin !== undefined) return kind === 'layer' && !field.endsWith('.name') ? { name: plugin } : plugin;
     if (!isPlain(value) || path.at(-1) === 'options') return value;
     const entries: [string, unknown][] = [];
     for (const [key, inner] of Object.entries(value)) entries.push([key, await withPartsLoaded(inner, [...path, key])]);
@@ -102,7 +102,7 @@ export async function logFormatOf(format: string, root: string, place: string): 
   return Object.assign(guardedLogFormat(definition as CustomLogFormat, label), { origin, toJSON: () => format });
 }
 
-function asLoadedPart(definition: object, origin: PluginOrigin, code: string): object {
+function asLoadedPlugin(definition: object, origin: PluginOrigin, code: string): object {
   // Looks for node ids in the code. A compiled program has its strings without quotes, so library names and versions
   // such as `metadata-1.2` must not match.
   const nodeId = code.includes('\0') ? /(?<!meta)data-\d+(?![.\d])/ : /['"`]data-\d/;

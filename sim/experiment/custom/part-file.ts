@@ -15,7 +15,7 @@ import { Program } from './program/program.ts';
 import { isProgram, readProgram } from './program/program-file.ts';
 import { withSmallestFile } from './smallest-file.ts';
 
-/** Imports the file of a custom part, and checks the fields of the definition that it exports. */
+/** Imports the file of a plugin, and checks the fields of the definition that it exports. */
 
 const oneOf = ({ options }: { readonly options: readonly string[] }) => z.enum(options, accepted(options.join(', ')));
 const name = text.regex(/^[a-z][a-z0-9-]*$/i, accepted('a letter, then letters, digits and hyphens'));
@@ -54,7 +54,7 @@ const FIELDS: Readonly<Record<PluginKind, z.ZodObject>> = {
 };
 
 /**
- * Validates the fields of a custom part's definition. The result of `create` is checked later, when it runs.
+ * Validates the fields of a plugin's definition. The result of `create` is checked later, when it runs.
  *
  * @throws UserError with a line for each field that is missing or wrong
  */
@@ -65,7 +65,7 @@ export function checkDefinition(kind: PluginKind, definition: object, where: str
 }
 
 /**
- * Imports a custom part's definition from a file, and builds the label by which digests and reports name it.
+ * Imports a plugin's definition from a file, and builds the label by which digests and reports name it.
  *
  * @param written - The path as the user wrote it.
  * @throws UserError if the file can't be loaded, or exports no valid definition.
@@ -74,20 +74,20 @@ export async function importPart(kind: PluginKind, file: string, written: string
   const where = `${place}: '${written}'`;
   const family = families.find((each) => each === kind);
   const { definition, source, program } =
-    family && isProgram(file) ? programPart(family, file, where) : await modulePart(kind, file, where);
+    family && isProgram(file) ? programPlugin(family, file, where) : await modulePlugin(kind, file, where);
   const digest = createHash('sha256').update(source).digest('hex').slice(0, 16);
   // The digest must not depend on the project's location.
   const shownPath = isAbsolute(written) ? basename(written) : written;
   return { definition, source, program, label: `${definition.name} (${shownPath}, sha256 ${digest})` };
 }
 
-function programPart(family: Family, file: string, where: string) {
+function programPlugin(family: Family, file: string, where: string) {
   const program = new Program(family, file);
   const definition: { name: string } = definitionOf(family, program);
   return { definition, source: readProgram(file, where), program };
 }
 
-async function modulePart(kind: PluginKind, file: string, where: string) {
+async function modulePlugin(kind: PluginKind, file: string, where: string) {
   const { source, module } = await importWithSource(kind, file, where);
   const definition = definitionIn(module, kind, where);
   checkDefinition(kind, definition, where);
@@ -100,7 +100,7 @@ async function importWithSource(kind: PluginKind, file: string, where: string) {
     return { source, module: await importSimulated(file) };
   } catch (error) {
     const [first = '', ...more] = messageOf(error).split('\n');
-    // The compiler's message has a separate line with the mistake and its place.
+    // The compiler's message has a separate line with the error and its place.
     const message = [first, ...more.filter((line) => line.includes('ERROR'))].join(' ');
     const hint = /module 'zod'|package 'zod'/.test(message) ? '; import { z } from evenkeel' : '';
     const problem = `${where}: can't be loaded: ${message}${hint}`;

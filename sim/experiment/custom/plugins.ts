@@ -12,15 +12,15 @@ import { guardedPlacement } from './guarded-placement.ts';
 import { guardedRebalancer } from './guarded-rebalancer.ts';
 import type { PluginKind } from './plugin-error.ts';
 
-/** Wraps loaded custom parts for a trial, and finds them in a scenario. load-parts.ts reads them from files. */
+/** Wraps loaded plugins for a trial, and finds them in a scenario. load-plugins.ts reads them from files. */
 
-/** Where a custom part of a loaded scenario came from. */
+/** Where a plugin of a loaded scenario came from. */
 export interface PluginOrigin {
   readonly kind: PluginKind;
   readonly name: string;
-  /** The part's entry file, or the scenario's file if the part is defined inline. */
+  /** The plugin's entry file, or the scenario's file if the plugin is defined inline. */
   readonly file: string;
-  /** The part's name, followed by the path and hash of its file. */
+  /** The plugin's name, followed by the path and hash of its file. */
   readonly label: string;
   /** Set only if the file is an external program. */
   readonly program?: ProgramHandle | undefined;
@@ -32,7 +32,7 @@ export function guardedPlugin(definition: object, origin: PluginOrigin): object 
 }
 
 /**
- * Wraps a custom definition in contract checks. Shipped parts skip the checks, which slow every call; their test suites
+ * Wraps a custom definition in contract checks. Shipped code skips the checks, which slow every call; its test suites
  * verify the same contract.
  */
 function guardedDefinition(kind: PluginKind, definition: object): object {
@@ -64,11 +64,11 @@ export function pluginsOf({ cluster, figures = [], checks, traffic }: TrialScena
   return [
     ...choices.map((choice) => isObject(choice) && 'name' in choice && choice['name']),
     ...loads.map((load) => 'format' in load && load.format),
-  ].flatMap((part) => (isLoaded(part) ? [part.origin] : []));
+  ].flatMap((plugin) => (isLoaded(plugin) ? [plugin.origin] : []));
 }
 
-export function isLoaded(part: unknown): part is { readonly origin: PluginOrigin } {
-  return isObject(part) && 'origin' in part;
+export function isLoaded(plugin: unknown): plugin is { readonly origin: PluginOrigin } {
+  return isObject(plugin) && 'origin' in plugin;
 }
 
 export function hasCustomLayer(scenario: TrialScenario): boolean {

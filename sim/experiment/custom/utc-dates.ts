@@ -15,7 +15,7 @@ const ZONE = /(?<![a-z])(Z|UTC?|GMT|[ECMP][SD]T)(?![a-z])|:\d\d(\.\d+)?\s*([ap]m
 /** The methods of `Date` that read the machine's zone, each as it behaves in UTC. */
 export function utcMethods(): readonly Replacement[] {
   const { prototype } = Date;
-  const twin = (verb: string, part: string): Replacement => [
+  const utcMethod = (verb: string, part: string): Replacement => [
     prototype,
     verb + part,
     Reflect.get(prototype, `${verb}UTC${part}`),
@@ -25,8 +25,8 @@ export function utcMethods(): readonly Replacement[] {
     return method(name, (date, ...args) => Reflect.apply(original, date, utcFormat(args)));
   };
   return [
-    ...[...PARTS, 'Day'].map((part) => twin('get', part)),
-    ...PARTS.map((part) => twin('set', part)),
+    ...[...PARTS, 'Day'].map((part) => utcMethod('get', part)),
+    ...PARTS.map((part) => utcMethod('set', part)),
     ...['toLocaleString', 'toLocaleDateString', 'toLocaleTimeString'].map(localized),
     method('getYear', (date) => date.getUTCFullYear() - 1900),
     method('getTimezoneOffset', (date) => (Number.isNaN(date.getTime()) ? Number.NaN : 0)),

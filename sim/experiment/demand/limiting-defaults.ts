@@ -7,8 +7,8 @@ import { BUSY, type PoolDemand } from './demand.ts';
 const LINK_SPEEDS = [1, 2.5, 5, 10, 25, 50, 100, 200, 400, 800];
 
 /**
- * Finds the pools that are too busy because of a default, and the settings that lift all of them at once. More
- * gateways and clients come before faster links, which would also change the data nodes under study.
+ * Finds the pools that are overloaded because of default hardware, and settings that relieve all of them. Adding
+ * gateways and clients is preferred to faster links, which would also change the data nodes under study.
  */
 export function findLimitingDefaults(
   demand: readonly PoolDemand[],
@@ -40,7 +40,7 @@ export function findLimitingDefaults(
   return { pools: lifts.map(({ pool }) => pool), defaults, set };
 }
 
-/** The lowest usual speed of a link that carries this much. */
+/** The slowest standard Ethernet speed, in Gbit/s, that carries this rate. Below 1 Gbit/s, the rate itself. */
 export function usualLinkGbps(bytesPerS: number): number {
   const needed = (8 * bytesPerS) / 1e9;
   if (needed < 1) return Number(needed.toPrecision(2));

@@ -23,16 +23,16 @@ export interface RequestTotals {
   others: number;
 }
 
-export interface PoolWork extends Pool {
+export interface PoolCostModel extends Pool {
   /** The least time for which these requests keep the whole pool busy, if they are spread evenly. */
   busyMs(totals: RequestTotals): number;
 }
 
-/** An entry of metadata's log names a key and a block, so it takes at least this much. */
+/** The minimum size of an entry in the metadata log, which holds a key and a block ID. */
 const MIN_COMMIT_BYTES = 64;
 
-/** What requests cost each pool of resources on their way. */
-export function workOfPools(cluster: ClusterSpec): PoolWork[] {
+/** The cost model of each resource pool that requests pass through: disks, CPUs and links. */
+export function poolCostModels(cluster: ClusterSpec): PoolCostModel[] {
   const code = clusterCode(cluster);
   const nodes = dataMachines(cluster);
   const { disk } = machineOf('metadata', cluster.metadata);
@@ -72,7 +72,7 @@ function dataCpuMs({ gets, getBytes, puts, putBytes }: RequestTotals, nodes: rea
   return sumSimple(workMs) / nodes.length / sumSimple(nodes.map(({ cpu }) => cpu.cores * cpu.speed));
 }
 
-function serviceCpus(cluster: ClusterSpec, { dataShards, width, overhead }: Code): PoolWork[] {
+function serviceCpus(cluster: ClusterSpec, { dataShards, width, overhead }: Code): PoolCostModel[] {
   const pool = (role: Role, count: number, workMs: (cpu: Machine['cpu'], totals: RequestTotals) => number) => {
     const { cpu } = machineOf(role, cluster[GROUPS[role]]);
     const busyMs = (totals: RequestTotals) => workMs(cpu, totals) / (count * cpu.cores * cpu.speed);
@@ -115,11 +115,14 @@ function lookupsAtLeader({ gets, others }: RequestTotals, { client, settings, me
   return (gets + others) / ((settings.client['metadataReads'] ?? client?.reads) === 'any' ? metadata.count : 1);
 }
 
-/** Links are full duplex, so each counts in its busier direction. A gateway sends on all that it receives. */
-function hostLinks(cluster: ClusterSpec, { overhead }: Code): PoolWork[] {
+/**
+ * The load on the hosts' links. Links are full duplex, so only the busier direction counts. A gateway forwards all that
+ * it receives.
+ */
+function hostLinks(cluster: ClusterSpec, { overhead }: Code): PoolCostModel[] {
   const { data, gateways, clients, network } = cluster;
   const hosts = new Set(Array.from({ length: data.count }, (_, i) => data.overrides[`data-${i + 1}`]?.host ?? i));
-  const pool = (role: Role, count: number, bytesOf: (totals: RequestTotals) => number): PoolWork => ({
+  const pool = (role: Role, count: number, bytesOf: (totals: RequestTotals) => number): PoolCostModel => ({
     resource: 'link',
     role,
     busyMs: (totals) => (SECOND_MS * bytesOf(totals)) / (count * network.bandwidthPerS),
@@ -132,8 +135,8 @@ function hostLinks(cluster: ClusterSpec, { overhead }: Code): PoolWork[] {
   ];
 }
 
-/** The busiest uplink. No rack can take over the traffic of another, so a mean would say little. */
-function uplinks(cluster: ClusterSpec, { overhead }: Code): PoolWork[] {
+/** The load on the busiest rack uplink. Racks cannot share their uplinks, so a mean would be misleading. */
+function uplinks(cluster: ClusterSpec, { overhead }: Code): PoolCostModel[] {
   const { rackUplinkPerS } = cluster.network;
   if (rackUplinkPerS === undefined) return [];
   const running = layOut(cluster).filter(({ standby }) => !standby);
@@ -141,7 +144,7 @@ function uplinks(cluster: ClusterSpec, { overhead }: Code): PoolWork[] {
     const shareOf = (role: Role) => nodes.filter((node) => node.role === role).length / cluster[GROUPS[role]].count;
     return { client: shareOf('client'), gateway: shareOf('gateway'), data: shareOf('data') };
   });
-  // At best, such a balancer keeps all reads of data nodes within the gateway's rack.
+  // At best, a zone-aware balancer keeps all reads from data nodes within the gateway's rack.
   const remoteReads = cluster.balancer.name === 'zone-aware' ? 0 : 1;
   const busyMs = ({ getBytes, putBytes }: RequestTotals) => {
     const bytes = racks.flatMap(({ client, gateway, data }) => {
@@ -165,7 +168,7 @@ function handlingMs({ costs }: Machine['cpu'], kind: string, messages: number, b
   return messages * cpuMs(costs[kind] ?? costs.default, bytes / Math.max(messages, 1));
 }
 
-/** A reply costs nothing unless the machine names its kind. */
+/** The CPU time for handling replies; 0 unless the machine lists a cost for this kind of message. */
 function repliesMs(cpu: Machine['cpu'], kind: string, messages: number, bytes = 0): number {
   return kind in cpu.costs ? handlingMs(cpu, kind, messages, bytes) : 0;
 }

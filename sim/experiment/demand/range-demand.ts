@@ -7,8 +7,8 @@ import { workMsOn } from '../cluster/work.ts';
 import { clusterCode } from '../schema/cluster-code.ts';
 import type { ClusterSpec } from '../schema/scenario-schema.ts';
 
-/** Estimates how busy the nodes of the busiest range of ordered keys are, if all other load is even. */
-export function busiestRangeShare(cluster: ClusterSpec, plan: TrafficPlan): number {
+/** Estimates the utilisation of the nodes that hold the busiest key range, assuming that all other load is even. */
+export function busiestRangeUtilisation(cluster: ClusterSpec, plan: TrafficPlan): number {
   const layout = keyLayoutOf(cluster, plan);
   const length = rangeLengthOf(cluster);
   const { dataShards, width } = clusterCode(cluster);

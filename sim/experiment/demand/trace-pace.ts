@@ -4,7 +4,7 @@ import { type Pace, TracePacing } from '../../traffic/trace/pace.ts';
 import { studiesReadCaches } from '../cluster/machines.ts';
 import type { TrialScenario } from '../schema/scenario-schema.ts';
 import { BUSY, busiestOf, demandOf, maxGetsPerS } from './demand.ts';
-import { busiestRangeShare } from './range-demand.ts';
+import { busiestRangeUtilisation } from './range-demand.ts';
 
 /** Accepted relative error of the estimated cost per request. */
 const TOLERANCE = 0.1;
@@ -27,7 +27,7 @@ export async function fittingPace(root: string, scenario: TrialScenario, trace: 
   // A speed that suits an even load could overload a hot range and leave no latency to compare, so it is lowered.
   for (let round = 0; scenario.cluster.keyLayout === 'ordered' && round < MAX_ROUNDS; round++) {
     const plan = await openAsPlayed(root, scenario, { ...trace, ...pace });
-    const busy = busiestRangeShare(scenario.cluster, plan);
+    const busy = busiestRangeUtilisation(scenario.cluster, plan);
     if (busy <= BUSY.second) break;
     pace = pacing.at(Number(((pace.timeScale * HOT_RANGE_AIM) / busy).toPrecision(2)));
   }

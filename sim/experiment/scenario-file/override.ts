@@ -1,2 +1,2 @@
-// Other revisions look for this path, for `--against`.
+// `gate --against` in other revisions imports this path, so the file must stay here.
 export * from '../scenario/file/override.ts';

@@ -5,8 +5,8 @@ import { rebalancers } from '../../algorithms/rebalancers/registry.ts';
 import { groupBy } from '../../collections.ts';
 import { UserError } from '../../errors.ts';
 import { type Family, families } from '../schema/scenario-schema.ts';
-import { namesDisk } from './file/named-disks.ts';
-import { quantityText } from './file/quantities.ts';
+import { selectsDiskPreset } from './file/named-disks.ts';
+import { formatWithUnit } from './file/quantities.ts';
 import { type Setting, valueAt } from './file/set-path.ts';
 import type { LoadedScenario, ResolvedVariant } from './loaded-scenario.ts';
 
@@ -42,7 +42,7 @@ export async function withSweptVariants(base: LoadedScenario, loader: Loader): P
   const values = written.map((value) =>
     (typeof value === 'string' ? value : JSON.stringify(value)).replaceAll(',', ' '),
   );
-  const labels = values.map((text, i) => quantityText({ path, value: written[i] }) ?? text);
+  const labels = values.map((text, i) => formatWithUnit({ path, value: written[i] }) ?? text);
   const repeated = labels.find((label, i) => labels.indexOf(label) < i);
   if (repeated !== undefined) throw refusal(`found ${repeated} twice; accepted: distinct values`);
   if (['name', 'variants', ...families.map((family) => `${family}s`)].includes(path))
@@ -89,8 +89,8 @@ async function sweepSetting(base: LoadedScenario, settings: readonly Setting[], 
     // Loading replaces an algorithm's path with its code and expands settings such as `cluster.import`, so the loaded
     // value is used instead of the written value.
     const value = setting.path.startsWith('variants.') ? undefined : valueAt(loaded.raw, setting.path);
-    // A disk's name stays as it is written, so that each variant keeps its own capacity.
-    const override = namesDisk(setting) ? setting : { ...setting, value };
+    // A disk preset stays as it is written, so that each variant keeps its own capacity.
+    const override = selectsDiskPreset(setting) ? setting : { ...setting, value };
     steps.push({ loaded, overrides: value === undefined ? [] : [override] });
   }
   return Object.keys(base.scenario.variants).map((name) => ({

@@ -2,11 +2,11 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { metadataConfigSchema } from '../../store/metadata/config.ts';
 import { smallScenario } from '../../testdata/trials.ts';
-import { followingTimers } from './timers.ts';
+import { adjustedTimers } from './timers.ts';
 import { parseScenario } from './variant.ts';
 
 const following = (metadata: object) =>
-  Object.fromEntries(followingTimers({ metadata }).map(({ path, value }) => [path.replace('metadata.', ''), value]));
+  Object.fromEntries(adjustedTimers({ metadata }).map(({ path, value }) => [path.replace('metadata.', ''), value]));
 const isValid = (metadata: object) => metadataConfigSchema.safeParse({ ...metadata, members: ['m'] }).success;
 
 it.each([

@@ -3,7 +3,7 @@ import { metadataConfigSchema } from '../../store/metadata/config.ts';
 import type { Scenario } from '../schema/scenario-schema.ts';
 import { type Setting, valueAt, withSetting } from './file/set-path.ts';
 
-/** The store needs its timers in a certain order. Those that a scenario leaves out give way to those that it writes. */
+/** The store requires its timers in a certain order. Default timers are adjusted to fit those that a scenario sets. */
 
 type StoreSettings = Scenario['cluster']['settings'];
 
@@ -12,10 +12,13 @@ const LEASE = 'metadata.leaseMs';
 const SUSPECT = 'metadata.suspectAfterMs';
 const DOWN = 'metadata.downAfterMs';
 
-/** These change by one factor, so that a node is still suspect after as many missed heartbeats. */
+/**
+ * The timers of failure detection. They scale by one factor, so that a node still becomes suspect after the same number
+ * of missed heartbeats.
+ */
 const DETECTION = [HEARTBEAT, LEASE, SUSPECT, DOWN];
 
-/** The longer timer is at least `times` the shorter one, plus `marginMs`. */
+/** The ordering constraints: the longer timer is at least `times` the shorter one, plus `marginMs`. */
 const ORDER = [
   { shorter: HEARTBEAT, longer: LEASE, times: 3 },
   { shorter: HEARTBEAT, longer: SUSPECT },
@@ -26,10 +29,10 @@ const ORDER = [
   { shorter: 'client.deadlineMs', longer: 'metadata.orphans.graceMs', marginMs: 1 },
 ].map((rule) => ({ times: 1, marginMs: 0, ...rule }));
 
-/** Each timer comes after those that must be shorter. */
+/** The paths of all constrained timers, each listed after the timers that must be shorter. */
 export const TIMERS = [...new Set(ORDER.flatMap(({ shorter, longer }) => [shorter, longer]))];
 
-/** More frequent heartbeats would dominate the simulation's work. */
+/** The minimum of an adjusted timer. More frequent heartbeats would dominate the simulation's work. */
 const MIN_TIMER_MS = 20;
 
 const DEFAULTS = {
@@ -40,12 +43,12 @@ const DEFAULTS = {
 type Times = ReadonlyMap<string, number>;
 
 /** A timer that cannot keep its default, by its path below `cluster.settings`. */
-interface FollowingTimer extends Setting {
+interface AdjustedTimer extends Setting {
   readonly value: number;
 }
 
-/** The unwritten timers that must change. Empty if the defaults fit what is written. */
-export function followingTimers(settings: unknown): FollowingTimer[] {
+/** The default timers that must change to fit the timers that the scenario sets; empty if all defaults fit. */
+export function adjustedTimers(settings: unknown): AdjustedTimer[] {
   const written = new Map<string, number>();
   for (const timer of TIMERS) {
     const value = valueAt(settings, timer);
@@ -63,13 +66,13 @@ export function followingTimers(settings: unknown): FollowingTimer[] {
   );
 }
 
-export function withFollowingTimers(scenario: Scenario): Scenario {
+export function withAdjustedTimers(scenario: Scenario): Scenario {
   const { cluster } = scenario;
-  const settings = followingTimers(cluster.settings).reduce(withSetting, cluster.settings) as StoreSettings;
+  const settings = adjustedTimers(cluster.settings).reduce(withSetting, cluster.settings) as StoreSettings;
   return { ...scenario, cluster: { ...cluster, settings } };
 }
 
-/** The factor nearest to 1 that brings the unwritten timers of failure detection within their bounds. */
+/** The factor nearest to 1 that brings the default timers of failure detection within their bounds. */
 function detectionFactor(written: Times): number {
   const free = DETECTION.filter((timer) => !written.has(timer));
   const least = Math.max(1, ...free.map((timer) => lowerBound(timer, written) / defaultOf(timer)));

@@ -1,17 +1,15 @@
 import { mapValues } from '../../collections.ts';
 import { isObject } from '../../input/fields.ts';
-import { type DiskChoice, diskKindOf } from './disks.ts';
+import { type DiskPresetChoice, diskKindOf } from './disks.ts';
 
 /** A value that switches off a limit of time, latency or count, being far above anything that the store reaches. */
 export const UNLIMITED = 1e9;
 
-/**
- * A real disk with a given backfill rate is assumed to have this many times that bandwidth, as the default disk has.
- */
+/** The assumed ratio of a real disk's bandwidth to its backfill rate. The default disk has the same ratio. */
 const DISK_HEADROOM = 2.5;
 export const DEFAULT_DISK_BYTES_PER_S = 150e6;
 
-type PacedNode = DiskChoice & {
+type PacedNode = DiskPresetChoice & {
   readonly name?: string | undefined;
   readonly disk?: { readonly bandwidthPerS?: number | undefined } | undefined;
   readonly listed?: { readonly disks?: number | undefined } | undefined;
@@ -24,10 +22,10 @@ interface Paced {
 }
 
 /**
- * The bandwidth that an imported cluster's disks must have to reach its backfill rate, which no listing gives.
- * Undefined if the default disk will do, if all disks have names, or if the scenario describes the hardware.
+ * The bandwidth that an imported cluster's disks need to reach its backfill rate; listings give no bandwidth. Undefined
+ * if the default disk suffices, if all disks have presets, or if the cluster is not imported.
  */
-export function impliedBandwidth({ backfillRate = 0, data }: Paced): number | undefined {
+export function impliedDiskBandwidth({ backfillRate = 0, data }: Paced): number | undefined {
   const nodes = Object.values(data.overrides);
   if (nodes.every((node) => diskKindOf(data, node) !== undefined)) return undefined;
   const isImported = nodes.some(({ name }) => name !== undefined);
@@ -44,7 +42,7 @@ export function withBackfillRate<Cluster extends Paced>(cluster: Cluster): Clust
   const { transfers: written = {} } = settings.metadata;
   if (bytesPerSecond === undefined || !isObject(written)) return cluster;
   const paced = { repairs: UNLIMITED, moves: UNLIMITED, clientP99LimitMs: UNLIMITED, perNode: 1, bytesPerSecond };
-  const bandwidthPerS = data.disk?.bandwidthPerS === undefined ? impliedBandwidth(cluster) : undefined;
+  const bandwidthPerS = data.disk?.bandwidthPerS === undefined ? impliedDiskBandwidth(cluster) : undefined;
   return {
     ...cluster,
     ...(bandwidthPerS !== undefined && { data: withBandwidth(data, bandwidthPerS) }),
@@ -52,7 +50,10 @@ export function withBackfillRate<Cluster extends Paced>(cluster: Cluster): Clust
   };
 }
 
-/** Sets the bandwidth of unnamed disks. Beside named ones each node gets it: the group's would overrule a class. */
+/**
+ * Sets the bandwidth of disks without a preset. If some disks have one, the bandwidth is set per node, since a value on
+ * the group would override their presets.
+ */
 function withBandwidth(data: Paced['data'], bandwidthPerS: number): Paced['data'] {
   const isNamed = (node: PacedNode) => diskKindOf(data, node) !== undefined;
   const raised = <Node extends PacedNode>(node: Node) => ({

@@ -6,7 +6,7 @@ import type { StoreEvent } from '../../store/events.ts';
 import type { LayerContext, Middleware } from '../../store/gateway/middleware.ts';
 import type { TraceRecord } from '../../traffic/readers/format.ts';
 
-/** The contracts of custom figures, checks, gateway layers and log formats. `custom/` loads them and enforces these. */
+/** The contracts of custom figures, checks, gateway layers and log formats. `custom/` loads and enforces them. */
 
 /**
  * The fields that custom figures, checks and layers share.

@@ -1,11 +1,13 @@
 import type { DiskName } from '../../record/schema.ts';
 import type { ImportInput } from './cluster-import.ts';
-import type { Omissible, ScenarioInput } from './scenario-schema.ts';
+import type { OptionalScenarioField, ScenarioInput } from './scenario-schema.ts';
 import type { SettingHints } from './setting-hints.ts';
 import type { WithUnits } from './with-units.ts';
 
 type Hinted<T> = T | (T & SettingHints);
-type Short<T> = T extends unknown ? Omit<T, Omissible> & Partial<Pick<ScenarioInput, Omissible>> : never;
+type Short<T> = T extends unknown
+  ? Omit<T, OptionalScenarioField> & Partial<Pick<ScenarioInput, OptionalScenarioField>>
+  : never;
 type ClusterInput = ScenarioInput['cluster'];
 
 /** A scenario whose data nodes are those of a real cluster. */

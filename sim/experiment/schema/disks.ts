@@ -2,8 +2,8 @@ import { isObject } from '../../input/fields.ts';
 import type { DiskName } from '../../record/schema.ts';
 
 /**
- * The speeds of the named disks, from the data sheets that sim/docs/reference/scenarios.md cites. A hard disk's access
- * is a mean seek and half a turn. The queue depth of flash is its rated random reads a second times their latency.
+ * The speeds of the disk presets, from the data sheets that sim/docs/reference/scenarios.md cites. A hard disk's access
+ * time is a mean seek plus half a rotation. A flash disk's queue depth is its rated read IOPS times its read latency.
  */
 export const NAMED_DISKS = {
   hdd: { seekMs: 11.56, bandwidthBytesPerS: 255e6, syncMs: 12.36, queueDepth: 1 },
@@ -11,12 +11,12 @@ export const NAMED_DISKS = {
   nvme: { seekMs: 0.085, bandwidthBytesPerS: 3.2e9, syncMs: 0.02, queueDepth: 42 },
 } as const satisfies Record<DiskName, object>;
 
-/** The classes of a listing that choose a disk. */
+/** The device classes in a cluster listing that select a disk preset. */
 export const FLASH_CLASSES = ['ssd', 'nvme'] as const;
 
 const SIZE_FIELDS = ['capacity', 'used'];
 
-/** Divides a disk as it is written into its size and fill, and its name and speeds. */
+/** Splits a raw disk setting into its capacity and usage, and its preset and speeds. */
 export function splitDisk(disk: unknown): { size: object; speeds: object } {
   const fields = Object.entries(isObject(disk) ? disk : {}).filter(([, value]) => value !== undefined);
   return {
@@ -30,12 +30,14 @@ export function hasSpeeds(disk: unknown): boolean {
 }
 
 /** What a group of nodes, or the override of one node, says about the kind of its disk. */
-export interface DiskChoice {
+export interface DiskPresetChoice {
   readonly disk?: { readonly kind?: DiskName | undefined } | undefined;
   readonly listed?: { readonly class?: DiskName | undefined } | undefined;
 }
 
-/** The name of a node's disk: its own, else its group's, else its listed class. Written speeds override it. */
-export function diskKindOf(group: DiskChoice, node: DiskChoice): DiskName | undefined {
+/**
+ * The preset of a node's disk: its own, else its group's, else its listed device class. Explicit speeds override it.
+ */
+export function diskKindOf(group: DiskPresetChoice, node: DiskPresetChoice): DiskName | undefined {
   return node.disk?.kind ?? group.disk?.kind ?? node.listed?.class;
 }

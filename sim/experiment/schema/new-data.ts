@@ -1,21 +1,29 @@
 import type { ClusterSpec } from './scenario-schema.ts';
 
-/** A joining node writes to a quarter of its share of these, which should pair it with most of the other nodes. */
+/**
+ * The default number of partitions per node. A joining node writes to a quarter of its share, which should pair it with
+ * most of the other nodes.
+ */
 const PARTITIONS_PER_NODE = 128;
-/** More would slow each round of planning. */
+/** The cap on the default number of partitions. More would slow each round of planning. */
 const MAX_DEFAULT_PARTITIONS = 4_096;
 
-/** Whether a policy, and not a block's name, gives the partition of what clients write. */
+/**
+ * Whether a policy chooses the partition of each new block, instead of the partition following from the block's name.
+ */
 export function placesNewData({ client, settings }: ClusterSpec): boolean {
   return (settings.client['newData'] ?? client?.newData) !== undefined;
 }
 
-/** Whether a node that joins is meant to get no old data, so that none is owed to it. */
+/**
+ * Whether the rebalancer is set to leave existing data in place when a node joins, so that the node is due no share of
+ * it.
+ */
 export function movesOnlyReserved({ rebalancer }: ClusterSpec): boolean {
   return rebalancer.name === 'placement-target' && rebalancer.options['onlyReserved'] === true;
 }
 
-/** Gives a cluster that places new data its own defaults, for the fields that are not written. */
+/** Applies the defaults for `partitions` and `rebalancer` of a cluster that places new data by a policy. */
 export function withNewDataDefaults(cluster: ClusterSpec, isWritten: (field: string) => boolean): ClusterSpec {
   if (!placesNewData(cluster)) return cluster;
   const wanted = Math.min(MAX_DEFAULT_PARTITIONS, PARTITIONS_PER_NODE * (cluster.data.count + cluster.data.standby));

@@ -73,7 +73,7 @@ export function addressIn(nodes: readonly NodeConfig[], name: string): Address |
 }
 
 /**
- * What a node runs in `role`: a gateway also runs the client of its S3 endpoint. Loads only the custom parts of that
+ * What a node runs in `role`: a gateway also runs the client of its S3 endpoint. Loads only the plugins of that
  * role.
  *
  * @param file - This machine's cluster file, to which their paths are relative.

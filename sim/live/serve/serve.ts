@@ -81,7 +81,7 @@ class Server {
     this.#supervisor = new Supervisor(log);
     this.#link = new MetadataLink('serve', withRole(this.#config, 'metadata'), machine.secret);
     const monitored = {
-      survey: () => queryCluster(this.#config, machine.secret),
+      snapshot: () => queryCluster(this.#config, machine.secret),
       local: () => localNodes(this.#machine, this.#config).map(({ name }) => name),
     };
     this.#metrics = new MetricsServer(monitored, this.#log);
@@ -163,7 +163,7 @@ class Server {
     this.#edit = undefined;
   }
 
-  /** A mistake ends a start, but never a cluster that runs. */
+  /** An invalid configuration aborts a start, but is only logged if the cluster is already running. */
   #refuse(error: unknown): void {
     if (!this.joined) throw error;
     this.#edit = undefined;

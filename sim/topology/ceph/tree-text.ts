@@ -62,20 +62,20 @@ function parseRow(line: string, titles: readonly string[]): Row {
   const cells: string[] = line.match(SIZE_OR_WORD) ?? [];
   if (titles[1] === 'CLASS' && /^[\d.]+$/.test(cells[1] ?? '')) cells.splice(1, 0, '');
   const cell = (title: string) => cells[titles.indexOf(title)];
-  const mistake = () => new InputError(`found '${line.trim()}'; ${ACCEPTED}`);
+  const malformed = () => new InputError(`found '${line.trim()}'; ${ACCEPTED}`);
   const number = (title: string) => {
     const written = cell(title)?.replace(/^-?nan$/, '0');
-    if (written !== undefined && !(Number(written) >= 0)) throw mistake();
+    if (written !== undefined && !(Number(written) >= 0)) throw malformed();
     return written === undefined ? undefined : Number(written);
   };
   const id = Number(cells[0]);
   const weight = number('WEIGHT') ?? 0;
   if (id < 0) {
     const { 1: type, 2: name, index = 0 } = /(?<=\s)([a-z]\S*)\s+(\S+)\s*$/i.exec(line) ?? { 1: '', 2: '' };
-    if (!type || !name || !titles.includes('NAME')) throw mistake();
+    if (!type || !name || !titles.includes('NAME')) throw malformed();
     return { node: { id, name, type, children: [], crush_weight: weight }, indent: index };
   }
-  if (cells.length !== titles.length && cell('STATUS') !== 'DNE') throw mistake();
+  if (cells.length !== titles.length && cell('STATUS') !== 'DNE') throw malformed();
   const node: TreeNode = {
     id,
     name: `osd.${id}`,

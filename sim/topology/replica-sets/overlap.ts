@@ -4,7 +4,10 @@ import { expm1 } from '../../math.ts';
 import type { Layouts, ReplicaSets } from './replica-sets.ts';
 import type { Scatter } from './scatter.ts';
 
-/** Fewer layouts are too few to count a chance, but so large that their struck sets follow a Poisson distribution. */
+/**
+ * The fewest sampled layouts from which a probability is estimated by counting. Fewer are sampled only of layouts so
+ * large that the number of affected replica sets follows a Poisson distribution.
+ */
 const MIN_COUNTED_LAYOUTS = 100;
 
 /** The data that has at least some number of its copies on certain nodes, on average over the possible layouts. */
@@ -29,9 +32,9 @@ function ofScatter(scatter: Scatter, nodes: ReadonlySet<number>) {
 }
 
 function ofLayouts(layouts: Layouts, nodes: ReadonlySet<number>) {
-  const struck = layouts.sample().map((sets) => sets.filter((set) => set.nodes.some((node) => nodes.has(node))));
+  const targeted = layouts.sample().map((sets) => sets.filter((set) => set.nodes.some((node) => nodes.has(node))));
   return (copies: number): Overlap => {
-    const found = struck.map((sets) =>
+    const found = targeted.map((sets) =>
       sets.filter((set) => set.nodes.filter((node) => nodes.has(node)).length >= copies),
     );
     const all = found.flat();

@@ -29,24 +29,24 @@ const SAMPLE = { size: 100_000, least: 4, most: 100 };
 /** @param levels - The failure domains that the store keeps apart. */
 export function replicaSetsOf(balancing: Balancing, levels: readonly Level[], listed: ListedOwnership): ReplicaSets {
   const nodes = withData(listed.holders);
-  const holdings = { ...listed, width: Math.min(listed.width, nodes.length) };
+  const ownership = { ...listed, width: Math.min(listed.width, nodes.length) };
   switch (balancing.kind) {
     case 'even-counts':
-      return new Scatter(holdings, awareness(holdings, levels));
+      return new Scatter(ownership, awareness(ownership, levels));
     case 'weight-then-spread':
-      return new Scatter(holdings, PLANNED_COPIES);
+      return new Scatter(ownership, PLANNED_COPIES);
     case 'random-blocks':
-      return new Scatter(holdings, rackAwareness(holdings));
+      return new Scatter(ownership, rackAwareness(ownership));
     case 'largest-partitions': {
-      const spread = Math.min(holdings.width, countOf(nodes, 'zone'), balancing.zoneRedundancy ?? Infinity);
-      const size = holdings.partitions * (nodes.length + 2 * countOf(nodes, 'zone'));
-      return layoutsOf(holdings, { level: 'zone', spread, size }, (random) => zoneFlow(holdings, spread, random));
+      const spread = Math.min(ownership.width, countOf(nodes, 'zone'), balancing.zoneRedundancy ?? Infinity);
+      const size = ownership.partitions * (nodes.length + 2 * countOf(nodes, 'zone'));
+      return layoutsOf(ownership, { level: 'zone', spread, size }, (random) => zoneFlow(ownership, spread, random));
     }
     case 'token-ring': {
-      const spread = Math.min(holdings.width, countOf(nodes, 'rack'));
+      const spread = Math.min(ownership.width, countOf(nodes, 'rack'));
       const size = sumOf(nodes, ({ tokens = 1 }) => tokens);
       const isListed = hasListedTokens(nodes);
-      return layoutsOf(holdings, { level: 'rack', spread, size, isListed }, (random) => tokenRing(holdings, random));
+      return layoutsOf(ownership, { level: 'rack', spread, size, isListed }, (random) => tokenRing(ownership, random));
     }
   }
 }
@@ -77,9 +77,9 @@ function layoutsOf(
       return sample;
     },
     mostOn(nodes) {
-      const struck = withData(holders).filter(({ node }) => nodes.has(node));
+      const targeted = withData(holders).filter(({ node }) => nodes.has(node));
       const withAllData = holders.filter(({ held }, node) => held >= partitions && !nodes.has(node));
-      return Math.min(struck.length, width - Math.max(spread - countOf(struck, level), withAllData.length));
+      return Math.min(targeted.length, width - Math.max(spread - countOf(targeted, level), withAllData.length));
     },
   };
 }

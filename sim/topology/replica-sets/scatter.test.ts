@@ -6,14 +6,14 @@ import { Scatter } from './scatter.ts';
 const RACKS = 'aaaabbbcc';
 const HELD = [20, 30, 40, 50, 30, 30, 30, 25, 45];
 const holders = HELD.map((held, i) => ({ name: `${i}`, host: `${i}`, rack: RACKS.charAt(i), zone: '', held }));
-const holdings = { holders, width: 3, isStriped: false, partitions: 100 };
+const ownership = { holders, width: 3, isStriped: false, partitions: 100 };
 const racksIn = (set: readonly number[]) => set.map((node) => RACKS[node]).join('');
 
 describe.each([
-  ['HDFS', rackAwareness(holdings), ['aab', 'aac', 'abb', 'acc', 'bbc', 'bcc']],
+  ['HDFS', rackAwareness(ownership), ['aab', 'aac', 'abb', 'acc', 'bbc', 'bcc']],
   ['Swift', PLANNED_COPIES, ['aab', 'aac', 'abc']],
 ])('the sets of %s', (_, bounds, patterns) => {
-  const scatter = new Scatter(holdings, bounds);
+  const scatter = new Scatter(ownership, bounds);
 
   it('give each node what it is listed with', () => {
     for (const [node, held] of HELD.entries()) expect(scatter.sharesOn([node])[1]).toBeCloseTo(held / 100, 2);

@@ -52,10 +52,10 @@ export class Scatter {
 
   /** The share of the data that has 0, 1, … of its copies on these nodes. */
   sharesOn(nodes: Iterable<number>): readonly number[] {
-    const struck = this.#branchesAbove(nodes);
+    const targeted = this.#branchesAbove(nodes);
     /** A polynomial for each number of copies on the nodes. */
     const split = (branch: Branch, term: Term): readonly Polynomial[] => {
-      if (!struck.has(branch)) return [branch.weights[term]];
+      if (!targeted.has(branch)) return [branch.weights[term]];
       const rows = branch.level === 'node' ? [[1], [0, 1]] : branch.parts.map((part) => split(part, term)).reduce(join);
       return rows.slice(0, branch.most + 1).map((row) => bounded(row, branch, term));
     };
@@ -74,12 +74,12 @@ export class Scatter {
 
   /** The number of ways to choose `size` of these nodes that may share a partition. A node counts as often as given. */
   countAmong(nodes: readonly number[], size: number): number {
-    const struck = this.#branchesAbove(nodes);
+    const targeted = this.#branchesAbove(nodes);
     const repeats = new Map<number, number>();
     for (const node of nodes) repeats.set(node, (repeats.get(node) ?? 0) + 1);
     const isWhole = size === this.width;
     const count = (branch: Branch, term: Term): Polynomial => {
-      if (!struck.has(branch)) return [isWhole && branch.weights[term][0] === 0 ? 0 : 1];
+      if (!targeted.has(branch)) return [isWhole && branch.weights[term][0] === 0 ? 0 : 1];
       const { level, least, most, parts } = branch;
       const ways =
         level === 'node' ? [1, repeats.get(nodeOf(branch)) ?? 0] : parts.map((part) => count(part, term)).reduce(times);

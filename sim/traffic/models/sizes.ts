@@ -46,7 +46,7 @@ const paretoSchema = strict({
   maxBytes: byteSize.describe('larger sizes are cut to it'),
 }).refine((spec) => spec.minBytes <= spec.maxBytes, minWithinMax);
 
-/** Two classes of objects: thumbnails and films, records and backups. */
+/** Two classes of objects: thumbnails and videos, records and backups. */
 const bimodalSchema = strict({
   kind: z.literal('bimodal'),
   smallBytes: byteSize.describe('median size of the small objects'),

@@ -55,17 +55,22 @@ export class TracePacing {
    */
   static async of(spec: TraceSpec, playedMs: number, root?: string, warmsCaches = false): Promise<TracePacing> {
     const { trace: path, from, until } = spec;
-    const survey = await summariseTraceOnce(path, scanOptionsOf(spec, root));
-    const recording = { path, root, startMs: survey.startMs, durationMs: survey.durationMs, date: survey.date };
+    const summary = await summariseTraceOnce(path, scanOptionsOf(spec, root));
+    const recording = { path, root, startMs: summary.startMs, durationMs: summary.durationMs, date: summary.date };
     const fromMs = from === undefined ? 0 : await msFromStart('traffic.from', from, recording);
-    const untilMs = until === undefined ? survey.durationMs : await msFromStart('traffic.until', until, recording);
-    const part = partOf(survey, fromMs, untilMs);
+    const untilMs = until === undefined ? summary.durationMs : await msFromStart('traffic.until', until, recording);
+    const part = partOf(summary, fromMs, untilMs);
     if (part.count === 0)
       throw new TrafficError(
-        `traffic: trace ${path} has no request from ${formatMoment(from ?? 0)} until ${formatMoment(until ?? survey.durationMs)}; accepted: a part with requests of its ${formatMoment(survey.durationMs)}`,
+        `traffic: trace ${path} has no request from ${formatMoment(from ?? 0)} until ${formatMoment(until ?? summary.durationMs)}; accepted: a part with requests of its ${formatMoment(summary.durationMs)}`,
       );
     const bounds = { fromMs, ...(until === undefined ? {} : { untilMs }), startsThere: from !== undefined };
-    return new TracePacing(part, bounds, playedMs, warmsCaches && playedMs < Infinity ? countedLog(survey) : undefined);
+    return new TracePacing(
+      part,
+      bounds,
+      playedMs,
+      warmsCaches && playedMs < Infinity ? countedLog(summary) : undefined,
+    );
   }
 
   /** Mean object size over all requests, in bytes. */
@@ -152,10 +157,10 @@ function formatMoment(moment: number | string): string {
   return typeof moment === 'string' ? moment : `${moment / SECOND_MS} s`;
 }
 
-/** The survey of a part of the trace. A bin that is cut counts in proportion. */
-function partOf(survey: TraceSummary, fromMs: number, untilMs: number): TraceSummary {
-  if (fromMs <= 0 && untilMs >= survey.durationMs) return survey;
-  const { binMs, fromMs: binsFromMs, requests } = survey.rate;
+/** The summary of a part of the trace. A bin that is cut counts in proportion. */
+function partOf(summary: TraceSummary, fromMs: number, untilMs: number): TraceSummary {
+  if (fromMs <= 0 && untilMs >= summary.durationMs) return summary;
+  const { binMs, fromMs: binsFromMs, requests } = summary.rate;
   const first = Math.floor((fromMs - binsFromMs) / binMs);
   const bins = requests.slice(first, Math.max(first, Math.ceil((untilMs - binsFromMs) / binMs)));
   const startMs = binsFromMs + first * binMs;
@@ -165,10 +170,10 @@ function partOf(survey: TraceSummary, fromMs: number, untilMs: number): TraceSum
   });
   const count = inside.reduce((sum, requests) => sum + requests, 0);
   return {
-    ...survey,
+    ...summary,
     count,
-    bytes: (survey.bytes / survey.count) * count,
-    startMs: survey.startMs + fromMs,
+    bytes: (summary.bytes / summary.count) * count,
+    startMs: summary.startMs + fromMs,
     durationMs: Math.max(0, untilMs - fromMs),
     rate: { binMs, fromMs: startMs - fromMs, requests: inside },
   };

@@ -19,12 +19,12 @@ const MAX_WARMING_REQUESTS = 300_000;
  * The stretch of the log that {@link splitTrace} needs: what precedes the played part, and what follows it in case too
  * little precedes.
  *
- * @param survey - Not needed if the replay begins with the log.
+ * @param summary - Not needed if the replay begins with the log.
  */
-export function stretchToRead(pace: Pace, limitMs: number, survey: TraceSummary | undefined) {
+export function stretchToRead(pace: Pace, limitMs: number, summary: TraceSummary | undefined) {
   const { from, until = Infinity, timeScale, loops } = pace;
   const playedMs = Math.min(until - from, limitMs * timeScale);
-  const affordableMs = survey === undefined ? 0 : (MAX_WARMING_REQUESTS * survey.durationMs) / survey.count / loops;
+  const affordableMs = summary === undefined ? 0 : (MAX_WARMING_REQUESTS * summary.durationMs) / summary.count / loops;
   return {
     fromMs: Math.max(0, Math.floor(from - Math.max(playedMs, affordableMs))),
     untilMs: Math.min(until, neededUntilMs(from, playedMs)),

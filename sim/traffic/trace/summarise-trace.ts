@@ -2,7 +2,7 @@ import { dayOf } from '../../input/calendar.ts';
 import type { TraceFormat, TraceRecord } from '../readers/format.ts';
 import { type FileOrigin, type ScanOptions, scanTrace } from './scan-trace.ts';
 
-/** Maximum number of bins of a survey: a day has one for every 256 ms. */
+/** Maximum number of bins of a summary: a day has one for every 256 ms. */
 const MAX_BINS = 1 << 20;
 
 /** Result of a pass over a trace that keeps no request in memory. */
@@ -39,9 +39,9 @@ export interface Stretch {
  * @throws TrafficError as `readTrace` does
  */
 export async function summariseTrace(path: string, options: ScanOptions = {}): Promise<TraceSummary> {
-  const survey = new Survey(options.unknownSizeBytes);
-  const { origin, format } = await scanTrace(path, options, (record, format) => survey.add(record, format));
-  return survey.result(origin, format);
+  const summary = new TraceSummariser(options.unknownSizeBytes);
+  const { origin, format } = await scanTrace(path, options, (record, format) => summary.add(record, format));
+  return summary.result(origin, format);
 }
 
 /** Finds the stretch of this length with the most requests. Returns the whole trace if it is shorter. */
@@ -71,7 +71,7 @@ export function busiestStretch({ count, durationMs, rate }: TraceSummary, length
  * Counts requests in time bins, whose width doubles when there would be too many. Bins start at multiples of the width,
  * so that the order of lines does not matter.
  */
-class Survey {
+class TraceSummariser {
   readonly #unknownSizeBytes: number | undefined;
   #binMs = 0;
   /** Number of the first bin, from the format's own origin. */

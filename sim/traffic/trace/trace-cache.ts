@@ -20,8 +20,8 @@ const MAX_SENT_REQUESTS = 1_000_000;
  */
 export const readTraceOnce = cachedReader('trace', readTrace, toSendable);
 
-/** Like `summariseTrace`, but surveys an unchanged file only once. */
-export const summariseTraceOnce = cachedReader('survey', summariseTrace, (survey) => survey);
+/** Like `summariseTrace`, but scans an unchanged file only once. */
+export const summariseTraceOnce = cachedReader('summary', summariseTrace, (summary) => summary);
 
 /** The key table is outside V8's heap, so only its texts can be sent to another thread. */
 function toSendable(trace: Trace): Trace | undefined {

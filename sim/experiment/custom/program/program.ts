@@ -28,7 +28,7 @@ const GRACE_MS = 500;
 const KEPT_ERROR_CHARS = 4_000;
 
 /** The state of the conversation with one process of a program. */
-interface Session {
+interface Connection {
   readonly pipe: Pipe;
   description?: Description;
   /** Buffered calls that need no answer. They are sent with the next call that needs an answer. */
@@ -49,7 +49,7 @@ export class Program implements ProgramHandle {
   readonly #file: string;
   readonly #limits: typeof LIMITS;
   readonly #log = new AnswerLog();
-  #session: Session | undefined;
+  #connection: Connection | undefined;
   #peeked: { description?: Description } | undefined;
   /**
    * A timeout or nondeterministic answer, which is thrown again on every later call. Some callers catch failures and
@@ -66,9 +66,9 @@ export class Program implements ProgramHandle {
   }
 
   describe(): Description {
-    const session = this.#open();
-    session.description ??= this.ask('describe', { protocol: PROTOCOL });
-    return session.description;
+    const connection = this.#open();
+    connection.description ??= this.ask('describe', { protocol: PROTOCOL });
+    return connection.description;
   }
 
   peek(): Description | undefined {
@@ -99,9 +99,9 @@ export class Program implements ProgramHandle {
    */
   withInstance(created: CallFields<'create'>): this {
     this.describe();
-    const session = this.#open();
-    if (session.created !== created) this.tell('create', created);
-    session.created = created;
+    const connection = this.#open();
+    if (connection.created !== created) this.tell('create', created);
+    connection.created = created;
     return this;
   }
 
@@ -111,21 +111,21 @@ export class Program implements ProgramHandle {
 
   /** Sends a call and waits for the answer. @throws PluginError, after ending the process */
   ask<Name extends Question>(call: Name, fields: CallFields<Name>): Answer<Name> {
-    const session = this.#open();
-    const id = session.questions++;
-    session.sent = session.notices + formatCall(`"call":"${call}","id":${id}`, fields);
-    session.notices = '';
+    const connection = this.#open();
+    const id = connection.questions++;
+    connection.sent = connection.notices + formatCall(`"call":"${call}","id":${id}`, fields);
+    connection.notices = '';
     const limit = id === 0 ? this.#limits.start : this.#limits.call;
-    const reply = session.pipe.exchange(session.sent, isDebugged() ? timeLimit(Infinity) : limit);
+    const reply = connection.pipe.exchange(connection.sent, isDebugged() ? timeLimit(Infinity) : limit);
     if (reply.kind !== 'line') throw this.failure(reply);
     const answer = this.#parse(call, id, reply.text);
     // The answer to `describe` is not compared, since the order of its defaults may vary. Their values show in
     // `create`.
-    if (!this.#log.agrees(id, session.sent, id === 0 ? null : answer))
+    if (!this.#log.agrees(id, connection.sent, id === 0 ? null : answer))
       throw this.failure({ kind: 'unsteady', line: reply.text });
-    const errors = session.pipe.takeErrors();
+    const errors = connection.pipe.takeErrors();
     if (errors !== '') {
-      session.errors = (session.errors + errors).slice(-KEPT_ERROR_CHARS);
+      connection.errors = (connection.errors + errors).slice(-KEPT_ERROR_CHARS);
       // biome-ignore lint/suspicious/noConsole: it goes where the output of a module goes
       console.error(errors.trimEnd());
     }
@@ -135,7 +135,7 @@ export class Program implements ProgramHandle {
   /** Ends the process after a protocol violation in its last call, and returns the error to throw. */
   failure(fault: Fault): PluginError {
     const { pipe, sent, errors: earlier } = this.#open();
-    this.#session = undefined;
+    this.#connection = undefined;
     const errors = pipe.takeErrors() || earlier;
     const failure = new PluginError(
       this.family,
@@ -147,15 +147,15 @@ export class Program implements ProgramHandle {
   }
 
   stop(): void {
-    this.#session?.pipe.close(GRACE_MS);
-    this.#session = undefined;
+    this.#connection?.pipe.close(GRACE_MS);
+    this.#connection = undefined;
     this.#permanentFailure = undefined;
   }
 
-  #open(): Session {
+  #open(): Connection {
     if (this.#permanentFailure !== undefined) throw this.#permanentFailure;
-    this.#session ??= { pipe: new Pipe(this.#file), notices: '', questions: 0, instances: 0, sent: '', errors: '' };
-    return this.#session;
+    this.#connection ??= { pipe: new Pipe(this.#file), notices: '', questions: 0, instances: 0, sent: '', errors: '' };
+    return this.#connection;
   }
 
   #parse<Name extends Question>(call: Name, id: number, line: string): Answer<Name> {

@@ -1,6 +1,6 @@
 import { type Alias, isAlias, isCollection, isMap, isNode, isPair, isScalar, isSeq, type Node } from 'yaml';
 
-/** A few aliases of aliases can stand for more values than the memory holds. */
+/** The limit on values that YAML aliases expand to. A few nested aliases could otherwise exhaust the memory. */
 const MAX_REPEATED_VALUES = 500_000;
 
 /**

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { figureLabels } from '../../../record/loads.ts';
-import { checkLimitedFigures, unknownFigures } from './figure-names.ts';
+import { checkFigureNamesInLimits, unknownFigures } from './figure-names.ts';
 
 const suggested = (name: string) =>
   /did you mean '([^']+)'/.exec(unknownFigures('slo', [name], figureLabels(['batch'])).join())?.[1];
@@ -30,6 +30,6 @@ it.each([
 
 it('refuses the name before its limit is read, unless it may be that of a custom figure', () => {
   const slo = { p99: { max: '100ms' } };
-  expect(() => checkLimitedFigures('a.yaml', { slo })).toThrow("a.yaml: slo: found 'p99', which is no figure");
-  expect(() => checkLimitedFigures('a.yaml', { slo, figures: ['./p99.ts'] })).not.toThrow();
+  expect(() => checkFigureNamesInLimits('a.yaml', { slo })).toThrow("a.yaml: slo: found 'p99', which is no figure");
+  expect(() => checkFigureNamesInLimits('a.yaml', { slo, figures: ['./p99.ts'] })).not.toThrow();
 });

@@ -23,7 +23,7 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   rebalance: 'balance',
 };
 
-/** Words that people use for either of two kinds of figures: those of owned data, and those of disk usage. */
+/** Words that may mean either of two kinds of figures: the data that a node owns, or its disk usage. */
 const WORDS_FOR_SPACE = ['storage', 'space', 'capacity', 'fill', 'utilization'];
 
 /**
@@ -32,7 +32,7 @@ const WORDS_FOR_SPACE = ['storage', 'space', 'capacity', 'fill', 'utilization'];
  *
  * @throws UserError
  */
-export function checkLimitedFigures(place: string, raw: unknown): void {
+export function checkFigureNamesInLimits(place: string, raw: unknown): void {
   if (valueAt(raw, 'figures') !== undefined) return;
   const keysAt = (path: string) => {
     const value = valueAt(raw, path);

@@ -9,7 +9,7 @@ const CATALOGUE = ['scenarios', 'scenarios/incidents'];
 /** The random search writes failing scenarios here. They load by name, but are not listed in the catalogue. */
 export const FOUND = `${DEFAULT_OUT}/fuzz`;
 
-export function isText(file: string): boolean {
+export function isYamlOrJson(file: string): boolean {
   return /\.(ya?ml|json)(\.gz)?$/i.test(file);
 }
 
@@ -23,7 +23,7 @@ export async function scenarioFiles(folder: string): Promise<readonly string[]> 
   const isCompiled = (file: string) => file.endsWith('js') && files.includes(file.replace(/js$/, 'ts'));
   const isOther = (file: string) =>
     /\.(test|spec|d|config|schema)\.\w+$|^(package(-lock)?|tsconfig)\.json$|^\./.test(file);
-  return files.filter((file) => (isText(file) || isModule(file)) && !isOther(file) && !isCompiled(file)).sort();
+  return files.filter((file) => (isYamlOrJson(file) || isModule(file)) && !isOther(file) && !isCompiled(file)).sort();
 }
 
 /**
@@ -55,7 +55,7 @@ async function filesIn(folders: readonly string[]): Promise<readonly string[]> {
  * @throws UserError if there is none, or the project has more than one of that name.
  */
 export async function findScenario(root: string, reference: string): Promise<string> {
-  if (reference.includes('/') || isText(reference) || isModule(reference)) {
+  if (reference.includes('/') || isYamlOrJson(reference) || isModule(reference)) {
     const file = resolve(root, reference);
     if ((await stat(file).catch(() => undefined))?.isFile()) return file;
   }

@@ -1,20 +1,20 @@
 import { isObject } from '../../../input/fields.ts';
 import { valueAt } from './set-path.ts';
 
-/** Fields that say what kind of thing a group of settings describes. Its other fields mean nothing for another kind. */
+/** The fields that determine the kind of a group of settings. The group's other fields apply only to that kind. */
 const KIND_FIELDS = ['kind', 'name', 'trace', 'profile', 'loads'];
 
-/** The paths of the single values in a setting. A list, an empty group and a loaded algorithm each count as one. */
+/** The paths of a setting's leaf values. A list, an empty group and a loaded algorithm each count as one leaf. */
 export function leafPaths(path: string, value: unknown): string[] {
   if (!isObject(value) || 'toJSON' in value || Object.keys(value).length === 0) return [path];
   return Object.entries(value).flatMap(([field, each]) => leafPaths(`${path}.${field}`, each));
 }
 
 /**
- * Whether a variant has lost a value only because it replaced the value's group by one of the same kind, without
- * naming the value. An empty or absent group is taken as meant: that is how a variant turns a feature off.
+ * Whether a variant drops a value by omission: it replaces the value's group with one of the same kind that lacks the
+ * value. An empty or absent group counts as deliberate, since that is how a variant turns a feature off.
  */
-export function isLeftOut(path: string, scenario: unknown, variant: unknown): boolean {
+export function isOmittedByVariant(path: string, scenario: unknown, variant: unknown): boolean {
   const steps = path.split('.');
   const field = steps.pop() ?? '';
   const group = valueAt(variant, steps.join('.'));

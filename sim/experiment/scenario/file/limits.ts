@@ -39,7 +39,7 @@ const MAX_COUNTS: readonly (readonly [most: number, ...paths: string[]])[] = [
  *
  * @throws UserError for the first size beyond its limit
  */
-export function checkSizes(place: string, raw: unknown): void {
+export function checkSizeLimits(place: string, raw: unknown): void {
   const refuse = (path: string, found: unknown, most: unknown) => {
     throw new UserError(`${place}: ${path}: found ${show(found)}; accepted: at most ${most}`);
   };
@@ -61,7 +61,9 @@ export function checkSizes(place: string, raw: unknown): void {
   }
 }
 
-/** The number of keys of each load, with its path. Their limit depends on the heap size and is checked separately. */
+/**
+ * The number of keys of each load, with its path. The limit on keys depends on the heap size and is checked separately.
+ */
 export function keyCounts(raw: unknown): ReturnType<typeof valuesAt> {
   return valuesAt(raw, inEachLoad('keys.count'));
 }
@@ -72,12 +74,12 @@ export function keyCounts(raw: unknown): ReturnType<typeof valuesAt> {
  * @throws UserError
  */
 export function checkNesting(place: string, value: unknown, above: readonly string[] = []): void {
-  if (above.length > MAX_NESTING) throw nestedTooDeeply(`${place}: ${above.slice(0, 3).join('.')}`);
+  if (above.length > MAX_NESTING) throw nestingDepthError(`${place}: ${above.slice(0, 3).join('.')}`);
   if (!isNested(value) || isDefinition(value)) return;
   for (const [key, inner] of Object.entries(value)) checkNesting(place, inner, above.concat(key.split('.')));
 }
 
-export function nestedTooDeeply(place: string): UserError {
+export function nestingDepthError(place: string): UserError {
   return new UserError(`${place}: found more than ${MAX_NESTING} levels of nesting; accepted: at most ${MAX_NESTING}`);
 }
 

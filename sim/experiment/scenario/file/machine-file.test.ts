@@ -52,7 +52,7 @@ describe('a machine file', () => {
     ['data:\n  disk:\n    seek: fast', /^m.yaml:3:5: data.disk.seek: found "fast"; accepted/],
     ['data: { disk: { seek: { kind: quantiles, ms: { p50: 2, p90: 1 } } } }', /times that do not fall/],
     ['', /^m.yaml: machine: found null; accepted/],
-  ])('names the mistake in %j', async (text, message) => {
+  ])('names the error in %j', async (text, message) => {
     await expect(load(text)).rejects.toThrow(message);
   });
 });

@@ -1,29 +1,32 @@
-import { keptIfNamed, namesIn, parseSetting, type Setting, type Unmatched } from './set-path.ts';
+import { keepTextForReparse, namesIn, type ProvisionalArgument, parseSetting, type Setting } from './set-path.ts';
 
 /** The command-line option that set a value, or `study` if evenkeel chose the value to answer a question. */
 export type Origin = `--${string}` | 'study';
 
 /** A value that replaces the scenario's own. Later overrides take precedence. */
-export interface Override extends Setting, Unmatched {
+export interface Override extends Setting, ProvisionalArgument {
   readonly origin: Origin;
 }
 
-/** Overrides by path. Each value passes through JSON, so that the command in a record repeats exactly what ran. */
+/**
+ * Builds overrides from values by path. Each value passes through JSON, so that the command in a record repeats exactly
+ * what ran.
+ */
 export function overrides(origin: Origin, values: object): Override[] {
   return Object.entries(JSON.parse(JSON.stringify(values))).map(([path, value]) => ({ path, value, origin }));
 }
 
 /** Reads the argument of `--set`. */
 export function parseOverride(text: string): Override {
-  return { ...parseSetting(text), ...keptIfNamed(text), origin: '--set' };
+  return { ...parseSetting(text), ...keepTextForReparse(text), origin: '--set' };
 }
 
 /**
- * Reads the arguments of `--set` again, now that the names of variants and loads are known.
+ * Parses the arguments of `--set` again, now that the names of variants and loads are known.
  *
  * @param settings - What the command line sets, which may add names to the scenario's.
  */
-export function withNamesMatched(
+export function reparseOverridesWithNames(
   given: readonly Override[],
   scenario: unknown,
   settings: readonly Setting[],

@@ -9,7 +9,7 @@ import { at } from '../../time-line.ts';
 import { loadScenario, resolveVariant } from '../load.ts';
 import { allSettings } from '../reference/settings.ts';
 import { overrides } from './override.ts';
-import { quantityText, withNumbers } from './quantities.ts';
+import { formatWithUnit, withNumbers } from './quantities.ts';
 
 const load = (values: object) => loadScenario(HOME, 'sim/testdata/two-variants.ts', overrides('--set', values));
 const RATE = 'cluster.settings.metadata.transfers.bytesPerSecond';
@@ -42,7 +42,7 @@ it('refuses a size for a time', async () => {
 
 it('knows the unit of every setting and figure that has one', () => {
   const unknown = allSettings().filter(
-    ({ path, unit }) => /^(time|size)/.test(unit) && !quantityText({ path, value: 1 }),
+    ({ path, unit }) => /^(time|size)/.test(unit) && !formatWithUnit({ path, value: 1 }),
   );
   expect(unknown).toEqual([]);
   const texts: Record<string, string> = { ms: '7ms', s: '7s', bytes: '7b' };
@@ -64,7 +64,7 @@ it('refuses a percentage for a number that is no share', async () => {
   await expect(load({ 'traffic.rate': '30%' })).rejects.toThrow(/traffic.rate: found .30%/);
 });
 
-it('leaves the texts that a custom part takes', () => {
+it('leaves the texts that a plugin takes', () => {
   const name = {
     name: 'mine',
     create: () => {},

@@ -4,12 +4,12 @@ import { isDefinition } from '../../../algorithms/algorithm.ts';
 import { messageOf, UserError } from '../../../errors.ts';
 import { isFormatFile } from '../../custom/load-plugins.ts';
 import { importData, inputFiles, mayExportDefault } from '../../custom/modules/import-module.ts';
-import { isText, placeOf } from './find.ts';
+import { isYamlOrJson, placeOf } from './find.ts';
 import { ScenarioText } from './scenario-text.ts';
 import type { Setting } from './set-path.ts';
 
 /** The content of a scenario file, not yet validated. */
-export interface WrittenScenario {
+export interface RawScenarioFile {
   /** The file's name in error messages. */
   readonly file: string;
   readonly raw: unknown;
@@ -32,13 +32,13 @@ export function unlessOtherModule(error: unknown): undefined {
  *
  * @throws UserError if it can't be loaded, or holds no scenario at all.
  */
-export async function readScenario(path: string, file: string, load = importData): Promise<WrittenScenario> {
+export async function readScenario(path: string, file: string, load = importData): Promise<RawScenarioFile> {
   inputFiles.publish(path);
-  if (isText(path)) {
+  if (isYamlOrJson(path)) {
     const text = await ScenarioText.read(path, file);
     return { file, text, raw: text.raw };
   }
-  // A script among the scenarios is not run: it may do anything.
+  // A file without a default export is not imported, because it may be a script with side effects.
   const importScenario = async () => ((await mayExportDefault(path)) ? load(path) : {});
   const module = await importScenario().catch((error: unknown) => {
     throw new UserError(`${file}: can't be loaded: ${messageOf(error)}`);
@@ -47,9 +47,9 @@ export async function readScenario(path: string, file: string, load = importData
   throw new NoScenario(`${file}: no scenario; accepted: export default defineScenario({ … })`);
 }
 
-/** Runs `work`, and adds line numbers to its errors, unless the command line set the value. */
+/** Runs `work`, and adds line numbers to its errors, except for values that the command line set. */
 export async function withLines<T>(
-  { file, text }: WrittenScenario,
+  { file, text }: RawScenarioFile,
   settings: readonly Setting[],
   work: () => Promise<T>,
 ): Promise<T> {
@@ -70,16 +70,16 @@ export async function withLines<T>(
 /** Fields of a scenario that name a file. */
 const FILES: readonly (string | undefined)[] = ['import', 'file', 'trace', 'profile', 'elseProfile'];
 /**
- * Fields that hold algorithms or their options. They are not searched for file names, since custom options may mean
- * anything.
+ * Fields that hold algorithms or their options. These fields are not searched for file names, since custom options may
+ * mean anything.
  */
-const PARTS: readonly (string | undefined)[] = ['balancer', 'placement', 'rebalancer', 'options'];
+const ALGORITHM_FIELDS: readonly (string | undefined)[] = ['balancer', 'placement', 'rebalancer', 'options'];
 
 /**
  * Rewrites the paths of files that lie beside the scenario, so that they are relative to the working directory, from
  * which all files are opened.
  */
-export function withFilesBeside(raw: unknown, file: string, workingDir: string): unknown {
+export function resolveRelativeFiles(raw: unknown, file: string, workingDir: string): unknown {
   const locate = (name: string) => {
     const path = resolve(dirname(file), name);
     const place = existsSync(path) ? placeOf(workingDir, path) : name;
@@ -90,7 +90,7 @@ export function withFilesBeside(raw: unknown, file: string, workingDir: string):
     const field = path.split('.').at(-1);
     if (typeof value === 'string')
       return FILES.includes(field) || (field === 'format' && isFormatFile(value)) ? locate(value) : value;
-    if (PARTS.includes(field)) return value;
+    if (ALGORITHM_FIELDS.includes(field)) return value;
     if (Array.isArray(value)) return value.map((item) => withPathsRewritten(item, ''));
     if (typeof value !== 'object' || value === null || Object.getPrototypeOf(value) !== Object.prototype) return value;
     return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, withPathsRewritten(inner, name)]));

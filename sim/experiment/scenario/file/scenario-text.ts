@@ -17,7 +17,7 @@ import { InputError } from '../../../input/input-error.ts';
 import { readText } from '../../../input/text.ts';
 import { firstPiece } from '../../../names.ts';
 import { resolveAliases } from './aliases.ts';
-import { checkNesting, MAX_NESTING, nestedTooDeeply } from './limits.ts';
+import { checkNesting, MAX_NESTING, nestingDepthError } from './limits.ts';
 
 /** A YAML or JSON scenario, with the source position of each value. */
 export class ScenarioText {
@@ -62,7 +62,10 @@ export class ScenarioText {
     return isMap(node) ? node.items.map(({ key }) => String(key)) : [];
   }
 
-  /** The position, as `:12:5`, of the path with which a message begins, or of the unknown key that it names. */
+  /**
+   * The line and column, such as `:12:5`, of the path with which an error message begins, or of the unknown key that
+   * the message names.
+   */
   placeOf(message: string): string {
     const [path = ''] = message.split(': ');
     const { node, at: groupAt } = this.#follow(path);
@@ -76,7 +79,7 @@ export class ScenarioText {
     return this.#follow(path.join('.')).at;
   }
 
-  /** A position, as `:12:5`. */
+  /** Formats an offset in the text as line and column, such as `:12:5`. */
   placeAt(offset: number): string {
     const { line, col } = this.#lines.linePos(offset);
     return `:${line}:${col}`;
@@ -94,7 +97,7 @@ export class ScenarioText {
     return { node, at };
   }
 
-  /** Within braces, YAML reads `count: 25,000` as the value 25 and a further key. */
+  /** Rejects a number with commas: within braces, YAML reads `count: 25,000` as the value 25 and a further key. */
   #refuseCommaInNumber(text: string, file: string): void {
     visit(this.#document, {
       Map: (_, { flow, items }) => {
@@ -122,7 +125,7 @@ function refuseDeepNesting(text: string, file: string): void {
   for (const token of new Lexer().lex(text)) {
     Array.from(parser.next(token));
     // The parser's stack also holds the document and the open scalar, hence the two extra levels.
-    if (parser.stack.length > MAX_NESTING + 2) throw nestedTooDeeply(file);
+    if (parser.stack.length > MAX_NESTING + 2) throw nestingDepthError(file);
   }
 }
 

@@ -12,7 +12,7 @@ export interface Setting {
 /**
  * Reads `traffic.rate=2000`. The value is JSON where it parses as JSON, else text.
  *
- * @param names - From {@link namesIn}. A dot or an equals sign within one of them is part of the name.
+ * @param names - The result of {@link namesIn}. A dot or an equals sign within a name is part of it.
  * @throws UserError without a path or an equals sign.
  */
 export function parseSetting(text: string, names?: readonly string[]): Setting {
@@ -25,17 +25,23 @@ export function parseSetting(text: string, names?: readonly string[]): Setting {
 /** Matches the beginning of an argument whose path may go through the name of a variant or a load. */
 const NAMED_PATH = /^\s*((?:variants|traffic\.loads|slo|gate)\.[^=]*)/;
 
-/** An argument that was read before the scenario's names were known. Only the beginning of its path is certain. */
-export interface Unmatched {
-  /** The argument as typed, if it must be read again with those names. */
+/**
+ * A command-line argument that was parsed before the names of variants and loads were known. Those names may contain
+ * dots or equals signs, so only the beginning of the path is certain.
+ */
+export interface ProvisionalArgument {
+  /** The argument as typed; set only if it must be parsed again once the names of variants and loads are known. */
   readonly text?: string;
 }
 
-export function keptIfNamed(text: string): Unmatched {
+export function keepTextForReparse(text: string): ProvisionalArgument {
   return NAMED_PATH.test(text) ? { text } : {};
 }
 
-/** Undefined without an equals sign, or with an empty step. While names are unknown, any name is accepted. */
+/**
+ * Splits `path=value`; undefined if there is no equals sign or a path segment is empty. Without `names`, any name of a
+ * variant or load is accepted.
+ */
 function splitAtEquals(
   text: string,
   names: readonly string[] = NAMED_PATH.exec(text)?.slice(1) ?? [],
@@ -53,12 +59,15 @@ function splitAtEquals(
 
 /** Matches the path of a group whose keys hold names: of variants, of loads, or of the figures of loads. */
 const NAMING_GROUP = /(?:^|\.)(variants|loads|set|slo|gate|figures)$/;
-/** The deepest names are at `variants.NAME.set.traffic.loads`. An unchecked scenario may contain itself. */
+/**
+ * Bounds the search for names, since an unvalidated scenario may be cyclic. The deepest names are at
+ * `variants.NAME.set.traffic.loads`.
+ */
 const MAX_NAME_DEPTH = 5;
 
 /**
- * The names in a scenario or in a part of it, each behind its group, as in `variants.rate=5`. The group keeps that name
- * from matching `traffic.rate=5`.
+ * The user-chosen names in a scenario or a part of it, each prefixed with its group, as in `variants.rate=5`. The
+ * prefix keeps a variant called `rate=5` from matching `traffic.rate=5`.
  */
 export function namesIn(value: unknown, path = '', depth = 0): string[] {
   if (!isObject(value) || depth > MAX_NAME_DEPTH) return [];
@@ -75,7 +84,7 @@ export function settingText({ path, value }: Setting): string {
   return `${path}=${typeof value === 'string' && parseValue(value) === value ? value : JSON.stringify(value)}`;
 }
 
-export interface Sweep extends Unmatched {
+export interface Sweep extends ProvisionalArgument {
   readonly path: string;
   readonly values: readonly unknown[];
 }
@@ -92,7 +101,7 @@ export function parseSweep(text: string, names?: readonly string[]): Sweep {
   const values = items.length === 1 ? items.flat() : items;
   if (path === undefined || values.length < 2 || values.includes(''))
     throw new UserError(`--sweep: found '${text}'; accepted: two or more values, such as cluster.partitions=16,64`);
-  return { path, values, ...keptIfNamed(text) };
+  return { path, values, ...keepTextForReparse(text) };
 }
 
 export function valueAt(root: unknown, path: string): unknown {
@@ -116,7 +125,7 @@ function firstField(node: unknown, parents: readonly string[], path: string): st
   return parents.join() === 'slo' && !names.includes(field) ? path.replace(/\.(max|min)$/, '') : field;
 }
 
-/** JSON where the text parses as JSON, else the text. */
+/** Parses the text as JSON, or returns it unchanged if it is not valid JSON. */
 export function parseValue(text: string): unknown {
   try {
     return JSON.parse(text);

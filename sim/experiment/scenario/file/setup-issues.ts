@@ -9,8 +9,8 @@ import { faultSpecs, validatingRegistry } from '../../faults/faults.ts';
 import type { TrialScenario } from '../../schema/scenario-schema.ts';
 
 /**
- * The mistakes that show once the nodes are laid out: in the store's settings, and in the targets of faults. Each line
- * begins with its path. No component starts, so no custom code runs.
+ * Finds the errors that show only once the nodes are laid out: in the store's settings, and in the targets of faults.
+ * Each line begins with its path. No component starts, so no custom code runs.
  */
 export function setupIssues(scenario: TrialScenario): string[] {
   return orRefusal(() => {

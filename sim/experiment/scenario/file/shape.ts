@@ -3,8 +3,8 @@ import { pluginsOf } from '../../custom/plugins.ts';
 import type { ClusterSpec, TrialScenario } from '../../schema/scenario-schema.ts';
 
 /**
- * Everything that affects a variant's results: cluster, traffic, faults, times, custom parts and a planted defect.
- * Prose, seeds, SLOs and budgets are left out.
+ * Everything that affects a variant's results: cluster, traffic, faults, times, plugins and a planted defect. Prose,
+ * seeds, SLOs and budgets are left out.
  */
 export function resultInputsOf(scenario: TrialScenario, defect: Mutant | undefined): object {
   const cluster = withoutNames(scenario.cluster);
@@ -19,7 +19,7 @@ export function resultInputsOf(scenario: TrialScenario, defect: Mutant | undefin
   return { cluster, traffic, faults, duration, warmup, convergeWithin, step, defect: defect?.edits, ...custom };
 }
 
-/** The names of disks are labels, which change no result. */
+/** Removes the data nodes' display names, such as `osd.5`, which affect no result. */
 function withoutNames(cluster: ClusterSpec): ClusterSpec {
   const overrides = Object.entries(cluster.data.overrides).map(([id, { name, ...rest }]) => [id, rest] as const);
   return { ...cluster, data: { ...cluster.data, overrides: Object.fromEntries(overrides) } };

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { defineScenario } from '../../schema/define-scenario.ts';
 import { applySettings, parseScenario } from '../variant.ts';
-import { withoutShortForms } from './short-forms.ts';
+import { expandShortForms } from './short-forms.ts';
 
 const short = defineScenario({
   cluster: { zones: 2, data: { count: 4 } },
@@ -11,7 +11,7 @@ const short = defineScenario({
 });
 
 it('reads each short form', () => {
-  expect(parseScenario('here', withoutShortForms(short), [])).toMatchObject({
+  expect(parseScenario('here', expandShortForms(short), [])).toMatchObject({
     cluster: { zones: ['a', 'b'] },
     traffic: { loads: { web: { sizes: { kind: 'fixed', bytes: 1_024 } } } },
     faults: [{ target: { of: 'role:data' }, other: ['role:gateway'] }],
@@ -35,9 +35,9 @@ it.each([
   ['neither', 5],
 ])('bounds a custom figure for which %s is better by %j', (better, mine) => {
   const figures = [{ name: 'mine', better, create() {} }];
-  expect(withoutShortForms({ figures, slo: { mine: 5 } })).toEqual({ figures, slo: { mine } });
+  expect(expandShortForms({ figures, slo: { mine: 5 } })).toEqual({ figures, slo: { mine } });
 });
 
 it.each([0, 2.5, 27])('leaves %d zones for the schema to refuse', (zones) => {
-  expect(withoutShortForms({ cluster: { zones } })).toEqual({ cluster: { zones } });
+  expect(expandShortForms({ cluster: { zones } })).toEqual({ cluster: { zones } });
 });

@@ -117,7 +117,7 @@ describe('validation across fields', () => {
     else expect(reported).toMatch(issue);
   });
 
-  it('gives one line for each mistake', () => {
+  it('gives one line for each error', () => {
     const both = smallScenario({ warmup: '9s', baseline: 'none' });
     expect(complaint('cluster.writeQuorum', 4, both).split('\n')).toHaveLength(3);
   });

@@ -34,7 +34,7 @@ import { unknownFigures } from './figure-names.ts';
 /**
  * Validates rules that span several fields.
  *
- * @throws UserError with one line a mistake: place, path, found, accepted.
+ * @throws UserError with one line for each error: place, path, found, accepted.
  */
 export function checkScenario(place: string, scenario: Scenario): void {
   const issues = [
@@ -263,7 +263,7 @@ function unknownMeasures(scenario: Scenario): string[] {
     ...unknownFigures('answeredBy', answeredBy, known),
     ...predictions.flatMap(({ figure, best = [], worst = [] }, i) => [
       ...unknownFigures(`predictions.${i}.figure`, [figure], known),
-      // A resolved variant is validated alone, without the names of the others.
+      // A resolved variant is validated alone, so the names of the other variants cannot be checked.
       ...(Object.keys(variants).length === 1
         ? []
         : unknownNames(`predictions.${i}`, [...best, ...worst], Object.keys(variants))),

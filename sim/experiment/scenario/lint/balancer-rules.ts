@@ -4,7 +4,7 @@ import { comparesBalancers } from './idle-settings.ts';
 import type { Rule } from './rule.ts';
 
 /** Warns if balancers, which route only reads, are compared without reads or only by figures of puts. */
-export const balancersOfWrites: Rule = ({ answeredBy = [] }, variants) => {
+export const balancersComparedOnWrites: Rule = ({ answeredBy = [] }, variants) => {
   if (!comparesBalancers(variants)) return [];
   const hasReads = variants.some(({ sends }) => sends('get'));
   const asksOnlyForPuts = answeredBy.length > 0 && answeredBy.every((figure) => definitionOf(figure).op === 'put');

@@ -4,13 +4,13 @@ import { clusterCode } from '../../schema/cluster-code.ts';
 import { warning } from '../../warning.ts';
 import type { Rule } from './rule.ts';
 
-export const tooFewDomains: Rule = (_scenario, variants) => {
+export const tooFewFailureDomains: Rule = (_scenario, variants) => {
   const found = variants.flatMap(({ scenario: { cluster } }) => {
     const places = layOut(cluster)
       .filter(({ role, standby }) => role === 'data' && !standby)
       .map(({ id, zone, rack }) => ({ zone, rack, host: cluster.data.overrides[id]?.host ?? id }));
     const exposure = exposureOn(clusterCode(cluster), places);
-    // Nobody expects a cluster of one zone to survive its loss. The report still says so.
+    // A single-zone cluster is not expected to survive the loss of its zone, so only the report mentions that.
     const isIntended = exposure?.level === 'zone' && cluster.zones.length === 1;
     return exposure === undefined || isIntended ? [] : [exposureFacts(exposure)];
   });
@@ -18,7 +18,7 @@ export const tooFewDomains: Rule = (_scenario, variants) => {
   return [...distinct.values()].map((facts) => warning('cluster.code', 'too-few-domains', facts));
 };
 
-export const balancersOfShards: Rule = (_scenario, variants) => {
+export const balancersComparedUnderErasureCode: Rule = (_scenario, variants) => {
   const striped = variants.map(({ scenario }) => scenario.cluster).filter((cluster) => clusterCode(cluster).striped);
   if (new Set(striped.map(({ balancer }) => JSON.stringify(balancer))).size < 2) return [];
   return [warning('cluster.code', 'balancers-of-shards', {})];

@@ -5,7 +5,7 @@ import { type Warning, warning } from '../../warning.ts';
 import type { Rule } from './rule.ts';
 
 /** Warns of processor times for a kind of message that the node never gets. */
-export const unknownCosts: Rule = (_scenario, variants) => [
+export const cpuCostsOfUnknownMessages: Rule = (_scenario, variants) => [
   ...new Map(
     variants.flatMap(({ scenario }) => unknownCostsIn(scenario.cluster)).map((each) => [each.path, each]),
   ).values(),

@@ -12,7 +12,7 @@ type Needs = Readonly<Record<string, readonly SettingNeed[]>>;
 
 const HEDGE: readonly SettingNeed[] = ['gets', 'figure-of-gets', 'second-replica'];
 
-/** Features that are off by default, with what each needs in order to act. Whoever turns one on expects an effect. */
+/** Opt-in features, with the conditions that each needs to have an effect. A user who enables one expects an effect. */
 const FEATURES: Needs = {
   'cluster.client.hedge': HEDGE,
   'cluster.settings.client.hedge': HEDGE,
@@ -28,7 +28,10 @@ const FEATURES: Needs = {
   'cluster.settings.gateway.shardReads': ['erasure-code', 'gets'],
 };
 
-/** Settings that may just describe the user's system. An effect is expected only of a variant's or of `--set`'s. */
+/**
+ * Settings that may merely describe the user's system. They are expected to have an effect only if a variant or `--set`
+ * gives them.
+ */
 const TUNINGS: Needs = {
   'cluster.balancer': ['gets'],
   'cluster.writeQuorum': ['puts'],
@@ -43,7 +46,7 @@ const IS_MET: Record<SettingNeed, (variant: LintedVariant) => boolean> = {
   gets: ({ sends }) => sends('get'),
   reads: ({ sends }) => sends('get') || sends('head'),
   puts: ({ sends }) => sends('put'),
-  // A cache whose size is a percentage has no bytes yet.
+  // A cache size that is given as a percentage is not yet converted to bytes, so it counts as unlimited.
   'cacheable-gets': ({ sends, scenario }) =>
     dataMachines(scenario.cluster).some(({ disk: { cacheBytes = Infinity, cacheMaxObjectBytes = Infinity } }) =>
       sends('get', Math.min(cacheBytes, cacheMaxObjectBytes)),
@@ -63,18 +66,18 @@ export function comparesBalancers(variants: readonly LintedVariant[]): boolean {
   return new Set(variants.map(({ scenario }) => JSON.stringify(scenario.cluster.balancer))).size > 1;
 }
 
-/** Warns of settings that cannot act in any of the variants that have them. */
-export function idleSettings({ overrides }: LoadedScenario, variants: readonly LintedVariant[]): Warning[] {
+/** Warns of settings that can have no effect in any of the variants that have them. */
+export function ineffectiveSettings({ overrides }: LoadedScenario, variants: readonly LintedVariant[]): Warning[] {
   const isChosen = ({ settings }: LintedVariant, setting: string) =>
     [...Object.keys(settings), ...overrides.flatMap(({ path, origin }) => (origin === '--set' ? path : []))].some(
       (path) => isAt({ path }, setting) || isAt({ path: setting }, path),
     );
-  // A quorum must follow the number of replicas, whatever the traffic.
+  // A change of replication or code forces a change of the write quorum, even if the traffic has no puts.
   const isForced = (variant: LintedVariant, setting: string) =>
     setting === 'cluster.writeQuorum' &&
     ['cluster.replication', 'cluster.code'].some((path) => isChosen(variant, path));
   return Object.entries({ ...FEATURES, ...TUNINGS }).flatMap(([setting, needs]) => {
-    // `balancersOfWrites` speaks for such a comparison.
+    // A comparison of balancers gets its warning from `balancersComparedOnWrites`.
     if (setting === 'cluster.balancer' && comparesBalancers(variants)) return [];
     const having = variants
       .filter(({ scenario }) => (valueAt(scenario, setting) ?? 0) !== 0)

@@ -25,7 +25,7 @@ export const unreachableObjectives: Rule = ({ slo }, variants) =>
     return [];
   });
 
-/** Service time of a variant's fastest disk; 0 if clients have a cache. */
+/** The access time of a variant's fastest disk, as a lower bound on latency; 0 for gets if clients have a cache. */
 function diskMs({ scenario }: LintedVariant, op: 'get' | 'put'): number {
   if (op === 'get' && hasClientCache(scenario)) return 0;
   const { cluster } = scenario;

@@ -13,34 +13,34 @@ import type { ClusterSpec } from '../../schema/scenario-schema.ts';
 const MIN_SCAN_EXCESS = 0.5;
 const MIN_REQUESTS = 100;
 
-/** How the traffic falls on ordered keys. */
+/** How the traffic is distributed over the ranges of ordered keys. */
 export interface RangeTraffic {
-  /** Share of the requests for the busiest partition that could be cut further. */
+  /** The share of all requests that goes to the busiest partition among those that could be split further. */
   readonly divisibleShare: number;
   /** Whether the gets or puts of a load visit one range after the other. */
   readonly isScan: boolean;
   readonly largestBytes: number;
 }
 
-/** Measures how the traffic falls on key ranges; undefined for hashed keys. */
+/** Measures how the traffic is distributed over key ranges; undefined for hashed keys. */
 export function measureRangeTraffic(cluster: ClusterSpec, plan: TrafficPlan): RangeTraffic | undefined {
   if (cluster.keyLayout !== 'ordered') return undefined;
   const partitions = cutKeySpace(cluster, plan);
   const layout = orderedLayout(partitions);
   const length = rangeLengthOf(cluster);
   const rangeOf = (key: string) => Math.floor(layout(key, cluster.partitions) / length);
-  const surveys = ['get', 'put'].flatMap((op) =>
-    plan.loads(previewStream).map(({ source }) => surveyLoad(source, op, rangeOf)),
+  const summaries = ['get', 'put'].flatMap((op) =>
+    plan.loads(previewStream).map(({ source }) => summariseLoad(source, op, rangeOf)),
   );
   const busiest = partitions.reduce((most, each) => (each.isDivisible ? Math.max(most, each.requests) : most), 0);
   return {
     divisibleShare: busiest / Math.max(1, sumSimple(partitions.map(({ requests }) => requests))),
-    isScan: surveys.some(({ isScan }) => isScan),
-    largestBytes: Math.max(...surveys.map(({ largestBytes }) => largestBytes)),
+    isScan: summaries.some(({ isScan }) => isScan),
+    largestBytes: Math.max(...summaries.map(({ largestBytes }) => largestBytes)),
   };
 }
 
-function surveyLoad(source: TrafficSource, op: string, rangeOf: (key: string) => number) {
+function summariseLoad(source: TrafficSource, op: string, rangeOf: (key: string) => number) {
   const counts = new Map<number, number>();
   let requests = 0;
   let stays = 0;

@@ -1,7 +1,7 @@
 import { groupBy } from '../../../collections.ts';
 import { isObject } from '../../../input/fields.ts';
 import { type Warning, warning } from '../../warning.ts';
-import { isLeftOut, leafPaths } from '../file/left-out.ts';
+import { isOmittedByVariant, leafPaths } from '../file/left-out.ts';
 import { isAt, type Override } from '../file/override.ts';
 import { valueAt } from '../file/set-path.ts';
 import type { LoadedScenario, ResolvedVariant } from '../loaded-scenario.ts';
@@ -33,7 +33,7 @@ function replacedBySettings(loaded: LoadedScenario, resolved: readonly ResolvedV
   });
 }
 
-/** The settings of a variant over which another of its settings takes precedence. */
+/** The settings of a variant that another of its settings overrides. */
 function overruledIn(loaded: LoadedScenario, { name, scenario, settings }: ResolvedVariant): Omit<Loss, 'option'>[] {
   const { client = {}, code, replication } = scenario.cluster;
   const ofClient = Object.keys(client)
@@ -68,7 +68,8 @@ function lossesIn(loaded: LoadedScenario, name: string, given: readonly Override
   const differs = (path: string) =>
     JSON.stringify(valueAt(variant, path)) !== JSON.stringify(valueAt(loaded.raw, path));
   const ofOptions = given.flatMap(({ path, value, origin }) =>
-    // Other options expand to values that evenkeel chose, and which a variant may well refine.
+    // Only `--set` is checked leaf by leaf. Other options expand to values that evenkeel chose, which a variant may
+    // refine.
     (origin === '--set' ? leafPaths(path, value) : [path]).flatMap((setting) => {
       const by = own.findLast((each) => isAt({ path: setting }, each.path));
       return by !== undefined && differs(setting) ? { setting, option: origin, by: by.path } : [];
@@ -87,11 +88,14 @@ function leftOutBelow(place: string, scenario: unknown, variant: unknown): strin
   if (!isObject(group) || 'toJSON' in group) return [];
   return Object.keys(group).flatMap((field) => {
     const path = `${place}.${field}`;
-    return isLeftOut(path, scenario, variant) ? path : leftOutBelow(path, scenario, variant);
+    return isOmittedByVariant(path, scenario, variant) ? path : leftOutBelow(path, scenario, variant);
   });
 }
 
-/** A later `--set` of the very same path is the usual way to change one's mind, and no mistake. */
+/**
+ * Warns of a `--set` that a sweep or a later `--set` of a parent path overrides. Setting the very same path again is
+ * taken as deliberate.
+ */
 function replacedByOptions(given: readonly Override[], sweptPath: string | undefined): Warning[] {
   const sets = given.filter(({ origin }) => origin === '--set');
   return sets.flatMap(({ path: setting }, position) => {

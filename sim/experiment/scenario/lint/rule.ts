@@ -5,20 +5,20 @@ import type { Scenario } from '../../schema/scenario-schema.ts';
 import type { Warning } from '../../warning.ts';
 import type { ResolvedVariant } from '../loaded-scenario.ts';
 import type { RangeTraffic } from './range-traffic.ts';
-import type { Sends } from './sent-requests.ts';
+import type { HasRequest } from './sent-requests.ts';
 
 /** A variant with its estimated load. */
 export interface LintedVariant extends ResolvedVariant {
   readonly demand: Demand;
   /** About how many requests a trial plays, or each window of a long run. */
   readonly requests: number;
-  readonly sends: Sends;
+  readonly sends: HasRequest;
   readonly keyCount: number;
   /** The mean bytes that a data node stores; computed only if data nodes have caches. */
   readonly bytesPerNode: number;
   /** Whether the first part of a log warms the caches. */
   readonly hasSplitLog: boolean;
-  /** How the traffic falls on key ranges; set only if keys are ordered. */
+  /** How the traffic is distributed over key ranges; set only if keys are ordered. */
   readonly ranges?: RangeTraffic | undefined;
   /** How the trace is replayed; set only if the traffic is a single recorded trace. */
   readonly replay?: Comparison['replay'];
@@ -27,7 +27,7 @@ export interface LintedVariant extends ResolvedVariant {
 }
 
 /**
- * Detects one kind of mistake. A rule stays silent if the setting may be intended, because false warnings get ignored.
- * `written` is the scenario before defaults.
+ * A lint rule, which detects one kind of problem. A rule stays silent if the setting may be intended, because false
+ * warnings get ignored. `written` is the scenario before defaults.
  */
 export type Rule = (scenario: Scenario, variants: readonly LintedVariant[], written: unknown) => readonly Warning[];

@@ -4,10 +4,13 @@ import type { TrafficPlan } from '../../../traffic/plan.ts';
 import type { Operation } from '../../../traffic/request.ts';
 
 /** Whether the traffic has a request of this kind, and of at most this size. */
-export type Sends = (op: Operation, maxBytes?: number) => boolean;
+export type HasRequest = (op: Operation, maxBytes?: number) => boolean;
 
-/** Looks as far as it must: a sample cannot show that there is none, since a log may write first and read later. */
-export function sendsOf(plan: TrafficPlan): Sends {
+/**
+ * Builds a memoised test of whether the traffic has a kind of request. It may scan all traffic: a sample cannot prove
+ * absence, since a log may write first and read later.
+ */
+export function createRequestCheck(plan: TrafficPlan): HasRequest {
   const answers = new Map<string, boolean>();
   return (op, maxBytes = Infinity) => {
     const question = `${op} ${maxBytes}`;

@@ -6,8 +6,11 @@ import { TIMERS } from '../timers.ts';
 import { writtenVariant } from '../variant.ts';
 import type { LintedVariant } from './rule.ts';
 
-/** Names the timers that followed written ones. Where variants differ in them, they may decide the comparison. */
-export function followedTimers(loaded: LoadedScenario, variants: readonly LintedVariant[]): Warning[] {
+/**
+ * Reports the default timers that were adjusted to fit timers that the user set. If the adjustments differ between
+ * variants, they may decide the comparison.
+ */
+export function adjustedTimerWarnings(loaded: LoadedScenario, variants: readonly LintedVariant[]): Warning[] {
   const all = variants.map((variant) => ({ name: variant.name, timers: followedIn(loaded, variant) }));
   const first = all.find(({ timers }) => timers.length > 0);
   if (first === undefined) return [];

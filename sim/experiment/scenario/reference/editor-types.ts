@@ -1,5 +1,5 @@
 import { scenarioJsonSchema } from './json-schema.ts';
-import { alternativesOf, definitionOf, definitionsOf, isSchema, type Schema } from './schema-parts.ts';
+import { alternativesOf, definitionsOf, isSchema, refNameOf, type Schema } from './schema-parts.ts';
 
 const HEAD = `// Written from the schemas by: npm run generate -- reference
 // Editors complete and explain settings by these types. They refuse nothing: the loader checks the values.
@@ -12,7 +12,7 @@ export function editorTypes(): string {
 
   function typeOf(schema: unknown, indent: string): string {
     if (!isSchema(schema)) return 'unknown';
-    const definition = definitionOf(schema);
+    const definition = refNameOf(schema);
     if (definition !== '') {
       used.add(definition);
       return nameOf(definition);

@@ -11,7 +11,7 @@ export function definitionsOf(root: Schema): Readonly<Record<string, unknown>> {
 }
 
 /** The name of the definition that a schema's `$ref` points to; '' if it has no `$ref`. */
-export function definitionOf({ $ref = '' }: Schema): string {
+export function refNameOf({ $ref = '' }: Schema): string {
   return $ref.slice($ref.lastIndexOf('/') + 1);
 }
 

@@ -1,10 +1,10 @@
 import { meanOf } from '../../../simulator/queueing/sampler.ts';
 import { settingWord } from '../../../units.ts';
 import { type Machine, machineOf } from '../../cluster/machines.ts';
-import { plainUnit, shareUnit } from '../file/quantities.ts';
+import { fractionUnitAt, numericUnitAt } from '../file/quantities.ts';
 import { scenarioJsonSchema } from './json-schema.ts';
-import { alternativesOf, definitionOf, definitionsOf, discriminatorOf, isSchema, type Schema } from './schema-parts.ts';
-import { endsIn, SETTING_WORDS, usualWordsFor } from './usual-words.ts';
+import { alternativesOf, definitionsOf, discriminatorOf, isSchema, refNameOf, type Schema } from './schema-parts.ts';
+import { pathEndsWith, SETTING_WORDS, usualWordsFor } from './usual-words.ts';
 
 /** A field of a scenario, or a group of fields. */
 export interface SettingDescription {
@@ -42,10 +42,10 @@ const CANONICAL_PATHS: Readonly<Record<string, string>> = {
   load: 'traffic',
 };
 
-/** Plain numbers carry their unit at the end of their name. */
+/** The units of plain numbers, by the suffix of the setting's name. */
 const UNITS_OF_NAMES: readonly (readonly [RegExp, string])[] = [[/([pP]erS(econd)?|\.rate)$/, '1/s']];
 
-/** A longer list of accepted values consists of algorithm names, which are left to the catalogue. */
+/** The most accepted values that a row lists. Longer lists are algorithm names, which the catalogue documents. */
 const MAX_LISTED_VALUES = 10;
 
 /** Every setting, read from the same schemas that check a scenario. */
@@ -55,14 +55,14 @@ export function allSettings(): readonly SettingDescription[] {
 
   /** A schema together with the definitions that it refers to and its alternatives, recursively. */
   function expandSchema(schema: Schema): readonly Schema[] {
-    const name = definitionOf(schema);
+    const name = refNameOf(schema);
     const target = name in UNITS_OF_DEFINITIONS ? undefined : definitionsOf(root)[name];
     return [schema, ...[target, ...alternativesOf(schema)].filter(isSchema).flatMap(expandSchema)];
   }
 
   function* settingsOf(schema: Schema, path: string, of: string, isRequired: boolean): Generator<SettingDescription> {
     const layers = expandSchema(schema);
-    const home = layers.map((layer) => CANONICAL_PATHS[definitionOf(layer)]).find((each) => each !== undefined) ?? path;
+    const home = layers.map((layer) => CANONICAL_PATHS[refNameOf(layer)]).find((each) => each !== undefined) ?? path;
     const fields = home === path ? layers.flatMap((layer) => [...fieldsOf(layer, path)]) : [];
     const unit = home === path ? unitOf(layers, path) : `like ${home}`;
     const fallback = hardware[path] ?? layers.find((layer) => 'default' in layer)?.default;
@@ -93,12 +93,15 @@ export function allSettings(): readonly SettingDescription[] {
   );
 }
 
-/** The settings that have all these words in their path, algorithm or description, after those that they stand for. */
+/**
+ * The settings for which the words are a known synonym, then those with all words in their path, algorithm or
+ * description.
+ */
 export function findSettings(words: readonly string[]): readonly SettingDescription[] {
   const settings = allSettings();
   const usual = usualWordsFor(words.join(' '), SETTING_WORDS)
     .flatMap(({ means }) => means)
-    .flatMap((end) => settings.find(({ path }) => endsIn(path, end)) ?? []);
+    .flatMap((end) => settings.find(({ path }) => pathEndsWith(path, end)) ?? []);
   const literal = settings.filter(({ path, of, meaning }) =>
     words.every((word) => `${path} ${of} ${meaning}`.toLowerCase().includes(word.toLowerCase())),
   );
@@ -117,7 +120,9 @@ function mergeDuplicates(settings: readonly SettingDescription[]): readonly Sett
   return [...byContent.values()];
 }
 
-/** The default hardware by settings path. It depends on the node's role, so the schema does not hold it. */
+/**
+ * The default hardware, by the path of its setting. The defaults depend on the node's role, so the schema lacks them.
+ */
 function hardwareDefaults(): Readonly<Record<string, unknown>> {
   const roles = { data: 'data', gateways: 'gateway', metadata: 'metadata', clients: 'client' } as const;
   return Object.fromEntries(
@@ -170,11 +175,11 @@ function unitOf(layers: readonly Schema[], path: string): string {
 }
 
 function typesOf(schema: Schema, path: string): readonly string[] {
-  const named = UNITS_OF_DEFINITIONS[definitionOf(schema)];
+  const named = UNITS_OF_DEFINITIONS[refNameOf(schema)];
   if (named !== undefined) return [named];
-  const share = Array.isArray(schema.type) ? shareUnit(path)?.name : undefined;
+  const share = Array.isArray(schema.type) ? fractionUnitAt(path)?.name : undefined;
   if (share !== undefined) return [share === 'share' ? share : '%'];
-  const unit = Array.isArray(schema.type) ? plainUnit(path)?.name : undefined;
+  const unit = Array.isArray(schema.type) ? numericUnitAt(path)?.name : undefined;
   if (unit !== undefined) return [unit === 'share' ? 'as the figure' : unit];
   return [schema.type ?? []].flat().flatMap((type) => {
     if (type !== 'number' && type !== 'integer')

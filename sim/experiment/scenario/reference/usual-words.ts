@@ -1,26 +1,26 @@
 import { hasAll, wordsOf } from './words.ts';
 
-/** What other stores and proxies call things. Messages and searches know these words; a scenario accepts none. */
+/** A synonym from other stores and proxies. Error messages and searches recognise synonyms; scenarios accept none. */
 
-export interface UsualWord {
-  /** Phrases, separated by commas. `a|b` is either word. */
+export interface Synonym {
+  /** The synonym's phrases, separated by commas. `a|b` matches either word. */
   readonly words: string;
-  /** evenkeel's names. For a setting, the end of its path. */
+  /** The names that evenkeel uses for the synonym. For a setting, the name is the end of its path. */
   readonly means: readonly string[];
   readonly remark?: string;
   /**
-   * Absent only if the meaning is the same. What is `similar` is offered as a candidate, since it may change the
-   * question. To settings that are only `related`, the value does not carry over.
+   * How close the synonym is; absent if the meaning is the same. A `similar` name is offered only as a candidate, since
+   * it may change the question. A `related` setting cannot take the written value.
    */
   readonly relation?: 'similar' | 'related';
-  /** Set if this is likelier meant than a setting that has the very name. */
+  /** Set if the synonym takes precedence over a setting with exactly that name. */
   readonly isLikeliest?: true;
-  /** What a fault needs in order to mean this. */
+  /** The extra fields that a fault needs to match the synonym, such as `mode: machine` for an outage. */
   readonly fields?: object;
 }
 
-/** Words that mean a field only within its own group. */
-export const FIELD_WORDS: readonly UsualWord[] = [
+/** Synonyms for fields, which apply only within the field's own group. */
+export const FIELD_SYNONYMS: readonly Synonym[] = [
   { words: 'start, begin, from, time, when, after', means: ['at'] },
   { words: 'for, length, runtime, time', means: ['duration'] },
   { words: 'node, host, server, on, who', means: ['target'] },
@@ -62,8 +62,8 @@ export const FIELD_WORDS: readonly UsualWord[] = [
   },
 ];
 
-/** Words that mean a setting wherever they stand. */
-export const SETTING_WORDS: readonly UsualWord[] = [
+/** Synonyms for settings, which apply anywhere in a scenario. */
+export const SETTING_WORDS: readonly Synonym[] = [
   { words: 'objective, sla, goal', means: ['slo'] },
   { words: 'failure, event, chaos, timeline', means: ['faults'] },
   { words: 'workload, load', means: ['traffic'] },
@@ -156,8 +156,8 @@ export const SETTING_WORDS: readonly UsualWord[] = [
   },
 ];
 
-/** Words for algorithms, and for kinds of faults, phases and distributions. */
-export const CHOICE_WORDS: readonly UsualWord[] = [
+/** Synonyms for algorithms, and for kinds of faults, phases and distributions. */
+export const CHOICE_SYNONYMS: readonly Synonym[] = [
   { words: 'least connections|conn|requests, leastconn', means: ['least-outstanding'] },
   { words: 'least loaded|busy', means: ['least-outstanding'], relation: 'similar' },
   { words: 'consistent hash, hash ring, chash', means: ['ring-hash', 'ring'] },
@@ -214,13 +214,13 @@ export const CHOICE_WORDS: readonly UsualWord[] = [
   { words: 'random', means: ['uniform'] },
 ];
 
-/** An entry that a name contains, and the name's other words. */
-export interface WordMatch extends UsualWord {
+/** A synonym that was found in a name; `rest` holds the name's other words. */
+export interface SynonymMatch extends Synonym {
   readonly rest: readonly string[];
 }
 
-/** The entries with a phrase that is part of the name. Those that explain most of it come first. */
-export function usualWordsIn(name: string, entries: readonly UsualWord[]): WordMatch[] {
+/** The synonyms that occur within a name. Those that leave the fewest words unmatched come first. */
+export function synonymsWithin(name: string, entries: readonly Synonym[]): SynonymMatch[] {
   const words = wordsOf(name);
   return entries
     .flatMap((entry) =>
@@ -231,20 +231,20 @@ export function usualWordsIn(name: string, entries: readonly UsualWord[]): WordM
     .sort((a, b) => a.rest.length - b.rest.length);
 }
 
-/** The entries with a phrase that is the whole name. */
-export function usualWordsFor(name: string, entries: readonly UsualWord[]): WordMatch[] {
-  return usualWordsIn(name, entries).filter(({ rest }) => rest.length === 0);
+/** The synonyms that match a whole name. */
+export function usualWordsFor(name: string, entries: readonly Synonym[]): SynonymMatch[] {
+  return synonymsWithin(name, entries).filter(({ rest }) => rest.length === 0);
 }
 
-/** Whether a path ends in these steps. Positions in lists do not count. */
-export function endsIn(path: string, end: string): boolean {
+/** Whether a dotted path ends with these segments, ignoring list indices. */
+export function pathEndsWith(path: string, end: string): boolean {
   return `.${path}`.replace(/\.\d+(?=\.)/g, '').endsWith(`.${end}`);
 }
 
-const splitPhrases = new WeakMap<UsualWord, readonly string[][]>();
+const splitPhrases = new WeakMap<Synonym, readonly string[][]>();
 
-/** Splits an entry only once, since a search goes through all entries for each setting. */
-function wordsOfPhrases(entry: UsualWord): readonly string[][] {
+/** The words of each phrase of a synonym. They are cached, since a search tries all synonyms for each setting. */
+function wordsOfPhrases(entry: Synonym): readonly string[][] {
   const phrases = splitPhrases.get(entry) ?? entry.words.split(', ').flatMap(phrasesOf).map(wordsOf);
   splitPhrases.set(entry, phrases);
   return phrases;

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { misspelt, rankedByWords } from './words.ts';
+import { findNearSpellings, rankedByWords } from './words.ts';
 
 it('offers all names that are equally near to a misspelt one', () => {
-  expect(misspelt('pet', ['get', 'list', 'put'], String)).toEqual(['get', 'put']);
-  expect(misspelt('maxAtempts', ['maxAttempts', 'maxAttempt'], String)).toEqual(['maxAttempts']);
+  expect(findNearSpellings('pet', ['get', 'list', 'put'], String)).toEqual(['get', 'put']);
+  expect(findNearSpellings('maxAtempts', ['maxAttempts', 'maxAttempt'], String)).toEqual(['maxAttempts']);
 });
 
 it.each([

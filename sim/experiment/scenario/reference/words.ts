@@ -2,7 +2,7 @@ import { distance } from 'fastest-levenshtein';
 
 /** Compares names by their words, so that `replace_after`, `replaceAfter` and `replaceAfterMs` are the same. */
 
-/** Units and the like, which do not tell names apart. */
+/** Stop words, such as units, which are ignored when names are compared. */
 const EMPTY_WORDS = ['ms', 's', 'per', 'second', 'of', 'the', 'a', 'config', 'setting', 'enabled'];
 const SPELLINGS = new Map([
   ['num', 'count'],
@@ -15,7 +15,7 @@ const SPELLINGS = new Map([
   ['grey', 'gray'],
 ]);
 
-/** Words that begin with so many equal letters are related, as replica and replication are. */
+/** Words that share a prefix of this length count as related, such as replica and replication. */
 const STEM_LETTERS = 6;
 
 const USUAL_OFFERS = 3;
@@ -44,8 +44,8 @@ export function isSameName(a: string, b: string): boolean {
   return a === b || spellings(a).some((spelling) => spelling !== '' && spellings(b).includes(spelling));
 }
 
-/** The items whose names `found` misspells: by swapped letters, or by one wrong letter in five. */
-export function misspelt<T>(found: string, items: readonly T[], nameOf: (item: T) => string): T[] {
+/** The items of whose names `found` is a misspelling: two swapped letters, or at most one wrong letter in five. */
+export function findNearSpellings<T>(found: string, items: readonly T[], nameOf: (item: T) => string): T[] {
   const letters = (name: string) => [...name].sort().join('');
   const slips = (item: T) => {
     const edits = distance(found, nameOf(item));
@@ -57,10 +57,10 @@ export function misspelt<T>(found: string, items: readonly T[], nameOf: (item: T
 }
 
 /**
- * The few items that share most with a name, the best first. An item must have half of the name's words. Items that
- * share equally much are all offered, or none of them.
+ * The few items that share the most words with a name, best first. An item must have half of the name's words. Tied
+ * items are either all returned or all left out.
  *
- * @param textsOf - An item's texts. A word counts the more, the earlier its text comes.
+ * @param textsOf - An item's texts. Words in earlier texts count more.
  */
 export function rankedByWords<T>(name: string, items: readonly T[], textsOf: (item: T) => readonly string[]): T[] {
   const stemsOf = (text: string) => wordsOf(text).map((word) => word.slice(0, STEM_LETTERS));

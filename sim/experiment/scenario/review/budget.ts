@@ -1,4 +1,4 @@
-/** A few seconds of processor time. */
+/** The work limit of one review, which amounts to a few seconds of processor time. */
 const MAX_STEPS = 1_000_000;
 
 /** What each kind of work costs, in proportion to its time. */

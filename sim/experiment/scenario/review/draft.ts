@@ -5,7 +5,7 @@ const DATA = { count: 64 };
 const KEYS = { count: 100 };
 const LOAD = String.raw`traffic(\.loads\.[^.]+)?`;
 
-/** Valid values for what a scenario cannot do without, and for items whose positions must stay. */
+/** Valid placeholders for required settings, and for list items whose removal would shift later indices. */
 const STAND_INS: readonly (readonly [path: string, value: unknown])[] = [
   ['duration', '1d'],
   ['cluster', { data: DATA }],
@@ -19,7 +19,9 @@ const STAND_INS: readonly (readonly [path: string, value: unknown])[] = [
   [String.raw`faults.\d+.target`, 'data-1'],
 ];
 
-/** A scenario under review. Each mistake is corrected or set aside, so that it hides no other. */
+/**
+ * A working copy of an invalid scenario. Each error is corrected or set aside in it, so that it hides no other error.
+ */
 export class Draft {
   #value: unknown;
   readonly #moves: { readonly from: Path; readonly to: Path }[] = [];
@@ -40,7 +42,7 @@ export class Draft {
     );
   }
 
-  /** Where the user wrote what is now at this path. */
+  /** The original path of the value that corrections have moved to this path. */
   originOf(path: Path): Path {
     return this.#moves.reduceRight(
       (now, { from, to }) => (isWithin(now, to) ? [...from, ...now.slice(to.length)] : now),
@@ -48,7 +50,10 @@ export class Draft {
     );
   }
 
-  /** Puts a value in the place of the one at `from`. A group that is already there keeps its fields. */
+  /**
+   * Replaces the value at `from` with `value` at `to`. If a group already exists at `to`, the fields are merged into
+   * it.
+   */
   correct(from: Path, to: Path, value: unknown): void {
     if (from.length === to.length && isWithin(from, to)) {
       this.#trackNamedItems(from, value);
@@ -63,7 +68,10 @@ export class Draft {
     this.#put(to, isMerged ? { ...present, ...value } : value);
   }
 
-  /** Removes a value or replaces it with a valid one. If that has been tried or cannot be done, its group goes. */
+  /**
+   * Removes a value or replaces it with a placeholder. If that was already tried or is impossible, the parent group is
+   * set aside instead.
+   */
   setAside(path: Path): void {
     if (path.length === 0) return;
     const group = path.slice(0, -1);
@@ -77,21 +85,23 @@ export class Draft {
     this.#put(path, standIn);
   }
 
-  /** Removes a group whose fields have all gone elsewhere, unless the scenario needs it. */
+  /** Removes a group that corrections have emptied, unless the scenario requires it. */
   prune(path: Path): void {
     const value = this.at(path);
-    const isNeeded = path[0] === 'variants' ? isVariant(path) : standInFor(path, value) !== undefined;
+    const isNeeded = path[0] === 'variants' ? isVariantPath(path) : standInFor(path, value) !== undefined;
     if (path.length === 0 || isNeeded || !isObject(value) || Object.keys(value).length > 0) return;
     this.#put(path, undefined);
     this.prune(path.slice(0, -1));
   }
 
-  /** The paths of the values that are no longer the user's. */
+  /** The paths of the values that were removed or replaced with placeholders. */
   get gaps(): readonly Path[] {
     return this.#setAside;
   }
 
-  /** Variants and loads that get their right form are from then on known by their names. */
+  /**
+   * Records the new paths of variants and loads when a list or a bare group of them is converted to a group by name.
+   */
   #trackNamedItems(path: Path, group: unknown): void {
     const items = this.at(path);
     if (!isObject(group) || !(Array.isArray(items) || 'loads' in group)) return;
@@ -106,18 +116,18 @@ export class Draft {
 }
 
 /** The path that a value has once its variant is applied. */
-export function settingAt(path: Path): string {
+export function effectiveSettingPath(path: Path): string {
   if (path[0] !== 'variants' || path.length < 3) return dotted(path);
   return dotted(path[2] === 'set' ? path.slice(3) : ['cluster', ...path.slice(2)]);
 }
 
-export function isVariant(path: Path): boolean {
+export function isVariantPath(path: Path): boolean {
   return path[0] === 'variants' && path.length === 2;
 }
 
 function standInFor(path: Path, written: unknown): unknown {
-  if (isVariant(path)) return {};
-  const setting = settingAt(path);
+  if (isVariantPath(path)) return {};
+  const setting = effectiveSettingPath(path);
   if (!/^faults\.\d+$/.test(setting))
     return STAND_INS.find(([pattern]) => new RegExp(`^${pattern}$`).test(setting))?.[1];
   // A fault's time and target can be checked whatever else is wrong with it.

@@ -1,76 +1,76 @@
 import {
-  endsIn,
-  FIELD_WORDS,
+  FIELD_SYNONYMS,
+  pathEndsWith,
   SETTING_WORDS,
+  type SynonymMatch,
+  synonymsWithin,
   usualWordsFor,
-  usualWordsIn,
-  type WordMatch,
 } from '../reference/usual-words.ts';
-import { hasAll, isSameName, isSameSpelling, misspelt, rankedByWords, wordsOf } from '../reference/words.ts';
-import { isVariant } from './draft.ts';
-import { fits } from './forms.ts';
-import type { Match } from './issue.ts';
+import { findNearSpellings, hasAll, isSameName, isSameSpelling, rankedByWords, wordsOf } from '../reference/words.ts';
+import { isVariantPath } from './draft.ts';
+import { fitsSchema } from './forms.ts';
+import type { MatchKind } from './issue.ts';
 import {
   choicesOf,
+  commonPrefixLength,
+  descriptionOf,
   dotted,
   isWithin,
-  meaningOf,
+  matchingEnumValues,
   nameOf,
   type Path,
-  type Place,
-  sharedSteps,
-  valuesNamed,
+  type SchemaNode,
 } from './outline.ts';
 
 /** Finds the setting that an unknown name stands for. */
 
-/** Words that add nothing to a usual word, as in `maxRetries` or `nodeCount`. */
+/** Filler words that may accompany a synonym, as in `maxRetries` or `nodeCount`. */
 const FILLERS = ['max', 'count', 'total'];
 
-export interface Search {
+export interface FieldQuery {
   readonly name: string;
   readonly value: unknown;
-  /** The group in which the name stands, and the fields that it may have. */
+  /** The path of the group that contains the unknown name. `siblings` are the fields that this group accepts. */
   readonly group: Path;
-  readonly siblings: readonly Place[];
+  readonly siblings: readonly SchemaNode[];
   /** All settings that could take the value. */
-  readonly settings: readonly Place[];
+  readonly settings: readonly SchemaNode[];
 }
 
 interface Found {
-  readonly places: readonly Place[];
+  readonly places: readonly SchemaNode[];
   readonly remark?: string | undefined;
-  /** Set if the name stands for these settings, but its value cannot go there. */
+  /** Set if the name does mean these settings, but they cannot take its value. */
   readonly isNamed?: true;
 }
 
 /** A setting that a name may stand for. */
-export interface SettingMatch extends Place {
-  readonly match: Match;
+export interface SettingMatch extends SchemaNode {
+  readonly match: MatchKind;
   readonly remark?: string | undefined;
 }
 
-/** The settings that the name may mean and that take the value, if any. */
-export function meantSettings(search: Search): SettingMatch[] {
-  return likeliestReadings(search, (place) => fits({ ...place, value: search.value }));
+/** The settings that an unknown name may mean and that accept its value. */
+export function suggestSettings(search: FieldQuery): SettingMatch[] {
+  return likeliestMatches(search, (place) => fitsSchema({ ...place, value: search.value }));
 }
 
-function likeliestReadings(search: Search, isPossible: (place: Place) => boolean): SettingMatch[] {
+function likeliestMatches(search: FieldQuery, isPossible: (place: SchemaNode) => boolean): SettingMatch[] {
   const { name, value, group, siblings, settings } = search;
   // A word such as `share` means something else in each group.
-  const isCommon = usualWordsFor(name, FIELD_WORDS).length > 0;
-  const isForeign = ({ path }: Place) => isCommon && !isWithin(group, path.slice(0, -1));
-  const named = (places: readonly Place[], match: Match = 'name') =>
+  const isCommon = usualWordsFor(name, FIELD_SYNONYMS).length > 0;
+  const isForeign = ({ path }: SchemaNode) => isCommon && !isWithin(group, path.slice(0, -1));
+  const named = (places: readonly SchemaNode[], match: MatchKind = 'name') =>
     places.filter(isPossible).map((place): SettingMatch => ({ ...place, match: isForeign(place) ? 'similar' : match }));
-  const usual = (matches: readonly WordMatch[], places: readonly Place[]) =>
-    usualReadings(matches, (match) => placesOf(match, places, search).filter(isPossible));
+  const usual = (matches: readonly SynonymMatch[], places: readonly SchemaNode[]) =>
+    synonymMatches(matches, (match) => placesOf(match, places, search).filter(isPossible));
   const related = settings.filter((place) => isRelated(place, group));
-  const isSpelt = (place: Place) => endsIn(dotted(place.path), name) || isSameSpelling(name, nameOf(place));
+  const isSpelt = (place: SchemaNode) => pathEndsWith(dotted(place.path), name) || isSameSpelling(name, nameOf(place));
   const spelt = named(closest(related.filter(isSpelt), search));
   const alike = named(namesakes({ ...search, settings: related }));
   const free = siblings.filter((place) => place.value === undefined);
-  const local = usual(usualWordsIn(name, FIELD_WORDS), free);
-  const general = usualWordsIn(name, SETTING_WORDS);
+  const local = usual(synonymsWithin(name, FIELD_SYNONYMS), free);
+  const general = synonymsWithin(name, SETTING_WORDS);
   const likeliest = usual(
     general.filter(({ isLikeliest }) => isLikeliest),
     settings,
@@ -78,65 +78,71 @@ function likeliestReadings(search: Search, isPossible: (place: Place) => boolean
   const likeliestFirst = [
     named(siblings.filter((place) => isSameName(name, nameOf(place)))),
     local.filter(({ match }) => match === 'meaning'),
-    // A word that the schema has elsewhere comes before what other systems mean by it.
+    // A setting of the same name elsewhere in the schema takes precedence over a synonym.
     local.length > 0 ? [...alike, ...local] : [],
     [...likeliest, ...spelt, ...usual(general, settings)],
     usual(isPart(group) ? usualWordsFor(`${group.at(-1)} ${name}`, SETTING_WORDS) : [], settings),
     alike,
-    named(misspelt(name, siblings, nameOf)),
+    named(findNearSpellings(name, siblings, nameOf)),
     named(misspeltPath(search)),
     named(
-      free.filter((place) => typeof value === 'string' && valuesNamed(place, value).length > 0),
+      free.filter((place) => typeof value === 'string' && matchingEnumValues(place, value).length > 0),
       'similar',
     ),
   ];
-  const readings = likeliestFirst.find((each) => each.length > 0) ?? [];
-  return readings.filter((each) => each === readings.find(({ path }) => dotted(path) === dotted(each.path)));
+  const matches = likeliestFirst.find((each) => each.length > 0) ?? [];
+  return matches.filter((each) => each === matches.find(({ path }) => dotted(path) === dotted(each.path)));
 }
 
-/** The settings of all entries that explain most of the name. */
-function usualReadings(matches: readonly WordMatch[], placesFor: (match: WordMatch) => Place[]): SettingMatch[] {
-  const isPlain = ({ rest }: WordMatch, place: Place) =>
+/** The settings meant by the synonyms that match the most words of the name. */
+function synonymMatches(
+  matches: readonly SynonymMatch[],
+  placesFor: (match: SynonymMatch) => SchemaNode[],
+): SettingMatch[] {
+  const isPlain = ({ rest }: SynonymMatch, place: SchemaNode) =>
     rest.every((word) => [...FILLERS, ...wordsOf(dotted(place.path))].includes(word));
   const found = matches
     .filter(({ relation }) => relation !== 'related')
     .flatMap((entry) => placesFor(entry).flatMap((place) => (isPlain(entry, place) ? { entry, place } : [])));
   return found
     .filter(({ entry }) => entry.rest.length === found[0]?.entry.rest.length)
-    .map(({ entry, place }) => ({ ...place, match: matchOf(entry), remark: entry.remark }));
+    .map(({ entry, place }) => ({ ...place, match: matchKindOf(entry), remark: entry.remark }));
 }
 
-export function matchOf({ relation }: WordMatch): Match {
+export function matchKindOf({ relation }: SynonymMatch): MatchKind {
   return relation === undefined ? 'meaning' : 'similar';
 }
 
-/** Whether a group describes one part, such as the gateways or an algorithm. */
+/** Whether a group describes one component, such as the gateways or an algorithm. */
 function isPart(group: Path): boolean {
-  return group.length > 1 && !isVariant(group) && !['set', 'settings'].includes(group.at(-1) ?? '');
+  return group.length > 1 && !isVariantPath(group) && !['set', 'settings'].includes(group.at(-1) ?? '');
 }
 
-/** A part's field may belong further out or in, but not to another part: a disk's bandwidth is not the network's. */
-function isRelated({ path }: Place, group: Path): boolean {
+/**
+ * Whether a misplaced field of `group` could belong at this setting. It may move up or down, but not to another
+ * component: a disk's bandwidth is not the network's.
+ */
+function isRelated({ path }: SchemaNode, group: Path): boolean {
   return (
     !isPart(group) || isWithin(group, path.slice(0, -1)) || hasAll(wordsOf(dotted(path)), wordsOf(group.at(-1) ?? ''))
   );
 }
 
-/** The settings that have most to do with the name, by usual words, paths and descriptions. */
-export function nearestSettings(search: Search): Found {
-  const local = usualWordsIn(search.name, FIELD_WORDS).find(
+/** The settings most related to an unknown name, judged by synonyms, paths and descriptions. */
+export function nearestSettings(search: FieldQuery): Found {
+  const local = synonymsWithin(search.name, FIELD_SYNONYMS).find(
     (match) => match.relation === 'related' && placesOf(match, search.siblings, search).length > 0,
   );
   if (local !== undefined) return { places: [], remark: local.remark };
-  const named = likeliestReadings(search, () => true);
+  const named = likeliestMatches(search, () => true);
   if (named.length > 0) return { places: named, remark: named[0]?.remark, isNamed: true };
-  const [usual] = usualWordsIn(search.name, SETTING_WORDS);
+  const [usual] = synonymsWithin(search.name, SETTING_WORDS);
   const related = usual === undefined ? [] : placesOf(usual, search.settings, search);
   if (usual?.rest.length === 0 && related.length > 0) return { places: related, remark: usual.remark, isNamed: true };
-  const textsOf = (place: Place) => [
+  const textsOf = (place: SchemaNode) => [
     nameOf(place),
     dotted(place.path),
-    meaningOf(place),
+    descriptionOf(place),
     choicesOf(place.schema)
       .map(({ name }) => name)
       .join(' '),
@@ -146,17 +152,17 @@ export function nearestSettings(search: Search): Found {
   return { places: [...new Set(places)], remark: related.length > 0 ? usual?.remark : undefined };
 }
 
-function placesOf({ means }: WordMatch, places: readonly Place[], search: Search): Place[] {
+function placesOf({ means }: SynonymMatch, places: readonly SchemaNode[], search: FieldQuery): SchemaNode[] {
   return means.flatMap((end) =>
     closest(
-      places.filter(({ path }) => endsIn(dotted(path), end)),
+      places.filter(({ path }) => pathEndsWith(dotted(path), end)),
       search,
     ),
   );
 }
 
-/** Settings of this name in other groups. The name may add words of their paths, as `gatewayCount` does. */
-function namesakes(search: Search): Place[] {
+/** The settings of the same name in other groups. The name may include words of their paths, as `gatewayCount` does. */
+function namesakes(search: FieldQuery): SchemaNode[] {
   const words = wordsOf(search.name);
   const same = search.settings.filter(
     (place) => hasAll(words, wordsOf(nameOf(place))) && hasAll(wordsOf(dotted(place.path)), words),
@@ -165,24 +171,26 @@ function namesakes(search: Search): Place[] {
 }
 
 /** The setting whose path differs from a dotted name by one misspelt step. */
-function misspeltPath({ name, settings }: Search): Place[] {
+function misspeltPath({ name, settings }: FieldQuery): SchemaNode[] {
   const steps = name.split('.');
   return settings.filter(({ path }) => {
-    const wrong = steps.flatMap((step, i) => (step === path[i] ? [] : misspelt(step, [path[i] ?? ''], String).length));
+    const wrong = steps.flatMap((step, i) =>
+      step === path[i] ? [] : findNearSpellings(step, [path[i] ?? ''], String).length,
+    );
     return steps.length > 1 && path.length === steps.length && wrong.length === 1 && wrong[0] === 1;
   });
 }
 
-function closest(places: readonly Place[], search: Search): Place[] {
+function closest(places: readonly SchemaNode[], search: FieldQuery): SchemaNode[] {
   const [first] = byDistance(places, search);
   return places.filter((place) => first !== undefined && compareDistances(first, place, search) === 0);
 }
 
-function byDistance(places: readonly Place[], search: Search): Place[] {
+function byDistance(places: readonly SchemaNode[], search: FieldQuery): SchemaNode[] {
   return [...places].sort((a, b) => compareDistances(a, b, search));
 }
 
-/** A setting is the closer, the more steps it shares with the group, and then the shorter its path is. */
-function compareDistances(a: Place, b: Place, { group }: Search): number {
-  return sharedSteps(group, b.path) - sharedSteps(group, a.path) || a.path.length - b.path.length;
+/** Orders settings by closeness to the searched group: longest common path prefix first, then shortest path. */
+function compareDistances(a: SchemaNode, b: SchemaNode, { group }: FieldQuery): number {
+  return commonPrefixLength(group, b.path) - commonPrefixLength(group, a.path) || a.path.length - b.path.length;
 }

@@ -3,26 +3,26 @@ import { mapValues } from '../../../collections.ts';
 import { isObject, show } from '../../../input/fields.ts';
 import { commandLine } from '../../../installation.ts';
 import { isAt, type Override } from '../file/override.ts';
-import type { WrittenScenario } from '../file/read.ts';
+import type { RawScenarioFile } from '../file/read.ts';
 import { settingText } from '../file/set-path.ts';
-import { isVariant, settingAt } from './draft.ts';
-import { type Correction, isGuess, type NameIssue, type Neighbour } from './issue.ts';
-import { dotted, type Path, sharedSteps } from './outline.ts';
+import { effectiveSettingPath, isVariantPath } from './draft.ts';
+import { type Correction, isGuess, type NameIssue, type NameSuggestion } from './issue.ts';
+import { commonPrefixLength, dotted, type Path } from './outline.ts';
 import { withoutRepeats } from './repeats.ts';
 import type { Finding } from './review.ts';
 import { messagesOf } from './value-issues.ts';
 
-/** A longer list of names is left to the reference. */
+/** The most names that a message lists. For more, the message refers to the documentation. */
 const MAX_LISTED = 10;
-/** Of a longer value only the outer levels are shown. What is wrong within has its own lines. */
+/** A value longer than this is shown with its inner levels elided. Errors within those levels get their own lines. */
 const MAX_VALUE_LENGTH = 110;
 
 const HOMES: Readonly<Record<string, string>> = { phases: 'phase of traffic', faults: 'fault' };
 
-/** One line for each mistake, in the order of the file. */
+/** Formats one line for each error, in the order of the file. */
 export function formatFindings(
   findings: readonly Finding[],
-  { file, raw, text }: WrittenScenario,
+  { file, raw, text }: RawScenarioFile,
   overrides: readonly Override[],
 ): string {
   const lines = findings.map((finding) => {
@@ -41,8 +41,8 @@ export function formatFindings(
     .join('\n');
 }
 
-/** The loader's own error, for a scenario that the review cannot explain. */
-export function formatLoaderError(error: Error, { file, raw }: WrittenScenario): string {
+/** Formats the loader's own error, for a scenario that the review cannot explain. */
+export function formatLoaderError(error: Error, { file, raw }: RawScenarioFile): string {
   if (!error.message.startsWith(`${file}: `)) return error.message;
   const lines = messagesOf(error, file).map((message) => ({ message }));
   return withoutRepeats(lines, raw)
@@ -50,7 +50,10 @@ export function formatLoaderError(error: Error, { file, raw }: WrittenScenario):
     .join('\n');
 }
 
-/** One wrong name is two mistakes if it needs different corrections, as in two kinds of fault. */
+/**
+ * The key by which repeated errors are merged. The same wrong name counts as two errors if it needs different
+ * corrections, as in two kinds of fault.
+ */
 function problemAndPlaces(nameIssue: NameIssue): string {
   const owner = 'owner' in nameIssue && nameIssue.corrections.length === 0 ? nameIssue.owner?.name : '';
   const places = nameIssue.corrections.map(({ path, value, changes, isRevised }) => [
@@ -75,7 +78,9 @@ function formatNameIssue(nameIssue: NameIssue, override: Override | undefined): 
   return source + [formatProblem(nameIssue), ...advice].filter(Boolean).join('; ');
 }
 
-/** A setting with a few fixed values may explain each in a clause of its own. */
+/**
+ * The description of a corrected value: its own clause of the setting's description if it has one, otherwise all of it.
+ */
 function meaningOfValue({ meaning = '', value }: Correction): string {
   return meaning.split('; ').find((clause) => typeof value === 'string' && clause.startsWith(`${value}: `)) ?? meaning;
 }
@@ -98,7 +103,7 @@ function formatProblem(nameIssue: NameIssue): string {
   }
 }
 
-/** What is left to say where no correction is known. */
+/** Lists the accepted or nearest names, for an error without a known correction. */
 function formatAlternatives(nameIssue: NameIssue): (string | undefined)[] {
   if (!('accepted' in nameIssue)) return [];
   const { kind, nearest = [], accepted, remark } = nameIssue;
@@ -109,7 +114,7 @@ function formatAlternatives(nameIssue: NameIssue): (string | undefined)[] {
   const verdict = remark ?? (nameIssue.isNamed ? undefined : 'evenkeel has no setting of that name');
   if (nameIssue.owner !== undefined) return [verdict, `accepted by ${withMeaning(nameIssue.owner)}: ${list}`];
   if (offers === '') return [verdict, `accepted: ${list}`];
-  if (isVariant(groupOf(nameIssue))) return [verdict, `nearest, as paths under set: ${offers}`];
+  if (isVariantPath(groupOf(nameIssue))) return [verdict, `nearest, as paths under set: ${offers}`];
   return [verdict, isListed && !nameIssue.isNamed ? `accepted: ${list}` : undefined, `nearest: ${offers}`];
 }
 
@@ -121,19 +126,19 @@ function referenceFor({ kind, path }: NameIssue): string {
 }
 
 function subjectAt(path: Path): string {
-  const setting = settingAt(path);
+  const setting = effectiveSettingPath(path);
   return /^faults\.\d+$/.test(setting)
     ? 'fault kind'
     : (/\b(balancer|placement|rebalancer)$/.exec(setting)?.[0] ?? 'kind');
 }
 
-function withMeaning({ name, meaning, fields = [] }: Neighbour): string {
+function withMeaning({ name, meaning, fields = [] }: NameSuggestion): string {
   const title = fields.length === 0 ? name : `${name}: { ${fields.slice(0, MAX_LISTED).join(', ')} }`;
   const [gist = ''] = meaning.split(/; |\.( |$)/);
   return gist === '' ? title : `${title} (${gist.replace(/^[A-Z](?=[a-z]* )/, (letter) => letter.toLowerCase())})`;
 }
 
-/** Undefined for a value that a shell would need in quotes. */
+/** Formats a correction as `--set` options; undefined if a value would need shell quoting. */
 function asOption({ path, value, changes }: Correction): string | undefined {
   // A group would replace the scenario's own, so its fields are set one by one, unless it names a new kind.
   const group = changes ?? (isObject(value) && !('kind' in value) ? value : {});
@@ -143,12 +148,12 @@ function asOption({ path, value, changes }: Correction): string | undefined {
   return settings.every((setting) => /^[\w.=:/+{}-]+$/.test(settingText(setting))) ? `\`${options}\`` : undefined;
 }
 
-/** The correction as YAML within the mistake's group, or else with the group in which it belongs. */
+/** Formats a correction as YAML. If it belongs in another group than the error's, that group is named. */
 function asYaml({ path, value, changes }: Correction, group: Path): string {
   const withoutBraces = (fields: unknown) => `\`${flowOf(fields).slice(2, -2)}\``;
   if (changes !== undefined) return withoutBraces(changes);
-  // Every scenario has these two, and YAML refuses a key that comes twice.
-  const existing = Math.max(sharedSteps(path, group), ['cluster', 'traffic'].includes(path[0] ?? '') ? 1 : 0);
+  // Every scenario already has `cluster` and `traffic`, and YAML rejects duplicate keys.
+  const existing = Math.max(commonPrefixLength(path, group), ['cluster', 'traffic'].includes(path[0] ?? '') ? 1 : 0);
   const home = path.slice(0, Math.min(existing, path.length - 1));
   const nest = (inner: unknown, step: string) => (/^\d+$/.test(step) ? [inner] : { [step]: inner });
   const yaml = withoutBraces(path.slice(home.length).reduceRight(nest, shortened(value)));

@@ -1,38 +1,54 @@
 import { isObject } from '../../../input/fields.ts';
 import { UNLIMITED } from '../../schema/backfill-rate.ts';
-import { plainUnit } from '../file/quantities.ts';
+import { numericUnitAt } from '../file/quantities.ts';
 import type { Schema } from '../reference/schema-parts.ts';
-import { isVariant } from './draft.ts';
-import { choicesOf, dotted, formsOf, groupAt, nameOf, type Place, takes } from './outline.ts';
+import { isVariantPath } from './draft.ts';
+import {
+  acceptsType,
+  choicesOf,
+  dotted,
+  expandAlternatives,
+  nameOf,
+  objectSchemaAt,
+  type SchemaNode,
+} from './outline.ts';
 
-/** The value in the form that its place takes, such as `{ count: 9 }` for `9`. The same value if none is known. */
-export function inRightForm(place: Place): unknown {
+/**
+ * Converts a value to the form that its schema expects, such as `{ count: 9 }` for `9`. Returns the value unchanged if
+ * no conversion is known.
+ */
+export function coerceToSchema(place: SchemaNode): unknown {
   const { schema, value } = place;
-  if (Array.isArray(value)) return takes(schema, 'array') ? value : (byName(place, value) ?? value);
-  if (typeof value === 'string' && takes(schema, 'number')) return numberIn(place, value) ?? value;
-  if (value === null && isVariant(place.path)) return {};
+  if (Array.isArray(value)) return acceptsType(schema, 'array') ? value : (byName(place, value) ?? value);
+  if (typeof value === 'string' && acceptsType(schema, 'number')) return numberIn(place, value) ?? value;
+  if (value === null && isVariantPath(place.path)) return {};
   if (dotted(place.path) === 'traffic' && areLoads(value)) return { loads: value };
-  if (value === null || value === undefined || takes(schema, typeof value)) return value;
-  const items = formsOf(schema).find((form) => form.items)?.items;
-  if (isObject(items)) return takes(items, typeof value) ? [value] : value;
+  if (value === null || value === undefined || acceptsType(schema, typeof value)) return value;
+  const items = expandAlternatives(schema).find((form) => form.items)?.items;
+  if (isObject(items)) return acceptsType(items, typeof value) ? [value] : value;
   if (typeof value === 'string' && choicesOf(schema).length > 0 && /^[a-z][\w-]*$/i.test(value)) {
-    const usual = formsOf(schema).find((form) => Object(form.default).kind === value)?.default;
+    const usual = expandAlternatives(schema).find((form) => Object(form.default).kind === value)?.default;
     return usual ?? { kind: value };
   }
-  const group = groupAt({ ...place, value: {} });
+  const group = objectSchemaAt({ ...place, value: {} });
   if (typeof value === 'number' && group?.properties?.['count'] !== undefined) return { count: value };
   return value === true && group?.properties !== undefined && group.required === undefined ? {} : value;
 }
 
-/** Whether a place takes a value. The contents of a group or a list, and the name of a choice, are reviewed later. */
-export function fits(place: Place): boolean {
-  const value = inRightForm(place);
-  if (Array.isArray(value)) return takes(place.schema, 'array');
-  if (value === null || !takes(place.schema, typeof value)) return false;
+/**
+ * Whether the schema accepts the value after conversion. The contents of groups and lists, and the names of algorithms
+ * and kinds, are checked later.
+ */
+export function fitsSchema(place: SchemaNode): boolean {
+  const value = coerceToSchema(place);
+  if (Array.isArray(value)) return acceptsType(place.schema, 'array');
+  if (value === null || !acceptsType(place.schema, typeof value)) return false;
   if (typeof value === 'object' || choicesOf(place.schema).length > 0) return true;
-  const unit = plainUnit(dotted(place.path));
+  const unit = numericUnitAt(dotted(place.path));
   if (typeof value === 'string' && unit !== undefined) return unit.read(value) !== undefined;
-  return formsOf(place.schema).some((form) => form.type && takes(form, typeof value) && allows(form, value));
+  return expandAlternatives(place.schema).some(
+    (form) => form.type && acceptsType(form, typeof value) && allows(form, value),
+  );
 }
 
 function allows(form: Schema, value: unknown): boolean {
@@ -42,8 +58,8 @@ function allows(form: Schema, value: unknown): boolean {
   return typeof value === 'number' ? value >= minimum && value <= maximum : new RegExp(pattern).test(String(value));
 }
 
-/** Variants and loads are groups by name, where other tools have lists. */
-function byName({ path }: Place, items: readonly unknown[]): object | undefined {
+/** Converts a list of named items, as other tools write them, to the group by name that variants and loads need. */
+function byName({ path }: SchemaNode, items: readonly unknown[]): object | undefined {
   const named = items.filter(isObject).filter(({ name }) => typeof name === 'string');
   if (named.length === 0 || named.length < items.length) return undefined;
   const group = Object.fromEntries(named.map(({ name, ...fields }) => [name, fields]));
@@ -56,8 +72,8 @@ function areLoads(value: unknown): boolean {
   return isObject(value) && !('loads' in value) && Object.keys(value).length > 0 && Object.values(value).every(isLoad);
 }
 
-function numberIn(place: Place, text: string): number | undefined {
+function numberIn(place: SchemaNode, text: string): number | undefined {
   if (/^(unlimited|infinite|never)$/.test(text) && /(Ms|PerS(econd)?)$/.test(nameOf(place))) return UNLIMITED;
   const [, digits] = /^(\d+(?:\.\d+)?) ?(?:x|×|[rq]ps|(?:req|ops)?\/s)?$/.exec(text) ?? [];
-  return digits === undefined || takes(place.schema, 'string') ? undefined : Number(digits);
+  return digits === undefined || acceptsType(place.schema, 'string') ? undefined : Number(digits);
 }

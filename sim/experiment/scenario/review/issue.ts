@@ -1,12 +1,12 @@
 import type { Path } from './outline.ts';
 
 /**
- * How a written word relates to evenkeel's: it is the same `name`, perhaps misspelt or misplaced, another word with the
- * same `meaning`, or only `similar`, so that the correction may change the question.
+ * How the user's word relates to evenkeel's: the same `name`, perhaps misspelt or misplaced; another word with the same
+ * `meaning`; or only `similar`, so that the correction may change the question.
  */
-export type Match = 'name' | 'meaning' | 'similar';
+export type MatchKind = 'name' | 'meaning' | 'similar';
 
-/** What to write in the place of a mistake. */
+/** A suggested replacement for an invalid part of a scenario. */
 export interface Correction {
   readonly path: Path;
   readonly value: unknown;
@@ -14,44 +14,44 @@ export interface Correction {
   readonly changes?: object | undefined;
   /** What the setting or choice does. */
   readonly meaning?: string | undefined;
-  readonly match?: Match;
-  /** Set if the value had mistakes of its own, which are corrected too. */
+  readonly match?: MatchKind;
+  /** Set if the value contained further errors, which are corrected too. */
   readonly isRevised?: boolean;
 }
 
-/** A setting or a choice that may be what the user looks for. */
-export interface Neighbour {
+/** A setting, algorithm or kind that the user may be looking for. */
+export interface NameSuggestion {
   readonly name: string;
   readonly meaning: string;
-  /** Its own fields, if it is a group. */
+  /** The names of the setting's fields, if it is a group. */
   readonly fields?: readonly string[] | undefined;
 }
 
-/** What is known about a name that evenkeel does not have. */
+/** The corrections and suggestions for an unknown name. */
 export interface Advice {
-  /** Alternatives, the likeliest first. */
+  /** Alternative corrections, the likeliest first. */
   readonly corrections: readonly Correction[];
-  readonly nearest?: readonly Neighbour[];
-  /** Set if the name stands for the nearest settings, but its value cannot go there. */
+  readonly nearest?: readonly NameSuggestion[];
+  /** Set if the name does mean the `nearest` settings, but they cannot take its value. */
   readonly isNamed?: true | undefined;
   readonly remark?: string | undefined;
 }
 
-/** A mistake in the names or the form of a scenario. `path` leads to what must be replaced. */
+/** An unknown name or a wrongly shaped value in a scenario. `path` leads to what must be replaced. */
 export type NameIssue = Advice & { readonly path: Path } & (
     | {
         readonly kind: 'unknown-field';
-        /** The known group around it, where that is not its parent. */
+        /** The nearest valid group that encloses the field, if that is not the field's parent. */
         readonly group?: Path;
         readonly accepted: readonly string[];
-        readonly owner?: Neighbour | undefined;
+        readonly owner?: NameSuggestion | undefined;
       }
     | { readonly kind: 'unknown-choice'; readonly found: string; readonly accepted: readonly string[] }
     | { readonly kind: 'misplaced-choice'; readonly found: string; readonly home: string }
     | { readonly kind: 'wrong-form'; readonly found: unknown }
   );
 
-/** A value that one of the loader's checks has refused, in that check's words. */
+/** A value that one of the loader's checks rejected, with that check's message. */
 export interface ValueIssue {
   readonly kind: 'refused';
   /** Where the value is written; empty if the check does not say. */

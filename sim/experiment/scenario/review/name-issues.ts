@@ -6,23 +6,23 @@ import { valueAt } from '../file/set-path.ts';
 import { isSameName } from '../reference/words.ts';
 import { Budget } from './budget.ts';
 import { withValue } from './draft.ts';
-import { inRightForm } from './forms.ts';
+import { coerceToSchema } from './forms.ts';
 import type { NameIssue } from './issue.ts';
 import {
   childOf,
-  choiceAt,
   choicesOf,
   dotted,
   fieldsOf,
-  groupAt,
   nameOf,
-  type Place,
-  stepsOf,
-  type Top,
-  topOf,
+  objectSchemaAt,
+  type ReviewRoot,
+  rootNodeOf,
+  type SchemaNode,
+  selectedChoice,
+  splitPath,
 } from './outline.ts';
-import { meantChoices, unknownChoice } from './unknown-choices.ts';
-import { unknownField } from './unknown-fields.ts';
+import { explainUnknownChoice, suggestChoices } from './unknown-choices.ts';
+import { explainUnknownField } from './unknown-fields.ts';
 
 /** The loader accepts the simulator's name for a fault's duration, which the schema does not advertise. */
 const UNLISTED_FIELD = /\bfaults\.\d+\.durationMs$/;
@@ -31,43 +31,47 @@ const UNLISTED_FIELD = /\bfaults\.\d+\.durationMs$/;
 const TAGS = ['kind', 'name', 'type', 'action'];
 
 /**
- * The first unknown name or wrong form in a scenario; several for an unknown group. Its correction may change what the
- * rest means, so the search ends there.
+ * Finds the first unknown name or wrongly shaped value in a scenario; an unknown group yields several issues. The
+ * search stops there, because the correction may change what the rest means.
  */
 export function firstNameIssues(
   scenario: unknown,
   budget = new Budget(),
   cleared = new Set<unknown>(),
 ): readonly NameIssue[] {
-  const top = { ...topOf(scenario), budget, cleared };
+  const top = { ...rootNodeOf(scenario), budget, cleared };
   const [first = []] = isObject(scenario) ? nameIssuesAt(top, top) : [];
   return first;
 }
 
-function* nameIssuesAt(top: Top, place: Place, parent: Place = top): Generator<NameIssue[]> {
+function* nameIssuesAt(top: ReviewRoot, place: SchemaNode, parent: SchemaNode = top): Generator<NameIssue[]> {
   const { path, value } = place;
   if (value === undefined || isDefinition(value)) return;
   top.budget.spend('visit a value');
-  const reformed = inRightForm(place);
+  const reformed = coerceToSchema(place);
   if (!Object.is(reformed, value))
     yield [{ kind: 'wrong-form', path, found: value, corrections: [{ path, value: reformed }] }];
-  if (choicesOf(place.schema).length > 0 && choiceAt(place) === undefined) yield* choiceNameIssues(top, place, parent);
+  if (choicesOf(place.schema).length > 0 && selectedChoice(place) === undefined)
+    yield* choiceNameIssues(top, place, parent);
   if (!isPlain(value)) return;
   if (Array.isArray(value)) return yield* entryNameIssues(top, place, value);
   const isByPath = dotted(path) === 'sweep' || (path[0] === 'variants' && path[2] === 'set' && path.length === 3);
   if (isByPath && isObject(value)) return yield* pathNameIssues(top, place, value);
   if (dotted(path) === 'slo') yield* misspeltFigures(top, value);
-  const isClosed = isObject(value) && groupAt(place)?.additionalProperties === false;
+  const isClosed = isObject(value) && objectSchemaAt(place)?.additionalProperties === false;
   for (const [name, inner] of isClosed ? Object.entries(value) : [])
     if (childOf(place, name) === undefined && !UNLISTED_FIELD.test(dotted([...path, name])))
-      yield unknownField(top, place, name, inner);
+      yield explainUnknownField(top, place, name, inner);
   // In the schema's order, cluster and traffic are corrected before the faults and variants that refer to them.
   const children = isClosed ? fieldsOf(place) : Object.keys(value).flatMap((name) => childOf(place, name) ?? []);
   for (const child of children) yield* nameIssuesAt(top, child, place);
 }
 
-/** The search ends at its first find, so an entry that it leaves behind has no mistake. */
-function* entryNameIssues(top: Top, list: Place, entries: readonly unknown[]): Generator<NameIssue[]> {
+/**
+ * Searches the entries of a list. The caller stops at the first issue, so an entry that was passed is remembered as
+ * valid.
+ */
+function* entryNameIssues(top: ReviewRoot, list: SchemaNode, entries: readonly unknown[]): Generator<NameIssue[]> {
   top.budget.spend('pass an entry', entries.length);
   for (const [position, entry] of entries.entries()) {
     const place = top.cleared.has(entry) ? undefined : childOf(list, String(position));
@@ -77,18 +81,18 @@ function* entryNameIssues(top: Top, list: Place, entries: readonly unknown[]): G
   }
 }
 
-function* choiceNameIssues(top: Top, place: Place, parent: Place): Generator<NameIssue[]> {
+function* choiceNameIssues(top: ReviewRoot, place: SchemaNode, parent: SchemaNode): Generator<NameIssue[]> {
   const { path, value } = place;
   const choices = choicesOf(place.schema);
   const tag = choices[0]?.tag ?? '';
   const found = isObject(value) ? value[tag] : value;
-  // Beside kinds, a bare text is a time or a size. Beside algorithms, it may be a file.
+  // Where a kind is expected, a bare string is a time or a size. Where an algorithm is expected, it may be a file.
   if (typeof found === 'string' && (tag === 'name' ? !isPath(found) : isObject(value)))
-    yield [unknownChoice(top, place, found)];
+    yield [explainUnknownChoice(top, place, found)];
   if (found !== undefined || !isObject(value)) return;
   const [field, name] =
     Object.entries(value).find(
-      ([key, inner]) => typeof inner === 'string' && (TAGS.includes(key) || meantChoices(inner, choices).length > 0),
+      ([key, inner]) => typeof inner === 'string' && (TAGS.includes(key) || suggestChoices(inner, choices).length > 0),
     ) ?? [];
   if (field !== undefined)
     yield [
@@ -100,9 +104,9 @@ function* choiceNameIssues(top: Top, place: Place, parent: Place): Generator<Nam
       },
     ];
   if (tag !== 'name') return;
-  // Without a name, the fields may be settings of the store, as in `rebalancer: { bandwidth }`.
+  // If no algorithm is named, the fields may be settings of the store, as in `rebalancer: { bandwidth }`.
   const parts = Object.entries(value).flatMap(([key, inner]) =>
-    unknownField(top, parent, `${nameOf(place)}.${key}`, inner).map((part) => ({
+    explainUnknownField(top, parent, `${nameOf(place)}.${key}`, inner).map((part) => ({
       ...part,
       path: [...path, key, ...part.path.slice(path.length)],
     })),
@@ -110,8 +114,11 @@ function* choiceNameIssues(top: Top, place: Place, parent: Place): Generator<Nam
   if (parts.some(({ corrections }) => corrections.length > 0)) yield parts;
 }
 
-/** The loader suggests figures for other unknown names, since it also knows the custom ones. */
-function* misspeltFigures({ value: scenario, budget }: Top, slo: object): Generator<NameIssue[]> {
+/**
+ * Finds figure names under `slo` that are merely spelt differently. Other unknown names are left to the loader, which
+ * also knows the custom figures.
+ */
+function* misspeltFigures({ value: scenario, budget }: ReviewRoot, slo: object): Generator<NameIssue[]> {
   if (valueAt(scenario, 'figures') !== undefined) return;
   const figures = [...figureLabels(Object.keys(Object(valueAt(scenario, 'traffic.loads')))).keys()];
   for (const [name, limit] of Object.entries(slo).filter(([name]) => !figures.includes(name))) {
@@ -128,23 +135,30 @@ function* misspeltFigures({ value: scenario, budget }: Top, slo: object): Genera
   }
 }
 
-/** The keys of `set` and `sweep` are paths from the top of the scenario. */
-function* pathNameIssues(top: Top, group: Place, values: Readonly<Record<string, unknown>>): Generator<NameIssue[]> {
+/** Finds issues under `set` or `sweep`, whose keys are paths from the root of the scenario. */
+function* pathNameIssues(
+  top: ReviewRoot,
+  group: SchemaNode,
+  values: Readonly<Record<string, unknown>>,
+): Generator<NameIssue[]> {
   const isSweep = nameOf(group) === 'sweep';
-  // One value may choose the form to which another belongs.
+  // All values are applied first, because one of them may select the kind to which another belongs.
   const applied = Object.entries(isSweep ? {} : values).reduce(
-    (all, [key, value]) => withValue(all, stepsOf(all, key), value),
+    (all, [key, value]) => withValue(all, splitPath(all, key), value),
     top.value,
   );
   for (const [key, value] of Object.entries(values)) {
-    const place = follow(topOf(applied), stepsOf(applied, key));
-    if (place === undefined) yield unknownField(top, group, key, value);
+    const place = follow(rootNodeOf(applied), splitPath(applied, key));
+    if (place === undefined) yield explainUnknownField(top, group, key, value);
     else if (!isSweep) yield* nameIssuesAt(top, { ...place, path: [...group.path, key], value }, group);
   }
 }
 
-/** The place at the end of a path. Below an algorithm or a kind, which variants may change, the loader decides. */
-function follow(place: Place, [step, ...rest]: readonly string[]): Place | undefined {
+/**
+ * Follows a path through the schema. Anything below an algorithm or a kind is accepted and left to the loader, since
+ * variants may change those.
+ */
+function follow(place: SchemaNode, [step, ...rest]: readonly string[]): SchemaNode | undefined {
   if (step === undefined) return place;
   if (choicesOf(place.schema).length > 0 || dotted(place.path) === 'variants' || dotted(place.path) === 'slo')
     return { ...place, schema: {} };

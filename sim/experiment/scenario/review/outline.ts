@@ -3,39 +3,39 @@ import { firstPiece } from '../../../names.ts';
 import { scenarioJsonSchema } from '../reference/json-schema.ts';
 import {
   alternativesOf,
-  definitionOf,
   definitionsOf,
   discriminatorOf,
   isSchema,
+  refNameOf,
   type Schema,
 } from '../reference/schema-parts.ts';
 import { isSameName } from '../reference/words.ts';
 import type { Budget } from './budget.ts';
 
-/** Says what the JSON Schema allows at each place of an unchecked scenario. */
+/** Looks up what the JSON Schema allows at each path of an unvalidated scenario. */
 
-/** The keys that lead to a value. A key of `set` or `sweep` has dots, and is one step. */
+/** The keys that lead to a value. A key of `set` or `sweep` contains dots, but counts as one segment. */
 export type Path = readonly string[];
 
 /** The groups whose entries the user names. */
 export const NAMED_GROUPS = ['variants', 'traffic.loads'];
 
-export interface Place {
+export interface SchemaNode {
   readonly path: Path;
   readonly schema: Schema;
-  /** What the scenario has there, if anything. */
+  /** The scenario's value at this path, if any. */
   readonly value: unknown;
 }
 
 /** The whole scenario under review. */
-export interface Top extends Place {
+export interface ReviewRoot extends SchemaNode {
   readonly budget: Budget;
-  /** The entries of lists in which earlier searches found nothing. */
+  /** The list entries in which earlier searches found no issue. */
   readonly cleared: Set<unknown>;
 }
 
-/** An algorithm or a kind, by the field that names it. */
-export interface Choice {
+/** An algorithm or a kind that a setting can select. `tag` is the discriminating field: `name` or `kind`. */
+export interface SchemaChoice {
   readonly tag: string;
   readonly name: string;
   readonly summary: string;
@@ -44,48 +44,50 @@ export interface Choice {
 
 let root: Schema | undefined;
 
-export function topOf(scenario: unknown): Place {
+export function rootNodeOf(scenario: unknown): SchemaNode {
   root ??= scenarioJsonSchema();
   return { path: [], schema: root, value: scenario };
 }
 
-/** A search for a name asks for the forms of the same schemas thousands of times. */
+/** Caches the expansion of each schema, which a search for a name requests thousands of times. */
 const knownForms = new WeakMap<Schema, readonly Schema[]>();
 
 /** A schema, with the definitions that it refers to and all their alternatives. */
-export function formsOf(schema: Schema): readonly Schema[] {
+export function expandAlternatives(schema: Schema): readonly Schema[] {
   const known = knownForms.get(schema);
   if (known !== undefined) return known;
-  const definition = definitionsOf(topOf({}).schema)[definitionOf(schema)];
-  const forms = [schema, ...[definition, ...alternativesOf(schema)].filter(isSchema).flatMap(formsOf)];
+  const definition = definitionsOf(rootNodeOf({}).schema)[refNameOf(schema)];
+  const forms = [schema, ...[definition, ...alternativesOf(schema)].filter(isSchema).flatMap(expandAlternatives)];
   knownForms.set(schema, forms);
   return forms;
 }
 
-export function takes(schema: Schema, type: string): boolean {
-  return formsOf(schema).some((form) => [form.type].flat().some((each) => each?.replace('integer', 'number') === type));
+export function acceptsType(schema: Schema, type: string): boolean {
+  return expandAlternatives(schema).some((form) =>
+    [form.type].flat().some((each) => each?.replace('integer', 'number') === type),
+  );
 }
 
-export function meaningOf({ schema }: Place): string {
-  return formsOf(schema).find(({ description }) => description)?.description ?? '';
+export function descriptionOf({ schema }: SchemaNode): string {
+  return expandAlternatives(schema).find(({ description }) => description)?.description ?? '';
 }
 
-/** The value that a word spells, if the place has a fixed list of values. */
-export function valuesNamed({ schema }: Place, word: string): unknown[] {
-  return formsOf(schema)
+/** The enum values of a setting that match a word, ignoring case and separators. */
+export function matchingEnumValues({ schema }: SchemaNode, word: string): unknown[] {
+  return expandAlternatives(schema)
     .flatMap((form) => form.enum ?? [])
     .filter((value) => isSameName(word, String(value)));
 }
 
-const knownChoices = new WeakMap<Schema, readonly Choice[]>();
+const knownChoices = new WeakMap<Schema, readonly SchemaChoice[]>();
 
-export function choicesOf(schema: Schema): readonly Choice[] {
-  const choices = knownChoices.get(schema) ?? choicesAmong(formsOf(schema));
+export function choicesOf(schema: Schema): readonly SchemaChoice[] {
+  const choices = knownChoices.get(schema) ?? choicesAmong(expandAlternatives(schema));
   knownChoices.set(schema, choices);
   return choices;
 }
 
-function choicesAmong(forms: readonly Schema[]): Choice[] {
+function choicesAmong(forms: readonly Schema[]): SchemaChoice[] {
   return forms.flatMap((form) => {
     const [tag, name] = discriminatorOf(form.properties);
     if (tag === undefined || name === undefined) return [];
@@ -94,28 +96,30 @@ function choicesAmong(forms: readonly Schema[]): Choice[] {
   });
 }
 
-/** The choice that a value names, or that applies if it names none. */
-export function choiceAt({ schema, value }: Place): Choice | undefined {
+/** The algorithm or kind that a value selects, or the default one if it selects none. */
+export function selectedChoice({ schema, value }: SchemaNode): SchemaChoice | undefined {
   return choicesOf(schema).find(({ tag, name, form }) => {
     const written = isObject(value) ? value[tag] : value;
     return written === undefined ? !form.required?.includes(tag) : written === name;
   });
 }
 
-/** The form of group that is meant at a place: the chosen one, or the one that has most of the written fields. */
-export function groupAt(place: Place): Schema | undefined {
-  if (choicesOf(place.schema).length > 0) return choiceAt(place)?.form;
+/**
+ * The object schema that applies to a value: that of the selected kind, or the one that has most of the value's fields.
+ */
+export function objectSchemaAt(place: SchemaNode): Schema | undefined {
+  if (choicesOf(place.schema).length > 0) return selectedChoice(place)?.form;
   const written = isObject(place.value) ? Object.keys(place.value) : [];
   const known = ({ properties = {} }: Schema) => written.filter((name) => Object.hasOwn(properties, name)).length;
-  return formsOf(place.schema)
+  return expandAlternatives(place.schema)
     .filter(({ type }) => type === 'object')
     .sort((a, b) => known(b) - known(a))[0];
 }
 
-/** The field or item of that name; undefined if there can be none. */
-export function childOf(place: Place, name: string): Place | undefined {
-  const { properties = {}, additionalProperties } = groupAt(place) ?? {};
-  const items = /^\d+$/.test(name) ? formsOf(place.schema).find((form) => form.items)?.items : undefined;
+/** The field or list item of that name; undefined if the schema allows none. */
+export function childOf(place: SchemaNode, name: string): SchemaNode | undefined {
+  const { properties = {}, additionalProperties } = objectSchemaAt(place) ?? {};
+  const items = /^\d+$/.test(name) ? expandAlternatives(place.schema).find((form) => form.items)?.items : undefined;
   const schema = items ?? (Object.hasOwn(properties, name) ? properties[name] : additionalProperties);
   if (!isSchema(schema)) return undefined;
   const isWritten = typeof place.value === 'object' && Object.hasOwn(place.value ?? {}, name);
@@ -123,24 +127,24 @@ export function childOf(place: Place, name: string): Place | undefined {
 }
 
 /** The named fields that a group may have. */
-export function fieldsOf(place: Place): Place[] {
-  return Object.keys(groupAt(place)?.properties ?? {}).flatMap((name) => childOf(place, name) ?? []);
+export function fieldsOf(place: SchemaNode): SchemaNode[] {
+  return Object.keys(objectSchemaAt(place)?.properties ?? {}).flatMap((name) => childOf(place, name) ?? []);
 }
 
-/** evenkeel writes these itself, or they only describe the scenario. */
+/** Fields that are never suggested: evenkeel writes them itself, or they only describe the scenario. */
 const UNSEARCHED = ['$schema', 'outages', 'listing', 'incident'];
 
-/** All settings below a place, for the algorithms, kinds and loads that the scenario has. */
-export function settingsBelow(place: Place): Place[] {
+/** All settings below a path, for the algorithms, kinds and loads that the scenario has. */
+export function settingsBelow(place: SchemaNode): SchemaNode[] {
   const loads = place.path.at(-1) === 'loads' && isObject(place.value) ? Object.keys(place.value) : [];
-  // Options would overwrite a bare name.
+  // An algorithm that is given as a bare name gets no suggestions of options, since they would overwrite the name.
   const fields = typeof place.value === 'string' ? [] : fieldsOf(place);
   return [...fields, ...loads.flatMap((name) => childOf(place, name) ?? [])]
     .filter((field) => !UNSEARCHED.includes(dotted(field.path)))
     .flatMap((field) => [field, ...settingsBelow(field)]);
 }
 
-export function nameOf({ path }: Pick<Place, 'path'>): string {
+export function nameOf({ path }: Pick<SchemaNode, 'path'>): string {
   return path.at(-1) ?? '';
 }
 
@@ -148,18 +152,18 @@ export function dotted(path: Path): string {
   return path.join('.');
 }
 
-export function sharedSteps(a: Path, b: Path): number {
+export function commonPrefixLength(a: Path, b: Path): number {
   const parting = a.findIndex((step, i) => step !== b[i]);
   return parting < 0 ? a.length : parting;
 }
 
 export function isWithin(path: Path, outer: Path): boolean {
-  return sharedSteps(outer, path) === outer.length;
+  return commonPrefixLength(outer, path) === outer.length;
 }
 
 /** Splits a dotted path by the keys that a value has, since those may hold dots themselves. */
-export function stepsOf(value: unknown, path: string): Path {
+export function splitPath(value: unknown, path: string): Path {
   if (path === '') return [];
   const step = firstPiece(path, '.', typeof value === 'object' ? Object.keys(value ?? {}) : []);
-  return [step, ...stepsOf(Object(value)[step], path.slice(step.length + 1))];
+  return [step, ...splitPath(Object(value)[step], path.slice(step.length + 1))];
 }

@@ -10,11 +10,11 @@ const MAX_NAMED = 3;
 
 interface Reported {
   readonly message: string;
-  /** What tells this mistake from others, if not the whole message. It begins with the path too. */
+  /** The key that distinguishes this error from others, if not the whole message. The key also begins with the path. */
   readonly problem?: string | undefined;
 }
 
-/** Reports a mistake that several faults, phases, loads or variants share only once, and says where else it is. */
+/** Merges an error that several faults, phases, loads or variants share into one line, which lists the other paths. */
 export function withoutRepeats<T extends Reported>(issues: readonly T[], scenario: unknown): T[] {
   const names = namesWithSeparators(scenario);
   const kindOf = ({ message, problem }: T) => withEntriesMasked(problem ?? message.replace(FOUND, ''), names);
@@ -30,13 +30,13 @@ export function withoutRepeats<T extends Reported>(issues: readonly T[], scenari
   });
 }
 
-/** The names of variants and loads, such as `v1.2`, whose end cannot be seen in a path. */
+/** The names of variants and loads that contain a separator, such as `v1.2`, and so make a path ambiguous. */
 function namesWithSeparators(scenario: unknown): string[] {
   const names = NAMED_GROUPS.flatMap((path) => Object.keys(Object(valueAt(scenario, path))));
   return names.filter((name) => /\.|:\S/.test(name));
 }
 
-/** Puts a star for each name of a variant or a load, and for each position in a list. */
+/** Replaces each name of a variant or a load, and each list index, with `*`. */
 function withEntriesMasked(text: string, names: readonly string[]): string {
   const [head, ...named] = text.split(BEFORE_NAME);
   const tails = named.map((part) => part.slice(firstPiece(part, '.:', names).length));

@@ -8,9 +8,9 @@ import { ROOT } from '../../../testdata/trials.ts';
 import { scenarioFiles } from '../file/find.ts';
 import { checkSetup, loadScenario } from '../load.ts';
 import { allSettings, findSettings } from '../reference/settings.ts';
-import { CHOICE_WORDS, endsIn, SETTING_WORDS } from '../reference/usual-words.ts';
+import { CHOICE_SYNONYMS, pathEndsWith, SETTING_WORDS } from '../reference/usual-words.ts';
 import { firstNameIssues } from './name-issues.ts';
-import { review } from './review.ts';
+import { findAllIssues } from './review.ts';
 import { findChoices } from './unknown-choices.ts';
 
 const CLUSTER = 'cluster: { data: { count: 6 } }';
@@ -134,7 +134,7 @@ describe('a correction', () => {
   });
 });
 
-describe('a repeated mistake', () => {
+describe('a repeated error', () => {
   const lines = (count: number, line: (i: number) => string) => Array.from({ length: count }, (_, i) => line(i));
 
   it('is reported once, and hides no other', async () => {
@@ -178,10 +178,10 @@ describe('usual words', () => {
   it('stand for what exists', () => {
     const paths = ['faults', 'traffic', ...allSettings().map(({ path }) => path)];
     expect(
-      SETTING_WORDS.flatMap(({ means }) => means).filter((end) => !paths.some((path) => endsIn(path, end))),
+      SETTING_WORDS.flatMap(({ means }) => means).filter((end) => !paths.some((path) => pathEndsWith(path, end))),
     ).toEqual([]);
     expect(
-      CHOICE_WORDS.flatMap(({ means }) => means).filter(
+      CHOICE_SYNONYMS.flatMap(({ means }) => means).filter(
         (name) => !findChoices(name).some((each) => each.name === name),
       ),
     ).toEqual([]);
@@ -199,7 +199,7 @@ describe('usual words', () => {
 });
 
 describe('one run', () => {
-  it('reports the mistakes of all parts, each on its line', async () => {
+  it('reports the errors of all parts, each on its line', async () => {
     const errors = await errorsOf(
       'cluster:',
       '  data: { count: 6 }',
@@ -219,7 +219,7 @@ describe('one run', () => {
     expect(linesOf(errors)).toEqual([3, 4, 5, 7, 7, 8, 8, 8, 8, 10, 12, 12, 13, 13, 13, 14]);
   });
 
-  it('keeps quiet about what only follows from another mistake', async () => {
+  it('keeps quiet about what only follows from another error', async () => {
     const errors = await errorsOf(
       'duration: long',
       'cluster: { data: { count: many }, zones: [x, 7], replication: five, writeQuorum: 4 }',
@@ -229,7 +229,7 @@ describe('one run', () => {
     expect(linesOf(errors)).toEqual([1, 2, 2, 2]);
   });
 
-  it('finds a mistake within a correction, on the line where it was written', async () => {
+  it('finds an error within a correction, on the line where it was written', async () => {
     expect(await errorsOf(CLUSTER, TRAFFIC, 'faults:', '  - kind: hot-key', '    start: 1s', '    share: 2')).toEqual([
       'a.yaml:4:5: faults.0: "hot-key" is a phase of traffic; write `phases: [ { kind: hot-key, share: 2, at: 1s } ]` under traffic instead',
       'a.yaml:5:5: traffic.phases.0: unknown field start; write `at: 1s` (start of the phase)',
@@ -261,7 +261,9 @@ describe('one run', () => {
 
   it('does not start to load more swept variants than its budget allows', async () => {
     const sweep = { 'traffic.rate': Array.from({ length: 2_000 }, (_, i) => i) };
-    await expect(review({ file: 'a.yaml', scenario: { sweep }, check: async () => {} })).rejects.toThrow('budget');
+    await expect(findAllIssues({ file: 'a.yaml', scenario: { sweep }, check: async () => {} })).rejects.toThrow(
+      'budget',
+    );
   });
 
   it.each(['b', 'v1.2', '3:1', 'two words'])('finds the line of a load or a variant called %s', async (name) => {

@@ -8,41 +8,42 @@ import { Draft, withValue } from './draft.ts';
 import { isGuess, type NameIssue, type ValidationIssue, type ValueIssue } from './issue.ts';
 import { firstNameIssues } from './name-issues.ts';
 import { dotted, isWithin, type Path } from './outline.ts';
-import { isConsequence, messagesOf, valueIssueOf } from './value-issues.ts';
+import { isFollowOnError, messagesOf, valueIssueOf } from './value-issues.ts';
 
 /**
- * Finds all independent mistakes of a scenario that the loader has refused. It corrects the names in a draft, then
- * loads the draft again and again, each time without the values that were refused. A valid scenario never gets here.
+ * Finds all independent errors of a scenario that the loader has rejected. The review corrects the names in a draft,
+ * then loads the draft repeatedly, each time without the rejected values. A valid scenario never gets here.
  */
 
-export interface Refused {
+export interface RejectedScenario {
   readonly file: string;
   readonly scenario: unknown;
   /** Runs all checks on a version of the scenario. @throws UserError */
   check(scenario: unknown): Promise<void>;
 }
 
-/** A mistake, with the place at which the user wrote it. Its own path is that after the corrections before it. */
+/** An issue, with the path at which the user wrote it. The issue's own `path` reflects the earlier corrections. */
 export type Finding = ValidationIssue & { readonly written: Path };
 
 /** @throws Error if the scenario needs more work than the budget allows */
-export async function review(refused: Refused): Promise<Finding[]> {
+export async function findAllIssues(refused: RejectedScenario): Promise<Finding[]> {
   const draft = new Draft(refused.scenario);
   const budget = new Budget();
   const nameIssues = correctNames(draft, budget);
   const findings: Finding[] = [...nameIssues];
-  // The draft goes on with the first of several candidates, and the others may need other fields.
+  // The draft adopts the first of several candidates. A field that it then lacks is not reported, since the other
+  // candidates may not need it.
   const guessed = nameIssues.flatMap(({ corrections: [first, second] }) => (first && second ? [first.path] : []));
   const isMissedByGuess = ({ path }: ValueIssue) =>
     draft.at(path) === undefined && guessed.some((each) => isWithin(path, each));
   for (;;) {
     const before = draft.value;
-    const refusals = await refusalsOf(draft, refused, budget);
-    budget.spend('pass an entry', refusals.length * (refusals.length + draft.gaps.length));
-    const own = refusals.filter((each) => !isConsequence(each, draft) && !isMissedByGuess(each));
+    const valueIssues = await valueIssuesOf(draft, refused, budget);
+    budget.spend('pass an entry', valueIssues.length * (valueIssues.length + draft.gaps.length));
+    const own = valueIssues.filter((each) => !isFollowOnError(each, draft) && !isMissedByGuess(each));
     findings.push(...own.map((each) => ({ ...each, written: draft.originOf(each.path) })));
     const earlier = draft.gaps.length;
-    for (const { path } of refusals)
+    for (const { path } of valueIssues)
       if (!draft.gaps.slice(earlier).some((gap) => isWithin(path, gap))) draft.setAside(path);
     if (draft.value === before) return findings;
   }
@@ -73,7 +74,7 @@ function correctNames(draft: Draft, budget: Budget): (Finding & NameIssue)[] {
   });
 }
 
-/** Whether later corrections have moved all of a corrected value on, so that it never belonged there. */
+/** Whether later corrections have moved the whole corrected value elsewhere, which makes this correction wrong. */
 function isSuperseded({ corrections: [first] }: NameIssue, later: readonly NameIssue[], draft: Draft): boolean {
   if (first === undefined) return false;
   const isEmptied = draft.at(first.path) === undefined;
@@ -82,15 +83,18 @@ function isSuperseded({ corrections: [first] }: NameIssue, later: readonly NameI
     .some(({ path }) => isWithin(first.path, path) || (isEmptied && isWithin(path, first.path)));
 }
 
-/** A value that is corrected twice needs one line, since that shows the final result. */
+/**
+ * Whether two findings correct the same value to the same paths. One line then suffices, since it shows the final
+ * result.
+ */
 function isSameAdvice(a: Finding & NameIssue, b: Finding & NameIssue): boolean {
   const placesOf = ({ corrections }: NameIssue) => JSON.stringify(corrections.map(({ path }) => path));
   return isWithin(a.written, b.written) && isWithin(b.written, a.written) && placesOf(a) === placesOf(b);
 }
 
 /**
- * A correction is shown with the corrections within it, unless one is a guess, so that it can be pasted. Of a list of
- * variants, those that have lines of their own are left out.
+ * Folds later corrections within a value into the value's own correction, so that it can be pasted, unless one of them
+ * is a guess. In a list of variants, those with errors of their own are elided.
  */
 function withLaterCorrections(
   finding: Finding & NameIssue,
@@ -109,7 +113,7 @@ function withLaterCorrections(
   return { ...finding, corrections: [{ ...first, value, isRevised: value !== first.value }, ...others] };
 }
 
-async function refusalsOf(draft: Draft, refused: Refused, budget: Budget): Promise<ValueIssue[]> {
+async function valueIssuesOf(draft: Draft, refused: RejectedScenario, budget: Budget): Promise<ValueIssue[]> {
   const isSwept = draft.at(['sweep']) !== undefined;
   const lines = await errorsOf(isSwept ? withValue(draft.value, ['sweep'], undefined) : draft.value, refused, budget);
   if (lines.length === 0 && isSwept)
@@ -117,16 +121,16 @@ async function refusalsOf(draft: Draft, refused: Refused, budget: Budget): Promi
       ...valueIssueOf(line, draft),
       path: ['sweep'],
     }));
-  const refusals = lines.map((line) => valueIssueOf(line, draft));
-  // A failure log becomes many faults, so the checks miscount those after it.
+  const valueIssues = lines.map((line) => valueIssueOf(line, draft));
+  // A failure log expands to many faults, which shifts the indices in errors about later faults.
   const log = [draft.at(['faults'])].flat().findIndex((fault) => Object(fault).kind === 'failure-log');
-  if (log < 0 || !refusals.some(({ path: [list, position] }) => list === 'faults' && Number(position) > log))
-    return refusals;
+  if (log < 0 || !valueIssues.some(({ path: [list, position] }) => list === 'faults' && Number(position) > log))
+    return valueIssues;
   draft.setAside(['faults', String(log)]);
-  return refusalsOf(draft, refused, budget);
+  return valueIssuesOf(draft, refused, budget);
 }
 
-async function errorsOf(scenario: unknown, { file, check }: Refused, budget: Budget): Promise<string[]> {
+async function errorsOf(scenario: unknown, { file, check }: RejectedScenario, budget: Budget): Promise<string[]> {
   const { variants, sweep, ...shared } = Object(scenario);
   const loads = (1 + Object.keys(Object(variants)).length) * countValues(sweep);
   budget.spend('load the scenario');

@@ -1,48 +1,48 @@
 import { isObject } from '../../../input/fields.ts';
 import { families } from '../../schema/scenario-schema.ts';
-import { CHOICE_WORDS, usualWordsIn } from '../reference/usual-words.ts';
-import { hasAll, isSameName, misspelt, rankedByWords, wordsOf } from '../reference/words.ts';
-import { settingAt } from './draft.ts';
-import { matchOf, type Search, type SettingMatch } from './field-search.ts';
-import { fits } from './forms.ts';
-import type { Correction, Match, NameIssue } from './issue.ts';
+import { CHOICE_SYNONYMS, synonymsWithin } from '../reference/usual-words.ts';
+import { findNearSpellings, hasAll, isSameName, rankedByWords, wordsOf } from '../reference/words.ts';
+import { effectiveSettingPath } from './draft.ts';
+import { type FieldQuery, matchKindOf, type SettingMatch } from './field-search.ts';
+import { fitsSchema } from './forms.ts';
+import type { Correction, MatchKind, NameIssue } from './issue.ts';
 import {
-  type Choice,
   childOf,
   choicesOf,
+  descriptionOf,
   dotted,
   fieldsOf,
   isWithin,
-  meaningOf,
+  matchingEnumValues,
   nameOf,
-  type Place,
+  type ReviewRoot,
+  rootNodeOf,
+  type SchemaChoice,
+  type SchemaNode,
   settingsBelow,
-  type Top,
-  topOf,
-  valuesNamed,
 } from './outline.ts';
 
-/** Words that only say what a fault strikes, as in `zone-outage`. Its target says that. */
+/** Words that only name what a fault hits, as in `zone-outage`. They are ignored, since `target` expresses that. */
 const SUBJECTS = wordsOf(
   'node server machine host rack zone az osd data gateway metadata leader cluster traffic load key',
 );
-/** This subject may change what a word means: `network-down` is no crash. */
+/** The word "network" is not simply ignored, because it may change the meaning: `network-down` is not a crash. */
 const NETWORK = 'network';
 
-/** A choice, with the fields that make it mean what the user wrote. */
-type Meant = Choice & {
+/** A suggested algorithm or kind, with the extra fields that it needs to mean what the user wrote. */
+type Meant = SchemaChoice & {
   readonly fields?: object | undefined;
   readonly remark?: string | undefined;
-  readonly match: Match;
+  readonly match: MatchKind;
 };
 
-/** Explains the name of an algorithm or a kind that its place does not have. */
-export function unknownChoice(top: Top, place: Place, found: string): NameIssue {
+/** Explains the name of an algorithm or a kind that the setting does not accept. */
+export function explainUnknownChoice(top: ReviewRoot, place: SchemaNode, found: string): NameIssue {
   const { path, value } = place;
   const choices = choicesOf(place.schema);
   const settings = settingsBelow(top);
   top.budget.spend('visit a value', settings.length);
-  const correctionsAt = (to: Place, meant = meantChoices(found, choicesOf(to.schema))) =>
+  const correctionsAt = (to: SchemaNode, meant = suggestChoices(found, choicesOf(to.schema))) =>
     meant.map(({ tag, name, summary, fields, match, remark }) => {
       const about = { path: to.path, meaning: summary, match, remark };
       if (!isObject(value)) return { ...about, value: name };
@@ -61,7 +61,7 @@ export function unknownChoice(top: Top, place: Place, found: string): NameIssue 
     const corrections = [...elsewhere.corrections, ...correctionsAt(place, longer)];
     return { kind: 'misplaced-choice', path, found, home: elsewhere.home, corrections };
   }
-  // A word that the schema has elsewhere comes before what other systems mean by it.
+  // A value of the same name elsewhere in the schema takes precedence over a synonym.
   const namesakes = [
     ...valuesBeside(settings, place, found),
     ...homes.flatMap(({ corrections }) => corrections).filter(({ match }) => match === 'name'),
@@ -71,7 +71,7 @@ export function unknownChoice(top: Top, place: Place, found: string): NameIssue 
       ? here
       : [...namesakes, ...here.map((each) => ({ ...each, changes: undefined }))];
   if (corrections.length > 0) return { ...about, corrections, remark: here[0]?.remark };
-  const usual = usualWordsIn(found, CHOICE_WORDS).flatMap(({ means }) =>
+  const usual = synonymsWithin(found, CHOICE_SYNONYMS).flatMap(({ means }) =>
     choices.filter(({ name }) => means.includes(name)),
   );
   const ranked = new Set([...rankedByWords(found, choices, ({ name, summary }) => [name, summary]), ...usual]);
@@ -84,34 +84,35 @@ function unwritten(fields: object = {}, written: object = {}): object {
 }
 
 /** The settings of the same group that take this word as their value. */
-function valuesBeside(settings: readonly Place[], { path }: Place, found: string): Correction[] {
+function valuesBeside(settings: readonly SchemaNode[], { path }: SchemaNode, found: string): Correction[] {
   const groupOf = (setting: string) => setting.replace(/[^.]*$/, '');
   return settings
-    .filter((setting) => groupOf(dotted(setting.path)) === groupOf(settingAt(path)))
+    .filter((setting) => groupOf(dotted(setting.path)) === groupOf(effectiveSettingPath(path)))
     .flatMap((setting) =>
-      valuesNamed(setting, found).map(
+      matchingEnumValues(setting, found).map(
         (value): Correction => ({
           path: path[0] === 'variants' ? [...path.slice(0, 2), 'set', dotted(setting.path)] : setting.path,
           value,
-          meaning: meaningOf(setting),
+          meaning: descriptionOf(setting),
           match: 'similar',
         }),
       ),
     );
 }
 
-/** The choices that a name may mean. */
-export function meantChoices(found: string, choices: readonly Choice[]): Meant[] {
+/** The algorithms or kinds that an unknown name may mean. */
+export function suggestChoices(found: string, choices: readonly SchemaChoice[]): Meant[] {
   const bare = wordsOf(found)
     .filter((word) => ![...SUBJECTS, NETWORK].includes(word))
     .join(' ');
-  const named = (some: readonly Choice[], match: Match = 'name') => some.map((choice): Meant => ({ ...choice, match }));
-  const usual = usualWordsIn(found, CHOICE_WORDS)
+  const named = (some: readonly SchemaChoice[], match: MatchKind = 'name') =>
+    some.map((choice): Meant => ({ ...choice, match }));
+  const usual = synonymsWithin(found, CHOICE_SYNONYMS)
     .filter(({ rest }) => rest.every((word) => SUBJECTS.includes(word)))
     .map((entry) =>
       entry.means
         .flatMap((name) => choices.filter((choice) => choice.name === name))
-        .map((choice): Meant => ({ ...choice, fields: entry.fields, remark: entry.remark, match: matchOf(entry) })),
+        .map((choice): Meant => ({ ...choice, fields: entry.fields, remark: entry.remark, match: matchKindOf(entry) })),
     );
   const likeliestFirst = [
     named(choices.filter(({ name }) => isSameName(found, name))),
@@ -120,16 +121,19 @@ export function meantChoices(found: string, choices: readonly Choice[]): Meant[]
       choices.filter(({ name }) => isSameName(bare, name)),
       wordsOf(found).includes(NETWORK) ? 'similar' : 'name',
     ),
-    named(misspelt(found, choices, ({ name }) => name)),
+    named(findNearSpellings(found, choices, ({ name }) => name)),
   ];
   return likeliestFirst.find((meant) => meant.length > 0) ?? [];
 }
 
-/** Reads a field as a kind or an algorithm, as in `zipf: 1.2`. Returns the free settings that have it, filled in. */
-export function choicesNamedBy({ name, value, group, settings }: Search): SettingMatch[] {
+/**
+ * Interprets an unknown field as a kind or an algorithm, as in `zipf: 1.2`. Returns the unset settings that accept it,
+ * each with its new value.
+ */
+export function interpretFieldAsChoice({ name, value, group, settings }: FieldQuery): SettingMatch[] {
   const free = settings.filter((place) => place.value === undefined && isWithin(place.path, group));
   return free.flatMap((place) =>
-    meantChoices(name, choicesOf(place.schema))
+    suggestChoices(name, choicesOf(place.schema))
       .filter(({ match }) => match !== 'similar')
       .flatMap((choice) => {
         const bare = { [choice.tag]: choice.name };
@@ -142,14 +146,17 @@ export function choicesNamedBy({ name, value, group, settings }: Search): Settin
   );
 }
 
-/** A bare value can only mean a choice's single field. */
-function asFields(value: unknown, [only, ...others]: readonly Place[]): object {
+/** Converts a value to the fields of a kind or an algorithm. A scalar is converted only if there is a single field. */
+function asFields(value: unknown, [only, ...others]: readonly SchemaNode[]): object {
   if (isObject(value)) return value;
-  return only !== undefined && others.length === 0 && fits({ ...only, value }) ? { [nameOf(only)]: value } : {};
+  return only !== undefined && others.length === 0 && fitsSchema({ ...only, value }) ? { [nameOf(only)]: value } : {};
 }
 
-/** Where else such a name may belong: an entry among the faults or the phases, an algorithm in another family. */
-function otherHomes(settings: readonly Place[], { path }: Place): (readonly [home: string, place: Place])[] {
+/** The other settings where a misplaced name may belong: the faults or the phases, or another family of algorithms. */
+function otherHomes(
+  settings: readonly SchemaNode[],
+  { path }: SchemaNode,
+): (readonly [home: string, place: SchemaNode])[] {
   const isFamily = (name: string) => families.some((family) => family === name);
   return settings.flatMap((setting) => {
     const home = nameOf(setting);
@@ -165,8 +172,8 @@ function otherHomes(settings: readonly Place[], { path }: Place): (readonly [hom
 
 /** The algorithms and kinds that a name stands for, each with the setting that takes it. */
 export function findChoices(name: string): (Meant & { readonly path: string })[] {
-  return settingsBelow(topOf({})).flatMap((setting) =>
-    meantChoices(name, choicesOf((childOf(setting, '0') ?? setting).schema)).map((choice) => ({
+  return settingsBelow(rootNodeOf({})).flatMap((setting) =>
+    suggestChoices(name, choicesOf((childOf(setting, '0') ?? setting).schema)).map((choice) => ({
       ...choice,
       path: setting.path.join('.'),
     })),

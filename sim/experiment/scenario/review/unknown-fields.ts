@@ -2,32 +2,32 @@ import { isObject } from '../../../input/fields.ts';
 import { parseByteSize, splitSize } from '../../../units.ts';
 import { families } from '../../schema/scenario-schema.ts';
 import { valueAt } from '../file/set-path.ts';
-import { meantSettings, nearestSettings, type Search, type SettingMatch } from './field-search.ts';
-import { inRightForm } from './forms.ts';
+import { type FieldQuery, nearestSettings, type SettingMatch, suggestSettings } from './field-search.ts';
+import { coerceToSchema } from './forms.ts';
 import type { Correction, NameIssue } from './issue.ts';
 import {
-  choiceAt,
   choicesOf,
+  descriptionOf,
   dotted,
   fieldsOf,
   isWithin,
-  meaningOf,
   nameOf,
   type Path,
-  type Place,
+  type ReviewRoot,
+  type SchemaNode,
+  selectedChoice,
   settingsBelow,
-  type Top,
 } from './outline.ts';
-import { choicesNamedBy } from './unknown-choices.ts';
+import { interpretFieldAsChoice } from './unknown-choices.ts';
 
 /** The settings of the cluster that a variant names without `set`. */
 const OF_VARIANT = [...families, 'code'].map((name) => `cluster.${name}`);
 
 /** Explains a field that its group does not have. An unknown group is explained field by field, if any is known. */
-export function unknownField(top: Top, group: Place, name: string, value: unknown): NameIssue[] {
+export function explainUnknownField(top: ReviewRoot, group: SchemaNode, name: string, value: unknown): NameIssue[] {
   const siblings = fieldsOf(group).filter((field) => nameOf(field) !== '$schema');
   const settings = searchedSettings(top, group);
-  const choice = choiceAt(group);
+  const choice = selectedChoice(group);
   const about = {
     kind: 'unknown-field',
     group: group.path,
@@ -38,15 +38,15 @@ export function unknownField(top: Top, group: Place, name: string, value: unknow
   const explain = (steps: Path, value: unknown): NameIssue[] => {
     const path = [...group.path, ...steps];
     const sample = group.path[0] === 'sweep' && Array.isArray(value) ? value[0] : value;
-    const search: Search = { name: dotted(steps), value: sample, group: group.path, siblings, settings };
+    const search: FieldQuery = { name: dotted(steps), value: sample, group: group.path, siblings, settings };
     top.budget.spend('compare with a name', settings.length);
-    const places = meantSettings(search);
+    const places = suggestSettings(search);
     const corrections = places
       .filter((place) => canTake(place, group, value))
       .map((place) => correctionTo(place, path, valueFor(place, top, path, value)));
     if (corrections.length > 0)
       return [{ ...about, path, corrections, remark: places.find(({ remark }) => remark)?.remark }];
-    const chosen = group.path[0] === 'sweep' ? [] : choicesNamedBy(search);
+    const chosen = group.path[0] === 'sweep' ? [] : interpretFieldAsChoice(search);
     if (chosen.length > 0)
       return [{ ...about, path, corrections: chosen.map((place) => correctionTo(place, path, place.value)) }];
     const parts = isObject(value)
@@ -56,7 +56,7 @@ export function unknownField(top: Top, group: Place, name: string, value: unknow
     const near = nearestSettings(search);
     const nearest = near.places.map((place) => ({
       name: siblings.some(({ path }) => dotted(path) === dotted(place.path)) ? nameOf(place) : dotted(place.path),
-      meaning: meaningOf(place),
+      meaning: descriptionOf(place),
       fields: near.isNamed && fieldsOf(place).map(nameOf),
     }));
     return [{ ...about, path, corrections: [], nearest, remark: near.remark, isNamed: near.isNamed }];
@@ -64,8 +64,11 @@ export function unknownField(top: Top, group: Place, name: string, value: unknow
   return explain([name], value);
 }
 
-/** The field of a fault, a phase or a limit is about that entry alone. */
-function searchedSettings(top: Top, group: Place): Place[] {
+/**
+ * The settings among which to search for an unknown field. Within a fault, a phase or a limit, only that entry's own
+ * fields are searched.
+ */
+function searchedSettings(top: ReviewRoot, group: SchemaNode): SchemaNode[] {
   const [first = ''] = group.path;
   const isEntry = group.path.some((step) => /^\d+$/.test(step)) || ['slo', 'gate'].includes(first);
   if (
@@ -78,16 +81,22 @@ function searchedSettings(top: Top, group: Place): Place[] {
   return [...(isPartOfVariant ? settingsBelow(group) : []), ...settingsBelow(top)];
 }
 
-/** A correction must overwrite nothing else that the user wrote. Under `set`, a group would replace the scenario's. */
-function canTake(place: Place, group: Place, value: unknown): boolean {
+/**
+ * Whether a value can move to a setting without overwriting anything else that the user wrote. Under `set`, a group
+ * would replace the scenario's whole group.
+ */
+function canTake(place: SchemaNode, group: SchemaNode, value: unknown): boolean {
   const isGroup = isObject(value) && choicesOf(place.schema).length === 0;
   if (group.path[0] === 'sweep') return true;
   if (group.path[0] === 'variants' && !isWithin(place.path, group.path)) return !isGroup || place.value === undefined;
   return place.value === undefined || isGroup || dotted(place.path.slice(0, -1)) === dotted(group.path);
 }
 
-/** A size that was written for each data node is multiplied for `cluster.stored`, which counts all of them. */
-function valueFor(place: Place, top: Top, from: Path, written: unknown): unknown {
+/**
+ * The value to suggest for a setting. A per-node size is multiplied by the node count for `cluster.stored`, which is a
+ * total.
+ */
+function valueFor(place: SchemaNode, top: ReviewRoot, from: Path, written: unknown): unknown {
   const nodes = valueAt(top.value, 'cluster.data.count');
   const isOfEachNode = dotted(place.path) === 'cluster.stored' && /\b(data|disk)\./.test(dotted(from));
   if (!isOfEachNode || typeof nodes !== 'number' || parseByteSize(String(written)) === undefined) return written;
@@ -96,9 +105,9 @@ function valueFor(place: Place, top: Top, from: Path, written: unknown): unknown
 }
 
 function correctionTo(place: SettingMatch, from: Path, written: unknown): Correction {
-  const about = { meaning: meaningOf(place), match: place.match };
+  const about = { meaning: descriptionOf(place), match: place.match };
   if (from[0] === 'sweep') return { ...about, path: ['sweep', dotted(place.path)], value: written };
-  const value = inRightForm({ ...place, value: written });
+  const value = coerceToSchema({ ...place, value: written });
   if (from[0] !== 'variants' || place.path[0] === 'variants') return { ...about, path: place.path, value };
   const variant = from.slice(0, 2);
   const setting = dotted(place.path);

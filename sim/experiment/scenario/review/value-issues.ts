@@ -1,14 +1,19 @@
 import { isObject } from '../../../input/fields.ts';
 import { firstPiece } from '../../../names.ts';
 import { isAt } from '../file/override.ts';
-import { type Draft, settingAt } from './draft.ts';
+import { type Draft, effectiveSettingPath } from './draft.ts';
 import type { ValueIssue } from './issue.ts';
-import { isWithin, NAMED_GROUPS, type Path, stepsOf } from './outline.ts';
+import { isWithin, NAMED_GROUPS, type Path, splitPath } from './outline.ts';
 
-/** Each check begins its message with a path, after the option that set the value. An unknown key comes next. */
+/**
+ * Parses an error message of the loader: the option that set the value, if any, then the path, then any unknown key.
+ */
 const PLACE = /^(?:(?:set \S+|--[\w-]+): )?([^\s:]*): (?:(?:unknown field |found ['"])([^'";,]+))?/;
 
-/** The settings that are checked against others: if those are set aside, a refusal says nothing about the user's. */
+/**
+ * Settings whose validity depends on other settings. If the basis was set aside, an error in the dependent setting may
+ * be spurious.
+ */
 const DEPENDENCIES: readonly (readonly [dependent: RegExp, basis: RegExp])[] = [
   [
     /^faults\.\d+\.(target|other)|^cluster\.(data$|data\.(count|overrides)|\w+\.racks|stored)/,
@@ -31,13 +36,16 @@ export function valueIssueOf(message: string, draft: Draft): ValueIssue {
   const inner = variant === undefined ? undefined : readPlace(message.slice(`variants.${variant}: `.length), draft);
   const { setting = '', key } = inner ?? readPlace(message, draft) ?? {};
   const group =
-    variant !== undefined && inner ? placeInVariant(draft, variant, setting) : stepsOf(draft.value, setting);
+    variant !== undefined && inner ? placeInVariant(draft, variant, setting) : splitPath(draft.value, setting);
   const holder = draft.at(group);
   const path = key !== undefined && isObject(holder) && Object.hasOwn(holder, key) ? [...group, key] : group;
   return { kind: 'refused', path, setting, message };
 }
 
-/** The name of a variant or a load is matched first, since it may have spaces and colons. */
+/**
+ * Extracts the path and any unknown key from an error message. The name of a variant or a load is matched first, since
+ * it may contain spaces and colons.
+ */
 function readPlace(message: string, draft: Draft): { setting: string; key: string | undefined } | undefined {
   const entries = NAMED_GROUPS.filter((group) => message.startsWith(group)).flatMap((group) =>
     Object.keys(Object(draft.at(group.split('.')))).map((name) => `${group}.${name}`),
@@ -47,14 +55,14 @@ function readPlace(message: string, draft: Draft): { setting: string; key: strin
   return rest === undefined ? undefined : { setting: entry + rest, key };
 }
 
-/** Whether a refusal may only be due to a value that was set aside. */
-export function isConsequence({ path, setting }: ValueIssue, { gaps }: Draft): boolean {
+/** Whether an error may be only a consequence of a value that was set aside. */
+export function isFollowOnError({ path, setting }: ValueIssue, { gaps }: Draft): boolean {
   return gaps.some((gap) => {
-    // The stand-in for a fault keeps the user's time and target.
+    // The placeholder for a fault keeps the user's time and target.
     const isKept = path.length > gap.length && /^faults\.\d+\.(at|target)$/.test(setting);
     if (isWithin(gap, path) || (isWithin(path, gap) && !isKept)) return true;
     if (gap[0] === 'variants' && gap.length > 1 && !isWithin(path, gap.slice(0, 2))) return false;
-    return DEPENDENCIES.some(([dependent, basis]) => dependent.test(setting) && basis.test(settingAt(gap)));
+    return DEPENDENCIES.some(([dependent, basis]) => dependent.test(setting) && basis.test(effectiveSettingPath(gap)));
   });
 }
 
@@ -63,7 +71,8 @@ function placeInVariant(draft: Draft, name: string, setting: string): Path {
   const variant = ['variants', name];
   const keysAt = (path: Path) => Object.keys(Object(draft.at(path))).map((key) => [...path, key]);
   const fields = [...keysAt(variant), ...keysAt([...variant, 'set'])];
-  const field = fields.findLast((each) => isAt({ path: setting }, settingAt(each)));
-  if (field === undefined) return fields.findLast((each) => isAt({ path: settingAt(each) }, setting)) ?? variant;
-  return [...field, ...stepsOf(draft.at(field), setting.slice(settingAt(field).length + 1))];
+  const field = fields.findLast((each) => isAt({ path: setting }, effectiveSettingPath(each)));
+  if (field === undefined)
+    return fields.findLast((each) => isAt({ path: effectiveSettingPath(each) }, setting)) ?? variant;
+  return [...field, ...splitPath(draft.at(field), setting.slice(effectiveSettingPath(field).length + 1))];
 }

@@ -6,15 +6,15 @@ import { type ClusterStatus, statusOf } from './status.ts';
 /** The status of the cluster that a file describes. @throws UserError if it runs, but does not tell this caller. */
 export async function askStatus(options: ServeOptions): Promise<ClusterStatus> {
   const { config, secret } = await readContact(options);
-  const survey = await queryCluster(config, secret);
-  const answers = Array.from(survey.processes.values(), ({ kind }) => kind);
-  if (survey.state === undefined && answers.includes('rejected') && !answers.includes('process.state'))
+  const snapshot = await queryCluster(config, secret);
+  const answers = Array.from(snapshot.processes.values(), ({ kind }) => kind);
+  if (snapshot.state === undefined && answers.includes('rejected') && !answers.includes('process.state'))
     throw new UserError(
       secret === undefined
         ? 'the nodes refuse a connection without the cluster secret: set EVENKEEL_SECRET or secretFile as for serve'
         : 'the nodes refuse this cluster secret: set EVENKEEL_SECRET or secretFile as for serve',
     );
-  if (survey.state !== undefined && !('leader' in survey.state))
+  if (snapshot.state !== undefined && !('leader' in snapshot.state))
     throw new UserError('the cluster runs a version of evenkeel without status: start evenkeel serve again');
-  return statusOf(survey);
+  return statusOf(snapshot);
 }

@@ -7,7 +7,7 @@ import type { ClusterSnapshot } from './query-cluster.ts';
 import { statusOf } from './status.ts';
 
 interface Monitored {
-  survey(): Promise<ClusterSnapshot>;
+  snapshot(): Promise<ClusterSnapshot>;
   /** The names of this machine's nodes. */
   local(): readonly string[];
 }
@@ -23,8 +23,8 @@ export class MetricsServer {
   }).on('error', () => {});
   #place: string | undefined;
   #notice = '';
-  /** Requests that arrive during a survey share it. */
-  #survey: Promise<ClusterSnapshot> | undefined;
+  /** Requests that arrive while the cluster is being queried share that query. */
+  #snapshot: Promise<ClusterSnapshot> | undefined;
 
   constructor(monitored: Monitored, log: (line: string) => void) {
     this.#monitored = monitored;
@@ -76,14 +76,14 @@ export class MetricsServer {
     const [path = ''] = url.split('?');
     if (!PATHS.includes(path) || (method !== 'GET' && method !== 'HEAD'))
       return reply(404, 'text/plain', `accepted: GET of ${PATHS.join(', ')}\n`);
-    this.#survey ??= this.#monitored.survey().finally(() => (this.#survey = undefined));
-    const survey = await this.#survey;
+    this.#snapshot ??= this.#monitored.snapshot().finally(() => (this.#snapshot = undefined));
+    const snapshot = await this.#snapshot;
     const local = this.#monitored.local();
     if (path === '/metrics') {
-      const registry = metricsOf(survey, local);
+      const registry = metricsOf(snapshot, local);
       return reply(200, registry.contentType, await registry.metrics());
     }
-    const { health, problems, nodes } = statusOf(survey);
+    const { health, problems, nodes } = statusOf(snapshot);
     const gateways = nodes.filter(({ name, role }) => role === 'gateway' && local.includes(name));
     const isReady = health !== 'down' && gateways.every(({ state }) => state === 'up');
     const passes = path === '/ready' ? isReady : health === 'healthy';

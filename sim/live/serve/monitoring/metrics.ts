@@ -3,15 +3,15 @@ import type { ClusterSnapshot } from './query-cluster.ts';
 import { type NodeState, statusOf } from './status.ts';
 
 /**
- * A survey for Prometheus. What is unknown has no sample.
+ * Converts a cluster snapshot to Prometheus metrics. An unknown value gets no sample.
  *
  * @param local - Only the requests of these nodes are included, so that a sum over machines counts each once.
  */
-export function metricsOf(survey: ClusterSnapshot, local: readonly string[]) {
-  const status = statusOf(survey);
+export function metricsOf(snapshot: ClusterSnapshot, local: readonly string[]) {
+  const status = statusOf(snapshot);
   const registry = AggregatorRegistry.aggregate(
     local.map((name) => {
-      const probed = survey.processes.get(name);
+      const probed = snapshot.processes.get(name);
       return (probed?.kind === 'process.state' && probed.requests?.metrics) || [];
     }),
   );

@@ -15,7 +15,7 @@ import { statusOf } from './status.ts';
 const config = configOf(parseClusterFile({ dataNodes: 5, gateways: 2, code: '2+2', partitions: 8 }), '127.0.0.1');
 
 /** `last` is what metadata says of data-5. */
-function survey(last: Partial<NodeStatus> = {}, silent = /^$/, changes: Partial<AdminState> = {}): ClusterSnapshot {
+function snapshot(last: Partial<NodeStatus> = {}, silent = /^$/, changes: Partial<AdminState> = {}): ClusterSnapshot {
   const well = { liveness: 'up', membership: 'active', gray: false, fullness: 'ok', reasons: [], next: '' };
   const nodes = [1, 2, 3, 4, 5].map((n) => ({ node: `data-${n}`, ...well, ...(n === 5 && last) }));
   const state = {
@@ -39,17 +39,17 @@ function survey(last: Partial<NodeStatus> = {}, silent = /^$/, changes: Partial<
 }
 
 it.each([
-  ['healthy', 'a node drains', survey({ membership: 'draining' })],
-  ['healthy', 'a node that has left is off', survey({ membership: 'left', liveness: 'down' }, /data-5/)],
-  ['degraded', 'metadata has not yet missed a node', survey({}, /data-5/)],
-  ['degraded', 'a node answers but misses heartbeats', survey({ liveness: 'suspect' })],
-  ['degraded', 'a disk fills', survey({ fullness: 'near-full' })],
-  ['degraded', 'a member of metadata is off', survey({}, /metadata-3/)],
-  ['degraded', 'a partition lacks a copy', survey({}, /^$/, { partitionsLacking: [7, 1] })],
-  ['degraded', 'a block is lost', survey({}, /^$/, { lostBlocks: 1 })],
-  ['down', 'metadata is older than the data', survey({}, /^$/, { nodesAhead: ['data-1'] })],
-  ['down', 'all data nodes are off', survey({}, /^data/)],
-  ['down', 'all gateways are off', survey({}, /gateway/)],
+  ['healthy', 'a node drains', snapshot({ membership: 'draining' })],
+  ['healthy', 'a node that has left is off', snapshot({ membership: 'left', liveness: 'down' }, /data-5/)],
+  ['degraded', 'metadata has not yet missed a node', snapshot({}, /data-5/)],
+  ['degraded', 'a node answers but misses heartbeats', snapshot({ liveness: 'suspect' })],
+  ['degraded', 'a disk fills', snapshot({ fullness: 'near-full' })],
+  ['degraded', 'a member of metadata is off', snapshot({}, /metadata-3/)],
+  ['degraded', 'a partition lacks a copy', snapshot({}, /^$/, { partitionsLacking: [7, 1] })],
+  ['degraded', 'a block is lost', snapshot({}, /^$/, { lostBlocks: 1 })],
+  ['down', 'metadata is older than the data', snapshot({}, /^$/, { nodesAhead: ['data-1'] })],
+  ['down', 'all data nodes are off', snapshot({}, /^data/)],
+  ['down', 'all gateways are off', snapshot({}, /gateway/)],
 ])('is %s if %s', (health, _, found) => {
   expect(statusOf(found).health).toBe(health);
 });
@@ -59,7 +59,7 @@ function placedIn(zones: string, dataShards: number, epoch = 1): ClusterSnapshot
   const nodes = [...zones].map((zone, n) => ({ id: `data-${n}`, zone, rack: '1', host: `host-${n}` }));
   const partitions = [{ replicas: nodes.map(({ id }) => id) }];
   const map = { epoch, replication: zones.length, dataShards, nodes, partitions };
-  return survey({}, /^$/, { map: map as unknown as AdminState['map'] });
+  return snapshot({}, /^$/, { map: map as unknown as AdminState['map'] });
 }
 
 it.each([
@@ -81,7 +81,7 @@ it('logs once when a loss is no longer survived, and once when it is again', () 
 });
 
 it('knows a full file system, whatever the capacity says', async () => {
-  const found = survey();
+  const found = snapshot();
   const fileSystem = { sizeBytes: 20e6, freeBytes: 12_000 };
   const probed = { ...found.processes.get('data-1'), fileSystem } as Probed;
   const full = { ...found, processes: new Map([...found.processes, ['data-1', probed]]) };
@@ -90,11 +90,11 @@ it('knows a full file system, whatever the capacity says', async () => {
 });
 
 it('adds up the hot keys of all gateways', () => {
-  expect(statusOf(survey()).hotKeys).toEqual([{ key: 'b/k', requests: 6 }]);
+  expect(statusOf(snapshot()).hotKeys).toEqual([{ key: 'b/k', requests: 6 }]);
 });
 
 it('does not report zero for what only a leader knows', async () => {
-  const leaderless = { ...survey(), state: undefined };
+  const leaderless = { ...snapshot(), state: undefined };
   expect(statusOf(leaderless)).toMatchObject({ health: 'down', partitionsShort: null, moves: null });
   const text = await metricsOf(leaderless, []).metrics();
   expect(text).toContain('\nevenkeel_healthy 0');
@@ -105,7 +105,7 @@ it('gives a scenario its nodes and redundancy, unless the command line sets anot
   const folder = mkdtempSync(join(tmpdir(), 'evenkeel-status-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const file = join(folder, 'status.json');
-  writeFileSync(file, `> npm's banner\n\n${JSON.stringify(statusOf(survey({ membership: 'left' })), null, 2)}`);
+  writeFileSync(file, `> npm's banner\n\n${JSON.stringify(statusOf(snapshot({ membership: 'left' })), null, 2)}`);
   const clusterWith = async (...sets: string[]) =>
     (await loadScenario(HOME, 'sim/testdata/two-variants.ts', [`cluster.import=${file}`, ...sets].map(parseOverride)))
       .scenario.cluster;

@@ -7,7 +7,7 @@ import { type FatalLoss, fatalLossIn } from './fatal-loss.ts';
 import { type HotKey, hottest } from './hot-keys.ts';
 import type { ClusterSnapshot } from './query-cluster.ts';
 
-/** Judges a survey. The result is what `status --json` prints; null stands for what nobody could say. */
+/** Judges a cluster snapshot. The result is what `status --json` prints; null stands for an unknown value. */
 
 export interface ClusterStatus {
   readonly format: 'evenkeel-status';
@@ -31,7 +31,7 @@ export interface ClusterStatus {
 }
 
 export interface NodeState extends Omit<NodeConfig, 'capacity' | 'drain' | 'folder'> {
-  /** `unreachable`: it did not answer the survey, and metadata has not judged it. */
+  /** `unreachable`: the node did not answer the status query, and metadata has not judged it. */
   readonly state: Liveness | 'gray' | 'unreachable';
   readonly membership: Membership | null;
   readonly fullness: Fullness | null;
@@ -59,13 +59,13 @@ export type Problem =
 const MAX_HOT_KEYS = 10;
 const FATAL: readonly Problem['kind'][] = ['no-leader', 'no-map', 'none-up', 'older-metadata'];
 
-export function statusOf(survey: ClusterSnapshot): ClusterStatus {
-  const { config, state, processes } = survey;
+export function statusOf(snapshot: ClusterSnapshot): ClusterStatus {
+  const { config, state, processes } = snapshot;
   // Halted metadata knows only the past.
   const current = state?.nodesAhead?.length ? undefined : state;
-  const nodes = nodeStates({ ...survey, state: current });
+  const nodes = nodeStates({ ...snapshot, state: current });
   const fatalLoss = current === undefined ? null : fatalLossIn(current.map, withRole(config, 'data'));
-  const problems = [...problemsOf(survey, nodes, fatalLoss)];
+  const problems = [...problemsOf(snapshot, nodes, fatalLoss)];
   const counts = [...processes.values()].flatMap((each) => ('requests' in each && each.requests?.hotKeys) || []);
   return {
     format: 'evenkeel-status',
