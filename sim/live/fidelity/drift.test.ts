@@ -13,7 +13,7 @@ it.each([
   expect(driftOf(timed(own, referenceMs), usual)).toBe(drift);
 });
 
-it('a run of the calibration in a slow spell is a drift, not an effect of its load', () => {
+it('a run of the calibration in a slow period is a drift, not an effect of its load', () => {
   const runs = [timed(0.5, 4), timed(0.5, 4), timed(1, 6), timed(1.5, 4), timed(1.5, 4)];
   const usual = usualReference(runs);
   expect(usual.referenceByLoad?.map(({ factor }) => factor)).toEqual([1, 1]);

@@ -11,7 +11,7 @@ import { driftOf, type Pace, type Reference } from './drift.ts';
 
 /**
  * Simulates a trial at the speed that the machine had in its live run. All hardware takes the drift of the whole run,
- * and the processors also follow that of each stretch: queues grow faster in a slow spell than they shrink in a fast
+ * and the processors also follow that of each stretch: queues grow faster in a slow period than they shrink in a fast
  * one.
  */
 export function runDriftedTrial(trial: Trial, pace: Pace, usual: Reference): Promise<RunRecord> {

@@ -38,3 +38,8 @@ it('a calibration is disturbed if its light load saturates the machine', () => {
   const { disturbed } = judgeCalibration([{ cores: 2, own: 1.9, others: 0, stolen: 0 }], []);
   expect(disturbed).toEqual(['the store saturated this machine, with 1.90 of 2 cores']);
 });
+
+it('a calibration keeps the steal time of its worst run', () => {
+  const uses = [0.2, 0.4, 0.3].map((stolen) => ({ cores: 2, own: 1, others: 0, stolen }));
+  expect(judgeCalibration(uses, []).stolenCores).toBe(0.4);
+});
