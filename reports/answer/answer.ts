@@ -1,11 +1,11 @@
 import type { Notice } from '../../sim/notices/notice.ts';
 import { MAX_HEADLINE } from './headline.ts';
 import { asSentence, inOrderOfLabels, type Line, line } from './lines.ts';
-import { type FormattedNotice, noticeWords, rankNotices } from './notices.ts';
+import { type FormattedNotice, noticeSentences, rankNotices } from './notices.ts';
 
 export const MAX_NOTES = 3;
 
-/** What a command has to say. */
+/** A command's answer, before its notices are ranked and divided into notes and details. */
 interface Draft {
   /** The verdict, in at most 100 characters and without a full stop. */
   readonly headline: string;
@@ -59,7 +59,7 @@ export function shapeAnswer(draft: Draft, wasShown: (notice: FormattedNotice) =>
 }
 
 function noticeAsAnswer(notice: Notice): Omit<Draft, 'notices'> {
-  const [headline, ...rest] = noticeWords(notice);
+  const [headline, ...rest] = noticeSentences(notice);
   const lines = rest.map((words) => (typeof words === 'string' ? line('remedy', words) : words));
   if (headline.length <= MAX_HEADLINE) return { headline, lines };
   return { headline: 'No answer', lines: [line('alarm', headline), ...lines] };

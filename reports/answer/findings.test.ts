@@ -3,12 +3,12 @@ import { expect, it } from 'vitest';
 import { labelledLine } from '../export/terminal.ts';
 import { answerLines } from '../page/first-screen/lines.ts';
 import { chooseLines, defineFindings, sentenceOf } from './findings.ts';
-import { line, named, namedList, pasteable, plainLines } from './lines.ts';
+import { line, markCommand, named, namedList, plainLines } from './lines.ts';
 
 const finding = defineFindings({
-  crash: { label: 'cause', word: (node: string) => [`the crash of ${node}`, 'seed 3', false] },
-  loss: { label: 'alarm', word: (key: string) => `${key} is lost` },
-  lead: { label: 'result', word: (variant: string) => `${named(variant)} leads` },
+  crash: { label: 'cause', format: (node: string) => [`the crash of ${node}`, 'seed 3', false] },
+  loss: { label: 'alarm', format: (key: string) => `${key} is lost` },
+  lead: { label: 'result', format: (variant: string) => `${named(variant)} leads` },
 });
 
 it('gives every alarm a line, and counts the further findings of any other label', () => {
@@ -36,7 +36,7 @@ it('counts the names for which there is no room', () => {
 
 it('wraps a line under its text, but not a command', () => {
   const command = `--set a=${'1'.repeat(90)} --set b=2`;
-  expect(stripVTControlCharacters(labelledLine(line('remedy', `try: ${pasteable(command)}`)))).toBe(
+  expect(stripVTControlCharacters(labelledLine(line('remedy', `try: ${markCommand(command)}`)))).toBe(
     `  remedy  try:\n          ${command}`,
   );
 });

@@ -132,7 +132,7 @@ export function capitalised(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-/** For a sentence that begins with an ordinary word, and never with a name. */
+/** Lower-cases the first letter. The sentence must begin with an ordinary word, not with a name. */
 export function uncapitalised(sentence: string): string {
   return sentence.charAt(0).toLowerCase() + sentence.slice(1);
 }

@@ -24,11 +24,11 @@ export interface PlainLine {
 export interface Line extends PlainLine {
   /** The text in pieces, so that a view can set off the names of variants, and commands. */
   readonly spans: readonly { readonly text: string; readonly kind: 'words' | 'variant' | 'command' }[];
-  /** The id of the page's section that shows it, if that is not the usual one for its label. */
+  /** The id of the page section that this line links to, if that is not the usual section for its label. */
   readonly section?: string | undefined;
 }
 
-/** These stand on both sides of a span until `line` takes them out. Unicode reserves them for a program's own use. */
+/** Markers that enclose a variant's name or a command until `line` removes them. Both are Unicode noncharacters. */
 const VARIANT = '\ufdd0';
 const COMMAND = '\ufdd1';
 
@@ -48,14 +48,14 @@ export function plainLines(lines: readonly Line[]): PlainLine[] {
   return lines.map(({ label, text }) => ({ label, text }));
 }
 
-/** A variant's name for the words of a {@link line}. */
+/** Marks a variant's name within the text of a {@link line}, so that views can highlight it. */
 export function named(variant: string, limit?: number): string {
   const name = VARIANT + shorten(unmarked(variant), limit) + VARIANT;
   return isOrdinaryWord(variant) ? `"${name}"` : name;
 }
 
-/** A command or an option for the words of a {@link line}. No view wraps it, so that it can be copied. */
-export function pasteable(command: string): string {
+/** Marks a command or option within the text of a {@link line}. Views never wrap it, so that it can be copied. */
+export function markCommand(command: string): string {
   return COMMAND + unmarked(command) + COMMAND;
 }
 

@@ -18,13 +18,13 @@ import { COMPARISON_MESSAGES } from './messages/comparison.ts';
 import { DUEL_MESSAGES } from './messages/duel.ts';
 import { IMPORT_MESSAGES } from './messages/import.ts';
 import { INPUT_MESSAGES } from './messages/input.ts';
-import type { Messages, NoticeWords } from './messages/messages.ts';
+import type { Messages, NoticeSentences } from './messages/messages.ts';
 import { RECORD_MESSAGES } from './messages/record.ts';
 import { SCENARIO_MESSAGES } from './messages/scenario.ts';
 import { SETTING_MESSAGES } from './messages/settings.ts';
 import { STORE_MESSAGES } from './messages/store.ts';
 
-/** The wording of notices about what was assumed or dropped when the user's input files were read. */
+/** The messages of notices about what was assumed or dropped when the user's input files were read. */
 const ALL_INPUT_MESSAGES = {
   ...INPUT_MESSAGES,
   text: ({ text }: { readonly text: string }) => text,
@@ -32,7 +32,7 @@ const ALL_INPUT_MESSAGES = {
 };
 
 /**
- * The wording of all kinds of notice. Among notices of equal severity, the order of the kinds here is their ranking.
+ * The messages of all kinds of notice. Among notices of equal severity, the order of the kinds here is their ranking.
  */
 const MESSAGES: Messages<NoticeFacts> = {
   ...ALL_INPUT_MESSAGES,
@@ -55,10 +55,10 @@ const KINDS: readonly string[] = Object.keys(MESSAGES);
 export type FormattedNotice = Notice & { readonly text: string };
 
 /** The sentences of a notice, without full stops. */
-export function noticeWords<Kind extends NoticeKind>({ kind, facts }: Notice<Kind>): NoticeWords {
+export function noticeSentences<Kind extends NoticeKind>({ kind, facts }: Notice<Kind>): NoticeSentences {
   // A record from a later release may have a kind of notice that this release does not know.
   if (!KINDS.includes(kind)) return [`${kind}: ${JSON.stringify(facts)}`];
-  const words: string | NoticeWords = MESSAGES[kind](facts);
+  const words: string | NoticeSentences = MESSAGES[kind](facts);
   return typeof words === 'string' ? [words] : words;
 }
 
@@ -66,7 +66,7 @@ export function noticeWords<Kind extends NoticeKind>({ kind, facts }: Notice<Kin
  * A notice's text, without a final full stop. The text may begin in lower case, so that it can follow a setting's path.
  */
 export function formatNotice(notice: Notice): string {
-  return noticeWords(notice)
+  return noticeSentences(notice)
     .map((words) => (typeof words === 'string' ? words : asSentence(words)))
     .join('. ');
 }

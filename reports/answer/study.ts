@@ -10,7 +10,7 @@ export interface Study {
   readonly question: string;
   /** The answer in the terms of the question, with its figure. At most 100 characters. */
   readonly headline: string;
-  /** In any order. Empty lines are left out, and those of one label are joined. */
+  /** The lines below the headline, in any order. Empty lines are left out, and lines with the same label are joined. */
   readonly lines: readonly Line[];
   /** All notices, including assumptions, in any order. */
   readonly notices?: readonly Notice[];
@@ -23,12 +23,12 @@ export interface Study {
   /** The rows of a long table that the terminal shows without `--verbose`: leaders, baseline and the user's own. */
   readonly briefRows?: readonly (readonly string[])[];
   readonly picture?: StudyPicture;
-  /** For the page: what was studied, such as `small-24: 24 disks on 6 hosts`. */
+  /** The page's description of what was studied, such as `small-24: 24 disks on 6 hosts`. */
   readonly subject?: string;
-  /** For the page: two to four figures beside the picture, with the values of the headline and the table. */
+  /** Two to four figures that the page shows beside the picture. Their values match the headline and the table. */
   readonly keyFigures?: readonly KeyFigure[];
   readonly ranking?: StudyRanking;
-  /** For the page: one or two panels of disks, above the picture. */
+  /** One or two panels of disk fills, which the page shows above the picture. */
   readonly disks?: readonly DiskPanel[];
   /** Further pictures and tables, for the page only. */
   readonly details?: readonly (StudyPicture | (Study['table'] & { readonly title: string }))[];

@@ -13,7 +13,7 @@ import { answerComparison, describeClaims } from './answer.ts';
 const QUESTIONS = ['demo', 'backends', 'hot-spot', 'warm-caches', 'own-balancer', 'outages', 'rack-loss', 'throttle'];
 const storedSchema = z.object({ comparison: comparisonSchema, records: z.array(recordSchema) });
 
-function wordingOf(question: string): string {
+function formatAnswer(question: string): string {
   const packed = readFileSync(new URL(`testdata/${question}.json.br`, import.meta.url));
   const answer = answerComparison(storedSchema.parse(JSON.parse(brotliDecompressSync(packed).toString())));
   const { decision, scorecard, more, details } = answer;
@@ -21,5 +21,5 @@ function wordingOf(question: string): string {
   return `${comparisonMarkdown(answer, 'report.html')}\nOn the page:\n\n${markdownList(folded)}\n`;
 }
 
-it('words the manual’s questions as in the golden file (npm run generate -- answers)', () =>
-  expect(QUESTIONS.map(wordingOf).join('\n')).toMatchFileSnapshot('testdata/answers.md'));
+it('answers the manual’s questions as in the golden file (npm run generate -- answers)', () =>
+  expect(QUESTIONS.map(formatAnswer).join('\n')).toMatchFileSnapshot('testdata/answers.md'));

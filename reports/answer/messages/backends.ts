@@ -102,7 +102,7 @@ export function describeDiagnosis(facts: SignFacts): string {
   return firstThatFits(...headlines, found);
 }
 
-interface SignWords {
+interface SignText {
   /** Alternative headlines, the longest first. */
   readonly headlines: readonly string[];
   /** The evidence that the headline leaves out. */
@@ -112,8 +112,8 @@ interface SignWords {
   readonly remedy: string;
 }
 
-/** Words a problem that was found in a proxy's log, such as a failing backend or sticky sessions, and its remedy. */
-export function describeSign({ sign, proxy, adaptive, isStretch }: SignFacts): SignWords {
+/** Describes a problem found in a proxy's log, such as a failing backend or sticky sessions, and its remedy. */
+export function describeSign({ sign, proxy, adaptive, isStretch }: SignFacts): SignText {
   switch (sign.kind) {
     case 'failing-backend':
       return describeFailingSign(sign, adaptive, isStretch);
@@ -174,17 +174,17 @@ export function describeSign({ sign, proxy, adaptive, isStretch }: SignFacts): S
   }
 }
 
-function asNoForecast(finding: string): Omit<SignWords, 'remedy'> {
+function asNoForecast(finding: string): Omit<SignText, 'remedy'> {
   return { headlines: [`No forecast: ${finding}`], found: capitalised(finding) };
 }
 
-function withEvidence(headline: string, evidence: string): Omit<SignWords, 'remedy'> {
+function withEvidence(headline: string, evidence: string): Omit<SignText, 'remedy'> {
   return { headlines: [headline], evidence, found: `${headline}, since ${evidence}` };
 }
 
 type Failing = SignOf<'failing-backend'>;
 
-function describeFailingSign(sign: Failing, adaptive: string, isStretch: boolean): SignWords {
+function describeFailingSign(sign: Failing, adaptive: string, isStretch: boolean): SignText {
   const what = describeFailingBackend(sign) + (isStretch ? ', as far as its stretch shows' : '');
   const name = shorten(sign.backend, 40);
   const brief = `${describeFailureMode(sign, true)} ${formatRequestShare(sign.share)}${sign.during ? ' for a time' : ''}`;
@@ -196,7 +196,7 @@ function describeFailingSign(sign: Failing, adaptive: string, isStretch: boolean
   };
 }
 
-function describeAllMarkedDown(sign: SignOf<'all-marked-down'>): SignWords {
+function describeAllMarkedDown(sign: SignOf<'all-marked-down'>): SignText {
   return {
     ...withEvidence(
       `nginx marked all backends down, and answered 502 to ${formatPercent(sign.share)} of the requests`,
@@ -210,7 +210,7 @@ function describeAllMarkedDown(sign: SignOf<'all-marked-down'>): SignWords {
   };
 }
 
-function describeShedding(sign: SignOf<'shedding'>, adaptive: string): SignWords {
+function describeShedding(sign: SignOf<'shedding'>, adaptive: string): SignText {
   const isFull = sign.othersFill >= MIN_FULL_SHARE;
   const refused = `${formatPercent(sign.share)} of the requests with ${sign.status}`;
   return {
@@ -227,7 +227,7 @@ function describeShedding(sign: SignOf<'shedding'>, adaptive: string): SignWords
   };
 }
 
-function describeListenQueue(sign: SignOf<'listen-queue'>, adaptive: string): SignWords {
+function describeListenQueue(sign: SignOf<'listen-queue'>, adaptive: string): SignText {
   return {
     ...withEvidence(
       `Listen queues overflow: ${formatPercent(sign.share)} of the requests wait a second or more to connect`,

@@ -1,12 +1,12 @@
 import type { CapacityFacts } from '../../../sim/notices/capacity.ts';
 import { formatNumber, formatPercent } from '../format.ts';
-import { line, pasteable } from '../lines.ts';
+import { line, markCommand } from '../lines.ts';
 import type { Messages } from './messages.ts';
 
 export const CAPACITY_MESSAGES: Messages<CapacityFacts> = {
   'capacity-check-violated': ({ check, command }) => [
     `No answer: a run violated the check ${check}`,
-    line('where', `to see it: ${pasteable(command)}`),
+    line('where', `to see it: ${markCommand(command)}`),
   ],
   'capacity-short-run': ({ measuredMs, overlooked }) =>
     `Runs of ${measuredMs / 1_000} s are too short to show a slowly growing queue, ` +

@@ -47,11 +47,11 @@ export const COMPARISON_MESSAGES: Messages<ComparisonFacts> = {
     `${variant === policy ? policy : `${variant}: ${policy}`} switched itself off: ${why}`,
   'expected-violation': ({ variant, check, seeds, detail }) =>
     `${formatName(variant)} violates ${check} on ${formatSeeds(seeds)}, as expected: ${shorten(detail, 200)}`,
-  identical: ({ variants: [first = '', ...twins], reasons = [], onSeed }) => {
-    const found = `${formatNames(twins)} ran exactly as ${formatName(first)}${onSeed === undefined ? '' : ` for clients (seed ${onSeed})`}`;
+  identical: ({ variants: [first = '', ...others], reasons = [], onSeed }) => {
+    const found = `${formatNames(others)} ran exactly as ${formatName(first)}${onSeed === undefined ? '' : ` for clients (seed ${onSeed})`}`;
     const [reason] = reasons;
     if (reason === undefined) return found;
-    return `${found}: ${twins.length > 1 ? `under ${formatName(reason.variant)}, ` : ''}${describeWhyIdentical(reason)}`;
+    return `${found}: ${others.length > 1 ? `under ${formatName(reason.variant)}, ` : ''}${describeWhyIdentical(reason)}`;
   },
   'ends-before-moves': () =>
     'The traffic ended before any repair or move had arrived, so latencies do not show their cost. Try a longer ' +

@@ -2,7 +2,7 @@ import type { DuelFacts, Objection } from '../../../sim/notices/duel.ts';
 import { formatList } from '../format.ts';
 import type { Messages } from './messages.ts';
 
-/** Words a duel case's ingredients as a phrase that can follow a verb: `with a slow disk and hot keys`. */
+/** Describes a duel case's conditions as a phrase that can follow a verb: `with a slow disk and hot keys`. */
 export function describeIngredients(ingredients: readonly string[]): string {
   return ingredients.length === 0 ? 'on a healthy cluster under even traffic' : `with ${formatList(ingredients)}`;
 }

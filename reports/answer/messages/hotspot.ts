@@ -64,11 +64,11 @@ export interface HotSpan {
 }
 
 /** The nodes of a hotspot, and their mean utilisation while they were hot. */
-export interface HotLoad {
+export interface HotNodeLoad {
   readonly names: readonly string[];
   readonly busyShare: number;
   readonly span: HotSpan;
-  /** What was that busy; undefined on idle nodes, and in older records. */
+  /** The resource, such as disk or link, that `busyShare` refers to; undefined on idle nodes and in older records. */
   readonly resource?: Resource | undefined;
 }
 
@@ -78,6 +78,6 @@ export function formatSpan({ startMs, endMs, hasPause }: HotSpan): string {
   return hasPause ? `on and off between ${from} and ${to}` : `from ${from} to ${to}`;
 }
 
-export function describeBusy({ busyShare, span }: Omit<HotLoad, 'names'>): string {
+export function describeBusy({ busyShare, span }: Omit<HotNodeLoad, 'names'>): string {
   return `${formatPercent(busyShare)} busy ${formatSpan(span)}`;
 }

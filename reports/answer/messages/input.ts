@@ -29,7 +29,9 @@ const LEFT_OUT: Readonly<Record<InputFacts['nodes-left-out']['why'], string>> = 
   'no-weight': 'left out with their partitions, since their weight is 0',
 };
 
-/** The wording of notices about input files. Those that can overturn an answer about loss, repair or fit come first. */
+/**
+ * The messages of notices about input files. Those that can overturn an answer about loss, repair or fit come first.
+ */
 export const INPUT_MESSAGES: Messages<InputFacts> = {
   'listing-cut-short': ({ found, announced, of }) => `the file lists only ${found} of its ${announced} ${of}`,
   'bucket-lacks-disks': messagesWithNames('disks may be missing, by the weight of their bucket'),

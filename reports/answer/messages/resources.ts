@@ -11,28 +11,28 @@ export const ROLE_NOUNS: Readonly<Record<Role, string>> = {
 
 export const MAX_HOT_NAMES = 6;
 
-/** Some or all resources of a pool. */
-export interface Owned extends Pool {
-  /** Their nodes, hosts or racks. */
+/** Some or all resources of one kind and role, such as the gateways' links, with their owners. */
+export interface OwnedResources extends Pool {
+  /** The names of the nodes, hosts or racks that own the resources. */
   readonly names: readonly string[];
-  /** The size of the pool. */
+  /** The number of owners in the whole pool, named here or not. */
   readonly owners: number;
-  /** The ids of the nodes that use them. */
+  /** The ids of the nodes that use the resources. */
   readonly nodes: readonly string[];
 }
 
-/** `processor`, or `links`. */
+/** Names a resource in the singular or plural: `processor`, or `links`. */
 export function nameResource(resource: Resource, count: number): string {
   return `${resource === 'cpu' ? 'processor' : resource}${count === 1 ? '' : 's'}`;
 }
 
-/** `the gateways’ links`. */
+/** Names all resources of one kind and role: `the gateways’ links`. */
 export function namePool({ resource, role }: Pool): string {
   return `the ${ownerNoun({ resource, role })}s’ ${nameResource(resource, 2)}`;
 }
 
-/** `both gateways`, `9 of 24 data nodes`, or `data-1 and data-2`. */
-export function nameOwners({ names, owners, nodes, ...pool }: Owned): string {
+/** Names the owners of some resources: `both gateways`, `9 of 24 data nodes`, or `data-1 and data-2`. */
+export function nameOwners({ names, owners, nodes, ...pool }: OwnedResources): string {
   const noun = pool.role === 'data' && nodes.length > names.length ? 'data host' : ownerNoun(pool);
   if (names.length === owners && owners > 1) return owners === 2 ? `both ${noun}s` : `all ${counted(owners, noun)}`;
   if (names.length > MAX_HOT_NAMES) return `${names.length} of ${counted(owners, noun)}`;
@@ -40,25 +40,25 @@ export function nameOwners({ names, owners, nodes, ...pool }: Owned): string {
   return `${pool.resource === 'uplink' ? racks : ''}${formatNames(names)}`;
 }
 
-/** `the links of both gateways are`. */
-export function resourcesAre(owned: Owned): string {
+/** Names resources as a sentence's subject, with its verb: `the links of both gateways are`. */
+export function resourcesAre(owned: OwnedResources): string {
   const count = owned.names.length;
   return `the ${nameResource(owned.resource, count)} of ${nameOwners(owned)} ${count === 1 ? 'is' : 'are'}`;
 }
 
-/** `the disks of data-1 and data-2`, or only the names if no resource is known. */
+/** Names nodes with their resource, `the disks of data-1 and data-2`, or only the nodes if no resource is known. */
 export function nameNodes(names: readonly string[], resource?: Resource): string {
   const nodes = formatNames(names, MAX_HOT_NAMES);
   return resource === undefined ? nodes : `the ${nameResource(resource, names.length)} of ${nodes}`;
 }
 
-/** `their disks` or `its link`; `they` or `it` if no resource is known. */
+/** Refers back to nodes or their resource: `their disks`, `its link`, or `they` or `it` if no resource is known. */
 export function referToNodes(count: number, resource: Resource | undefined): string {
   if (resource === undefined) return count === 1 ? 'it' : 'they';
   return `${count === 1 ? 'its' : 'their'} ${nameResource(resource, count)}`;
 }
 
-/** The defaults that set the size of these pools: `2 gateways`, `links of 10 Gbit/s`. */
+/** Describes the default settings that size these resources: `2 gateways`, `links of 10 Gbit/s`. */
 export function describeDefaultsOf(
   pools: readonly Pool[],
   { counts, cores, linkBytesPerS }: DefaultHardware,

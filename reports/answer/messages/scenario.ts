@@ -5,7 +5,7 @@ import { formatList, formatNumber } from '../format.ts';
 import type { Messages } from './messages.ts';
 import { describeDefaultsOf, namePool } from './resources.ts';
 
-/** A lower peak is only the chance of steady traffic. */
+/** Traffic counts as having a peak above this ratio of peak to mean. Steady traffic reaches lower ratios by chance. */
 const MIN_PEAK_TO_MEAN = 1.25;
 
 export const SCENARIO_MESSAGES: Messages<ScenarioFacts> = {

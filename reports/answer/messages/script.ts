@@ -37,7 +37,7 @@ const FAULT_NOUNS: Readonly<Record<string, string>> = {
   'set-weight': 'new weight of',
   'slow-cpu': 'slow CPU on',
   'slow-disk': 'slow disk on',
-  // A proxy's report calls a slow disk so, since the disk only stands in for a backend.
+  // Reports on a proxy call a slow disk a slowdown, since the disk only stands in for a backend.
   slowdown: 'slowdown of',
   'transfer-leader': 'transfer of leadership to',
   'wipe-disk': 'wiped disk on',
@@ -52,7 +52,7 @@ const PHASE_NOUNS: Readonly<Record<string, string>> = {
   'thundering-herd': 'thundering herd',
 };
 
-/** The one name of a fault in lines, pictures, charts and tables: `slow disk on data-8`. */
+/** Names a fault, in the same way for lines, pictures, charts and tables: `slow disk on data-8`. */
 export function nameFault({ kind, targets }: { readonly kind: string; readonly targets: readonly string[] }): string {
   if (targets.length === 0) return nameKindOfFault(kind);
   return `${FAULT_NOUNS[kind] ?? `${kind} fault on`} ${formatNames(targets, 4)}`;

@@ -11,8 +11,8 @@ import {
   shorten,
 } from '../format.ts';
 
-export function describeValidityWarning(proviso: ComparisonFacts['proviso']): string {
-  const { variant, variants, seed, allVariants, allSeeds } = proviso;
+export function describeValidityWarning(warning: ComparisonFacts['proviso']): string {
+  const { variant, variants, seed, allVariants, allSeeds } = warning;
   const names = (some: readonly string[]) =>
     formatSome(
       some.map((name) => formatName(name)),
@@ -22,45 +22,45 @@ export function describeValidityWarning(proviso: ComparisonFacts['proviso']): st
   const run = [allVariants > 1 && `variant ${formatName(variant)}`, allSeeds > 1 && `seed ${seed}`].filter(Boolean);
   const alike = variants.length > 1 ? `; likewise ${under === '' ? 'the others' : names(variants.slice(1))}` : '';
   const example = run.length === 0 ? '' : ` (${run.join(', ')}${alike})`;
-  switch (proviso.kind) {
+  switch (warning.kind) {
     case 'stuck':
-      if (proviso.isRefusal) return `${capitalised(shorten(proviso.why, 320))}${example}`;
-      return `Repair or rebalancing never finishes${example}: ${shorten(proviso.why, 320)}`;
+      if (warning.isRefusal) return `${capitalised(shorten(warning.why, 320))}${example}`;
+      return `Repair or rebalancing never finishes${example}: ${shorten(warning.why, 320)}`;
     case 'copying':
       return (
         `Repair or rebalancing was unfinished when the run ended${example}: ` +
-        `${shorten(proviso.why, 320)}. Raise convergeWithin to see its end`
+        `${shorten(warning.why, 320)}. Raise convergeWithin to see its end`
       );
     case 'refused':
-      return `Metadata refused "${shorten(proviso.order, 80)}"${example}: ${shorten(proviso.why, 320)}`;
+      return `Metadata refused "${shorten(warning.order, 80)}"${example}: ${shorten(warning.why, 320)}`;
     case 'crowded': {
-      const { partitions, most, before, level, isFatal } = proviso;
+      const { partitions, most, before, level, isFatal } = warning;
       const where = `${level === 'host' ? 'on' : 'in'} one ${level}`;
       const harm = isFatal ? `, so the loss of that ${level} would lose data` : '';
       const found = `${counted(partitions, 'partition')} ended with too many replicas ${where}`;
       return `${found}: up to ${most}, against ${before} at the start${harm}${example}`;
     }
     case 'steps': {
-      const [total, copying, longest] = [proviso.totalMs, proviso.copyingMs, proviso.longestMs].map(formatMs);
+      const [total, copying, longest] = [warning.totalMs, warning.copyingMs, warning.longestMs].map(formatMs);
       const span = `${total} from the first change to the end, ${copying} of it copying`;
       return `Data moves in several steps${example}: ${span}; the longest step takes ${longest}`;
     }
     case 'without-fault':
-      return `Of ${formatBytes(proviso.allBytes)} moved, no fault caused ${formatBytes(proviso.bytes)}${example}`;
+      return `Of ${formatBytes(warning.allBytes)} moved, no fault caused ${formatBytes(warning.bytes)}${example}`;
     case 'bound':
     case 'absent': {
-      const where = proviso.isExample ? ` (${run.join(', ')})` : '';
-      const what = `${proviso.kind === 'bound' ? 'Only a lower bound' : 'No sample'} of`;
-      return `${what} ${formatList(proviso.labels.map(inSentence))}${under}: ${shorten(proviso.why, 320)}${where}`;
+      const where = warning.isExample ? ` (${run.join(', ')})` : '';
+      const what = `${warning.kind === 'bound' ? 'Only a lower bound' : 'No sample'} of`;
+      return `${what} ${formatList(warning.labels.map(inSentence))}${under}: ${shorten(warning.why, 320)}${where}`;
     }
     case 'scouted':
-      return `"hottest" is the busiest node under ${formatName(proviso.scout)}, and may be less busy${under}`;
+      return `"hottest" is the busiest node under ${formatName(warning.scout)}, and may be less busy${under}`;
     case 'other-targets': {
-      const theirs = `"${shorten(proviso.rivalLine, 80)}" under ${formatName(proviso.rival)}`;
-      return `Faults strike different nodes: "${shorten(proviso.line, 80)}"${example}, but ${theirs}`;
+      const theirs = `"${shorten(warning.rivalLine, 80)}" under ${formatName(warning.rival)}`;
+      return `Faults strike different nodes: "${shorten(warning.line, 80)}"${example}, but ${theirs}`;
     }
     case 'other-length': {
-      const lengths = `${formatMs(proviso.longestMs)} in place of ${formatMs(proviso.ms)}${example}`;
+      const lengths = `${formatMs(warning.longestMs)} in place of ${formatMs(warning.ms)}${example}`;
       return `The table compares availability over the longest run of each seed: ${lengths}`;
     }
   }

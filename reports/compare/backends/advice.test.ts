@@ -123,7 +123,7 @@ it.each<[string, Case]>([
   expect(advise(each).facts.advice).toMatchObject({ cause: { kind } }),
 );
 
-it('a spell that meets the edge of a stretch may be longer', () => {
+it('a period that meets the edge of a stretch may be longer', () => {
   expect(advise({ ...usually({}), backends: [SLOW] }).sentences.join()).toContain('00:00:09, and perhaps beyond');
 });
 

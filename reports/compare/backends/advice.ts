@@ -11,7 +11,7 @@ import { compareReplayWithLog, improvedFigures } from './forecasts.ts';
 import { isHashPolicy, makesForecastOptimistic, voidsAllForecasts } from './voiding.ts';
 
 /** One stretch of a proxy's log, with the forecast of each policy for that stretch. */
-export interface Replay extends LoggedStretch {
+export interface ReplayedStretch extends LoggedStretch {
   readonly name: 'whole' | 'worst' | 'usual';
   readonly current: Forecast;
   readonly forecasts: readonly Forecast[];
@@ -20,7 +20,7 @@ export interface Replay extends LoggedStretch {
 /** A policy that beats the current policy, with the stretch of the log and the figures in which it does. */
 interface Gain {
   readonly to: Forecast;
-  readonly stretch: Replay['name'];
+  readonly stretch: ReplayedStretch['name'];
   readonly figures: readonly string[];
 }
 
@@ -31,7 +31,7 @@ export type Advice =
   | { readonly kind: 'diagnosis'; readonly sign: Sign; readonly forecastsHold: boolean }
   | {
       readonly kind: 'mismatch';
-      readonly stretch: Replay['name'];
+      readonly stretch: ReplayedStretch['name'];
       readonly mismatches: readonly Mismatch[];
       readonly cause: Cause;
     }
@@ -39,8 +39,8 @@ export type Advice =
   /** A policy that does not hash looks faster, but no log shows how the switch would affect the backends' caches. */
   | { readonly kind: 'trial'; readonly policy: string }
   /**
-   * `unsure`: the gain may be chance. `trade-off`: the policy fails more requests. `harm`: it loses in the other
-   * stretch.
+   * A policy beats the current one. `unsure`: the gain may be chance. `trade-off`: the policy fails more requests.
+   * `harm`: the policy is worse in the log's other stretch.
    */
   | ({ readonly kind: (typeof GRADES)[number] } & Gain);
 
@@ -57,7 +57,7 @@ const MAX_RING_SKEW = 0.3;
  * Decides what to advise. A problem diagnosed in the log comes before any forecast, and forecasts count only if the
  * replay of the current policy matches the log in every stretch.
  */
-export function decideAdvice(log: LoggedBackends, replays: readonly [Replay, ...Replay[]]): Advice {
+export function decideAdvice(log: LoggedBackends, replays: readonly [ReplayedStretch, ...ReplayedStretch[]]): Advice {
   const voiding = log.signs.find(voidsAllForecasts);
   if (voiding !== undefined) return { kind: 'diagnosis', sign: voiding, forecastsHold: false };
   const [mismatch] = replays.flatMap((replay) => findReplayMismatch(replay, log) ?? []);
@@ -103,7 +103,7 @@ function abandonsHashing(current: string, policy: string): boolean {
  * Chooses the policy to advise. A significant gain without drawbacks comes first, and the worst stretch before the
  * usual.
  */
-function choosePolicy({ directives }: LoggedBackends, replays: readonly Replay[]): Advice {
+function choosePolicy({ directives }: LoggedBackends, replays: readonly ReplayedStretch[]): Advice {
   const offers = replays.flatMap((replay) => gainingPolicies(replay, replays));
   const [first] = GRADES.flatMap((grade) => offers.filter(({ kind }) => kind === grade));
   if (first === undefined) return { kind: 'keep' };
@@ -118,9 +118,9 @@ function choosePolicy({ directives }: LoggedBackends, replays: readonly Replay[]
 }
 
 /** The policies that beat the current policy in a stretch, the lowest p99 first. */
-function gainingPolicies(replay: Replay, all: readonly Replay[]) {
+function gainingPolicies(replay: ReplayedStretch, all: readonly ReplayedStretch[]) {
   const { current, forecasts, requests, name: stretch } = replay;
-  const harms = (policy: string, other: Replay) => {
+  const harms = (policy: string, other: ReplayedStretch) => {
     const there = other.forecasts.find((each) => each.policy === policy);
     return there === undefined || improvedFigures(other.current, there, other.requests).length > 0;
   };
@@ -143,7 +143,11 @@ function gainingPolicies(replay: Replay, all: readonly Replay[]) {
  * Whether a gain is large enough to survive wrong counts of open requests. That takes a slow backend, whose backlog
  * shows even in wrong counts. A smaller gain may turn into a loss.
  */
-function isGainLargeEnough({ to, stretch }: Gain, { signs }: LoggedBackends, replays: readonly Replay[]): boolean {
+function isGainLargeEnough(
+  { to, stretch }: Gain,
+  { signs }: LoggedBackends,
+  replays: readonly ReplayedStretch[],
+): boolean {
   const most = MAX_BEST_CASE_P99_SHARE[signs.some(({ kind }) => kind === 'long-connections') ? 'polls' : 'balancers'];
   return replays.some(
     ({ name, backends, logged, current }) =>
@@ -153,7 +157,7 @@ function isGainLargeEnough({ to, stretch }: Gain, { signs }: LoggedBackends, rep
   );
 }
 
-function findReplayMismatch(replay: Replay, log: LoggedBackends): Advice | undefined {
+function findReplayMismatch(replay: ReplayedStretch, log: LoggedBackends): Advice | undefined {
   // Several independent balancers cause more queueing than the single balancer of the replay, so expect a faster
   // replay.
   const isExpected = ({ figure, logged, replayed }: Mismatch) =>
@@ -180,7 +184,7 @@ function findReplayMismatch(replay: Replay, log: LoggedBackends): Advice | undef
 
 function guessMismatchCause(
   mismatches: readonly Mismatch[],
-  { current, allSlow, requests }: Replay,
+  { current, allSlow, requests }: ReplayedStretch,
   log: LoggedBackends,
 ): Cause {
   const misses = (name: Mismatch['figure']) => mismatches.some(({ figure }) => figure === name);

@@ -5,9 +5,9 @@ import { defineFindings } from '../../answer/findings.ts';
 import { formatList, formatMs, formatNumber, formatPercent } from '../../answer/format.ts';
 import { named } from '../../answer/lines.ts';
 import { describeDiagnosis, describeSign, formatPeriod } from '../../answer/messages/backends.ts';
-import { noticeWords } from '../../answer/notices.ts';
+import { noticeSentences } from '../../answer/notices.ts';
 import { TIE_MARGIN } from '../statistics/margins.ts';
-import type { Replay } from './advice.ts';
+import type { ReplayedStretch } from './advice.ts';
 import { describeEvent } from './events.ts';
 import { isHashPolicy } from './voiding.ts';
 
@@ -17,48 +17,64 @@ interface Switch {
 }
 
 export const finding = defineFindings({
-  change: { label: 'remedy', word: (policy: string) => `use ${named(policy)}` },
-  keep: { label: 'remedy', word: (policy: string) => `keep ${named(policy)}` },
-  unsure: { label: 'doubt', word: (policy: string) => `${named(policy)} may win by chance, so run more --seeds` },
-  'trade-off': { label: 'price', word: (policy: string) => `${named(policy)} is faster, and fails more requests` },
-  harm: { label: 'price', word: (policy: string) => `${named(policy)} both helps and harms` },
-  trial: { label: 'doubt', word: (policy: string) => `only a trial can tell whether to leave ${named(policy)}` },
-  mismatch: { label: 'alarm', word: (notice: Notice<'replay-mismatch'>) => noticeWords(notice)[0] },
-  diagnosis: { label: 'where', beginsWithName: true, word: describeDiagnosis },
-  evidence: { label: 'result', section: 'fit', word: (facts: SignFacts) => describeSign(facts).evidence ?? '' },
+  change: { label: 'remedy', format: (policy: string) => `use ${named(policy)}` },
+  keep: { label: 'remedy', format: (policy: string) => `keep ${named(policy)}` },
+  unsure: { label: 'doubt', format: (policy: string) => `${named(policy)} may win by chance, so run more --seeds` },
+  'trade-off': { label: 'price', format: (policy: string) => `${named(policy)} is faster, and fails more requests` },
+  harm: { label: 'price', format: (policy: string) => `${named(policy)} both helps and harms` },
+  trial: { label: 'doubt', format: (policy: string) => `only a trial can tell whether to leave ${named(policy)}` },
+  mismatch: { label: 'alarm', format: (notice: Notice<'replay-mismatch'>) => noticeSentences(notice)[0] },
+  diagnosis: { label: 'where', beginsWithName: true, format: describeDiagnosis },
+  evidence: { label: 'result', section: 'fit', format: (facts: SignFacts) => describeSign(facts).evidence ?? '' },
   cure: {
     label: 'remedy',
-    word: ({ toTry, ...facts }: SignFacts & { toTry: readonly Switch[] }) =>
+    format: ({ toTry, ...facts }: SignFacts & { toTry: readonly Switch[] }) =>
       [describeSign(facts).remedy, ...toTry.map(describeSetting)].join('; '),
   },
   gain: {
     label: 'result',
-    word: ({ policy, replays, isBestCase }: { policy: string; replays: readonly Replay[]; isBestCase: boolean }) =>
+    format: ({
+      policy,
+      replays,
+      isBestCase,
+    }: {
+      policy: string;
+      replays: readonly ReplayedStretch[];
+      isBestCase: boolean;
+    }) =>
       `${isBestCase ? 'at best, ' : ''}${named(policy)} ${replays.map((replay) => describeChange(policy, replay)).join('; it ')}`,
   },
   'no-gain': {
     label: 'result',
-    word: ({ policy, log: { logged } }: Switch) =>
+    format: ({ policy, log: { logged } }: Switch) =>
       `no policy ${isHashPolicy(policy) ? 'that was played' : 'in the table'} lowers your p50 of ` +
       `${formatMs(logged.getP50Ms)} or p99 of ${formatMs(logged.getP99Ms)} by ${formatPercent(TIE_MARGIN)}`,
   },
   'looks-faster': {
     label: 'result',
-    word: (policy: string) =>
+    format: (policy: string) =>
       `${named(policy)} looks faster, unless the backends keep caches, so try it on part of the traffic, ` +
       'and go back if p50, p99 or the hit rate get worse',
   },
-  setting: { label: 'remedy', word: describeSetting },
-  event: { label: 'where', section: 'fit', beginsWithName: true, word: describeEvent },
+  setting: { label: 'remedy', format: describeSetting },
+  event: { label: 'where', section: 'fit', beginsWithName: true, format: describeEvent },
   'no-event': {
     label: 'where',
     section: 'fit',
-    word: ({ backends, whole }: LoggedBackends) =>
+    format: ({ backends, whole }: LoggedBackends) =>
       `none of the ${backends.length} backends was slow or down${whole === undefined ? '' : ' in the replayed stretches'}`,
   },
   replayed: {
     label: 'doubt',
-    word: ({ log, replays, matches }: { log: LoggedBackends; replays: readonly Replay[]; matches: boolean }) => {
+    format: ({
+      log,
+      replays,
+      matches,
+    }: {
+      log: LoggedBackends;
+      replays: readonly ReplayedStretch[];
+      matches: boolean;
+    }) => {
       const { requests, durationMs } = log.whole ?? log;
       const size = `the log's ${formatNumber(requests)} requests in ${formatMs(durationMs)}`;
       if (log.whole === undefined) return matches ? `the replay matches ${size}` : '';
@@ -71,7 +87,7 @@ export const finding = defineFindings({
   },
 });
 
-function describeChange(policy: string, { name, logged, current, forecasts }: Replay): string {
+function describeChange(policy: string, { name, logged, current, forecasts }: ReplayedStretch): string {
   const where = name === 'whole' ? '' : ` in the ${name} stretch`;
   const to = forecasts.find((each) => each.policy === policy);
   if (to === undefined) return `failed${where}`;

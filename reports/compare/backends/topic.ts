@@ -1,7 +1,14 @@
 import type { Comparison, Forecast, LoggedBackends, LoggedStretch, RunRecord } from '../../../sim/record/schema.ts';
 import { formatMs, formatNumber, formatPercent, shorten } from '../../answer/format.ts';
 import type { Scorecard } from '../statistics/scorecard.ts';
-import { type Advice, adviceAsDecision, decideAdvice, hasForecast, isPolicyShown, type Replay } from './advice.ts';
+import {
+  type Advice,
+  adviceAsDecision,
+  decideAdvice,
+  hasForecast,
+  isPolicyShown,
+  type ReplayedStretch,
+} from './advice.ts';
 import { backendEvents } from './events.ts';
 import { finding } from './findings.ts';
 import { compareReplayWithLog, forecastPolicies } from './forecasts.ts';
@@ -30,7 +37,11 @@ export function summariseForecasts(
   forecasts: readonly Forecast[],
   own: readonly string[] = [],
 ) {
-  const replayOf = (name: Replay['name'], stretch: LoggedStretch, all: readonly Forecast[]): Replay[] =>
+  const replayOf = (
+    name: ReplayedStretch['name'],
+    stretch: LoggedStretch,
+    all: readonly Forecast[],
+  ): ReplayedStretch[] =>
     all.filter((each) => each.policy === policy).map((current) => ({ ...stretch, name, current, forecasts: all }));
   const [first] = replayOf(log.usual === undefined ? 'whole' : 'worst', log, forecasts);
   if (first === undefined) return undefined;
@@ -87,7 +98,7 @@ export function summariseForecasts(
   };
 }
 
-function findingsOfAdvice(advice: Advice, log: LoggedBackends, current: string, replays: readonly Replay[]) {
+function findingsOfAdvice(advice: Advice, log: LoggedBackends, current: string, replays: readonly ReplayedStretch[]) {
   switch (advice.kind) {
     case 'diagnosis': {
       const facts = signFacts(advice.sign, log);

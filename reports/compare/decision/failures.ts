@@ -17,7 +17,7 @@ import type { Scorecard } from '../statistics/scorecard.ts';
 export interface Failure {
   readonly kind: 'broken' | 'unmet' | 'metastable' | 'violated' | 'missed';
   readonly sentence: string;
-  /** For a violated check: its first occurrence, and the command that replays it. */
+  /** A violated check's first occurrence, and the command that replays it. */
   readonly witness?: string;
 }
 

@@ -2,29 +2,29 @@ import { MIN_LARGE_RATIO } from '../statistics/margins.ts';
 import {
   beatsSignificantly,
   cellOf,
-  meansIn,
+  meanByVariant,
   rankVariants,
   rowOf,
   type Scorecard,
   type ScorecardRow,
 } from '../statistics/scorecard.ts';
 
-/** Weighs an even spread against the data that it moves after a change of members, unless the user has written how. */
+/** This file weighs data balance against data moved after a membership change, unless the scenario has `answeredBy`. */
 
-/** A hash gives a new node somewhat less than its share by chance, so this much of the minimum counts as the job. */
+/** Moving this share of the minimum bytes counts as complete, since a hash may give a new node less than its share. */
 const MIN_DONE_SHARE = 2 / 3;
-/** Moves end and an imbalance stays, so a spread that is this many times as even is worth any movement. */
+/** A placement that is this many times as even is worth any data movement, since moves end but an imbalance stays. */
 const MAX_IMBALANCE_RATIO = 2;
 
 /**
- * The variants that move far more than a rival and than the minimum, even allowing for the factor by which they are
- * more even, and for what the rival left undone. The row of bytes moved shows that by itself.
+ * The variants that move far more data than a rival and than the minimum, even allowing for their better balance and
+ * for what the rival left undone. Empty for the row of bytes moved, which shows the waste by itself.
  */
 export function wastefulMoves(row: ScorecardRow, scorecard: Scorecard) {
   const found = measureMovement(scorecard);
   if (found === undefined || row === found.moved) return [];
   const { imbalance, moved, overLeast, finishers } = found;
-  const imbalanceOf = meansIn(imbalance);
+  const imbalanceOf = meanByVariant(imbalance);
   const isWasteful = (variant: string, rival: string) => {
     const gain = Math.max(1, imbalanceOf(rival) / imbalanceOf(variant));
     const needed = Math.max(overLeast(rival), 1 / overLeast(rival));
@@ -42,8 +42,8 @@ export function isClearlyWasteful(variant: string, row: ScorecardRow, scorecard:
   return wastefulMoves(row, scorecard).some((loss) => loss.variant === variant && loss.isClear);
 }
 
-/** The variants that moved too little for the job, beside a rival that did it. They can win only by being more even. */
-export function unfinishedJobs(row: ScorecardRow, scorecard: Scorecard): string[] {
+/** The variants that moved too little to rebalance, although a rival did. They can win only by being more even. */
+export function variantsMovingTooLittle(row: ScorecardRow, scorecard: Scorecard): string[] {
   const found = measureMovement(scorecard);
   if (found === undefined || row === found.imbalance || found.finishers.length === 0) return [];
   return scorecard.fitness.contenders.filter((variant) => found.overLeast(variant) < MIN_DONE_SHARE);
@@ -56,7 +56,7 @@ function measureMovement(scorecard: Scorecard) {
   const moved = rowOf(scorecard, 'bytesMoved');
   const shares = rowOf(scorecard, 'bytesMovedOverLeast');
   if (imbalance === undefined || moved === undefined || shares === undefined) return undefined;
-  const overLeast = meansIn(shares);
+  const overLeast = meanByVariant(shares);
   const finishers = rankVariants(imbalance, contenders).filter(
     (variant) => overLeast(variant) >= MIN_DONE_SHARE && !cellOf(moved, variant)?.atLeast,
   );

@@ -25,7 +25,7 @@ export function missedObjectiveNotices({ slos, rows }: Scorecard): Notice[] {
   });
 }
 
-/** Words an objective: `get p99 at most 100 ms`. */
+/** Describes an objective: `get p99 at most 100 ms`. */
 export function describeObjective({ label, max, min, unit }: SloOutcome): string {
   return `${inSentence(label)} ${formatLimits(max, min, unit)}`;
 }

@@ -28,7 +28,7 @@ const amidst = (variant: number, seed: number) => {
   return { getP99Ms: { ...p99, value: (variant === 0 ? 65 : 10 * variant) + noise * 8 } };
 };
 
-describe('standings', () => {
+describe('ranking', () => {
   it('are not needed for a few', () => {
     const { comparison, records } = syntheticComparison({ seeds: 2, buckets: 4 });
     expect(rankManyVariants(buildScorecard(comparison, records))).toBeNull();

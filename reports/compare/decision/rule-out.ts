@@ -1,19 +1,19 @@
-import type { Gap } from '../statistics/harm/gaps.ts';
+import type { HarmGap } from '../statistics/harm/gaps.ts';
 import { beatsSignificantly, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
-import { behindInHarm, behindInLaterFigures, comesBeforeHarm, isStepOfHarm, moreHarmful } from './by-harm.ts';
+import { behindInHarm, behindInLaterFigures, comesBeforeHarm, harmGapsAmongTied, isStepOfHarm } from './by-harm.ts';
 import { gapsUnderStress, variantsFastByFailing, variantsSentMore } from './flattered.ts';
-import { unfinishedJobs, wastefulMoves } from './movement.ts';
+import { variantsMovingTooLittle, wastefulMoves } from './movement.ts';
 import { asksForBaselineRank } from './ranking.ts';
 import { leadersInFigure } from './ties.ts';
 
-/** The steps of `sim/docs/reference/statistics.md`, in order. */
+/** The steps by which variants are ruled out, in order. `sim/docs/reference/statistics.md` explains each. */
 export const VERDICT_STEPS = ['requirements', 'stress', 'question', 'harm', 'other-figures'] as const;
 
 /** Why a variant may not lead. */
 export interface Exclusion {
   readonly variant: string;
   readonly step: (typeof VERDICT_STEPS)[number];
-  /** `behind` and `harm` are differences to `rival`, in a figure and in the order of harm. */
+  /** The reason for the exclusion. `behind` means worse than `rival` in a figure, and `harm` worse for clients. */
   readonly reason:
     | 'unfit'
     | 'yardstick'
@@ -30,18 +30,18 @@ export interface Exclusion {
   readonly isClear?: boolean | undefined;
 }
 
-export interface Ruling {
+export interface Elimination {
   /** The variants that may lead, the best in the deciding figure first. */
   readonly candidates: readonly string[];
   readonly leaders: readonly string[];
-  /** Why variants are no candidates. One variant can have several reasons, of which the first counts. */
+  /** The reasons why variants cannot lead at all. A variant can have several, of which the first counts. */
   readonly barred: readonly Exclusion[];
-  /** Why candidates do not lead. */
+  /** The reasons why the remaining candidates are behind the leaders. */
   readonly outdone: readonly Exclusion[];
 }
 
 /** Rules variants out, step by step. Winner, ranking and sweep all take their leaders from here. */
-export function ruleOut(row: ScorecardRow, scorecard: Scorecard): Ruling {
+export function ruleOut(row: ScorecardRow, scorecard: Scorecard): Elimination {
   const barred = [...failingRequirements(scorecard), ...findBars(row, scorecard), ...lackingSamples(row, scorecard)];
   const candidates = without(barred, rankVariants(row, scorecard.variants));
   const outdone =
@@ -58,18 +58,21 @@ export function barredVariants(row: ScorecardRow, scorecard: Scorecard): readonl
   return findBars(row, scorecard).map(({ variant }) => variant);
 }
 
-export function barredFor(reason: Exclusion['reason'], { barred }: Pick<Ruling, 'barred'>): string[] {
+export function barredFor(reason: Exclusion['reason'], { barred }: Pick<Elimination, 'barred'>): string[] {
   return barred.flatMap((each) => (each.reason === reason ? each.variant : []));
 }
 
 /** The significant wins of the leaders over variants that move far more data. */
-export function winsByMovingLess({ barred, leaders }: Ruling) {
+export function winsByMovingLess({ barred, leaders }: Elimination) {
   return barred.flatMap(({ variant: worse, reason, figure, rival: better, isClear }) =>
     reason === 'behind' && isClear && figure && better && leaders.includes(better) ? { figure, better, worse } : [],
   );
 }
 
-/** If no variant is fit, a plain comparison still says which came nearest. */
+/**
+ * Excludes the unfit and the reference variants. If none is fit, a plain comparison keeps its contenders, to say which
+ * came nearest.
+ */
 function failingRequirements(scorecard: Scorecard): Exclusion[] {
   const { fit, contenders, yardsticks } = scorecard.fitness;
   const admitted = scorecard.isSweep || isRanking(scorecard) ? fit : contenders;
@@ -87,7 +90,7 @@ function findBars(row: ScorecardRow, scorecard: Scorecard): Exclusion[] {
   return [
     ...gapsUnderStress(scorecard).map((gap): Exclusion => ({ ...ofHarm(gap), step: 'stress', reason: 'calm-time' })),
     ...wastefulMoves(row, scorecard).map((loss): Exclusion => ({ ...loss, step: 'question', reason: 'behind' })),
-    ...unfinishedJobs(row, scorecard).map(
+    ...variantsMovingTooLittle(row, scorecard).map(
       (variant): Exclusion => ({
         variant,
         step: 'question',
@@ -109,10 +112,10 @@ function lackingSamples(row: ScorecardRow, scorecard: Scorecard): Exclusion[] {
     .map(({ variant }) => ({ variant, step: stepOf(row, scorecard), reason: 'no-sample', figure: row.figure }));
 }
 
-/** The deciding figure rules out those that are behind in it, and harm breaks its tie. */
+/** Excludes the candidates that are behind in the deciding figure, then breaks a remaining tie by client harm. */
 function behindInFigure(
   candidates: readonly string[],
-  barred: Ruling['barred'],
+  barred: Elimination['barred'],
   row: ScorecardRow,
   scorecard: Scorecard,
 ): Exclusion[] {
@@ -124,7 +127,7 @@ function behindInFigure(
       const isClear = beatsSignificantly(row, rival ?? '', variant);
       return { variant, step: stepOf(row, scorecard), reason: 'behind', figure: row.figure, rival, isClear };
     });
-  return [...behind, ...(mayBreakTie ? moreHarmful(tied, scorecard).map(ofHarm) : [])];
+  return [...behind, ...(mayBreakTie ? harmGapsAmongTied(tied, scorecard).map(ofHarm) : [])];
 }
 
 function stepOf(row: ScorecardRow, scorecard: Scorecard): Exclusion['step'] {
@@ -132,7 +135,7 @@ function stepOf(row: ScorecardRow, scorecard: Scorecard): Exclusion['step'] {
   return isStepOfHarm(row, scorecard) ? 'harm' : 'other-figures';
 }
 
-function ofHarm({ worse, figure, better, isClear }: Gap): Exclusion {
+function ofHarm({ worse, figure, better, isClear }: HarmGap): Exclusion {
   return { variant: worse, step: 'harm', reason: 'harm', figure, rival: better, isClear };
 }
 

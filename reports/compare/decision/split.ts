@@ -7,7 +7,10 @@ export interface ObjectiveSplit {
   readonly missed: readonly string[];
 }
 
-/** Null unless there are variants of both kinds. A variant that stopped early is of neither. */
+/**
+ * Splits variants into those that always met and always missed the objectives; null if either group is empty. A variant
+ * that stopped early is in neither.
+ */
 export function findObjectiveSplit({ fitness, slos, seeds, dropped }: Scorecard): ObjectiveSplit | null {
   const own = (variant: string) => slos.filter((slo) => slo.variant === variant);
   const met = fitness.fit.filter((variant) => !dropped.includes(variant) && own(variant).every(isMetOnEverySeed));

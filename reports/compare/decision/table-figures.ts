@@ -1,7 +1,7 @@
 import { isLatency } from '../../../sim/record/schema.ts';
 import { capitalised, formatList, formatValue, inSentence } from '../../answer/format.ts';
 import { defineTimeLost } from '../statistics/harm/limit-words.ts';
-import type { Waiting } from '../statistics/harm/time-lost.ts';
+import type { TimeLostWindow } from '../statistics/harm/time-lost.ts';
 import { tieMargin } from '../statistics/margins.ts';
 import type { Scorecard, ScorecardRow } from '../statistics/scorecard.ts';
 import type { Decision } from './decide.ts';
@@ -11,13 +11,15 @@ import type { Ranking } from './ranking.ts';
 export interface TableFigures {
   readonly shown: readonly ScorecardRow[];
   readonly alike: readonly ScorecardRow[];
-  /** Set if time lost rules a variant out or is a price, and the `result` line does not say what that is. */
-  readonly waiting: Waiting | null;
+  /**
+   * The definition of time lost for a table note. Set if that figure matters, but the `result` line does not define it.
+   */
+  readonly waiting: TimeLostWindow | null;
 }
 
 /**
- * The deciding figure and a missed objective always get a column. Time lost gets one only where it counts, and then has
- * a latency beside it.
+ * Chooses the table's columns. The deciding figure and a missed objective always get one. Time lost gets one only if it
+ * affects the decision, and then has a latency beside it.
  */
 export function chooseTableFigures(scorecard: Scorecard, decision: Decision, ranking: Ranking | null): TableFigures {
   const { names, waiting } = scorecard.harm;

@@ -12,7 +12,7 @@ export const MAX_NAMED_VARIANTS = 3;
  * The candidates that share the lead in the deciding figure. A sweep keeps all that its best does not beat, and a
  * ranking has tested only the differences to its baseline.
  *
- * @param candidates - The best first.
+ * @param candidates - The variants that may lead, the best first.
  * @param failing - The variants that are fast by failing requests.
  */
 export function leadersInFigure(candidates: Variants, failing: Variants, row: ScorecardRow, scorecard: Scorecard) {
@@ -59,7 +59,7 @@ function baselineWithCloseRivals(candidates: Variants, row: ScorecardRow, { base
   return [...close.slice(0, MAX_NAMED_VARIANTS - 1), baseline];
 }
 
-/** A large difference bars the baseline even if it may be chance, but only a clear one speaks for a rival. */
+/** Whether the baseline is significantly worse than a rival. A gap that may be chance bars it, but elects no rival. */
 function isBaselineClearlyOut(failing: Variants, row: ScorecardRow, scorecard: Scorecard): boolean {
   const { baseline, harm, fitness } = scorecard;
   const gaps = harm.gaps.filter(({ worse }) => worse === baseline);

@@ -3,28 +3,33 @@ import { isStepOfHarm } from './by-harm.ts';
 import {
   availabilityCaveats,
   type Caveat,
-  caveatNaming,
   harmCaveats,
   priceCaveats,
   randomImbalanceCaveats,
   runnerUpCaveats,
   unfinishedMoveCaveats,
+  variantListCaveats,
   worstSeedCaveats,
 } from './caveats.ts';
-import { barredFor, type Ruling } from './rule-out.ts';
+import { barredFor, type Elimination } from './rule-out.ts';
 import { MAX_NAMED_VARIANTS } from './ties.ts';
-import { type Choice, hasSignificantFitnessSplit } from './winners.ts';
+import { hasSignificantFitnessSplit, type WinnerChoice } from './winners.ts';
 
 /** Gathers what a reader must know about a choice. Nothing here changes who wins. */
-export function caveatsOfChoice(choice: Choice, ruling: Ruling, row: ScorecardRow, scorecard: Scorecard): Caveat[] {
+export function caveatsOfChoice(
+  choice: WinnerChoice,
+  ruling: Elimination,
+  row: ScorecardRow,
+  scorecard: Scorecard,
+): Caveat[] {
   if (choice.kind === 'undecided')
-    return scorecard.fitness.fit.length === 0 ? [] : caveatNaming('unfit', unfitOf(scorecard));
+    return scorecard.fitness.fit.length === 0 ? [] : variantListCaveats('unfit', unfitOf(scorecard));
   return [...caveatsOnLeaders(choice, ruling, row, scorecard), ...caveatsOnRivals(choice, ruling, row, scorecard)];
 }
 
 function caveatsOnLeaders(
-  { leaders, against }: Choice,
-  ruling: Ruling,
+  { leaders, against }: WinnerChoice,
+  ruling: Elimination,
   row: ScorecardRow,
   scorecard: Scorecard,
 ): Caveat[] {
@@ -41,7 +46,7 @@ function caveatsOnLeaders(
   ];
 }
 
-function caveatsOnRivals(choice: Choice, ruling: Ruling, row: ScorecardRow, scorecard: Scorecard): Caveat[] {
+function caveatsOnRivals(choice: WinnerChoice, ruling: Elimination, row: ScorecardRow, scorecard: Scorecard): Caveat[] {
   const { leaders, wins, losers } = choice;
   const { fit, contenders } = scorecard.fitness;
   const isSplit = hasSignificantFitnessSplit(scorecard);
@@ -58,10 +63,10 @@ function caveatsOnRivals(choice: Choice, ruling: Ruling, row: ScorecardRow, scor
   const passedOver = contenders.filter((variant) => failing.includes(variant) && !isBeaten(variant));
   const unbeaten = rivals.filter((each) => !leaders.includes(each) && !isBeaten(each) && !trailsBeaten(each));
   return [
-    ...caveatNaming('also-fit', alsoFit),
-    ...caveatNaming('fast-by-failing', passedOver),
-    ...caveatNaming('not-significant', unbeaten),
-    ...caveatNaming('unfit', isSplit ? unfitOf(scorecard).filter((variant) => !losers.includes(variant)) : []),
+    ...variantListCaveats('also-fit', alsoFit),
+    ...variantListCaveats('fast-by-failing', passedOver),
+    ...variantListCaveats('not-significant', unbeaten),
+    ...variantListCaveats('unfit', isSplit ? unfitOf(scorecard).filter((variant) => !losers.includes(variant)) : []),
   ];
 }
 

@@ -1,7 +1,7 @@
 import { beatsSignificantly, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
-import { clearLeads, isStepOfHarm } from './by-harm.ts';
+import { isStepOfHarm, significantHarmLeads } from './by-harm.ts';
 import { rankableHeadlineRows } from './deciding-figure.ts';
-import { barredFor, type Ruling, winsByMovingLess } from './rule-out.ts';
+import { barredFor, type Elimination, winsByMovingLess } from './rule-out.ts';
 import { findObjectiveSplit } from './split.ts';
 
 /** A claim that one variant is significantly better than another in a figure. */
@@ -12,20 +12,20 @@ export interface Claim {
 }
 
 /** The outcome of a plain comparison, before its caveats. `Decision` explains the fields that it shares. */
-export interface Choice {
+export interface WinnerChoice {
   readonly kind: 'undecided' | 'nearest' | 'winner';
   readonly best: readonly string[];
   readonly leaders: readonly string[];
   readonly against: string | null;
   readonly claims: readonly Claim[];
-  /** The significant differences that speak for the leaders. */
+  /** The significant differences in the leaders' favour. */
   readonly wins: readonly Claim[];
-  /** The variants that lose in one of those, or are clearly unfit. */
+  /** The variants that lose in one of the `wins`, or are significantly unfit. */
   readonly losers: readonly string[];
 }
 
 /** The variants that no step has ruled out win if they beat another variant significantly. */
-export function chooseWinners(ruling: Ruling, row: ScorecardRow, scorecard: Scorecard): Choice {
+export function chooseWinners(ruling: Elimination, row: ScorecardRow, scorecard: Scorecard): WinnerChoice {
   const { fit, yardsticks } = scorecard.fitness;
   const { leaders } = ruling;
   const wins = winsOfLeaders(ruling, row, scorecard);
@@ -48,21 +48,24 @@ export function hasSignificantFitnessSplit({ fitness: { isBeyondChance, fit, unf
   return isBeyondChance && fit.length > 0 && unfit.length > 0;
 }
 
-function winsOfLeaders(ruling: Ruling, row: ScorecardRow, scorecard: Scorecard): Claim[] {
+function winsOfLeaders(ruling: Elimination, row: ScorecardRow, scorecard: Scorecard): Claim[] {
   const { candidates, leaders } = ruling;
   const winsInHarm = (ahead: readonly string[]): Claim[] =>
-    clearLeads(ahead, scorecard).map(({ figure, better, worse }) => ({ figure, better, worse }));
+    significantHarmLeads(ahead, scorecard).map(({ figure, better, worse }) => ({ figure, better, worse }));
   const winsInCost = winsByMovingLess(ruling);
   if (isStepOfHarm(row, scorecard)) return [...winsInCost, ...winsInHarm(candidates)];
   const wins = row.apart
     .filter(({ better }) => better === candidates[0])
     .map((pair) => ({ figure: row.figure, ...pair }));
-  // While a goal is unsettled, less harm may come from doing less of it.
+  // Less harm is no win while the goal figure is undecided, since it may come from doing less of the work.
   const isSettled = wins.length + winsInCost.length > 0 || hasSignificantFitnessSplit(scorecard);
   return isSettled ? [...wins, ...winsInCost, ...winsInHarm(leaders)] : [];
 }
 
-/** The baseline, or else the best of the beaten variants. One that lost in the deciding figure itself comes first. */
+/**
+ * Picks the variant to compare the leaders with: the baseline if beaten, or else the best beaten variant. Variants that
+ * lost in the deciding figure itself take priority.
+ */
 function chooseLoser(row: ScorecardRow, beaten: readonly string[], wins: readonly Claim[], scorecard: Scorecard) {
   const inRow = beaten.filter((variant) =>
     wins.some(({ figure, worse }) => figure === row.figure && worse === variant),

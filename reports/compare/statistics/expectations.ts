@@ -80,7 +80,7 @@ function findExpectedViolation({ variant, checks }: RunRecord): CheckResult | un
   return checks.find(({ id, verdict }) => id === wanted && verdict === 'violated');
 }
 
-/** Words an unmet expectation: "blind-retries, seed 3: run state: found stable, expected metastable". */
+/** Describes an unmet expectation: "blind-retries, seed 3: run state: found stable, expected metastable". */
 export function describeUnmetExpectation({ variant, seed, what }: UnmetExpectation): string {
   return `${shorten(variant)}, seed ${seed}: ${what}`;
 }

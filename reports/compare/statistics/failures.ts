@@ -29,14 +29,14 @@ export function isUnjudged(slo: SloOutcome): boolean {
   return slo.failedSeeds.length === 0 && slo.unjudgedSeeds.length > 0;
 }
 
-/** Whether metadata refused a drain of the scenario for good. */
+/** Whether the metadata service permanently refused a drain that the scenario ordered. */
 export function hasRefusedDrain({ faults }: RunRecord): boolean {
   return faults.some((fault) => fault.effects === 0 && isRefusedDeparture(fault));
 }
 
 /**
- * A run's checks. `faults-fired` counts a refused drain as a fault that touched nothing, which a gate must not pass. In
- * an answer the refusal is a finding, and no broken promise of the store.
+ * A run's check results, with `faults-fired` not judged if only refused drains violated it. A gate must fail on such a
+ * drain, but an answer reports the refusal as a finding, not as a bug in the store.
  */
 export function checksOf(record: RunRecord): readonly CheckResult[] {
   const idle = record.faults.filter(({ effects }) => effects === 0);
@@ -107,9 +107,12 @@ export function sloOutcomes(trials: Trials) {
         variant,
         metSeeds: judged.length - failed.length,
         failedSeeds: failed.map(({ seed }) => seed),
-        /** Seeds without a record, a sample or a telling bound, on which the objective is neither met nor missed. */
+        /**
+         * The seeds on which the objective is neither met nor missed, for lack of a record, a sample or a conclusive
+         * bound.
+         */
         unjudgedSeeds: unjudged.map(({ seed }) => seed),
-        /** The reason on the first of those seeds. */
+        /** The reason why the objective was not judged, taken from the first such seed. */
         whyUnjudged: unjudged[0] ? (unjudged[0].why ?? 'the run did not measure this figure') : null,
         /** Whether the end of a run cut the figure short, so that the worst value is a lower bound. */
         atLeast: isWorstHighest && records.some((record) => record.figures[slo.figure]?.atLeast === true),

@@ -23,14 +23,14 @@ export function lacksRoom({ longRun }: LongRecord): boolean {
   return (longRun.obstacle?.kind === 'space' && !longRun.endState) || isOverfull(longRun);
 }
 
-/** Whether evenkeel's placement stood in for that of the user's store, so other disks were filled and kept busy. */
-export function isOnSubstitute({ assumed: { listing } }: LongRunRecord): boolean {
+/** Whether evenkeel's placement stood in for that of the user's store, which would fill and load other disks. */
+export function usesSubstitutePlacement({ assumed: { listing } }: LongRunRecord): boolean {
   return listing !== undefined && listing.system !== 'evenkeel';
 }
 
 /** Whether the run's fills are those that the user's disks would have, and not just an estimate of their range. */
 export function hasOwnFills(run: LongRunRecord): boolean {
-  return run.endState !== undefined || !isOnSubstitute(run) || run.bounds.length === 0;
+  return run.endState !== undefined || !usesSubstitutePlacement(run) || run.bounds.length === 0;
 }
 
 /** Whether the disks' fills mean anything. They do not if the run only assumed ample room. */
@@ -39,9 +39,9 @@ export function hasFills({ endState, assumed }: LongRunRecord): boolean {
 }
 
 /**
- * Picks the run that the answer describes, since the disks that a fault strikes and fills differ by seed. That run is
- * the worst seed of the first listed variant that moves data. If no seed loses data or gets stuck, the worst seed is
- * the one with the fullest disk, as in what-if.
+ * Picks the run that the answer describes, since the disks that a fault hits and fills differ by seed. That run is the
+ * worst seed of the first listed variant that moves data. If no seed loses data or gets stuck, the worst seed is the
+ * one with the fullest disk, as in what-if.
  */
 export function pickWorstRun(records: readonly LongRecord[], variants: readonly string[]): LongRecord | undefined {
   const isStuck = ({ longRun }: LongRecord) => Number(longRun.obstacle !== undefined);

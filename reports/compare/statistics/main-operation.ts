@@ -3,12 +3,12 @@ import type { PartialRecord } from '../../../sim/record/schema.ts';
 
 export type MainOperation = 'get' | 'put';
 
-/** A little over half, so that an even mix does not change sides by chance. */
+/** Puts are the main operation above this share: a little over half, so that an even mix does not flip by chance. */
 const MIN_PUT_SHARE = 0.53;
 
 /**
- * The operation whose latency table, picture and answer give by default: the one that the traffic mostly does. Inserts
- * and the parts of uploads are puts.
+ * The operation that dominates the traffic, whose latency the reports show by default. Inserts and the parts of uploads
+ * count as puts.
  */
 export function mainOperationOf(records: readonly Pick<PartialRecord, 'operations'>[]): MainOperation {
   const countOf = (wanted: MainOperation) =>

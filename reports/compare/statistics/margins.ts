@@ -6,7 +6,7 @@ import type { Figure } from '../../../sim/record/schema.ts';
  */
 export const TIE_MARGIN = 0.1;
 
-/** A difference is large from this ratio on. */
+/** A difference counts as large if one value is at least this many times the other. */
 export const MIN_LARGE_RATIO = 1.5;
 
 /** The absolute tie margin for fractions such as availability, where 99 % and 99.9 % are far apart. */

@@ -11,20 +11,20 @@ export interface TimePart {
   readonly ms: number;
 }
 
-/** What the time of a variant's repair and rebalancing went on, in the mean over its seeds. */
+/** A breakdown of the time that a variant's repair and rebalancing took, averaged over its seeds. */
 export interface MeanMoveTime {
-  /** The longest first. */
+  /** The parts of the time, such as waiting or copying at some limit, the longest first. */
   readonly parts: readonly [TimePart, ...TimePart[]];
   readonly boundMs: number;
 }
 
-/** The latency limit is worth naming from this share of the time of copying. */
+/** Transfers count as throttled if the client latency limit slowed them for this share of the copying time. */
 const MIN_THROTTLED_SHARE = 0.1;
 
-/** Figures and the parts of a time are rounded separately. */
+/** The tolerance for comparing a figure with the sum of its parts, which are rounded separately. */
 const MAX_ROUNDING_SHARE = 0.001;
 
-/** Undefined if no data moved, or if the records do not divide the time to balance. */
+/** The mean breakdown of move time. Undefined if no data moved, or if the parts exceed the time to balance. */
 export function meanMoveTime(runs: readonly RunRecord[]): MeanMoveTime | undefined {
   if (runs.some(exceedsTimeToBalance)) return undefined;
   const times = runs.flatMap(({ moveTime }) => moveTime ?? []);
@@ -34,7 +34,7 @@ export function meanMoveTime(runs: readonly RunRecord[]): MeanMoveTime | undefin
   return longest && { parts: [longest, ...others], boundMs: sum(times.map(({ boundMs }) => boundMs)) / seeds };
 }
 
-/** The longest first. */
+/** Averages each part of the move time over the seeds, and sorts the longest part first. */
 export function meanParts(times: readonly TimeParts[], seeds = times.length): TimePart[] {
   const all = times.flatMap(({ waiting, copying }) => [...waiting, ...copying]);
   return Array.from(
@@ -43,7 +43,9 @@ export function meanParts(times: readonly TimeParts[], seeds = times.length): Ti
   ).sort((a, b) => b.ms - a.ms);
 }
 
-/** Older records also divide the time after the traffic, and do not say which parts lie there. */
+/**
+ * Whether the parts add up to more than the time to balance, as in older records that include time after the traffic.
+ */
 function exceedsTimeToBalance({ moveTime, figures }: RunRecord): boolean {
   const { value, atLeast } = figures['timeToBalanceMs'] ?? {};
   if (moveTime === undefined || value == null || !atLeast) return false;

@@ -14,10 +14,10 @@ export function findReferenceVariants(trials: Trials): readonly string[] {
   if (baseline === undefined) return [];
   const untreated = runs.filter((run) => differingSettings(run, baseline).every(isDemandSetting));
   const remedies = runs.filter((run) => !untreated.includes(run));
-  const yardsticks = untreated.filter((run) =>
+  const references = untreated.filter((run) =>
     remedies.every((remedy) => differingSettings(run, remedy).some(isDemandSetting)),
   );
-  return yardsticks.length === untreated.length ? [] : yardsticks.map(({ variant }) => variant.name);
+  return references.length === untreated.length ? [] : references.map(({ variant }) => variant.name);
 }
 
 /** The paths of the settings in which two variants differ. */

@@ -2,25 +2,25 @@ import { isViolated, judgeObjective, type RunRecord } from '../../../sim/record/
 import { checksOf, hasRefusedDrain } from './failures.ts';
 import { highestDiskFill, isOverfull } from './long-runs.ts';
 import { hasStoppedShort } from './rebalancing.ts';
-import { meetsByLosing } from './survivors.ts';
+import { meetsLatencyByLosingRequests } from './survivors.ts';
 
 export const OVERFILLED = 'left a disk too full';
 export const FAST_BY_LOSING = 'met the latency only by losing requests';
 
 export interface FailedRequirement {
   readonly why: string;
-  /** The check or the figure, for a requirement that a trial can fail in several. */
+  /** The id of the violated check, if the requirement that failed is a check. */
   readonly check?: string;
   readonly figure?: string;
-  /** The partitions with lost data. */
+  /** The number of partitions with lost data. */
   readonly amount?: number;
 }
 
 /**
- * The requirements that a trial fails, with the one to name first. Variants and remedies are both held to them.
+ * The requirements that a trial fails, the most important first. They apply to variants and to remedies alike.
  *
- * @param rivals - The trials of all variants on its seed.
- * @param goals - The figures in which it must finish.
+ * @param rivals - The trials of all variants on the same seed.
+ * @param goals - The figures in which the trial must finish, such as the time to repair.
  * @param judged - The figures whose objectives count.
  */
 export function failedRequirements(
@@ -56,7 +56,7 @@ export function failedRequirements(
     movedNothing(record, rivals) && { why: 'moved nothing' },
     ...unfinished.map((figure) => ({ why: hasStoppedShort(record) ? 'stopped short' : 'did not finish', figure })),
     ...unjudged.filter(lacksSample).map((figure) => ({ why: 'gave no sample for an objective', figure })),
-    meetsByLosing(record, rivals) && { why: FAST_BY_LOSING },
+    meetsLatencyByLosingRequests(record, rivals) && { why: FAST_BY_LOSING },
     leftDiskTooFull(record, rivals) && { why: OVERFILLED },
   ].filter((failed) => failed !== false);
 }

@@ -18,7 +18,7 @@ export function stateOutcomes(trials: Trials) {
   return outcomes.every(({ states }) => states.every(({ state }) => state === null)) ? [] : outcomes;
 }
 
-/** Words a variant's run states: "metastable", or "stable on 3, metastable on 2 of 5 seeds". */
+/** Describes a variant's run states: "metastable", or "stable on 3, metastable on 2 of 5 seeds". */
 export function describeStates({ states }: StateOutcome): string {
   const name = (state: RunState | null) => state ?? 'undetermined';
   const [first] = states;

@@ -1,20 +1,20 @@
 import { builtInFigure, FIGURES, type RunRecord } from '../../../sim/record/schema.ts';
 import type { Trials } from './trials.ts';
 
-export const SPACE = 'storageOverhead';
+export const STORAGE_OVERHEAD = 'storageOverhead';
 
 /** The bytes that each variant stores for a byte of data; undefined if all store the same. */
-export function spaceOf(trials: Trials) {
+export function storageOverheadFigure(trials: Trials) {
   if (new Set(trials.ran().map(overheadOf)).size < 2) return undefined;
   return {
-    figure: SPACE,
-    about: FIGURES[SPACE],
+    figure: STORAGE_OVERHEAD,
+    about: FIGURES[STORAGE_OVERHEAD],
     valuesOf: (variant: string) => trials.of(variant).map((record) => record && overheadOf(record)),
     isLowerBound: () => false,
   };
 }
 
-/** Only a scenario that names a code records the figure. */
+/** A run's storage overhead. Only erasure-coded scenarios record it; otherwise it is the replication factor. */
 function overheadOf(record: RunRecord): number {
-  return builtInFigure(record, SPACE)?.value ?? record.scenario.replication;
+  return builtInFigure(record, STORAGE_OVERHEAD)?.value ?? record.scenario.replication;
 }

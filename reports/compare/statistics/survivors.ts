@@ -1,7 +1,7 @@
 import { definitionOf, figureOfLoad, type RunRecord, splitFigure } from '../../../sim/record/schema.ts';
 import { isLarge } from './harm/gaps.ts';
 
-/** The availability of the load that a figure is about. */
+/** The name of the availability figure for the same load as the given figure. */
 export function lostFigureOf(figure: string): string {
   return figureOfLoad(splitFigure(figure).load, 'availability');
 }
@@ -18,10 +18,10 @@ export function hasLossObjective(figure: string, objectives: readonly { readonly
 }
 
 /**
- * Whether a trial meets an objective on latency only with its survivors: rivals answer more requests than the
- * percentile may leave out, or answer late what it loses, and all of those miss it.
+ * Whether a trial meets a latency objective only because it loses its slow requests. That is so if some rivals answer
+ * clearly more requests, or answer late those that the trial loses, and all such rivals miss the objective.
  */
-export function meetsByLosing(record: RunRecord, rivals: readonly RunRecord[]): boolean {
+export function meetsLatencyByLosingRequests(record: RunRecord, rivals: readonly RunRecord[]): boolean {
   const { slo } = record.scenario;
   const read = ({ figures }: RunRecord, figure: string) => figures[figure]?.value ?? Number.NaN;
   return slo.some(({ figure, max = Infinity }) => {
@@ -36,7 +36,9 @@ export function meetsByLosing(record: RunRecord, rivals: readonly RunRecord[]): 
   });
 }
 
-/** Whether a trial loses far more requests than a rival, and about as many as it keeps from being slow, or more. */
+/**
+ * Whether a trial loses far more requests than a rival, and those losses account for most of its fewer slow requests.
+ */
 function answersLate(rival: RunRecord, record: RunRecord, latency: string): boolean {
   const count = ({ harmed }: RunRecord, figure: string) =>
     harmed?.find((each) => each.figure === figure)?.requests ?? 0;

@@ -19,30 +19,33 @@ export type Alarm =
   | { readonly kind: 'assumption'; readonly topic: string };
 
 const finding = defineFindings({
-  violated: { label: 'alarm', word: (checks: number) => `the store violated ${counted(checks, 'check')}` },
-  'idle-fault': { label: 'alarm', word: (_: null) => 'a fault of your scenario touched nothing, so it was not tested' },
+  violated: { label: 'alarm', format: (checks: number) => `the store violated ${counted(checks, 'check')}` },
+  'idle-fault': {
+    label: 'alarm',
+    format: (_: null) => 'a fault of your scenario touched nothing, so it was not tested',
+  },
   interrupted: {
     label: 'alarm',
-    word: ({ finished, planned }: Interruption) =>
+    format: ({ finished, planned }: Interruption) =>
       `interrupted after ${finished} of ${planned} trials: no final answer`,
   },
-  'few-seeds': { label: 'doubt', word: ({ seeds }: Interruption) => `the means cover only ${formatSeeds(seeds)}` },
+  'few-seeds': { label: 'doubt', format: ({ seeds }: Interruption) => `the means cover only ${formatSeeds(seeds)}` },
   broken: {
     label: 'alarm',
-    word: (variants: readonly string[]) =>
+    format: (variants: readonly string[]) =>
       `${namedList(variants, 'and', 50)} failed in custom code, and cannot be compared`,
   },
-  failure: { label: 'alarm', word: ({ sentence }: Failure) => sentence },
+  failure: { label: 'alarm', format: ({ sentence }: Failure) => sentence },
 });
 
-/** The gravest alarm of a comparison and its topics, with the verdict that takes the headline. */
+/** Finds the gravest problem that makes a comparison's figures unreliable, and the headline that reports it. */
 export function findAlarm(scorecard: Scorecard, topics: readonly Topic[]): { alarm: Alarm | null; verdict?: Finding } {
   const { interrupted, seeds, broken } = scorecard;
   const checks = [
     ...new Set(scorecard.checks.flatMap(({ id, violatedSeeds }) => (violatedSeeds.length > 0 ? id : []))),
   ];
   if (checks.length > 0) {
-    // This check is about the script, and is no promise of the store.
+    // `faults-fired` checks the scenario's faults, so its violation is not a bug in the store.
     const { length } = checks.filter((id) => id !== 'faults-fired');
     const verdict = length === 0 ? finding('idle-fault', null) : finding('violated', length);
     return { alarm: { kind: 'violated', checks }, verdict };
@@ -59,7 +62,7 @@ export function findAlarm(scorecard: Scorecard, topics: readonly Topic[]): { ala
     : { alarm: null };
 }
 
-/** Missed objectives are left to the result and the table. */
+/** The alarm lines of an answer. Missed objectives get none, since the result line and the table show them. */
 export function alarmFindings(alarm: Alarm | null, failures: readonly Failure[]): Finding[] {
   return [
     ...failures.flatMap((failure) => (failure.kind === 'missed' ? [] : finding('failure', failure))),

@@ -1,29 +1,29 @@
 import { isDataHardware } from '../../../sim/notices/resources.ts';
 import { type HotspotCause, isAbout, MIN_HARMFUL_BUSY, type RunRecord } from '../../../sim/record/schema.ts';
-import { defineFindings, nameTrial, type Trial } from '../../answer/findings.ts';
+import { defineFindings, nameTrial, type TrialLabel } from '../../answer/findings.ts';
 import { formatPercent } from '../../answer/format.ts';
 import { describeCause, formatSpan } from '../../answer/messages/hotspot.ts';
 import { resourcesAre } from '../../answer/messages/resources.ts';
 import type { Symptom } from './causes/harm.ts';
 import { chooseHarms } from './causes/topic.ts';
-import { type Bottleneck, findBottlenecks, isLasting, type Limit } from './hotspot/bottlenecks.ts';
-import { groupHotspots, isOfRequests } from './hotspot/groups.ts';
-import { type Compared, type Topic, trialOf } from './topic.ts';
+import { type Bottleneck, findBottlenecks, isLasting, type RunBottlenecks } from './hotspot/bottlenecks.ts';
+import { groupHotspots, isCausedByRequests } from './hotspot/groups.ts';
+import { type DecidedComparison, type Topic, trialOf } from './topic.ts';
 
 const MAX_IN_LINE = 2;
 
 interface FullResources {
   readonly bottlenecks: readonly (Bottleneck & { readonly cause: HotspotCause | null })[];
-  /** The times of a long run's window are not those of the run. */
+  /** False for a long run, whose sampled window of requests has a clock of its own. */
   readonly hasTimes: boolean;
-  readonly trial: Trial;
+  readonly trial: TrialLabel;
 }
 
 const finding = defineFindings({
   full: {
     label: 'where',
     section: 'load',
-    word: ({ bottlenecks, hasTimes, trial }: FullResources) => {
+    format: ({ bottlenecks, hasTimes, trial }: FullResources) => {
       const parts = bottlenecks.slice(0, MAX_IN_LINE).map((each) => {
         const when = hasTimes ? ` ${formatSpan(each.span)}` : '';
         const why = each.cause === null ? '' : `, mostly with ${describeCause(each.cause)}`;
@@ -34,8 +34,11 @@ const finding = defineFindings({
   },
 });
 
-/** The full resources of the trial that the answer explains. They come before the place where requests timed out. */
-export function summariseBottleneck({ scorecard }: Compared, limit: Limit | undefined): Topic | undefined {
+/** Reports the saturated resources of the explained trial. Their line takes priority over where requests timed out. */
+export function summariseBottleneck(
+  { scorecard }: DecidedComparison,
+  limit: RunBottlenecks | undefined,
+): Topic | undefined {
   if (limit === undefined) return undefined;
   const { record, isInSymptom } = limit;
   const { seed, longRun } = record;
@@ -55,8 +58,10 @@ export function summariseBottleneck({ scorecard }: Compared, limit: Limit | unde
   };
 }
 
-/** What was full on the way of the harmed requests or, if none was harmed, for a long time. */
-export function findLimit(compared: Compared): Limit | undefined {
+/**
+ * Finds the saturated resources on the path of the harmed requests or, if none was harmed, those saturated for long.
+ */
+export function findRunBottlenecks(compared: DecidedComparison): RunBottlenecks | undefined {
   const { records, scorecard, decision, seed, shortlist } = compared;
   const recordOf = (variant: string, wanted: number) =>
     records.find((each) => each.variant.name === variant && each.seed === wanted);
@@ -68,7 +73,7 @@ export function findLimit(compared: Compared): Limit | undefined {
     const { bottlenecks } = symptom;
     return { record, bottlenecks, isInSymptom: bottlenecks.every((each) => isNamedBy(symptom, each, record)) };
   }
-  // The line about moves says what limited them.
+  // If the question is about data movement, the line about moves already names their bottleneck.
   if (isAbout(decision.figure ?? '', 'moves', 'fill', 'redundancy')) return undefined;
   for (const record of [...shortlist, scorecard.baseline].flatMap((variant) => recordOf(variant, seed) ?? [])) {
     // Busy data nodes are judged as hotspots or as an overload, by the harm to their own requests.
@@ -86,12 +91,12 @@ function isNamedBy({ role, hotspot, circumstance }: Symptom, bottleneck: Bottlen
   return circumstance.resource === bottleneck.resource && causeOf(bottleneck, record) === null;
 }
 
-/** The keys or the tenant from which at least half of the owners were hot. */
+/** The keys or the tenant that made at least half of a bottleneck's nodes hot; null if there is no such cause. */
 function causeOf({ role, nodes, names }: Bottleneck, record: RunRecord): HotspotCause | null {
   if (role !== 'data') return null;
   const group = groupHotspots(record).find(({ episodes, busyShare }) => {
     const hot = nodes.filter((node) => episodes.some(({ id }) => id === node));
     return 2 * hot.length >= names.length && (busyShare ?? 0) >= MIN_HARMFUL_BUSY;
   });
-  return group?.cause !== undefined && isOfRequests(group.cause) ? group.cause : null;
+  return group?.cause !== undefined && isCausedByRequests(group.cause) ? group.cause : null;
 }

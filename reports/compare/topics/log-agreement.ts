@@ -2,7 +2,7 @@ import { type Notice, notice } from '../../../sim/notices/notice.ts';
 import type { Comparison, LogAgreement } from '../../../sim/record/schema.ts';
 import { formatList, formatMs, formatValue, quantileName } from '../../answer/format.ts';
 
-/** Two sentences: the logged and the simulated latencies, and whether they agree. Empty if the log has no latencies. */
+/** Describes the logged and the simulated latencies, and whether they agree. Empty if the log has no latencies. */
 export function describeLogAgreement({ resemblance: found }: Pick<Comparison, 'resemblance'>): readonly string[] {
   if (found === undefined) return [];
   const logged = found.times.map(({ loggedMs }) => loggedMs);

@@ -3,15 +3,15 @@ import type { RunRecord } from '../../../sim/record/schema.ts';
 import { defineFindings, type Finding } from '../../answer/findings.ts';
 import { counted, formatNumber } from '../../answer/format.ts';
 import { namedList } from '../../answer/lines.ts';
-import type { Compared, Topic } from './topic.ts';
+import type { DecidedComparison, Topic } from './topic.ts';
 
-/** What one variant lost. */
+/** The data loss of one variant. */
 interface Loss {
   readonly variant: string;
-  /** The seeds on which it lost data, and all that it ran. */
+  /** The number of seeds on which the variant lost data, out of `allSeeds`. */
   readonly seeds: number;
   readonly allSeeds: number;
-  /** The partitions with lost data on its worst seed, and all that it has. */
+  /** The number of partitions with lost data on the variant's worst seed, out of `allPartitions`. */
   readonly partitions: number;
   readonly allPartitions: number;
 }
@@ -20,7 +20,7 @@ const finding = defineFindings({
   'lost-data': {
     label: 'alarm',
     section: 'happened',
-    word: ({ losses, isAlone }: { losses: readonly Loss[]; isAlone: boolean }) =>
+    format: ({ losses, isAlone }: { losses: readonly Loss[]; isAlone: boolean }) =>
       Array.from(groupBy(losses, describeAmount), ([amount, same]) => {
         const names = same.map(({ variant }) => variant);
         return `${isAlone ? 'the store' : namedList(names, 'and', Infinity)} lost data ${amount}`;
@@ -28,12 +28,12 @@ const finding = defineFindings({
   },
   'kept-data': {
     label: 'remedy',
-    word: (kept: readonly string[]) => `only ${namedList(kept, 'and', 70)} kept all data`,
+    format: (kept: readonly string[]) => `only ${namedList(kept, 'and', 70)} kept all data`,
   },
 });
 
-/** The data that any variant lost on any seed. It is an observation, so it needs no significance. */
-export function summariseLostData(compared: Compared): Topic | undefined {
+/** Reports data that any variant lost on any seed. A loss is an observed fact, so it needs no significance test. */
+export function summariseLostData(compared: DecidedComparison): Topic | undefined {
   const { scorecard, featuredLongRun } = compared;
   const losses = findLosses(compared);
   // The long run that the answer describes has an alarm of its own.
@@ -44,7 +44,7 @@ export function summariseLostData(compared: Compared): Topic | undefined {
 }
 
 /** The headline where a variant lost data on most seeds, unless the verdict already names variants that kept theirs. */
-export function findVerdictOnData(compared: Compared, verdict: Finding | undefined): Finding | undefined {
+export function findVerdictOnData(compared: DecidedComparison, verdict: Finding | undefined): Finding | undefined {
   const { variants, fitness } = compared.scorecard;
   const losses = findLosses(compared);
   const others = [...losses.map(({ variant }) => variant), ...fitness.yardsticks];
@@ -53,7 +53,7 @@ export function findVerdictOnData(compared: Compared, verdict: Finding | undefin
   return isUsual && kept.length > 0 && verdict?.label !== 'remedy' ? finding('kept-data', kept) : undefined;
 }
 
-function findLosses({ records, scorecard }: Compared): Loss[] {
+function findLosses({ records, scorecard }: DecidedComparison): Loss[] {
   const lostIn = ({ figures }: RunRecord) => figures['lostPartitions']?.value ?? 0;
   return scorecard.variants.flatMap((variant) => {
     const runs = records.filter((record) => record.variant.name === variant);

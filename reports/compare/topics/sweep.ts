@@ -6,10 +6,10 @@ import { rankableHeadlineRows, variesByVariant } from '../decision/deciding-figu
 import { ruleOut } from '../decision/rule-out.ts';
 import { decideSweep, decidingRowOfSweep } from '../decision/sweep.ts';
 import { cellOf, rankVariants, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
-import { changingWinners, type Winner } from './sweep-winners.ts';
-import type { Compared, Topic } from './topic.ts';
+import { changingWinners, type SweepWinner } from './sweep-winners.ts';
+import type { DecidedComparison, Topic } from './topic.ts';
 import { caveat } from './verdict/caveats.ts';
-import { describeMiss, type Miss } from './verdict/findings.ts';
+import { describeMiss, type MissedObjective } from './verdict/findings.ts';
 import { findMisses, summariseDecision } from './verdict/topic.ts';
 
 type Axis = Comparison['sweep'];
@@ -17,10 +17,10 @@ type Axis = Comparison['sweep'];
 const MAX_COLUMNS = 3;
 
 const finding = defineFindings({
-  'winner-changes': { label: 'result', word: (setting: string) => `the winner changes with ${shorten(setting)}` },
+  'winner-changes': { label: 'result', format: (setting: string) => `the winner changes with ${shorten(setting)}` },
   winners: {
     label: 'result',
-    word: (winners: readonly Winner[]) =>
+    format: (winners: readonly SweepWinner[]) =>
       winners
         .map(({ line, values }) => `${named(line)} wins at ${formatList(values.map((text) => shorten(text)))}`)
         .join('; '),
@@ -28,11 +28,11 @@ const finding = defineFindings({
   'passed-over': {
     label: 'harm',
     section: 'asked',
-    word: (miss: Miss) => `with ${named(miss.objective.variant)}, ${describeMiss(miss)}`,
+    format: (miss: MissedObjective) => `with ${named(miss.objective.variant)}, ${describeMiss(miss)}`,
   },
 });
 
-export function summariseSweep(compared: Compared): Topic | undefined {
+export function summariseSweep(compared: DecidedComparison): Topic | undefined {
   const { scorecard, decision } = compared;
   const { sweep } = compared.comparison;
   const row = scorecard.rows.find(({ figure }) => figure === decision.figure);

@@ -1,26 +1,26 @@
 import type { Notice } from '../../../sim/notices/notice.ts';
-import type { Finding, Trial } from '../../answer/findings.ts';
+import type { Finding, TrialLabel } from '../../answer/findings.ts';
 import type { Decision } from '../decision/decide.ts';
 import type { Scorecard } from '../statistics/scorecard.ts';
 
-export type { Compared } from '../decision/compared.ts';
+export type { DecidedComparison } from '../decision/compared.ts';
 
 /** What one topic of a comparison, such as a sweep or a hotspot, has found. */
 export interface Topic {
   readonly kind: string;
   /**
-   * `question`: the scenario asks about this topic, so it stands in for the usual verdict and its findings.
-   * `alarm`: an assumption behind the figures fails, which comes before any other verdict.
-   * `advice`: it says what to do next, so its findings come before all others of their labels.
+   * The topic's priority. `question`: the scenario asks about it, so it replaces the usual verdict and findings.
+   * `alarm`: an assumption behind the figures fails, which overrides any other verdict. `advice`: the topic says what
+   * to do next, so its findings come first within their labels.
    */
   readonly role?: 'question' | 'alarm' | 'advice' | undefined;
-  /** The headline if the topic has a role. Its words must fit 100 characters. */
+  /** The answer's headline if the topic has a role. Its text must fit 100 characters. */
   readonly verdict?: Finding;
   /** The findings that deserve a line, the most important first. */
   readonly findings: readonly Finding[];
   /** The findings for the page and `--verbose` only. */
   readonly details?: readonly Finding[];
-  /** A notice is no note if a line was made from the same object of facts. */
+  /** The topic's notices. One is not repeated as a note if a line was made from the same `facts` object. */
   readonly notices?: readonly Notice[];
   /** The variant that the findings are about, which the picture then shows. */
   readonly variant?: string | undefined;
@@ -28,13 +28,13 @@ export interface Topic {
   readonly table?: { readonly head: readonly string[]; readonly rows: readonly (readonly string[])[] };
   /** Variants that all outputs leave out, because their figures would mislead. */
   readonly withheld?: readonly string[];
-  /** For `--json`: the decision that the verdict states, its recommended variants, and the values behind it all. */
+  /** The decision behind the verdict. Only `--json` uses it, as well as `best` and `facts` below. */
   readonly decision?: Decision;
   readonly best?: readonly string[];
   readonly facts?: object;
 }
 
-/** @param seed - Null for means over the seeds. */
-export function trialOf({ variants, seeds }: Scorecard, variant: string, seed: number | null = null): Trial {
+/** @param seed - The seed of a single run; null for means over the seeds. */
+export function trialOf({ variants, seeds }: Scorecard, variant: string, seed: number | null = null): TrialLabel {
   return { variant: variants.length > 1 ? variant : null, seed: seeds.length > 1 ? seed : null };
 }

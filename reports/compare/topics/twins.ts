@@ -8,7 +8,7 @@ import { rankableHeadlineRows } from '../decision/deciding-figure.ts';
 import { tieMargin } from '../statistics/margins.ts';
 import { differingSettings } from '../statistics/reference-variants.ts';
 import { cellOf, type Scorecard, type ScorecardRow } from '../statistics/scorecard.ts';
-import type { Compared, Topic } from './topic.ts';
+import type { DecidedComparison, Topic } from './topic.ts';
 
 /** Means that differ by less than this share count as equal. */
 const MAX_DIFFERENCE = 0.01;
@@ -17,7 +17,7 @@ const finding = defineFindings({
   identical: {
     label: 'cause',
     section: 'decisions',
-    word: ({ reasons = [] }: ComparisonFacts['identical']) =>
+    format: ({ reasons = [] }: ComparisonFacts['identical']) =>
       reasons
         .slice(0, 1)
         .map((reason) => `with ${named(reason.variant)}, ${describeWhyIdentical(reason)}`)
@@ -25,19 +25,24 @@ const finding = defineFindings({
   },
 });
 
-/** Which variants ran exactly alike, and why. If all did, the reason gets a line. */
-export function summariseTwins({ records, scorecard, seed, shortlist }: Compared): Topic | undefined {
+/** Reports which variants ran identically, and why. If all did, the reason gets a line in the answer. */
+export function summariseIdenticalVariants({
+  records,
+  scorecard,
+  seed,
+  shortlist,
+}: DecidedComparison): Topic | undefined {
   const runs = records.filter((record) => record.seed === seed);
   const noticeOf = (group: readonly string[], onSeed?: number): Notice<'identical'> => {
     const variants = group.toSorted((a, b) => Number(b === scorecard.baseline) - Number(a === scorecard.baseline));
-    const [first, ...twins] = variants.flatMap((name) => runs.filter(({ variant }) => variant.name === name));
-    const reasons = first === undefined ? [] : twins.map((twin) => explainTwin(twin, first));
+    const [first, ...duplicates] = variants.flatMap((name) => runs.filter(({ variant }) => variant.name === name));
+    const reasons = first === undefined ? [] : duplicates.map((duplicate) => explainIdentical(duplicate, first));
     const severity = group.some((variant) => shortlist.includes(variant)) ? 'decisive' : 'detail';
     return notice('identical', severity, { variants, reasons, ...(onSeed !== undefined && { onSeed }) });
   };
   const notices = [
     ...scorecard.alike.map((group) => noticeOf(group)),
-    ...findTwinsForClients(runs, scorecard).map((variant) => noticeOf([scorecard.baseline, variant], seed)),
+    ...findIdenticalForClients(runs, scorecard).map((variant) => noticeOf([scorecard.baseline, variant], seed)),
   ];
   if (notices.length === 0) return undefined;
   const areAll = scorecard.alike[0]?.length === scorecard.variants.length;
@@ -48,8 +53,8 @@ export function summariseTwins({ records, scorecard, seed, shortlist }: Compared
   };
 }
 
-/** The variants that differ from the baseline in events, but in no request of these runs and no headline figure. */
-function findTwinsForClients(runs: readonly RunRecord[], scorecard: Scorecard): string[] {
+/** The variants whose events differ from the baseline's, but whose client requests and headline figures do not. */
+function findIdenticalForClients(runs: readonly RunRecord[], scorecard: Scorecard): string[] {
   const baseline = runs.find(({ variant }) => variant.name === scorecard.baseline);
   const exact = scorecard.alike.find((group) => group.includes(scorecard.baseline)) ?? [scorecard.baseline];
   const hasEqualMean = (row: ScorecardRow, variant: string) => {
@@ -66,10 +71,10 @@ function findTwinsForClients(runs: readonly RunRecord[], scorecard: Scorecard): 
     .map(({ variant }) => variant.name);
 }
 
-/** Why the settings in which a run differs from its twin made no difference. */
-function explainTwin(run: RunRecord, twin: RunRecord): WhyIdentical {
+/** Explains why the settings in which two identical runs differ had no effect. */
+function explainIdentical(run: RunRecord, duplicate: RunRecord): WhyIdentical {
   const variant = run.variant.name;
-  const settings = differingSettings(run, twin);
+  const settings = differingSettings(run, duplicate);
   const areAllOf = (prefix: string) => settings.length > 0 && settings.every((path) => path.startsWith(prefix));
   if (settings.some((path) => path.startsWith('cluster.rebalancer'))) {
     const decisions = run.decisions.entries.filter(

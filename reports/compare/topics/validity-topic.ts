@@ -4,52 +4,58 @@ import { defineFindings, nameTrial } from '../../answer/findings.ts';
 import { shorten } from '../../answer/format.ts';
 import { namedList } from '../../answer/lines.ts';
 import { lacksRoom, longRunRecords } from '../statistics/long-runs.ts';
-import type { Compared, Topic } from './topic.ts';
+import type { DecidedComparison, Topic } from './topic.ts';
 import { findValidityWarnings, type ValidityWarning } from './validity-warnings.ts';
 
 type Urgent = Extract<ComparisonFacts['proviso'], { kind: 'stuck' | 'refused' }>;
 
-/** The kinds of proviso that explain a figure, but cannot change the decision. */
+/** The kinds of validity warning that explain a figure, but cannot change the decision. */
 const MINOR_KINDS: readonly ValidityWarning['kind'][] = ['steps', 'other-length'];
 
 const finding = defineFindings({
   unfinished: {
     label: 'alarm',
-    word: (proviso: Urgent) => {
-      const { variants, allVariants } = proviso;
+    format: (warning: Urgent) => {
+      const { variants, allVariants } = warning;
       const whose = variants.length === allVariants ? '' : ` with ${namedList(variants, 'and', 52)}`;
-      if (proviso.kind === 'refused') return `metadata refused an order of the scenario${whose}`;
-      return `${proviso.isRefusal ? 'the drain' : 'repair or rebalancing'} never finishes${whose}`;
+      if (warning.kind === 'refused') return `metadata refused an order of the scenario${whose}`;
+      return `${warning.isRefusal ? 'the drain' : 'repair or rebalancing'} never finishes${whose}`;
     },
   },
   obstacle: {
     label: 'alarm',
     section: 'more-on-moves',
-    word: (proviso: Urgent) => {
-      const { why, variant, seed, allVariants, allSeeds } = proviso;
-      const order = proviso.kind === 'refused' ? `"${shorten(proviso.order, 80)}" is refused: ` : '';
+    format: (warning: Urgent) => {
+      const { why, variant, seed, allVariants, allSeeds } = warning;
+      const order = warning.kind === 'refused' ? `"${shorten(warning.order, 80)}" is refused: ` : '';
       const trial = { variant: allVariants > 1 ? variant : null, seed: allSeeds > 1 ? seed : null };
       return [order + shorten(why, 320), nameTrial(trial)];
     },
   },
 });
 
-/** Reports the provisos: as an alarm if the usual answer would mislead, and otherwise as notices. */
-export function summariseValidityWarnings({ records, scorecard, seed, shortlist, featuredLongRun }: Compared): Topic[] {
+/** Reports the validity warnings: as an alarm if the usual answer would mislead, and otherwise as notices. */
+export function summariseValidityWarnings({
+  records,
+  scorecard,
+  seed,
+  shortlist,
+  featuredLongRun,
+}: DecidedComparison): Topic[] {
   const isMisfitOfAll = featuredLongRun !== undefined && longRunRecords(records).every(lacksRoom);
   const isOfLongRun = ({ kind, variants }: ValidityWarning) =>
     (kind === 'stuck' && isMisfitOfAll) ||
     (['stuck', 'steps', 'without-fault'].includes(kind) &&
       variants.every((variant) => variant === featuredLongRun?.variant.name));
-  const all = findValidityWarnings(records, scorecard, seed).filter((proviso) => !isOfLongRun(proviso));
-  const noticeOf = ({ isUrgent, ...proviso }: ValidityWarning) => {
+  const all = findValidityWarnings(records, scorecard, seed).filter((warning) => !isOfLongRun(warning));
+  const noticeOf = ({ isUrgent, ...warning }: ValidityWarning) => {
     const matters =
-      isUrgent || (!MINOR_KINDS.includes(proviso.kind) && proviso.variants.some((each) => shortlist.includes(each)));
-    const facts = { ...proviso, allVariants: scorecard.variants.length, allSeeds: scorecard.seeds.length };
+      isUrgent || (!MINOR_KINDS.includes(warning.kind) && warning.variants.some((each) => shortlist.includes(each)));
+    const facts = { ...warning, allVariants: scorecard.variants.length, allSeeds: scorecard.seeds.length };
     return notice('proviso', matters ? 'decisive' : 'detail', facts);
   };
   return [true, false].flatMap((isUrgent): Topic | [] => {
-    const provisos = all.filter((proviso) => proviso.isUrgent === isUrgent);
+    const provisos = all.filter((warning) => warning.isUrgent === isUrgent);
     const notices = provisos.map(noticeOf);
     const first = notices[0]?.facts;
     if (first === undefined) return [];

@@ -4,7 +4,7 @@ import { comparing } from '../../testdata/comparing.ts';
 import { buildScorecard } from '../statistics/scorecard.ts';
 import { findValidityWarnings } from './validity-warnings.ts';
 
-/** The provisos if the baseline's crash strikes data-1, and that of its rival this node. */
+/** The validity warnings if the baseline's crash hits data-1, and its rival's crash hits the given node. */
 function kindsWith(target: string, settings: RunRecord['variant']['settings']) {
   const { comparison, records: bare } = comparing({ getP99Ms: { a: [1, 2], b: [3, 4] } });
   const crash = (node: string) => ({ kind: 'crash', line: '', targets: [node], startMs: 1, endMs: null, effects: 1 });
@@ -21,7 +21,7 @@ it.each([
   ['data-2', {}, ['other-targets']],
   ['data-2', { 'faults.0.duration': '5s' }, ['other-targets']],
   ['data-2', { 'faults.0.target': 'data-2' }, []],
-])('says when a fault strikes %s under %j, unless the variant asks for that', (target, settings, kinds) => {
+])('says when a fault hits %s under %j, unless the variant asks for that', (target, settings, kinds) => {
   expect(kindsWith(target, settings)).toEqual(kinds);
 });
 

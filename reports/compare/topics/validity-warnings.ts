@@ -14,19 +14,19 @@ export type ValidityWarning = FailedAssumption & {
   readonly variant: string;
   readonly seed: number;
   readonly variants: readonly string[];
-  /** Whether the answer would mislead without this proviso. */
+  /** Whether the answer would mislead without this warning. */
   readonly isUrgent: boolean;
   /** Set if other runs give a different reason, so that this run's reason is only an example. */
   readonly isExample?: true;
 };
 
-/** Findings with the same kind and the same `cause` are merged into one proviso. */
+/** Findings with the same kind and the same `cause` are merged into one validity warning. */
 type FindingWithCause = FailedAssumption & { readonly cause?: string | undefined };
 
 /** Moves that no fault caused are reported only above this share of all moved bytes. */
 const MIN_SHARE = 0.1;
 
-/** @param seed - The seed to take examples from, where it has any. */
+/** @param seed - The preferred seed for each warning's example run. */
 export function findValidityWarnings(
   records: readonly RunRecord[],
   scorecard: Scorecard,
@@ -136,14 +136,14 @@ function unequalFaultFindings(record: RunRecord, other: RunRecord): FailedAssump
   const ours = faultsWithTargets(record);
   const theirs = faultsWithTargets(other);
   const written = Object.values({ ...other.variant.settings, ...settings }).join();
-  for (const [i, strike] of ours.entries()) {
-    if (theirs.some(({ id }) => id === strike.id)) continue;
+  for (const [i, fault] of ours.entries()) {
+    if (theirs.some(({ id }) => id === fault.id)) continue;
     // A variant may target other nodes on purpose. Targets that its settings do not name were chosen by role or at
     // random.
-    const isDrawn = strike.targets.length > 0 && !strike.targets.some((target) => written.includes(target));
-    const twin = isOwnScript ? theirs.find(({ when }) => isDrawn && when === strike.when) : theirs[i];
-    if (twin !== undefined)
-      return [...found, { kind: 'other-targets', line: strike.line, rival, rivalLine: twin.line }];
+    const isDrawn = fault.targets.length > 0 && !fault.targets.some((target) => written.includes(target));
+    const counterpart = isOwnScript ? theirs.find(({ when }) => isDrawn && when === fault.when) : theirs[i];
+    if (counterpart !== undefined)
+      return [...found, { kind: 'other-targets', line: fault.line, rival, rivalLine: counterpart.line }];
   }
   return found;
 }
@@ -155,9 +155,7 @@ function runLengthFindings({ seed, longRun, figures }: RunRecord, records: reado
   return ms < longestMs ? [{ kind: 'other-length', ms, longestMs }] : [];
 }
 
-/**
- * The faults of a run, with the nodes that they struck. Empty for the long runs of older records, which name no nodes.
- */
+/** The faults of a run, with the nodes that they hit. Empty for the long runs of older records, which name no nodes. */
 function faultsWithTargets({ faults, longRun }: RunRecord) {
   return (
     longRun?.events.flatMap(({ what, fault }) =>

@@ -5,7 +5,7 @@ import {
   type RequestGroup,
   type RequestTally,
 } from '../../../../sim/record/schema.ts';
-import { addOutcomes, countRequests, type Outcomes, outcomesByBucket, outcomesOf, tallyAt } from './outcomes.ts';
+import { addOutcomes, countRequests, outcomesByBucket, outcomesOf, type RequestOutcomes, tallyAt } from './outcomes.ts';
 import {
   findSlowLimits,
   groupsOf,
@@ -14,17 +14,17 @@ import {
   MIN_CALM_REQUESTS,
   MIN_REQUESTS,
   type RequestHistory,
-  type Scope,
+  type RequestScope,
   type SlowLimit,
   splitByVariant,
 } from './slow-limits.ts';
 
-/** A spell of slow requests has at least this many on each seed, beyond what the calm rate explains. */
-const MIN_SPELL_REQUESTS = 3;
-/** The calm rate is only an estimate, so a spell must exceed it by this many standard errors. */
+/** A slow period has at least this many slow requests per seed, beyond what the rate before the fault explains. */
+const MIN_SLOW_PERIOD_REQUESTS = 3;
+/** The usual rate of slow requests is an estimate, so a slow period must exceed it by this many standard errors. */
 const CALM_RATE_ERRORS = 3;
 
-/** Times of sending. */
+/** A span of the run. A request belongs to the span in which it was sent. */
 export interface TimeSpan {
   readonly fromMs: number;
   readonly toMs: number;
@@ -36,7 +36,7 @@ export interface TimeSpan {
  */
 export interface Incident extends TimeSpan {
   readonly limits: readonly SlowLimit[];
-  /** When each variant harmed requests; no entry for one that did not. */
+  /** The span in which each variant lost or delayed requests. A variant that harmed none has no entry. */
   readonly spans: readonly (TimeSpan & { readonly variant: string })[];
 }
 
@@ -45,11 +45,11 @@ export interface TrialHarm {
   readonly lost: number;
   /** Slow requests beyond the trial's own rate before the disturbance. */
   readonly slow: number;
-  /** The requests that were sent in the incident, whatever that rate. */
-  readonly sent: Outcomes;
+  /** The outcomes of all requests sent during the incident, without subtracting the usual rate of slow ones. */
+  readonly sent: RequestOutcomes;
 }
 
-/** Null if no request was harmed, and for older records. */
+/** Finds the span in which requests were lost or slow. Null if none was, or if the records are too old to tell. */
 export function findIncident(runs: readonly RequestHistory[], limits = findSlowLimits(runs)): Incident | null {
   if (runs.some(({ sent }) => sent === undefined)) return null;
   const spans = splitByVariant(runs).flatMap((own) => harmedSpan(own, limits) ?? []);
@@ -63,7 +63,7 @@ export function findIncident(runs: readonly RequestHistory[], limits = findSlowL
   };
 }
 
-/** From a variant's first lost request or spell of slow ones to its last, over all its seeds. */
+/** The span from a variant's first lost request or slow period to its last, over all its seeds. */
 function harmedSpan(
   runs: readonly RequestHistory[],
   limits: readonly SlowLimit[],
@@ -83,7 +83,7 @@ function harmedSpan(
   const allowedRate = answered === 0 ? 0 : (calm.slow + CALM_RATE_ERRORS * Math.sqrt(calm.slow + 1)) / answered;
   const surplus = buckets.map(({ good, slow }) => slow - allowedRate * (good + slow));
   const harmed = [
-    ...endsOfSpells(surplus, MIN_SPELL_REQUESTS * runs.length),
+    ...boundsOfSlowPeriods(surplus, MIN_SLOW_PERIOD_REQUESTS * runs.length),
     ...buckets.flatMap(({ lost }, i) => (lost > 0 ? i : [])),
   ];
   if (harmed.length === 0) return undefined;
@@ -100,10 +100,10 @@ function harmedSpan(
 }
 
 /**
- * The indexes at which stretches with a sum of at least `least` begin and end (Page's CUSUM). The sum is capped there,
- * so that a large spell does not hide a later, small one.
+ * The indexes at which periods with a sum of at least `least` begin and end (Page's CUSUM). The sum is capped at
+ * `least`, so that a large period does not hide a later, small one.
  */
-function endsOfSpells(surplus: readonly number[], least: number): number[] {
+function boundsOfSlowPeriods(surplus: readonly number[], least: number): number[] {
   const ends: number[] = [];
   let start = 0;
   let total = 0;
@@ -116,8 +116,8 @@ function endsOfSpells(surplus: readonly number[], least: number): number[] {
 }
 
 /**
- * Splits a group's requests into those that give its calm rate, and those that are judged against it. A trial without
- * any disturbance is all calm, unless `slowAbove` asks for the count.
+ * Splits a group's requests into those before the disturbance, which give the usual rate of slow requests, and those
+ * judged against that rate. In an undisturbed trial all requests count as usual, unless `slowAbove` is set.
  */
 function splitAtDisturbance(run: RequestHistory, group: RequestGroup, limits: readonly SlowLimit[]) {
   const limit = limitOf(group, limits);
@@ -149,20 +149,20 @@ export function measureHarm(run: RequestHistory, incident: Incident): TrialHarm 
   };
 }
 
-function outcomesIn(group: RequestGroup, buckets: readonly number[], limits: readonly SlowLimit[]): Outcomes {
+function outcomesIn(group: RequestGroup, buckets: readonly number[], limits: readonly SlowLimit[]): RequestOutcomes {
   const limit = limitOf(group, limits);
   return addOutcomes(buckets.map((bucket) => outcomesOf(tallyAt(group, bucket), limit)));
 }
 
-export function talliesIn(run: RequestHistory, buckets: readonly number[], scope: Scope): RequestTally[] {
+export function talliesIn(run: RequestHistory, buckets: readonly number[], scope: RequestScope): RequestTally[] {
   return groupsOf([run], scope).flatMap((group) => buckets.map((bucket) => tallyAt(group, bucket)));
 }
 
-/** A quantile of the requests that were sent in some buckets, to the two digits that bins allow; null with too few. */
+/** A latency quantile of the requests sent in the given time buckets, to two digits; null with too few requests. */
 export function quantileInMs(
   run: RequestHistory,
   buckets: readonly number[],
-  scope: Scope,
+  scope: RequestScope,
   quantile: number,
   minRequests = MIN_REQUESTS,
 ): number | null {

@@ -1,10 +1,10 @@
 import { formatMs, formatSome, shorten } from '../../../answer/format.ts';
 import type { SlowLimit } from './slow-limits.ts';
-import { LOST_REQUEST_MS, type Waiting } from './time-lost.ts';
+import { LOST_REQUEST_MS, type TimeLostWindow } from './time-lost.ts';
 
 export const UNDER_STRESS = 'during the incident or the copying';
 
-/** `get over 40 ms and put over 90 ms`, or `over 40 ms` if several kinds of requests share their limit. */
+/** Describes when requests count as slow: `get over 40 ms and put over 90 ms`, or `over 40 ms` for a shared limit. */
 export function describeSlowLimits(limits: readonly SlowLimit[]): string {
   const [first] = limits;
   if (first !== undefined && limits.length > 1 && limits.every(({ ms }) => ms === first.ms))
@@ -12,7 +12,7 @@ export function describeSlowLimits(limits: readonly SlowLimit[]): string {
   return formatSome(limits.map(({ load, op, ms }) => `${shorten(load, 20)} ${op} over ${formatMs(ms)}`.trim()));
 }
 
-export function defineTimeLost({ limits }: Waiting): string {
+export function defineTimeLost({ limits }: TimeLostWindow): string {
   const [first] = limits;
   const beyond =
     first && limits.every(({ ms }) => ms === first.ms)

@@ -1,14 +1,14 @@
-import type { Gap } from './gaps.ts';
-import { STEPS } from './steps.ts';
+import type { HarmGap } from './gaps.ts';
+import { HARM_STEPS } from './steps.ts';
 
 /**
- * Goes through the steps, each of which rules out the variants that are far behind one that is still in. Returns the
- * variants that are left, and a gap for each of the others.
+ * Goes through the kinds of harm, the gravest first, and drops each variant that is far behind a remaining one. Returns
+ * the remaining variants, and for each dropped variant the gap that ruled it out.
  */
-export function siftByHarm(variants: readonly string[], gaps: readonly Gap[]) {
+export function eliminateByHarm(variants: readonly string[], gaps: readonly HarmGap[]) {
   let ahead = variants;
-  const behind: Gap[] = [];
-  for (const step of STEPS) {
+  const behind: HarmGap[] = [];
+  for (const step of HARM_STEPS) {
     const own = gaps.filter((gap) => gap.step === step && ahead.includes(gap.better));
     const left = ahead.filter((variant) => !own.some(({ worse }) => worse === variant));
     // Variants that stopped early are compared on fewer seeds, so gaps can form a circle.
@@ -22,21 +22,21 @@ export function siftByHarm(variants: readonly string[], gaps: readonly Gap[]) {
   return { ahead, behind: variants.flatMap((variant) => behind.filter(({ worse }) => worse === variant)) };
 }
 
-/** The gaps by which one variant beats another. Those after a step in which it is behind do not count. */
-export function leadsOver(one: string, other: string, gaps: readonly Gap[]): Gap[] {
+/** The gaps in harm by which one variant beats another, up to the first kind of harm in which it is behind. */
+export function harmLeadsOver(one: string, other: string, gaps: readonly HarmGap[]): HarmGap[] {
   const between = gaps.filter(({ better, worse }) => [better, worse].every((each) => each === one || each === other));
   const behind = between.findIndex(({ better }) => better === other);
   return behind < 0 ? between : between.slice(0, behind);
 }
 
-/** The first clear gap by which one variant beats another, or else the first. */
-export function leadOver(one: string, other: string, gaps: readonly Gap[]): Gap | undefined {
-  const leads = leadsOver(one, other, gaps);
+/** The first significant gap in harm by which one variant beats another, or else its first gap of any kind. */
+export function harmLeadOver(one: string, other: string, gaps: readonly HarmGap[]): HarmGap | undefined {
+  const leads = harmLeadsOver(one, other, gaps);
   return leads.find(({ isClear }) => isClear) ?? leads[0];
 }
 
-/** The gap that speaks most for the variants that are ahead: the first clear one over any other, or else the first. */
-export function decidingGap(ahead: readonly string[], gaps: readonly Gap[]): Gap | undefined {
-  const leads = gaps.filter((gap) => ahead.includes(gap.better) && gap === leadOver(gap.better, gap.worse, gaps));
+/** The strongest evidence for the leading variants: their first significant gap in harm, or else their first gap. */
+export function decidingGap(ahead: readonly string[], gaps: readonly HarmGap[]): HarmGap | undefined {
+  const leads = gaps.filter((gap) => ahead.includes(gap.better) && gap === harmLeadOver(gap.better, gap.worse, gaps));
   return leads.find(({ isClear }) => isClear) ?? leads[0];
 }

@@ -3,19 +3,19 @@ import { countSlow, limitOf, type RequestHistory, type SlowLimit } from './slow-
 
 const READS = ['get', 'head', 'list'];
 
-/** What became of some requests. */
-export interface Outcomes {
+/** Counts of requests by outcome: answered in time, answered slowly, or lost. */
+export interface RequestOutcomes {
   readonly good: number;
   readonly slow: number;
   readonly lost: number;
 }
 
-export function outcomesOf(tally: RequestTally, limit: SlowLimit | undefined): Outcomes {
+export function outcomesOf(tally: RequestTally, limit: SlowLimit | undefined): RequestOutcomes {
   const slow = countSlow(tally, limit);
   return { good: countLatencies(tally.latencies) - slow, slow, lost: tally.lost };
 }
 
-export function addOutcomes(parts: readonly Outcomes[]): Outcomes {
+export function addOutcomes(parts: readonly RequestOutcomes[]): RequestOutcomes {
   const total = { good: 0, slow: 0, lost: 0 };
   for (const { good, slow, lost } of parts) {
     total.good += good;
@@ -25,7 +25,7 @@ export function addOutcomes(parts: readonly Outcomes[]): Outcomes {
   return total;
 }
 
-export function countRequests({ good, slow, lost }: Outcomes): number {
+export function countRequests({ good, slow, lost }: RequestOutcomes): number {
   return good + slow + lost;
 }
 
@@ -33,8 +33,11 @@ export function tallyAt({ series }: RequestGroup, bucket: number): RequestTally 
   return { lost: series.lost[bucket] ?? 0, slow: series.slow[bucket] ?? 0, latencies: series.latencies[bucket] ?? [] };
 }
 
-/** The outcomes of the requests that were sent in each time bucket. An older record goes by their answers. */
-export function outcomesByBucket({ sent, operations }: RequestHistory, limits: readonly SlowLimit[] = []): Outcomes[] {
+/** The outcomes of the requests sent in each time bucket. Older records bucket requests by the time of the answer. */
+export function outcomesByBucket(
+  { sent, operations }: RequestHistory,
+  limits: readonly SlowLimit[] = [],
+): RequestOutcomes[] {
   if (sent === undefined) {
     const { requests = [], failed = [], unknown = [] } = operations.find(({ op }) => op === 'all')?.series ?? {};
     return requests.map((all, i) => {
@@ -51,7 +54,7 @@ export function outcomesByBucket({ sent, operations }: RequestHistory, limits: r
   );
 }
 
-/** Whether requests were lost, of one load or by default of any, and all of them are known to be writes. */
+/** Whether requests were lost, and all of those are known to be writes. `load` restricts the question to one load. */
 export function doOnlyWritesFail(runs: readonly RequestHistory[], load = ''): boolean {
   if (runs.some(({ sent }) => sent === undefined || sent.unanswered.some((lost) => lost > 0))) return false;
   const failing = runs

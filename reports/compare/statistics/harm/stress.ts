@@ -2,12 +2,12 @@ import { builtInFigure, type RunRecord, scopeOf, wholeRunQuantile } from '../../
 import { bucketsOf, quantileInMs, type TimeSpan } from './incident.ts';
 import { MIN_CALM_REQUESTS } from './slow-limits.ts';
 
-/** A few requests make any figure look bad if its time is cut short enough. */
+/** The shortest span over which a figure is judged. In a shorter one, a few requests make any figure look bad. */
 export const MIN_SPAN_MS = 1_000;
 
 /**
- * A percentile without the calm time that dilutes it: the highest of those in the incident, during faults, and while
- * data is copied. Null for any other figure, and if too few requests were sent then.
+ * A latency percentile under stress: the highest of its values during the incident, during faults, and while data is
+ * copied. Null if the figure is no percentile, or if too few requests were sent in those times.
  */
 export function latencyUnderStressMs(record: RunRecord, figure: string, incident: TimeSpan): number | null {
   const quantile = wholeRunQuantile(figure);
@@ -28,7 +28,9 @@ export function latencyUnderStressMs(record: RunRecord, figure: string, incident
   return values.length === 0 ? null : Math.max(...values);
 }
 
-/** The times around the arrival of copied bytes. Unlike the list of moves, their series is never cut short. */
+/**
+ * The spans in which copied bytes arrived. They come from the time series, since the list of moves may be truncated.
+ */
 function copyingSpans({ ledger, buckets: { widthMs } }: RunRecord): TimeSpan[] {
   const around = (atMs: number) => ({ fromMs: atMs - MIN_SPAN_MS / 2, toMs: atMs + MIN_SPAN_MS / 2 });
   return Object.values(ledger.movedBytes).flatMap((series) =>

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { incident, type Suffering } from '../../../testdata/incidents.ts';
-import { findWaiting, measureTimeLost } from './time-lost.ts';
+import { findTimeLostWindow, measureTimeLost } from './time-lost.ts';
 
 // A wait of 1 s counts as the middle of its bin, 950 ms. The limit is four medians, 40 ms.
 it.each<[Suffering, number | undefined, number]>([
@@ -11,7 +11,9 @@ it.each<[Suffering, number | undefined, number]>([
 ])('counts %j with slowAbove %s, however long the calm after it', (only, slowAboveMs, ms) => {
   for (const seconds of [6, 60]) {
     const { records } = incident({ only }, { seeds: 1, seconds, slowAboveMs });
-    expect(records.map((record) => measureTimeLost(record, findWaiting(records)))).toEqual([{ ms, sent: 10_000 }]);
+    expect(records.map((record) => measureTimeLost(record, findTimeLostWindow(records)))).toEqual([
+      { ms, sent: 10_000 },
+    ]);
   }
 });
 
@@ -22,7 +24,7 @@ it.each([
 ])('counts harm until 4 s, and a fault from %i to %s ms, until %i ms', (startMs, endMs, toMs) => {
   const faults = [{ kind: 'crash', line: '', targets: [], startMs, endMs, effects: 1 }];
   const { records } = incident({ only: { slow: 100 } }, { seconds: 20 });
-  expect(findWaiting(records.map((record) => ({ ...record, faults })))).toMatchObject({ fromMs: 3_000, toMs });
+  expect(findTimeLostWindow(records.map((record) => ({ ...record, faults })))).toMatchObject({ fromMs: 3_000, toMs });
 });
 
 it('gives each load and operation a limit of its own', () => {
@@ -37,5 +39,5 @@ it('gives each load and operation a limit of its own', () => {
         ]
       : [];
   const mixed = records.map((record) => ({ ...record, sent: record.sent && { ...record.sent, groups } }));
-  expect(findWaiting(mixed).limits.map(({ ms }) => ms)).toEqual([40, 4_000, 4_000]);
+  expect(findTimeLostWindow(mixed).limits.map(({ ms }) => ms)).toEqual([40, 4_000, 4_000]);
 });

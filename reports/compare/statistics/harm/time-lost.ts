@@ -9,26 +9,26 @@ import {
 import { bucketsAfter, bucketsOf, findIncident, type TimeSpan, talliesIn } from './incident.ts';
 import { findWaitLimits, limitOf, type SlowLimit } from './slow-limits.ts';
 
-/** What a lost request costs. No answer costs more, however late. */
+/** The time that one lost request adds to time lost. A late answer never adds more than this. */
 export const LOST_REQUEST_MS = 10_000;
 
-/** The limits and the time within which waiting is counted. They are the same for all variants. */
-export interface Waiting extends TimeSpan {
+/** The span and the latency limits within which time lost is counted. They are the same for all variants. */
+export interface TimeLostWindow extends TimeSpan {
   readonly limits: readonly SlowLimit[];
 }
 
 /**
- * Waiting counts from the first disturbance until the script is over and no variant harms requests any more. The tail
- * of later, calm time would dilute it. A run without a disturbance counts whole.
+ * Time lost counts from the first disturbance until faults and traffic phases are over and no variant harms requests
+ * any more. Later slow requests would only add noise. An undisturbed run counts in full.
  */
-export function findWaiting(records: readonly RunRecord[]): Waiting {
+export function findTimeLostWindow(records: readonly RunRecord[]): TimeLostWindow {
   const limits = findWaitLimits(records);
   const incident = findIncident(records, limits);
   const harmedUntilMs = incident?.toMs ?? 0;
   const spans = records.map(({ scenario: { warmupMs, durationMs, trafficPhases = [] }, faults, sent }) => {
     if (sent?.disturbedAtMs == null) return { fromMs: warmupMs, toMs: durationMs };
     const fromMs = Math.max(warmupMs, Math.min(sent.disturbedAtMs, incident?.fromMs ?? Infinity));
-    // A fault without an end is over when its harm is. If it shows none, nothing says when.
+    // An open-ended fault is over when its harm ends. If it does no harm, it lasts until the end of the run.
     const ends = [...faults.filter((fault) => !isQuestion(fault)), ...trafficPhases].map(
       ({ startMs, endMs }) => endMs ?? (startMs < harmedUntilMs ? harmedUntilMs : durationMs),
     );
@@ -43,7 +43,10 @@ export function findWaiting(records: readonly RunRecord[]): Waiting {
 }
 
 /** The time that a trial's clients lost, and the number of requests that this covers. */
-export function measureTimeLost(record: RunRecord, waiting: Waiting): { readonly ms: number; readonly sent: number } {
+export function measureTimeLost(
+  record: RunRecord,
+  waiting: TimeLostWindow,
+): { readonly ms: number; readonly sent: number } {
   const { groups = [], unanswered = [], disturbedAtMs } = record.sent ?? {};
   const later = bucketsAfter(record, waiting);
   const beginsEarlier = waiting.fromMs < (disturbedAtMs ?? Infinity);

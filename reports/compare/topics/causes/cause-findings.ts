@@ -8,54 +8,56 @@ import {
   scopeOf,
   suspectsAmong,
 } from '../../../../sim/record/schema.ts';
-import { defineFindings, type Finding, nameTrial, type Trial } from '../../../answer/findings.ts';
+import { defineFindings, type Finding, nameTrial, type TrialLabel } from '../../../answer/findings.ts';
 import { counted, formatNumber, formatPercent, formatSome, formatValue } from '../../../answer/format.ts';
 import type { Scorecard } from '../../statistics/scorecard.ts';
 import { isPhase, nameEntry } from './entry-words.ts';
 import { countHarmed, describeHarmedRequests } from './harm-findings.ts';
 import { isPlayedAlone } from './measured.ts';
 
-/** A combination needs an entry if the harm falls by this share without it. */
+/** A fault or phase is a necessary part of a combined cause if omitting it lowers the harm by this share. */
 const MIN_NEEDED_SHARE = 0.9;
 
-/** What replays showed about one figure. Its proof counts requests, since the figure itself is given as a mean. */
+/**
+ * The replays' result for one figure. The evidence counts requests, since the answer gives the figure only as a mean.
+ */
 interface Replayed extends CauseFinding, Pick<Replays, 'entries'> {
-  readonly trial: Trial;
+  readonly trial: TrialLabel;
 }
 
 const finding = defineFindings({
   caused: {
     label: 'cause',
-    word: ({ cause, ...facts }: Replayed & { cause: EntryEffect }) => {
+    format: ({ cause, ...facts }: Replayed & { cause: EntryEffect }) => {
       const { entries, alsoMuted, without } = cause;
       const hidden =
         alsoMuted === undefined
           ? ''
           : `, once ${nameEntries(alsoMuted, facts)} ${alsoMuted.length > 1 ? 'are' : 'is'} left out`;
-      const muted = `${entries.length > 1 ? 'them' : 'it'}${describeDependents(cause, facts)}`;
+      const omitted = `${entries.length > 1 ? 'them' : 'it'}${describeDependents(cause, facts)}`;
       const proof = describeProof(without, { ...facts, real: (alsoMuted && cause.with) ?? facts.real });
-      return [`${nameCauses([cause], facts)}${hidden}: without ${muted}, ${proof}`, nameTrial(facts.trial)];
+      return [`${nameCauses([cause], facts)}${hidden}: without ${omitted}, ${proof}`, nameTrial(facts.trial)];
     },
   },
   'harms-others': {
     label: 'cause',
-    word: ({ load, ...facts }: Replayed & { load: LateLoad }) => [
+    format: ({ load, ...facts }: Replayed & { load: LateLoad }) => [
       `${nameEntry(load.entry, facts)}: it also harms the other loads, which have ` +
-        `${counted(load.with, `${describeFate(facts)} request`)} with it and ${formatNumber(load.without, 9)} without`,
+        `${counted(load.with, `${describeOutcome(facts)} request`)} with it and ${formatNumber(load.without, 9)} without`,
       nameTrial(facts.trial),
     ],
   },
   'harms-itself': {
     label: 'cause',
-    word: ({ load, ...facts }: Replayed & { load: LateLoad }) => [
+    format: ({ load, ...facts }: Replayed & { load: LateLoad }) => [
       `${nameEntry(load.entry, facts)} by itself: with no fault or phase of traffic, ` +
-        `it has ${counted(load.with, `${describeFate(facts)} request`)}`,
+        `it has ${counted(load.with, `${describeOutcome(facts)} request`)}`,
       nameTrial(facts.trial),
     ],
   },
   together: {
     label: 'cause',
-    word: ({ needed, ...facts }: Replayed & { needed: readonly EntryEffect[] }) => {
+    format: ({ needed, ...facts }: Replayed & { needed: readonly EntryEffect[] }) => {
       const most = Math.max(...needed.map(({ without }) => without?.harmed ?? 0));
       const names = nameCauses(needed, facts);
       const proof = `${most > 0 ? 'at most ' : ''}${countHarmed(most, facts)}`;
@@ -67,7 +69,7 @@ const finding = defineFindings({
   },
   'each-alone': {
     label: 'cause',
-    word: ({ alone, ...facts }: Replayed & { alone: readonly EntryEffect[] }) => {
+    format: ({ alone, ...facts }: Replayed & { alone: readonly EntryEffect[] }) => {
       const least = countHarmed(Math.min(...alone.map((cause) => cause.with?.harmed ?? 0)), facts);
       const proof = alone.length === 1 ? `with it alone, ${least}` : `with any one alone, at least ${least}`;
       const calm = formatNumber(Math.max(...alone.map(({ without }) => without?.harmed ?? 0)), 9);
@@ -76,14 +78,14 @@ const finding = defineFindings({
   },
   spread: {
     label: 'cause',
-    word: (facts: Replayed) => [
+    format: (facts: Replayed) => [
       `no single ${entryNoun(facts)}, but all together: without any, ${describeProof(facts.withoutAll, facts)}`,
       nameTrial(facts.trial),
     ],
   },
   load: {
     label: 'cause',
-    word: (facts: Replayed) => {
+    format: (facts: Replayed) => {
       const { harmed = 0, requestsPerS = 0 } = facts.withoutAll ?? {};
       const proof = `${countHarmed(harmed, facts)} at ${formatNumber(requestsPerS)} requests/s`;
       return [
@@ -94,7 +96,7 @@ const finding = defineFindings({
   },
   'too-few': {
     label: 'cause',
-    word: (facts: Replayed) => [
+    format: (facts: Replayed) => [
       `the ${describeHarmedRequests(facts)} are too few to show a cause: ${facts.real.harmed} as it ran, ` +
         `and ${facts.withoutAll?.harmed} ${withoutAny(facts)}`,
       nameTrial(facts.trial),
@@ -102,13 +104,13 @@ const finding = defineFindings({
   },
   unproven: {
     label: 'cause',
-    word: (facts: Replayed) =>
+    format: (facts: Replayed) =>
       `the cause of the ${describeHarmedRequests(facts)} is not known, because a replay failed`,
   },
 });
 
-/** What the replays showed about a figure, the largest cause first. Empty if there was no entry to mute. */
-export function findingsOfReplays(measured: CauseFinding, replays: Replays, trial: Trial): Finding[] {
+/** The replays' findings on a figure, the largest cause first. Empty if there was no fault or phase to omit. */
+export function findingsOfReplays(measured: CauseFinding, replays: Replays, trial: TrialLabel): Finding[] {
   const entries = suspectsAmong(replays.entries, measured.lateLoads);
   if (entries.length === 0) return [];
   const facts = { ...measured, entries, trial };
@@ -123,14 +125,14 @@ export function findingsOfReplays(measured: CauseFinding, replays: Replays, tria
     if (alone.includes(cause)) return cause === alone[0] ? finding('each-alone', { ...facts, alone }) : [];
     if (needed.includes(cause)) return cause === needed[0] ? finding('together', { ...facts, needed }) : [];
     const load = measured.lateLoads?.find(({ entry }) => entry === cause.entries.join());
-    // That a load's own figure has no harm without the load is no proof.
+    // Omitting a load trivially removes the harm to that load's own figure, so other evidence is needed.
     if (load !== undefined && load.role !== 'suffers' && scopeOf(measured.figure).load !== '')
       return finding(load.role, { ...facts, load });
     return finding('caused', { ...facts, cause });
   });
 }
 
-/** `the addition of data-7, and so without the drain of data-7`: all that one replay left out. */
+/** Names all that one replay omitted: `the addition of data-7, and so without the drain of data-7`. */
 export function nameOmitted({ entries, dependents, alsoMuted = [] }: EntryEffect, replays: Replays): string {
   const names = nameEntries([...entries, ...alsoMuted], replays);
   return dependents.length === 0 ? names : `${names}, and so without ${nameEntries(dependents, replays)}`;
@@ -144,21 +146,21 @@ export function figureTerms({ figure, limitMs }: CauseFinding, { rows }: Scoreca
   return { label, format };
 }
 
-function describeFate({ limitMs }: Replayed): string {
+function describeOutcome({ limitMs }: Replayed): string {
   return limitMs === null ? 'lost' : 'slow or lost';
 }
 
 function describeProof(replay: MeasuredHarm | null | undefined, facts: Replayed): string {
   const harmed = replay?.harmed ?? 0;
-  // This seed's own count would be a second value beside the mean of the harm.
+  // Give a percentage, because this seed's original count would clash with the mean that the answer prints.
   const fewer = formatPercent(Math.min(0.99, 1 - harmed / facts.real.harmed));
   const proof = countHarmed(harmed, facts) + (harmed > 0 ? `, ${fewer} fewer` : '');
-  // Hundreds of slow requests are no harm to a median, which the counts alone would not show.
+  // Say so if the objective is met: a median can be within its limit despite hundreds of slow requests.
   const isAllowed = harmed > 0 && replay != null && excessHarm(replay) === 0;
   return isAllowed ? `${proof}, and the objective is met` : proof;
 }
 
-/** A cause is one entry, or a group of consecutive entries at which the budget of replays ended. */
+/** Names causes. Each is one fault or phase, or a group of consecutive ones that too few replays were left to split. */
 function nameCauses(causes: readonly EntryEffect[], script: Pick<Replays, 'entries'>): string {
   const names = causes.map(({ entries: [first = '', ...more] }) =>
     more.length === 0 ? nameEntry(first, script) : `the group of ${first} to ${more.at(-1)}`,

@@ -95,7 +95,7 @@ describe('a finding', () => {
       'the group of faults[0] to faults[1]: without them, no read is slow',
     ],
     [replaysOf('unproven', []), 'the cause of the slow reads is not known, because a replay failed'],
-  ])('is worded with its proof: %#', (replays, sentence) => {
+  ])('is described with its proof: %#', (replays, sentence) => {
     expect(wordsOf(replays).join('; ')).toBe(sentence);
   });
 

@@ -11,7 +11,7 @@ const GROUPS: Readonly<Record<string, string>> = {
   'role:metadata': 'the metadata nodes',
 };
 
-/** Names an entry by a singular noun: `the delay on data-2`. Its time, or else its path, tells it from its like. */
+/** Names a fault or traffic phase: `the delay on data-2`. Entries with the same name also get their time, or path. */
 export function nameEntry(path: string, { entries }: Pick<Replays, 'entries'>): string {
   const entry = entries.find((each) => each.path === path);
   if (entry === undefined) return path;

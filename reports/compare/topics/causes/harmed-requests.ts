@@ -1,7 +1,7 @@
 import { type RunRecord, splitFigure } from '../../../../sim/record/schema.ts';
 import { lostFigureOf } from '../../statistics/survivors.ts';
 
-/** What a full trial and a probe both know of their clients. */
+/** The client results that both a full trial and a probe run record. */
 interface ClientResults extends Pick<RunRecord, 'operations' | 'figures'> {
   readonly harmed?: readonly { readonly figure: string; readonly requests: number }[] | undefined;
 }

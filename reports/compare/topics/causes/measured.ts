@@ -1,18 +1,20 @@
 import type { CauseFinding, Comparison, EntryEffect, Replays } from '../../../../sim/record/schema.ts';
 
-/** An entry that makes a latency this many times as long does harm, even if no more requests are slow. */
+/** A fault or phase that multiplies a latency by this factor is harmful, even if it adds no slow requests. */
 const MIN_HARMFUL_RATIO = 1.25;
 
-/** An entry of the script that a replay has shown to harm requests. */
+/** A fault or traffic phase that a replay has shown to harm requests. */
 export interface MeasuredCause {
   /** The entry's path as written, such as `faults[0]` or `traffic.phases[0]`. */
   readonly entry: string;
-  /** Present if the budget of replays ended at a group: the cause is among these entries, and may be another. */
+  /**
+   * Set if too few replays were left to split a group of entries. The cause is one of them, not necessarily `entry`.
+   */
   readonly group?: readonly string[];
   readonly variant: string;
   readonly seed: number;
   readonly figure: string;
-  /** The figure with the entry, and without it. Null if the run has too few samples for it. */
+  /** `with` and `without` are the figure's values with and without the fault or phase; null with too few samples. */
   readonly with: number | null;
   readonly without: number | null;
 }
@@ -38,7 +40,7 @@ export function listCauses({ causes: replays }: Pick<Comparison, 'causes'>): Mea
   );
 }
 
-/** Older comparisons say only by their verdict that entries were played alone. */
+/** Whether a fault or phase was replayed without any other. Older comparisons show that only through their verdict. */
 export function isPlayedAlone({ isAlone, alsoMuted }: EntryEffect, { verdict }: CauseFinding): boolean {
   return isAlone ?? (verdict === 'each-alone' && alsoMuted === undefined);
 }
@@ -47,7 +49,7 @@ export function causesOf({ effects }: CauseFinding): string[] {
   return effects.flatMap(({ role, entries }) => (role === 'cause' ? entries : []));
 }
 
-/** Whether entries did no harm to any figure. One that turns slow requests into lost ones only looks so in one. */
+/** Whether faults or phases harmed no figure. One that turns slow requests into lost ones looks harmless in latency. */
 export function areHarmless({ entries }: EntryEffect, { findings }: Replays): boolean {
   return findings.every(({ effects, limitMs }) =>
     effects

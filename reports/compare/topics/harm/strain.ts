@@ -8,13 +8,17 @@ import { meanOfFigure, type Scorecard } from '../../statistics/scorecard.ts';
 /** An objective is far missed if the latency, or the share of lost requests, is this many times what it allows. */
 const MIN_MISS_RATIO = 2;
 
-/** An objective that holds over the run, but is far missed for a time. */
-export interface Strain extends TimeSpan, Pick<SloOutcome, 'label' | 'unit'> {
+/** An objective that is met over the whole run, but missed by far during part of it. */
+export interface TransientMiss extends TimeSpan, Pick<SloOutcome, 'label' | 'unit'> {
   readonly limit: number;
   readonly value: number;
 }
 
-export function findStrain(runs: readonly RunRecord[], scorecard: Scorecard, harmed: TimeSpan): Strain | undefined {
+export function findTransientMiss(
+  runs: readonly RunRecord[],
+  scorecard: Scorecard,
+  harmed: TimeSpan,
+): TransientMiss | undefined {
   const met = scorecard.slos.filter((slo) => slo.variant === runs[0]?.variant.name && isMetOnEverySeed(slo));
   const [ofLatency] = met.flatMap(({ figure, variant, label, unit, max }) => {
     const stressedMs = (name: string) => meanOfFigure(scorecard, underStress(figure), name);
@@ -28,8 +32,8 @@ export function findStrain(runs: readonly RunRecord[], scorecard: Scorecard, har
 }
 
 /**
- * Judges availability over the time in which a variant harmed requests. Calm time between faults can hide a miss there
- * too, so the time of each fault is tried next.
+ * Finds an availability objective that is missed while a variant harmed requests. Quiet time between faults can hide a
+ * miss in that span too, so the span of each fault is tried next.
  */
 function findStrainedAvailability(runs: readonly RunRecord[], slos: readonly SloOutcome[], harmed: TimeSpan) {
   const [first] = runs;
@@ -48,7 +52,7 @@ function findStrainedAvailability(runs: readonly RunRecord[], slos: readonly Slo
   return undefined;
 }
 
-function judgeWithin(span: TimeSpan, slo: SloOutcome, runs: readonly RunRecord[]): Strain | undefined {
+function judgeWithin(span: TimeSpan, slo: SloOutcome, runs: readonly RunRecord[]): TransientMiss | undefined {
   const { figure, label, unit, min } = slo;
   const scope = scopeOf(figure);
   if (splitFigure(figure).name !== 'availability' || min === null) return undefined;

@@ -6,23 +6,23 @@ import { addOutcomes, countRequests, doOnlyWritesFail } from '../../statistics/h
 import type { SlowLimit } from '../../statistics/harm/slow-limits.ts';
 import { TIE_MARGIN } from '../../statistics/margins.ts';
 import { arrangeTrials } from '../../statistics/trials.ts';
-import type { Compared } from '../topic.ts';
-import { findStrain, type Strain } from './strain.ts';
+import type { DecidedComparison } from '../topic.ts';
+import { findTransientMiss, type TransientMiss } from './strain.ts';
 
-/** What the clients of one variant suffered, in means over the seeds. */
-export interface Suffering extends TimeSpan {
+/** The requests that one variant lost or delayed during the incident, as means over the seeds. */
+export interface IncidentImpact extends TimeSpan {
   readonly variant: string;
   readonly lost: number;
   /** Present if all lost requests are writes. */
   readonly isOfWrites?: true;
   readonly slow: number;
-  /** Whether many more requests were slow, as they are in calm times too. */
+  /** Whether `slow` counts only the excess, because many requests are also slow outside the incident. */
   readonly isBeyondUsual: boolean;
-  /** Of the requests that were sent in the span. */
+  /** The lost requests as a share of all requests sent in the span. */
   readonly lostShare: number;
   readonly slowShare: number;
   readonly limits: readonly SlowLimit[];
-  readonly strain: Strain | undefined;
+  readonly strain: TransientMiss | undefined;
 }
 
 /** An outage that occurs on every seed, with its mean length. */
@@ -32,14 +32,14 @@ export interface LongOutage {
   readonly atLeast: boolean;
 }
 
-/** Undefined if the variant harmed too few requests to speak of. */
-export function findSuffering(
+/** Measures the incident's impact on a variant's clients. Undefined if too few requests were harmed to mention. */
+export function findIncidentImpact(
   variant: string,
-  { comparison, records, scorecard, decision }: Compared,
-): Suffering | undefined {
+  { comparison, records, scorecard, decision }: DecidedComparison,
+): IncidentImpact | undefined {
   const { incident } = scorecard.harm;
-  const spells = incident?.spans.find((each) => each.variant === variant);
-  if (incident === null || spells === undefined) return undefined;
+  const ownSpan = incident?.spans.find((each) => each.variant === variant);
+  if (incident === null || ownSpan === undefined) return undefined;
   const runs = arrangeTrials(comparison, records).ran(variant);
   const harms = runs.map((run) => measureHarm(run, incident));
   const lost = mean(harms.map((harm) => harm.lost));
@@ -49,9 +49,9 @@ export function findSuffering(
   const isDeciding = slow > 0 && decision.figure === scorecard.harm.names.time && variant === decision.front?.against;
   if (lost === 0 && !isMany && !isDeciding) return undefined;
   const sentIn = (time: TimeSpan) => addOutcomes(runs.map((run) => measureHarm(run, { ...incident, ...time }).sent));
-  // The counts are of the whole incident, so its times apply if many slow requests lie outside the variant's spells.
-  const isScattered = (lost + slow) * runs.length > (1 + TIE_MARGIN) * (sentIn(spells).lost + sentIn(spells).slow);
-  const span = isScattered ? { variant, fromMs: incident.fromMs, toMs: incident.toMs } : spells;
+  // The counts cover the whole incident, so use its span if many slow requests lie outside the variant's own span.
+  const isScattered = (lost + slow) * runs.length > (1 + TIE_MARGIN) * (sentIn(ownSpan).lost + sentIn(ownSpan).slow);
+  const span = isScattered ? { variant, fromMs: incident.fromMs, toMs: incident.toMs } : ownSpan;
   const sent = sentIn(span);
   return {
     ...span,
@@ -63,11 +63,11 @@ export function findSuffering(
     lostShare: sent.lost / countRequests(sent),
     slowShare: sent.slow / countRequests(sent),
     limits: incident.limits,
-    strain: isMany ? findStrain(runs, scorecard, { fromMs: span.fromMs, toMs: span.toMs }) : undefined,
+    strain: isMany ? findTransientMiss(runs, scorecard, { fromMs: span.fromMs, toMs: span.toMs }) : undefined,
   };
 }
 
-export function findLongOutage(variant: string, { comparison, records }: Compared): LongOutage | undefined {
+export function findLongOutage(variant: string, { comparison, records }: DecidedComparison): LongOutage | undefined {
   const runs = arrangeTrials(comparison, records).ran(variant);
   const figures = runs.map((run) => builtInFigure(run, 'outageMs'));
   const lengths = figures.map((figure) => figure?.value ?? 0);
@@ -79,8 +79,8 @@ export function findLongOutage(variant: string, { comparison, records }: Compare
   };
 }
 
-/** A single variant without objectives asks what happens, and an outage is then the answer. */
-export function findHeadlineOutage(compared: Compared): LongOutage | undefined {
+/** The outage to report as the headline, if the scenario has only one variant and no objective or `answeredBy`. */
+export function findHeadlineOutage(compared: DecidedComparison): LongOutage | undefined {
   const { variants, slos, baseline } = compared.scorecard;
   const isOpen = variants.length === 1 && slos.length === 0 && compared.records[0]?.scenario.answeredBy === undefined;
   return isOpen ? findLongOutage(baseline, compared) : undefined;

@@ -15,42 +15,46 @@ import {
   SATURATED_BUSY,
 } from '../../../../sim/record/schema.ts';
 import type { HotSpan } from '../../../answer/messages/hotspot.ts';
-import type { Owned } from '../../../answer/messages/resources.ts';
+import type { OwnedResources } from '../../../answer/messages/resources.ts';
 import { spanOfEpisodes } from './groups.ts';
 
-/** The one account of what was full in a run. The answer, the page, `capacity` and `--remedies` all quote it. */
+/** Busy resources of one kind in a run. The answer, the page, `capacity` and `--remedies` all report these values. */
 
-export interface BusyResources extends Owned {
+export interface BusyResources extends OwnedResources {
   readonly busyShare: number;
-  /** One sync serves all waiting writes, so such disks have room for more however busy they are. */
+  /**
+   * Whether these disks mostly sync. One sync serves all waiting writes, so they have headroom however busy they look.
+   */
   readonly isMostlySyncing: boolean;
   /** Whether a fault has limited these links, so that faster ones would not help. */
   readonly isThrottled: boolean;
 }
 
-/** The resources of one pool that were full after warm-up, with their mean utilisation while they were. */
+/** The resources of one kind that were saturated after warm-up, with their mean utilisation during that time. */
 export interface Bottleneck extends BusyResources {
   readonly span: HotSpan;
-  /** The periods in which any of them was full. */
+  /** The periods in which any of the resources was saturated. */
   readonly periods: readonly HotSpan[];
-  /** The mean time for which each was full. */
+  /** The mean time for which each resource was saturated. */
   readonly fullMs: number;
 }
 
 /** The bottlenecks that an answer names, and their run. */
-export interface Limit {
+export interface RunBottlenecks {
   readonly record: RunRecord;
   readonly bottlenecks: readonly Bottleneck[];
-  /** Whether the line about the harmed requests names them already. */
+  /** Whether the answer's line about harmed requests already names these bottlenecks. */
   readonly isInSymptom: boolean;
 }
 
-/** A resource must be full for this long, or for half of a shorter run. */
+/** A bottleneck must be saturated for this long, or for half the measured time if that is shorter. */
 const MIN_FULL_MS = 1_000;
-/** An owner is named beside the worst of its pool if it has this share of the worst one's time, or utilisation. */
+/**
+ * A node is named beside the worst of its kind if it reaches this share of that one's saturated time or utilisation.
+ */
 const MIN_SHARE_OF_WORST = { time: 0.5, busy: 0.7 };
 
-/** The full resources of a run, those with the most busy time first. */
+/** Finds the saturated resources of a run, those with the most busy time first. */
 export function findBottlenecks(record: PartialRecord): Bottleneck[] {
   const { buckets, scenario } = record;
   const measured = bucketsOf(record);
@@ -79,7 +83,7 @@ export function findBottlenecks(record: PartialRecord): Bottleneck[] {
   return withoutSyncing(found).sort((a, b) => b.fullMs * b.busyShare - a.fullMs * a.busyShare);
 }
 
-/** The bottlenecks that harmed requests, or lasted. */
+/** Finds the bottlenecks that harmed requests or lasted for a long time. */
 export function findNotableBottlenecks(record: PartialRecord): Bottleneck[] {
   const symptoms = (record.harmed ?? []).flatMap(({ causes }) => causes);
   return findBottlenecks(record).filter(
@@ -106,14 +110,14 @@ export function isLasting({ busyShare, fullMs, isMostlySyncing }: Bottleneck, re
 
 /** Whether the requests of a symptom had to pass a bottleneck while it was full. */
 export function explainsSymptom(bottleneck: Bottleneck, symptom: HarmCause, record: PartialRecord): boolean {
-  // A fault is the likelier reason, unless the resource had no room at all.
+  // A concurrent fault is the likelier cause, unless the resource had no headroom at all.
   const hasRoom = bottleneck.isMostlySyncing || bottleneck.busyShare <= SATURATED_BUSY;
   if (hasRoom && faultsDuring(symptom, record).length > 0) return false;
-  return isFullDuring(bottleneck, symptom) && isOnTheWay(bottleneck, symptom, record);
+  return isFullDuring(bottleneck, symptom) && isOnRequestPath(bottleneck, symptom, record);
 }
 
 /** Whether these resources can have held up the requests of a symptom. */
-export function isOnTheWay(busy: BusyResources, symptom: HarmCause, record: PartialRecord): boolean {
+export function isOnRequestPath(busy: BusyResources, symptom: HarmCause, record: PartialRecord): boolean {
   if (symptom.how === 'down' || symptom.how === 'no-space') return false;
   // Data nodes whose heartbeats metadata cannot answer go out of service.
   if (busy.role === 'metadata') return symptom.role === 'metadata' || symptom.how === 'no-replica';
@@ -122,9 +126,9 @@ export function isOnTheWay(busy: BusyResources, symptom: HarmCause, record: Part
     sum(symptom.nodes.map(({ id, count }) => (ids.includes(id) ? count : 0))) / symptom.requests;
   const peers = record.nodes.flatMap(({ id, role }) => (role === symptom.role ? id : []));
   const targets = new Set(faultsDuring(symptom, record).flatMap((fault) => fault.targets));
-  const struck = peers.filter((id) => targets.has(id) && !busy.nodes.includes(id));
-  // Harm that gathers at the targets of a fault, far beyond their share of the nodes, is that fault's.
-  if (2 * shareAt(struck) > 1 + struck.length / peers.length) return false;
+  const targeted = peers.filter((id) => targets.has(id) && !busy.nodes.includes(id));
+  // If harm concentrates on a fault's targets, far beyond their share of the nodes, blame the fault instead.
+  if (2 * shareAt(targeted) > 1 + targeted.length / peers.length) return false;
   if (busy.role !== 'data' || 2 * busy.names.length >= busy.owners || 2 * shareAt(busy.nodes) >= 1) return true;
   // A symptom lists only its first few nodes.
   const first = symptom.nodes.slice(0, busy.nodes.length);
@@ -150,7 +154,7 @@ function windowMs({ scenario: { durationMs, warmupMs } }: PartialRecord): number
   return Math.min(MIN_FULL_MS, (durationMs - warmupMs) / 2);
 }
 
-/** Harm that comes in bursts begins and ends while the resource is full, but may pause for most of its span. */
+/** Whether a resource was saturated for most of a span of harm, or at both its ends, as with harm in bursts. */
 function isFullDuring({ periods }: Bottleneck, { fromMs, toMs }: HarmSpan): boolean {
   const fullMs = sum(
     periods.map(({ startMs, endMs }) => Math.max(0, Math.min(toMs, endMs) - Math.max(fromMs, startMs))),
@@ -163,7 +167,9 @@ function poolsOf({ resources = [] }: PartialRecord): ResourceRecord[][] {
   return [...groupBy(resources, ({ resource, role }) => `${resource} ${role}`).values()];
 }
 
-/** Marks each window of this length in which a resource was full, without the calm buckets at its ends. */
+/**
+ * Marks the time buckets of each window of this length in which a resource was saturated, except idle ones at its ends.
+ */
 function markFullBuckets({ utilisation }: ResourceRecord, { from, to }: BucketSpan, length: number): number[] {
   const marks = utilisation.map(() => 0);
   const isFull = (share: number) => share >= MIN_FULL_BUSY;
@@ -183,7 +189,7 @@ interface Scored {
   readonly score: number;
 }
 
-/** The owners that come near the highest score, the worst first. A link counts in its worse direction. */
+/** The resources that come near the highest score, the worst first. A link counts once, in its worse direction. */
 function worstOwners<Each extends Scored>(all: readonly Each[], minShare: number): Each[] {
   const ranked = all.filter(({ score }) => score > 0).sort((a, b) => b.score - a.score);
   const near = ranked.filter(({ score }) => score >= minShare * (ranked[0]?.score ?? 0));

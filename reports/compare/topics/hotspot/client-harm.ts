@@ -1,10 +1,10 @@
 import type { SloOutcome } from '../../statistics/failures.ts';
 import { failsMoreRequests } from '../../statistics/margins.ts';
 import { meanOfFigure } from '../../statistics/scorecard.ts';
-import type { Compared } from '../topic.ts';
+import type { DecidedComparison } from '../topic.ts';
 import { type HotspotFinding, isFeltByClients } from './hotspot.ts';
 
-/** What a hotspot does to clients under the untreated variant, and which variants spare them. */
+/** A hotspot's effect on clients under the variant without a remedy, and the variants that avoid that effect. */
 export type ClientHarm = {
   readonly variant: string;
   /** The variants that meet all objectives on every seed, where this one misses one on every seed. */
@@ -14,10 +14,10 @@ export type ClientHarm = {
   | { readonly kind: 'missed'; readonly objective: SloOutcome }
 );
 
-/** Lost requests come before slow ones. Undefined if few requests fail, and none is slower than an objective allows. */
+/** Finds a hotspot's harm to clients: lost requests, or else a missed objective. Undefined if there is neither. */
 export function findClientHarm(
   { variant, untreated, remedies }: HotspotFinding,
-  { scorecard, decision }: Compared,
+  { scorecard, decision }: DecidedComparison,
 ): ClientHarm | undefined {
   const { split } = decision;
   const met = split?.missed.includes(variant) ? split.met : [];

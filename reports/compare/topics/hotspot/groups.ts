@@ -1,22 +1,22 @@
 import { sum } from 'simple-statistics';
 import { meanOf } from '../../../../sim/collections.ts';
 import type { HarmSpan, Hotspot, HotspotCause, RunRecord } from '../../../../sim/record/schema.ts';
-import type { HotLoad, HotSpan } from '../../../answer/messages/hotspot.ts';
+import type { HotNodeLoad, HotSpan } from '../../../answer/messages/hotspot.ts';
 
 /** The hotspots of one cause in a run. The answer's lines and the page's table both quote these values. */
 export interface HotspotGroup {
-  /** Undefined in older records. */
+  /** The common cause of the hotspots; undefined in older records. */
   readonly cause: HotspotCause | undefined;
-  /** The episodes of its nodes, the worst first. Empty if only a key or a partition was hot. */
+  /** The episodes in which nodes were hot, the worst first. Empty if only a key or a partition was hot. */
   readonly episodes: readonly Hotspot[];
-  /** Its nodes, by the user's names. */
+  /** The hot nodes, by the user's names. */
   readonly names: readonly string[];
-  /** From the first start to the last end of those episodes, or else of the key's and the partition's. */
+  /** The span that covers all episodes of the hot nodes or, without any, those of the hot key or partition. */
   readonly span: HotSpan;
-  /** The mean utilisation over those episodes. */
+  /** The hot nodes' mean utilisation over their episodes. */
   readonly busyShare: number | null;
   /** The busiest resource in the worst episode. */
-  readonly resource: HotLoad['resource'];
+  readonly resource: HotNodeLoad['resource'];
   readonly ended: string;
   readonly endsInWarmUp: boolean;
 }
@@ -56,20 +56,20 @@ export function groupHotspots({ hotspots, nodes, scenario }: RunRecord): Hotspot
   });
 }
 
-/** Null if no node was hot, or the record is too old to have their load. */
-export function loadOfGroup({ names, busyShare, span, resource }: HotspotGroup): HotLoad | null {
+/** The load of a group's hot nodes. Null if no node was hot, or if the record is too old to have their utilisation. */
+export function loadOfGroup({ names, busyShare, span, resource }: HotspotGroup): HotNodeLoad | null {
   return busyShare === null ? null : { names, busyShare, span, resource };
 }
 
-/** Whether a cause is what the sampled requests of a hot node show, and not what is inferred about its device. */
-export function isOfRequests({ kind }: HotspotCause): boolean {
+/** Whether a hotspot's cause is a key, range or tenant seen in sampled requests, rather than a state of the device. */
+export function isCausedByRequests({ kind }: HotspotCause): boolean {
   return ['key', 'range', 'tenant'].includes(kind);
 }
 
-/** An episode without an id is that of all data nodes. */
+/** A period in which a node was hot. Without an `id`, all data nodes were. */
 export type Episode = Pick<Hotspot, 'startMs' | 'endMs'> & { readonly id?: string };
 
-/** Harm or heat that pauses for this share of its span came in separate spells. */
+/** A hotspot or harm is reported as "on and off" if it pauses for more than this share of its span. */
 export const MIN_PAUSE_SHARE = 0.25;
 
 export function spanOfEpisodes(episodes: readonly Episode[], durationMs: number): HotSpan {
@@ -93,7 +93,7 @@ export function isHotDuring(episodes: readonly Episode[], node: string | null, {
   return 2 * hotMs >= Math.max(1, toMs - fromMs);
 }
 
-/** A partition without a cause of its own belongs to its busiest key, if that is hot. So does an older hotspot. */
+/** A hotspot's cause. An unexplained partition, or an older record's hotspot, is blamed on its busiest key, if hot. */
 function causeOf({ subject, id, cause, keys }: Hotspot, hotKeys: ReadonlySet<string>): HotspotCause | undefined {
   const firstKey = subject === 'key' ? id : keys[0]?.key;
   const isUnexplained = cause === undefined || (subject === 'partition' && cause.kind === 'requests');

@@ -7,7 +7,7 @@ import {
   NodeResources,
   type RunRecord,
 } from '../../../../sim/record/schema.ts';
-import type { HotLoad } from '../../../answer/messages/hotspot.ts';
+import type { HotNodeLoad } from '../../../answer/messages/hotspot.ts';
 import { bucketsOf } from './bottlenecks.ts';
 import { groupHotspots, loadOfGroup } from './groups.ts';
 
@@ -25,12 +25,14 @@ export interface HotKey extends Span {
   readonly share: number;
   /** The nodes that serve the key, the busiest first. */
   readonly nodes: readonly { readonly name: string; readonly busyShare: number }[];
-  /** The resource whose utilisation those are. */
-  readonly resource: HotLoad['resource'];
+  /** The resource, such as disk or link, that the `busyShare` values refer to. */
+  readonly resource: HotNodeLoad['resource'];
   /** The mean utilisation of the data nodes that do not serve the key; null if there are none. */
   readonly othersBusyShare: number | null;
-  /** The nodes that are hotspots from this key, in their own span, and the load of the others then. */
-  readonly hotspot: (HotLoad & Pick<HotKey, 'othersBusyShare'>) | null;
+  /**
+   * The nodes that this key turned into hotspots, with their own span, and the other nodes' utilisation in that span.
+   */
+  readonly hotspot: (HotNodeLoad & Pick<HotKey, 'othersBusyShare'>) | null;
 }
 
 /** A key with fewer requests than this may stand out by chance. */
@@ -98,8 +100,8 @@ export function findHotKey(record: RunRecord): HotKey | undefined {
   };
 }
 
-/** The data nodes that ran in this span, the busiest first: by their own hardware, unless their links are asked for. */
-export function nodesByUtilisation(record: RunRecord, span: Span, resource?: HotLoad['resource']) {
+/** The data nodes that ran in this span, the busiest first: by disk or CPU, or by link if `resource` is `link`. */
+export function nodesByUtilisation(record: RunRecord, span: Span, resource?: HotNodeLoad['resource']) {
   const links = resource === 'link' ? new NodeResources(record.resources) : undefined;
   return record.nodes
     .flatMap((node) => {

@@ -8,10 +8,13 @@ import { groupHotspots, keyRangesOverlap } from './groups.ts';
 export interface HotNodes {
   readonly names: readonly string[];
   readonly cause: HotspotCause;
-  /** The means over their episodes, and whether the most harmful one was saturated. */
+  /** The nodes' mean utilisation over their episodes, and whether the most harmful node was saturated. */
   readonly busy: NonNullable<Hotspot['busy']>;
   readonly span: HotSpan;
-  /** These two count attempts over `hotspot.slow`. They rank hotspots, and are not the clients' slow requests. */
+  /**
+   * `harmShare` and `harmedRequests` count attempts slower than `hotspot.slow`. They rank hotspots, and differ from the
+   * clients' slow requests.
+   */
   readonly harmShare: number;
   readonly harmedRequests: number;
 }

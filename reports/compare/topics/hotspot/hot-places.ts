@@ -9,22 +9,22 @@ import {
   type RunRecord,
   scopeOf,
 } from '../../../../sim/record/schema.ts';
-import type { Scope } from '../../statistics/harm/slow-limits.ts';
+import type { RequestScope } from '../../statistics/harm/slow-limits.ts';
 import { type Bottleneck, explainsSymptom, findNotableBottlenecks } from './bottlenecks.ts';
 import { type Episode, groupHotspots, type HotspotGroup, isHotDuring, spanOfEpisodes } from './groups.ts';
 import { patternExplainsCause } from './hot-nodes.ts';
 
-/** The hotspots of one cause, an overload of all data nodes, or other full resources. */
+/** One row of what was hot: the hotspots of one cause, an overload of all data nodes, or other saturated resources. */
 export interface HotPlace extends Omit<HotspotGroup, 'episodes'> {
   readonly overload?: Overload;
   readonly bottleneck?: Bottleneck;
-  /** The clients' requests that were lost there, or took longer than a written limit. */
+  /** The number of client requests that were lost at this place, or exceeded a latency limit of the scenario there. */
   readonly harmed: number;
 }
 
 /**
- * What was hot in a run, the most harmful first. The requests that one symptom has at one node count for the first
- * place that was hot there while they were sent, and for no other.
+ * Finds what was hot in a run, the most harmful first. Each harmed request is charged only once, to the first place
+ * that was hot at its node while it was sent.
  */
 export function findHotPlaces(record: RunRecord): HotPlace[] {
   const { overloads = [], scenario } = record;
@@ -73,7 +73,7 @@ function covers(
   return resource === bottleneck.resource && episodes.some(({ id = '' }) => bottleneck.nodes.includes(id));
 }
 
-/** A node only samples the ends of a hot range. The key map has those that the answer gives. */
+/** Replaces a hot range's ends, which a node only samples, by those of the key map, so that they match the answer. */
 function withKnownKeys(cause: HotPlace['cause'], { keyMap }: RunRecord): HotPlace['cause'] {
   if (cause?.kind !== 'range') return cause;
   const range = keyMap?.patterns.find((each) => each.kind === 'range' && patternExplainsCause(each, cause));
@@ -81,12 +81,12 @@ function withKnownKeys(cause: HotPlace['cause'], { keyMap }: RunRecord): HotPlac
   return { ...cause, firstKey, lastKey };
 }
 
-/** Without a written limit, a record does not say where requests were slow. */
+/** Whether the scenario sets a latency limit. Without one, a record does not say where requests were slow. */
 export function hasWrittenLimit({ scenario: { slo, slowAboveMs } }: RunRecord): boolean {
   return slowAboveMs !== undefined || slo.some(({ figure, max }) => isTail(figure) && max !== undefined);
 }
 
-/** A request counts against every figure that covers it. These figures share no request. */
+/** Picks records of harm that share no request, since a request is recorded under every figure that covers it. */
 function distinctHarm({ harmed = [], scenario, sent }: RunRecord): Harmed[] {
   const ofAllLoads = harmed.filter(({ figure }) => scopeOf(figure).load === '');
   if (scenario.slowAboveMs !== undefined) return ofAllLoads.filter(({ figure }) => isAbout(figure, 'losses', 'harm'));
@@ -101,6 +101,6 @@ function distinctHarm({ harmed = [], scenario, sent }: RunRecord): Harmed[] {
   return [...ofAllLoads.filter(({ figure }) => isAbout(figure, 'losses')), ...slow];
 }
 
-function shareRequests(a: Scope, b: Scope): boolean {
+function shareRequests(a: RequestScope, b: RequestScope): boolean {
   return (a.load === b.load || a.load === '' || b.load === '') && (a.op === b.op || a.op === 'all' || b.op === 'all');
 }

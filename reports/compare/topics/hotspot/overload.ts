@@ -5,9 +5,9 @@ import { meanOfFigure, type Scorecard } from '../../statistics/scorecard.ts';
 
 /** The settings that change the nodes, or the work that they are given. */
 const DEMAND_SETTINGS = /^(traffic|faults|cluster\.(data|replication|code))\b/;
-/** Without objectives, a variant copes if its p99 is at most this share of the busy one's. */
+/** Without latency objectives, a variant copes with the load if its p99 is at most this share of the busy variant's. */
 const MAX_COPING_P99_SHARE = { asBusy: 0.5, lessBusy: 0.9 };
-/** A few slow attempts occur at any load. */
+/** An overload must harm this many attempts, since a few are slow at any load. */
 const MIN_HARMED = 10;
 
 /**
@@ -33,7 +33,7 @@ export function findLongestOverload(
 }
 
 /**
- * Whether a run serves its clients well on the nodes, and with the work, of the busy run. It may be that run itself.
+ * Whether a run serves its clients well with the same nodes and traffic as the busy run. The two may be the same run.
  */
 function copes(run: RunRecord, busy: RunRecord, scorecard: Scorecard): boolean {
   if (differingSettings(run, busy).some((path) => DEMAND_SETTINGS.test(path))) return false;

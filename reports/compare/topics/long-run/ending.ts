@@ -7,30 +7,33 @@ import {
   lacksRoom,
 } from '../../statistics/long-runs.ts';
 
-/** How a long run goes wrong. It is sure if every seed shows it, and the fills are no estimate. */
-export interface Trouble {
+/** The way in which a long run fails. `isSure` means that every seed fails so, and the disk fills are no estimate. */
+export interface LongRunFailure {
   readonly kind: 'lost' | 'misfit' | 'own-misfit' | 'throttled' | 'stuck';
   readonly isSure: boolean;
 }
 
-/** The fullest disk over the seeds. */
-export interface Fill {
-  /** Null if the user's store would fill another disk, or if the peak came during an outage. */
+/** The disk with the highest fill on any seed of a long run. */
+export interface FullestDisk {
+  /** The disk's name; null if the user's store would fill another disk, or if the peak came during an outage. */
   readonly disk: string | null;
   readonly share: number;
   readonly isEstimate: boolean;
   /** The number of seeds, if their fills differ. */
   readonly worstOf: number | null;
-  /** The limit that the disk would pass, and its name, which says if it is only assumed. */
+  /** The fill limit that the disk would exceed, if any. The limit's name says whether it is only assumed. */
   readonly over: { readonly limit: number; readonly name: string } | null;
 }
 
-/** @param seeds - All runs of the variant, of which the first argument is the worst. */
-export function findTrouble({ longRun, figures }: LongRecord, seeds: readonly LongRecord[]): Trouble | undefined {
+/** @param seeds - The variant's runs on all seeds. The first argument is the worst of them. */
+export function findLongRunFailure(
+  { longRun, figures }: LongRecord,
+  seeds: readonly LongRecord[],
+): LongRunFailure | undefined {
   const { obstacle, endState } = longRun;
   if (figures['lostPartitions']?.value)
     return { kind: 'lost', isSure: seeds.every((each) => each.figures['lostPartitions']?.value) };
-  // An end state is certain for the events of this run, whatever other seeds have struck.
+  // A computed end state is certain for this run's faults, whichever disks fail on other seeds.
   if (endState?.isUnplaced || endState?.fits === false) return { kind: 'misfit', isSure: true };
   if (obstacle?.kind === 'space') return { kind: endState ? 'own-misfit' : 'misfit', isSure: seeds.every(lacksRoom) };
   if (obstacle !== undefined)
@@ -42,8 +45,8 @@ export function findTrouble({ longRun, figures }: LongRecord, seeds: readonly Lo
   return { kind: 'misfit', isSure: hasOwnFills(longRun) && seeds.every(lacksRoom) };
 }
 
-/** Undefined if the fills mean nothing, or if the moves stopped on the way. */
-export function findFill({ longRun }: LongRecord, seeds: readonly LongRecord[]): Fill | undefined {
+/** Finds the fullest disk. Undefined if the run only assumed ample capacity, or if the moves got stuck. */
+export function findFullestDisk({ longRun }: LongRecord, seeds: readonly LongRecord[]): FullestDisk | undefined {
   const { endState, assumed, obstacle } = longRun;
   const runs = seeds.map((each) => each.longRun);
   const worstOf = fillsDiffer(seeds) ? seeds.length : null;
@@ -64,7 +67,7 @@ export function findFill({ longRun }: LongRecord, seeds: readonly LongRecord[]):
   };
 }
 
-/** An end state is the same on all seeds that strike the same disks. */
+/** Whether the disk fills differ by seed. A computed end state is the same on all seeds that fail the same disks. */
 export function fillsDiffer(seeds: readonly LongRecord[]): boolean {
   const fills = seeds.map(({ longRun }) => longRun.endState?.fill);
   return fills.length > 1 && fills.some((fill) => fill === undefined || fill !== fills[0]);

@@ -1,11 +1,11 @@
 import { isThrottled, meanMoveTime, type TimePart } from '../../statistics/move-time.ts';
-import type { Compared } from '../topic.ts';
+import type { DecidedComparison } from '../topic.ts';
 import type { LargestPart } from './time-words.ts';
 
-/** @param parts - Those of one repair, in place of the parts of all the variant's moves. */
+/** @param parts - The time breakdown of one repair, to use in place of that of all the variant's moves. */
 export function findLargestPart(
   variant: string,
-  { records, scorecard }: Compared,
+  { records, scorecard }: DecidedComparison,
   parts?: readonly TimePart[],
 ): LargestPart | undefined {
   const timeOf = (name: string) => meanMoveTime(records.filter((record) => record.variant.name === name));

@@ -2,7 +2,7 @@ import { mean, sum } from 'simple-statistics';
 import { type FaultRecord, isQuestion, type RunRecord, type TimeParts } from '../../../../sim/record/schema.ts';
 import { meanParts, type TimePart } from '../../statistics/move-time.ts';
 
-/** A spell of reduced redundancy belongs to a crash if it begins this close to it. */
+/** A period of reduced redundancy belongs to a crash if the two begin within this time of each other. */
 const MAX_LAG_MS = 1_000;
 
 /** The repair after a loss of data nodes, under one variant. Time and bytes are means over the seeds. */
@@ -22,7 +22,7 @@ export function hasOnlyRepairs({ ledger }: RunRecord): boolean {
   return ledger.flows.every(({ cause }) => cause === 'repair');
 }
 
-/** The repair of the only lasting crash, without the bytes and time of other faults. */
+/** Finds the repair after a run's only permanent crash, without the bytes and time that other faults caused. */
 export function findRepair(
   variant: string,
   runs: readonly RunRecord[],
@@ -41,7 +41,7 @@ function repairOf(run: RunRecord): RepairOfRun | undefined {
   const { figures, moveTime } = run;
   const { value: ms, atLeast } = figures['timeToFullRedundancyMs'] ?? {};
   const crash = findMainCrash(run);
-  // Beside other moves, one repair is not the whole answer.
+  // If data also moved for other reasons, one repair would describe only part of the moves.
   if (!ms || atLeast || crash === undefined || !hasOnlyRepairs(run)) return undefined;
   const loss = moveTime?.losses?.findLast(({ nodes }) => nodes.some((id) => crash.targets.includes(id)));
   const lost = [...crash.targets, ...(loss?.nodes ?? [])];
@@ -52,7 +52,7 @@ function repairOf(run: RunRecord): RepairOfRun | undefined {
   return own && { nodes, ...own };
 }
 
-/** A run's only lasting crash, if the longest spell of reduced redundancy begins with it. */
+/** A run's only permanent crash, if the longest period of reduced redundancy begins with that crash. */
 function findMainCrash({ faults, durability }: RunRecord): FaultRecord | undefined {
   const [crash, ...others] = faults.filter(({ kind, endMs }) => kind === 'crash' && endMs === null);
   if (crash === undefined || others.length > 0) return undefined;
@@ -66,7 +66,10 @@ function isOnlyCause(crash: FaultRecord, { faults }: RunRecord): boolean {
   return faults.every((fault) => fault === crash || isQuestion(fault));
 }
 
-/** Older records and those of real processes list the transfers of a loss. At most they divide the time of all. */
+/**
+ * Measures a crash's repair from the list of transfers, for older records and live runs. Their time breakdown covers
+ * all transfers, so it applies only if there were no others.
+ */
 function listedRepairOf(crash: FaultRecord, { ledger, moveTime }: RunRecord): Omit<RepairOfRun, 'nodes'> | undefined {
   const own = ledger.entries.filter(({ from, startMs }) => crash.targets.includes(from) && startMs >= crash.startMs);
   const ms = Math.max(...own.map(({ endMs }) => endMs ?? Infinity)) - crash.startMs;

@@ -1,32 +1,35 @@
 import type { RunRecord, Wait } from '../../../../sim/record/schema.ts';
-import { defineFindings, type Finding, nameTrial, type Trial } from '../../../answer/findings.ts';
+import { defineFindings, type Finding, nameTrial, type TrialLabel } from '../../../answer/findings.ts';
 import { shorten } from '../../../answer/format.ts';
 import { lastIdleDecision } from '../../statistics/rebalancing.ts';
-import { type Compared, type Topic, trialOf } from '../topic.ts';
+import { type DecidedComparison, type Topic, trialOf } from '../topic.ts';
 import { TIME_WORDS } from './time-words.ts';
 
 const finding = defineFindings({
   'nothing-moved': {
     label: 'moves',
     section: 'more-on-moves',
-    word: ({ why, trial }: { why: string; trial: Trial }) => [`no data moves: ${shorten(why, 260)}`, nameTrial(trial)],
+    format: ({ why, trial }: { why: string; trial: TrialLabel }) => [
+      `no data moves: ${shorten(why, 260)}`,
+      nameTrial(trial),
+    ],
   },
   'still-waiting': {
     label: 'moves',
     section: 'more-on-moves',
-    word: ({ waitsFor, trial }: { waitsFor: Wait; trial: Trial }) => {
+    format: ({ waitsFor, trial }: { waitsFor: Wait; trial: TrialLabel }) => {
       const [activity, setting = false] = TIME_WORDS[waitsFor];
       return [`when the run ends, the planner is still ${activity}`, setting, nameTrial(trial)];
     },
   },
 });
 
-/** The recorded reason of each variant that moved nothing, or whose moves still wait. */
-export function summariseStandstills({ records, scorecard, seed }: Compared): Topic | undefined {
+/** Reports the recorded reason for each variant that moved no data, or whose moves are still waiting. */
+export function summariseIdleRebalancing({ records, scorecard, seed }: DecidedComparison): Topic | undefined {
   const findings = scorecard.variants.flatMap((variant): Finding | [] => {
     const runs = records.filter((record) => record.variant.name === variant);
     const run = runs.find((record) => record.seed === seed) ?? runs[0];
-    // The provisos report work that is stuck.
+    // The validity warnings already report stuck work.
     if (run === undefined || run.workLeft?.kind === 'stuck') return [];
     const trial = trialOf(scorecard, variant, run.seed);
     const { kind, waitsFor } = run.workLeft ?? {};
@@ -39,7 +42,7 @@ export function summariseStandstills({ records, scorecard, seed }: Compared): To
   return findings.length === 0 ? undefined : { kind: 'standstill', findings };
 }
 
-/** A rebalancer may also act without copying, by sending reads to another replica. */
+/** Whether the rebalancer neither copied data nor redirected reads to another replica. */
 function hasDoneNothing({ figures, decisions, moveTime }: RunRecord): boolean {
   const hasRedirected = decisions.entries.some(({ by, subject }) => by === 'rebalance' && subject.startsWith('reads'));
   return figures['bytesMoved']?.value === 0 && moveTime === undefined && !hasRedirected;

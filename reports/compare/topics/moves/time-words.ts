@@ -1,9 +1,9 @@
-import { nameTrial, type Trial, type Words } from '../../../answer/findings.ts';
+import { type FindingText, nameTrial, type TrialLabel } from '../../../answer/findings.ts';
 import { formatMs } from '../../../answer/format.ts';
 import { namedList } from '../../../answer/lines.ts';
 import type { TimePart } from '../../statistics/move-time.ts';
 
-/** What happens in each part of the time of moves, and the setting that decides its length. */
+/** A description of each part of the time that moves take, and the setting that decides that part's length. */
 export const TIME_WORDS: Readonly<Record<TimePart['by'], readonly [activity: string, setting?: string]>> = {
   downAfterMs: ['detecting the loss', 'downAfterMs'],
   replaceAfterMs: ['waiting in case the node returns', 'replaceAfterMs'],
@@ -35,7 +35,7 @@ export const TIME_WORDS: Readonly<Record<TimePart['by'], readonly [activity: str
 
 export interface LargestPart {
   readonly part: TimePart;
-  /** The variants whose copies the latency limit slows; null if it slows those of the only variant. */
+  /** The variants whose transfers the client latency limit throttles; null if the only variant is throttled. */
   readonly throttled: readonly string[] | null;
 }
 
@@ -43,8 +43,8 @@ export interface LargestPart {
 export function withLargestPart(
   clause: string,
   largest: LargestPart | undefined,
-  { hasTotal, trial }: { readonly hasTotal: boolean; readonly trial: Trial },
-): Words {
+  { hasTotal, trial }: { readonly hasTotal: boolean; readonly trial: TrialLabel },
+): FindingText {
   if (largest === undefined) return [clause, nameTrial(trial)];
   const { part, throttled } = largest;
   const [activity, setting = false] = TIME_WORDS[part.by];

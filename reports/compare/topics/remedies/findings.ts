@@ -6,65 +6,65 @@ import {
   STALLS,
   type TriedChange,
 } from '../../../../sim/record/schema.ts';
-import { defineFindings, nameTrial, type Trial } from '../../../answer/findings.ts';
+import { defineFindings, nameTrial, type TrialLabel } from '../../../answer/findings.ts';
 import { counted, formatList, formatNumber, formatPercent, formatValue, inSentence } from '../../../answer/format.ts';
-import { named, pasteable } from '../../../answer/lines.ts';
+import { markCommand, named } from '../../../answer/lines.ts';
 import { ROLE_NOUNS } from '../../../answer/messages/resources.ts';
 
 /** The labels and units of figures, by name. */
 type Terms = RunRecord['figures'];
 
-/** Figures of a price that records lack. */
+/** The labels and units of the cost figures that the search for remedies counts itself, since records lack them. */
 const COUNTED: Terms = Object.fromEntries(
   [
     { figure: 'slowRequests', label: 'Slow requests' },
     ...STALLS.map(({ figure, overMs }) => ({ figure, label: `Requests over ${formatValue(overMs, 'ms')}` })),
   ].map(({ figure, label }) => [figure, { label, unit: 'count', better: 'lower', value: null }]),
 );
-/** A line gives this many figures of a price, and the page all. */
+/** The answer's line lists at most this many of a remedy's costs; the page lists all. */
 const MAX_PRICED_FIGURES = 2;
-/** What the search looks at for a price. */
+/** The figures that the search checks for a remedy's side effects, as text for the answer. */
 const CHECKED = 'the remedy’s availability, latency, goodput, attempts or moves';
 
 export const finding = defineFindings({
   unsearched: {
     label: 'remedy',
-    word: ({ objectives }: { objectives: number }) =>
-      `add ${pasteable('--remedies')} to search for a change that meets your objective${objectives > 1 ? 's' : ''}`,
+    format: ({ objectives }: { objectives: number }) =>
+      `add ${markCommand('--remedies')} to search for a change that meets your objective${objectives > 1 ? 's' : ''}`,
   },
   found: {
     label: 'remedy',
     section: 'remedies',
-    word: ({ changes, figures, options, trial, terms }: Remedy & { trial: Trial; terms: Terms }) => {
+    format: ({ changes, figures, options, trial, terms }: Remedy & { trial: TrialLabel; terms: Terms }) => {
       const subject = trial.variant === null ? '' : `for ${named(trial.variant)} `;
       const effects = formatList(figures.map((change) => describeFigure(change, terms)));
-      return `${subject}with ${formatList(changes)}, ${effects}: ${pasteable(options)}`;
+      return `${subject}with ${formatList(changes)}, ${effects}: ${markCommand(options)}`;
     },
   },
   price: {
     label: 'price',
     section: 'remedies',
-    word: ({ terms, ...remedy }: Remedy & { terms: Terms }) => describePrice(remedy, terms, MAX_PRICED_FIGURES),
+    format: ({ terms, ...remedy }: Remedy & { terms: Terms }) => describePrice(remedy, terms, MAX_PRICED_FIGURES),
   },
   narrow: {
     label: 'doubt',
     section: 'remedies',
-    word: ({ seeds }: Remedy) =>
+    format: ({ seeds }: Remedy) =>
       `the remedy held on all ${seeds.length} seeds, but so narrowly that another seed may miss the objective`,
   },
   unplayed: {
     label: 'remedy',
     section: 'remedies',
-    word: ({ failure }: { failure: string }) => `unknown, since no change could be played: ${failure.split('\n')[0]}`,
+    format: ({ failure }: { failure: string }) => `unknown, since no change could be played: ${failure.split('\n')[0]}`,
   },
   none: {
     label: 'remedy',
     section: 'remedies',
-    word: (facts: {
+    format: (facts: {
       tried: number;
       unplayed: number;
       closest: TriedChange | null;
-      trial: Trial;
+      trial: TrialLabel;
       terms: Terms;
       objectives: number;
     }) => {

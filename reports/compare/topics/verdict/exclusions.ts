@@ -15,7 +15,10 @@ import {
   type ScorecardRow,
 } from '../../statistics/scorecard.ts';
 
-/** Explains the first variant that only calm time keeps within an objective, and the first that beats a leader here. */
+/**
+ * Explains why good-looking variants do not lead: the first that meets its objective only over the whole run, and the
+ * first that is ahead of a leader in this figure.
+ */
 export function explainPassedOver(
   row: ScorecardRow,
   { front, ruledOut = [] }: Decision,

@@ -3,15 +3,15 @@ import { type Notice, notice } from '../../../../sim/notices/notice.ts';
 import { defineFindings, type Finding } from '../../../answer/findings.ts';
 import { formatNotice } from '../../../answer/notices.ts';
 import { isUnjudged, sloKey } from '../../statistics/failures.ts';
-import type { Compared } from '../topic.ts';
+import type { DecidedComparison } from '../topic.ts';
 
 const finding = defineFindings({
-  unjudged: { label: 'doubt', word: (notices: readonly Notice[]) => notices.map(formatNotice).join('; ') },
+  unjudged: { label: 'doubt', format: (notices: readonly Notice[]) => notices.map(formatNotice).join('; ') },
 });
 
 interface Unjudged {
   readonly notices: readonly Notice[];
-  /** The notices that the finding words. */
+  /** The notices that the answer's line already states. */
   readonly inLine: readonly Notice[];
   readonly findings: readonly Finding[];
 }
@@ -20,7 +20,7 @@ interface Unjudged {
  * The objectives that are neither met nor missed, each with the run's reason. Those of the leading variants share one
  * line, since notes can be crowded out.
  */
-export function findUnjudgedObjectives({ scorecard, decision, shortlist }: Compared): Unjudged {
+export function findUnjudgedObjectives({ scorecard, decision, shortlist }: DecidedComparison): Unjudged {
   const groups = groupBy(scorecard.slos.filter(isUnjudged), sloKey).values();
   const notices = [...groups].flatMap((same) => {
     if (!same[0]?.whyUnjudged) return [];
