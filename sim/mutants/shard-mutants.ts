@@ -9,7 +9,7 @@ export const SHARD_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: 'sim/store/gateway/write-fanout.ts',
-        find: 'this.#gateway.director.positionOf(this.partition, node)',
+        find: 'this.#gateway.replicaSelector.positionOf(this.partition, node)',
         replace: 'this.#targets.findIndex(({ id }) => id === node) % this.#shards.length',
       },
     ],

@@ -19,7 +19,7 @@ export async function audit({ seed, input }: FuzzTrial, properties: readonly Pro
     const draws = new RandomChoices(seed, name);
     let shown = input;
     const followUp = (set: Readonly<Record<string, unknown>>) => {
-      shown = { ...input, variants: { drawn: {}, followUp: { set } } };
+      shown = { ...input, variants: { drawn: {}, twin: { set } } };
       return play(shown, 'twin');
     };
     const found = draws.flipCoin(share) ? await judge({ ...run, input, draws, followUp }) : undefined;
