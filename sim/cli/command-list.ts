@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 
 /** The headings of the help. Only `help --all` lists the groups that are `folded`. */
-export const GROUPS = {
+export const HELP_GROUPS = {
   Start: { heading: 'Start here:', folded: false },
   Ask: { heading: 'Ask other questions:', folded: false },
   Results: { heading: 'Work with stored results:', folded: true },
@@ -11,11 +11,11 @@ export const GROUPS = {
 
 /** A command as `--help` lists it. Its code is loaded only when it is called. */
 interface CommandEntry {
-  readonly group: keyof typeof GROUPS;
+  readonly group: keyof typeof HELP_GROUPS;
   readonly summary: string;
   /** The command's page of the manual, as a path from evenkeel's root. */
   readonly page: string;
-  /** Command lines, without the program's name. A subcommand shows those that begin with its name. */
+  /** Example command lines, without the program's name. A subcommand's help shows the examples that call it. */
   readonly examples: readonly string[];
   /** Set if the command changes evenkeel's own sources, which the installed package does not have. */
   readonly needsSources?: true;

@@ -1,8 +1,8 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { UserError } from '../errors.ts';
-import { exitCodeOf, type Outcome, reportFailure } from './failure.ts';
+import { type CommandOutcome, exitCodeOf, reportFailure } from './failure.ts';
 
-it.each<[Outcome, number, number]>([
+it.each<[CommandOutcome, number, number]>([
   [{}, 0, 0],
   [{ verdict: 'passed' }, 0, 0],
   [{ verdict: 'regressed' }, 0, 1],

@@ -6,7 +6,7 @@ import { isUserError } from '../errors.ts';
 import { PluginError } from '../experiment/custom/plugin-error.ts';
 import { type CheckResult, isViolated } from '../record/schema.ts';
 import type { ComparisonTrials } from '../studies/compare/run.ts';
-import { interruptedCode } from './interrupt.ts';
+import { interruptExitCode } from './interrupt.ts';
 
 /** Exit code of the gate for a figure that is worse than its policy allows. */
 const REGRESSED = 1;
@@ -27,12 +27,12 @@ const CRASHED = 70;
 /** Errors of a read-only or full file system, which are no defect of evenkeel. */
 const UNWRITABLE = ['EROFS', 'EACCES', 'ENOSPC', 'EDQUOT'];
 
-/** What went wrong in the trials of a command. */
-export interface Outcome {
+/** The results of a command that determine its exit code. */
+export interface CommandOutcome {
   readonly violated?: readonly Pick<CheckResult, 'kind'>[];
   readonly hasUnmetExpectation?: boolean;
   readonly hasFailedAlgorithm?: boolean;
-  /** The gate's verdict. */
+  /** The verdict of the regression gate, if the command ran it. */
   readonly verdict?: GateReport['verdict'];
   readonly hasSurvivingMutant?: boolean;
   readonly isInterrupted?: boolean;
@@ -49,10 +49,10 @@ const BY_VERDICT: Readonly<Record<GateReport['verdict'], number>> = {
 };
 
 /**
- * The most severe exit code of an outcome and an earlier code, so that neither an interrupt nor a later run hides a
- * violation.
+ * Returns the outcome's exit code, or the earlier code if that is more severe, so that neither an interrupt nor a later
+ * run hides a violated check.
  */
-export function exitCodeOf(outcome: Outcome, earlier = 0): number {
+export function exitCodeOf(outcome: CommandOutcome, earlier = 0): number {
   const {
     violated = [],
     hasUnmetExpectation,
@@ -69,15 +69,15 @@ export function exitCodeOf(outcome: Outcome, earlier = 0): number {
     verdict && BY_VERDICT[verdict],
     hasSurvivingMutant && LIVENESS_VIOLATED,
   ];
-  return WORST_FIRST.find((code) => codes.includes(code)) ?? (isInterrupted ? interruptedCode() : earlier);
+  return WORST_FIRST.find((code) => codes.includes(code)) ?? (isInterrupted ? interruptExitCode() : earlier);
 }
 
-export function setExitCode(outcome: Outcome): void {
+export function setExitCode(outcome: CommandOutcome): void {
   process.exitCode = exitCodeOf(outcome, Number(process.exitCode ?? 0));
 }
 
-export function outcomeOf({ comparison, records }: Pick<ComparisonTrials, 'comparison' | 'records'>): Outcome {
-  // A shard is judged when it is merged.
+export function outcomeOf({ comparison, records }: Pick<ComparisonTrials, 'comparison' | 'records'>): CommandOutcome {
+  // A shard's trials set no exit code: their checks count when the shards are merged.
   const judged = comparison.shard === undefined ? records : [];
   return {
     violated: judged.flatMap(({ checks }) => checks.filter(isViolated)),
@@ -98,7 +98,7 @@ export function reportFailure(error: unknown): number {
   }
   if (error instanceof Error && error.name === 'AbortError') {
     process.stderr.write(`${pc.yellow('interrupted')}: there is no result\n`);
-    return interruptedCode();
+    return interruptExitCode();
   }
   if (error instanceof Error && 'code' in error && UNWRITABLE.includes(String(error.code))) {
     process.stderr.write(`${pc.red('error')} ${error.message}\n`);

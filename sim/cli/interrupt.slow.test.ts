@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 
 /** The output and exit code of a process that signals itself. */
 function signalled(signal: string, program: string): Promise<[code: unknown, stdout: string]> {
-  const text = `import(${JSON.stringify(join(import.meta.dirname, 'interrupt.ts'))}).then(async ({ exitOnSignals, interruptedCode, interruptible }) => {
+  const text = `import(${JSON.stringify(join(import.meta.dirname, 'interrupt.ts'))}).then(async ({ exitOnSignals, interruptExitCode, interruptible }) => {
     exitOnSignals();
     // Temporary folders are removed at this event, which a process that a signal kills never has.
     process.on('exit', () => console.log('tidied'));
@@ -28,7 +28,7 @@ it.each([
       send();
     }));
     console.log('ended');
-    process.exit(interruptedCode());`;
+    process.exit(interruptExitCode());`;
   const stubborn = `await interruptible((interrupt) => new Promise(() => {
       interrupt.addEventListener('abort', send);
       send();

@@ -2,11 +2,11 @@ import { constants } from 'node:os';
 
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
 
-/** The signal that came last. */
+/** The most recently received signal, which determines the exit code. */
 let received: (typeof SIGNALS)[number] = 'SIGINT';
 
-/** The shell's convention: 130 after Ctrl-C, 143 after SIGTERM. */
-export function interruptedCode(): number {
+/** The exit code after an interrupt, by the shell's convention: 130 after Ctrl-C, 143 after SIGTERM. */
+export function interruptExitCode(): number {
   return 128 + constants.signals[received];
 }
 
@@ -30,7 +30,7 @@ export function exitOnSignals(): void {
   for (const signal of SIGNALS)
     process.on(signal, () => {
       received = signal;
-      if (process.listenerCount(signal) === 1) process.exit(interruptedCode());
+      if (process.listenerCount(signal) === 1) process.exit(interruptExitCode());
     });
 }
 
@@ -50,7 +50,7 @@ export function dieOnSignals(): void {
  * Runs work that blocks the event loop. Signal handlers could not run then, so they are removed and a signal kills the
  * process.
  */
-export async function killable<T>(work: () => Promise<T>): Promise<T> {
+export async function withoutSignalHandlers<T>(work: () => Promise<T>): Promise<T> {
   const handlers = SIGNALS.flatMap((signal) => process.listeners(signal).map((handler) => [signal, handler] as const));
   for (const [signal, handler] of handlers) process.removeListener(signal, handler);
   try {

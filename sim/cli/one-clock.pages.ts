@@ -5,7 +5,7 @@ import { HAS_CHROMIUM, launch, open } from '../../reports/testdata/chromium.ts';
 import { ScratchFolder } from '../files.ts';
 import { evenkeel } from '../testdata/command-line.ts';
 
-/** Reads that are sent from 2 s on wait for a new leader, and are answered a second later. */
+/** The metadata leader crashes at 2 s, so requests sent from then on wait about a second for a new leader. */
 const SCENARIO = `
 duration: 6s
 seeds: 1
@@ -29,7 +29,7 @@ it.skipIf(!HAS_CHROMIUM)('shows one p99 for one instant in every view', async ()
   const { page, complaints } = await open(browser, join(out.path, 'clock/report.html'));
   const soon = (selector: string) => expect.poll(() => page.locator(selector).allTextContents());
 
-  // 2.4 s is the border of two steps.
+  // The instant 2.4 s lies exactly on the boundary between two time steps of the report.
   for (const [at, unit] of [
     [1.53, 'ms'],
     [2.13, 's'],

@@ -1,7 +1,7 @@
-/** The wait before preparing pages. Cached trials finish sooner, and their page may be cached too. */
+/** The delay before the page code is preloaded. A batch from the cache ends sooner, and may not need that code. */
 const DELAY_MS = 1_500;
 
-/** Loads the charts, and builds the playground's code, while the trials run on other threads. */
+/** Awaits the trials, which run on other threads. Meanwhile it preloads the charts and bundles the playground. */
 export async function whilePreparingPages<Result>(
   trials: Promise<Result>,
   playground: { readonly cache?: string } | undefined,

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { Command, type CommanderError, Help } from 'commander';
 import { commandLine, HOME, isPackaged, MANUAL, version } from '../installation.ts';
-import { COMMANDS, GROUPS } from './command-list.ts';
+import { COMMANDS, HELP_GROUPS } from './command-list.ts';
 
 /** Exit code for wrong usage, as for all bad input. */
 const BAD_USAGE = 2;
@@ -35,20 +35,20 @@ export async function program(words: readonly string[]): Promise<Command> {
       addExamplesAndManual(sub, own.length > 0 ? own : [call], page);
     }
     acceptQuiet(command);
-    root.addCommand(command.summary(summary).helpGroup(GROUPS[group].heading));
+    root.addCommand(command.summary(summary).helpGroup(HELP_GROUPS[group].heading));
   }
   addHelp(root);
   exitOnBadUsage(root);
   return root;
 }
 
-/** The help lists the commands that ask questions, and `help --all` lists the others too. */
+/** Adds the `help` command, which lists the main commands, or with `--all` every command. */
 function addHelp(root: Command): void {
   const help = new Command('help')
     .description("show a command's options, or with --all every command")
     .argument('[command]')
     .option('--all', 'list every command')
-    .helpGroup(GROUPS.Maintain.heading)
+    .helpGroup(HELP_GROUPS.Maintain.heading)
     .action((name: string | undefined) => {
       const command = name === undefined ? root : root.commands.find((each) => each.name() === name);
       if (command === undefined) root.error(`error: unknown command '${name}'`);
@@ -56,14 +56,14 @@ function addHelp(root: Command): void {
     });
   acceptQuiet(help);
   const showsAll = () => help.opts<{ readonly all?: true }>().all === true;
-  const folded = Object.values(GROUPS).flatMap(({ heading, folded }) => (folded ? heading : []));
+  const folded = Object.values(HELP_GROUPS).flatMap(({ heading, folded }) => (folded ? heading : []));
   const pointer = `\nTo work with stored results, operate the store or maintain evenkeel: ${commandLine('help --all')}`;
   root
     .addCommand(help)
     .configureHelp({
       formatHelp(command, helper) {
         const listed = command.commands.filter((each) => showsAll() || !folded.includes(each.helpGroup()));
-        // Only the layout leaves commands out, so that a mistyped one is still suggested.
+        // Commands are hidden only from the help text, so that "did you mean" can still suggest them.
         return Help.prototype.formatHelp.call(this, command, Object.assign(helper, { visibleCommands: () => listed }));
       },
     })

@@ -18,14 +18,14 @@ import { describeUnsupported, type UnsupportedReason } from '../studies/playgrou
 import { outcomeOf, setExitCode } from './failure.ts';
 import { interruptible } from './interrupt.ts';
 import type { RunOptions } from './options.ts';
-import { progressLines, progressOf } from './output/progress.ts';
+import { progressLogger, progressOf } from './output/progress.ts';
 import { whilePreparingPages } from './prepare-pages.ts';
 
 export interface PlaygroundOption {
   readonly playground?: boolean;
 }
 
-/** Runs what was planned, with progress, and writes the report. An interrupt keeps the finished trials. */
+/** Runs a planned comparison, showing progress, and writes its report. An interrupt keeps the finished trials. */
 export async function runComparison(
   root: string,
   planned: ComparisonPlan,
@@ -49,13 +49,13 @@ export async function runComparison(
   return { ...trials, report: await writeReports(root, trials, options) };
 }
 
-/** Replays a harmed trial to find its causes. */
+/** Replays a trial with failed or slow requests to find their causes, and adds the findings to the comparison. */
 export function withCauses(
   plan: ReplayPlan,
   trials: ComparisonTrials,
   options: Pick<RunOptions, 'quiet' | 'json'>,
 ): Promise<ComparisonTrials> {
-  const say = progressLines(trials.comparison.scenario, options);
+  const say = progressLogger(trials.comparison.scenario, options);
   return withFindings(trials, 'no cause was measured', (interrupt) =>
     measureCauses(plan, trials, interrupt, ({ variant, seed }) =>
       say(`replaying ${variant}, seed ${seed}, to find what harmed its requests`),
@@ -69,7 +69,7 @@ async function withRemedies(
   options: RunOptions,
 ): Promise<ComparisonTrials> {
   const { findRemedies } = await import('../studies/remedies/study.ts');
-  const say = progressLines(trials.comparison.scenario, options);
+  const say = progressLogger(trials.comparison.scenario, options);
   return withFindings(trials, 'the search for a remedy did not finish', (interrupt) =>
     findRemedies(plan, trials, interrupt, {
       onSkip: () => say('no search for a remedy, since a variant misses no objective'),
@@ -105,7 +105,7 @@ export function sayNoPlayground(unsupported: UnsupportedReason): void {
   process.stderr.write(`no playground: ${describeUnsupported(unsupported)}\n`);
 }
 
-/** Runs a session's trials and writes their records, but no report. */
+/** Runs a comparison's trials and writes their records, but no report. */
 export async function runTrials(
   root: string,
   planned: ComparisonPlan,
@@ -113,7 +113,7 @@ export async function runTrials(
   warnings = planned.warnings,
 ): Promise<ComparisonTrials> {
   const isSilent = options.quiet === true || options.json === true;
-  const say = progressLines(planned.loaded.scenario.name, options);
+  const say = progressLogger(planned.loaded.scenario.name, options);
   if (planned.loaded.clusterReading !== undefined) say(planned.loaded.clusterReading);
   if (planned.replay !== undefined) say(describeReplay(planned.replay));
   // With `--json`, warnings are part of the result.

@@ -1,6 +1,6 @@
 import { InvalidArgumentError, Option } from 'commander';
 import type { Shard } from '../record/shard.ts';
-import { refuse } from './options.ts';
+import { rejectArgument } from './options.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -19,7 +19,7 @@ export function parseShard(text: string, environment: Environment): Shard {
   const of = parts === undefined ? shard.of : Number(parts);
   if (part === 'auto') checkSlurmArray(of, environment);
   if (Number.isInteger(number) && Number.isSafeInteger(of) && number >= 1 && number <= of) return { number, of };
-  if (part !== 'auto') refuse(text, '1/4 to 4/4 for four parts, or auto/4');
+  if (part !== 'auto') rejectArgument(text, '1/4 to 4/4 for four parts, or auto/4');
   throw new InvalidArgumentError(
     `found part ${number} of ${Number.isNaN(of) ? 'an unknown number' : of} in the environment; accepted: auto/N, where N is the number of jobs`,
   );

@@ -6,8 +6,8 @@ const EXAMPLE_PATH = /(?<=^|[,=])scenarios\/examples\/[^,]+/g;
 const OUTPUT_OPTION = /^--(out|save|save-test)(=|$)/;
 
 /**
- * Points arguments at the examples of the package in `home` where the project in `root` has no such file, so that the
- * manual's commands work as written. The paths stay relative, since reports repeat the command for other machines.
+ * Redirects `scenarios/examples/…` arguments to the installed package in `home` if the project in `root` lacks the
+ * file, so that the manual's commands work as written. The paths stay relative, since reports repeat the command.
  */
 export function resolveShippedExamples(words: readonly string[], root: string, home: string): string[] {
   const resolvePath = (path: string) =>

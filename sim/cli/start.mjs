@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-// Starts the command line from the built program. A package brings it along; a checkout builds it whenever a source
-// file has changed, because compiling a thousand modules one by one would cost each command seconds.
+// Starts the command line from a bundled build. The npm package ships the build; a checkout rebuilds it whenever a
+// source file has changed, because compiling a thousand modules one by one would cost each command seconds.
 import { createHash } from 'node:crypto';
 import {
   accessSync,
@@ -18,10 +18,10 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 
 const HOME = fileURLToPath(new URL('../..', import.meta.url));
 const PROGRAMS = join(HOME, '.evenkeel/program');
-/** Another command may still run a program that is out of date. */
+/** An outdated build is kept this long after its last use, since another command may still be running it. */
 const KEPT_MS = 24 * 60 * 60 * 1_000;
 
-/** Changes with every file that may be in the program. Times and sizes must do: reading all files takes too long. */
+/** Hashes the modification times and sizes of all source files. Hashing their contents would take too long. */
 function stamp() {
   const hash = createHash('sha256');
   const addFile = (path) => {
@@ -52,7 +52,7 @@ async function build(folder) {
       rmSync(other, { recursive: true, force: true });
   const draft = `${folder}.${process.pid}`;
   await buildProgram(HOME, draft, { sourcemap: 'linked', sourcesContent: false });
-  // Its process would keep the memory of the build for as long as the command runs.
+  // Stop esbuild's child process, which would otherwise hold its memory for as long as the command runs.
   await (await import('esbuild')).stop();
   try {
     renameSync(draft, folder);
@@ -66,19 +66,19 @@ async function build(folder) {
 async function programFolder() {
   if (!existsSync(join(HOME, 'sim/cli/main.ts'))) return join(HOME, '.built');
   const folder = join(PROGRAMS, stamp());
-  // A read-only checkout refuses this, and has nobody who would remove the program.
+  // Touching the folder protects this build from cleanup. Errors are ignored: a read-only checkout is never cleaned.
   const markUsed = () => utimes(folder, new Date(), new Date(), () => {});
   if (existsSync(folder)) markUsed();
   else await build(folder);
-  // `serve` runs for days, and restarts its nodes from this folder.
+  // Keep touching the folder, since `serve` runs for days and restarts its nodes from it.
   setInterval(markUsed, KEPT_MS / 24).unref();
   return folder;
 }
 
 /**
- * npm forwards SIGTERM only to the `sh -c` that runs its script, and dash dies without passing it on. `exec` in the
- * script would not help npx, and would deliver each Ctrl-C twice. A process that was put in the background by anything
- * else may outlive its parent.
+ * Stops this process when the shell that npm started it in dies. npm forwards SIGTERM only to that `sh -c`, and dash
+ * dies without passing it on. `exec` in the script would not help npx, and would deliver each Ctrl-C twice. A process
+ * that was started in the background, or not by npm, may outlive its parent.
  */
 function stopWithNpm() {
   const script = process.env.npm_lifecycle_script ?? '';

@@ -10,7 +10,7 @@ import { runComparisonTrials, trialLimits, writeReports } from '../../studies/co
 import { findRemedies } from '../../studies/remedies/study.ts';
 import { exitCodeOf, outcomeOf } from '../failure.ts';
 import { remediesOption, sweepOption, withRunOptions } from '../options.ts';
-import { plainResult } from '../output/comparison.ts';
+import { comparisonAsJson } from '../output/comparison.ts';
 import type { CompareOptions } from './options.ts';
 import { type ScenarioChoice, scenarioReference } from './scenario-reference.ts';
 import { optionsToArguments } from './words.ts';
@@ -22,12 +22,12 @@ export type { CompareOptions };
  *
  * @example `const headline = ({ answer }: CompareResult) => answer?.sentence`
  */
-export type CompareResult = ReturnType<typeof plainResult> & { readonly exitCode: number };
+export type CompareResult = ReturnType<typeof comparisonAsJson> & { readonly exitCode: number };
 
 /**
  * Runs the variants of a scenario and writes the report, as `evenkeel compare` does.
  *
- * @throws Error that names the first mistake in scenario or options
+ * @throws Error that names the first invalid setting or option
  *
  * @example
  * ```ts
@@ -71,7 +71,7 @@ export async function compare(scenario: ScenarioChoice, options: CompareOptions 
   if (causes) trials = { ...trials, comparison: await measureCauses(plan, trials, signal).catch(keepIfAborted) };
   if (run.remedies) trials = { ...trials, comparison: await findRemedies(plan, trials, signal).catch(keepIfAborted) };
   const report = await writeReports(root, trials, run);
-  return { ...plainResult(root, { ...trials, report }), exitCode: exitCodeOf(outcomeOf(trials)) };
+  return { ...comparisonAsJson(root, { ...trials, report }), exitCode: exitCodeOf(outcomeOf(trials)) };
 }
 
 /** Parses a program's options with the command line's parser, so that both are validated alike. */

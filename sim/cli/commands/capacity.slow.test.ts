@@ -27,7 +27,7 @@ it('reads objectives and growth as people write them', () => {
 
 const probe = (level: number, value: number): Probe => {
   const isMet = value <= 50;
-  return { level, isMet, readings: [{ label: 'p99', unit: 'ms', bound: 'max', limit: 50, value, isMet }] };
+  return { level, isMet, results: [{ label: 'p99', unit: 'ms', bound: 'max', limit: 50, value, isMet }] };
 };
 
 it('claims no more precision than the levels have, and no capacity that a seed never reached', () => {
@@ -41,8 +41,8 @@ it('claims no more precision than the levels have, and no capacity that a seed n
 });
 
 it('keeps a limit between its two rates if a time never ended', () => {
-  const { readings } = probe(1_050, 39);
-  const missed = { level: 1_050, isMet: false, readings: readings.map((each) => ({ ...each, isMet: false })) };
+  const { results } = probe(1_050, 39);
+  const missed = { level: 1_050, isMet: false, results: results.map((each) => ({ ...each, isMet: false })) };
   expect(capacityOf({ variant: 'a', limits: [{ met: probe(1_000, 40), missed }] }, 'rate').bySeed).toEqual([1_000]);
 });
 

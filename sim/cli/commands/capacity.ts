@@ -14,7 +14,7 @@ import { setExitCode } from '../failure.ts';
 import { interruptible } from '../interrupt.ts';
 import { parsePositive, withScenarioOptions } from '../options.ts';
 import { capacityProgress } from '../output/capacity-progress.ts';
-import { presentStudy, repeatCommand, type StudyOptions, withStudyOptions } from '../output/study.ts';
+import { presentStudy, reproducibleCommandLine, type StudyOptions, withStudyOptions } from '../output/study.ts';
 
 interface CapacityOptions extends SearchOptions, StudyOptions {
   /** The growth rate as separate words, since a shell splits `5 %/month` at the space. */
@@ -69,7 +69,13 @@ async function capacity(reference: string, options: CapacityOptions, command: Co
     easiest: plan.levels[0] ?? 0,
     growth,
   };
-  await presentStudy(root, name, capacityStudy(result, repeatCommand(command)), capacityFigures(result), options);
+  await presentStudy(
+    root,
+    name,
+    capacityStudy(result, reproducibleCommandLine(command)),
+    capacityFigures(result),
+    options,
+  );
   setExitCode(found);
 }
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { readComparison } from '../../record/comparison-file.ts';
-import { duelOfTwins } from '../../studies/duel/testdata/twins.ts';
+import { duelOfFaultyAndHealthy } from '../../studies/duel/testdata/faulty-and-healthy.ts';
 import type { DuelFigures } from '../../studies/duel/verdict.ts';
 import { evenkeel } from '../../testdata/command-line.ts';
 
@@ -40,8 +40,8 @@ describe('evenkeel duel', () => {
     }
   });
 
-  it('finds where a faulty placement loses to its healthy twin', async () => {
-    const [faulty] = await duelOfTwins('sim/algorithms/testdata/bugs/placement-neighbours', out);
+  it('finds where a faulty placement loses to its healthy version', async () => {
+    const [faulty] = await duelOfFaultyAndHealthy('sim/algorithms/testdata/bugs/placement-neighbours', out);
     expect(faulty.confirmed).toBe(true);
   });
 

@@ -11,8 +11,22 @@ import { MAX_PARITY_SHARDS } from '../../studies/durability/pools.ts';
 import { type DurabilityOptions, MAX_PARTITIONS } from '../../studies/durability/question.ts';
 import { studyDurability } from '../../studies/durability/study.ts';
 import { parseDuration } from '../../units.ts';
-import { numberBetween, parseCount, parseNames, parseRates, parseWhole, refuse, wholeBetween } from '../options.ts';
-import { presentStudy, repeatCommand, type StudyOptions, stageLines, withStudyOptions } from '../output/study.ts';
+import {
+  numberParser,
+  parseCount,
+  parseNames,
+  parseRates,
+  parseWholeNumber,
+  rejectArgument,
+  wholeBetween,
+} from '../options.ts';
+import {
+  presentStudy,
+  reproducibleCommandLine,
+  type StudyOptions,
+  stageLogger,
+  withStudyOptions,
+} from '../output/study.ts';
 
 type Options = DurabilityOptions & Sampling & StudyOptions;
 
@@ -42,7 +56,7 @@ export function durabilityCommand(): Command {
   addFailureLogOptions(command);
   command
     .option('--years <n>', 'years to simulate for each estimate', wholeBetween(200, 1_000_000), 2_000)
-    .option('--seed <n>', 'seed of the simulation', parseWhole, 1);
+    .option('--seed <n>', 'seed of the simulation', parseWholeNumber, 1);
   return withStudyOptions(command).action(runDurability);
 }
 
@@ -60,12 +74,12 @@ function addDesignOptions(command: Command): void {
 }
 
 function addRepairOptions(command: Command): void {
-  const size = numberBetween(parseBytes, MIB / 16, Number.MAX_SAFE_INTEGER, 'a size from 64kb, such as 20mb or 8tb');
+  const size = numberParser(parseBytes, MIB / 16, Number.MAX_SAFE_INTEGER, 'a size from 64kb, such as 20mb or 8tb');
   command
     .option(
       '--repair-time <list>',
       'from a failure to full redundancy (default: by what-if for a --cluster, else 6h,1h,24h)',
-      listOf(numberBetween(parseDuration, 1_000, 365 * DAY_MS, 'a time from 1s to 365d, such as 6h')),
+      listOf(numberParser(parseDuration, 1_000, 365 * DAY_MS, 'a time from 1s to 365d, such as 6h')),
     )
     .addOption(
       new Option('--backfill-rate <MB/s>', 'of one disk: a rate or a range (default with --cluster: 11-60)')
@@ -85,11 +99,11 @@ function addFailureRateOptions(command: Command): void {
     .option(
       '--afr <percent>',
       "annual failure rate of a node (default: Backblaze's 1.69%, or the log's); 0% takes the log's, even from few failures",
-      numberBetween(parsePercent, 0, 10, 'a percentage up to 1000%, such as 2%'),
+      numberParser(parsePercent, 0, 10, 'a percentage up to 1000%, such as 2%'),
     )
     .addOption(
       new Option('--age <list>', "ages of the drives in years, such as 2,0,5: rates follow Backblaze's survival curve")
-        .argParser(listOf(numberBetween(parseYears, 0, 10, 'years from 0 to 10, such as 3')))
+        .argParser(listOf(numberParser(parseYears, 0, 10, 'years from 0 to 10, such as 3')))
         .conflicts('afr'),
     )
     .addOption(new Option('--survival <file>', 'fit the survival curve to this table of drive models').conflicts('afr'))
@@ -112,13 +126,13 @@ function addFailureLogOptions(command: Command): void {
     .option(
       '--share <percent>',
       'the chance that such an outage destroys data (default: 100%)',
-      numberBetween(parsePercent, 1e-6, 1, 'a percentage above 0, such as 1%'),
+      numberParser(parsePercent, 1e-6, 1, 'a percentage above 0, such as 1%'),
     )
     .option('--machines <n>', 'number of machines that the log covers, including those that never failed', parseCount)
     .option(
       '--period <time>',
       'time that the log covers, such as 90d or 1y (default: first to last outage)',
-      numberBetween(parsePeriodMs, DAY_MS, 100 * YEAR_MS, 'a time from 1d, such as 90d or 1y'),
+      numberParser(parsePeriodMs, DAY_MS, 100 * YEAR_MS, 'a time from 1d, such as 90d or 1y'),
     )
     .option('--only <prefix>', 'only logged machines with this name prefix')
     .addOption(
@@ -135,15 +149,20 @@ async function runDurability(options: Options, command: Command): Promise<void> 
     if (options[option] !== undefined && options[needed] === undefined)
       throw new UserError(`${flag(option)}: found no ${flag(needed)}; accepted: both together`);
   const root = process.cwd();
-  const { study, figures } = await studyDurability(options, root, repeatCommand(command), stageLines(command));
+  const { study, figures } = await studyDurability(
+    options,
+    root,
+    reproducibleCommandLine(command),
+    stageLogger(command),
+  );
   await presentStudy(root, '.', study, figures, options);
 }
 
 function parseCodes(text: string): readonly Code[] {
   const codes = parseNames(text).map((item) => {
-    const code = parseCode(item) ?? refuse(item, ACCEPTED_CODES);
+    const code = parseCode(item) ?? rejectArgument(item, ACCEPTED_CODES);
     const limit = `at most ${MAX_PARITY_SHARDS + 1} copies or ${MAX_PARITY_SHARDS} parity shards`;
-    return code.parityShards <= MAX_PARITY_SHARDS ? code : refuse(item, limit);
+    return code.parityShards <= MAX_PARITY_SHARDS ? code : rejectArgument(item, limit);
   });
   return [...new Map(codes.map((code) => [code.name, code])).values()];
 }
@@ -171,19 +190,19 @@ function parsePercent(text: string): number {
 
 function parsePartitions(text: string): number {
   const count = wholeBetween(1, MAX_PARTITIONS)(text);
-  return (count & (count - 1)) === 0 ? count : refuse(text, 'a power of two');
+  return (count & (count - 1)) === 0 ? count : rejectArgument(text, 'a power of two');
 }
 
 /** A mistyped duration is refused, or it would be taken for a word and silently match no outage. */
 function parseDestroyRule(text: string): string {
   return /^[\d<>]/.test(text) && parseDuration(text) === undefined
-    ? refuse(text, 'all, no-end, a time such as 24h or 7d, or a word')
+    ? rejectArgument(text, 'all, no-end, a time such as 24h or 7d, or a word')
     : text;
 }
 
 function parseOutages(text: string): readonly DomainOutage[] {
   const items = text === 'none' ? [] : parseNames(text);
-  if (items.length > MAX_OUTAGES) refuse(text, `at most ${MAX_OUTAGES} kinds`);
+  if (items.length > MAX_OUTAGES) rejectArgument(text, `at most ${MAX_OUTAGES} kinds`);
   return items.map((item) => {
     const [domain, rate, destroyed = '', ...rest] = item.split(':');
     const scope = LEVELS.slice(1).find((level) => level === domain);
@@ -191,7 +210,7 @@ function parseOutages(text: string): readonly DomainOutage[] {
     const share = parsePercent(destroyed);
     if (scope && perYear >= 1e-9 && perYear <= 365 && share > 0 && share <= 1 && rest.length === 0)
       return { scope, perYear, share };
-    return refuse(
+    return rejectArgument(
       item,
       'none, or such as rack:0.01:100%: host, rack, zone or cluster; outages a year of each, 1e-9 ' +
         'to 365; the share of its hosts that one destroys',

@@ -16,7 +16,7 @@ import { replayCommand } from '../../search/scenario-file.ts';
 import { type Counts, type Finding, type SearchResult, search } from '../../search/search.ts';
 import { setExitCode } from '../failure.ts';
 import { interruptible } from '../interrupt.ts';
-import { jobsOption, parseTime, parseTrials, parseWhole } from '../options.ts';
+import { jobsOption, parseTime, parseTrialCount, parseWholeNumber } from '../options.ts';
 import { fuzzProgress } from '../output/progress.ts';
 
 /** The value of `--focus` that checks the reported figures instead of the store. */
@@ -40,8 +40,8 @@ interface FuzzOptions {
 export function fuzzCommand(): Command {
   return new Command('fuzz')
     .description('search for faults under which the store fails a check; failures are shrunk and written as scenarios')
-    .option('--trials <n>', 'trials to run', parseTrials, 200)
-    .option('--seed <n>', 'seed of the first trial; later trials count up from it', parseWhole, 1)
+    .option('--trials <n>', 'trials to run', parseTrialCount, 200)
+    .option('--seed <n>', 'seed of the first trial; later trials count up from it', parseWholeNumber, 1)
     .option(
       '--focus <names>',
       `as many trials of each of these kinds, or of all: ${Object.keys(FOCI).join(', ')}; ` +
@@ -52,7 +52,7 @@ export function fuzzCommand(): Command {
     .addOption(jobsOption())
     .option('--time-limit <time>', 'begin no trial after this time, such as 90s or 10m', parseTime)
     .option('--trial-limit <time>', 'a trial that takes more processor time counts as hung', parseTime, 60_000)
-    .option('--shrink-runs <n>', 'maximum trials for shrinking one failure; 0: no shrinking', parseWhole, 200)
+    .option('--shrink-runs <n>', 'maximum trials for shrinking one failure; 0: no shrinking', parseWholeNumber, 200)
     .option('--out <dir>', 'folder for the scenarios of failures', FOUND)
     .option('--keep-going', 'go on after the first failure')
     .option('--quiet', 'print nothing but the result and errors')

@@ -22,7 +22,7 @@ export function listCommand(): Command {
       else if (words.length > 0)
         throw new UserError(`list ${what}: found '${words.join(' ')}'; accepted: words after list settings`);
       else if (what === 'algorithms')
-        process.stdout.write((await import('../output/catalogue.ts')).catalogue(process.stdout.columns));
+        process.stdout.write((await import('../output/catalogue.ts')).formatCatalogue(process.stdout.columns));
       else process.stdout.write(names ? `${(await scenarioNames(root)).join('\n')}\n` : await listScenarios(root));
     });
 }

@@ -5,8 +5,8 @@ import { findMergedScenario } from '../../studies/causes/merged-scenario.ts';
 import { writeReports } from '../../studies/compare/run.ts';
 import { outcomeOf, setExitCode } from '../failure.ts';
 import { causesOption, verboseOption } from '../options.ts';
-import { progressLines } from '../output/progress.ts';
-import { claimResultFiles, type ResultFiles, withResultFiles } from '../output/result-files.ts';
+import { progressLogger } from '../output/progress.ts';
+import { checkResultFiles, type ResultFiles, withResultFiles } from '../output/result-files.ts';
 import { withCauses } from '../run-comparison.ts';
 import { presentComparisons } from './compare.ts';
 
@@ -25,7 +25,7 @@ export function mergeCommand(): Command {
     .action(
       async (folders: readonly string[], options: ResultFiles & { out: string; causes: boolean; json?: true }) => {
         const root = process.cwd();
-        await claimResultFiles(root, options);
+        await checkResultFiles(root, options);
         const merged = await mergeShards(
           folders.map((folder) => resolve(root, folder)),
           resolve(root, options.out),
@@ -34,7 +34,7 @@ export function mergeCommand(): Command {
         for (const part of merged) {
           const plan = options.causes ? await findMergedScenario(root, part) : undefined;
           if (options.causes && plan === undefined && part.records.some(({ harmed }) => harmed !== undefined))
-            progressLines(
+            progressLogger(
               part.comparison.scenario,
               options,
             )('no causes are measured: its files are not here as they ran');

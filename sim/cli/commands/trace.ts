@@ -14,8 +14,8 @@ import { msFromStart } from '../../traffic/trace/log-clock.ts';
 import { type ReadOptions, readTrace } from '../../traffic/trace/read-trace.ts';
 import { summariseTrace } from '../../traffic/trace/summarise-trace.ts';
 import { withTraceOptions } from '../options.ts';
-import { presentStudy, repeatCommand, type StudyOptions } from '../output/study.ts';
-import { CHART_WIDTH, plainOrigin, traceAnswer, traceDescription } from '../output/trace-description.ts';
+import { presentStudy, reproducibleCommandLine, type StudyOptions } from '../output/study.ts';
+import { CHART_WIDTH, originAsJson, traceAnswer, traceDescription } from '../output/trace-description.ts';
 
 interface ProfileCommandOptions extends TraceOptions {
   readonly name?: string;
@@ -46,7 +46,7 @@ function describeCommand(): Command {
         return drawKeySpace(file, options, { out, ...(json && { json }), ...(verbose && { verbose }) }, command);
       const description = describeTrace(await readTrace(file, await resolveReadOptions(file, options)), CHART_WIDTH);
       const { headline, notices } = traceAnswer(description);
-      const result = { headline, ...description, origin: plainOrigin(description.origin), notices };
+      const result = { headline, ...description, origin: originAsJson(description.origin), notices };
       process.stdout.write(json ? `${JSON.stringify(result, null, 2)}\n` : traceDescription(description, verbose));
     });
 }
@@ -64,8 +64,8 @@ async function drawKeySpace(file: string, options: TraceOptions, output: StudyOp
     return value === undefined ? [] : `${option.long}=${value}${unit}`;
   });
   const remedies = mitigationCommands(mapped, flags);
-  const study = keySpaceStudy(mapped, remedies, `${repeatCommand(command)} --out ${quoted(output.out)}`);
-  await presentStudy(process.cwd(), '', study, { ...mapped, origin: plainOrigin(mapped.origin), remedies }, output);
+  const study = keySpaceStudy(mapped, remedies, `${reproducibleCommandLine(command)} --out ${quoted(output.out)}`);
+  await presentStudy(process.cwd(), '', study, { ...mapped, origin: originAsJson(mapped.origin), remedies }, output);
 }
 
 function profileCommand(): Command {

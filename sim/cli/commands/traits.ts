@@ -7,8 +7,8 @@ import { type AlgorithmLists, candidatesOf } from '../../studies/traits/candidat
 import { traitsPage } from '../../studies/traits/page.ts';
 import { examineAlgorithms } from '../../studies/traits/study.ts';
 import { interruptible } from '../interrupt.ts';
-import { progressLines } from '../output/progress.ts';
-import { presentStudy, repeatCommand, type StudyOptions, withStudyOptions } from '../output/study.ts';
+import { progressLogger } from '../output/progress.ts';
+import { presentStudy, reproducibleCommandLine, type StudyOptions, withStudyOptions } from '../output/study.ts';
 
 /** `evenkeel traits`: what algorithms do well and badly, and what they cost. */
 export function traitsCommand(): Command {
@@ -20,7 +20,7 @@ export function traitsCommand(): Command {
     command.addOption(new Option(`--${list} <list>`, about).conflicts(listNames.filter((other) => other !== list)));
   }
   return withStudyOptions(command).action((words: string[], options: StudyOptions & AlgorithmLists) =>
-    runTraits(process.cwd(), words, options, repeatCommand(command)),
+    runTraits(process.cwd(), words, options, reproducibleCommandLine(command)),
   );
 }
 
@@ -34,7 +34,7 @@ async function runTraits(
   const own = candidates.find(({ isOwn }) => isOwn);
   const name = own?.name.replace(/\W+/g, '-').slice(0, 80) ?? `${family}s`;
   await claimFolder(resolve(root, options.out, name), STUDY_FILES);
-  const onProgress = progressLines('traits', options);
+  const onProgress = progressLogger('traits', options);
   const figures = await interruptible((interrupt) => examineAlgorithms(family, candidates, { interrupt, onProgress }));
   const study = traitsStudy(figures, command);
   await presentStudy(root, name, study, traitResult(figures), options, () => traitsPage(figures, study));

@@ -14,7 +14,7 @@ import { DEFAULT_FOLDERS, planSuite, type Suite, suiteRun } from '../../studies/
 import { exitCodeOf } from '../failure.ts';
 import { jobsOption, parseNames, withCacheOptions } from '../options.ts';
 import { printShard } from '../output/comparison.ts';
-import { claimResultFiles, type ResultFiles, withResultFiles, writeResultFiles } from '../output/result-files.ts';
+import { checkResultFiles, type ResultFiles, withResultFiles, writeResultFiles } from '../output/result-files.ts';
 import { runTrials } from '../run-comparison.ts';
 import { shardOption } from '../shard-option.ts';
 import { acceptCommand } from './accept.ts';
@@ -64,7 +64,7 @@ async function gate(root: string, options: GateOptions): Promise<void> {
     process.stderr.write(`${skipped}\n`);
     return writeResultFiles(root, {}, { markdown: () => `## ${escapeMarkdown(skipped)}\n` });
   }
-  await claimResultFiles(root, options, options.baselines);
+  await checkResultFiles(root, options, options.baselines);
   requireReplaceable(resolve(root, options.out, 'traits.html'), 'page');
   const suite = await planSuite(root, options);
   if (options.shard !== undefined) return runShard(root, suite, options);

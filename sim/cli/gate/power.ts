@@ -5,7 +5,7 @@ import { writeTable } from '../../search/mutation/report.ts';
 import { measurePower, RESULT_PLACE } from '../../studies/gate/power/study.ts';
 import { planSuite } from '../../studies/gate/suite.ts';
 import { jobsOption, parseNames, wholeBetween } from '../options.ts';
-import { progressLines } from '../output/progress.ts';
+import { progressLogger } from '../output/progress.ts';
 import type { SuiteFlags } from './runner.ts';
 
 interface PowerOptions extends SuiteFlags {
@@ -32,7 +32,7 @@ export function powerCommand(): Command {
 
 async function showPower(root: string, options: PowerOptions): Promise<void> {
   const plan = await planSuite(root, options);
-  const note = progressLines('gate power', { quiet: options.quiet === true });
+  const note = progressLogger('gate power', { quiet: options.quiet === true });
   const power = await measurePower(root, plan, options, note);
   process.stdout.write(options.json === true ? `${JSON.stringify(power, null, 2)}\n` : powerForTerminal(power));
   if (options.write) await writeTable(join(root, RESULT_PLACE.page), powerForReadme(power), RESULT_PLACE.begin);

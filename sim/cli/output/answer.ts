@@ -4,9 +4,9 @@ import { counted } from '../../../reports/answer/format.ts';
 import { bullet, labelledLine, wrapped } from '../../../reports/export/terminal.ts';
 
 /** The table and the further lines that the terminal prints with an answer. */
-export interface Evidence {
+export interface AnswerDetails {
   readonly table: string;
-  /** Lines that are always printed in full: witnesses, answers to an operator, commands to copy. */
+  /** Lines that are never shortened: evidence of violated checks, replies to operator queries, commands to copy. */
   readonly always?: readonly string[];
   /** Lines that only `--verbose` prints. */
   readonly more?: readonly string[];
@@ -17,7 +17,7 @@ export interface Evidence {
 /**
  * Formats an answer for the terminal: the headline, its lines, the table, at most three notes, and the report's path.
  */
-export function answerText(answer: ShapedAnswer, evidence: Evidence, verbose = false): string {
+export function answerText(answer: ShapedAnswer, evidence: AnswerDetails, verbose = false): string {
   const { table, always = [], more = [], paths } = evidence;
   const notes = verbose ? [...answer.notes, ...answer.details] : answer.notes;
   const hidden = verbose ? 0 : answer.moreNotes;

@@ -1,14 +1,14 @@
 import pc from 'picocolors';
 import { answerComparison } from '../../../reports/compare/answer.ts';
 import type { BatchProgress } from '../../experiment/runner/run-batch.ts';
-import { clearLive, liveHeight, showLive } from './live-block.ts';
+import { describeRunningTrial, describeTrial } from './describe-trial.ts';
+import { clearProgress, maxProgressLines, redrawProgress } from './progress-display.ts';
 import { TimeLeft } from './time-left.ts';
-import { describeRunning, describeTrial } from './trial-words.ts';
 import { variantTable } from './variant-table.ts';
 
 const BAR_WIDTH = 12;
 
-/** Shows a batch of trials on a terminal: how far it is, and below that the table of the seeds that are finished. */
+/** Shows a batch of trials on a terminal: a progress bar, and below it a results table of the finished seeds. */
 export function batchDisplay(label: string): BatchProgress {
   let total = 0;
   let done = 0;
@@ -18,7 +18,7 @@ export function batchDisplay(label: string): BatchProgress {
   const clock = new TimeLeft();
   let table: readonly string[] = [];
   let newest: Parameters<NonNullable<BatchProgress['onResults']>>[0] | undefined;
-  let isReading = false;
+  let isUpdating = false;
 
   const draw = () => {
     if (isOver) return;
@@ -27,7 +27,7 @@ export function batchDisplay(label: string): BatchProgress {
     const left = clock.describe(total - done, mayGrow);
     const status = [`${label} ${bar} ${done}/${total}`, ...left, last].join(' · ');
     const provisional = table.length === 0 ? [] : [pc.yellow('Provisional: more trials follow'), ...table];
-    showLive(cutToHeight([status, ...provisional]));
+    redrawProgress(cutToHeight([status, ...provisional]));
   };
   /**
    * Rebuilds the provisional table from the newest results. Results that arrive during a rebuild wait for the next
@@ -35,14 +35,14 @@ export function batchDisplay(label: string): BatchProgress {
    */
   const updateTable = async () => {
     const read = newest;
-    if (read === undefined || isReading) return;
+    if (read === undefined || isUpdating) return;
     newest = undefined;
-    isReading = true;
+    isUpdating = true;
     // Ignore read errors: the batch may have ended and moved its records, and any real error shows in the final result.
     table = await read()
       .then((trials) => (isOver ? [] : variantTable(answerComparison(trials)).split('\n')))
       .catch(() => table);
-    isReading = false;
+    isUpdating = false;
     draw();
   };
 
@@ -61,28 +61,28 @@ export function batchDisplay(label: string): BatchProgress {
     },
     onResults(read) {
       newest = read;
-      // A batch of trials that comes from the cache is over before a table could be read.
+      // Skip the provisional table while all trials come from the cache: the batch would end before it is built.
       if (clock.hasTrials) void updateTable();
     },
     onProgress(trial) {
-      last = describeRunning(trial);
+      last = describeRunningTrial(trial);
       clock.noteProgress(trial);
       draw();
       void updateTable();
     },
     onNote(text) {
-      clearLive();
+      clearProgress();
       process.stderr.write(`${text}\n`);
       if (total > 0) draw();
     },
     onEnd() {
       isOver = true;
-      clearLive();
+      clearProgress();
     },
   };
 }
 
 function cutToHeight(lines: readonly string[]): readonly string[] {
-  const height = liveHeight();
+  const height = maxProgressLines();
   return lines.length <= height || height < 2 ? lines : [...lines.slice(0, height - 1), '…'];
 }

@@ -4,19 +4,19 @@ import { UNITS } from '../../studies/capacity/answer.ts';
 import type { Sought } from '../../studies/capacity/estimate.ts';
 import type { LimitRange } from '../../studies/capacity/load-limit.ts';
 import type { SearchState } from '../../studies/capacity/search.ts';
-import { canRedraw, clearLive, showLive } from './live-block.ts';
-import { progressLines } from './progress.ts';
+import { progressLogger } from './progress.ts';
+import { canRedraw, clearProgress, redrawProgress } from './progress-display.ts';
 
 export interface CapacityProgress {
   onState(state: SearchState): void;
   onEnd(): void;
 }
 
-/** Shows the narrowing range of each variant on a terminal, and elsewhere a line for each stage. */
-export function capacityProgress(sought: Sought, options: Parameters<typeof progressLines>[1] = {}): CapacityProgress {
+/** Shows a capacity search's progress: each variant's range so far on a terminal, otherwise a line per stage. */
+export function capacityProgress(sought: Sought, options: Parameters<typeof progressLogger>[1] = {}): CapacityProgress {
   if (canRedraw() && !options.quiet && !options.json)
-    return { onState: (state) => showLive(progressDisplayLines(state, sought)), onEnd: clearLive };
-  const say = progressLines('capacity', options);
+    return { onState: (state) => redrawProgress(progressDisplayLines(state, sought)), onEnd: clearProgress };
+  const say = progressLogger('capacity', options);
   let lastStage = '';
   return {
     onState(state) {

@@ -8,18 +8,18 @@ import { policies } from '../../store/policies.ts';
 
 type Options = Pick<AlgorithmDefinition<unknown, never, unknown>, 'options'>;
 
-/** The columns of a catalogue that is not printed to a terminal. */
+/** The line width of the catalogue when the output is not a terminal. */
 const DEFAULT_WIDTH = 100;
 const LABEL_WIDTH = 12;
 const MARGIN = '  ';
 
 /**
- * Every algorithm that a scenario can choose, and every policy that it can turn on: summary, source, complexity,
- * weakness and options.
+ * Formats the catalogue of all algorithms and balancer policies, each with its summary, source, complexity, weakness
+ * and options.
  *
- * @param width - Columns of a line.
+ * @param width - The line width, in columns.
  */
-export function catalogue(width = DEFAULT_WIDTH): string {
+export function formatCatalogue(width = DEFAULT_WIDTH): string {
   const families: readonly (readonly [string, Iterable<AlgorithmInfo & Partial<Options>>])[] = [
     ['balancers: which replica answers a read', balancers.values()],
     ['placements: which nodes hold a partition', placements.values()],
@@ -75,7 +75,7 @@ function optionLines(options: z.ZodType | undefined): readonly Line[] {
   });
 }
 
-/** A label and a text beside it, on as many lines as it takes. */
+/** Formats a label with its text beside it, wrapped to `width` columns. */
 function formatLabelledLine([label, text]: Line, width: number): string {
   return `${wrapped(text, width, MARGIN + (label?.padEnd(LABEL_WIDTH) ?? ''))}\n`;
 }

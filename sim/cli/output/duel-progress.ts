@@ -2,17 +2,17 @@ import pc from 'picocolors';
 import { counted, formatValue } from '../../../reports/answer/format.ts';
 import { describeIngredients } from '../../../reports/answer/messages/duel.ts';
 import type { DuelProgress } from '../../studies/duel/match.ts';
-import { canRedraw, clearLive, showLive } from './live-block.ts';
-import { progressLines } from './progress.ts';
+import { progressLogger } from './progress.ts';
+import { canRedraw, clearProgress, redrawProgress } from './progress-display.ts';
 
 /** Without a terminal, a progress line is printed after this many trials. */
 const LINE_EVERY = 20;
 
-/** Shows each contestant's worst case so far on a terminal, and elsewhere lines of progress. */
-export function duelProgress(options: Parameters<typeof progressLines>[1] = {}) {
+/** Shows a duel's progress: each algorithm's worst case so far on a terminal, otherwise occasional lines. */
+export function duelProgress(options: Parameters<typeof progressLogger>[1] = {}) {
   if (canRedraw() && !options.quiet && !options.json)
-    return { onState: (state: DuelProgress) => showLive(progressDisplayLines(state)), onEnd: clearLive };
-  const say = progressLines('duel', options);
+    return { onState: (state: DuelProgress) => redrawProgress(progressDisplayLines(state)), onEnd: clearProgress };
+  const say = progressLogger('duel', options);
   return {
     onState(state: DuelProgress) {
       if (state.trials % LINE_EVERY === 0) say(describeStage(state));
@@ -26,8 +26,8 @@ function describeStage({ stage, trials }: DuelProgress): string {
 }
 
 /**
- * The lines of a duel's live display. Each case's ingredients get their own line, since the terminal truncates long
- * lines.
+ * The lines of a duel's progress display. Each case's conditions and faults get a line of their own, since the terminal
+ * truncates long lines.
  */
 function progressDisplayLines(state: DuelProgress): string[] {
   const { figure, worst } = state;

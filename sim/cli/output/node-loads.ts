@@ -3,7 +3,7 @@ import { MAX_SIDE_BY_SIDE } from '../../../reports/compare/statistics/scorecard.
 import { compactTable, ruledTable } from '../../../reports/export/terminal.ts';
 import { NODE_STATES, type RunRecord } from '../../record/schema.ts';
 
-/** With more nodes or variants, only the minimum and maximum of each variant are shown. */
+/** Above these numbers of nodes or variants, the table shows only each variant's least and most loaded node. */
 const MAX_NODES = 12;
 const MAX_VARIANTS = 3;
 /** With up to this many nodes, a second table lists the requests of each node. */
@@ -17,7 +17,7 @@ type NodeLoad = Loads['nodes'][number];
  * A table of each data node's load on the first seed, after warm-up. A mean over seeds would hide the imbalance, since
  * each seed has a different busiest node. Empty for records without totals.
  */
-export function nodeLoads(records: readonly RunRecord[]): string {
+export function nodeLoadTable(records: readonly RunRecord[]): string {
   const seed = records[0]?.seed;
   const all = records.filter((record) => record.seed === seed).map(dataNodeLoads);
   const ids = [...new Set(all.flatMap(({ nodes }) => nodes.map(({ id }) => id)))];

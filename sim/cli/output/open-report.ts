@@ -4,7 +4,7 @@ export function openOption(): Option {
   return new Option('--open', 'show the report in the browser');
 }
 
-/** Shows a report in the user's browser. A machine without one is no failure: the report's path was printed. */
+/** Opens a report in the user's browser. A missing browser only gives a warning, since the path was printed. */
 export async function openReport(file: string): Promise<void> {
   const { default: open } = await import('open');
   const warn = () => process.stderr.write(`--open: no browser could be started; open ${file} yourself\n`);

@@ -4,9 +4,9 @@ import type { BatchProgress } from '../../experiment/runner/run-batch.ts';
 import type { SearchProgress } from '../../search/search.ts';
 import { type ReadShare, readProgress } from '../../traffic/trace/read-progress.ts';
 import { batchDisplay } from './batch-display.ts';
-import { canRedraw } from './live-block.ts';
+import { describeRunningTrial, describeTrial } from './describe-trial.ts';
+import { canRedraw } from './progress-display.ts';
 import { TimeLeft } from './time-left.ts';
-import { describeRunning, describeTrial } from './trial-words.ts';
 
 /** Shows a batch of trials on stderr as it runs: redrawn on a terminal, as lines elsewhere. */
 export function progressOf(label: string, quiet: boolean): BatchProgress {
@@ -14,8 +14,8 @@ export function progressOf(label: string, quiet: boolean): BatchProgress {
   return canRedraw() ? batchDisplay(label) : batchLines(label);
 }
 
-/** Writes labelled lines to stderr, unless the options ask for the result alone. */
-export function progressLines(label: string, options: { readonly quiet?: boolean; readonly json?: boolean } = {}) {
+/** Returns a function that writes labelled progress lines to stderr, except under `--quiet` or `--json`. */
+export function progressLogger(label: string, options: { readonly quiet?: boolean; readonly json?: boolean } = {}) {
   return (text: string): void => {
     if (!options.quiet && !options.json) process.stderr.write(`${label}: ${text}\n`);
   };
@@ -26,7 +26,7 @@ const MAX_SILENCE_MS = 300_000;
 
 /** Shows progress without a terminal: a line at the start, after the first trial, and then at growing intervals. */
 function batchLines(label: string): BatchProgress {
-  const write = progressLines(label);
+  const write = progressLogger(label);
   let total = 0;
   let done = 0;
   let mayGrow = false;
@@ -55,7 +55,7 @@ function batchLines(label: string): BatchProgress {
     },
     onProgress: (trial) => {
       clock.noteProgress(trial);
-      sayIfDue(describeRunning(trial));
+      sayIfDue(describeRunningTrial(trial));
     },
     onNote: write,
   };
@@ -106,7 +106,7 @@ function fuzzBar(): SearchProgress {
 
 function fuzzLines(): SearchProgress {
   let total = 0;
-  const say = progressLines('fuzz');
+  const say = progressLogger('fuzz');
   return {
     onStart: (trials) => {
       total = trials;

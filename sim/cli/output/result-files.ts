@@ -23,12 +23,12 @@ export function withResultFiles(command: Command): Command {
 }
 
 /**
- * Checks, before anything runs, that the files can be written.
+ * Checks, before anything runs, that the requested result files can be written.
  *
- * @param baselines - A folder whose files no result may replace.
- * @throws UserError if one can't
+ * @param baselines - The gate's folder of baselines, in which no result file may be written.
+ * @throws UserError if a file cannot be written, is named twice, or is among the baselines
  */
-export async function claimResultFiles(root: string, files: ResultFiles, baselines?: string): Promise<void> {
+export async function checkResultFiles(root: string, files: ResultFiles, baselines?: string): Promise<void> {
   const claimed = new Set<string>();
   for (const format of FORMATS) {
     const option = FLAGS[format];

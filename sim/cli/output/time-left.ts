@@ -2,7 +2,7 @@ import type { TrialActivity } from '../../experiment/observation/activity.ts';
 import type { TrialProgress } from '../../experiment/runner/trial-progress.ts';
 import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../units.ts';
 
-/** The activities that take most of a trial's time, and that advance steadily. */
+/** The phases of a trial that take most of its time and advance at a steady rate, so they can be extrapolated. */
 const STEADY: readonly TrialActivity[] = ['playing the traffic', 'measuring latency'];
 
 interface Sample extends TrialProgress {
@@ -10,14 +10,14 @@ interface Sample extends TrialProgress {
 }
 
 /**
- * Estimates the time left from the pace of the trials that really ran, as opposed to those from the cache. Until one
- * has ended, it goes by the pace of the running one.
+ * Estimates a batch's remaining time from the pace of the trials that ran, ignoring cache hits. Until the first trial
+ * ends, the estimate extrapolates the running trial's progress.
  */
 export class TimeLeft {
   #startMs: number | undefined;
   #trials = 0;
   #lastEndMs = 0;
-  /** The first and the latest report on the running trial's activity. */
+  /** The first and the latest progress report from the running trial's current phase. */
   #samples: readonly [first: Sample, latest: Sample] | undefined;
 
   get hasTrials(): boolean {
@@ -40,7 +40,7 @@ export class TimeLeft {
     this.#samples = STEADY.includes(latest.activity) ? [isSame ? first : latest, latest] : undefined;
   }
 
-  /** @param open - The trials that have not ended. */
+  /** Formats the remaining time for `open` unfinished trials. Returns no text until there is an estimate. */
   describe(open: number, mayGrow: boolean): readonly string[] {
     const leftMs = this.#startMs === undefined ? undefined : this.#leftMs(open, this.#startMs);
     return leftMs === undefined ? [] : [`about ${formatRoughly(leftMs)} left${mayGrow ? ' in this round' : ''}`];

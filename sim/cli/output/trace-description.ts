@@ -19,7 +19,7 @@ const KEY_MAP_HINT = '--out DIR draws the keys, and finds hot prefixes and seque
 /** A table style without lines between the rows. */
 const LAYOUT = { chars: { mid: '', 'left-mid': '', 'mid-mid': '', 'right-mid': '' } };
 
-/** What a trace holds, in one line, and what stands out in it. */
+/** Summarises a trace: its size and rate in the headline, then its typical request, hottest key and peak rate. */
 export function traceAnswer(trace: TraceDescription): ShapedAnswer {
   const { requests, durationMs, keys, mix, objectBytes, hottest, rate, origin } = trace;
   const perS = (1_000 * requests) / durationMs;
@@ -54,8 +54,8 @@ export function traceDescription(trace: TraceDescription, verbose: boolean): str
   return answerText(traceAnswer(trace), { table, paths: [KEY_MAP_HINT] }, verbose);
 }
 
-/** A trace's origin for `--json`, with its notices as texts in `notes`, where programs expect them. */
-export function plainOrigin<Origin extends FileOrigin>({ notices, ...origin }: Origin) {
+/** Converts the facts about a trace's file for `--json`, with the notices as plain texts in `notes`. */
+export function originAsJson<Origin extends FileOrigin>({ notices, ...origin }: Origin) {
   return { ...origin, notes: notices.map(formatNotice) };
 }
 
@@ -103,7 +103,7 @@ function formatCount(count: number): string {
   return formatNumber(count, 16);
 }
 
-/** Text from a trace may contain terminal control characters. */
+/** Replaces control characters, which a trace may contain and a terminal would interpret. */
 function withoutControlCharacters(text: string): string {
   return text.replace(/\p{C}/gu, '\ufffd');
 }

@@ -27,7 +27,7 @@ async function compared(name: string, settings?: object) {
   return { records, all, values, violated, ...statementForRecords(records, records[0]?.variant.name ?? '') };
 }
 
-const struck = ({ faults }: RunRecord) => faults.flatMap(({ targets }) => targets);
+const targetsOf = ({ faults }: RunRecord) => faults.flatMap(({ targets }) => targets);
 
 it('times a drain at 0 as one later, with or without a question', async () => {
   const [later, atZero, asked] = (await compared('fault-at-zero')).values('timeToBalanceMs');
@@ -98,15 +98,15 @@ it('knows no minimum where data is lost', async () => {
   expect(sentences.join()).toContain('under "two": replicas are lost');
 });
 
-it('strikes the hottest running nodes, the same in every variant', async () => {
+it('targets the hottest running nodes, the same in every variant', async () => {
   const { records, violated } = await compared('hottest-is-dead', { balancers: 'primary-first,random,ring-hash' });
-  const [first, ...others] = records.map(struck);
+  const [first, ...others] = records.map(targetsOf);
   expect(new Set(first).size).toBe(2);
   expect(others).toEqual([first, first]);
   expect(violated).toEqual([]);
-  expect(struck((await compared('hottest-is-dead', { balancers: 'ring-hash' })).records[0] as RunRecord)).not.toEqual(
-    first,
-  );
+  expect(
+    targetsOf((await compared('hottest-is-dead', { balancers: 'ring-hash' })).records[0] as RunRecord),
+  ).not.toEqual(first);
 });
 
 it("keeps the baseline in a variant's replay command and cache key", async () => {
@@ -174,7 +174,7 @@ it('loses no gateway or metadata with an imported rack, unless they stand there'
     variants: { apart: {}, there: { set: { 'cluster.gateways.racks': ['r1', 'r2'] } } },
   });
   const disks = ['data-1', 'data-2', 'data-3'];
-  expect(records.map(struck)).toEqual([disks, [...disks, 'gateway-1']]);
+  expect(records.map(targetsOf)).toEqual([disks, [...disks, 'gateway-1']]);
 });
 
 it('waits for a node that returns with lost data just after the traffic', async () => {

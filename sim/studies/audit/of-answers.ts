@@ -22,8 +22,8 @@ const RACKS = ['r1', 'r2', 'r3', 'r4'];
 const EQUAL_DISKS = new Array<number>(8).fill(4);
 
 /**
- * Laws that the answers of comparisons and studies must obey. Each needs many runs, so only a few drawn scenarios are
- * checked against it.
+ * Properties that the answers of comparisons and studies must have. Each needs many runs, so only a few drawn scenarios
+ * are checked against it.
  */
 export const PROPERTIES_OF_ANSWERS: readonly Property[] = [
   {
@@ -72,8 +72,8 @@ export const PROPERTIES_OF_ANSWERS: readonly Property[] = [
   {
     name: 'equal-racks-capacity',
     share: 0.005,
-    judge({ input, draws, record: { seed } }) {
-      const seekMs = draws.pick([60, 80]);
+    judge({ input, draws: random, record: { seed } }) {
+      const seekMs = random.pick([60, 80]);
       const scenario = {
         ...input,
         duration: 16_000,
@@ -94,7 +94,7 @@ export const PROPERTIES_OF_ANSWERS: readonly Property[] = [
             return Math.max(0, ...curves.map(({ isMet, level }) => (isMet ? level : 0)));
           };
           const first = await rateWithout('r1');
-          const other = await rateWithout(draws.pick(['r2', 'r3', 'r4']));
+          const other = await rateWithout(random.pick(['r2', 'r3', 'r4']));
           const ofDisks = (0.75 * EQUAL_DISKS.length * 1_000) / seekMs;
           // The tolerances are wide: each rack holds different keys, and a short run can exceed its disks' rate by
           // queueing.
@@ -109,8 +109,8 @@ export const PROPERTIES_OF_ANSWERS: readonly Property[] = [
   {
     name: 'equal-racks-durability',
     share: 0.02,
-    async judge({ draws, record: { seed } }) {
-      const code = [codeOf(1, draws.pick([1, 2]))];
+    async judge({ draws: random, record: { seed } }) {
+      const code = [codeOf(1, random.pick([1, 2]))];
       const risksWith = (racks: readonly string[]) =>
         withFiles({ 'disks.csv': diskTableCsv(racks, EQUAL_DISKS) }, async (root) => {
           const options = { cluster: 'disks.csv', code, placements: 'weighted-rendezvous', repairTime: [4e6, 4e8] };
@@ -118,7 +118,7 @@ export const PROPERTIES_OF_ANSWERS: readonly Property[] = [
           return (await assessDurability(question, { years: 20_000, seed }, root, async () => {})).result.durability;
         });
       const [first, slower] = await risksWith(RACKS);
-      const [other] = await risksWith(draws.sample([...RACKS, 'x', 'y'], 4));
+      const [other] = await risksWith(random.sample([...RACKS, 'x', 'y'], 4));
       // Each risk is an estimate with a 95 % interval. Chance alone does not separate two intervals by a whole width.
       const width = first.high - (first.low ?? 0);
       return [
@@ -129,8 +129,8 @@ export const PROPERTIES_OF_ANSWERS: readonly Property[] = [
   },
 ];
 
-function runComparison({ input, draws, record }: Subject, change: object) {
-  const answeredBy = [draws.pick(['bytesMoved', 'timeToBalanceMs', 'peakToMean'])];
+function runComparison({ input, draws: random, record }: Subject, change: object) {
+  const answeredBy = [random.pick(['bytesMoved', 'timeToBalanceMs', 'peakToMean'])];
   return withFiles({ 'a.json': JSON.stringify({ ...input, answeredBy, ...change }) }, async (root) => {
     const loaded = await loadScenario(root, './a.json', []);
     const seeds = firstSeeds(SEEDS).map((seed) => record.seed + seed - 1);

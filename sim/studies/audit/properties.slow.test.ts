@@ -111,7 +111,7 @@ const PLANTED: Readonly<Record<string, readonly [scenario: object, Defect]>> = {
 };
 
 it.each(PROPERTIES)('$name holds, and finds its planted defect', { tags: 'full' }, async (property) => {
-  const [changes, defect] = PLANTED[property.name] ?? expect.unreachable('each law needs a planted defect');
+  const [changes, defect] = PLANTED[property.name] ?? expect.unreachable('each property needs a planted defect');
   const input = smallScenario({
     duration: 5_000,
     fill: 'bulk',

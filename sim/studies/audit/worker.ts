@@ -10,7 +10,7 @@ import { PROPERTIES_OF_ANSWERS } from './of-answers.ts';
 
 export const PROPERTIES = [...PROPERTIES_OF_ONE_RUN, ...METAMORPHIC_PROPERTIES, ...PROPERTIES_OF_ANSWERS];
 
-/** Entry point of a thread that audits figures. It is in sim/studies because some laws check the answers of studies. */
+/** Entry point of a thread that audits figures. It is in sim/studies because some properties check studies' answers. */
 export default async function auditTask({ root, trial }: FuzzTask): Promise<Verdict | Unrunnable> {
   try {
     return await audit(trial, PROPERTIES, (input, variant) => playWithTruth(root, input, variant, trial.seed));

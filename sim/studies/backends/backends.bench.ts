@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { HOME } from '../../installation.ts';
 import { mockLog } from './testdata/mock-log.ts';
 
-const DAY = { perS: 23.2, seconds: 86_400, slots: 1, slowFactor: 12, spellAtS: 70_000 };
+const DAY = { perS: 23.2, seconds: 86_400, slots: 1, slowFactor: 12, slowAtS: 70_000 };
 
 /**
  * A preloaded script that prints processor time and peak memory. It reads /proc, because Linux counts a parent's memory

@@ -60,7 +60,7 @@ export async function asksForBackends(
  * covers the worst stretch, and carries the results of a typical stretch, which is run here.
  *
  * @param run - Runs the typical stretch into a folder. If that run is interrupted, no plan is returned.
- * @throws UserError or TrafficError on the first mistake
+ * @throws UserError or TrafficError on the first invalid input
  */
 export async function planBackends(
   root: string,

@@ -10,7 +10,7 @@ interface Policy {
   /** The configuration lines that select the policy. Empty if it needs no directive. */
   readonly lines: readonly string[];
   /** Any further requirement for the configuration lines to work. */
-  readonly proviso?: string;
+  readonly prerequisite?: string;
 }
 
 interface KnownProxy {
@@ -34,8 +34,8 @@ export const PROXIES: Readonly<Record<ProxyName, KnownProxy>> = {
     section: "nginx's upstream block, below the server lines and above any keepalive",
     policies: {
       'round-robin': { balancer: 'smooth-weighted-round-robin', lines: [] },
-      'least-conn': { balancer: 'least-outstanding', lines: ['least_conn;'], proviso: NEEDS_ZONE },
-      'random-two': { balancer: 'power-of-two', lines: ['random two least_conn;'], proviso: NEEDS_ZONE },
+      'least-conn': { balancer: 'least-outstanding', lines: ['least_conn;'], prerequisite: NEEDS_ZONE },
+      'random-two': { balancer: 'power-of-two', lines: ['random two least_conn;'], prerequisite: NEEDS_ZONE },
       hash: { balancer: 'nginx-hash-consistent', lines: ['hash $request_uri consistent;'] },
     },
   },
@@ -73,7 +73,7 @@ export const PROXIES: Readonly<Record<ProxyName, KnownProxy>> = {
       hash: {
         balancer: 'envoy-ring-hash',
         lines: ['lb_policy: RING_HASH'],
-        proviso: 'The route needs `hash_policy: [{ header: { header_name: ":path" } }]`',
+        prerequisite: 'The route needs `hash_policy: [{ header: { header_name: ":path" } }]`',
       },
     },
   },
@@ -88,11 +88,15 @@ export const PROXIES: Readonly<Record<ProxyName, KnownProxy>> = {
     section: "the service's loadBalancer",
     policies: {
       'round-robin': { balancer: 'earliest-deadline-first', lines: ['strategy: wrr'] },
-      'random-two': { balancer: 'power-of-two', lines: ['strategy: p2c'], proviso: 'It needs Traefik 3.4 or newer' },
+      'random-two': {
+        balancer: 'power-of-two',
+        lines: ['strategy: p2c'],
+        prerequisite: 'It needs Traefik 3.4 or newer',
+      },
       'least-time': {
         balancer: 'least-time',
         lines: ['strategy: leasttime'],
-        proviso: 'It needs Traefik 3.6 or newer',
+        prerequisite: 'It needs Traefik 3.6 or newer',
       },
     },
   },
@@ -113,7 +117,7 @@ export const PROXIES: Readonly<Record<ProxyName, KnownProxy>> = {
       'least-conn': {
         balancer: 'least-outstanding',
         lines: [`${ALB_ALGORITHM}=least_outstanding_requests`],
-        proviso: 'It needs `slow_start.duration_seconds=0`, and sticky sessions bypass it',
+        prerequisite: 'It needs `slow_start.duration_seconds=0`, and sticky sessions bypass it',
       },
     },
   },
@@ -125,13 +129,13 @@ export const PROXIES: Readonly<Record<ProxyName, KnownProxy>> = {
  */
 export function policyDirectives(proxy: ProxyName, hasWorkers: boolean) {
   const { section, policies } = PROXIES[proxy];
-  const settings = mapValues(policies, ({ lines, proviso }) =>
-    hasWorkers && proviso === NEEDS_ZONE
-      ? { lines: [NGINX_ZONE, ...lines], proviso: 'If the block has a zone, keep that one' }
-      : { lines: [...lines], proviso },
+  const settings = mapValues(policies, ({ lines, prerequisite }) =>
+    hasWorkers && prerequisite === NEEDS_ZONE
+      ? { lines: [NGINX_ZONE, ...lines], prerequisite: 'If the block has a zone, keep that one' }
+      : { lines: [...lines], prerequisite },
   );
-  const provisos = Object.entries(settings).flatMap(([name, { proviso }]) =>
-    proviso ? [[name, proviso] as const] : [],
+  const provisos = Object.entries(settings).flatMap(([name, { prerequisite }]) =>
+    prerequisite ? [[name, prerequisite] as const] : [],
   );
   return { section, directives: mapValues(settings, ({ lines }) => lines), provisos: Object.fromEntries(provisos) };
 }

@@ -78,11 +78,11 @@ function faultsOf({ service, outages, errors, absences }: BackendFit, target: st
   });
   const rounded = (value: number) => Number(value.toPrecision(3));
   const faults = [
-    ...service.spells.map((spell) => ({
+    ...service.slowPeriods.map((period) => ({
       kind: 'slow-disk',
       called: 'slow spell',
-      ...during(spell),
-      factor: Math.max(1.01, rounded(spell.factor)),
+      ...during(period),
+      factor: Math.max(1.01, rounded(period.factor)),
     })),
     ...[...outages, ...errors].map((failing) => ({
       kind: 'fast-errors',

@@ -65,7 +65,7 @@ export function summarizeStretch(
       slots,
       hasQueued,
       serviceMs: service.meanMs,
-      slow: slow.map((spell) => ({ ...period(spell), factor: spell.factor })),
+      slow: slow.map((each) => ({ ...period(each), factor: each.factor })),
       outages: outages.map((outage) => ({ ...period(outage), share: outage.share })),
       absences: absences.map(period),
     })),

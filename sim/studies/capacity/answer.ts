@@ -16,7 +16,7 @@ import { setupLine } from '../../../reports/answer/setup.ts';
 import type { Study, StudyRanking } from '../../../reports/answer/study.ts';
 import { legendColumns, quantitativeField, variantColour } from '../../../reports/charts/parts/layers.ts';
 import { notice } from '../../notices/notice.ts';
-import { type Growth, isCloseToLeader, monthsUntilFull, type ObjectiveReading } from './estimate.ts';
+import { type Growth, isCloseToLeader, monthsUntilFull, type ObjectiveResult } from './estimate.ts';
 import type { CapacityResult, Row } from './result.ts';
 
 export const UNITS = { rate: 'requests/s', nodes: 'data nodes' };
@@ -32,7 +32,7 @@ const MAX_LINES = 8;
 export function capacityStudy(result: CapacityResult, command: string): Study {
   const { scenario, sought, fixedQuantity, capacities, growth, curves, current } = result;
   const [leader] = capacities;
-  const drawn = curves[0]?.readings[0];
+  const drawn = curves[0]?.results[0];
   const rows = capacities.map((capacity) => tableRowOf(capacity, result));
   const hasPeak = leader?.peakRate != null && hasPronouncedPeak(leader, result);
   return {
@@ -125,7 +125,7 @@ function headlineOf(result: CapacityResult): string {
 function explainHeadline(result: CapacityResult): readonly Line[] {
   const { capacities, curves, growth } = result;
   const [leader] = capacities;
-  const objectives = formatList((curves[0]?.readings ?? []).map(describeObjective));
+  const objectives = formatList((curves[0]?.results ?? []).map(describeObjective));
   if (leader?.held == null) {
     const missed = formatList((leader?.limitedBy ?? []).map(inSentence));
     return [line('result', `the objectives are ${objectives}${missed === '' ? '' : `; runs miss ${missed}`}`)];
@@ -188,7 +188,7 @@ function describeMethod(result: CapacityResult, hasPeak: boolean): readonly stri
   ];
 }
 
-function describeObjective({ label, bound, limit, unit }: ObjectiveReading): string {
+function describeObjective({ label, bound, limit, unit }: ObjectiveResult): string {
   return `${inSentence(label)} ${formatLimits(bound === 'max' ? limit : null, bound === 'min' ? limit : null, unit)}`;
 }
 
@@ -222,14 +222,14 @@ function tableRowOf(
 
 function curvesChart(
   { sought, capacities, curves, saturation, cacheGain }: CapacityResult,
-  drawn: ObjectiveReading | undefined,
+  drawn: ObjectiveResult | undefined,
   hasPeak: boolean,
   widthPx: number,
 ): TopLevelSpec {
   const variants = capacities.slice(0, MAX_LINES).map(({ variant }) => variant);
   const values = curves
     .filter(({ variant }) => variants.includes(variant))
-    .map(({ variant, level, readings }) => ({ variant, level, value: readings[0]?.value }));
+    .map(({ variant, level, results }) => ({ variant, level, value: results[0]?.value }));
   const limit = drawn?.limit ?? 0;
   const scale = drawn?.bound === 'max' && limit > 0 ? { domain: [0, 2 * limit] } : { zero: false };
   const x = {

@@ -9,7 +9,7 @@ import { LEVEL_RATIO } from './load-limit.ts';
 export type Sought = 'rate' | 'nodes';
 
 /** An objective together with the value that one run measured for it. */
-export interface ObjectiveReading extends Pick<Figure, 'label' | 'unit' | 'value'> {
+export interface ObjectiveResult extends Pick<Figure, 'label' | 'unit' | 'value'> {
   readonly bound: 'min' | 'max';
   readonly limit: number;
   readonly isMet: boolean;
@@ -18,7 +18,7 @@ export interface ObjectiveReading extends Pick<Figure, 'label' | 'unit' | 'value
 /** The result of one run at one level. A level is a request rate or a number of data nodes. */
 export interface Probe {
   readonly level: number;
-  readonly readings: readonly ObjectiveReading[];
+  readonly results: readonly ObjectiveResult[];
   readonly isMet: boolean;
 }
 
@@ -66,7 +66,7 @@ export function capacityOf(
     if (met === undefined) return null;
     return sought === 'nodes' || missed === undefined ? met.level : interpolateLimit(met, missed);
   });
-  const missedLabels = limits.flatMap(({ missed }) => missed?.readings.filter(({ isMet }) => !isMet) ?? []);
+  const missedLabels = limits.flatMap(({ missed }) => missed?.results.filter(({ isMet }) => !isMet) ?? []);
   const known = {
     variant,
     bySeed,
@@ -103,7 +103,7 @@ export function capacityOf(
  * and the saturation point.
  */
 export function predictLimit(probes: readonly Probe[], saturatedAt: number): number | undefined {
-  const points = probes.slice(-2).flatMap(({ level, readings: [first], isMet }) => {
+  const points = probes.slice(-2).flatMap(({ level, results: [first], isMet }) => {
     const isLatency = first?.unit === 'ms' && first.bound === 'max' && first.isMet === isMet;
     return isLatency && first.value ? { level, speed: first.limit / first.value } : [];
   });
@@ -118,8 +118,8 @@ export function predictLimit(probes: readonly Probe[], saturatedAt: number): num
  * in load, so linear interpolation errs on the safe side.
  */
 function interpolateLimit(met: Probe, missed: Probe): number {
-  const shares = missed.readings.map(({ isMet, value, limit }, i) => {
-    const before = met.readings[i]?.value ?? null;
+  const shares = missed.results.map(({ isMet, value, limit }, i) => {
+    const before = met.results[i]?.value ?? null;
     if (isMet) return 1;
     const share = value === null || before === null ? 0 : (limit - before) / (value - before);
     // An unfinished duration misses its objective even if its value is within the limit, so the share may be invalid.

@@ -5,7 +5,7 @@ import { didYouMean } from '../../names.ts';
 import { isClientFigure } from '../../record/figures.ts';
 import { judgeObjective, scopeOf, splitFigure, wholeRunQuantile } from '../../record/schema.ts';
 import { type AskedObjectives, type Objective, readObjectives } from '../compare/objectives.ts';
-import type { ObjectiveReading } from './estimate.ts';
+import type { ObjectiveResult } from './estimate.ts';
 
 /**
  * Latencies count only answered requests. Without an availability objective, a cluster that refuses most of its load
@@ -62,10 +62,10 @@ export function earlyStopRules(objectives: readonly Objective[]): readonly Probe
  *
  * @throws UserError if an objective can't be judged on this run
  */
-export function readingsOf(
+export function objectiveResultsOf(
   { figures, stoppedBy }: ProbeRecord,
   objectives: readonly Objective[],
-): readonly ObjectiveReading[] {
+): readonly ObjectiveResult[] {
   return objectives.map(({ figure, limit, bound: given }) => {
     const known = Object.keys(figures);
     const found = figures[figure];

@@ -14,7 +14,7 @@ const SCENARIOS = 20;
 const PHASES = ['step', 'ramp', 'flash-crowd', 'hot-key', 'diurnal', 'thundering-herd'];
 const NODES = ['data-1', 'data-2', 'data-3', 'hottest', { random: 1, of: 'role:data' }];
 
-/** Entries that miss an objective of the scenario below. `target: 'node'` stands for one of {@link NODES}. */
+/** Faults and traffic phases that make the test scenario miss an SLO. `target: 'node'` means one of {@link NODES}. */
 const HARMFUL: readonly Entry[] = [
   { kind: 'delay', target: 'node', byMs: 120 },
   { kind: 'slow-disk', target: 'node', factor: 12 },
@@ -34,7 +34,7 @@ const HARMFUL: readonly Entry[] = [
   { kind: 'thundering-herd', within: 500 },
 ];
 
-/** Entries that the same cluster takes without harm. */
+/** Faults and traffic phases that the test cluster tolerates without missing an SLO. */
 const HARMLESS: readonly Entry[] = [
   { kind: 'slow-cpu', target: 'node', factor: 2 },
   { kind: 'slow-disk', target: 'node', factor: 1.1 },
@@ -53,7 +53,10 @@ const HARMLESS: readonly Entry[] = [
   { kind: 'hot-key', share: 0.03 },
 ];
 
-/** Draws scenarios with one harmful and two harmless entries, and counts those whose causes are exactly the first. */
+/**
+ * Measures the accuracy of root-cause analysis. Each random scenario has one harmful and two harmless faults or traffic
+ * phases, and counts as right if exactly the harmful one is blamed.
+ */
 export async function runCausesBench(): Promise<string> {
   const scratch = new ScratchFolder('trials');
   const lines: string[] = [];
@@ -82,7 +85,7 @@ async function causesOf(root: string, file: string, seed: number): Promise<strin
   return causes === null ? 'nothing was harmed' : [...new Set(causes.map(({ entry }) => entry))].join();
 }
 
-/** All three entries overlap in time, and often in their node, so that coincidence cannot tell them apart. */
+/** Draws a scenario whose three faults or phases overlap in time, and often in node, so timing reveals no cause. */
 function drawScenario(random: RandomStream) {
   const pick = <T>(items: readonly T[]) => items[random.below(items.length)];
   const draw = (entries: readonly Entry[]): Entry => {

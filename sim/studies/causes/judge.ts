@@ -1,25 +1,34 @@
 import { type EntryEffect, excessHarm, type MeasuredHarm } from '../../record/schema.ts';
 
-/** An entry is a cause if it accounts for this share of the harm. */
-export const CAUSE_SHARE = 1 / 4;
-/** An entry that accounts for less than this share is harmless. */
-export const HARMLESS_SHARE = 0.1;
-/** Muting anything shifts later events, so a count must fall by this many standard deviations of a Poisson count. */
+/** A fault or traffic phase is a cause if it accounts for at least this share of the failed or slow requests. */
+export const MIN_CAUSE_SHARE = 1 / 4;
+/** A fault or traffic phase is harmless if it accounts for less than this share of the failed or slow requests. */
+export const MAX_HARMLESS_SHARE = 0.1;
+/**
+ * A drop in harmed requests is significant from this many standard deviations of a Poisson count. Omitting any fault
+ * shifts later events, so the count also varies by chance.
+ */
 const MIN_DEVIATIONS = 2;
 
-export interface Fall extends Pick<EntryEffect, 'role'> {
-  /** The fall as a share of the real run's harm. */
+export interface HarmReduction extends Pick<EntryEffect, 'role'> {
+  /** The reduction in harm, as a share of the original run's harm. */
   readonly share: number;
 }
 
 /**
- * A fall of the harm shows a cause if it has a cause's share, and is more than chance would explain.
+ * Classifies the drop in failed or slow requests between two replays. The omitted fault or phase is a cause if the drop
+ * is a large enough share of the original run's harm, and is statistically significant.
  *
- * @param isQuiet - Whether the lower count is of a run without faults. Zero is then no luck, however small the harm.
+ * @param isQuiet - Whether `to` is a run without faults. A drop to zero is then significant, however small.
  */
-export function judgeFall(from: MeasuredHarm, to: MeasuredHarm, real: MeasuredHarm, isQuiet = false): Fall {
+export function judgeHarmReduction(
+  from: MeasuredHarm,
+  to: MeasuredHarm,
+  real: MeasuredHarm,
+  isQuiet = false,
+): HarmReduction {
   const share = (excessHarm(from) - excessHarm(to)) / excessHarm(real);
-  if (share < CAUSE_SHARE) return { share, role: share < HARMLESS_SHARE ? 'harmless' : 'minor' };
+  if (share < MIN_CAUSE_SHARE) return { share, role: share < MAX_HARMLESS_SHARE ? 'harmless' : 'minor' };
   const noise = MIN_DEVIATIONS * Math.sqrt(from.harmed + to.harmed);
   const isBeyondChance = (isQuiet && to.harmed === 0) || from.harmed - to.harmed >= noise;
   return { share, role: isBeyondChance ? 'cause' : 'unproven' };

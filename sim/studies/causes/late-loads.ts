@@ -8,27 +8,31 @@ import {
   scopeOf,
   wholeRunQuantile,
 } from '../../record/schema.ts';
-import { CAUSE_SHARE, judgeFall } from './judge.ts';
-import type { Suspect } from './round.ts';
+import { judgeHarmReduction, MIN_CAUSE_SHARE } from './judge.ts';
+import type { SuspectedCause } from './round.ts';
 
-/** That the other loads are spared is no luck if a load's share of harm would have struck this many of theirs. */
+/**
+ * The other loads' lack of harm is significant only if, at the late load's rate of harm, at least this many of their
+ * requests would have failed or been slow.
+ */
 const MIN_SPARED_REQUESTS = 4;
-/** A load with this share of harm needs no such witnesses. */
-const MOST = 1 / 2;
+/** If at least this share of a load's requests is harmed, the other loads need no minimum number of requests. */
+const MAJORITY_SHARE = 1 / 2;
 
 type Run = Pick<ProbeRecord, 'sent'>;
 type Figure = Pick<CauseFinding, 'figure' | 'limitMs'>;
 
-/** Plays the trial with the entries at these paths muted; undefined if that fails. */
+/** Replays the trial without the faults, phases and loads at these scenario paths; undefined if the replay fails. */
 type Play = (omitted: readonly string[]) => Promise<Run | undefined>;
 
 /**
- * Finds whether a late load does harm or only suffers it. Muting a load removes its requests, so the fall of a figure
- * that counts them proves nothing. Undefined if the figure counts no harm of this load, or if a replay fails.
+ * Finds whether a load that starts mid-run causes failed or slow requests, or only suffers them. Omitting a load
+ * removes its own requests, so a drop in a figure that counts them proves nothing. Returns undefined if the figure
+ * counts no harm to this load, or if a replay fails.
  */
 export async function judgeLateLoad(
   { path: entry, load }: { readonly path: string; readonly load: string },
-  script: readonly Suspect[],
+  script: readonly SuspectedCause[],
   figure: Figure,
   real: Run,
   play: Play,
@@ -37,14 +41,14 @@ export async function judgeLateLoad(
   const others = (run: Run) => harmIn(run, figure, (each) => each !== load);
   if (!['', load].includes(scopeOf(figure.figure).load) || own(real).harmed === 0) return undefined;
   const gainOfOthers = (from: Run, to: Run): LateLoad | undefined =>
-    others(from).harmed > 0 && judgeFall(others(from), others(to), others(real)).role === 'cause'
+    others(from).harmed > 0 && judgeHarmReduction(others(from), others(to), others(real)).role === 'cause'
       ? { entry, role: 'harms-others', with: others(from).harmed, without: others(to).harmed }
       : undefined;
 
-  const without = (isOmitted: (suspect: Suspect) => boolean) =>
+  const without = (isOmitted: (suspect: SuspectedCause) => boolean) =>
     script.some(isOmitted) ? play(script.filter(isOmitted).map(({ path }) => path)) : real;
-  // The load's phases are entries of their own.
-  const isPhase = ({ needs }: Suspect) => needs.includes(entry);
+  // The load's traffic phases are tested separately, so both replays omit them.
+  const isPhase = ({ needs }: SuspectedCause) => needs.includes(entry);
   const [plain, omitted] = await Promise.all([
     without(isPhase),
     without((each) => isPhase(each) || each.path === entry),
@@ -53,24 +57,28 @@ export async function judgeLateLoad(
   const gain = gainOfOthers(plain, omitted);
   if (gain !== undefined) return gain;
 
-  // A fault can hide what the others gain, and they may be too few, or on other nodes, to feel an overload.
+  // Replay the load without any fault too. A fault can mask its effect on the other loads, and their requests may be
+  // too few, or on other nodes, to notice an overload.
   const [alone, none] = await Promise.all([without(({ path }) => path !== entry), without(() => true)]);
   if (alone === undefined || none === undefined) return undefined;
-  if (isOwnDoing(own(alone), own(real), others(none)))
+  if (harmsItself(own(alone), own(real), others(none)))
     return { entry, role: 'harms-itself', with: own(alone).harmed, without: 0 };
   const unchanged = { with: others(plain).harmed, without: others(omitted).harmed };
   return gainOfOthers(alone, none) ?? { entry, role: 'suffers', ...unchanged };
 }
 
-/** Harm that the other loads meet as often without this one comes from the cluster or the objective. */
-function isOwnDoing(alone: LoadHarm, real: LoadHarm, others: LoadHarm): boolean {
-  const isTelling = alone.share >= MOST || alone.share * others.requests >= MIN_SPARED_REQUESTS;
-  return alone.excess > CAUSE_SHARE * real.excess && isTelling && others.share < CAUSE_SHARE * alone.share;
+/** Whether a load harms itself: its harm persists without faults, and the other loads, run alone, see far less. */
+function harmsItself(alone: LoadHarm, real: LoadHarm, others: LoadHarm): boolean {
+  const isSignificant = alone.share >= MAJORITY_SHARE || alone.share * others.requests >= MIN_SPARED_REQUESTS;
+  return alone.excess > MIN_CAUSE_SHARE * real.excess && isSignificant && others.share < MIN_CAUSE_SHARE * alone.share;
 }
 
 type LoadHarm = ReturnType<typeof harmIn>;
 
-/** The requests of some loads that were lost or over the figure's limit: of its operation, if they send any. */
+/**
+ * Counts the chosen loads' requests that were lost or slower than the figure's limit. Only the figure's operation
+ * counts, unless these loads never send it.
+ */
 function harmIn({ sent }: Run, { figure, limitMs }: Figure, isCounted: (load: string) => boolean) {
   const groups = (sent?.groups ?? []).filter(({ load }) => isCounted(load));
   const ofOp = groups.filter(({ op }) => op === scopeOf(figure).op);

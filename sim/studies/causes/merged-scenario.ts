@@ -4,8 +4,8 @@ import { loadScenario } from '../../experiment/scenario/load.ts';
 import type { ReplayPlan } from './study.ts';
 
 /**
- * Loads the scenario that merged shards ran. Undefined unless its file, traces and code are here as they were there,
- * for a replay of anything else would explain another run.
+ * Loads the scenario that the merged shards ran. Returns undefined unless the local scenario file, traces and code are
+ * identical to the shards', since a replay would otherwise explain a different run.
  */
 export async function findMergedScenario(
   root: string,

@@ -1,36 +1,39 @@
 import { type EntryEffect, excessHarm, type MeasuredHarm } from '../../record/schema.ts';
-import { type Fall, judgeFall } from './judge.ts';
+import { type HarmReduction, judgeHarmReduction } from './judge.ts';
 
-/** What the search needs to know of an entry of the script. */
-export interface Suspect {
+/** A fault, traffic phase or late-starting load of the scenario that may have caused failed or slow requests. */
+export interface SuspectedCause {
   readonly path: string;
-  /** The paths of the entries without which this one cannot be played. */
+  /** The scenario paths of this entry's prerequisites, such as the operation that adds a fault's target node. */
   readonly needs: readonly string[];
 }
 
-/** The harm of the trial with the entries at these paths muted, or why that replay failed. */
-export type Measure = (omitted: readonly string[]) => Promise<MeasuredHarm | { readonly failure: string }>;
+/** Replays the trial without the faults or phases at these scenario paths, and returns its harm or why it failed. */
+export type MeasureHarmWithout = (omitted: readonly string[]) => Promise<MeasuredHarm | { readonly failure: string }>;
 
-export type RankedEffect = EntryEffect & Fall;
+export type RankedEffect = EntryEffect & HarmReduction;
 
-/** What all rounds of a search share. */
+/** The state that all rounds of one root-cause search share. */
 interface Search {
-  readonly script: readonly Suspect[];
+  readonly script: readonly SuspectedCause[];
   readonly real: MeasuredHarm;
-  readonly measure: Measure;
-  /** The sets of muted entries that were replayed. */
+  readonly measure: MeasureHarmWithout;
+  /** The sets of omitted faults and phases that were replayed so far; each counts against the replay budget. */
   readonly played: Set<string>;
 }
 
-/** Up to this many entries are muted one by one. More are muted in {@link FIRST_GROUPS} groups. */
+/** Up to this many suspects are omitted one at a time. More suspects are split into {@link FIRST_GROUPS} groups. */
 const MAX_SINGLE_ENTRIES = 8;
 const FIRST_GROUPS = 4;
-/** No group is halved, and no round begun, that would take a search beyond this many replays. */
+/** A search stops splitting groups and starting rounds when that would exceed this many replays. */
 const REPLAY_BUDGET = 28;
 
-/** The replays of one round of a search. The causes that earlier rounds found are muted in all of them. */
-export class Round {
-  readonly suspects: readonly Suspect[];
+/**
+ * One round of the root-cause search, which replays a trial with suspected faults and phases omitted. Every replay also
+ * omits the causes that earlier rounds found.
+ */
+export class AblationRound {
+  readonly suspects: readonly SuspectedCause[];
   readonly #search: Search;
   readonly #found: readonly string[];
 
@@ -44,22 +47,22 @@ export class Round {
     return this.#found.length === 0;
   }
 
-  /** Whether the budget allows to mute each of the first groups, and to play each alone. */
+  /** Whether the replay budget covers two replays for each initial group of suspects: without it, and with it alone. */
   get isAffordable(): boolean {
     return 2 * this.#firstGroups().length <= this.#replaysLeft();
   }
 
-  /** The next round, without these causes and the entries that need them. */
-  after(causes: readonly EntryEffect[]): Round {
+  /** Returns the next round, which always omits these causes and the suspects that depend on them. */
+  after(causes: readonly EntryEffect[]): AblationRound {
     const group = this.suspects.filter(({ path }) => causes.some(({ entries }) => entries.includes(path)));
-    return new Round(this.#search, [...this.#found, ...pathsOf([...group, ...this.#dependents(group)])]);
+    return new AblationRound(this.#search, [...this.#found, ...pathsOf([...group, ...this.#dependents(group)])]);
   }
 
   /**
-   * Tests the entries singly or in groups, and halves the groups that are not cleared, the most harmful first. It goes
-   * level by level, so that the budget ends at the same group on any number of threads.
+   * Tests the suspects singly or in groups, and bisects the groups that may hold a cause, the most harmful first. The
+   * bisection is breadth-first, so that the budget runs out at the same group on any number of threads.
    */
-  async narrow(test: (group: readonly Suspect[]) => Promise<RankedEffect>): Promise<RankedEffect[]> {
+  async narrow(test: (group: readonly SuspectedCause[]) => Promise<RankedEffect>): Promise<RankedEffect[]> {
     let effects = await Promise.all(this.#firstGroups().map(test));
     for (;;) {
       const open = effects
@@ -75,8 +78,11 @@ export class Round {
     }
   }
 
-  /** Mutes a group with its dependents. What muting only the dependents achieves is not the group's doing. */
-  async omit(group: readonly Suspect[]): Promise<RankedEffect> {
+  /**
+   * Measures how much harm goes away when a group of suspects and its dependents are omitted. Harm that goes away when
+   * only the dependents are omitted is not attributed to the group.
+   */
+  async omit(group: readonly SuspectedCause[]): Promise<RankedEffect> {
     const dependents = this.#dependents(group);
     const [all, withGroup, without] = await Promise.all([
       this.harmWithout([]),
@@ -88,20 +94,20 @@ export class Round {
     if ('failure' in withGroup) return unproven(tested, withGroup);
     if ('failure' in all) return unproven(tested, all);
     const from = excessHarm(withGroup) < excessHarm(all) ? withGroup : all;
-    return { ...tested, with: all, without, ...judgeFall(from, without, this.#search.real) };
+    return { ...tested, with: all, without, ...judgeHarmReduction(from, without, this.#search.real) };
   }
 
-  /** Plays a group with no other entry but those that it needs, whose own harm is not the group's. */
-  async playAlone(group: readonly Suspect[]): Promise<RankedEffect> {
+  /** Measures the harm that a group of suspects does alone, net of the harm of its prerequisites. */
+  async playAlone(group: readonly SuspectedCause[]): Promise<RankedEffect> {
     const omitted = this.#others(group).filter(({ path }) => !group.some(({ needs }) => needs.includes(path)));
     const [alone, without] = await Promise.all([this.harmWithout(omitted), this.harmWithout([...group, ...omitted])]);
     const tested = { ...this.#tested(group, []), isAlone: true as const };
     if ('failure' in alone) return unproven(tested, alone);
     if ('failure' in without) return unproven(tested, without);
-    return { ...tested, with: alone, without, ...judgeFall(alone, without, this.#search.real, true) };
+    return { ...tested, with: alone, without, ...judgeHarmReduction(alone, without, this.#search.real, true) };
   }
 
-  async harmWithout(group: readonly Suspect[]): ReturnType<Measure> {
+  async harmWithout(group: readonly SuspectedCause[]): ReturnType<MeasureHarmWithout> {
     const { script, real, measure, played } = this.#search;
     const omitted = pathsOf(script.filter((entry) => group.includes(entry) || this.#found.includes(entry.path)));
     if (omitted.length === 0) return real;
@@ -109,7 +115,7 @@ export class Round {
     return measure(omitted);
   }
 
-  #tested(group: readonly Suspect[], dependents: readonly Suspect[]) {
+  #tested(group: readonly SuspectedCause[], dependents: readonly SuspectedCause[]) {
     return {
       entries: pathsOf(group),
       dependents: pathsOf(dependents),
@@ -117,7 +123,7 @@ export class Round {
     };
   }
 
-  #firstGroups(): Suspect[][] {
+  #firstGroups(): SuspectedCause[][] {
     const { length } = this.suspects;
     return split(this.suspects, length > MAX_SINGLE_ENTRIES ? FIRST_GROUPS : length);
   }
@@ -126,11 +132,11 @@ export class Round {
     return Math.max(0, REPLAY_BUDGET - this.#search.played.size);
   }
 
-  #dependents(group: readonly Suspect[]): Suspect[] {
+  #dependents(group: readonly SuspectedCause[]): SuspectedCause[] {
     return this.#others(group).filter(({ needs }) => group.some(({ path }) => needs.includes(path)));
   }
 
-  #others(group: readonly Suspect[]): Suspect[] {
+  #others(group: readonly SuspectedCause[]): SuspectedCause[] {
     return this.suspects.filter((suspect) => !group.includes(suspect));
   }
 }
@@ -139,7 +145,7 @@ function unproven(tested: Pick<EntryEffect, 'entries' | 'dependents'>, { failure
   return { ...tested, role: 'unproven', with: null, without: null, failure, share: 0 };
 }
 
-function pathsOf(suspects: readonly Suspect[]): string[] {
+function pathsOf(suspects: readonly SuspectedCause[]): string[] {
   return suspects.map(({ path }) => path);
 }
 

@@ -6,7 +6,7 @@ import type { ScenarioInput } from '../../experiment/schema/scenario-schema.ts';
 import { runProbe, runTrial } from '../../experiment/trial.ts';
 import { ScratchFolder } from '../../files.ts';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
-import { entriesOf, hasUnrecordedTargets, pinsOf } from './script.ts';
+import { hasUnrecordedTargets, omittableEntriesOf, recordedFaultTargets } from './script.ts';
 
 const LOAD = { rate: 100, keys: { count: 40, popularity: { kind: 'uniform' } } } as const;
 const CLUSTER = { data: { count: 4, standby: 1 }, metadata: { count: 3 }, partitions: 8 } as const;
@@ -15,13 +15,13 @@ async function play(changes: Partial<ScenarioInput>) {
   const variant = variantOf(smallScenario({ cluster: CLUSTER, traffic: LOAD, ...changes }), 'only');
   const trial = trialOf(variant, 1);
   const record = await runTrial(trial);
-  const replay = (omitted: number[], pinned = pinsOf(variant, record)) =>
+  const replay = (omitted: number[], pinned = recordedFaultTargets(variant, record)) =>
     runProbe({ ...trial, ablation: { omitted, phases: [], pinned } }, []);
   return { variant, trial, record, replay };
 }
 
 describe('a replay', () => {
-  it('with nothing muted is the run itself', async () => {
+  it('with nothing omitted is the run itself', async () => {
     const faults = [{ kind: 'packet-loss', target: { random: 2, of: 'role:data' }, rate: 0.2, at: '1s' }];
     const { record, replay } = await play({ faults });
     expect(record.figures).toMatchObject((await replay([])).figures);
@@ -38,19 +38,19 @@ describe('a replay', () => {
   it.each([
     ['leader', { kind: 'crash', target: 'leader', at: '100ms', duration: '2s' }],
     ['hottest', { kind: 'crash', target: 'hottest', at: '2s' }],
-  ])('strikes the node that was %s in the record', async (target, first) => {
+  ])('targets the node that was %s in the record', async (target, first) => {
     const faults = [first, { kind: 'slow-cpu', target, factor: 2, at: '2800ms' }];
     const { record, replay } = await play({
       faults,
       traffic: { ...LOAD, keys: { count: 1 } },
       cluster: { ...CLUSTER, balancer: 'primary-first' },
     });
-    const struck = async (...pinned: [[]] | []) => (await replay([0], ...pinned)).struck?.[1]?.groups['target'];
-    expect(await struck([])).not.toEqual(record.faults[1]?.targets);
-    expect(await struck()).toEqual(record.faults[1]?.targets);
+    const targetsOf = async (...pinned: [[]] | []) => (await replay([0], ...pinned)).struck?.[1]?.groups['target'];
+    expect(await targetsOf([])).not.toEqual(record.faults[1]?.targets);
+    expect(await targetsOf()).toEqual(record.faults[1]?.targets);
   });
 
-  it('mutes a phase of one load, and leaves the other load as it is', async () => {
+  it('omits a phase of one load, and leaves the other load as it is', async () => {
     const phases = [{ kind: 'step', at: '1s', rateFactor: 3 }] as const;
     const { trial, record } = await play({ traffic: { loads: { web: LOAD, sale: { ...LOAD, phases: [...phases] } } } });
     const ablation = { omitted: [], phases: [{ load: 'sale', position: 0 }], pinned: [] };
@@ -71,7 +71,7 @@ describe('the entries of a script', () => {
         { kind: 'partition', target: 'data-2', other: 'leader', at: '2s', duration: '100ms' },
       ],
     });
-    expect(entriesOf(variant, record).map(({ path, needs }) => [path, ...needs])).toEqual([
+    expect(omittableEntriesOf(variant, record).map(({ path, needs }) => [path, ...needs])).toEqual([
       ['faults[1]'],
       ['faults[2]', 'faults[1]'],
       ['faults[3]'],
@@ -91,7 +91,7 @@ describe('the entries of a script', () => {
       JSON.stringify(smallScenario({ cluster: CLUSTER, traffic: LOAD, faults })),
     );
     const variant = resolveVariant(await loadScenario(scratch.path, 'log.json', []), 'only');
-    expect(entriesOf(variant, await runTrial(trialOf(variant, 1)))).toMatchObject([
+    expect(omittableEntriesOf(variant, await runTrial(trialOf(variant, 1)))).toMatchObject([
       { path: 'faults[0]', omitted: [0] },
       { path: 'faults[1]', omitted: [1, 2], kind: 'failure-log', of: ['outages.csv'] },
       { path: 'faults[2]', omitted: [3] },
@@ -101,7 +101,7 @@ describe('the entries of a script', () => {
 
 it('has an entry for a load that begins late, and leaves it out of a replay', async () => {
   const { variant, trial, record } = await play({ traffic: { loads: { web: LOAD, backup: { ...LOAD, at: '1s' } } } });
-  const entries = entriesOf(variant, record);
+  const entries = omittableEntriesOf(variant, record);
   expect(entries).toMatchObject([{ path: 'traffic.loads.backup', kind: 'load', atMs: 1_000 }]);
   expect(record.scenario.trafficPhases).toMatchObject([{ load: 'backup', startMs: 1_000 }]);
   const ablation = { omitted: [], pinned: [], phases: entries.flatMap(({ phases }) => phases) };

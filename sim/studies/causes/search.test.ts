@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import type { Suspect } from './round.ts';
+import type { SuspectedCause } from './round.ts';
 import { attributeHarm } from './search.ts';
 
 /** Searches a script whose harm is a function of the entries that are played; undefined makes a replay fail. */
 async function search(
-  script: readonly (string | Suspect)[],
+  script: readonly (string | SuspectedCause)[],
   harmOf: (has: (path: string) => number) => number | undefined,
   allowed = 0,
 ) {
@@ -69,7 +69,7 @@ it('finds a cause among many entries by halving groups', async () => {
   expect(found.harmless).toHaveLength(63);
 });
 
-it('mutes a dependent with the entry that it needs, and credits each with its own harm', async () => {
+it('omits a dependent with the entry that it needs, and credits each with its own harm', async () => {
   const script = ['add', { path: 'drain', needs: ['add'] }];
   const played = (guilty: string) =>
     search(script, (has) => (has('drain') > has('add') ? undefined : 300 * has(guilty)));

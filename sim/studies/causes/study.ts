@@ -18,12 +18,12 @@ import {
 } from '../../record/schema.ts';
 import { judgeLateLoad } from './late-loads.ts';
 import { measureHarm } from './measured-harm.ts';
-import { liftSafeguards, suspectedSafeguards } from './safeguards.ts';
-import { type Entry, entriesOf, hasUnrecordedTargets, pinsOf } from './script.ts';
+import { replayWithoutSafeguards, suspectedSafeguards } from './safeguards.ts';
+import { hasUnrecordedTargets, type OmittableEntry, omittableEntriesOf, recordedFaultTargets } from './script.ts';
 import { attributeHarm } from './search.ts';
 
 /** A comparison whose trials have run. */
-export interface Finished {
+export interface FinishedComparison {
   readonly comparison: Comparison;
   readonly records: readonly RunRecord[];
 }
@@ -31,29 +31,29 @@ export interface Finished {
 /** The scenario that a comparison ran, and the limits of its replays. */
 export type ReplayPlan = Pick<BatchPlan, 'root' | 'reference' | 'loaded' | 'jobs' | 'cache'>;
 
-/** Plays the trial with the entries at these paths muted. */
+/** Replays the trial without the faults, phases and loads at these scenario paths. */
 type Replay = (omitted: readonly string[]) => Promise<ProbeRecord | { readonly failure: string }>;
 
 /**
- * Replays a harmed trial of a comparison without each entry of its script. Returns the comparison with the findings,
- * or unchanged if there is nothing to explain.
+ * Finds the causes of a trial's failed or slow requests, by replaying it without each fault and traffic phase. Returns
+ * the comparison with the findings, or unchanged if there is nothing to explain.
  *
  * @throws the reason of `interrupt`
  */
 export async function measureCauses(
   plan: ReplayPlan,
-  { comparison, records }: Finished,
+  { comparison, records }: FinishedComparison,
   interrupt: AbortSignal,
   onStart?: (trial: Pick<Replays, 'variant' | 'seed'>) => void,
 ): Promise<Comparison> {
-  // The faults of `compare backends` are fitted to a log, and no script that the user wrote.
+  // `compare backends` gets no root-cause analysis: its faults are fitted to a log, not written by the user.
   const isExplainable = comparison.backends === undefined && comparison.interrupted === undefined;
   if (!isExplainable || records.every(({ harmed }) => harmed === undefined)) return comparison;
   const harmed = chooseHarmedTrial({ comparison, records, scorecard: buildScorecard(comparison, records) });
   if (harmed === undefined) return comparison;
   const { record } = harmed;
   const trial = { variant: record.variant.name, seed: record.seed, fingerprint: record.fingerprint };
-  const entries = entriesOf(resolveVariant(plan.loaded, trial.variant), record);
+  const entries = omittableEntriesOf(resolveVariant(plan.loaded, trial.variant), record);
   const guarded = [record, ...records].find(
     (each) => each.seed === record.seed && suspectedSafeguards(each).length > 0,
   );
@@ -62,7 +62,7 @@ export async function measureCauses(
     const subject = { ...plan, variants: [trial.variant], seeds: [trial.seed] };
     const replay = replayer(subject, record, entries, probe, interrupt);
     const findings = await Promise.all(harmed.figures.map((figure) => explainFigure(figure, record, entries, replay)));
-    return { findings, ...(guarded && { safeguards: await liftSafeguards(plan, guarded, probe) }) };
+    return { findings, ...(guarded && { safeguards: await replayWithoutSafeguards(plan, guarded, probe) }) };
   });
   const causes = {
     ...trial,
@@ -72,11 +72,11 @@ export async function measureCauses(
   return { ...comparison, causes };
 }
 
-/** Plays each set of muted entries once, however many figures ask for it. */
+/** Returns a memoised replay function: each set of omitted faults and phases runs once, for all figures. */
 function replayer(
   subject: BatchSubject,
   record: RunRecord,
-  entries: readonly Entry[],
+  entries: readonly OmittableEntry[],
   probe: RunProbes,
   interrupt: AbortSignal,
 ): Replay {
@@ -90,7 +90,7 @@ function replayer(
       const [replay] = await probe(subject, [], {
         omitted: chosen.flatMap(({ omitted }) => omitted),
         phases: chosen.flatMap(({ phases }) => phases),
-        pinned: (await control)?.[0]?.struck ?? pinsOf(variant, record),
+        pinned: (await control)?.[0]?.struck ?? recordedFaultTargets(variant, record),
       });
       return replay ?? { failure: 'it left no record' };
     } catch (error) {
@@ -108,7 +108,7 @@ function replayer(
 async function judgeLateLoads(
   figure: HarmedTrial['figures'][number],
   record: RunRecord,
-  script: readonly Entry[],
+  script: readonly OmittableEntry[],
   replay: Replay,
 ): Promise<LateLoad[]> {
   const play = (omitted: readonly string[]) => replay(omitted).then((run) => ('failure' in run ? undefined : run));
@@ -121,7 +121,7 @@ async function judgeLateLoads(
 async function explainFigure(
   { figure, limitMs }: HarmedTrial['figures'][number],
   record: RunRecord,
-  script: readonly Entry[],
+  script: readonly OmittableEntry[],
   replay: Replay,
 ): Promise<CauseFinding> {
   const lateLoads = await judgeLateLoads({ figure, limitMs }, record, script, replay);
@@ -129,7 +129,7 @@ async function explainFigure(
   const lost = (run: ProbeRecord | RunRecord) => harmedRequests(run, lostFigureOf(figure));
   const harmOf = (run: ProbeRecord): MeasuredHarm => {
     const harm = measureHarm(run, figure, limitMs);
-    // A slow request that a replay loses instead has not been helped.
+    // Requests that only the replay loses count as harmed, so that turning slow requests into lost ones is no gain.
     return limitMs === null ? harm : { ...harm, harmed: harm.harmed + Math.max(0, lost(run) - lost(record)) };
   };
   const real = harmOf(record);
@@ -143,7 +143,7 @@ async function explainFigure(
   const hasCause = verdict === 'caused' || verdict === 'together';
   const paths = entries.map(({ path }) => path);
   const causes = effects.filter(({ role }) => role === 'cause');
-  // Where causes hide each other, the harm goes only without all of them.
+  // If causes mask each other, only a replay without all of them shows the harm gone.
   const isMasked = hasCause && causes.some(({ alsoMuted }) => alsoMuted !== undefined);
   const leftOut = (isMasked ? causes : [first]).flatMap((cause) => [...cause.entries, ...cause.dependents]);
   const omitted = hasCause ? paths.filter((path) => leftOut.includes(path)) : paths;
@@ -152,7 +152,7 @@ async function explainFigure(
   const { durationMs, warmupMs } = record.scenario;
   const requestsPerS = roundValue((1_000 * (shown.operations[0]?.requests ?? 0)) / (durationMs - warmupMs));
   const replayed = { ...record, operations: shown.operations, sent: shown.sent };
-  // Merged shards may hold older records, and both lines need one clock.
+  // The replay's curve must use the record's time axis, and older records in merged shards lack request send times.
   const isBySending = record.sent !== undefined;
   return {
     ...finding,

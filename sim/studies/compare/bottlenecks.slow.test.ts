@@ -12,9 +12,9 @@ import { runTrial, trafficOf } from '../../experiment/trial.ts';
 import { NodeResources } from '../../record/schema.ts';
 import { ROOT, trialOf } from '../../testdata/trials.ts';
 import { comparisonOf } from '../audit/in-process.ts';
-import { catalogueFor } from '../remedies/catalogue.ts';
-import { setupOf } from '../remedies/setup.ts';
-import { upgradedBy } from '../remedies/upgrades.ts';
+import { applicableChanges } from '../remedies/catalogue.ts';
+import { variantConfigOf } from '../remedies/setup.ts';
+import { upgradeFactorsOf } from '../remedies/upgrades.ts';
 
 type Settings = Record<string, unknown>;
 
@@ -138,15 +138,19 @@ it('shows full links in the picture and the heatmap, and tries faster ones', asy
   const { page, programme } = choosePageParts(input);
   expect(page.heatmap).toEqual({ heat: 'link', role: 'gateway' });
   expect(page.variants[0]?.heat['gateway']?.metrics.link.map((row) => row.at(-1))).toEqual([1, 1]);
-  const film = programme.reels[0]?.film;
-  const tiles = film?.blocks.at(-1)?.tiles.map(({ name, nodes: [i = 0] }) => [name, film.nodes[i]?.busyPercent.at(-1)]);
+  const animation = programme.reels[0]?.film;
+  const tiles = animation?.blocks
+    .at(-1)
+    ?.tiles.map(({ name, nodes: [i = 0] }) => [name, animation.nodes[i]?.busyPercent.at(-1)]);
   expect(tiles).toEqual([
     ['gateway-1', 100],
     ['gateway-2', 100],
   ]);
-  const tried = catalogueFor(setupOf(variant.scenario, record)).map(({ settings }) => settings);
+  const tried = applicableChanges(variantConfigOf(variant.scenario, record)).map(({ settings }) => settings);
   expect(tried).toContainEqual({ [LINK]: '0.13Gbps' });
-  expect(upgradedBy({ [LINK]: '0.16Gbps' }, variant.scenario.cluster)).toEqual([{ resource: 'link', factor: 2.5 }]);
+  expect(upgradeFactorsOf({ [LINK]: '0.16Gbps' }, variant.scenario.cluster)).toEqual([
+    { resource: 'link', factor: 2.5 },
+  ]);
 });
 
 it('counts links against the frames of a picture', async () => {

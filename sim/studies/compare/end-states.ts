@@ -18,15 +18,17 @@ import type { EndFills } from '../what-if/end-fills.ts';
 import type { Question } from '../what-if/question.ts';
 
 /**
- * A long run plays a real cluster on evenkeel's own placement, which fills other disks than the store would. So its
- * records get their fills from `what-if`, wherever that knows where the store itself ends.
+ * A long run simulates an imported cluster with evenkeel's own placement, which fills the disks differently from the
+ * real store. So the records take their final disk fills from `what-if`, wherever it can compute the store's own.
  */
 
 /** Capacities that differ by more than this share show that the scenario has changed the listed disks. */
 const MAX_CAPACITY_ERROR = 0.01;
 const LASTING_FAULTS = ['crash', 'drain', 'add-nodes'];
 
-/** Returns the records with the store's own end states, and rewrites the files of those that have one. */
+/**
+ * Replaces long runs' final disk fills with those that the real store would reach, and rewrites the changed records.
+ */
 export async function withEndStates(
   root: string,
   loaded: LoadedScenario,
@@ -65,7 +67,7 @@ function ignoreUserError(error: unknown): undefined {
   if (!(error instanceof UserError)) throw error;
 }
 
-/** Whether a variant names a placement or a rebalancer, and so asks for that one's fills, not the store's. */
+/** Whether a variant sets its own placement or rebalancer, in which case its simulated disk fills are kept. */
 function studiesPlacement(loaded: LoadedScenario, variant: string): boolean {
   const written = writtenVariant(loaded, variant);
   return ['cluster.placement', 'cluster.rebalancer'].some(
@@ -73,13 +75,13 @@ function studiesPlacement(loaded: LoadedScenario, variant: string): boolean {
   );
 }
 
-/** The run's changes as a question for `what-if`; undefined unless all are lasting losses, drains and joins. */
+/** Turns a run's faults into a `what-if` query; undefined unless all are permanent losses, drains or added nodes. */
 function questionOf(run: LongRunRecord, { cluster }: TrialScenario, source: ClusterSource): Question | undefined {
   const { events, outages, assumed } = run;
   const isPlain = events.every(({ fault }) => LASTING_FAULTS.includes(fault?.kind ?? ''));
   if (outages || events.length === 0 || !isPlain || run.obstacle?.kind === 'refused') return undefined;
   const stored = (cluster.stored ?? 'imported') === 'imported' ? undefined : String(cluster.stored);
-  // Dumps have their own pools and bytes, so they say nothing about a run with others.
+  // Ceph dumps fix the pools and the stored bytes, so they cannot predict a run with another code or amount of data.
   if (source.hasPools && (stored !== undefined || assumed.code !== source.code)) return undefined;
   const lose = targetNames(run, targetsOf(run, 'crash'), source);
   const drain = targetNames(run, targetsOf(run, 'drain'), source);
@@ -103,7 +105,7 @@ function targetsOf({ events }: LongRunRecord, kind: string): ReadonlySet<string>
 
 function joiningDisks(run: LongRunRecord, { cluster }: TrialScenario): readonly Device[] {
   const ids = targetsOf(run, 'add-nodes');
-  // An import gives the name `all` to a level that the listing lacks.
+  // An import uses `all` as the zone or rack where the cluster listing has none.
   const asListed = (place: string) => (place === 'all' ? '' : place);
   return disksOf(cluster)
     .filter(({ id, standby }) => standby && ids.has(id))
@@ -112,18 +114,18 @@ function joiningDisks(run: LongRunRecord, { cluster }: TrialScenario): readonly 
     );
 }
 
-/** `what-if` loses all disks at once, so its fills leave out data that a repair between two losses saves. */
+/** Whether `what-if` may overstate data loss: it fails all disks at once, but the run can repair between failures. */
 function losesOnlyAtOnce({ health }: EndFills, { events }: LongRunRecord): boolean {
   const times = new Set(events.flatMap(({ fault, atMs }) => (fault?.kind === 'crash' ? atMs : [])));
   return health.lost > 0 && times.size > 1;
 }
 
-/** Names a whole host as one target, so that its disks of other classes, which the run lacks, go with it. */
+/** Names disks as `what-if` targets. A whole host is one target, which includes its disks of other device classes. */
 function targetNames({ disks }: LongRunRecord, ids: ReadonlySet<string>, { hasPools }: ClusterSource): string[] {
   return [...groupBy(disks, ({ host }) => host)].flatMap(([host, own]) => {
-    const struck = own.filter(({ id }) => ids.has(id));
-    const isWhole = struck.length === own.length && own.length > 1;
-    return isWhole ? `host:${host}` : struck.map(({ name }) => (hasPools ? name : `disk:${name}`));
+    const targeted = own.filter(({ id }) => ids.has(id));
+    const isWhole = targeted.length === own.length && own.length > 1;
+    return isWhole ? `host:${host}` : targeted.map(({ name }) => (hasPools ? name : `disk:${name}`));
   });
 }
 
@@ -146,8 +148,8 @@ function withFills(record: RunRecord, longRun: LongRunRecord, { disks, fits, hea
   }));
   const fullestFirst = disks.filter(({ isIn }) => isIn).sort((a, b) => b.percent - a.percent);
   const [fullest] = fullestFirst;
-  const telling = fullestFirst.find(({ percent, limitPercent }) => percent > limitPercent) ?? fullest;
-  if (fullest === undefined || telling === undefined) return record;
+  const decisiveDisk = fullestFirst.find(({ percent, limitPercent }) => percent > limitPercent) ?? fullest;
+  if (fullest === undefined || decisiveDisk === undefined) return record;
   const values = {
     fullestDisk: roundValue(fullest.percent / 100),
     nearlyFullDisks: fullestFirst.filter(({ percent }) => percent > 100 * NEARLY_FULL).length,
@@ -161,9 +163,9 @@ function withFills(record: RunRecord, longRun: LongRunRecord, { disks, fits, hea
   const endState = {
     fits: fits === true,
     isUnplaced: health.unplaced > 0,
-    disk: telling.name,
-    fill: roundValue(telling.percent / 100),
-    limit: roundValue(telling.limitPercent / 100),
+    disk: decisiveDisk.name,
+    fill: roundValue(decisiveDisk.percent / 100),
+    limit: roundValue(decisiveDisk.limitPercent / 100),
   };
   return { ...record, figures, longRun: { ...longRun, disks: filled, endState } };
 }

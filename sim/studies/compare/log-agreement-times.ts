@@ -9,7 +9,7 @@ export type ComparedTime = LogAgreement['times'][number];
 
 /**
  * Simulated and logged latencies that differ by more than this factor do not describe the same cluster. Disks twice as
- * slow can multiply the lead of a balancer: see `sim/docs/reference/reports.md`.
+ * slow can multiply one balancer's advantage over another: see `sim/docs/reference/reports.md`.
  */
 export const MAX_LATENCY_RATIO = 2;
 
@@ -19,7 +19,7 @@ export const MIN_SAMPLES = 400;
 const OPS = ['get', 'put'];
 const QUANTILES = [0.5, 0.99];
 
-/** Standard errors to either side of a 95 % interval. */
+/** The half-width of a 95 % confidence interval, in standard errors. */
 const Z_95 = 1.96;
 
 /** Compares the logged median and p99 latency with the simulated ones; empty if there are too few samples. */

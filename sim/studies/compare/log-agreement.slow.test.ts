@@ -18,7 +18,7 @@ const lineOf = (i: number, took?: number) =>
 
 let folder = '';
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'evenkeel-resemblance-'));
+  folder = await mkdtemp(join(tmpdir(), 'evenkeel-log-agreement-'));
   await writeFile(
     join(folder, 'small.json'),
     JSON.stringify({

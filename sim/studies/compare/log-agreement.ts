@@ -92,7 +92,7 @@ function isOverloaded({ nodes }: RunRecord): boolean {
   return busy.reduce((sum, share) => sum + share, 0) > OVERLOAD_UTILISATION * busy.length;
 }
 
-/** Settings that play the same part of the log at its recorded pace, without faults. */
+/** Settings that replay the same part of the log at its recorded pace, without faults. */
 function settingsForLoggedPace(
   { overrides: sets, raw }: Subject['loaded'],
   { rate, until, timeScale, loops, ...traffic }: TraceSpec,

@@ -35,8 +35,8 @@ function parseObjective(prefix: string, text: string): Objective {
   const limit = Number(withNumbers(written, `slo.${figure}.max`));
   // The figure's name determines the limit's unit, so an unreadable limit may really be a misspelt name.
   const isMisnamed = figure !== undefined && !figure.includes('.') && !Number.isFinite(limit);
-  const [mistake] = isMisnamed ? unknownFigures('--slo', [figure], figureLabels([])) : [];
-  if (mistake !== undefined) throw new UserError(mistake);
+  const [issue] = isMisnamed ? unknownFigures('--slo', [figure], figureLabels([])) : [];
+  if (issue !== undefined) throw new UserError(issue);
   if (figure === undefined || !Number.isFinite(limit))
     throw new UserError(
       `--slo: found '${prefix}${text}'; accepted: figure=limit, such as getP99Ms=50 or availability=99.9%`,

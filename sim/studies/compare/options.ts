@@ -33,9 +33,9 @@ export interface ComparisonOptions
   readonly cache: string | false;
   /** Runs only this shard of the trials; `evenkeel merge` combines the shards. */
   readonly shard?: Shard;
-  /** Whether a harmed trial is replayed to find its causes. */
+  /** Whether a trial with failed or slow requests is replayed to find their causes. */
   readonly causes?: boolean;
-  /** Whether changes are tried where no variant meets the objectives. */
+  /** Whether to search for a configuration change that meets the objectives if no variant does. */
   readonly remedies?: boolean;
   readonly out: string;
 }
@@ -48,7 +48,7 @@ interface FileOptions {
   readonly failures?: string;
   /** The rate at which one disk repairs or moves data, in bytes a second. */
   readonly backfillRate?: number;
-  /** The output of `evenkeel calibrate`. */
+  /** The path of a hardware description that `evenkeel calibrate` wrote. */
   readonly machine?: string;
 }
 

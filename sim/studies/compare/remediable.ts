@@ -15,7 +15,7 @@ export function refuseRemedies(reason: keyof typeof REASONS): never {
   throw new UserError(`--remedies: found ${REASONS[reason]}`);
 }
 
-/** @throws UserError if no search for a remedy could follow the trials of these variants */
+/** @throws UserError if `--remedies` cannot be used: with a shard, with a long run, or without an objective */
 export function checkRemediable(loaded: LoadedScenario, variants: readonly string[], isShard: boolean): void {
   const scenarios = variants.map((name) => resolveVariant(loaded, name).scenario);
   if (isShard) refuseRemedies('shard');

@@ -6,13 +6,15 @@ import type { Comparison, RemedySearch, Replays, RunRecord } from '../../record/
 interface StoredResult {
   readonly comparison: Comparison;
   readonly records: RunRecord[];
-  /** The records that are of another run than the comparison lists. */
+  /**
+   * The record files whose fingerprint differs from the one that the comparison lists, so they come from another run.
+   */
   readonly foreignFiles: readonly string[];
 }
 
 /**
- * Reads a result folder, whose files may have been mixed with another run's. Such a record voids the answer, and such
- * replays are left out; the comparison's warnings say so.
+ * Reads a result folder, and detects files from another run. A foreign record invalidates the answer, and foreign
+ * causes or remedies are dropped; both add a warning to the comparison.
  *
  * @throws RecordError if a file is missing or invalid
  */
@@ -46,7 +48,7 @@ function withoutForeignReplays(comparison: Comparison, records: readonly RunReco
 function belongTo(replays: Replays | RemedySearch, { trials }: Comparison, records: readonly RunRecord[]): boolean {
   const listed = trials.find(({ variant, seed }) => variant === replays.variant && seed === replays.seed);
   const record = recordOfTrial(records, replays);
-  // Older replays have no fingerprint, and are known by their figures.
+  // Replays from older versions have no fingerprint, so they are matched to the record by their figures' values.
   const findings = 'findings' in replays ? replays.findings : [];
   return (
     record !== undefined &&

@@ -11,7 +11,7 @@ import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 
 type Input = ReturnType<typeof incident>;
 
-function drawsOf(seed: string) {
+function randomOf(seed: string) {
   const random = seedrandom.alea(seed);
   return {
     pick: <T>(first: T, ...others: T[]) => others[Math.floor((others.length + 1) * random())] ?? first,
@@ -82,7 +82,7 @@ function settingTo(path: string, values: Record<string, number>) {
 
 describe('calm time, a loser less, and an objective that all meet by far', () => {
   it.each([1, 2])('do not turn the verdict on drawn time-outs %i', async (number) => {
-    const { pick } = drawsOf(`time-outs ${number}`);
+    const { pick } = randomOf(`time-outs ${number}`);
     const fault = number === 1 ? { kind: 'packet-loss', rate: pick(0.3, 0.4) } : { kind: 'crash', mode: 'machine' };
     const drawn = {
       warmup: 0,
@@ -106,7 +106,7 @@ describe('calm time, a loser less, and an objective that all meet by far', () =>
   });
 
   it('do not turn the verdict on drawn throttles', async () => {
-    const { pick } = drawsOf('throttles');
+    const { pick } = randomOf('throttles');
     const drawn = {
       warmup: 0,
       cluster: { data: { count: 8 }, partitions: 32 },
@@ -135,7 +135,7 @@ describe('calm time, a loser less, and an objective that all meet by far', () =>
   });
 
   it('do not reverse the verdicts on drawn waits and losses', () => {
-    const { pick, around } = drawsOf('waits');
+    const { pick, around } = randomOf('waits');
     for (let i = 0; i < 100; i++) {
       const variants = recordOf(['a', 'b', 'c', 'd'].slice(0, pick(3, 4)), () => {
         const usual = { slow: around(100, 0.6), lost: pick(0, 0, 6, 12) };
@@ -160,7 +160,7 @@ describe('calm time, a loser less, and an objective that all meet by far', () =>
 
 describe('calm time, and the order and names of the variants', () => {
   it.each([1, 2, 3])('do not turn the verdict of drawn scenario %i', async (number) => {
-    const { pick } = drawsOf(`scenario ${number}`);
+    const { pick } = randomOf(`scenario ${number}`);
     const fault = pick<{ kind: string; [option: string]: unknown }>(
       { kind: 'slow-disk', factor: pick(30, 60) },
       { kind: 'pause' },
@@ -184,7 +184,7 @@ describe('calm time, and the order and names of the variants', () => {
   });
 
   it('do not turn the verdicts of drawn incidents of every kind', () => {
-    const { pick, around } = drawsOf('incidents');
+    const { pick, around } = randomOf('incidents');
     let losers = 0;
     for (let i = 0; i < 60; i++) {
       const variants = recordOf(['a', 'b', 'c', 'd'].slice(0, pick(2, 3, 4)), () => {
@@ -212,7 +212,7 @@ it.each([
   ['fixed', 1_000],
   ['auto', 400],
 ])('names a winner among equal variants at most once in twenty, with %s seeds', (plan, length) => {
-  const { pick, around } = drawsOf('equals');
+  const { pick, around } = randomOf('equals');
   const verdicts = Array.from({ length }, () => {
     const usual = { slow: pick(5, 50), lost: pick(0, 3, 30), outageMs: pick(0, 1_000) };
     const spread = pick(0.2, 0.6, 1.2);
@@ -229,7 +229,7 @@ it.each([
 });
 
 it.each(['fixed', 'auto'])('does so too where equal placements move and lose data by chance, with %s seeds', (plan) => {
-  const { pick, around } = drawsOf('equal placements');
+  const { pick, around } = randomOf('equal placements');
   const verdicts = Array.from({ length: 500 }, () => {
     const losses = pick([0], [0, 0, 1], [2], [1, 3]);
     const drawMoved = pick(

@@ -54,9 +54,9 @@ describe('the search of a duel', () => {
   });
 
   it.each(families)('draws valid scenarios for a %s', (family) => {
-    const draws = new RandomChoices(1, family);
+    const random = new RandomChoices(1, family);
     for (let i = 0; i < 15; i++) {
-      const input = { ...scenarioOf(family, drawCase(draws, family)), variants: { all: {} } };
+      const input = { ...scenarioOf(family, drawCase(random, family)), variants: { all: {} } };
       expect(() => resolveTrial({ seed: 1, mode: 'all', input })).not.toThrow();
     }
   });

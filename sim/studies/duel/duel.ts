@@ -82,13 +82,13 @@ const INGREDIENT_REDUCER: Reducer<Case> = {
 export async function duel(plan: DuelPlan, playOnce: Play, onStage: (text: string) => void): Promise<DuelResult> {
   const { family, cases } = plan;
   const play = memoizePlay(playOnce);
-  const draws = new RandomChoices(plan.seed, 'duel');
+  const random = new RandomChoices(plan.seed, 'duel');
   const tried = new Map<string, Case>([['', []]]);
   const add = (count: number, draw: () => Case) => {
     const wanted = Math.min(cases, tried.size + count);
     for (let attempt = 0; tried.size < wanted; attempt++) {
       // A long search may have exhausted the likely mutations, so it falls back to random cases.
-      const drawn = attempt < 20 * count ? draw() : drawCase(draws, family);
+      const drawn = attempt < 20 * count ? draw() : drawCase(random, family);
       tried.set(caseKey(drawn), drawn);
     }
   };
@@ -96,13 +96,13 @@ export async function duel(plan: DuelPlan, playOnce: Play, onStage: (text: strin
     onStage(`searching, ${tried.size} of ${cases} cases`);
     return forBothSides((loser) => highestScoringCases([...tried.values()], gapMeasurer(play, loser), seeds, count));
   };
-  const singles = singleIngredientCases(draws, family);
-  add(Math.ceil((cases + singles.length) / 2), () => singles.pop() ?? drawCase(draws, family));
+  const singles = singleIngredientCases(random, family);
+  add(Math.ceil((cases + singles.length) / 2), () => singles.pop() ?? drawCase(random, family));
   let leading = await rank();
   while (tried.size < cases) {
     for (const [first = [], second = []] of leading.map((side) => side.map(({ ingredients }) => ingredients)))
       add(MUTATIONS_PER_GENERATION, () =>
-        draws.flipCoin(0.7) ? mutateCase(draws, family, first, second) : mutateCase(draws, family, second, first),
+        random.flipCoin(0.7) ? mutateCase(random, family, first, second) : mutateCase(random, family, second, first),
       );
     leading = await rank();
   }

@@ -15,7 +15,7 @@ const METHODS = [
 
 /**
  * Recognises a placement or a rebalancer by what its `create` returns, since all definitions look alike.
- * Undefined for a balancer's module, and for a broken file, whose mistake is reported when the duel loads it.
+ * Undefined for a balancer's module, and for a broken file, whose error is reported when the duel loads it.
  */
 export async function familyOfFile(file: string): Promise<Family | undefined> {
   try {

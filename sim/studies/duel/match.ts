@@ -164,12 +164,12 @@ function casePlayer({ family, pair, figure }: Match, run: RunScenario, violation
 }
 
 function judgeSide({ pair, figure }: Match, side: 0 | 1, outcomes: readonly Pair<Outcome>[]) {
-  const standing = (of: 0 | 1) =>
+  const scoreOf = (of: 0 | 1) =>
     duelScoreOf(
       pair[of].variant,
       outcomes.map((each) => each[of]),
     );
-  return judgeCase(standing(side), standing(side === 0 ? 1 : 0), figure.better);
+  return judgeCase(scoreOf(side), scoreOf(side === 0 ? 1 : 0), figure.better);
 }
 
 async function saveFinding(match: Match, side: 0 | 1, { ingredients, drawn, outcomes }: Finding) {

@@ -27,7 +27,7 @@ type Risk = Pick<Row, 'probability' | 'low' | 'high'>;
 type Pool = DurabilityAssessment['pools'][number];
 type NamedRisk = Omit<Pool, 'dataShare'>;
 
-/** Words the result of `evenkeel durability`. `replay` is the command that plays one data loss in the store. */
+/** Formats the result of `evenkeel durability`. `replay` is the command that plays one data loss in the store. */
 export function durabilityStudy(
   result: DurabilityAssessment,
   file: string | undefined,

@@ -10,7 +10,7 @@ export const YEAR_MS = 365.25 * DAY_MS;
 export const LEVELS = ['node', 'host', 'rack', 'zone', 'cluster'] as const;
 export type Level = (typeof LEVELS)[number];
 
-/** How often an event strikes a domain, and what it destroys there. */
+/** How often an event hits a domain, and what it destroys there. */
 export type HazardEffect = { readonly perYear: number } & (
   | /** Each unit of the domain is destroyed independently with this chance. */ { readonly share: number }
   | /** Exactly `size` units are destroyed, chosen among `among` units that include the domain's own. */ {
@@ -19,7 +19,7 @@ export type HazardEffect = { readonly perYear: number } & (
     }
 );
 
-/** A kind of event that destroys data. It strikes each domain of its scope as an independent Poisson process. */
+/** A kind of event that destroys data. It hits each domain of its scope as an independent Poisson process. */
 export interface Hazard {
   readonly name: string;
   readonly scope: Level;

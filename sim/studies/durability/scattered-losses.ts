@@ -30,7 +30,7 @@ export class ScatteredLosses {
   }
 
   /** The number of losses that one event completes. @param open - The failures that are not repaired yet. */
-  strike(nodes: readonly number[], open: readonly { readonly node: number }[]): number {
+  recordFailure(nodes: readonly number[], open: readonly { readonly node: number }[]): number {
     if (nodes.length === 0 || open.length + nodes.length < this.#fatal) return 0;
     const before = open.map(({ node }) => node);
     const gainOf = (measure: (down: readonly number[]) => number) =>

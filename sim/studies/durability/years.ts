@@ -67,7 +67,7 @@ export class YearSimulator {
         open[done.node] = (open[done.node] ?? 0) - 1;
         repairs.shift();
       }
-      if (this.#scattered && atMs >= 0) losses += this.#scattered.strike(nodes, repairs);
+      if (this.#scattered && atMs >= 0) losses += this.#scattered.recordFailure(nodes, repairs);
       const endMs = atMs + repairMs + delayMs;
       for (const node of nodes) {
         repairs.splice(repairs.findLastIndex((other) => other.endMs <= endMs) + 1, 0, { node, endMs });
@@ -156,9 +156,9 @@ class LossCounter {
     const ways = this.#ways.fill(0);
     ways[0] = 1;
     for (let at = from; at < to; at++) {
-      const strikes = this.#open[members[at] ?? 0] ?? 0;
+      const failures = this.#open[members[at] ?? 0] ?? 0;
       for (let size = ways.length - 1; size > 0; size--)
-        ways[size] = (ways[size] ?? 0) + strikes * (ways[size - 1] ?? 0);
+        ways[size] = (ways[size] ?? 0) + failures * (ways[size - 1] ?? 0);
     }
     return ways[ways.length - 1] ?? 0;
   }

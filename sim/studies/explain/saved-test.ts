@@ -74,8 +74,8 @@ function refuseToSave(why: string): never {
 function rebalancerTestSource({ view, moves, failure }: PlanCall, title: string) {
   const { nodes, partitions, ...rest } = view;
   const planned = moves.map(({ partition, from, to, verdict }) => {
-    const fate = verdict.kind === 'refused' ? `refused: ${verdict.rule}` : verdict.kind;
-    return `    ${toLiteral({ partition, from, to })}, // ${fate}\n`;
+    const outcome = verdict.kind === 'refused' ? `refused: ${verdict.rule}` : verdict.kind;
+    return `    ${toLiteral({ partition, from, to })}, // ${outcome}\n`;
   });
   const known =
     risingMoves(view, moves).size > 0

@@ -5,8 +5,8 @@ import { type ScenarioInput, scenarioSchema } from '../../experiment/schema/scen
 import { runTrial } from '../../experiment/trial.ts';
 import { ROOT, smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import { listCandidates } from './candidates.ts';
-import { catalogueFor } from './catalogue.ts';
-import { setupOf } from './setup.ts';
+import { applicableChanges } from './catalogue.ts';
+import { variantConfigOf } from './setup.ts';
 
 const raw = smallScenario({
   duration: 2_000,
@@ -46,7 +46,7 @@ it('gives valid arguments, which change the variant in spite of its own settings
       set.map((text) => parseSetting(text)),
     ) as ScenarioInput;
     const { digest, scenario } = variantOf(changed, 'v1.5');
-    expect(() => setupOf(scenario, harmed), set.join()).not.toThrow();
+    expect(() => variantConfigOf(scenario, harmed), set.join()).not.toThrow();
     expect([digest === own, variantOf(changed, 'other').digest], set.join()).toEqual([false, other]);
   }
 });
@@ -67,7 +67,9 @@ it('undoes written settings, but none that protects data, and names no node', ()
 it('tries two choices for new data only in place of another policy', () => {
   const tried = (client: ScenarioInput['cluster']['client']) => {
     const { scenario } = variantOf(smallScenario({ cluster: { data: { count: 4 }, client } }), 'only');
-    return catalogueFor(setupOf(scenario, harmed)).flatMap(({ settings }) => settings['cluster.client.newData'] ?? []);
+    return applicableChanges(variantConfigOf(scenario, harmed)).flatMap(
+      ({ settings }) => settings['cluster.client.newData'] ?? [],
+    );
   };
   expect([tried({ newData: 'most-room' }), tried({ newData: 'two-choices' }), tried({})]).toEqual([
     ['two-choices'],

@@ -3,39 +3,39 @@ import { resolveVariant } from '../../experiment/scenario/load.ts';
 import { writtenVariant } from '../../experiment/scenario/variant.ts';
 import type { TriedChange } from '../../record/schema.ts';
 import { overlaps, type Settings, setArguments } from '../changed-variant.ts';
-import { type Change, catalogueFor } from './catalogue.ts';
+import { applicableChanges, type ConfigChange } from './catalogue.ts';
 import type { Problem } from './problem.ts';
-import { setupOf } from './setup.ts';
+import { variantConfigOf } from './setup.ts';
 import { symptomsOf } from './symptoms.ts';
-import { undoings } from './undo.ts';
+import { resetsToDefaults } from './undo.ts';
 
-/** One change or two, with the arguments of `--set` that make them. */
-export interface Candidate extends Pick<TriedChange, 'changes' | 'set'> {
+/** A possible remedy: one or two configuration changes, with the `--set` arguments that apply them. */
+export interface RemedyCandidate extends Pick<TriedChange, 'changes' | 'set'> {
   readonly settings: Settings;
 }
 
-/** The single changes to try: settings before hardware, and within each, those for the run's symptoms first. */
-export function listCandidates({ plan, variant, harmed, missed }: Problem): Candidate[] {
+/** Lists the single changes to try: settings before hardware, and in each group first those that fit the symptoms. */
+export function listCandidates({ plan, variant, harmed, missed }: Problem): RemedyCandidate[] {
   const { loaded, fittedTimeScale } = plan;
   const symptoms = symptomsOf(harmed, missed);
-  const rank = ({ helps }: Change) =>
+  const rank = ({ helps }: ConfigChange) =>
     Math.min(symptoms.length, ...helps.map((symptom) => symptoms.indexOf(symptom)).filter((place) => place >= 0));
   const swept = loaded.sweep === undefined ? [] : [loaded.sweep.axis.path];
-  const setup = setupOf(resolveVariant(loaded, variant).scenario, harmed);
-  const argumentsOf = ({ settings, isHardware }: Change) => {
-    // The pasted command would fit a log's pace to the larger cluster, and so load it as much as before.
+  const setup = variantConfigOf(resolveVariant(loaded, variant).scenario, harmed);
+  const argumentsOf = ({ settings, isHardware }: ConfigChange) => {
+    // Pin the trace's replay speed. Otherwise the suggested command would scale the traffic up with the hardware.
     const pinsPace = fittedTimeScale !== undefined && isHardware && !('cluster.data.cacheBytes' in settings);
     return [...setArguments(loaded, variant, settings), ...(pinsPace ? [`traffic.timeScale=${fittedTimeScale}`] : [])];
   };
-  return [...undoings(writtenVariant(loaded, variant)), ...catalogueFor(setup)]
+  return [...resetsToDefaults(writtenVariant(loaded, variant)), ...applicableChanges(setup)]
     .filter(({ settings }) => !touches(settings, swept))
     .sort((a, b) => Number(a.isHardware ?? false) - Number(b.isHardware ?? false) || rank(a) - rank(b))
     .map((change) => ({ changes: [change.words], settings: change.settings, set: argumentsOf(change) }))
     .filter(({ set }, i, all) => set.length > 0 && all.findIndex((other) => other.set.join() === set.join()) === i);
 }
 
-/** One change together with each other that leaves its settings alone. */
-export function pairsWith(first: Candidate, others: readonly Candidate[]): Candidate[] {
+/** Combines one change with each of the others that touches none of the same settings. */
+export function combineWithEach(first: RemedyCandidate, others: readonly RemedyCandidate[]): RemedyCandidate[] {
   return others
     .filter(({ settings }) => !touches(settings, Object.keys(first.settings)))
     .map(({ changes, settings, set }) => ({
@@ -45,7 +45,7 @@ export function pairsWith(first: Candidate, others: readonly Candidate[]): Candi
     }));
 }
 
-export function optionsText(set: readonly string[]): string {
+export function formatSetOptions(set: readonly string[]): string {
   return set.map((argument) => `--set ${quoted(argument)}`).join(' ');
 }
 

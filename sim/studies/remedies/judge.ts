@@ -13,45 +13,58 @@ import {
   type RunRecord,
 } from '../../record/schema.ts';
 import { measureHarm } from '../causes/measured-harm.ts';
-import { losesMore } from './losses.ts';
+import { losesMoreRequests } from './losses.ts';
 
-export type Objective = RunRecord['scenario']['slo'][number];
-export type Run = ProbeRecord | RunRecord;
+export type RecordedObjective = RunRecord['scenario']['slo'][number];
+export type RunOrProbeRecord = ProbeRecord | RunRecord;
 
-/** A percentile leaves out lost requests, so an objective on latency implies this availability. */
+/** A latency objective also requires this availability, since percentiles ignore lost requests. */
 const IMPLIED_AVAILABILITY = 0.999;
-/** A load without objectives may lose this share of its requests more, which is then the remedy's price. */
+/** A remedy may lower the availability of a load without objectives by this much; the loss is reported as its cost. */
 const MAX_LOSS_OF_OTHERS = 0.05;
 
-/** An objective without a sample, such as one on puts where all requests read, is missed only if it had one before. */
-export function isMissed(run: Run, objective: Objective, untreated = run): boolean {
+/**
+ * Whether a run misses an objective. A figure without a sample, such as put latency where all requests are reads, is a
+ * miss only if it is a duration that never ends, or if the run without the change had a sample.
+ */
+export function isMissed(run: RunOrProbeRecord, objective: RecordedObjective, untreated = run): boolean {
   const found = run.figures[objective.figure];
   if (found?.value == null) return found?.isEndless === true || untreated.figures[objective.figure]?.value != null;
   return judgeObjective(found, objective) !== 'met';
 }
 
-/** Why a run with a change shows no remedy, given the run of the same seed without it. Null if it shows one. */
-export function findRejection(run: Run, untreated: RunRecord, objectives: readonly Objective[]): Rejection | null {
+/** Why a change is not a remedy, judged against the run of the same seed without it. Null if the change works. */
+export function findRejection(
+  run: RunOrProbeRecord,
+  untreated: RunRecord,
+  objectives: readonly RecordedObjective[],
+): Rejection | null {
   const missed = objectives.find((objective) => isMissed(run, objective, untreated));
-  if (missed !== undefined) return { kind: 'misses', seed: run.seed, ...changeOf(missed.figure, [untreated], [run]) };
+  if (missed !== undefined)
+    return { kind: 'misses', seed: run.seed, ...figureChangeOf(missed.figure, [untreated], [run]) };
   // A load that sent no request has no availability, and has lost nothing.
   const lossy = objectives
     .flatMap(({ figure }) => (isLatency(figure) ? lostFigureOf(figure) : []))
     .find(
       (figure) => !hasLossObjective(figure, objectives) && (run.figures[figure]?.value ?? 1) < IMPLIED_AVAILABILITY,
     );
-  if (lossy !== undefined) return { kind: 'loses-requests', seed: run.seed, ...changeOf(lossy, [untreated], [run]) };
-  return findDamage(run, untreated, objectives);
+  if (lossy !== undefined)
+    return { kind: 'loses-requests', seed: run.seed, ...figureChangeOf(lossy, [untreated], [run]) };
+  return findSideEffect(run, untreated, objectives);
 }
 
-/** What a change breaks, whether or not it meets the objectives. */
-export function findDamage(run: Run, untreated: RunRecord, objectives: readonly Objective[]): Rejection | null {
+/** Finds a harmful side effect of a change, whether or not the change meets the objectives. Null if there is none. */
+export function findSideEffect(
+  run: RunOrProbeRecord,
+  untreated: RunRecord,
+  objectives: readonly RecordedObjective[],
+): Rejection | null {
   const { seed } = run;
   const shed = Object.keys(run.figures)
     .filter((figure) => figure === lostFigureOf(figure))
     .findLast((figure) => losesTooMany(figure, run, untreated, objectives));
-  if (shed !== undefined) return { kind: 'loses-requests', seed, ...changeOf(shed, [untreated], [run]) };
-  // A probe knows only its clients. The trials that confirm a change are judged in full.
+  if (shed !== undefined) return { kind: 'loses-requests', seed, ...figureChangeOf(shed, [untreated], [run]) };
+  // A probe run records only client-side figures, so the remaining tests wait for the full confirmation trials.
   if (!('ledger' in run)) return null;
   const failed = findNewFailure(run, untreated);
   if (failed?.check !== undefined) return { kind: 'violates', seed, check: failed.check };
@@ -62,8 +75,8 @@ export function findDamage(run: Run, untreated: RunRecord, objectives: readonly 
 }
 
 /**
- * A requirement of a comparison that a change fails, and that the untreated run met or failed by less. A violated check
- * always counts, since the pasted command would fail. A cure may avoid a fault altogether.
+ * Finds a requirement that the run with a change fails, and that the run without it met or failed by less. Any violated
+ * check counts, since the suggested command would fail, except `faults-fired`: a remedy may avoid a fault.
  */
 function findNewFailure(run: RunRecord, untreated: RunRecord): FailedRequirement | undefined {
   const failedBy = (record: RunRecord) =>
@@ -76,25 +89,37 @@ function findNewFailure(run: RunRecord, untreated: RunRecord): FailedRequirement
   );
 }
 
-/** Whether a change loses more requests of one load, or of all, than it may. */
-function losesTooMany(availability: string, run: Run, untreated: Run, objectives: readonly Objective[]): boolean {
+/** Whether a change loses too many requests, of one load or of all loads together. */
+function losesTooMany(
+  availability: string,
+  run: RunOrProbeRecord,
+  untreated: RunOrProbeRecord,
+  objectives: readonly RecordedObjective[],
+): boolean {
   const own = objectives.filter(({ figure }) => lostFigureOf(figure) === availability);
-  if (own.some(({ figure }) => !isLossFigure(figure))) return losesMore(availability, [untreated], [run]);
-  // Objectives on losses alone say what a load may lose. The sum of the loads needs no limit beside theirs.
+  if (own.some(({ figure }) => !isLossFigure(figure))) return losesMoreRequests(availability, [untreated], [run]);
+  // A load with only availability objectives is judged by those. Overall availability is judged load by load.
   if (own.length > 0 || availability === 'availability') return false;
-  const { before, after } = changeOf(availability, [untreated], [run]);
+  const { before, after } = figureChangeOf(availability, [untreated], [run]);
   return (after ?? 0) < (before ?? 0) - MAX_LOSS_OF_OTHERS;
 }
 
-/** The share of the moved bytes that arrived while clients could feel them. */
+/** The share of the moved bytes that was copied while client traffic was running. */
 function shareMovedInTraffic({ ledger, figures }: RunRecord): number {
   const all = figures['bytesMoved']?.value ?? 0;
   if (all === 0) return figures['timeToBalanceMs']?.atLeast || figures['timeToFullRedundancyMs']?.atLeast ? 0 : 1;
   return Math.min(1, sum(Object.values(ledger.movedBytes).flat()) / all);
 }
 
-/** How far a run is from its objectives. Requests are counted, since a percentile often rests on a timeout. */
-export function distanceOf(run: Run, objectives: readonly Objective[], untreated = run): number {
+/**
+ * Scores how far a run is from its objectives. Latency is scored by the number of slow or lost requests, since a
+ * percentile often just equals a timeout.
+ */
+export function distanceFromObjectives(
+  run: RunOrProbeRecord,
+  objectives: readonly RecordedObjective[],
+  untreated = run,
+): number {
   const distances = objectives.map((objective) => {
     const { figure, max, min } = objective;
     const lost = harmedRequests(run, lostFigureOf(figure));
@@ -108,15 +133,15 @@ export function distanceOf(run: Run, objectives: readonly Objective[], untreated
   return sum(distances);
 }
 
-/** The room between runs that met the objectives and the nearest limit, in standard deviations over their seeds. */
-export function headroomOf(runs: readonly Run[], objectives: readonly Objective[]): number {
+/** The margin between the runs' figures and the nearest objective's limit, in standard deviations across seeds. */
+export function headroomOf(runs: readonly RunOrProbeRecord[], objectives: readonly RecordedObjective[]): number {
   const deviations = (rooms: number[]) => {
     const spread = rooms.length > 1 ? sampleStandardDeviation(rooms) : 0;
     return spread > 0 ? mean(rooms) / spread : Infinity;
   };
   const rooms = objectives.flatMap(({ figure, max = Infinity, min = -Infinity }) => {
     const harms = runs.map((run) => measureHarm(run, figure, max));
-    // A percentile far below its limit jumps once a few more requests are slow.
+    // The margin in slow requests counts too, since a few more of them can make a low percentile jump over its limit.
     const allowed = meanOf(harms.map((harm) => harm.allowed ?? null));
     return [
       deviations(harms.flatMap(({ value }) => (value === null ? [] : Math.min(max - value, value - min)))),
@@ -126,10 +151,15 @@ export function headroomOf(runs: readonly Run[], objectives: readonly Objective[
   return Math.min(...rooms);
 }
 
-/** A figure's mean over the runs without a change, and over those with it. */
-export function changeOf(figure: string, before: readonly Run[], after: readonly Run[]): FigureChange {
+/** A figure's mean over the runs without a change, and its mean over the runs with the change. */
+export function figureChangeOf(
+  figure: string,
+  before: readonly RunOrProbeRecord[],
+  after: readonly RunOrProbeRecord[],
+): FigureChange {
   const runs = { before, after };
-  const meanIn = (side: readonly Run[]) => meanOf(side.map(({ figures }) => figures[figure]?.value ?? null));
+  const meanIn = (side: readonly RunOrProbeRecord[]) =>
+    meanOf(side.map(({ figures }) => figures[figure]?.value ?? null));
   const lowerBounds = (['before', 'after'] as const).filter((side) =>
     runs[side].some(({ figures }) => figures[figure]?.atLeast),
   );

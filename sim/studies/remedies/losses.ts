@@ -7,17 +7,23 @@ import { OVERLOAD_FACTOR } from './overload.ts';
 
 type Runs = readonly ProbeRecord[];
 
-/** Lower than the ratio that picks a winner: a cure should not lose more at all, beyond chance. */
+/**
+ * A change loses more requests if its loss rate grows by this factor. The factor is lower than the one that ranks
+ * variants, since a remedy should add no losses beyond chance.
+ */
 const MIN_RATIO = 1.1;
-/** Overload is played on one seed, and its losses vary more. */
+/** The minimum number of extra lost requests that counts under overload, where a single seed gives noisy losses. */
 const MIN_LOST_IN_OVERLOAD = 20;
 
-/** Whether a change loses more requests of a load, by a ratio and a least count, which calm time leaves as they are. */
-export function losesMore(availability: string, before: Runs, after: Runs, least = MIN_AMOUNT.lost): boolean {
+/**
+ * Whether a change loses more of a load's requests. The test uses a ratio and a minimum count, so its result does not
+ * depend on how much fault-free time the run has.
+ */
+export function losesMoreRequests(availability: string, before: Runs, after: Runs, least = MIN_AMOUNT.lost): boolean {
   const lostShare = (runs: Runs) => 1 - meanShare(availability, runs);
   if (lostShare(after) <= MIN_RATIO * lostShare(before)) return false;
   const lost = meanOf(after.map((run) => harmedRequests(run, availability))) ?? 0;
-  // A closed loop sends more when it is answered sooner, so the earlier losses are scaled to the same traffic.
+  // Closed-loop clients send more when answered sooner, so the losses without the change are scaled to equal traffic.
   return Math.round(lost * (1 - lostShare(before) / lostShare(after))) >= least;
 }
 
@@ -26,7 +32,7 @@ export function judgeOverload(before: Runs, after: Runs): Remedy['overload'] {
     factor: OVERLOAD_FACTOR,
     before: meanShare('availability', before),
     after: meanShare('availability', after),
-    isWorse: losesMore('availability', before, after, MIN_LOST_IN_OVERLOAD),
+    isWorse: losesMoreRequests('availability', before, after, MIN_LOST_IN_OVERLOAD),
   };
 }
 

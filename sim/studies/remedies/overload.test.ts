@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { parseOverride } from '../../experiment/scenario/file/override.ts';
 import { loadScenario, resolveVariant } from '../../experiment/scenario/load.ts';
 import { ROOT } from '../../testdata/trials.ts';
-import { overloaded } from './overload.ts';
+import { withOverload } from './overload.ts';
 
 const reference = 'scenarios/examples/three-suspects.yaml';
 const USERS = '{"kind":"closed-loop","users":10,"thinkTime":50}';
@@ -15,7 +15,7 @@ it.each([
   [`traffic={"loads":{"a":{"keys":{"count":9},"arrivals":${USERS}}}}`, 'default', { loads: { a: { rate: 300 } } }],
 ])('sends half as much again with %s', async (set, variant, traffic) => {
   const loaded = await loadScenario(ROOT, reference, [parseOverride(set)]);
-  const heavier = await overloaded({ root: ROOT, reference, loaded, variants: [variant], seeds: [1] }, variant);
+  const heavier = await withOverload({ root: ROOT, reference, loaded, variants: [variant], seeds: [1] }, variant);
   expect(heavier.variants.map((name) => resolveVariant(heavier.loaded, name).scenario.traffic)).toMatchObject([
     traffic,
   ]);

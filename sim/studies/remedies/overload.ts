@@ -8,8 +8,8 @@ import { setArguments, withSetArguments, writtenName } from '../changed-variant.
 
 export const OVERLOAD_FACTOR = 1.5;
 
-/** The trials of one variant, with more traffic in each of its loads. */
-export function overloaded(subject: BatchSubject, variant: string): Promise<BatchSubject> {
+/** Returns one variant's trials with the request rate of every load multiplied by {@link OVERLOAD_FACTOR}. */
+export function withOverload(subject: BatchSubject, variant: string): Promise<BatchSubject> {
   const { loaded } = subject;
   const { scenario } = resolveVariant(loaded, variant);
   const rates = loadsByPath(scenario.traffic).flatMap(([path, load]) =>
@@ -18,7 +18,7 @@ export function overloaded(subject: BatchSubject, variant: string): Promise<Batc
   const heavier = setArguments(loaded, variant, Object.fromEntries(rates));
   const axis = loaded.sweep?.axis;
   if (axis === undefined || !isAt(axis, 'traffic')) return withSetArguments(subject, heavier);
-  // A sweep over the traffic would overrule the rates, so the variant gets its one value instead.
+  // A sweep over traffic would override the raised rates, so it is replaced by this variant's value of the sweep.
   const unswept = ['sweep=null', ...setArguments(loaded, variant, { [axis.path]: valueAt(scenario, axis.path) })];
   return withSetArguments({ ...subject, variants: [writtenName(loaded, variant)] }, [...unswept, ...heavier]);
 }

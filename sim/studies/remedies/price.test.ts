@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { comparing, cutShort } from '../../../reports/testdata/comparing.ts';
 import { incident } from '../../../reports/testdata/incidents.ts';
-import { priceOf } from './price.ts';
+import { costOfRemedy } from './price.ts';
 
 it.each([
   [200, [{ figure: 'slowRequests', before: 0, after: 200 }]],
@@ -12,7 +12,7 @@ it.each([
     { seeds: 1, seconds: 60 },
   ).records;
   const pairs = before && after ? [{ before, after }] : [];
-  expect(priceOf({}, pairs, pairs).figures).toEqual(figures);
+  expect(costOfRemedy({}, pairs, pairs).figures).toEqual(figures);
 });
 
 it.each([6, 300])('prices longer stalls and the losses of another load in a run of %i s', (seconds) => {
@@ -25,7 +25,7 @@ it.each([6, 300])('prices longer stalls and the losses of another load in a run 
   const [before, after] = incident(variants, { seeds: 1, seconds }).records;
   const harmed = [{ figure: 'batch.availability', requests: 50, causes: [] }];
   const pairs = before && after ? [{ before, after: { ...after, harmed } }] : [];
-  expect(priceOf({}, pairs, pairs).figures).toMatchObject([
+  expect(costOfRemedy({}, pairs, pairs).figures).toMatchObject([
     { figure: 'batch.availability' },
     { figure: 'requestsOver4s', before: 0, after: 200 },
   ]);
@@ -40,5 +40,5 @@ it.each([
   const { records } = comparing({ timeToFullRedundancyMs: { before: [5_000], after: [ms] } });
   const [before, after] = cutShort(records, ...bounds);
   const pairs = before && after ? [{ before, after }] : [];
-  expect(priceOf({}, pairs, pairs).figures).toHaveLength(prices);
+  expect(costOfRemedy({}, pairs, pairs).figures).toHaveLength(prices);
 });

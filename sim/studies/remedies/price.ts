@@ -15,30 +15,34 @@ import {
   wholeRunQuantile,
 } from '../../record/schema.ts';
 import type { Settings } from '../changed-variant.ts';
-import { CACHE_SHARE } from './catalogue.ts';
-import { changeOf } from './judge.ts';
-import { losesMore } from './losses.ts';
+import { READ_CACHE_SHARE } from './catalogue.ts';
+import { figureChangeOf } from './judge.ts';
+import { losesMoreRequests } from './losses.ts';
 
-/** The runs of one seed without a change and with it. */
-export interface Pair {
+/** Two runs of the same seed: one without a candidate change, and one with it. */
+export interface RunPair {
   readonly before: RunRecord;
   readonly after: RunRecord;
 }
 
-/** The figures that can be a price, the gravest first, each with the share by which it must get worse. */
+/** The figures that count as a remedy's cost, most serious first, each with the share by which it must get worse. */
 const PRICED: readonly (readonly [isPriced: (figure: string) => boolean, margin: number])[] = [
   [isTimeToFinish, 0.1],
-  // A higher percentile rests on too few requests.
+  // Percentiles above p99 are ignored, since they depend on too few requests.
   [(figure) => scopeOf(figure).op !== 'all' && (wholeRunQuantile(figure) ?? 1) <= 0.99, 0.1],
   [(figure) => isAbout(figure, 'goodput'), 0.05],
   [(figure) => figure === 'attemptsPerRequest', 0.03],
   [(figure) => figure === 'bytesMoved', 0.1],
 ];
-/** A figure that gets worse on a smaller share of the seeds does so by chance. */
+/** A figure counts as a cost only if it gets worse on at least this share of the seeds; fewer may be chance. */
 const MIN_WORSE_SHARE = 0.8;
 
-/** @param shown - The pairs on the comparison's own seeds, whose means the answer gives. */
-export function priceOf(settings: Settings, shown: readonly Pair[], all: readonly Pair[]): Remedy['price'] {
+/**
+ * Computes what a remedy costs: added machines, cache, and figures that get worse.
+ *
+ * @param shown - The runs on the comparison's own seeds, whose means are reported.
+ */
+export function costOfRemedy(settings: Settings, shown: readonly RunPair[], all: readonly RunPair[]): Remedy['price'] {
   const [first] = shown;
   const count = (role: string, record?: RunRecord) => record?.nodes.filter((node) => node.role === role).length ?? 0;
   const added = (role: string) => count(role, first?.after) - count(role, first?.before);
@@ -46,10 +50,10 @@ export function priceOf(settings: Settings, shown: readonly Pair[], all: readonl
     Object.entries(first?.before.figures ?? {})
       .filter(([figure, { isCustom }]) => !isCustom && isPriced(figure))
       .flatMap(([figure, { better }]) => {
-        const isWorse = (pairs: readonly Pair[], by: number) => {
+        const isWorse = (pairs: readonly RunPair[], by: number) => {
           const { before, after, lowerBounds = [] } = meanChange(figure, pairs);
           if (before === null || after === null) return false;
-          // Work that is left unfinished is a price, however soon the run cut its time short.
+          // Unfinished data movement counts as worse than finished, even if the end of the run made its time shorter.
           const isUnfinished = isTimeToFinish(figure) && lowerBounds.includes('after');
           if (isUnfinished !== lowerBounds.includes('before')) return isUnfinished;
           return better === 'higher' ? after < (1 - by) * before : after > (1 + by) * before;
@@ -62,7 +66,7 @@ export function priceOf(settings: Settings, shown: readonly Pair[], all: readonl
   const showsWaits = stalls.length > 0 || figures.some(({ figure }) => isLatency(figure));
   return {
     machines: { data: added('data'), gateway: added('gateway'), metadata: added('metadata') },
-    cacheShare: 'cluster.data.cacheBytes' in settings ? CACHE_SHARE : 0,
+    cacheShare: 'cluster.data.cacheBytes' in settings ? READ_CACHE_SHARE : 0,
     figures: [...lossesOfLoads(shown), ...figures, ...stalls, ...(showsWaits ? [] : moreSlowRequests(shown))],
   };
 }
@@ -72,18 +76,23 @@ function isTimeToFinish(figure: string): boolean {
   return isAbout(figure, 'moves', 'redundancy') && isDuration(figure) && !isPart && !isWithinTraffic;
 }
 
-function lossesOfLoads(pairs: readonly Pair[]): FigureChange[] {
+function lossesOfLoads(pairs: readonly RunPair[]): FigureChange[] {
   const before = pairs.map((pair) => pair.before);
   const after = pairs.map((pair) => pair.after);
   return Object.keys(before[0]?.figures ?? {})
-    .filter((figure) => isAbout(figure, 'losses') && scopeOf(figure).load !== '' && losesMore(figure, before, after))
-    .map((figure) => changeOf(figure, before, after));
+    .filter(
+      (figure) => isAbout(figure, 'losses') && scopeOf(figure).load !== '' && losesMoreRequests(figure, before, after),
+    )
+    .map((figure) => figureChangeOf(figure, before, after));
 }
 
-/** The longest wait that far more requests exceed, as when longer timeouts turn lost requests into slow ones. */
-function moreStalls(pairs: readonly Pair[]): FigureChange[] {
+/**
+ * Finds the highest latency threshold that far more requests exceed with the change, as when longer timeouts turn lost
+ * requests into slow ones.
+ */
+function moreStalls(pairs: readonly RunPair[]): FigureChange[] {
   const changes = STALLS.map(({ figure, overMs }) => {
-    const stalled = (side: keyof Pair) => Math.round(mean(pairs.map((pair) => countOver(pair[side], overMs))));
+    const stalled = (side: keyof RunPair) => Math.round(mean(pairs.map((pair) => countOver(pair[side], overMs))));
     return { figure, before: stalled('before'), after: stalled('after') };
   });
   return changes.filter(({ before, after }) => isLarge('harmed', before, after)).slice(-1);
@@ -94,17 +103,17 @@ function countOver({ sent }: RunRecord, ms: number): number {
   return sum(tallies.map(({ latencies }) => countLatencies(latencies, ms)));
 }
 
-/** Calm time pushes the waits of an incident out of every percentile, so they are counted as well. */
-function moreSlowRequests(pairs: readonly Pair[]): FigureChange[] {
+/** Reports a large rise in slow requests during an incident, which the percentiles of a long, healthy run hide. */
+function moreSlowRequests(pairs: readonly RunPair[]): FigureChange[] {
   const incident = findIncident(pairs.flatMap(({ before, after }) => [before, after]));
   if (incident === null) return [];
-  const slow = (side: keyof Pair) => Math.round(mean(pairs.map((pair) => measureHarm(pair[side], incident).slow)));
+  const slow = (side: keyof RunPair) => Math.round(mean(pairs.map((pair) => measureHarm(pair[side], incident).slow)));
   const change = { figure: 'slowRequests', before: slow('before'), after: slow('after') };
   return isLarge('harmed', change.before, change.after) ? [change] : [];
 }
 
-export function meanChange(figure: string, pairs: readonly Pair[]): FigureChange {
-  return changeOf(
+export function meanChange(figure: string, pairs: readonly RunPair[]): FigureChange {
+  return figureChangeOf(
     figure,
     pairs.map(({ before }) => before),
     pairs.map(({ after }) => after),

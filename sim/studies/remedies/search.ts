@@ -1,38 +1,41 @@
 import { isAbout, type Rejection, type Remedy, STALLS, type TriedChange, wasPlayed } from '../../record/schema.ts';
-import { type Candidate, optionsText, pairsWith } from './candidates.ts';
+import { combineWithEach, formatSetOptions, type RemedyCandidate } from './candidates.ts';
 
-/** What a change did on the harmed seed. */
-export interface Attempt extends Pick<TriedChange, 'figures' | 'rejection'> {
-  /** How much closer to the objectives it came, as a logarithm. */
+/** The result of trying one candidate change on the seed that was furthest from the objectives. */
+export interface AttemptResult extends Pick<TriedChange, 'figures' | 'rejection'> {
+  /** How much closer to the objectives the change brought the run, on a log scale. */
   readonly gain: number;
-  /** Whether it lost requests, put off copies or failed a requirement. */
+  /** Whether the change lost requests, postponed data movement or failed a requirement. */
   readonly isDamaging: boolean;
 }
 
-export interface Tester {
-  /** The number of attempts that may run at once. It does not change the result. */
+export interface CandidateTester {
+  /** The number of candidates that may be tried in parallel. The search's result does not depend on it. */
   readonly jobs: number;
-  attempt(candidate: Candidate): Promise<Attempt>;
-  confirm(candidate: Candidate): Promise<Remedy | Rejection>;
+  attempt(candidate: RemedyCandidate): Promise<AttemptResult>;
+  confirm(candidate: RemedyCandidate): Promise<Remedy | Rejection>;
   onTried(change: TriedChange, count: number): void;
 }
 
 export const CHANGE_BUDGET = 64;
-/** The search looks past a remedy with a drawback, until it has this many. */
+/** The search continues after finding a remedy with a drawback, until it has found this many remedies. */
 const MAX_REMEDIES = 4;
-/** A change must come this much closer, about a tenth, to be called the closest. */
+/** A failed change is reported as the closest only if it reduces the distance to the objectives by about 10 %. */
 const MIN_GAIN = 0.1;
 
-/** Tries single changes in order, then the one that came closest with each other, until one is a sound remedy. */
-export async function searchRemedies(singles: readonly Candidate[], tester: Tester) {
-  const log: (Attempt & { readonly candidate: Candidate; readonly tried: TriedChange })[] = [];
+/**
+ * Tries single changes in order, until one is a remedy without drawbacks. If none is a remedy at all, the most
+ * promising change is combined with each of the others.
+ */
+export async function searchRemedies(singles: readonly RemedyCandidate[], tester: CandidateTester) {
+  const log: (AttemptResult & { readonly candidate: RemedyCandidate; readonly tried: TriedChange })[] = [];
   const found: Remedy[] = [];
   const played = () => log.filter(wasPlayed);
   const isDone = () =>
     played().length >= CHANGE_BUDGET ||
     found.length >= MAX_REMEDIES ||
     found.some((remedy) => drawbackOf(remedy) === 0);
-  const tryInOrder = async (candidates: readonly Candidate[]) => {
+  const tryInOrder = async (candidates: readonly RemedyCandidate[]) => {
     const waiting = [...candidates];
     while (waiting.length > 0 && !isDone()) {
       const wave = waiting.splice(0, tester.jobs).map(async (each) => [each, await tester.attempt(each)] as const);
@@ -41,7 +44,7 @@ export async function searchRemedies(singles: readonly Candidate[], tester: Test
         const outcome = attempt.rejection ?? (await tester.confirm(candidate));
         const { changes, set } = 'kind' in outcome ? candidate : outcome;
         const rejection = 'kind' in outcome ? outcome : null;
-        const tried = { changes, set, options: optionsText(set), figures: attempt.figures, rejection };
+        const tried = { changes, set, options: formatSetOptions(set), figures: attempt.figures, rejection };
         if (!('kind' in outcome)) found.push(outcome);
         log.push({ ...attempt, candidate, tried });
         tester.onTried(tried, played().length);
@@ -53,7 +56,7 @@ export async function searchRemedies(singles: readonly Candidate[], tester: Test
   await tryInOrder(singles);
   const base = byGain().find(({ isDamaging }) => !isDamaging);
   const playable = played().map(({ candidate }) => candidate);
-  if (found.length === 0 && base !== undefined) await tryInOrder(pairsWith(base.candidate, playable));
+  if (found.length === 0 && base !== undefined) await tryInOrder(combineWithEach(base.candidate, playable));
   const closest = found.length === 0 ? byGain().find(({ gain }) => gain >= MIN_GAIN) : undefined;
   return {
     tried: log.map(({ tried }) => tried),
@@ -62,7 +65,7 @@ export async function searchRemedies(singles: readonly Candidate[], tester: Test
   };
 }
 
-/** The rank of a remedy's gravest drawback; 0 if it has none. */
+/** Ranks a remedy's most serious drawback, where higher is worse; 0 if it has none. */
 function drawbackOf({ isNarrow, price, overload }: Remedy): number {
   const harmsOthers = price.figures.some(({ figure }) => isAbout(figure, 'losses'));
   const stalls = price.figures.some(({ figure }) => STALLS.some((stall) => stall.figure === figure));

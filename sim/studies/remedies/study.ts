@@ -3,20 +3,20 @@ import { curveOf, remedySubject } from '../../../reports/charts/data/curves.ts';
 import { isUserError } from '../../errors.ts';
 import { withTrialRunner } from '../../experiment/runner/trial-runner.ts';
 import type { Comparison, Rejection, RemedySearch } from '../../record/schema.ts';
-import type { Finished } from '../causes/study.ts';
-import { type Candidate, listCandidates } from './candidates.ts';
-import { confirm } from './confirm.ts';
-import { changeOf, distanceOf, findDamage, findRejection } from './judge.ts';
+import type { FinishedComparison } from '../causes/study.ts';
+import { listCandidates, type RemedyCandidate } from './candidates.ts';
+import { confirmRemedy } from './confirm.ts';
+import { distanceFromObjectives, figureChangeOf, findRejection, findSideEffect } from './judge.ts';
 import { findProblem, type Problem } from './problem.ts';
-import { type Attempt, CHANGE_BUDGET, searchRemedies, type Tester } from './search.ts';
-import { Trials } from './trials.ts';
+import { type AttemptResult, type CandidateTester, CHANGE_BUDGET, searchRemedies } from './search.ts';
+import { RemedyTrialRunner } from './trials.ts';
 
-interface Progress extends Pick<Tester, 'onTried'> {
+interface Progress extends Pick<CandidateTester, 'onTried'> {
   onSkip(): void;
   onStart(search: Pick<RemedySearch, 'variant' | 'seed' | 'budget'>): void;
 }
 
-/** More attempts at once would mostly be wasted, since one of the first few changes usually cures. */
+/** The most candidates tried in parallel. More would be wasted, since one of the first few usually works. */
 const MAX_JOBS = 4;
 
 /**
@@ -27,7 +27,7 @@ const MAX_JOBS = 4;
  */
 export async function findRemedies(
   plan: Problem['plan'],
-  finished: Finished,
+  finished: FinishedComparison,
   interrupt: AbortSignal,
   progress?: Progress,
 ): Promise<Comparison> {
@@ -41,11 +41,11 @@ export async function findRemedies(
   const search = { variant: problem.variant, seed, fingerprint, budget: CHANGE_BUDGET };
   progress?.onStart(search);
   return withTrialRunner(plan, interrupt, async (run, probe) => {
-    const trials = new Trials(problem, run, probe);
+    const trials = new RemedyTrialRunner(problem, run, probe);
     const results = await searchRemedies(listCandidates(problem), {
       jobs: Math.min(MAX_JOBS, plan.jobs ?? availableParallelism()),
       attempt: (candidate) => attempt(candidate, problem, trials),
-      confirm: (candidate) => confirm(candidate, problem, trials).catch(rejectionFor),
+      confirm: (candidate) => confirmRemedy(candidate, problem, trials).catch(rejectionFor),
       onTried: (change, count) => progress?.onTried(change, count),
     });
     const [best] = results.found;
@@ -61,21 +61,25 @@ export async function findRemedies(
   });
 }
 
-async function attempt({ set }: Candidate, { harmed, objectives, missed }: Problem, trials: Trials): Promise<Attempt> {
+async function attempt(
+  { set }: RemedyCandidate,
+  { harmed, objectives, missed }: Problem,
+  trials: RemedyTrialRunner,
+): Promise<AttemptResult> {
   try {
     const run = await trials.onHarmedSeed(set);
     return {
-      figures: missed.map((figure) => changeOf(figure, [harmed], [run])),
+      figures: missed.map((figure) => figureChangeOf(figure, [harmed], [run])),
       rejection: findRejection(run, harmed, objectives),
-      gain: distanceOf(harmed, objectives) - distanceOf(run, objectives, harmed),
-      isDamaging: findDamage(run, harmed, objectives) !== null,
+      gain: distanceFromObjectives(harmed, objectives) - distanceFromObjectives(run, objectives, harmed),
+      isDamaging: findSideEffect(run, harmed, objectives) !== null,
     };
   } catch (error) {
     return { figures: [], rejection: rejectionFor(error), gain: 0, isDamaging: false };
   }
 }
 
-/** A change may contradict another setting, or make custom code fail. That ends only its own trial. */
+/** Turns a user error into a rejection of one candidate, which may conflict with a setting or make a plugin fail. */
 function rejectionFor(error: unknown): Rejection {
   if (!isUserError(error) || error.name === 'WriteError') throw error;
   return { kind: 'fails', failure: error.message };

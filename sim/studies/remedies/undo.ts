@@ -7,15 +7,15 @@ import { dataNodeConfigSchema } from '../../store/datanode/config.ts';
 import { gatewayConfigSchema } from '../../store/gateway/config.ts';
 import { metadataConfigSchema } from '../../store/metadata/config.ts';
 import type { Settings } from '../changed-variant.ts';
-import type { Change } from './catalogue.ts';
+import type { ConfigChange } from './catalogue.ts';
 
 interface Group {
   readonly path: string;
   readonly owner: string;
   readonly shape: Readonly<Record<string, z.ZodType>>;
-  /** The fields that may be undone. The user's value of another may be safer than its default. */
+  /** The fields that may be reset to their defaults. Other fields are kept, since the user's value may be safer. */
   readonly fields: RegExp;
-  /** The fields limit each other, so one alone cannot go back. */
+  /** Set if the fields constrain each other, so that they can only be reset together. */
   readonly isCoupled?: true;
 }
 
@@ -44,15 +44,15 @@ const GROUPS: readonly Group[] = [
   },
 ];
 
-/** Further settings are only undone together with the others of their component. */
+/** At most this many settings are reset one at a time. The rest are reset only along with their whole group. */
 const MAX_SINGLE_SETTINGS = 10;
 
-/** The changes that take written settings back to their defaults: one at a time, then all of a component. */
-export function undoings(written: unknown): Change[] {
+/** Lists the changes that reset the scenario's settings to their defaults: one at a time, then group by group. */
+export function resetsToDefaults(written: unknown): ConfigChange[] {
   const groups = GROUPS.map((group) => {
     const values: Settings = Object(valueAt(written, group.path));
     const fields = Object.keys(values).filter((field) => group.fields.test(field));
-    const undo = (chosen: readonly string[]): Change => ({
+    const undo = (chosen: readonly string[]): ConfigChange => ({
       words: `the default ${formatList(chosen)} of ${group.owner}`,
       settings: defaultsOf(group, values, chosen),
       helps: [],

@@ -7,7 +7,7 @@ import { meanOf } from '../../simulator/queueing/sampler.ts';
 import { parseBitRate } from '../../units.ts';
 import type { Settings } from '../changed-variant.ts';
 
-/** A full resource does not show by how much it falls short. */
+/** The upgrade factors to try. Several are needed, since a saturated resource does not show how much it lacks. */
 const FACTORS = [2, 4, 8];
 
 interface Upgrade {
@@ -15,13 +15,13 @@ interface Upgrade {
   readonly settings: Settings;
 }
 
-/** The changes that give more of these resources, the smallest first. */
+/** Lists the hardware upgrades for these saturated resources, the smallest factor first. */
 export function upgradesOf(pools: readonly Pool[], cluster: ClusterSpec): Upgrade[] {
   return FACTORS.flatMap((factor) => pools.flatMap((pool) => upgradeOf(pool, cluster, factor) ?? []));
 }
 
 /** The hardware that these settings upgrade, and by what factor. */
-export function upgradedBy(settings: Settings, cluster: ClusterSpec) {
+export function upgradeFactorsOf(settings: Settings, cluster: ClusterSpec) {
   return RESOURCES.flatMap((resource) => {
     const pool = ROLES.map((role) => ({ resource, role })).find((each) => settingOf(each) in settings);
     if (pool === undefined) return [];
@@ -39,7 +39,7 @@ function upgradeOf(pool: Pool, cluster: ClusterSpec, factor: number): Upgrade | 
     return { words: `${resource}s of ${speed} Gbit/s`, settings: { [path]: `${speed}Gbps` } };
   }
   if (resource === 'cpu') return { words: `${size} cores for each ${ROLE_NOUNS[role]}`, settings: { [path]: size } };
-  // The catalogue adds disks for data by adding nodes.
+  // Data disks get no upgrade here, since another candidate change adds data nodes.
   if (role !== 'metadata') return undefined;
   const syncMs = meanOf(machineOf(role, cluster.metadata).disk.syncMs) / factor;
   return {
@@ -48,7 +48,7 @@ function upgradeOf(pool: Pool, cluster: ClusterSpec, factor: number): Upgrade | 
   };
 }
 
-/** The present value of a pool's setting. */
+/** The configured capacity of a resource: cores, or bandwidth in bytes a second. */
 function sizeOf({ resource, role }: Pool, cluster: ClusterSpec): number {
   const { bandwidthPerS, rackUplinkPerS = Infinity } = cluster.network;
   const { cpu, disk } = machineOf(role ?? 'data', cluster[GROUPS[role ?? 'data']]);

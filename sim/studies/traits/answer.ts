@@ -21,8 +21,8 @@ import { bestAt, type GroupSummary, groupsOf, type Weakness, weaknessesOf } from
 /** The smallest growth reported as a memory leak: well above the few kB by which two measurements differ. */
 const MIN_LEAK_BYTES = 32_000;
 
-function countTraits({ traits }: ExaminedAlgorithm, ...standings: TraitVerdict[]): number {
-  return traits.filter((trait) => standings.includes(traitVerdictOf(trait))).length;
+function countTraits({ traits }: ExaminedAlgorithm, ...verdicts: TraitVerdict[]): number {
+  return traits.filter((trait) => verdicts.includes(traitVerdictOf(trait))).length;
 }
 
 /** Two costs on the large cluster: the time of the most frequent call, and the memory held. */
@@ -136,7 +136,7 @@ function describeExample({ trait, start }: Weakness): string {
   return `${start.value === null ? 'its run ended so' : 'on a typical seed'}: ${exampleOf(trait, start)}`;
 }
 
-/** The trait with its standing, and below it the value with what it measures. */
+/** The trait with its verdict, and below it the value with what it measures. */
 function traitRows(trait: MeasuredTrait, others: readonly ExaminedAlgorithm[]): string[][] {
   const value = worstStart(trait)?.value ?? null;
   const best = bestAt(trait, others);

@@ -19,7 +19,7 @@ const WARM_UP_CALLS = 10_000;
 const MAX_WARM_UPS = 3;
 /** A longer call spends its time in loops, which are compiled sooner. */
 const SHORT_CALL_MS = 0.03;
-const MAX_MEMORY_READINGS = 5;
+const MAX_MEMORY_SAMPLES = 5;
 const AGREEMENT_BYTES = 2_000;
 
 function processorMs(): number {
@@ -51,17 +51,17 @@ export function costSampler(family: Family, name: string, choice: Choice, cost: 
       return held;
     });
   return () => {
-    const readings = [weigh(), weigh()];
-    // Garbage collection may also free compiler data, or miss some garbage, so a reading counts only once another
+    const samples = [weigh(), weigh()];
+    // Garbage collection may also free compiler data, or miss some garbage, so a sample counts only once another
     // agrees.
-    while (readings.length < MAX_MEMORY_READINGS && confirmedReading(readings) === undefined) readings.push(weigh());
-    return confirmedReading(readings) ?? median(readings);
+    while (samples.length < MAX_MEMORY_SAMPLES && confirmedSample(samples) === undefined) samples.push(weigh());
+    return confirmedSample(samples) ?? median(samples);
   };
 }
 
-/** The last memory reading, if an earlier reading is close to it. */
-function confirmedReading(readings: readonly number[]): number | undefined {
-  const [last = 0, ...earlier] = readings.toReversed();
+/** The last memory sample, if an earlier sample is close to it. */
+function confirmedSample(samples: readonly number[]): number | undefined {
+  const [last = 0, ...earlier] = samples.toReversed();
   return earlier.some((bytes) => Math.abs(bytes - last) <= AGREEMENT_BYTES + 0.02 * last) ? last : undefined;
 }
 

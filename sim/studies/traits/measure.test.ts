@@ -18,8 +18,8 @@ it.each([
   ['rebalancer', 'none', 'it empties a leaving node', 'not attempted'],
   ['rebalancer', 'none', 'zones are honoured in a drain', 'does not apply'],
   ['rebalancer', 'none', 'it finishes when no layout is even', 'does not apply'],
-] as const)('says of the %s %s and "%s": %s', (family, algorithm, trait, standing) => {
-  expect(traitVerdictOf(measureOne(family, algorithm, trait))).toBe(standing);
+] as const)('says of the %s %s and "%s": %s', (family, algorithm, trait, verdict) => {
+  expect(traitVerdictOf(measureOne(family, algorithm, trait))).toBe(verdict);
 });
 
 it('leads with a flaw that is attempted, and gives programs the grades that have a sample', () => {

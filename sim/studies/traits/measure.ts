@@ -98,11 +98,11 @@ function measureStart<Subject extends Started<unknown, Start>>(
 ): MeasuredStart {
   const { name } = subject.start;
   try {
-    const readings = times(SEEDS, (i) => trait.measure(subject, firstSeed + i)).filter((each) => each !== undefined);
-    if (readings.length === 0) return { name, values: [], example: '' };
-    const mean = sumOf(readings, ({ value }) => value) / readings.length;
-    const { example, picture } = highest(readings, ({ value }) => -Math.abs(value - mean));
-    return { name, values: readings.map(({ value }) => roundToFourDecimals(value)), example, picture };
+    const results = times(SEEDS, (i) => trait.measure(subject, firstSeed + i)).filter((each) => each !== undefined);
+    if (results.length === 0) return { name, values: [], example: '' };
+    const mean = sumOf(results, ({ value }) => value) / results.length;
+    const { example, picture } = highest(results, ({ value }) => -Math.abs(value - mean));
+    return { name, values: results.map(({ value }) => roundToFourDecimals(value)), example, picture };
   } catch (error) {
     return { name, values: null, example: messageOf(error).replace(/\n.*/s, '') };
   }

@@ -31,7 +31,7 @@ export async function studyWhatIf(
   const answer = await answerQuestion(question, root, command, onStage);
   const { written, aside } = await replaceScripts(resolve(root, question.out), answer.scripts);
   const scripts = written.map((file) => placeOf(root, file));
-  const study = answer.worded(scripts);
+  const study = answer.describe(scripts);
   const moved = aside === undefined ? [] : [notice('scripts-aside', 'decisive', { folder: placeOf(root, aside) })];
   return {
     study: { ...study, notices: [...(study.notices ?? []), ...moved] },
@@ -52,7 +52,7 @@ async function answerQuestion(question: Question, root: string, command: string,
     const named = lose.filter((target) => target !== each);
     const rest = { ...others, ...(named.length > 0 && { lose: named }) };
     const result = await assessEachLoss(each.slice(EACH.length), rest, root, onStage);
-    return { result, scripts: {}, worded: () => eachLossStudy(result, rest, command) };
+    return { result, scripts: {}, describe: () => eachLossStudy(result, rest, command) };
   }
   const assessed = await (isCeph ? assessCeph : assessListing)(question, root, onStage);
   const scene = (question.trace ?? question.rate) === undefined ? undefined : await assessed.scene();
@@ -60,11 +60,11 @@ async function answerQuestion(question: Question, root: string, command: string,
     ...assessed.result,
     ...(scene && { latency: await measureLatency(scene, question, root, onStage) }),
   };
-  const worded = (scripts: readonly string[]) =>
+  const describe = (scripts: readonly string[]) =>
     result.reading
       ? describeParsedListing(result, result.reading, question, command)
       : whatIfStudy(result, question, command, scripts);
-  return { result, scripts: assessed.scripts, worded };
+  return { result, scripts: assessed.scripts, describe };
 }
 
 /**

@@ -8,13 +8,14 @@ export const LANGUAGES = ['typescript', 'python', 'go'] as const;
 export type Language = (typeof LANGUAGES)[number];
 
 /** The example programs in scenarios/examples/twins that `init` copies for languages other than TypeScript. */
-export const TWINS = { balancer: 'fewest-open', placement: 'highest-score', rebalancer: 'fair-share' };
+export const EXAMPLE_PROGRAMS = { balancer: 'fewest-open', placement: 'highest-score', rebalancer: 'fair-share' };
 
 /** The files of a new algorithm and its test, and the entry file that a scenario refers to. */
 export function algorithmFiles(family: Family, language: Language): { entry: string; files: Record<string, string> } {
   const stem = `my-${family}`;
   const entry = { typescript: `${stem}.ts`, python: `${stem}.py`, go: stem }[language];
-  const twin = (ending: string) => readFileSync(join(HOME, 'scenarios/examples/twins', TWINS[family] + ending), 'utf8');
+  const example = (ending: string) =>
+    readFileSync(join(HOME, 'scenarios/examples/twins', EXAMPLE_PROGRAMS[family] + ending), 'utf8');
   const test = (subject: string, imports = '') =>
     `import { ${family}Conformance } from 'evenkeel/conformance';\n${imports}\n${family}Conformance(${subject});\n`;
   if (language === 'typescript') {
@@ -23,7 +24,9 @@ export function algorithmFiles(family: Family, language: Language): { entry: str
     return { entry, files: { [entry]: EXAMPLES[family].algorithm, [`${stem}.test.ts`]: test(name, imports) } };
   }
   const sources =
-    language === 'go' ? { [`${stem}.go`]: twin('.go'), [entry]: goLauncherScript(stem) } : { [entry]: twin('.py') };
+    language === 'go'
+      ? { [`${stem}.go`]: example('.go'), [entry]: goLauncherScript(stem) }
+      : { [entry]: example('.py') };
   return { entry, files: { ...sources, [`${stem}.${language}.test.ts`]: test(`'./${entry}'`) } };
 }
 

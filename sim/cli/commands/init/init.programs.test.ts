@@ -6,7 +6,7 @@ import { familyOf } from '../../../studies/duel/contestants.ts';
 import { evenkeel } from '../../../testdata/command-line.ts';
 import { CHANGES, programFolder } from '../../../testdata/programs.ts';
 import { ROOT } from '../../../testdata/trials.ts';
-import { algorithmFiles, TWINS } from './init-algorithm.ts';
+import { algorithmFiles, EXAMPLE_PROGRAMS } from './init-algorithm.ts';
 
 const { folder, write, scenario, records } = programFolder();
 const SUITES = {
@@ -25,19 +25,19 @@ describe.each(families)('the %s that init writes in Python and Go', (family) => 
 
   for (const path of programs) SUITES[family](path);
 
-  it('has the fingerprint of its twin in TypeScript', async () => {
-    const paths = [join(ROOT, `scenarios/examples/twins/${TWINS[family]}.ts`), ...programs];
-    const variants = paths.map((name, at) => [`twin-${at}`, { [family]: { name, options: OPTIONS[family] } }]);
-    const [shipped, twin, ...ours] = await records({
+  it('has the fingerprint of its equivalent in TypeScript', async () => {
+    const paths = [join(ROOT, `scenarios/examples/twins/${EXAMPLE_PROGRAMS[family]}.ts`), ...programs];
+    const variants = paths.map((name, at) => [`version-${at}`, { [family]: { name, options: OPTIONS[family] } }]);
+    const [shipped, equivalent, ...ours] = await records({
       ...CHANGES,
       variants: { shipped: {}, ...Object.fromEntries(variants) },
     });
-    expect(twin?.fingerprint).not.toBe(shipped?.fingerprint);
-    expect(twin?.checks.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
-    expect(ours.map(({ fingerprint }) => fingerprint)).toEqual([twin?.fingerprint, twin?.fingerprint]);
+    expect(equivalent?.fingerprint).not.toBe(shipped?.fingerprint);
+    expect(equivalent?.checks.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
+    expect(ours.map(({ fingerprint }) => fingerprint)).toEqual([equivalent?.fingerprint, equivalent?.fingerprint]);
   });
 
-  it('shows the same moment as its twin under run --at', async () => {
+  it('shows the same moment as its equivalent under run --at', async () => {
     const momentOf = async (path: string) => {
       const file = scenario({ ...CHANGES, variants: { mine: { [family]: { name: path, options: OPTIONS[family] } } } });
       const { stdout } = await evenkeel(
@@ -55,8 +55,8 @@ describe.each(families)('the %s that init writes in Python and Go', (family) => 
       // The module says "at once" by -Infinity, the program by leaving the field out.
       return JSON.stringify(call, (_key, value) => value ?? undefined);
     };
-    const twin = join(ROOT, 'scenarios/examples/twins', TWINS[family]);
-    expect(await momentOf(`${twin}.py`)).toBe(await momentOf(`${twin}.ts`));
+    const equivalent = join(ROOT, 'scenarios/examples/twins', EXAMPLE_PROGRAMS[family]);
+    expect(await momentOf(`${equivalent}.py`)).toBe(await momentOf(`${equivalent}.ts`));
   });
 
   it('tells a duel its family', async () => {

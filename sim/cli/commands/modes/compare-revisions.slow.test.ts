@@ -2,13 +2,13 @@ import { expect, it } from 'vitest';
 import { buildScorecard } from '../../../../reports/compare/statistics/scorecard.ts';
 import { renderReport } from '../../../../reports/page/report.ts';
 import { syntheticComparison } from '../../../../reports/testdata/synthetic.ts';
-import { asVariants } from './compare-revisions.ts';
+import { revisionsAsVariants } from './compare-revisions.ts';
 
 it('compares one variant at two revisions, and shows their first divergence', async () => {
   const here = syntheticComparison({ variants: ['p2c'], seeds: 2, buckets: 20 });
   const there = here.records.map((record) => (record.seed === 2 ? { ...record, fingerprint: 'another' } : record));
   const event = 'at 1.2 s, gateway-1: attempt (backend data-3, was data-2)';
-  const joined = asVariants({
+  const joined = revisionsAsVariants({
     revision: 'main',
     here,
     there,

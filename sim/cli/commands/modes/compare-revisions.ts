@@ -49,7 +49,7 @@ export async function compareRevisions(
       (own) => there.find(({ seed }) => seed === own.seed)?.fingerprint !== own.fingerprint,
     );
     const divergence = diverged && (await findFirstDivergence(root, tree, { loaded, variant, seed: diverged.seed }));
-    const { comparison, records } = asVariants({
+    const { comparison, records } = revisionsAsVariants({
       revision,
       here,
       there,
@@ -68,9 +68,7 @@ export async function compareRevisions(
   return interruptible((interrupt) => withWorktree(root, revision, interrupt, compareWith));
 }
 
-/**
- * The requested variant, or the scenario's baseline. Several variants at two revisions would be two comparisons in one.
- */
+/** Picks the one variant to run at both revisions: the requested one, or else the scenario's baseline. */
 function chooseVariant({ loaded, variants }: ComparisonPlan, options: RunOptions): string {
   const { baseline, name } = loaded.scenario;
   const [first = ''] = variants;
@@ -117,7 +115,7 @@ export interface TwoRevisions {
 }
 
 /** Builds a comparison in which each of two revisions is a variant, with the other revision as the baseline. */
-export function asVariants({ revision, here, there, revisions, command }: TwoRevisions) {
+export function revisionsAsVariants({ revision, here, there, revisions, command }: TwoRevisions) {
   const baseline = revision === HERE ? revisions.base : revision;
   const records = here.records.flatMap((own) => {
     const other = there.find(({ seed }) => seed === own.seed);

@@ -8,7 +8,7 @@ import { describeSlowestRequest } from '../../../studies/explain/words/request.t
 import { parseDuration } from '../../../units.ts';
 import { setExitCode } from '../../failure.ts';
 import { interruptible } from '../../interrupt.ts';
-import { numberBetween, type RunOptions } from '../../options.ts';
+import { numberParser, type RunOptions } from '../../options.ts';
 import { progressOf } from '../../output/progress.ts';
 
 /** `run --at` and `run --request`: one trial is played again and explained. No record or report is written. */
@@ -20,7 +20,7 @@ export interface ReplayOptions extends RunOptions {
   readonly request?: 'slowest';
 }
 
-const parseMoment = numberBetween(
+const parseMoment = numberParser(
   (text) => (text === '0' ? 0 : parseDuration(text)),
   0,
   Number.MAX_VALUE,

@@ -9,7 +9,7 @@ import type { Visit } from './visits.ts';
 
 const fitOf = async (log: string) => fitBackends(await readProxyLog('.', scratchFile('a.log', log)), 'round-robin');
 const near = (ms: number) => expect.toSatisfy((found: number) => Math.abs(found - ms) < 1_000, `${ms} ± 1000`);
-const spell = { fromMs: near(15_000), untilMs: near(27_000) };
+const period = { fromMs: near(15_000), untilMs: near(27_000) };
 const visit = (atMs: number, outcome: Visit['outcome'], tookMs = 0): Visit => ({
   backend: 'a',
   atMs,
@@ -25,9 +25,9 @@ describe('the fit', () => {
     { slots: 1, perS: 25 },
     { slots: 2, floorMs: 99 },
     { slots: 4, perS: 110, floorMs: 0, seconds: 35 },
-  ])('tells a slow spell from the queue that outlasts it: %o', async (mock) => {
+  ])('tells a slow period from the queue that outlasts it: %o', async (mock) => {
     const { backends } = await fitOf(mockLog({ ...mock, slowFactor: 3 }));
-    expect(backends.map(({ slow }) => slow)).toEqual([[], [{ ...spell, factor: expect.closeTo(3, 0) }], [], []]);
+    expect(backends.map(({ slow }) => slow)).toEqual([[], [{ ...period, factor: expect.closeTo(3, 0) }], [], []]);
     for (const { slots, service } of backends) {
       expect(slots).toBe(mock.slots);
       expect(Math.abs(service.meanMs - 100)).toBeLessThan(10);
@@ -42,7 +42,7 @@ describe('the fit', () => {
   it('sees that the proxy neither retried errors nor left their backend out', async () => {
     const { backends, rules } = await fitOf(mockLog({ fails: true, perS: 30, seconds: 30 }));
     expect(rules).toEqual({ timeoutMs: 60_000, retries: false, tries: Infinity, failTimeoutMs: 0 });
-    expect(backends[1]).toMatchObject({ outages: [{ ...spell, share: 1 }], errors: [] });
+    expect(backends[1]).toMatchObject({ outages: [{ ...period, share: 1 }], errors: [] });
   });
 
   it('takes no steady share of errors for outages', () => {

@@ -94,7 +94,7 @@ export function fitBackends(log: ProxyLog, policy: string, turns = log.requests)
 function withoutQueueTimeouts(visits: readonly Visit[], slow: readonly SlowPeriod[]): readonly Visit[] {
   let isSlow = false;
   return visits.filter(({ outcome, atMs }) => {
-    if (outcome === 'answered') isSlow = slow.some((spell) => isWithin(spell, atMs));
+    if (outcome === 'answered') isSlow = slow.some((period) => isWithin(period, atMs));
     return !(isSlow && outcome === 'timeout');
   });
 }

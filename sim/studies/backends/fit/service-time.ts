@@ -14,13 +14,13 @@ export interface ServiceTime {
   /** The mean service time outside slow periods. `percentiles` describes the same times. */
   readonly meanMs: number;
   readonly percentiles: Readonly<Record<string, number>>;
-  readonly spells: readonly SlowPeriod[];
+  readonly slowPeriods: readonly SlowPeriod[];
 }
 
 /** Logs round to whole milliseconds, so a logged 0 is taken as this service time. */
 const MIN_SERVICE_MS = 0.3;
 /** A period counts as slow only if its mean service time is at least this multiple of the normal one. */
-const MIN_SPELL_FACTOR = 1.15;
+const MIN_PERIOD_FACTOR = 1.15;
 /**
  * With fewer samples outside slow periods, the samples inside are rescaled and also used for the distribution's shape.
  */
@@ -46,14 +46,14 @@ export function fitServiceTime(services: readonly Service[], endMs: number): Ser
     const ms = times.slice(from, cuts[i]);
     return { fromMs: edges[i - 1] ?? 0, untilMs: edges[i] ?? drainedMs, ms, meanMs: mean(ms) };
   });
-  const limitMs = MIN_SPELL_FACTOR * min(levels.map(({ meanMs }) => meanMs));
+  const limitMs = MIN_PERIOD_FACTOR * min(levels.map(({ meanMs }) => meanMs));
   const usual = levels.filter(({ meanMs }) => meanMs < limitMs).flatMap(({ ms }) => ms);
   const meanMs = mean(usual);
   const scaled = () => levels.flatMap((level) => level.ms.map((ms) => (ms * meanMs) / level.meanMs));
   return {
     meanMs,
     percentiles: percentilesOf(usual.length >= MIN_SHAPE_SAMPLES ? usual : scaled()),
-    spells: levels
+    slowPeriods: levels
       .filter((level) => level.meanMs >= limitMs && level.untilMs > level.fromMs)
       .map(({ fromMs, untilMs, ...level }) => ({ fromMs, untilMs, factor: level.meanMs / meanMs })),
   };
@@ -83,7 +83,7 @@ export function findSlowPeriods(
   peers: readonly (readonly Service[])[],
   endMs: number,
 ): readonly SlowPeriod[] {
-  const edges = [...new Set([0, ...own.spells.flatMap(({ fromMs, untilMs }) => [fromMs, untilMs])])];
+  const edges = [...new Set([0, ...own.slowPeriods.flatMap(({ fromMs, untilMs }) => [fromMs, untilMs])])];
   const relative = edges.flatMap((fromMs, i) => {
     const untilMs = Math.min(edges[i + 1] ?? endMs, endMs);
     const others = peers.flatMap((each) => meanTimesWithin(each, { fromMs, untilMs }) ?? []);
@@ -99,11 +99,11 @@ export function findSlowPeriods(
       );
     // If backends do not behave as queues, the derived service times are artefacts, so the logged latencies must agree.
     const loggedMs = meanTimesWithin(services, { fromMs, untilMs })?.loggedMs ?? 0;
-    if (loggedMs < MIN_SPELL_FACTOR * usual('loggedMs')) return [];
-    const ownMs = own.meanMs * (own.spells.find((spell) => spell.fromMs === fromMs)?.factor ?? 1);
+    if (loggedMs < MIN_PERIOD_FACTOR * usual('loggedMs')) return [];
+    const ownMs = own.meanMs * (own.slowPeriods.find((period) => period.fromMs === fromMs)?.factor ?? 1);
     return { fromMs, untilMs, factor: ownMs / usual('serviceMs') };
   });
-  return significantSpells(relative);
+  return significantPeriods(relative);
 }
 
 /** The periods in which all backends were slow at once. */
@@ -113,7 +113,7 @@ export function periodsWhenAllWereSlow(all: readonly ServiceTime[]): readonly Pe
     untilMs: Math.min(a.untilMs, b.untilMs),
   });
   return all
-    .map(({ spells }): readonly Period[] => significantSpells(spells))
+    .map(({ slowPeriods }): readonly Period[] => significantPeriods(slowPeriods))
     .reduce((common, own) =>
       common
         .flatMap((a) => own.map((b) => overlap(a, b)))
@@ -122,11 +122,11 @@ export function periodsWhenAllWereSlow(all: readonly ServiceTime[]): readonly Pe
 }
 
 /** Keeps the slow periods that are worth reporting, and merges adjacent ones. */
-function significantSpells(spells: readonly SlowPeriod[]): readonly SlowPeriod[] {
+function significantPeriods(slowPeriods: readonly SlowPeriod[]): readonly SlowPeriod[] {
   const slow: SlowPeriod[] = [];
-  for (const spell of spells.filter(({ factor }) => factor >= MIN_SLOW_FACTOR)) {
-    const before = slow.at(-1)?.untilMs === spell.fromMs ? slow.pop() : undefined;
-    slow.push(before === undefined ? spell : mergeSpells(before, spell));
+  for (const period of slowPeriods.filter(({ factor }) => factor >= MIN_SLOW_FACTOR)) {
+    const before = slow.at(-1)?.untilMs === period.fromMs ? slow.pop() : undefined;
+    slow.push(before === undefined ? period : mergePeriods(before, period));
   }
   return slow.filter(({ fromMs, untilMs, factor }) => (factor - 1) * (untilMs - fromMs) >= MIN_LOST_MS);
 }
@@ -141,7 +141,7 @@ function meanTimesWithin(services: readonly Service[], { fromMs, untilMs }: Peri
   };
 }
 
-function mergeSpells(first: SlowPeriod, second: SlowPeriod): SlowPeriod {
+function mergePeriods(first: SlowPeriod, second: SlowPeriod): SlowPeriod {
   const area = ({ fromMs, untilMs, factor }: SlowPeriod) => factor * (untilMs - fromMs);
   const fromMs = first.fromMs;
   const untilMs = second.untilMs;

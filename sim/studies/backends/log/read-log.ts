@@ -67,18 +67,18 @@ export async function readProxyLog(
   path: string,
   options: LogOptions = {},
 ): Promise<ProxyLog & { readonly usual: ProxyLog | undefined }> {
-  const { survey, skipped, members, notices } = await surveyLog(path, { ...options, root });
-  const { whole, stretches } = chooseStretches(() => survey.requestsOf(members));
+  const { table, skipped, members, notices } = await readRequestTable(path, { ...options, root });
+  const { whole, stretches } = chooseStretches(() => table.requestsOf(members));
   const kept = stretches.map((period) => ({ period, lines: [] as Line[] }));
   await scanProxyEntries(path, { ...options, root }, (row, { target, client, sentBytes }, read) => {
-    const request = survey.get(row - skipped);
+    const request = table.get(row - skipped);
     for (const { period, lines } of kept) {
       const entry = members.has(request.member) && belongsToPeriod(period, request) ? read() : undefined;
       // The strings are cloned, because a substring would keep its whole chunk of the file in memory.
       if (entry !== undefined) lines.push(structuredClone({ target, client, sentBytes, ...entry }));
     }
   });
-  survey.free();
+  table.free();
   const zoneMs = await zoneOf({ path, root });
   const logOf = (lines: readonly Line[] = []) => ({ ...withArrivalTimes(lines, zoneMs), whole, notices });
   const [worst, usual] = kept;
@@ -113,10 +113,10 @@ function scanProxyEntries(
   return scanTrace(path, { ...options, onRequest }, () => {});
 }
 
-/** The first pass over a log. The survey's rows start after the `skipped` rows that lie before `--from`. */
-async function surveyLog(path: string, options: LogOptions & ScanOptions) {
+/** The first pass over a log. The table's rows start after the `skipped` rows that lie before `--from`. */
+async function readRequestTable(path: string, options: LogOptions & ScanOptions) {
   const part = await selectedPeriod(path, options);
-  const survey = new RequestTable();
+  const table = new RequestTable();
   const pools = new Pools();
   let skipped: number | undefined;
   let others = 0;
@@ -126,7 +126,7 @@ async function surveyLog(path: string, options: LogOptions & ScanOptions) {
     const request = entry && toRequestRow(entry);
     if (entry === undefined || request === undefined || !belongsToPeriod(part, request)) return;
     skipped ??= row;
-    if (row - skipped < MAX_REQUESTS) survey.set(row - skipped, request, pools.add(entry, host, target));
+    if (row - skipped < MAX_REQUESTS) table.set(row - skipped, request, pools.add(entry, host, target));
     else if (request.ending !== 'socket')
       throw new UserError(`${path}: found over ${MAX_REQUESTS} requests; accepted: a part, by --from and --until`);
   });
@@ -142,7 +142,7 @@ async function surveyLog(path: string, options: LogOptions & ScanOptions) {
     ...origin.notices.filter(({ kind }) => LINE_NOTICE_KINDS.includes(kind)),
     ...noticeIf(others > 0, 'left-out-of-replay', { what: 'own', count: others, isStretch: false }),
   ];
-  return { survey, skipped: skipped ?? 0, members: pool.ids, notices };
+  return { table, skipped: skipped ?? 0, members: pool.ids, notices };
 }
 
 /**

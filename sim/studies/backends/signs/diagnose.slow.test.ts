@@ -51,7 +51,7 @@ describe.each(['milliseconds', 'whole seconds'])('a log in %s', (clock) => {
     ],
     [
       { kind: 'failing-backend', status: 500, isReplayed: true },
-      { fails: true, spellAtS: 30 },
+      { fails: true, slowAtS: 30 },
     ],
     [
       { kind: 'failing-backend', backend: '10.0.0.2:80', status: 302, fast: { others: { status: 200 } } },

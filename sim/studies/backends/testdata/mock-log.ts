@@ -14,7 +14,7 @@ export interface Mock {
   readonly floorMs?: number;
   readonly seed?: number;
   /** The second at which the troubled backend's 12 s of trouble begin; 15 by default. */
-  readonly spellAtS?: number;
+  readonly slowAtS?: number;
   /** Whether all backends share one set of slots. */
   readonly isShared?: boolean;
   /**
@@ -44,7 +44,7 @@ const START_MS = Date.UTC(2026, 2, 14, 9);
 export function mockLog(mock: Mock = {}): string {
   const { perS = 50, seconds = 45, slots = 2, round = [0, 1, 2, 3], slowFactor = 1, floorMs = 60, seed = 1 } = mock;
   const random = new Kernel(String(seed)).stream('mock');
-  const spellMs = 1_000 * (mock.spellAtS ?? 15);
+  const slowFromMs = 1_000 * (mock.slowAtS ?? 15);
   const free = round.map(() => new Array<number>(slots).fill(0));
   const openUntil: number[][] = [];
   const lines: [endMs: number, text: string][] = [];
@@ -67,9 +67,9 @@ export function mockLog(mock: Mock = {}): string {
     }
     const ends = request.isIdle ? [] : (free[mock.isShared ? 0 : request.backend]?.sort((a, b) => a - b) ?? []);
     const startMs = Math.max(atMs, ends[0] ?? 0);
-    const isStruck = request.backend === 1 && startMs >= spellMs && startMs < spellMs + 12_000;
-    const fails = isStruck && mock.fails;
-    ends[0] = startMs + (fails ? 1 : request.serviceMs * (isStruck ? slowFactor : 1));
+    const isAffected = request.backend === 1 && startMs >= slowFromMs && startMs < slowFromMs + 12_000;
+    const fails = isAffected && mock.fails;
+    ends[0] = startMs + (fails ? 1 : request.serviceMs * (isAffected ? slowFactor : 1));
     open.push(ends[0]);
     lines.push([Math.round(ends[0]), lineOf(fails ? { ...request, status: 500 } : request, Math.round(ends[0]))]);
   }

@@ -38,7 +38,7 @@ export function describeSlowestRequest(subject: ReplayedTrial, request: SlowestR
   const { op, key, client, atMs, latencyMs, status, error, among, unanswered, slowestOkMs, picks, steps } = request;
   const where = isLongRun(scenario) ? " in the report's window" : '';
   const slowestOk = slowestOkMs === null ? 'there was none' : `the slowest took ${formatMs(slowestOkMs)}`;
-  const provisos = [
+  const caveats = [
     ...(unanswered > 0 ? [`Left out: ${counted(unanswered, 'request')} that never ended.`] : []),
     ...(status === 'ok'
       ? []
@@ -47,7 +47,7 @@ export function describeSlowestRequest(subject: ReplayedTrial, request: SlowestR
   return [
     trialHeading(subject),
     pc.bold(`The slowest of ${counted(among, 'request')}${where} took ${formatMs(latencyMs)}`),
-    ...provisos.map((text) => wrapped(text)),
+    ...caveats.map((text) => wrapped(text)),
     fitToLine(`${client} sent it ${formatMoment(atMs)}: ${op} ${shorten(key)}`),
     fittedTable(
       ['after', 'where', 'what', 'wait', 'service'],

@@ -44,12 +44,12 @@ export interface Cluster extends Pick<System, 'sender' | 'levels'> {
 /** Gives a cluster the replica sets of what its members hold now. They are worked out when first asked for. */
 export function withSets(cluster: Omit<Cluster, 'sets'>): Cluster {
   const { balancing, levels, members, code } = cluster;
-  const holdings = { holders: members, width: code.width, isStriped: code.striped, partitions: partitionsOf(cluster) };
+  const ownership = { holders: members, width: code.width, isStriped: code.striped, partitions: partitionsOf(cluster) };
   let sets: ReplicaSets | undefined;
   return {
     ...cluster,
     sets() {
-      sets ??= replicaSetsOf(balancing, levels, holdings);
+      sets ??= replicaSetsOf(balancing, levels, ownership);
       return sets;
     },
   };

@@ -151,7 +151,7 @@ function outcomeOf(
   changes: Changes,
   question: Question,
 ): Outcome {
-  const { obstacle, leftBytes, crowded, assumed } = summary;
+  const { obstacle: blocker, leftBytes, crowded, assumed } = summary;
   const bytesToMove = Math.round(run.copies.writtenBytes);
   const totals = { shardsToMove: Math.round(bytesToMove / assumed.replicaBytes), bytesToMove };
   const disks = fillsOf(run, summary, changes.remaining, fillLimitOf(run, topology));
@@ -161,15 +161,15 @@ function outcomeOf(
   const fit = isEstimate ? withRoomByDomain(played, disks, changes, run, topology) : played;
   // A long run counts as stuck until new disks have their full share, but reaching the `--balance` goal is enough here.
   const meetsGoal = typeof question.balance === 'number' && fit.fullest.percent <= 100 * question.balance;
-  const isDone = meetsGoal && fit.fits && obstacle?.kind === 'planner';
+  const isDone = meetsGoal && fit.fits && blocker?.kind === 'planner';
   return {
     placement: 'evenkeel',
     ...(isEstimate && { isEstimate }),
     ...totals,
     ...fit,
     ...(assumed.listing?.isRoomAssumed && fit.fits && { fits: null }),
-    ...(obstacle &&
-      !isDone && { fits: false, unfinished: { leftBytes, why: explainBlocker(obstacle, summary, fit, question) } }),
+    ...(blocker &&
+      !isDone && { fits: false, unfinished: { leftBytes, why: explainBlocker(blocker, summary, fit, question) } }),
     pools: [{ name: poolLabel(run), ...totals }],
     health,
     plan: null,
@@ -215,9 +215,9 @@ function withBalanceGoal(start: Start, { balance, reweight }: Question): Start {
   return withFullestFirst(start, balance === true ? 0 : 100 * balance);
 }
 
-function explainBlocker(obstacle: Blocker, summary: LongRunRecord, fit: Fit, { balance }: Question): string {
-  if (obstacle.kind !== 'space') return describeBlocker(obstacle, summary);
-  const { neededFill } = obstacle;
+function explainBlocker(blocker: Blocker, summary: LongRunRecord, fit: Fit, { balance }: Question): string {
+  if (blocker.kind !== 'space') return describeBlocker(blocker, summary);
+  const { neededFill } = blocker;
   const limit = fit.limitPercent / 100;
   const advice = neededFill < limit && fit.bytesMissing === 0 && !balance ? ': try --balance' : '';
   const mean = formatPercent(neededFill, 3);

@@ -33,7 +33,7 @@ const MAX_POOL_ROWS = 6;
 const BRIEF_DISK_ROWS = 4;
 const MAX_DISK_ROWS = 8;
 
-/** Words the result of `evenkeel what-if`. `scripts` holds the paths of plan.sh and undo.sh, if there is a plan. */
+/** Formats the result of `evenkeel what-if`. `scripts` holds the paths of plan.sh and undo.sh, if there is a plan. */
 export function whatIfStudy(result: WhatIf, question: Question, command: string, scripts: readonly string[]): Study {
   const changes = describeChanges(question);
   const { plan, growth, disks, placement } = result;

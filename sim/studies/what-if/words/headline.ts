@@ -69,9 +69,9 @@ function describeOverfull(result: WhatIf, question: Question): readonly Line[] {
 function leadingAnswer(result: WhatIf, question: Question): Answer {
   const { health, fits, growth, lostShare, datacenter, undecided: [open] = [] } = result;
   const changes = describeChanges(question);
-  const after = (...wordings: string[]) => {
+  const after = (...phrasings: string[]) => {
     const premise = changes === '' ? [] : [`after ${changes}, `, 'after this change, '];
-    const all = wordings.flatMap((text) => [...premise, ''].map((start) => capitalised(start + text)));
+    const all = phrasings.flatMap((text) => [...premise, ''].map((start) => capitalised(start + text)));
     return firstThatFits(...all);
   };
   const movement = [

@@ -12,15 +12,15 @@ import { formatFill } from './phrases.ts';
 const BRIEF_ROWS = 8;
 const MAX_ROWS = 200;
 
-/** Words a listing as it was read. */
+/** Describes a cluster listing as it was parsed. */
 export function describeParsedListing(
   result: WhatIf,
-  reading: ParsedListing,
+  listing: ParsedListing,
   question: Question,
   command: string,
 ): Study {
   const { fits, fullest, notices } = result;
-  const { disks, summary, isPlayedOut } = reading;
+  const { disks, summary, isPlayedOut } = listing;
   const end = isPlayedOut && headlineAndReason(result, question);
   const size = `${counted(disks.length, 'disk')} on ${counted(new Set(disks.map(({ host }) => host)).size, 'host')}`;
   const peak = fits === null ? '' : `; the fullest, ${shorten(fullest.name, 24)}, is at ${formatFill(fullest.percent)}`;

@@ -7,7 +7,7 @@ const UNSEEN: Readonly<Record<UnseenCopies, string>> = {
   elsewhere: 'no other datacenter is shown to own a whole copy on nodes that are up (nodetool status KEYSPACE)',
 };
 
-/** Words what a listing cannot decide: the question that stays open, and why. */
+/** Describes what a listing cannot decide: the question that stays open, and why. */
 export function describeUndecided(undecided: Undecided, { listing }: WhatIf): { question: string; why: string } {
   switch (undecided.about) {
     case 'loss':

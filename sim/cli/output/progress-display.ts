@@ -9,22 +9,22 @@ export function canRedraw(): boolean {
 }
 
 /**
- * Replaces the lines shown before on the terminal. The cursor stays at their start, so that any other output overwrites
+ * Redraws the progress lines on the terminal. The cursor stays at their start, so that any other output overwrites
  * them, and a killed process leaves no terminal mode changed.
  */
-export function showLive(lines: readonly string[]): void {
-  const shown = lines.slice(0, liveHeight());
+export function redrawProgress(lines: readonly string[]): void {
+  const shown = lines.slice(0, maxProgressLines());
   const up = shown.length > 1 ? `\x1b[${shown.length - 1}A` : '';
   const text = shown.map((line) => `${CLEAR_LINE_END}${line}`).join('\n');
   process.stderr.write(`\r${NO_WRAP}${text}${CLEAR_BELOW}${WRAP}${up}\r`);
 }
 
-/** Clears the live lines and restores line wrapping, since Ctrl-C may have dropped the end of the last output. */
-export function clearLive(): void {
+/** Clears the progress lines and restores line wrapping, since Ctrl-C may have cut off the last redraw. */
+export function clearProgress(): void {
   process.stderr.write(`\r${CLEAR_BELOW}${WRAP}`);
 }
 
-/** The most lines that a live display may have, since lines that have scrolled off the screen cannot be redrawn. */
-export function liveHeight(): number {
+/** The maximum height of the progress display, since lines that have scrolled off the screen cannot be redrawn. */
+export function maxProgressLines(): number {
   return Math.max(1, (process.stderr.rows || 24) - 1);
 }

@@ -2,7 +2,7 @@ import type { TrialProgress } from '../../experiment/runner/trial-progress.ts';
 import type { TrialReport } from '../../experiment/runner/trial-report.ts';
 
 /** Describes a running trial. The variant's name comes last, since a narrow terminal truncates the line. */
-export function describeRunning({ variant, seed, activity, share }: TrialProgress): string {
+export function describeRunningTrial({ variant, seed, activity, share }: TrialProgress): string {
   const percent = Math.round(100 * share);
   return `${activity}${percent === 0 ? '' : `, ${percent} %`}: ${variant} seed ${seed}`;
 }
